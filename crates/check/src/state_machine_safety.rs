@@ -130,7 +130,7 @@ impl ApplyChecker {
         // If versions in the previous snapshot have since been removed, start from an empty store and hash every key.
         let mut known = latest.into_iter().chain([Default::default()]);
         let keys_hash = known.find_map(|(earlier, keys_hash)| {
-            let new_versions = store.changes_since(&earlier)?;
+            let new_versions = store.changes_since_older_clone(&earlier)?;
             Some(new_versions.fold(keys_hash, hash_key_version))
         });
         let keys_hash = keys_hash.unwrap_or_default();

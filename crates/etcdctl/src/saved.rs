@@ -25,7 +25,7 @@ impl SavedFile {
     pub(crate) fn new(content: Bytes, for_members: u64, hashed: bool) -> SavedFile {
         let store = Store::restore(&content)
             .unwrap_or_default()
-            .into_restored(0);
+            .into_restored_from_backup(0);
         let revision = store.revision().0;
         let kept = store.latest_versions().map(|it| it.mod_revision.0).max();
         // etcd takes the revision of the last key, so a store without keys has none. A revision that
@@ -34,7 +34,7 @@ impl SavedFile {
         SavedFile {
             hash: crc::Crc::<u32>::new(&crc::CRC_32_ISCSI).checksum(&store.save()),
             revision: if revision == 1 { 0 } else { revision },
-            keys: store.record_count() + for_members + u64::from(raised),
+            keys: store.db_record_count() + for_members + u64::from(raised),
             size: store.size_in_use(),
             content,
             hashed,

@@ -101,7 +101,7 @@ impl Mvcc {
     }
 
     /// Returns all uncompacted versions of `key`, including tombstones, oldest first.
-    pub fn history(&self, key: &[u8]) -> Option<&SharedVec<KeyVersion>> {
+    pub fn key_history(&self, key: &[u8]) -> Option<&SharedVec<KeyVersion>> {
         self.key_index.get(key)
     }
 
@@ -191,7 +191,7 @@ impl Mvcc {
     }
 
     /// Increases the revision by `by` and compacts the history before the new revision. Does nothing if `by` is 0.
-    pub fn bump_revision(&mut self, by: u64) {
+    pub fn bump_revision_and_compact(&mut self, by: u64) {
         if by > 0 {
             self.revision += by;
             // Can't fail: the new revision exists and has not been compacted.
@@ -212,7 +212,10 @@ impl Mvcc {
     ///
     /// Returns `None` if the history of `earlier` is not a prefix of this history. Comparing the two histories is
     /// cheap, because the parts that clones share in memory are skipped.
-    pub fn changes_since(&self, earlier: &Mvcc) -> Option<impl Iterator<Item = &KeyVersion>> {
+    pub fn changes_since_older_clone(
+        &self,
+        earlier: &Mvcc,
+    ) -> Option<impl Iterator<Item = &KeyVersion>> {
         let prefix_len = earlier.change_log.len();
         let mut prefix = self.change_log.clone();
         prefix.truncate(prefix_len);

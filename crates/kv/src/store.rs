@@ -67,9 +67,9 @@ impl Store {
     ///
     /// As in etcd, the data of the legacy v2 API is dropped, and the revision increases by `revision_bump`
     /// (`--bump-revision`). If `revision_bump` is not 0, the history before the new revision is also compacted.
-    pub fn into_restored(mut self, revision_bump: u64) -> Store {
+    pub fn into_restored_from_backup(mut self, revision_bump: u64) -> Store {
         self.v2 = V2Store::default();
-        self.mvcc.bump_revision(revision_bump);
+        self.mvcc.bump_revision_and_compact(revision_bump);
         self
     }
 
@@ -86,8 +86,11 @@ impl Store {
     ///
     /// Returns `None` if the history of `earlier` is not a prefix of this store's history, for example because this
     /// store has since been compacted.
-    pub fn changes_since(&self, earlier: &Store) -> Option<impl Iterator<Item = &KeyValue>> {
-        let versions = self.mvcc.changes_since(&earlier.mvcc)?;
+    pub fn changes_since_older_clone(
+        &self,
+        earlier: &Store,
+    ) -> Option<impl Iterator<Item = &KeyValue>> {
+        let versions = self.mvcc.changes_since_older_clone(&earlier.mvcc)?;
         Some(versions.map(|version| &**version))
     }
 
@@ -120,7 +123,7 @@ impl Store {
 
     /// Returns all uncompacted versions of `key`, oldest first. A delete appears as a tombstone, whose `version` is 0.
     pub fn history(&self, key: &[u8]) -> impl DoubleEndedIterator<Item = &KeyValue> {
-        let versions = self.mvcc.history(key);
+        let versions = self.mvcc.key_history(key);
         let indices = 0..versions.map_or(0, |versions| versions.len());
         indices.filter_map(move |index| versions?.get(index).map(|version| &**version))
     }
@@ -140,12 +143,12 @@ impl Store {
     /// records.
     ///
     /// There is one record for each key version, lease, alarm, user and role, plus a few metadata records.
-    pub fn record_count(&self) -> u64 {
+    pub fn db_record_count(&self) -> u64 {
         let data_records = self.version_count() + self.leases.len() + self.alarms.len();
         // etcd always has three metadata records: the applied index, term and configuration. Two more, for the
         // scheduled and the finished compaction revision, exist after the first compaction.
         let compactions = if self.compact_revision() < 0 { 0 } else { 2 };
-        data_records as u64 + self.auth.record_count() + 3 + compactions
+        data_records as u64 + self.auth.db_record_count() + 3 + compactions
     }
 
     /// Returns a hash of the key history up to and including `revision`. A `revision` of 0 means the current revision.
@@ -378,7 +381,11 @@ impl Store {
     ///
     /// # Errors
     /// Returns an error such as [`KvError::PermissionDenied`] if the caller is not authorized.
-    pub fn check_lease_permission(&self, caller: &Caller, lease: LeaseId) -> Result<(), KvError> {
+    pub fn check_lease_keys_read_permission(
+        &self,
+        caller: &Caller,
+        lease: LeaseId,
+    ) -> Result<(), KvError> {
         let keys = self.lease_keys(lease);
         let point = |key: &Bytes| KeyRange::new(key, &Bytes::new());
         keys.iter()

@@ -45,12 +45,12 @@ impl Store {
         // As in etcd, a request with no sort direction and no revision bounds is cut to `limit + 1` keys before
         // sorting.
         let limit_before_sort =
-            request.sort_order == SortOrder::None && revision_bounds(request) == [[0; 2]; 2];
+            request.sort_order == SortOrder::None && revision_filters(request) == [[0; 2]; 2];
         let (mut count, mut found) = (0, Vec::new());
         self.mvcc
             .for_each_in_range(&range, revision, &mut |version| {
                 count += 1;
-                let wanted = !request.count_only && is_within_revision_bounds(request, version);
+                let wanted = !request.count_only && passes_revision_filters(request, version);
                 if !wanted || limit_before_sort && found.len() > limit {
                     return;
                 }
@@ -149,14 +149,14 @@ impl Store {
     /// unchanged.
     pub(super) fn txn(&mut self, txn: &TxnRequest) -> Result<TxnResponse, KvError> {
         let plan = self.plan_txn(txn);
-        self.check_plan(&plan, &|op| match op {
+        self.try_for_each_planned_op(&plan, &|op| match op {
             RequestOp::Put(put) => {
                 self.check_prev_kv_exists(put)?;
                 self.check_lease(put)
             }
             _ => Ok(()),
         })?;
-        self.check_plan(&plan, &|op| match op {
+        self.try_for_each_planned_op(&plan, &|op| match op {
             RequestOp::Range(range) => self.check_revision(range.revision),
             _ => Ok(()),
         })?;
@@ -187,7 +187,7 @@ impl Store {
     }
 
     /// Calls `check` on each planned operation, including those of nested transactions, and returns the first error.
-    fn check_plan(
+    fn try_for_each_planned_op(
         &self,
         plan: &TxnPlan<'_>,
         check: &dyn Fn(&RequestOp) -> Result<(), KvError>,
@@ -195,7 +195,7 @@ impl Store {
         plan.ops
             .iter()
             .try_for_each(|PlannedOp { op, nested }| match nested {
-                Some(plan) => self.check_plan(plan, check),
+                Some(plan) => self.try_for_each_planned_op(plan, check),
                 None => check(op),
             })
     }
@@ -291,16 +291,16 @@ fn cmp_by_sort_target(target: SortTarget, a: &KeyValue, b: &KeyValue) -> Orderin
 }
 
 /// Returns the request's `[min, max]` bounds for `mod_revision`, then those for `create_revision`. 0 means no bound.
-fn revision_bounds(request: &RangeRequest) -> [[i64; 2]; 2] {
+fn revision_filters(request: &RangeRequest) -> [[i64; 2]; 2] {
     [
         [request.min_mod_revision, request.max_mod_revision],
         [request.min_create_revision, request.max_create_revision],
     ]
 }
 
-fn is_within_revision_bounds(request: &RangeRequest, kv: &KeyValue) -> bool {
+fn passes_revision_filters(request: &RangeRequest, kv: &KeyValue) -> bool {
     let revisions = [kv.mod_revision, kv.create_revision];
-    let mut bounds = revision_bounds(request).into_iter().zip(revisions);
+    let mut bounds = revision_filters(request).into_iter().zip(revisions);
     bounds.all(|([min, max], revision)| {
         let revision = revision.0 as i64;
         (min == 0 || revision >= min) && (max == 0 || revision <= max)

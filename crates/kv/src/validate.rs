@@ -24,7 +24,7 @@ impl Request {
     /// # Errors
     /// Returns the error for the first check that fails.
     pub fn validate(&self) -> Result<(), KvError> {
-        self.validate_with(false)
+        self.validate_with_open_range_check(false)
     }
 
     /// Runs the checks that don't need the store ([`Request::validate`]), optionally with a stricter check for
@@ -42,14 +42,14 @@ impl Request {
     ///
     /// # Errors
     /// Returns the error for the first check that fails.
-    pub fn validate_with(&self, include_open_ranges: bool) -> Result<(), KvError> {
+    pub fn validate_with_open_range_check(&self, include_open_ranges: bool) -> Result<(), KvError> {
         match self {
             Request::Range(range) => require_key(&range.key)?,
             Request::Put(put) => check_put(put)?,
             Request::DeleteRange(delete) => require_key(&delete.key)?,
             Request::Txn(txn) => {
                 check_txn(txn, MAX_TXN_OPS)?;
-                let include_open_ranges = include_open_ranges || ignores_value_or_lease(txn);
+                let include_open_ranges = include_open_ranges || any_put_has_ignore_flag(txn);
                 check_duplicate_keys(&txn.success, include_open_ranges)?;
                 check_duplicate_keys(&txn.failure, include_open_ranges)?;
             }
@@ -78,7 +78,7 @@ impl Request {
     pub fn is_serializable(&self) -> bool {
         match self {
             Request::Range(range) => range.serializable,
-            Request::Txn(txn) => txn.ops().all(is_serializable),
+            Request::Txn(txn) => txn.ops().all(is_serializable_range_op),
             _ => false,
         }
     }
@@ -120,7 +120,7 @@ impl TxnRequest {
     }
 }
 
-fn is_serializable(op: &RequestOp) -> bool {
+fn is_serializable_range_op(op: &RequestOp) -> bool {
     matches!(op, RequestOp::Range(range) if range.serializable)
 }
 
@@ -186,10 +186,10 @@ fn check_txn(txn: &TxnRequest, max_ops: usize) -> Result<(), KvError> {
 }
 
 /// Returns whether any put in the transaction, at any nesting depth, sets `ignore_value` or `ignore_lease`.
-fn ignores_value_or_lease(txn: &TxnRequest) -> bool {
+fn any_put_has_ignore_flag(txn: &TxnRequest) -> bool {
     txn.ops().any(|op| match op {
         RequestOp::Put(put) => put.ignore_value || put.ignore_lease,
-        RequestOp::Txn(txn) => ignores_value_or_lease(txn),
+        RequestOp::Txn(txn) => any_put_has_ignore_flag(txn),
         _ => false,
     })
 }

@@ -377,7 +377,7 @@ fn lease_use_requires_permission_on_attached_keys() {
     };
     assert_eq!(apply_as_user(&mut store, "alice", leased("/app/x")), Ok(()));
     assert_eq!(
-        store.check_lease_permission(&caller("alice", &store), lease),
+        store.check_lease_keys_read_permission(&caller("alice", &store), lease),
         Ok(())
     );
     assert_eq!(apply_as_user(&mut store, "root", leased("other")), Ok(()));
@@ -387,7 +387,7 @@ fn lease_use_requires_permission_on_attached_keys() {
         apply_as_user(&mut store, "alice", Request::LeaseRevoke(lease)),
         denied
     );
-    let result = store.check_lease_permission(&caller("alice", &store), lease);
+    let result = store.check_lease_keys_read_permission(&caller("alice", &store), lease);
     assert_eq!(result, Err(KvError::PermissionDenied));
     assert_eq!(
         apply_as_user(&mut store, "root", Request::LeaseRevoke(lease)),

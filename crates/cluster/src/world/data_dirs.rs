@@ -405,7 +405,7 @@ impl World {
         }
         let bootstrap = self.bootstrap_cluster(&cluster, &restore.token);
         let owner = bootstrap.data_dir_owner(&restore.name);
-        let store = store.into_restored(restore.bump_revision);
+        let store = store.into_restored_from_backup(restore.bump_revision);
         // As in etcd, the restored state looks as if the log had started by adding the members.
         let (index, term) = (Index(1), self.first_entry_term(bootstrap.cluster_id));
         let mut start = PersistentState::new(ConfState::from_voters(bootstrap.node_ids()));

@@ -74,7 +74,7 @@ impl Auth {
 
     /// Returns the number of records that a real etcd's database would hold for this state: one for each user and role,
     /// one for [`AuthStatus::revision`], and one more if authentication is enabled.
-    pub(crate) fn record_count(&self) -> u64 {
+    pub(crate) fn db_record_count(&self) -> u64 {
         let count = self.users.len() + self.roles.len();
         count as u64 + 1 + u64::from(self.status.enabled)
     }
@@ -116,7 +116,9 @@ impl Auth {
                 self.status.enabled = false;
                 was_enabled
             }
-            AuthRequest::Authenticate(credentials) => return self.authenticate(credentials),
+            AuthRequest::Authenticate(credentials) => {
+                return self.apply_verified_login(credentials);
+            }
             AuthRequest::UserGet(name) => {
                 let user = self.user(name).ok_or(KvError::UserNotFound)?;
                 return Ok(AuthResponse::Names(user.roles.clone()));
@@ -157,7 +159,7 @@ impl Auth {
     }
 
     /// Applies a login request. The member that received the request has already verified the password.
-    fn authenticate(&self, credentials: &Credentials) -> Result<AuthResponse, KvError> {
+    fn apply_verified_login(&self, credentials: &Credentials) -> Result<AuthResponse, KvError> {
         require(self.status.enabled, KvError::AuthNotEnabled)?;
         let user = self.user(&credentials.name).ok_or(KvError::AuthFailed)?;
         user.password_hash.ok_or(KvError::AuthFailed)?;

@@ -42,7 +42,7 @@ impl EventHistory {
     ///
     /// `since` is the first index to search and `current` is the latest, both values of the v2 store's counter of
     /// changes. Fails if the history no longer reaches back to `since`.
-    pub fn scan(
+    pub fn first_event_for_new_watch(
         &self,
         path: &str,
         recursive: bool,

@@ -50,7 +50,9 @@ impl V2Store {
             None => root.to_v2_node(request.time),
         };
         if node.dir {
-            node.nodes = self.tree.list(&path, request.recursive, request.time);
+            node.nodes = self
+                .tree
+                .list_visible_children(&path, request.recursive, request.time);
         }
         Ok(V2Event {
             action: V2Action::Get,
@@ -79,7 +81,9 @@ impl V2Store {
             return Ok(None);
         }
         let watched = normalize_path(path);
-        let found = self.history.scan(&watched, recursive, since, self.index)?;
+        let found = self
+            .history
+            .first_event_for_new_watch(&watched, recursive, since, self.index)?;
         Ok(found.map(|event| V2Event {
             etcd_index: self.index,
             ..event.clone()
@@ -218,7 +222,7 @@ impl V2Store {
         self.tree.insert(entry);
         let prev_node = prev.map(|prev| prev.to_v2_node(request.time));
         let refresh = request.refresh && action == V2Action::Set;
-        Ok(self.record_event(action, node, prev_node, refresh, Vec::new()))
+        Ok(self.advance_index_and_record_event(action, node, prev_node, refresh, Vec::new()))
     }
 
     /// Updates an existing file.
@@ -263,7 +267,7 @@ impl V2Store {
         let node = written.to_v2_node(request.time);
         self.tree.insert(written);
         let prev_node = Some(entry.to_v2_node(request.time));
-        self.record_event(action, node, prev_node, request.refresh, Vec::new())
+        self.advance_index_and_record_event(action, node, prev_node, request.refresh, Vec::new())
     }
 
     fn delete(&mut self, path: &str, request: &V2Request) -> V2Result {
@@ -324,14 +328,20 @@ impl V2Store {
             modified_index: self.index + 1,
             ..V2Node::default()
         };
-        self.record_event(action, node, Some(entry.to_v2_node(time)), false, removed)
+        self.advance_index_and_record_event(
+            action,
+            node,
+            Some(entry.to_v2_node(time)),
+            false,
+            removed,
+        )
     }
 
     /// Records a change: increments the store's counter of changes, adds an event to the history, and returns the
     /// event.
     ///
     /// `refresh` is true if the change only refreshed a TTL. `removed` lists the paths that the change deleted.
-    fn record_event(
+    fn advance_index_and_record_event(
         &mut self,
         action: V2Action,
         node: V2Node,

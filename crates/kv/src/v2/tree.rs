@@ -122,7 +122,7 @@ impl Tree {
     /// appear empty unless `recursive` is true.
     ///
     /// `time` is the current time in microseconds since the Unix epoch, from which the remaining TTLs are computed.
-    pub fn list(&self, path: &str, recursive: bool, time: u64) -> Vec<V2Node> {
+    pub fn list_visible_children(&self, path: &str, recursive: bool, time: u64) -> Vec<V2Node> {
         let children = self
             .descendants(path)
             .iter()
@@ -130,7 +130,7 @@ impl Tree {
             .map(|entry| {
                 let mut node = entry.to_v2_node(time);
                 if recursive && entry.dir {
-                    node.nodes = self.list(&entry.path, recursive, time);
+                    node.nodes = self.list_visible_children(&entry.path, recursive, time);
                 }
                 node
             });

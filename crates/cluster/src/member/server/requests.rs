@@ -74,7 +74,9 @@ impl Server {
             Call::LeaseTimeToLive(lease) if lease.keys => {
                 let is_known = !self.store.auth().status().enabled || !caller.user.is_empty();
                 require(is_known, ClientError::from(KvError::UserEmpty))?;
-                Ok(self.store.check_lease_permission(caller, lease.id)?)
+                Ok(self
+                    .store
+                    .check_lease_keys_read_permission(caller, lease.id)?)
             }
             _ => Ok(()),
         }
@@ -104,7 +106,7 @@ impl Server {
         let PendingCall { call, caller, .. } = &**self.pending_calls.get(&operation)?;
         Some(match &**call {
             Call::Store(request) => {
-                if let Err(error) = request.validate_with(
+                if let Err(error) = request.validate_with_open_range_check(
                     !self
                         .options
                         .behaviour()
