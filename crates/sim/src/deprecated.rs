@@ -35,6 +35,7 @@ impl Link {
 impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
     quorum_base::deprecated_aliases! {
         "Network::handle_arrival" => pub fn land(&mut self, now: SimTime, id: FlightId) -> Option<LinkVerdict> { self.handle_arrival(now, id) }
+        "Network::release_from_unheld_links" => pub fn release_all(&mut self, now: SimTime) -> Vec<FlightId> { self.release_from_unheld_links(now) }
     }
 }
 
@@ -64,7 +65,7 @@ impl<R: Clone + Serialize + DeserializeOwned, D> Disk<R, D> {
 impl<R: Clone + Serialize + DeserializeOwned> Wal<R> {
     quorum_base::deprecated_aliases! {
         "Wal::truncate_tail_bytes" => pub fn cut_off(&mut self, bytes: usize) { self.truncate_tail_bytes(bytes) }
-        "Wal::find_record_containing" => pub fn find(&self, text: &[u8]) -> Option<u64> { self.find_record_containing(text) }
+        "Wal::find_record_by_content" => pub fn find(&self, text: &[u8]) -> Option<u64> { self.find_record_by_content(text) }
     }
 }
 
@@ -72,6 +73,7 @@ impl<R: Clone, D> Disk<R, D> {
     quorum_base::deprecated_aliases! {
         "Disk::written_unsynced_count" => pub fn written(&self, now: SimTime) -> usize { self.written_unsynced_count(now) }
         "Disk::restore_wal" => pub fn put_back(&mut self, now: SimTime, durable: Wal<R>) { self.restore_wal(now, durable) }
+        "Disk::append_and_sync_instantly" => pub fn append(&mut self, record: R) { self.append_and_sync_instantly(record) }
     }
 }
 

@@ -26,7 +26,7 @@ struct UnsyncedWrite<R, D> {
     record: R,
     /// The value that the writer passed to [`Disk::write`] to identify this write. [`Disk::sync`] returns it once the
     /// record is durable.
-    completion: D,
+    completion_token: D,
     times: WriteTimes,
 }
 
@@ -87,7 +87,7 @@ impl<R: Clone, D> Disk<R, D> {
         self.busy_until = times.synced;
         self.unsynced.push_back(UnsyncedWrite {
             record,
-            completion,
+            completion_token: completion,
             times,
         });
         times
@@ -109,7 +109,9 @@ impl<R: Clone, D> Disk<R, D> {
             return None;
         }
         let UnsyncedWrite {
-            record, completion, ..
+            record,
+            completion_token: completion,
+            ..
         } = self.unsynced.pop_front()?;
         Some((self.durable.push(record), completion))
     }
@@ -184,7 +186,7 @@ impl<R: Clone, D> Disk<R, D> {
 
     /// Appends a record and makes it durable immediately, without simulating any latency. Use it only while no process
     /// is using the disk.
-    pub fn append(&mut self, record: R) {
+    pub fn append_and_sync_instantly(&mut self, record: R) {
         self.durable.push(record);
     }
 

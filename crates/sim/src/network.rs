@@ -111,10 +111,10 @@ pub struct Network<A, M> {
     /// The messages in flight, indexed by ID minus `first_flight_id`. IDs are consecutive, so a removed message leaves
     /// a `None` until all earlier messages are removed too.
     in_flight: VecDeque<Option<Flight<A, M>>>,
-    first_flight_id: u64,
+    in_flight_front_id: u64,
     /// The messages in flight whose delivery is or was suspended. They are kept out of `in_flight` because that queue
     /// shrinks only from the front, so one long-lived message would make it grow without bound.
-    held_flights: SmallMap<FlightId, Flight<A, M>>,
+    ever_held_flights: SmallMap<FlightId, Flight<A, M>>,
 }
 
 impl<A, M> Default for Network<A, M> {
@@ -124,8 +124,8 @@ impl<A, M> Default for Network<A, M> {
             sorted_link_indices: SmallMap::default(),
             link_indices: FxHashMap::default(),
             in_flight: VecDeque::new(),
-            first_flight_id: 1,
-            held_flights: SmallMap::default(),
+            in_flight_front_id: 1,
+            ever_held_flights: SmallMap::default(),
         }
     }
 }
@@ -260,12 +260,12 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
             .in_flight_index(id)
             .filter(|index| self.in_flight[*index].is_some())
         else {
-            return self.held_flights.remove(&id);
+            return self.ever_held_flights.remove(&id);
         };
         let flight = self.in_flight[index].take();
         while let Some(None) = self.in_flight.front() {
             self.in_flight.pop_front();
-            self.first_flight_id += 1;
+            self.in_flight_front_id += 1;
         }
         flight
     }
@@ -278,7 +278,7 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
     /// Resumes a message that was suspended by [`Network::hold`]. Returns its new arrival time, or `None` if the
     /// message is not held that way.
     pub fn release(&mut self, now: SimTime, id: FlightId) -> Option<SimTime> {
-        let flight = self.held_flights.get_mut(&id)?;
+        let flight = self.ever_held_flights.get_mut(&id)?;
         if !flight.is_held_by(HeldBy::Hand) {
             return None;
         }
@@ -290,9 +290,9 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
     /// The messages arrive at `now`.
     ///
     /// Returns their IDs, in the order in which the messages began to wait.
-    pub fn release_all(&mut self, now: SimTime) -> Vec<FlightId> {
+    pub fn release_from_unheld_links(&mut self, now: SimTime) -> Vec<FlightId> {
         let mut released = Vec::new();
-        for (id, flight) in self.held_flights.iter_mut() {
+        for (id, flight) in self.ever_held_flights.iter_mut() {
             let held = self.links[flight.link_index].settings().held;
             if let Some(hold) = flight.held
                 && hold.by == HeldBy::Link
@@ -309,7 +309,7 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
     fn mark_held(&mut self, now: SimTime, id: FlightId, by: HeldBy) {
         if let Some(mut flight) = self.take(id) {
             flight.held = Some(Hold { by, since: now });
-            self.held_flights.insert(id, flight);
+            self.ever_held_flights.insert(id, flight);
         }
     }
 }
@@ -317,7 +317,7 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
 impl<A, M> Network<A, M> {
     /// Returns the ID that the next message will get. IDs are consecutive.
     pub fn next_id(&self) -> FlightId {
-        FlightId(self.first_flight_id + self.in_flight.len() as u64)
+        FlightId(self.in_flight_front_id + self.in_flight.len() as u64)
     }
 
     /// Returns the message `id`, or `None` if it is not in flight.
@@ -325,20 +325,23 @@ impl<A, M> Network<A, M> {
         let in_flight = self
             .in_flight_index(id)
             .and_then(|index| self.in_flight[index].as_ref());
-        in_flight.or_else(|| self.held_flights.get(&id))
+        in_flight.or_else(|| self.ever_held_flights.get(&id))
     }
 
     /// Returns all messages in flight: first those whose delivery is or was suspended, then the rest. Each group is in
     /// send order.
     pub fn flights(&self) -> impl Iterator<Item = (FlightId, &Flight<A, M>)> {
-        let held = self.held_flights.iter().map(|(id, flight)| (*id, flight));
-        let in_flight = (self.first_flight_id..).zip(&self.in_flight);
+        let held = self
+            .ever_held_flights
+            .iter()
+            .map(|(id, flight)| (*id, flight));
+        let in_flight = (self.in_flight_front_id..).zip(&self.in_flight);
         held.chain(in_flight.filter_map(|(id, flight)| Some((FlightId(id), flight.as_ref()?))))
     }
 
     /// Returns the index of the slot for `id` in `in_flight`, if `id` is within range. The slot may be empty.
     fn in_flight_index(&self, id: FlightId) -> Option<usize> {
-        let index = usize::try_from(id.0.checked_sub(self.first_flight_id)?).ok()?;
+        let index = usize::try_from(id.0.checked_sub(self.in_flight_front_id)?).ok()?;
         (index < self.in_flight.len()).then_some(index)
     }
 }

@@ -67,7 +67,7 @@ impl<E> EventQueue<E> {
     /// Schedules `event` for `time`, and returns its sort key.
     pub fn schedule(&mut self, time: SimTime, event: E) -> EventKey {
         let key = self.reserve(time);
-        let lane = self.lane_for_time(time);
+        let lane = self.first_appendable_lane(time);
         let events = &mut self.lanes[lane];
         if self.lane_back_times[lane] <= time {
             events.push_back((key, event));
@@ -89,7 +89,7 @@ impl<E> EventQueue<E> {
     /// without breaking the order.
     ///
     /// If there is no such lane, returns the last lane. The caller must then insert the event at its sorted position.
-    fn lane_for_time(&self, time: SimTime) -> usize {
+    fn first_appendable_lane(&self, time: SimTime) -> usize {
         // Back times are in descending order, so this count is the index of the first suitable lane.
         let later = self
             .lane_back_times

@@ -270,7 +270,7 @@ impl<R: Clone + Serialize + DeserializeOwned> Wal<R> {
 
     /// Finds the oldest record whose encoding contains `text`. Returns its distance from the end of the log, where 0 is
     /// the newest record.
-    pub fn find_record_containing(&self, text: &[u8]) -> Option<u64> {
+    pub fn find_record_by_content(&self, text: &[u8]) -> Option<u64> {
         let contains_text = |slot: &RecordSlot<R>| {
             let raw = slot.to_encoded();
             let mut parts = raw.bytes.windows(text.len().max(1));

@@ -191,7 +191,7 @@ impl Member {
         };
         record.apply_to(&mut state);
         self.persistent_state = state;
-        self.disk.append(record);
+        self.disk.append_and_sync_instantly(record);
     }
 
     /// Flips one bit in a durable WAL record. An `offset_from_end` of 0 selects the newest record.

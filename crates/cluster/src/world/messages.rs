@@ -218,7 +218,11 @@ impl World {
     /// Releases the buffered messages of every link that is no longer blocked by
     /// [`Action::HoldLinks`](crate::Action::HoldLinks). The messages are scheduled to arrive immediately.
     pub(super) fn release_held_messages(&mut self) {
-        for id in self.environment.network.release_all(self.environment.now) {
+        for id in self
+            .environment
+            .network
+            .release_from_unheld_links(self.environment.now)
+        {
             self.environment.schedule_arrival(id, self.environment.now);
         }
     }

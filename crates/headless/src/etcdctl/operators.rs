@@ -211,7 +211,7 @@ impl Console {
         let back = member
             .disk()
             .durable()
-            .find_record_containing(text.as_bytes());
+            .find_record_by_content(text.as_bytes());
         let back = back.ok_or_else(|| format!("{text} is not in the log"))?;
         let member = member.id();
         self.act(Action::DamageDisk { member, back })

@@ -153,12 +153,12 @@ fn held_link_releases_messages_in_arrival_order() {
         assert!(network.flight(*id).unwrap().is_held_by(HeldBy::Link));
     }
     assert_eq!(
-        network.release_all(SimTime(900)),
+        network.release_from_unheld_links(SimTime(900)),
         [],
         "the link is still held"
     );
     change_link(&mut network, LinkChange::Held(false));
-    let released = network.release_all(SimTime(900));
+    let released = network.release_from_unheld_links(SimTime(900));
     let order: Vec<FlightId> = flights.iter().map(|(_, id)| *id).collect();
     assert_eq!(released, order);
     assert_eq!(network.flight(order[0]).unwrap().arrives, SimTime(900));
@@ -175,7 +175,11 @@ fn released_message_keeps_remaining_delay() {
     let mut network = network();
     let early = network.send(SimTime(0), 1, 2, 'x').unwrap();
     network.hold(SimTime(30), early.flight);
-    assert_eq!(network.release_all(SimTime(31)), [], "not held by its link");
+    assert_eq!(
+        network.release_from_unheld_links(SimTime(31)),
+        [],
+        "not held by its link"
+    );
     let later = early.arrives.after(500);
     assert_eq!(network.release(SimTime(530), early.flight), Some(later));
     let flight = network.flight(early.flight).unwrap();
