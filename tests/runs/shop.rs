@@ -71,7 +71,7 @@ proptest! {
         session.advance(12_000_000);
         let shop = session.world().kubernetes_status().unwrap();
         let wanted = shop.wanted.expect("it has opened") as usize;
-        let found = (shop.running_pods(), shop.served_customers(), shop.seen, shop.waiting_customers(), shop.controllers);
+        let found = (shop.running_pods(), shop.serving_pods(), shop.seen, shop.dead_endpoints(), shop.controllers);
         prop_assert_eq!(found, (wanted, wanted, wanted, 0, Controllers::Act));
         prop_assert!(!session.checker().is_violated());
     }
@@ -93,7 +93,7 @@ fn a_link_and_a_way_back_show_the_same_shop() {
             .world()
             .kubernetes_status()
             .unwrap()
-            .waiting_customers(),
+            .dead_endpoints(),
         2
     );
     session.seek_position(end);

@@ -114,8 +114,8 @@ impl Kubectl {
 impl KubernetesStatus {
     quorum_base::deprecated_aliases! {
         "KubernetesStatus::running_pods" => pub fn running(&self) -> usize { self.running_pods() }
-        "KubernetesStatus::served_customers" => pub fn served(&self) -> usize { self.served_customers() }
-        "KubernetesStatus::waiting_customers" => pub fn waiting(&self) -> usize { self.waiting_customers() }
+        "KubernetesStatus::serving_pods" => pub fn served(&self) -> usize { self.serving_pods() }
+        "KubernetesStatus::dead_endpoints" => pub fn waiting(&self) -> usize { self.dead_endpoints() }
     }
 }
 
@@ -151,6 +151,7 @@ impl Objects {
     quorum_base::deprecated_aliases! {
         "Objects::from_kvs" => pub fn of(kvs: &[KeyValue], revision: Revision) -> Objects { Self::from_kvs(kvs, revision) }
         "Objects::available_pods" => pub fn available(&self) -> Vec<u64> { self.available_pods() }
+        "Objects::pods_on_worker" => pub fn pods_of(&self, worker: u8) -> impl Iterator<Item = u64> { self.pods_on_worker(worker) }
     }
 }
 
@@ -212,7 +213,7 @@ impl World {
         "World::unstarted_members" => pub fn unstarted(&self) -> Vec<(NodeId, String)> { self.unstarted_members() }
         "World::membership" => pub fn roster(&self) -> Vec<(NodeId, MemberInfo)> { self.membership() }
         "World::has_expired_certificates" => pub fn has_expired(&self, machine: NodeId) -> bool { self.has_expired_certificates(machine) }
-        "World::has_tls_trust" => pub fn trust(&self, a: NodeId, b: NodeId) -> bool { self.has_tls_trust(a, b) }
+        "World::tls_allows_traffic" => pub fn trust(&self, a: NodeId, b: NodeId) -> bool { self.tls_allows_traffic(a, b) }
         "World::data_dirs" => pub fn directories(&self) -> Vec<(String, bool, Directory)> { self.data_dirs() }
         "World::data_dir_holder" => pub fn holder(&self, directory: &str) -> Option<NodeId> { self.data_dir_holder(directory) }
         "World::member_on_machine" => pub fn on_machine(&self, machine: NodeId) -> Option<&Member> { self.member_on_machine(machine) }
@@ -233,6 +234,7 @@ impl World {
         "World::scheduled_actions" => pub fn plans(&self) -> impl Iterator<Item = (&Action, SimTime)> { self.scheduled_actions() }
         "World::is_write_available" => pub fn takes_writes(&self) -> bool { self.is_write_available() }
         "World::is_write_in_flight" => pub fn is_under_way(&self, write: OperationId) -> bool { self.is_write_in_flight(write) }
+        "World::advance_to_if_idle" => pub fn wait_until(&mut self, time: SimTime) -> bool { self.advance_to_if_idle(time) }
     }
 }
 

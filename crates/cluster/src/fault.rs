@@ -140,7 +140,7 @@ pub enum MessageFault {
 ///   identifies the action in saved runs, so it must be unique among all actions and must never change. `ends: true`
 ///   means that the fault can be made temporary with [`Action::During`].
 /// - The second lists the faults that are shorthand for another action, such as `Isolate` for cutting a member's links.
-macro_rules! define_faults {
+macro_rules! impl_fault_action_conversions {
     (none { $($none:ident)+ } $($target_kind:ident($target:ident: $id:ty = $placeholder:expr) $fault_enum:ident {
         $($tag:literal: $fault:ident $(($($value:ident),+))? => $action:ident, ends: $can_end:literal;)+
     } {
@@ -201,7 +201,7 @@ macro_rules! define_faults {
     };
 }
 
-define_faults! {
+impl_fault_action_conversions! {
     none {
         Request Run Feed Interrupt SetLoad Signal Launch Data Partition Heal ResetNetwork During At
         OpenShop RestartWorker

@@ -66,7 +66,7 @@ impl AttemptCounter {
 }
 
 /// Returns the indexes `0..count` in round-robin order, beginning at `start` modulo `count`.
-pub(super) fn round_robin(start: u64, count: usize) -> impl Iterator<Item = usize> {
+pub(super) fn round_robin_indexes(start: u64, count: usize) -> impl Iterator<Item = usize> {
     let all = count as u64;
     (0..all).map(move |n| ((start + n) % all) as usize)
 }
@@ -114,7 +114,7 @@ impl Balancer {
                 .iter()
                 .any(|entry| entry.member == *id && now < entry.redial_at)
         };
-        let mut order = round_robin(turn, members.len()).map(|index| members[index]);
+        let mut order = round_robin_indexes(turn, members.len()).map(|index| members[index]);
         let first = order.next().expect("member list is empty");
         if !is_unreachable(&first) {
             return first;
@@ -153,7 +153,7 @@ impl Balancer {
 /// The latest attempt of an unfinished request. The client is either waiting for this attempt's response or about to
 /// retry.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Attempt {
+pub(crate) struct LatestAttempt {
     /// The id of the failed attempt before this one, or `None` if this is the first attempt.
     pub previous: Option<OperationId>,
 }

@@ -37,10 +37,8 @@ pub(super) fn evaluate_predicate(
     let status = world.kubernetes_status().ok_or(NOT_RUNNING_MESSAGE)?;
     Ok(match predicate {
         KubernetesPredicate::PodsRun(pods) => status.running_pods() == pods,
-        KubernetesPredicate::CustomersAreServed(customers) => {
-            status.served_customers() == customers
-        }
-        KubernetesPredicate::CustomersWait(customers) => status.waiting_customers() == customers,
+        KubernetesPredicate::CustomersAreServed(customers) => status.serving_pods() == customers,
+        KubernetesPredicate::CustomersWait(customers) => status.dead_endpoints() == customers,
         KubernetesPredicate::WorkerRuns(client) => {
             let mut workers = status.workers.iter();
             workers.any(|worker| worker.client == client && worker.runs)
@@ -61,8 +59,8 @@ pub(super) fn describe_status(world: &World) -> String {
     format!(
         "Pods running: {}, customers served: {}, waiting: {}, crashed: {}; the controllers {}",
         status.running_pods(),
-        status.served_customers(),
-        status.waiting_customers(),
+        status.serving_pods(),
+        status.dead_endpoints(),
         format_list(&crashed, "and", "no worker"),
         if have_controllers_given_up(&status) {
             "have given up"

@@ -147,14 +147,14 @@ impl BranchHistory {
             self.step();
             steps += 1;
         }
-        self.head_state.world.wait_until(time);
+        self.head_state.world.advance_to_if_idle(time);
         steps
     }
 
     /// Advances the clock at the end of the branch to `time` without executing events. Returns `false` and changes
     /// nothing if an event is due earlier or `time` is in the past.
     pub fn wait_until(&mut self, time: SimTime) -> bool {
-        self.head_state.world.wait_until(time)
+        self.head_state.world.advance_to_if_idle(time)
     }
 
     /// Ends the last [`Segment`] if it is long enough, and starts a new one with a checkpoint of the current state.
@@ -250,7 +250,7 @@ impl BranchHistory {
             match next_action {
                 Some(next) => {
                     assert!(
-                        state.world.wait_until(next.time),
+                        state.world.advance_to_if_idle(next.time),
                         "replay diverged: cannot reach the action's time"
                     );
                     state
@@ -266,7 +266,7 @@ impl BranchHistory {
             on_step(state);
         }
         if let SeekTarget::Time(time) = target {
-            state.world.wait_until(time.min(end.time));
+            state.world.advance_to_if_idle(time.min(end.time));
         }
         budget
     }

@@ -39,7 +39,7 @@ fn circles(world: &World, voters: &[NodeId]) -> Vec<Set> {
     let both_ways = |one: NodeId, other: NodeId| {
         let connected = world.connected(one, other) && world.connected(other, one);
         one == other
-            || connected && world.has_tls_trust(one, other) && cluster(one) == cluster(other)
+            || connected && world.tls_allows_traffic(one, other) && cluster(one) == cluster(other)
     };
     let circle = |centre: &NodeId| {
         let others = voters.iter().enumerate();

@@ -72,11 +72,7 @@ fn a_shop_opens_with_every_preset_and_an_election_does_not_disturb_it() {
     for preset in Preset::ALL {
         let mut session = opened(preset.with_members(5));
         assert_eq!(
-            session
-                .world()
-                .kubernetes_status()
-                .unwrap()
-                .served_customers(),
+            session.world().kubernetes_status().unwrap().serving_pods(),
             6,
             "{preset:?}"
         );
@@ -86,7 +82,7 @@ fn a_shop_opens_with_every_preset_and_an_election_does_not_disturb_it() {
             session.advance(Timings::from_options(session.options()).silent_us / 50);
             let shop = session.world().kubernetes_status().unwrap();
             assert_eq!(
-                (shop.served_customers(), shop.controllers),
+                (shop.serving_pods(), shop.controllers),
                 (6, Controllers::Act),
                 "{preset:?}"
             );
@@ -151,14 +147,7 @@ fn the_words_follow_the_shop_through_the_loss_of_the_majority() {
     );
     assert!(read(session, 2_000)[0].starts_with("worker3 no longer gets traffic"));
     assert_eq!(idle_us(session.world()), Some(3_000_000));
-    while session
-        .world()
-        .kubernetes_status()
-        .unwrap()
-        .served_customers()
-        < 6
-        && session.step()
-    {}
+    while session.world().kubernetes_status().unwrap().serving_pods() < 6 && session.step() {}
     assert_eq!(
         read(session, 20)[0],
         "The controllers have created 2 new Pods."

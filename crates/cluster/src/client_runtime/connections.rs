@@ -39,7 +39,7 @@ impl ClientProgram {
     }
 
     /// Returns whether this client process is connected to `member` or is dialing it.
-    pub fn is_connected_to(&self, member: NodeId) -> bool {
+    pub fn is_connected_or_dialing(&self, member: NodeId) -> bool {
         self.connections.iter().any(|c| {
             c.member == Some(member)
                 && matches!(c.state, ConnectionState::Ready | ConnectionState::Dialing)
@@ -105,7 +105,11 @@ impl ClientProgram {
     }
 
     /// Handles a connection to `member` being refused or closed because the member's process isn't serving.
-    pub fn handle_connection_closed(&mut self, ctx: &mut ProgramContext, member: NodeId) {
+    pub fn handle_connection_refused_or_closed(
+        &mut self,
+        ctx: &mut ProgramContext,
+        member: NodeId,
+    ) {
         for index in 0..self.connections.len() {
             let connection = &self.connections[index];
             match connection.state {

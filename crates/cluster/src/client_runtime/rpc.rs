@@ -5,7 +5,7 @@ use crate::call::Call;
 use crate::client::{ClientError, OperationId, Outcome};
 use crate::environment::ProgramContext;
 use crate::program::RpcId;
-use crate::retry::{Attempt, AttemptCounter, is_safe_retry, round_robin};
+use crate::retry::{AttemptCounter, LatestAttempt, is_safe_retry, round_robin_indexes};
 use crate::trace::{Packet, StreamRequest, TraceEventKind};
 use quorum_base::Behaviour;
 use quorum_sim::SimTime;
@@ -54,13 +54,18 @@ pub(super) enum RpcTarget {
 
 impl ClientProgram {
     /// Starts an RPC to any endpoint, without a deadline. `step` selects the handler for the result.
-    pub(super) fn start_rpc(&mut self, ctx: &mut ProgramContext, step: Step, call: Call) {
+    pub(super) fn start_rpc_without_deadline(
+        &mut self,
+        ctx: &mut ProgramContext,
+        step: Step,
+        call: Call,
+    ) {
         self.start_rpc_until(ctx, step, call, RpcTarget::AnyEndpoint, None);
     }
 
     /// Starts an RPC that times out if it is still pending at the command's deadline (`--command-timeout`). `step`
     /// selects the handler for the result.
-    pub(super) fn start_rpc_with_timeout(
+    pub(super) fn start_rpc_with_command_deadline(
         &mut self,
         ctx: &mut ProgramContext,
         step: Step,
@@ -95,13 +100,13 @@ impl ClientProgram {
 
     /// Returns the retry information for `operation`: the ID of the attempt that it retries, if any. Returns `None`
     /// unless `operation` is the latest attempt of a pending RPC.
-    pub(crate) fn find_attempt(&self, operation: OperationId) -> Option<Attempt> {
+    pub(crate) fn find_attempt_retry_info(&self, operation: OperationId) -> Option<LatestAttempt> {
         let rpc = self
             .pending_rpcs
             .iter()
             .find(|rpc| rpc.latest_attempt == Some(operation))?;
         let previous = rpc.previous_attempt;
-        Some(Attempt { previous })
+        Some(LatestAttempt { previous })
     }
 
     pub(super) fn rpc_index(&self, number: u64) -> Option<usize> {
@@ -131,7 +136,7 @@ impl ClientProgram {
             RpcTarget::AnyEndpoint => {
                 // Each attempt starts at the next endpoint, in round-robin order.
                 let count = self.program.endpoints.len().min(self.connections.len());
-                round_robin(rpc.attempts.count(), count).collect()
+                round_robin_indexes(rpc.attempts.count(), count).collect()
             }
         };
         let ready = |index: &usize| self.connections[*index].state == ConnectionState::Ready;

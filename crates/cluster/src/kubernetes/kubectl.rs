@@ -1,6 +1,6 @@
 //! The simulated `kubectl` commands, and the etcd requests that they send.
 
-use super::{API_SERVER_ENDPOINT, keys, prefix_range};
+use super::{API_SERVER_PLACEHOLDER_ENDPOINT, keys, prefix_range};
 use crate::options::WorldOptions;
 use crate::program::Program;
 use quorum_kv::{
@@ -34,7 +34,7 @@ pub enum Resource {
 impl Kubectl {
     /// Returns whether `program` was created by [`Kubectl::program`].
     pub fn is_kubectl_program(program: &Program) -> bool {
-        program.endpoints == [API_SERVER_ENDPOINT]
+        program.endpoints == [API_SERVER_PLACEHOLDER_ENDPOINT]
     }
 
     /// Converts this command to a [`Program`] that sends its etcd request. Run it as the client
@@ -45,7 +45,10 @@ impl Kubectl {
     pub fn program(&self, options: &WorldOptions) -> Program {
         Program {
             command_timeout_us: options.request_timeout_us + options.client_timeout_us,
-            ..Program::request(vec![API_SERVER_ENDPOINT.to_owned()], self.to_request())
+            ..Program::request(
+                vec![API_SERVER_PLACEHOLDER_ENDPOINT.to_owned()],
+                self.to_request(),
+            )
         }
     }
 

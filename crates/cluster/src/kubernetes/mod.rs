@@ -30,7 +30,7 @@ pub const MAX_PODS: u8 = 12;
 
 /// The placeholder endpoint that the Kubernetes demo's clients use instead of a member's address. The simulation
 /// resolves it to one of the healthiest etcd members.
-pub(crate) const API_SERVER_ENDPOINT: &str = "api-server";
+pub(crate) const API_SERVER_PLACEHOLDER_ENDPOINT: &str = "api-server";
 
 /// The client ids reserved for the Kubernetes demo. They start at 32, above the ordinary clients' ids (0 to 25).
 impl ClientId {
@@ -153,13 +153,13 @@ impl KubernetesStatus {
 
     /// Returns the number of Pods that receive traffic and are running. The demo, an online shop, shows each such Pod
     /// as one customer being served.
-    pub fn served_customers(&self) -> usize {
+    pub fn serving_pods(&self) -> usize {
         self.pods().filter(|pod| pod.is_serving()).count()
     }
 
     /// Returns the number of Pods that receive traffic but aren't running. The demo, an online shop, shows each such
     /// Pod as one waiting customer.
-    pub fn waiting_customers(&self) -> usize {
+    pub fn dead_endpoints(&self) -> usize {
         self.pods().filter(|pod| pod.is_dead_endpoint()).count()
     }
 }

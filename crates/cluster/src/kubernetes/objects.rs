@@ -99,7 +99,7 @@ impl Objects {
     }
 
     /// Returns the numbers of the Pods assigned to a worker node.
-    pub fn pods_of(&self, worker: u8) -> impl Iterator<Item = u64> {
+    pub fn pods_on_worker(&self, worker: u8) -> impl Iterator<Item = u64> {
         let pods = self.pods.iter();
         let assigned = pods.filter(move |(_, pod)| pod.worker == Some(worker));
         assigned.map(|(number, _)| *number)
@@ -108,20 +108,20 @@ impl Objects {
     /// Returns whether a Pod has started. In the demo, a Pod counts as started once its worker node has renewed its
     /// Lease (its heartbeat) after the Pod was assigned to it.
     pub fn has_started(&self, pod: &PodObject) -> bool {
-        self.node_of(pod)
+        self.node_of_pod(pod)
             .is_some_and(|node| node.lease_revision > pod.mod_revision)
     }
 
     /// Returns the numbers of the Pods that have started and whose worker node is `Ready`.
     pub fn available_pods(&self) -> Vec<u64> {
         let is_available = |pod: &PodObject| {
-            self.has_started(pod) && self.node_of(pod).is_some_and(NodeObject::is_ready)
+            self.has_started(pod) && self.node_of_pod(pod).is_some_and(NodeObject::is_ready)
         };
         let available = self.pods.iter().filter(|(_, pod)| is_available(pod));
         available.map(|(number, _)| *number).collect()
     }
 
-    pub(crate) fn node_of(&self, pod: &PodObject) -> Option<&NodeObject> {
+    pub(crate) fn node_of_pod(&self, pod: &PodObject) -> Option<&NodeObject> {
         self.nodes.get(&pod.worker?)
     }
 }

@@ -124,7 +124,8 @@ impl Member {
             MemberFault::Crash => return self.crash(false, out),
             MemberFault::Tear => return self.crash(true, out),
             MemberFault::TimeOut => {
-                return self.with_server(out, |server, _| server.node.campaign());
+                return self
+                    .with_server_then_process_ready(out, |server, _| server.node.campaign());
             }
             MemberFault::Damage(offset_from_end) => {
                 return self.corrupt_wal_record(offset_from_end);

@@ -71,7 +71,9 @@ impl Member {
                 out.emit(|| TraceEventKind::delivered(id, &flight));
                 self.handle_packet(flight.from, &flight.payload, out);
             }
-            Some(InboxItem::SyncCompletion(completion)) => self.complete_write(completion, out),
+            Some(InboxItem::SyncCompletion(completion)) => {
+                self.handle_durable_write(completion, out)
+            }
             Some(InboxItem::Timer(timer)) => self.fire_timer(timer, out),
             None => {}
         }

@@ -141,7 +141,7 @@ impl Member {
     /// Starts a graceful shutdown. Before the process exits, it completes its disk writes and, if it is the leader,
     /// transfers leadership.
     pub(crate) fn stop_gracefully(&mut self, out: &mut Effects) {
-        self.with_server(out, |server, out| server.begin_shutdown(out));
+        self.with_server_then_process_ready(out, |server, out| server.begin_shutdown(out));
     }
 
     /// Completes a graceful shutdown once all writes are durable and no leadership transfer is in progress.

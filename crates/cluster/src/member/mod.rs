@@ -231,12 +231,12 @@ impl Member {
 
     /// Advances the process's clock to the current time, firing any Raft timeout or lease expiry check that is due.
     pub(super) fn advance_timers(&mut self, out: &mut Effects) {
-        self.with_server(out, |_, _| ());
+        self.with_server_then_process_ready(out, |_, _| ());
     }
 
     /// Returns the reason why an incoming message must wait in the inbox, or `None` if the member can handle it
     /// immediately.
-    pub(super) fn wait_reason(&self) -> Option<WaitReason> {
+    pub(super) fn inbox_wait_reason(&self) -> Option<WaitReason> {
         let settings = self.settings();
         if settings.paused {
             Some(WaitReason::Paused)
@@ -249,14 +249,14 @@ impl Member {
 
     /// Handles a packet from a peer or a client. Does nothing if the member is down.
     pub(super) fn handle_packet(&mut self, from: Address, packet: &Packet, out: &mut Effects) {
-        self.with_server(out, |server, out| match packet {
+        self.with_server_then_process_ready(out, |server, out| match packet {
             Packet::Raft(envelope) if server.membership().was_removed(envelope.from) => {
                 server.notify_removed_member(from, out);
             }
             Packet::Raft(envelope) => match envelope.message {
                 Message::Propose { .. } => server
                     .node
-                    .step(server.filter_forwarded_proposals(envelope.clone())),
+                    .step(server.filter_forwarded_conf_changes(envelope.clone())),
                 _ => match server.detect_lost_log(envelope) {
                     Some(reason) => out.defer(Effect::ExitWithError(reason)),
                     None => server.node.step(envelope),
@@ -296,13 +296,13 @@ impl Member {
     }
 
     /// Handles an expired timer that this member set, or queues it if the process is paused or busy.
-    pub(super) fn handle_timer(&mut self, timer: MemberTimer, out: &mut Effects) {
+    pub(super) fn fire_or_enqueue_timer(&mut self, timer: MemberTimer, out: &mut Effects) {
         match timer {
             // The disk keeps working while the process is paused or slow.
             MemberTimer::DiskSynced => self.handle_disk_sync(out),
             MemberTimer::HandleNextInboxItem => self.process_next_inbox_item(out),
             _ => {
-                if self.wait_reason().is_some() {
+                if self.inbox_wait_reason().is_some() {
                     self.enqueue(InboxItem::Timer(timer), out);
                 } else {
                     self.fire_timer(timer, out);
@@ -312,15 +312,17 @@ impl Member {
     }
 
     fn fire_timer(&mut self, timer: MemberTimer, out: &mut Effects) {
-        self.with_server(out, |server, out| match timer {
+        self.with_server_then_process_ready(out, |server, out| match timer {
             MemberTimer::RequestTimedOut(operation) => server.handle_call_timeout(operation, out),
-            MemberTimer::RetryReadIndex(operation) => server.retry_call(operation, out),
+            MemberTimer::RetryReadIndex(operation) => {
+                server.retry_read_or_forwarded_call(operation, out)
+            }
             MemberTimer::NoLeaderTimeout(since) => server.cancel_leaderless_watches(since, out),
             MemberTimer::AdvanceElectionTicks(checks_left) => {
                 server.maybe_advance_election_ticks(checks_left, out)
             }
             MemberTimer::RetryPublish => server.maybe_publish_attributes(out),
-            MemberTimer::ExitAfterRemoval => server.try_exit_after_removal(out),
+            MemberTimer::ExitAfterRemoval => server.exit_or_await_removal_notice(out),
             MemberTimer::ShutdownTimeout => out.defer(Effect::Shutdown),
             MemberTimer::DiskSynced | MemberTimer::HandleNextInboxItem => {}
         });
@@ -329,7 +331,7 @@ impl Member {
     /// Cancels a call that its client has abandoned. If the call hasn't been proposed yet, it never will be.
     pub(super) fn cancel_call(&mut self, operation: OperationId) {
         if let Some(server) = &mut self.server {
-            server.cancel_call(operation);
+            server.cancel_call_if_awaiting_leader(operation);
         }
     }
 
@@ -343,15 +345,15 @@ impl Member {
             entries: index_range(&record.entries),
         });
         record.apply_to(&mut self.persistent_state);
-        if let Some(superseded) = record.superseded_index() {
+        if let Some(superseded) = record.last_compacted_index() {
             self.disk
                 .purge(|record| record.has_entries_after(superseded));
         }
         self.schedule_sync_timer(out);
-        if self.wait_reason().is_some() {
+        if self.inbox_wait_reason().is_some() {
             self.enqueue(InboxItem::SyncCompletion(completion), out);
         } else {
-            self.complete_write(completion, out);
+            self.handle_durable_write(completion, out);
         }
     }
 
@@ -363,9 +365,9 @@ impl Member {
     }
 
     /// Sends the messages that were waiting for a write to become durable, and reports the write to the Raft node.
-    fn complete_write(&mut self, completion: SyncCompletion, out: &mut Effects) {
+    fn handle_durable_write(&mut self, completion: SyncCompletion, out: &mut Effects) {
         send_all(completion.after_sync.into_iter(), out);
-        self.with_server(out, |server, out| {
+        self.with_server_then_process_ready(out, |server, out| {
             server.node.report_persisted(completion.done);
             server.flush_removal_notices(out);
         });
@@ -373,11 +375,15 @@ impl Member {
 
     /// Advances the process's clock, runs `action` on the server, and then processes the Raft node's output. Does
     /// nothing if the member is down.
-    fn with_server(&mut self, out: &mut Effects, action: impl FnOnce(&mut Server, &mut Effects)) {
+    fn with_server_then_process_ready(
+        &mut self,
+        out: &mut Effects,
+        action: impl FnOnce(&mut Server, &mut Effects),
+    ) {
         let Some(server) = &mut self.server else {
             return;
         };
-        server.advance_clock(self.clock.read(out.now));
+        server.advance_clock_and_tick(self.clock.read(out.now));
         action(server, out);
         self.process_ready(out);
         self.maybe_finish_shutdown(out);
@@ -397,7 +403,7 @@ impl Member {
             server.apply_ready(ready, out);
             // Step 1: send the messages.
             send_all(ready.messages.drain(..), out);
-            // Step 2: start the disk write. `complete_write` finishes this step once the write is durable.
+            // Step 2: start the disk write. `handle_durable_write` finishes this step once the write is durable.
             if ready.write.is_some() {
                 self.write_to_disk(out);
             }

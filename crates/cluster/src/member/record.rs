@@ -65,7 +65,7 @@ impl WalRecord {
     /// that index.
     ///
     /// Returns `None` if the record contains neither a snapshot nor a log compaction.
-    pub(super) fn superseded_index(&self) -> Option<Index> {
+    pub(super) fn last_compacted_index(&self) -> Option<Index> {
         match (&self.snapshot, &self.compaction) {
             (_, Some(compaction)) => Some(compaction.prev_index),
             (Some(snapshot), None) => Some(snapshot.index),
@@ -163,7 +163,7 @@ mod tests {
                 expected.apply_write(&write);
                 let (record, completion) = WalRecord::from_write(write, node_hard_state);
                 disk.write(SimTime(0), record, completion);
-                let superseded = disk.sync(SimTime(0)).unwrap().0.superseded_index();
+                let superseded = disk.sync(SimTime(0)).unwrap().0.last_compacted_index();
                 if let Some(index) = superseded {
                     disk.purge(|record: &WalRecord| record.has_entries_after(index));
                 }

@@ -73,13 +73,13 @@ impl World {
             other => match other.fault() {
                 Some(Fault::Member(id, MemberFault::Join)) => self.start_added_member(id),
                 Some(Fault::Member(id, MemberFault::Restart)) => self.restart_member(id),
-                Some(Fault::Member(id, MemberFault::Stop)) => self.stop_member(id),
+                Some(Fault::Member(id, MemberFault::Stop)) => self.begin_graceful_shutdown(id),
                 Some(Fault::Member(id, kind)) => {
                     self.with_member(id, |member, out| member.apply_fault(kind, fault, out));
                 }
                 Some(Fault::Links(links, kind)) => {
                     if kind == LinkFault::Mend {
-                        self.last_healed_at = self.environment.now;
+                        self.peer_connections_reopened_at = self.environment.now;
                     }
                     self.change_links(&links, kind.into(), fault);
                 }
@@ -94,7 +94,7 @@ impl World {
     /// as the host number.
     fn start_added_member(&mut self, id: NodeId) {
         let machine = self.machine_for_added_member(id).unwrap_or(id);
-        let name = self.added_member_name(id);
+        let name = self.choose_added_member_name(id);
         self.ensure_member(id, machine);
         self.with_member(id, |member, _| member.name = name.into());
         self.start_member(id);
@@ -114,7 +114,7 @@ impl World {
 
     /// Returns the name for a newly added member: the name given to `member add` if it is known and unused, or
     /// otherwise a default name.
-    fn added_member_name(&self, id: NodeId) -> String {
+    fn choose_added_member_name(&self, id: NodeId) -> String {
         let url = self.added_member_peer_url(id);
         let known = url.and_then(|url| self.added_member_names.get(url));
         let default = || default_name(self.machine_for_added_member(id).unwrap_or(id));
@@ -150,7 +150,9 @@ impl World {
     pub fn unstarted_members(&self) -> Vec<(NodeId, String)> {
         let added = self.membership().into_iter().map(|(id, _)| id);
         let added = added.filter(|id| self.member(*id).is_none());
-        added.map(|id| (id, self.added_member_name(id))).collect()
+        added
+            .map(|id| (id, self.choose_added_member_name(id)))
+            .collect()
     }
 
     /// Returns the cluster membership according to the running member with the highest applied index. Empty if no
@@ -179,7 +181,7 @@ impl World {
     /// Cuts the links between members in different groups, and restores all other links between members.
     fn partition(&mut self, groups: &[Vec<NodeId>], fault: Option<FaultId>) {
         let side = |id: NodeId| groups.iter().position(|group| group.contains(&id));
-        for (from, to) in self.member_links() {
+        for (from, to) in self.links_between_members() {
             let ends = (Address::Member(from), Address::Member(to));
             let network = &mut self.environment.network;
             network.change_link(ends, LinkChange::Cut(false), None);
@@ -205,7 +207,7 @@ impl World {
     /// Calls `changes` for every network link, and applies the result to that link. Unlike a temporary fault, these
     /// changes aren't undone later.
     fn change_all_links(&mut self, changes: impl Fn(&Link) -> Vec<LinkChange>) {
-        self.last_healed_at = self.environment.now;
+        self.peer_connections_reopened_at = self.environment.now;
         let links = self.environment.network.links();
         let all: Vec<_> = links.map(|(ends, link)| (ends, changes(link))).collect();
         for (ends, changes) in all {
@@ -217,7 +219,7 @@ impl World {
     }
 
     /// Returns the `(sender, receiver)` pairs of all links between members.
-    pub(super) fn member_links(&self) -> Vec<(NodeId, NodeId)> {
+    pub(super) fn links_between_members(&self) -> Vec<(NodeId, NodeId)> {
         let ids = || self.members.ids();
         let pairs = ids().flat_map(|from| ids().map(move |to| (from, to)));
         pairs.filter(|(from, to)| from != to).collect()
@@ -228,7 +230,7 @@ impl World {
         if let Links::List(list) = links {
             return list.clone();
         }
-        let all = self.member_links().into_iter();
+        let all = self.links_between_members().into_iter();
         let selected = all.filter(|(from, to)| links.contains(*from, *to));
         selected
             .map(|(from, to)| (from.into(), to.into()))
@@ -251,7 +253,7 @@ fn link_reset_changes(defaults: LinkOptions) -> Vec<LinkChange> {
 }
 
 /// The flags of `etcdctl member add` that take no value.
-const BOOLEAN_FLAGS: [&str; 8] = [
+const MEMBER_ADD_BOOLEAN_FLAGS: [&str; 8] = [
     "--",
     "--debug",
     "--help",
@@ -272,7 +274,7 @@ fn parse_member_add_name(command_line: &str) -> Option<String> {
             break word.trim_matches(['"', '\'']);
         }
         let is_long = word.starts_with("--") && !word.contains('=');
-        if is_long && !BOOLEAN_FLAGS.contains(&word) || ["-d", "-w"].contains(&word) {
+        if is_long && !MEMBER_ADD_BOOLEAN_FLAGS.contains(&word) || ["-d", "-w"].contains(&word) {
             words.next();
         }
     };

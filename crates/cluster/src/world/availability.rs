@@ -30,7 +30,7 @@ impl World {
         let mut servers = self.members().filter_map(Member::server);
         self.messages_in_flight()
             .any(|(_, flight)| flight.payload.carries_request(write))
-            || servers.any(|server| server.has_unsent_write(write))
+            || servers.any(|server| server.has_unsent_client_write(write))
     }
 
     /// Returns whether `member` could serve a linearizable read: it can reach its leader, and that leader can reach a
@@ -60,7 +60,7 @@ impl World {
             // write, and the other members elect a new leader.
             && !(leader.settings().stalled && node.awaits_disk())
             && self.can_reach_quorum(node)
-            && self.is_reachable_by_clients(leader.id())
+            && self.can_any_client_reach_leader(leader.id())
     }
 
     /// Returns whether `leader` can exchange messages with a quorum of voters that are able to persist entries. A joint
@@ -73,7 +73,7 @@ impl World {
                     && !member.settings().stalled
                     && term.is_some_and(|term| term <= leader.term())
                     && self.can_communicate(leader.id().into(), member.id().into())
-                    && self.has_tls_trust(leader.id(), member.id())
+                    && self.tls_allows_traffic(leader.id(), member.id())
             })
         };
         let conf = leader.conf();
@@ -84,7 +84,7 @@ impl World {
     }
 
     /// Returns whether any client can reach `leader`, either directly or through a member that forwards proposals.
-    fn is_reachable_by_clients(&self, leader: NodeId) -> bool {
+    fn can_any_client_reach_leader(&self, leader: NodeId) -> bool {
         let has_client_link = |member: NodeId| {
             let clients = (0..ClientId::COUNT).map(ClientId);
             let mut clients = clients.map(Address::Client);

@@ -37,16 +37,16 @@ impl World {
         if from == to {
             return self.has_expired_certificates(self.members[to].machine());
         }
-        !self.has_tls_trust(from, to)
+        !self.tls_allows_traffic(from, to)
     }
 
     /// Returns whether TLS allows two members to communicate: either both have valid certificates, or their connection
     /// predates the expiry.
-    pub fn has_tls_trust(&self, a: NodeId, b: NodeId) -> bool {
+    pub fn tls_allows_traffic(&self, a: NodeId, b: NodeId) -> bool {
         let ends = [a, b].map(|id| self.members.get(id));
         let ends = ends.iter().flatten();
         let since = ends.clone().filter_map(|member| member.running_since());
-        let since = since.fold(self.last_healed_at, SimTime::max);
+        let since = since.fold(self.peer_connections_reopened_at, SimTime::max);
         let mut expired = ends.filter_map(|member| self.certs_expired_at.get(&member.machine()));
         !expired.any(|at| since >= *at)
     }
@@ -56,7 +56,7 @@ impl World {
         let next = self.environment.network.next_id();
         self.first_message_after_exit.insert(member, next);
         let connected =
-            |(_, process): &(&ProcessId, &ClientProgram)| process.is_connected_to(member);
+            |(_, process): &(&ProcessId, &ClientProgram)| process.is_connected_or_dialing(member);
         let connected: Vec<(ProcessId, ClientId)> = self
             .processes
             .iter()
@@ -72,7 +72,7 @@ impl World {
     /// Responds with a connection error to a client packet that reached a member that is down.
     pub(super) fn refuse_connection(&mut self, member: NodeId, client: ClientId, packet: &Packet) {
         if let Packet::Request { operation, .. } = packet
-            && self.reject_request(member, client, *operation)
+            && self.respond_with_connection_error(member, client, *operation)
         {
             return;
         }
@@ -90,7 +90,12 @@ impl World {
 
     /// Responds with a connection error to an [`Action::Request`](crate::Action::Request) or a workload's request that
     /// reached a member that is down. Returns whether an error was sent.
-    fn reject_request(&mut self, member: NodeId, client: ClientId, operation: OperationId) -> bool {
+    fn respond_with_connection_error(
+        &mut self,
+        member: NodeId,
+        client: ClientId,
+        operation: OperationId,
+    ) -> bool {
         if self.pending_operations.get(&operation).is_none()
             || !self.sees_connection_errors(client, operation)
         {

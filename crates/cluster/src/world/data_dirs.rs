@@ -123,7 +123,7 @@ impl World {
                 } else {
                     self.certs_expired_at.remove(&machine);
                     // Members retry the connections that the expired certificate had prevented.
-                    self.last_healed_at = self.environment.now;
+                    self.peer_connections_reopened_at = self.environment.now;
                 }
             }
             DataChange::Restore(restore) => {
@@ -238,7 +238,7 @@ impl World {
         cluster.check_has_member(&launch.name)?;
         if launch.existing {
             cluster.has_no_duplicates()?;
-            return self.join_existing_cluster(machine, launch, &cluster);
+            return self.create_data_dir_for_join(machine, launch, &cluster);
         }
         cluster.check_advertised_urls(&launch.name, &launch.peer_urls)?;
         cluster.has_no_duplicates()?;
@@ -261,7 +261,7 @@ impl World {
     }
 
     /// Creates the data directory for a member that joins a running cluster after `member add`.
-    fn join_existing_cluster(
+    fn create_data_dir_for_join(
         &self,
         machine: NodeId,
         launch: &Launch,
@@ -273,7 +273,7 @@ impl World {
         let invalid = |reason: &str| {
             format!(
                 "error validating peerURLs {}: {reason}",
-                format_cluster(peer, membership)
+                format_membership_for_log(peer, membership)
             )
         };
         if membership.members().count() != cluster.len() {
@@ -479,7 +479,7 @@ impl World {
     }
 
     /// Begins a graceful shutdown of a member (SIGTERM).
-    pub(super) fn stop_member(&mut self, id: NodeId) {
+    pub(super) fn begin_graceful_shutdown(&mut self, id: NodeId) {
         self.update_active_peers(id);
         self.with_member(id, |member, out| member.stop_gracefully(out));
     }
@@ -516,7 +516,7 @@ impl BootstrapCluster {
 }
 
 /// Formats a cluster's membership as etcd does in its log messages.
-fn format_cluster(peer: &Member, membership: &ClusterMembership) -> String {
+fn format_membership_for_log(peer: &Member, membership: &ClusterMembership) -> String {
     let members = membership.members().map(|(_, info)| {
         format!(
             "&{{ID:{:x} RaftAttributes:{{PeerURLs:[{}] IsLearner:{}}} Attributes:{{Name:{} ClientURLs:[{}]}}}}",

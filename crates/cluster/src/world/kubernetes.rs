@@ -6,7 +6,8 @@ use crate::action_error::ActionError;
 use crate::client::ClientId;
 use crate::client_runtime::{ComponentRole, ControllerManager, KubeComponent, Kubelet};
 use crate::kubernetes::{
-    API_SERVER_ENDPOINT, KubernetesStatus, MAX_PODS, MAX_WORKERS, Objects, Pod, Timings, Worker,
+    API_SERVER_PLACEHOLDER_ENDPOINT, KubernetesStatus, MAX_PODS, MAX_WORKERS, Objects, Pod,
+    Timings, Worker,
 };
 use crate::member::Member;
 use crate::program::Program;
@@ -38,7 +39,7 @@ struct BackendHealth {
     /// Whether the member is a running voter that isn't paused and has no expired certificates.
     accepts_connections: bool,
     /// Whether the member could serve a linearizable read.
-    has_quorum: bool,
+    can_serve_linearizable_read: bool,
 }
 
 impl World {
@@ -56,7 +57,7 @@ impl World {
         };
         let crashed = state.crashed_workers.iter();
         let crashed = crashed.filter_map(|(client, _)| client.worker_number());
-        let known = self.latest_worker_objects(state);
+        let known = self.newest_objects_across_workers(state);
         let workers =
             (1..=state.worker_count).map(|number| self.worker_status(state, number, known));
         Some(KubernetesStatus {
@@ -76,7 +77,7 @@ impl World {
     }
 
     /// Returns the most recent view of the Kubernetes objects that any worker node has read.
-    fn latest_worker_objects<'a>(&'a self, state: &'a KubernetesState) -> &'a Objects {
+    fn newest_objects_across_workers<'a>(&'a self, state: &'a KubernetesState) -> &'a Objects {
         let kubelets =
             (1..=state.worker_count).filter_map(|it| self.kube_component(ClientId::worker(it)));
         let known = kubelets.map(|kubelet| &kubelet.object_cache);
@@ -95,7 +96,7 @@ impl World {
             });
         let has_address = |pod: &u64| known.addresses.contains(pod);
         // A running node may not have seen a newly assigned Pod yet, so list such a Pod only if it receives traffic.
-        let assigned = known.pods_of(number);
+        let assigned = known.pods_on_worker(number);
         let assigned = assigned.filter(|pod| running.is_none() || has_address(pod));
         let local = running.into_iter().flat_map(|running| running.keys());
         let all: BTreeSet<u64> = local.copied().chain(assigned).collect_by_insert();
@@ -132,7 +133,7 @@ impl World {
             BackendHealth {
                 is_voter,
                 accepts_connections: is_voter && serves,
-                has_quorum: self.can_serve_linearizable_read(member),
+                can_serve_linearizable_read: self.can_serve_linearizable_read(member),
             }
         };
         let mut candidates: Vec<_> = self
@@ -152,7 +153,10 @@ impl World {
     }
 
     /// Checks that the Kubernetes demo is running and includes `client`.
-    pub(super) fn check_kubernetes_client(&self, client: ClientId) -> Result<(), ActionError> {
+    pub(super) fn check_kubernetes_client_exists(
+        &self,
+        client: ClientId,
+    ) -> Result<(), ActionError> {
         let state = self.kubernetes.as_ref().ok_or(ActionError::NoShop)?;
         let exists = client
             .worker_number()
@@ -168,7 +172,7 @@ impl World {
     ) -> Result<(), ActionError> {
         let is_worker = client.worker_number().is_some();
         require(is_worker, ActionError::NoWorker(client))?;
-        self.check_kubernetes_client(client)?;
+        self.check_kubernetes_client_exists(client)?;
         let is_running = self.kube_component(client).is_some();
         if expect_running {
             require(is_running, ActionError::WorkerIsDown(client))
@@ -213,7 +217,7 @@ impl World {
             self.now().after(first_delay_us),
         );
         let program = Program {
-            endpoints: vec![API_SERVER_ENDPOINT.to_owned()],
+            endpoints: vec![API_SERVER_PLACEHOLDER_ENDPOINT.to_owned()],
             ..Program::default()
         };
         let id = self.add_process(client, program);
@@ -232,7 +236,7 @@ impl World {
         else {
             return;
         };
-        let known = self.latest_worker_objects(state).clone();
+        let known = self.newest_objects_across_workers(state).clone();
         if let Some(state) = &mut self.kubernetes {
             state.last_known_objects = known;
             state.crashed_workers.insert(client, fault);

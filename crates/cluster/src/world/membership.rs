@@ -8,7 +8,7 @@ impl World {
     /// Returns the cluster's Raft configuration according to the leader. Without a leader, uses the running member with
     /// the highest applied index. If no member is running, uses the disk with the highest commit index.
     pub fn conf_state(&self) -> ConfState {
-        match self.most_up_to_date_member() {
+        match self.leader_or_most_applied_member() {
             Some((_, server)) => server.node().conf().clone(),
             None => {
                 let disks = self.members().map(Member::persistent_state);
@@ -75,7 +75,7 @@ impl World {
     }
 
     /// Returns the leader or, if there is none, the running member with the highest applied index.
-    fn most_up_to_date_member(&self) -> Option<(&Member, &Server)> {
+    fn leader_or_most_applied_member(&self) -> Option<(&Member, &Server)> {
         let applied = |member: &&Member| Some(member.server()?.node().applied_index());
         let best = self
             .leader()
@@ -89,7 +89,7 @@ impl World {
         let conf = self.conf_state();
         // Members of other clusters aren't in this configuration either, but they weren't removed from it.
         let cluster = self
-            .most_up_to_date_member()
+            .leader_or_most_applied_member()
             .map(|(member, _)| member.data_dir_owner().cluster);
         let is_in_cluster =
             |member: &&Member| cluster.is_none_or(|id| id == member.data_dir_owner().cluster);

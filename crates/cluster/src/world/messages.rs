@@ -20,7 +20,7 @@ impl World {
             .network
             .handle_arrival(self.environment.now, id);
         if verdict == Some(LinkVerdict::Held) {
-            return self.emit_message_held(id, WaitReason::LinkHeld);
+            return self.emit_message_waiting_by_id(id, WaitReason::LinkHeld);
         }
         let (Some(verdict), Some(flight)) = (verdict, self.environment.network.take(id)) else {
             return;
@@ -30,7 +30,7 @@ impl World {
             (LinkVerdict::Lost, _) => LossReason::Chance,
             (_, Address::Member(member))
                 if self.members[member].server().is_none()
-                    || self.is_for_exited_process(id, flight.from, member) =>
+                    || self.is_for_exited_member_process(id, flight.from, member) =>
             {
                 LossReason::ReceiverCrashed
             }
@@ -61,7 +61,7 @@ impl World {
 
     /// Returns whether a peer message was sent to an earlier process of member `to` that has since exited. Such a
     /// message must not reach the new process, which may have different data, for example after a restore.
-    fn is_for_exited_process(&self, id: FlightId, from: Address, to: NodeId) -> bool {
+    fn is_for_exited_member_process(&self, id: FlightId, from: Address, to: NodeId) -> bool {
         let is_older = |first: &FlightId| id < *first;
         matches!(from, Address::Member(_))
             && self.options.behaviour().connections_end_with_process()
@@ -79,7 +79,7 @@ impl World {
         }
     }
 
-    fn emit_message_held(&mut self, id: FlightId, reason: WaitReason) {
+    fn emit_message_waiting_by_id(&mut self, id: FlightId, reason: WaitReason) {
         if let Some(flight) = self.environment.network.flight(id).cloned() {
             self.emit_message_waiting(id, &flight, reason);
         }
@@ -108,7 +108,7 @@ impl World {
         }
         let (from, to) = (flight.from, flight.to);
         if let Address::Member(member) = to
-            && let Some(reason) = self.members[member].wait_reason()
+            && let Some(reason) = self.members[member].inbox_wait_reason()
         {
             self.emit_message_waiting(id, &flight, reason);
             return self.with_member(member, |member, out| {
@@ -163,7 +163,9 @@ impl World {
                 .unwrap_or(running);
             Some((
                 other.id(),
-                running.max(local_since).max(self.last_healed_at),
+                running
+                    .max(local_since)
+                    .max(self.peer_connections_reopened_at),
             ))
         };
         let peers = self.members.iter().filter(connected).filter_map(since);
@@ -263,7 +265,7 @@ impl World {
             MessageFault::Hold => {
                 self.environment.network.hold(self.environment.now, id);
                 self.environment.cancel_arrival(id);
-                self.emit_message_held(id, WaitReason::Hand);
+                self.emit_message_waiting_by_id(id, WaitReason::Hand);
             }
             MessageFault::Release => self.release_message(id),
             MessageFault::Duplicate => self.duplicate_message(id),

@@ -6,7 +6,6 @@
 
 mod actions;
 mod availability;
-mod check;
 mod client_signals;
 mod connections;
 mod data_dirs;
@@ -14,6 +13,7 @@ mod kubernetes;
 mod members;
 mod membership;
 mod messages;
+mod preconditions;
 mod processes;
 mod retry;
 mod timed_actions;
@@ -65,7 +65,7 @@ pub struct World {
     paused_clients: SmallMap<ClientId, PausedClient>,
     /// The last time that any link was restored or any certificate was renewed. The simulation doesn't track individual
     /// connections between members, so it treats all of them as reopened at this time.
-    last_healed_at: SimTime,
+    peer_connections_reopened_at: SimTime,
     /// The temporary faults and scheduled actions that are still pending.
     timed_actions: SmallMap<FaultId, TimedAction>,
     timed_action_count: u64,
@@ -97,7 +97,7 @@ impl Clone for World {
             workloads: self.workloads.clone(),
             workload_count: self.workload_count,
             paused_clients: self.paused_clients.clone(),
-            last_healed_at: self.last_healed_at,
+            peer_connections_reopened_at: self.peer_connections_reopened_at,
             timed_actions: self.timed_actions.clone(),
             timed_action_count: self.timed_action_count,
             detached_data_dirs: self.detached_data_dirs.clone(),
@@ -126,7 +126,7 @@ impl World {
             workloads: SmallMap::default(),
             workload_count: 0,
             paused_clients: SmallMap::default(),
-            last_healed_at: SimTime::ZERO,
+            peer_connections_reopened_at: SimTime::ZERO,
             timed_actions: SmallMap::default(),
             timed_action_count: 0,
             detached_data_dirs: SmallMap::default(),
@@ -313,7 +313,7 @@ impl World {
                     if matches!(timer, MemberTimer::AdvanceElectionTicks(_)) {
                         self.update_active_peers(id);
                     }
-                    self.with_member(id, |member, out| member.handle_timer(timer, out));
+                    self.with_member(id, |member, out| member.fire_or_enqueue_timer(timer, out));
                 }
             }
             ScheduledEvent::ClientTimeout(operation) => {
@@ -381,7 +381,7 @@ impl World {
 
     /// Advances simulated time to `time` without handling any events. Returns `false` and changes nothing if an event
     /// is due before `time`, or if `time` is in the past.
-    pub fn wait_until(&mut self, time: SimTime) -> bool {
+    pub fn advance_to_if_idle(&mut self, time: SimTime) -> bool {
         let possible =
             time >= self.environment.now && self.next_time().is_none_or(|next| time <= next);
         if possible {
@@ -448,13 +448,13 @@ impl World {
             return;
         };
         self.retries.remove(&operation);
-        self.record_workload_outcome(&ended, &outcome);
+        self.pass_outcome_to_generator(&ended, &outcome);
         self.emit(TraceEventKind::Returned {
             operation,
             client: ended.client,
             outcome: outcome.clone(),
         });
-        self.maybe_retry_workload_request(&ended, &outcome);
+        self.finish_or_retry_workload_request(&ended, &outcome);
     }
 
     /// Starts a member's process from the state on its disk.
@@ -479,7 +479,7 @@ impl World {
     /// reschedules the member's Raft timer.
     fn flush_member_effects(&mut self, id: NodeId) {
         if let Some(deferred) = self.environment.take_deferred_effects() {
-            self.execute_effects(id, deferred);
+            self.execute_deferred_effects(id, deferred);
         }
         let queue = &mut self.environment.queue;
         self.members
@@ -488,7 +488,7 @@ impl World {
 
     /// Executes the side effects that a member deferred while it handled an event: its process exit, and any side
     /// effects after the exit.
-    fn execute_effects(&mut self, id: NodeId, effects: Vec<Effect>) {
+    fn execute_deferred_effects(&mut self, id: NodeId, effects: Vec<Effect>) {
         for effect in effects {
             match effect {
                 Effect::Emit(kind) => {

@@ -86,7 +86,7 @@ impl World {
                 });
             }
             Packet::Closed { run: process } => self.with_process(*process, |process, out| {
-                process.handle_connection_closed(out, from)
+                process.handle_connection_refused_or_closed(out, from)
             }),
             Packet::Response { operation, result } => {
                 if let Some(id) = self.process_for_operation(*operation) {

@@ -7,7 +7,7 @@
 use super::World;
 use crate::client::{ClientError, Operation, OperationId};
 use crate::environment::ScheduledEvent;
-use crate::retry::{Attempt, AttemptCounter, DialFailures, is_safe_retry};
+use crate::retry::{AttemptCounter, DialFailures, LatestAttempt, is_safe_retry};
 use quorum_sim::SimTime;
 
 /// The retry state of an [`Action::Request`](crate::Action::Request) that has failed at least once.
@@ -33,20 +33,20 @@ impl World {
     /// Returns `None` for a first attempt. Only the latest attempt of an unfinished request is tracked, so this also
     /// returns `None` once the request has finished or been retried again.
     pub fn previous_attempt(&self, operation: &Operation) -> Option<OperationId> {
-        self.find_attempt(operation)?.previous
+        self.find_as_latest_attempt(operation)?.previous
     }
 
     /// Returns whether `operation` has failed and its client is waiting to retry the request. The retry will be a new
     /// [`Operation`].
     pub fn awaits_retry(&self, operation: &Operation) -> bool {
-        operation.returned.is_some() && self.find_attempt(operation).is_some()
+        operation.returned.is_some() && self.find_as_latest_attempt(operation).is_some()
     }
 
-    fn find_attempt(&self, operation: &Operation) -> Option<Attempt> {
+    fn find_as_latest_attempt(&self, operation: &Operation) -> Option<LatestAttempt> {
         let of_program = || {
             self.processes
                 .values()
-                .find_map(|process| process.find_attempt(operation.id))
+                .find_map(|process| process.find_attempt_retry_info(operation.id))
         };
         self.find_workload_attempt(operation.client, operation.id)
             .or_else(of_program)

@@ -190,7 +190,7 @@ impl World {
             Action::Signal { client, .. } => self.signal_client(*client, Signal::Continue, None),
             _ => {
                 if self.environment.network.remove_fault(id) {
-                    self.last_healed_at = self.environment.now;
+                    self.peer_connections_reopened_at = self.environment.now;
                     self.release_held_messages();
                 }
                 for member in self.members.ids().collect::<Vec<_>>() {

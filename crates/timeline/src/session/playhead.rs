@@ -58,7 +58,7 @@ impl Session {
         let next = history.action(history.count_actions_until(position.step));
         let time = next.map_or(position.time, |next| position.time.min(next.time));
         if let Some(rewound) = &mut self.rewound
-            && rewound.state.world.wait_until(time)
+            && rewound.state.world.advance_to_if_idle(time)
             && rewound.state.position() == self.branches.current_history().end()
         {
             self.go_live();

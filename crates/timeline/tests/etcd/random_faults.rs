@@ -74,7 +74,7 @@ impl FaultInjector {
             self.world.step();
             self.check_new_events();
         }
-        self.world.wait_until(until);
+        self.world.advance_to_if_idle(until);
     }
 
     fn random_member(&mut self) -> NodeId {

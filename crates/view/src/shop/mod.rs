@@ -69,7 +69,7 @@ pub fn open(session: &mut Session) -> Result<(), ActionError> {
         workers: 3,
         pods: PODS,
     })?;
-    let is_open = |shop: KubernetesStatus| shop.served_customers() == usize::from(PODS);
+    let is_open = |shop: KubernetesStatus| shop.serving_pods() == usize::from(PODS);
     // With some options it never is.
     let latest = session
         .now()

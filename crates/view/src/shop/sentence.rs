@@ -37,7 +37,7 @@ fn without_etcd(shop: &KubernetesStatus, kubectl_has_failed: bool) -> String {
     ) {
         (_, Some(worker)) => return tell!("shop.nobody-tells", worker = worker),
         (Some(worker), _) => return tell!("shop.nobody-replaces", worker = worker),
-        _ if shop.served_customers() == 0 => key!("shop.closed"),
+        _ if shop.serving_pods() == 0 => key!("shop.closed"),
         _ if kubectl_has_failed => key!("shop.kubectl-gives-up"),
         _ => key!("shop.still-sells"),
     };
@@ -51,7 +51,7 @@ fn with_etcd(shop: &KubernetesStatus) -> String {
         _ if shop.controllers == Controllers::HearNothing => key!("shop.no-answer-yet"),
         (Some(worker), _) => return tell!("shop.waits-for-worker", worker = worker),
         (_, Some(worker)) => return tell!("shop.waits-to-replace", worker = worker),
-        _ if running as u64 != wanted || shop.waiting_customers() > 0 => {
+        _ if running as u64 != wanted || shop.dead_endpoints() > 0 => {
             return tell!("shop.changes", n = running, wanted = wanted);
         }
         _ if wanted == 0 => key!("shop.none-wanted"),

@@ -80,7 +80,7 @@ pub(crate) fn links(world: &World) -> Vec<LinkView> {
     let refuses = |from: Address, to: Address| match (from, to) {
         (Address::Member(from), Address::Member(to)) => {
             let are_there = world.member(from).is_some() && world.member(to).is_some();
-            are_there && !world.has_tls_trust(from, to)
+            are_there && !world.tls_allows_traffic(from, to)
         }
         _ => false,
     };

@@ -22,9 +22,9 @@ pub(crate) struct ControllerManager {
     /// doesn't hold the leader election Lease.
     leader_state: Option<LeaderState>,
     /// Whether etcd rejected the controller manager's last attempt to renew its leader election Lease.
-    lease_rejected: bool,
+    last_lease_renewal_rejected: bool,
     /// Whether the controller manager found something to change when it last compared the actual and desired state.
-    has_pending_change: bool,
+    last_reconcile_found_change: bool,
     /// The etcd revision of the controller manager's last write. It makes no further change until its object cache has
     /// reached this revision, so that it never acts on stale objects.
     last_write_revision: Revision,
@@ -63,8 +63,8 @@ impl ControllerManager {
             initial_deployment: Some(InitialDeployment { workers, pods }),
             last_pod_number: 0,
             leader_state: None,
-            lease_rejected: false,
-            has_pending_change: false,
+            last_lease_renewal_rejected: false,
+            last_reconcile_found_change: false,
             last_write_revision: Revision::default(),
         }
     }
@@ -89,7 +89,7 @@ impl ControllerManager {
         is_rejected: bool,
     ) {
         self.check_lease_expiry(now, timings);
-        self.lease_rejected = is_rejected;
+        self.last_lease_renewal_rejected = is_rejected;
         if !is_rejected {
             let new_state = || LeaderState {
                 started_at: now,
@@ -122,7 +122,7 @@ impl ControllerManager {
         let numbers = objects.pods.range(..1_000_000).map(|(number, _)| *number);
         self.last_pod_number = numbers.fold(self.last_pod_number, u64::max);
         self.initial_deployment = self.initial_deployment.filter(|_| objects.wanted.is_none());
-        let readiness_change = leader.update_node_readiness(objects, now, timings);
+        let readiness_change = leader.next_node_readiness_change(objects, now, timings);
         let change = readiness_change.or_else(|| match self.initial_deployment {
             Some(InitialDeployment { workers, pods }) => {
                 // Wait for the workers to register. Otherwise all pods would be scheduled on the first worker.
@@ -130,11 +130,11 @@ impl ControllerManager {
                     || now.since(leader.started_at) >= timings.silent_us;
                 workers_registered.then(|| Request::put(keys::DEPLOYMENT, pods.to_string()))
             }
-            None => scale_deployment(objects, self.last_pod_number)
-                .or_else(|| leader.evict_pod(objects, now, timings))
-                .or_else(|| update_service_endpoints(objects)),
+            None => next_scaling_or_scheduling_change(objects, self.last_pod_number)
+                .or_else(|| leader.next_pod_eviction(objects, now, timings))
+                .or_else(|| next_service_endpoints_change(objects)),
         });
-        self.has_pending_change = change.is_some();
+        self.last_reconcile_found_change = change.is_some();
         change
     }
 
@@ -146,14 +146,14 @@ impl ControllerManager {
         timings: Timings,
     ) -> Controllers {
         let leader = match &self.leader_state {
-            None if self.lease_rejected => return Controllers::AreRefused,
+            None if self.last_lease_renewal_rejected => return Controllers::AreRefused,
             _ if self.initial_deployment.is_some() => return Controllers::Open,
             None => return Controllers::HearNothing,
-            Some(_) if self.has_pending_change => return Controllers::Act,
+            Some(_) if self.last_reconcile_found_change => return Controllers::Act,
             Some(leader) => leader,
         };
         let wait = |worker: u8| {
-            objects.pods_of(worker).next()?;
+            objects.pods_on_worker(worker).next()?;
             if objects.nodes.get(&worker)?.is_ready() {
                 Some(timings.silent_us)
             } else {
@@ -190,7 +190,7 @@ impl LeaderState {
     }
 
     /// Returns a write that marks a worker `NotReady` if its heartbeats have stopped, or `Ready` if it is sending them.
-    fn update_node_readiness(
+    fn next_node_readiness_change(
         &self,
         objects: &Objects,
         now: SimTime,
@@ -208,10 +208,15 @@ impl LeaderState {
     }
 
     /// Returns a request that deletes one pod from a worker that has been `NotReady` for too long.
-    fn evict_pod(&self, objects: &Objects, now: SimTime, timings: Timings) -> Option<Request> {
+    fn next_pod_eviction(
+        &self,
+        objects: &Objects,
+        now: SimTime,
+        timings: Timings,
+    ) -> Option<Request> {
         let unready = self.not_ready_since.iter();
         let lost = unready.filter(|(_, since)| now.since(**since) >= timings.replaced_us);
-        let number = { lost }.find_map(|(worker, _)| objects.pods_of(*worker).next())?;
+        let number = { lost }.find_map(|(worker, _)| objects.pods_on_worker(*worker).next())?;
         Some(Request::delete(pod_key(number)))
     }
 }
@@ -220,9 +225,9 @@ impl LeaderState {
 ///
 /// If there are too many pods, the write deletes one. Otherwise it assigns a pending or new pod to the ready worker
 /// with the fewest pods. A new pod gets a number above `last_pod_number`.
-fn scale_deployment(objects: &Objects, last_pod_number: u64) -> Option<Request> {
+fn next_scaling_or_scheduling_change(objects: &Objects, last_pod_number: u64) -> Option<Request> {
     let (pods, wanted) = (objects.pods.len() as u64, objects.wanted.unwrap_or(0));
-    let count = |worker: u8| objects.pods_of(worker).count();
+    let count = |worker: u8| objects.pods_on_worker(worker).count();
     if pods > wanted {
         // Delete unavailable pods first, then the newest pod on the worker with the most pods.
         let available = objects.available_pods();
@@ -234,7 +239,7 @@ fn scale_deployment(objects: &Objects, last_pod_number: u64) -> Option<Request> 
     }
     let ready = objects.nodes.iter().filter(|(_, node)| node.is_ready());
     let emptiest = ready.map(|(worker, _)| *worker).min_by_key(|it| count(*it));
-    let has_no_worker = |(_, pod): &(&u64, &PodObject)| objects.node_of(pod).is_none();
+    let has_no_worker = |(_, pod): &(&u64, &PodObject)| objects.node_of_pod(pod).is_none();
     let pending = objects.pods.iter().find(has_no_worker);
     let pending = pending
         .map(|(number, _)| *number)
@@ -246,7 +251,7 @@ fn scale_deployment(objects: &Objects, last_pod_number: u64) -> Option<Request> 
 }
 
 /// Returns a write that sets the Service's endpoints to the available pods, or `None` if the endpoints are up to date.
-fn update_service_endpoints(objects: &Objects) -> Option<Request> {
+fn next_service_endpoints_change(objects: &Objects) -> Option<Request> {
     let available = objects.available_pods();
     (available != objects.addresses).then(|| {
         let names: Vec<String> = available.into_iter().map(pod_name).collect();

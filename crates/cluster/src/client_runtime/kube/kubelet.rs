@@ -31,7 +31,7 @@ impl Kubelet {
         let added = std::mem::replace(&mut self.has_synced, true).then_some(now);
         let since = |number: u64| (number, before.get(&number).copied().unwrap_or(added));
         self.running_pods = objects
-            .pods_of(self.worker_number)
+            .pods_on_worker(self.worker_number)
             .map(since)
             .collect_by_insert();
         self.running_pods

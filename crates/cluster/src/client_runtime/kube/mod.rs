@@ -108,7 +108,7 @@ impl ClientProgram {
             ComponentRole::Controllers(_) => keys::CONTROLLERS_LEASE.to_owned(),
         };
         let call = Call::Store(Request::put(key, component.lease_renewals.to_string()));
-        self.start_rpc(ctx, Step::Kube(KubeStep::RenewLease), call);
+        self.start_rpc_without_deadline(ctx, Step::Kube(KubeStep::RenewLease), call);
     }
 
     /// Aborts all pending RPCs and resets the connections, so that the next RPC may reach a different member.
@@ -155,7 +155,7 @@ impl ClientProgram {
             && !self.is_awaiting_kube_step(KubeStep::WatchObjects)
         {
             let call = Call::Store(prefix_range(keys::REGISTRY_PREFIX));
-            self.start_rpc(ctx, Step::Kube(KubeStep::ListObjects), call);
+            self.start_rpc_without_deadline(ctx, Step::Kube(KubeStep::ListObjects), call);
         }
         // A rejected write is retried on the next tick.
         if !is_rejected {
@@ -191,7 +191,7 @@ impl ClientProgram {
                 request,
                 require_leader: false,
             });
-            self.start_rpc(ctx, Step::Kube(KubeStep::WatchObjects), call);
+            self.start_rpc_without_deadline(ctx, Step::Kube(KubeStep::WatchObjects), call);
         }
     }
 
@@ -238,7 +238,11 @@ impl ClientProgram {
             ComponentRole::Controllers(controllers) => {
                 if let Some(request) = controllers.next_change(objects, ctx.now, component.timings)
                 {
-                    self.start_rpc(ctx, Step::Kube(KubeStep::WriteChange), Call::Store(request));
+                    self.start_rpc_without_deadline(
+                        ctx,
+                        Step::Kube(KubeStep::WriteChange),
+                        Call::Store(request),
+                    );
                 }
             }
         }

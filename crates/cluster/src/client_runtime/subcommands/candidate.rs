@@ -5,7 +5,7 @@
 //! election. The keys form a queue, ordered by create revision, and the oldest key wins. Every other candidate waits
 //! until its *predecessor*, the key just ahead of its own, is deleted.
 
-use super::{Step, response_body, watch_events};
+use super::{Step, store_response_body, watch_events};
 use crate::call::{Call, CallResponse, WatchRequest};
 use crate::client_runtime::ClientProgram;
 use crate::environment::ProgramContext;
@@ -58,7 +58,7 @@ impl ClientProgram {
                 self.create_candidate_key(ctx, lease);
             }
             ContenderStep::CreateKey(key) => {
-                let Some(ResponseBody::Txn(txn)) = response_body(&response) else {
+                let Some(ResponseBody::Txn(txn)) = store_response_body(&response) else {
                     return;
                 };
                 let existing = txn
@@ -75,7 +75,7 @@ impl ClientProgram {
                 ctx.emit(ProgramEvent::Ready);
                 self.find_predecessor(ctx, candidate_key);
             }
-            ContenderStep::FindPredecessor(candidate_key) => match response_body(&response)
+            ContenderStep::FindPredecessor(candidate_key) => match store_response_body(&response)
                 .and_then(first_key_value)
             {
                 Some(predecessor) => {
@@ -90,7 +90,7 @@ impl ClientProgram {
                 None => {
                     let call =
                         Call::Store(Request::Range(single_key_range(candidate_key.key.clone())));
-                    self.start_rpc(
+                    self.start_rpc_without_deadline(
                         ctx,
                         Step::Campaign(ContenderStep::ConfirmOwnership(candidate_key)),
                         call,
@@ -103,7 +103,10 @@ impl ClientProgram {
             }
             ContenderStep::ConfirmOwnership(candidate_key) => match &self.program.job {
                 ClientSubcommand::Lock(lock) => {
-                    if response_body(&response).and_then(first_key_value).is_none() {
+                    if store_response_body(&response)
+                        .and_then(first_key_value)
+                        .is_none()
+                    {
                         return self.exit(ctx, ProgramExit::Failed(ProgramError::SessionExpired));
                     }
                     let (hold, key) = (lock.hold, candidate_key.key.clone());
@@ -112,7 +115,7 @@ impl ClientProgram {
                         key,
                     });
                     if hold {
-                        self.require_lease(ctx);
+                        self.enable_exit_on_lease_expiry(ctx);
                     } else {
                         self.delete_candidate_key(ctx, candidate_key);
                     }
@@ -120,7 +123,7 @@ impl ClientProgram {
                 // As in etcd, a candidate in an election does not check whether its lease has expired.
                 _ => {
                     ctx.emit_response(response);
-                    self.require_lease(ctx);
+                    self.enable_exit_on_lease_expiry(ctx);
                 }
             },
             ContenderStep::DeleteKey => self.exit(ctx, ProgramExit::Done),
@@ -162,7 +165,7 @@ impl ClientProgram {
         });
         let get = RequestOp::Range(single_key_range(key.clone()));
         let call = txn_if_created_at(0, key.clone(), vec![put], vec![get]);
-        self.start_rpc(ctx, Step::Campaign(ContenderStep::CreateKey(key)), call);
+        self.start_rpc_without_deadline(ctx, Step::Campaign(ContenderStep::CreateKey(key)), call);
     }
 
     /// Looks up the key just ahead of `candidate_key` in the queue for the lock or election: the newest key that was
@@ -170,7 +173,7 @@ impl ClientProgram {
     fn find_predecessor(&mut self, ctx: &mut ProgramContext, candidate_key: ContenderKey) {
         let max_create_revision = candidate_key.create_revision as i64 - 1;
         let call = self.oldest_or_newest_key_call(SortOrder::Descend, max_create_revision);
-        self.start_rpc(
+        self.start_rpc_without_deadline(
             ctx,
             Step::Campaign(ContenderStep::FindPredecessor(candidate_key)),
             call,
@@ -200,7 +203,7 @@ impl ClientProgram {
                 )
             }
         };
-        self.start_rpc(ctx, Step::Campaign(ContenderStep::DeleteKey), call);
+        self.start_rpc_without_deadline(ctx, Step::Campaign(ContenderStep::DeleteKey), call);
     }
 
     /// Returns `NAME/`, where `NAME` is the name of the lock or election. The key of every competing client starts with

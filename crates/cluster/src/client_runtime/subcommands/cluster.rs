@@ -1,7 +1,7 @@
 //! The cluster administration subcommands `move-leader`, `member add` and `alarm disarm`.
 
 use super::endpoints::alarm_call;
-use super::{Step, response_body};
+use super::{Step, store_response_body};
 use crate::call::{Call, CallResponse, CallResponseBody};
 use crate::client_runtime::{ClientProgram, RpcTarget};
 use crate::environment::ProgramContext;
@@ -33,7 +33,7 @@ impl ClientProgram {
             return self.exit(ctx, ProgramExit::Done);
         }
         let step = Step::MoveLeader(MoveLeaderStep::FindLeader { to, endpoint_index });
-        self.start_rpc_with_timeout(
+        self.start_rpc_with_command_deadline(
             ctx,
             step,
             Call::Status,
@@ -55,7 +55,7 @@ impl ClientProgram {
                     return self.find_leader_endpoint(ctx, to, endpoint_index + 1);
                 }
                 let step = Step::MoveLeader(MoveLeaderStep::Transfer { from, to });
-                self.start_rpc_with_timeout(
+                self.start_rpc_with_command_deadline(
                     ctx,
                     step,
                     Call::MoveLeader(to),
@@ -74,7 +74,7 @@ impl ClientProgram {
             return self.report_and_exit(ctx, response);
         }
         ctx.emit_response(response);
-        self.start_rpc_with_timeout(
+        self.start_rpc_with_command_deadline(
             ctx,
             Step::FinalResponse,
             Call::MemberList(true),
@@ -101,12 +101,12 @@ impl ClientProgram {
     ) {
         match step {
             DisarmStep::ListAlarms => {
-                let Some(ResponseBody::Alarm(alarms)) = response_body(&response) else {
+                let Some(ResponseBody::Alarm(alarms)) = store_response_body(&response) else {
                     return self.exit(ctx, ProgramExit::Done);
                 };
                 for raised in alarms {
                     let call = alarm_call(AlarmAction::Deactivate, *raised);
-                    self.start_rpc_with_timeout(
+                    self.start_rpc_with_command_deadline(
                         ctx,
                         Step::AlarmDisarm(DisarmStep::DeactivateAlarm),
                         call,

@@ -2,7 +2,7 @@
 //! at a time, and `endpoint health` queries them concurrently.
 
 use super::v2::HEADER_TIMEOUT_US;
-use super::{Step, response_body};
+use super::{Step, store_response_body};
 use crate::call::{Call, CallResponse, CallResponseBody};
 use crate::client::ClientError;
 use crate::client_runtime::{ClientProgram, RpcResult, RpcTarget};
@@ -153,7 +153,8 @@ impl ClientProgram {
 
 /// Converts the result of listing the alarms to etcdctl's health error message. Returns `None` if no alarm is active.
 fn format_alarm_error(result: RpcResult) -> Option<String> {
-    let Some(ResponseBody::Alarm(alarms)) = result.as_ref().ok().and_then(response_body) else {
+    let Some(ResponseBody::Alarm(alarms)) = result.as_ref().ok().and_then(store_response_body)
+    else {
         return Some("Unable to fetch the alarm list".to_owned());
     };
     let names = alarms.iter().map(|alarm| match alarm.alarm {

@@ -1,7 +1,7 @@
 //! Client-side lease renewal, for the lease given to `etcdctl lease keep-alive` and for the lease that `lock` and
 //! `elect` create for themselves (their *session*).
 
-use super::{Step, response_body};
+use super::{Step, store_response_body};
 use crate::call::{Call, CallResponse, CallResponseBody};
 use crate::client_runtime::{ClientProgram, ProcessTimer, RpcResult, RpcTarget};
 use crate::environment::ProgramContext;
@@ -39,7 +39,7 @@ impl ClientProgram {
         ctx: &mut ProgramContext,
         response: &CallResponse,
     ) -> LeaseId {
-        let (id, ttl) = match response_body(response) {
+        let (id, ttl) = match store_response_body(response) {
             Some(ResponseBody::LeaseGrant(lease)) => (lease.id, lease.ttl),
             _ => (LeaseId::NONE, 0),
         };
@@ -113,7 +113,7 @@ impl ClientProgram {
 
     /// Makes the client process exit as soon as its lease expires, or now if it already has. Called once `etcdctl lock`
     /// has acquired its lock or `etcdctl elect` has won.
-    pub(super) fn require_lease(&mut self, ctx: &mut ProgramContext) {
+    pub(super) fn enable_exit_on_lease_expiry(&mut self, ctx: &mut ProgramContext) {
         if let Some(lease) = &mut self.lease {
             lease.exit_on_expiry = true;
         }

@@ -80,19 +80,19 @@ impl ClientProgram {
     pub(super) fn start_subcommand(&mut self, ctx: &mut ProgramContext) {
         let program = self.program.clone();
         match &program.job {
-            ClientSubcommand::Call(call) => self.start_rpc_with_timeout(
+            ClientSubcommand::Call(call) => self.start_rpc_with_command_deadline(
                 ctx,
                 Step::FinalResponse,
                 call.clone(),
                 RpcTarget::AnyEndpoint,
             ),
             ClientSubcommand::Patient(call) => {
-                self.start_rpc(ctx, Step::FinalResponse, call.clone())
+                self.start_rpc_without_deadline(ctx, Step::FinalResponse, call.clone())
             }
             ClientSubcommand::Each(_) => self.query_endpoint(ctx, 0),
             ClientSubcommand::Health => self.start_health_checks(ctx, 0),
             ClientSubcommand::EachMember(_) | ClientSubcommand::HealthOfMembers => {
-                self.start_rpc_with_timeout(
+                self.start_rpc_with_command_deadline(
                     ctx,
                     Step::ListMembers,
                     Call::MemberList(true),
@@ -103,13 +103,13 @@ impl ClientProgram {
             ClientSubcommand::KeepAlive(id) => self.start_keep_alive(ctx, *id, None),
             ClientSubcommand::Lock(Lock { ttl, .. })
             | ClientSubcommand::Elect(Elect { ttl, .. }) => {
-                self.start_rpc(
+                self.start_rpc_without_deadline(
                     ctx,
                     Step::Campaign(ContenderStep::GrantLease),
                     lease_grant_call(*ttl),
                 );
             }
-            ClientSubcommand::Observe(_) => self.start_rpc(
+            ClientSubcommand::Observe(_) => self.start_rpc_without_deadline(
                 ctx,
                 Step::ObserveElection(ObserverStep::GrantLease),
                 lease_grant_call(DEFAULT_SESSION_TTL_S),
@@ -117,9 +117,14 @@ impl ClientProgram {
             ClientSubcommand::MoveLeader(to) => self.find_leader_endpoint(ctx, *to, 0),
             ClientSubcommand::MemberAdd(new) => {
                 let call = Call::MemberAdd(new.clone());
-                self.start_rpc_with_timeout(ctx, Step::MemberAdd, call, RpcTarget::AnyEndpoint);
+                self.start_rpc_with_command_deadline(
+                    ctx,
+                    Step::MemberAdd,
+                    call,
+                    RpcTarget::AnyEndpoint,
+                );
             }
-            ClientSubcommand::Disarm => self.start_rpc_with_timeout(
+            ClientSubcommand::Disarm => self.start_rpc_with_command_deadline(
                 ctx,
                 Step::AlarmDisarm(DisarmStep::ListAlarms),
                 list_alarms_call(),
@@ -127,11 +132,19 @@ impl ClientProgram {
             ),
             ClientSubcommand::UserDetail(user) => {
                 let call = auth_call(AuthRequest::UserGet(user.clone()));
-                self.start_rpc(ctx, Step::UserDetail(UserDetailStep::GetUser), call);
+                self.start_rpc_without_deadline(
+                    ctx,
+                    Step::UserDetail(UserDetailStep::GetUser),
+                    call,
+                );
             }
             ClientSubcommand::AuthEnable => {
                 let call = auth_call(AuthRequest::Enable);
-                self.start_rpc(ctx, Step::AuthEnable(AuthEnableStep::Enable), call);
+                self.start_rpc_without_deadline(
+                    ctx,
+                    Step::AuthEnable(AuthEnableStep::Enable),
+                    call,
+                );
             }
             ClientSubcommand::V2(_) => {
                 self.start_v2_rpc(ctx, 0, V2Step::SyncEndpoints, Call::MemberList(false))
@@ -208,7 +221,7 @@ impl ClientProgram {
 }
 
 /// Returns the body of a key-value store response, or `None` for any other kind of response.
-fn response_body(response: &CallResponse) -> Option<&ResponseBody> {
+fn store_response_body(response: &CallResponse) -> Option<&ResponseBody> {
     response
         .response()
         .map(|store_response| &store_response.body)

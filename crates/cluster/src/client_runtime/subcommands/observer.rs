@@ -2,7 +2,7 @@
 //! built on keys and leases, and are unrelated to Raft elections.
 
 use super::candidate::{first_key_value, single_key_watch};
-use super::{Step, response_body, watch_events};
+use super::{Step, store_response_body, watch_events};
 use crate::call::{CallResponse, CallResponseBody, WatchRequest};
 use crate::client_runtime::ClientProgram;
 use crate::environment::ProgramContext;
@@ -41,8 +41,10 @@ impl ClientProgram {
             }
             ObserverStep::GetLeader { is_first_query } => {
                 let start_revision = response.header.revision + 1;
-                match response_body(response).and_then(first_key_value) {
-                    Some(kv) => self.watch_election_leader(ctx, response, kv, start_revision),
+                match store_response_body(response).and_then(first_key_value) {
+                    Some(kv) => {
+                        self.report_and_watch_election_leader(ctx, response, kv, start_revision)
+                    }
                     None => {
                         let prefix = self.candidate_key_prefix();
                         let request = WatchRequest {
@@ -81,7 +83,12 @@ impl ClientProgram {
                 (ObserverStep::WaitForCandidate, false) => {
                     self.cancel_stream(ctx, index);
                     let start_revision = event.kv.mod_revision.0 + 1;
-                    return self.watch_election_leader(ctx, response, &event.kv, start_revision);
+                    return self.report_and_watch_election_leader(
+                        ctx,
+                        response,
+                        &event.kv,
+                        start_revision,
+                    );
                 }
                 (ObserverStep::WatchLeader, true) => {
                     self.cancel_stream(ctx, index);
@@ -97,7 +104,7 @@ impl ClientProgram {
 
     fn query_election_leader(&mut self, ctx: &mut ProgramContext, is_first_query: bool) {
         let call = self.oldest_or_newest_key_call(SortOrder::Ascend, 0);
-        self.start_rpc(
+        self.start_rpc_without_deadline(
             ctx,
             Step::ObserveElection(ObserverStep::GetLeader { is_first_query }),
             call,
@@ -106,7 +113,7 @@ impl ClientProgram {
 
     /// Outputs `kv`, the key of the client that now leads the `etcdctl elect` election. Then watches that key from
     /// `start_revision` on.
-    fn watch_election_leader(
+    fn report_and_watch_election_leader(
         &mut self,
         ctx: &mut ProgramContext,
         response: &CallResponse,

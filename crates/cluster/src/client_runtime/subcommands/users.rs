@@ -1,6 +1,6 @@
 //! Authentication: logging in with `--user`, and the subcommands `user get --detail` and `auth enable`.
 
-use super::{Step, auth_call, response_body};
+use super::{Step, auth_call, store_response_body};
 use crate::call::{CallResponse, CallResponseBody};
 use crate::client::ClientError;
 use crate::client_runtime::{ClientProgram, RpcResult, RpcTarget, StepResult};
@@ -83,7 +83,7 @@ impl ClientProgram {
         step: UserDetailStep,
         response: CallResponse,
     ) {
-        let mut roles = match (step, response_body(&response)) {
+        let mut roles = match (step, store_response_body(&response)) {
             (UserDetailStep::GetRole(rest), _) => rest,
             (_, Some(ResponseBody::Auth(AuthResponse::Names(roles)))) => roles.clone().into_iter(),
             _ => IntoIter::default(),
@@ -93,7 +93,7 @@ impl ClientProgram {
             return self.exit(ctx, ProgramExit::Done);
         };
         let step = Step::UserDetail(UserDetailStep::GetRole(roles));
-        self.start_rpc(ctx, step, auth_call(AuthRequest::RoleGet(role)));
+        self.start_rpc_without_deadline(ctx, step, auth_call(AuthRequest::RoleGet(role)));
     }
 }
 
@@ -137,7 +137,7 @@ impl ClientProgram {
                 (AuthEnableStep::Enable, AuthRequest::Enable)
             }
         };
-        self.start_rpc(ctx, Step::AuthEnable(next), auth_call(request));
+        self.start_rpc_without_deadline(ctx, Step::AuthEnable(next), auth_call(request));
         Ok(())
     }
 }

@@ -21,7 +21,7 @@ pub(in crate::client_runtime) struct V2Attempt {
     /// The endpoint being tried, as an index into the client's connections.
     connection_index: usize,
     /// The endpoints that have already been tried, each with its failure.
-    failures: Vec<(String, V2Failure)>,
+    failed_endpoints: Vec<(String, V2Failure)>,
 }
 
 /// A step of a v2 API subcommand.
@@ -35,10 +35,10 @@ pub(in crate::client_runtime) enum V2Step {
     ///
     /// `first_connection` is the index of the first connection to a member's client URL. Lower indexes belong to the
     /// endpoints that the user gave.
-    ListMembersBeforeChange { first_connection: usize },
+    ListMembersBeforeChange { first_discovered_connection: usize },
     /// Waiting for the response to a v2 key request or watch. The client then outputs the response and exits, except
     /// for `watch --forever`, which waits for the next change.
-    Response,
+    KeyOrWatchResponse,
     /// Waiting for the subcommand's last response. The client then outputs that response and exits.
     FinalResponse,
 }
@@ -60,7 +60,7 @@ impl ClientProgram {
         let attempt = V2Attempt {
             step,
             connection_index,
-            failures,
+            failed_endpoints: failures,
         };
         self.send_v2_attempt(ctx, attempt, call);
     }
@@ -69,7 +69,10 @@ impl ClientProgram {
     fn send_v2_attempt(&mut self, ctx: &mut ProgramContext, attempt: V2Attempt, call: Call) {
         let connection_index = attempt.connection_index;
         if connection_index == self.connections.len() {
-            let (at_sync, endpoints) = (attempt.step == V2Step::SyncEndpoints, attempt.failures);
+            let (at_sync, endpoints) = (
+                attempt.step == V2Step::SyncEndpoints,
+                attempt.failed_endpoints,
+            );
             let error = ProgramError::Unavailable { at_sync, endpoints };
             return self.exit(ctx, ProgramExit::Failed(error));
         }
@@ -124,7 +127,7 @@ impl ClientProgram {
         };
         if let Some(failure) = failure {
             let endpoint = self.connections[attempt.connection_index].endpoint.clone();
-            attempt.failures.push((endpoint, failure));
+            attempt.failed_endpoints.push((endpoint, failure));
             attempt.connection_index += 1;
             // Skip the remaining endpoints once the command's overall deadline has passed.
             if ctx.now >= self.command_deadline() && !matches!(call, Call::V2Wait(_)) {
@@ -136,10 +139,12 @@ impl ClientProgram {
         let response = result?;
         match attempt.step {
             V2Step::SyncEndpoints => self.handle_v2_sync(ctx, response),
-            V2Step::ListMembersBeforeChange { first_connection } => {
-                self.send_v2_member_change(ctx, first_connection, response)
+            V2Step::ListMembersBeforeChange {
+                first_discovered_connection: first_connection,
+            } => self.send_v2_member_change(ctx, first_connection, response),
+            V2Step::KeyOrWatchResponse => {
+                self.handle_v2_response(ctx, attempt.connection_index, response)
             }
-            V2Step::Response => self.handle_v2_response(ctx, attempt.connection_index, response),
             V2Step::FinalResponse => self.report_and_exit(ctx, response),
         }
         Ok(())
@@ -156,11 +161,11 @@ impl ClientProgram {
         let program = self.program.clone();
         let (step, call) = match &program.job {
             ClientSubcommand::V2(V2ClientSubcommand::Call(call)) => {
-                (V2Step::Response, call.clone())
+                (V2Step::KeyOrWatchResponse, call.clone())
             }
             ClientSubcommand::V2(
                 V2ClientSubcommand::Watch(wait) | V2ClientSubcommand::WatchForever(wait),
-            ) => (V2Step::Response, Call::V2Wait(wait.clone())),
+            ) => (V2Step::KeyOrWatchResponse, Call::V2Wait(wait.clone())),
             ClientSubcommand::V2(V2ClientSubcommand::Members) => {
                 (V2Step::FinalResponse, Call::V2Leader)
             }
@@ -169,7 +174,9 @@ impl ClientProgram {
                 return self.query_endpoint(ctx, first_connection);
             }
             _ => {
-                let step = V2Step::ListMembersBeforeChange { first_connection };
+                let step = V2Step::ListMembersBeforeChange {
+                    first_discovered_connection: first_connection,
+                };
                 return self.start_v2_rpc(ctx, first_connection, step, Call::MemberList(false));
             }
         };
@@ -232,7 +239,7 @@ impl ClientProgram {
             (ClientSubcommand::V2(V2ClientSubcommand::WatchForever(wait)), Some(index)) => {
                 let (wait, index) = (wait.clone(), Some(index + 1));
                 let call = Call::V2Wait(V2Wait { index, ..wait });
-                self.start_v2_rpc(ctx, connection_index, V2Step::Response, call);
+                self.start_v2_rpc(ctx, connection_index, V2Step::KeyOrWatchResponse, call);
             }
             _ => self.exit(ctx, ProgramExit::Done),
         }

@@ -42,7 +42,7 @@ impl ClientProgram {
             request,
             require_leader: matches!(step, Step::Watch(_)),
         });
-        self.start_rpc(ctx, step, call);
+        self.start_rpc_without_deadline(ctx, step, call);
     }
 
     pub(in crate::client_runtime) fn request_watch_progress(&mut self, ctx: &mut ProgramContext) {

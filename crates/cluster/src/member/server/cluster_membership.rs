@@ -45,7 +45,7 @@ impl ClusterMembership {
     /// If `named` is set, the members already have their default names. If `published` is set, they already have their
     /// client URLs, and the cluster's etcd version is already set. Otherwise the members announce these values later,
     /// through the Raft log.
-    pub(super) fn new(
+    pub(super) fn with_default_members(
         ids: impl Iterator<Item = NodeId>,
         named: bool,
         published: bool,

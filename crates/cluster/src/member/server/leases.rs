@@ -257,7 +257,7 @@ impl Server {
 
     /// Responds to the keep-alive calls that were waiting for the expired lease `id` to be revoked. The response has a
     /// TTL of 0, which tells the client that the lease is gone.
-    pub(super) fn fail_pending_keep_alives(&mut self, id: LeaseId, out: &mut Effects) {
+    pub(super) fn fail_expired_lease_keep_alives(&mut self, id: LeaseId, out: &mut Effects) {
         if !self.lessor.is_primary || !self.options.behaviour().revoking_lease_is_not_renewed() {
             return;
         }

@@ -83,7 +83,7 @@ impl Server {
         match allowed
             .and_then(|()| self.propose_membership_change(out.now, operation, call, caller))
         {
-            Ok(true) => self.set_call_stage(operation, CallStage::Proposed),
+            Ok(true) => self.set_call_stage(operation, CallStage::SubmittedToRaft),
             // There is no leader, or another membership change is in progress.
             Ok(false) => self.hold_until_leader(operation, out),
             Err(error) => self.respond(operation, Err(error), out),
@@ -160,7 +160,10 @@ impl Server {
     /// all earlier ones.
     ///
     /// Real etcd needs no such filter: it derives IDs by hashing, and validates a change when applying it.
-    pub(in crate::member) fn filter_forwarded_proposals(&self, mut envelope: Envelope) -> Envelope {
+    pub(in crate::member) fn filter_forwarded_conf_changes(
+        &self,
+        mut envelope: Envelope,
+    ) -> Envelope {
         let Message::Propose { entries } = &mut envelope.message else {
             return envelope;
         };
@@ -280,7 +283,7 @@ impl Server {
     ///
     /// With [`crate::WorldOptions::as_etcd`], the member exits without waiting, as etcd does. If no peer has learned of
     /// the removal by then, the cluster may never elect a leader again.
-    pub(in crate::member) fn try_exit_after_removal(&mut self, out: &mut Effects) {
+    pub(in crate::member) fn exit_or_await_removal_notice(&mut self, out: &mut Effects) {
         let behaviour = self.options.behaviour();
         let ends_by_itself = self.options.as_etcd && behaviour.removed_member_exits_like_etcd();
         if ends_by_itself || !behaviour.removed_leader_keeps_leading() {

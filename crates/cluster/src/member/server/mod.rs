@@ -117,7 +117,7 @@ enum CallStage {
     /// The call is queued until this member knows of a leader.
     AwaitingLeader,
     /// The call was submitted to Raft, as a proposal (a write) or a ReadIndex request (a read).
-    Proposed,
+    SubmittedToRaft,
     /// The call was forwarded unchanged to the leader.
     ///
     /// A leader also puts a lease call in this stage if it can't serve the call yet, so that the call is retried on the
@@ -232,7 +232,7 @@ impl Server {
 
     /// Returns whether the client operation `write` has reached this server but got no further: it has been neither
     /// appended to the log nor forwarded to the leader.
-    pub(crate) fn has_unsent_write(&self, write: OperationId) -> bool {
+    pub(crate) fn has_unsent_client_write(&self, write: OperationId) -> bool {
         let mut unsent = self.node.unsent().iter();
         self.call_stage(write) == Some(CallStage::AwaitingLeader)
             || self
@@ -254,7 +254,7 @@ impl Server {
     }
 
     /// Ticks the Raft node up to the clock reading `clock_us`, and revokes expired leases.
-    pub(super) fn advance_clock(&mut self, clock_us: u64) {
+    pub(super) fn advance_clock_and_tick(&mut self, clock_us: u64) {
         self.clock_us = self.clock_us.max(clock_us);
         let ticks = clock_us.saturating_sub(self.start_clock_us) / TICK_US - self.tick_count;
         if ticks > 0 {
@@ -301,7 +301,7 @@ impl Server {
         let Some(pending) = self.pending_calls.remove(&operation) else {
             return;
         };
-        if pending.stage == CallStage::Proposed && !self.read_index_requests.is_empty() {
+        if pending.stage == CallStage::SubmittedToRaft && !self.read_index_requests.is_empty() {
             self.read_index_requests
                 .retain(|_, read_operation| *read_operation != operation);
         }

@@ -61,7 +61,7 @@ impl Server {
         }
         let deadline = out.now.after(self.options.request_timeout_us);
         out.set_timer(deadline, MemberTimer::RequestTimedOut(operation));
-        self.dispatch_call(operation, out);
+        self.submit_or_forward_call(operation, out);
     }
 
     /// Checks that the caller is authorized to make the call. Maintenance calls require admin rights (etcd's
@@ -171,7 +171,7 @@ impl Server {
 
     /// Submits a pending call to Raft or forwards it to the leader. If no leader is known, queues the call until there
     /// is one.
-    fn dispatch_call(&mut self, operation: OperationId, out: &mut Effects) {
+    fn submit_or_forward_call(&mut self, operation: OperationId, out: &mut Effects) {
         let Some(pending) = self.pending_calls.get(&operation) else {
             return;
         };
@@ -199,7 +199,7 @@ impl Server {
             return;
         };
         let caller = pending.caller.clone();
-        let kind = CommandKind::Request(self.prepare_request(request.clone()));
+        let kind = CommandKind::Request(self.fill_in_ids_and_times(request.clone()));
         let command = Command {
             operation,
             caller,
@@ -211,7 +211,7 @@ impl Server {
 
     /// Fills in the parts of a request that must be decided before it enters the log, so that all members apply the
     /// same values. Gives a new lease an ID and at least the minimum TTL, and sets a v2 request's timestamps.
-    fn prepare_request(&mut self, mut request: Request) -> Request {
+    fn fill_in_ids_and_times(&mut self, mut request: Request) -> Request {
         match &mut request {
             Request::LeaseGrant(grant) => {
                 grant.ttl = grant.ttl.max(self.min_lease_ttl());
@@ -232,14 +232,19 @@ impl Server {
 
     /// Checks a login's password and, if it is correct, proposes the login to Raft. Called after a ReadIndex request
     /// has brought this member up to date, so that it doesn't check against an old password.
-    fn authenticate(&mut self, operation: OperationId, login: &Credentials, out: &mut Effects) {
+    fn verify_and_propose_login(
+        &mut self,
+        operation: OperationId,
+        login: &Credentials,
+        out: &mut Effects,
+    ) {
         if let Err(error) = self.store.auth().check_password(login) {
             return self.respond(operation, Err(error.into()), out);
         }
         let login = Request::Auth(AuthRequest::Authenticate(login.clone()));
         self.propose(operation, &login, out);
-        if self.call_stage(operation) == Some(CallStage::Proposed) {
-            // This stage stops `retry_call` from dispatching the login again.
+        if self.call_stage(operation) == Some(CallStage::SubmittedToRaft) {
+            // This stage stops `retry_read_or_forwarded_call` from dispatching the login again.
             self.set_call_stage(operation, CallStage::ReadIndexConfirmed);
         }
     }
@@ -251,7 +256,7 @@ impl Server {
         out: &mut Effects,
     ) {
         match result {
-            Ok(()) => self.set_call_stage(operation, CallStage::Proposed),
+            Ok(()) => self.set_call_stage(operation, CallStage::SubmittedToRaft),
             // During a leadership transfer, etcd's leader fails the call. Here the call waits for the next leader
             // instead.
             Err(DropReason::NoLeader | DropReason::Transferring | DropReason::NotAVoter) => {
@@ -291,7 +296,7 @@ impl Server {
         }
         for operation in std::mem::take(&mut self.awaiting_leader) {
             if self.call_stage(operation) == Some(CallStage::AwaitingLeader) {
-                self.dispatch_call(operation, out);
+                self.submit_or_forward_call(operation, out);
             }
         }
     }
@@ -300,12 +305,16 @@ impl Server {
     /// retried.
     ///
     /// Like etcd, the server retries periodically, because a dropped message or a leader change can lose an attempt.
-    pub(in crate::member) fn retry_call(&mut self, operation: OperationId, out: &mut Effects) {
+    pub(in crate::member) fn retry_read_or_forwarded_call(
+        &mut self,
+        operation: OperationId,
+        out: &mut Effects,
+    ) {
         if matches!(
             self.call_stage(operation),
-            Some(CallStage::Proposed | CallStage::Forwarded)
+            Some(CallStage::SubmittedToRaft | CallStage::Forwarded)
         ) {
-            self.dispatch_call(operation, out);
+            self.submit_or_forward_call(operation, out);
         }
     }
 
@@ -331,7 +340,7 @@ impl Server {
         let is_pending_read = |pending: &PendingCall| {
             matches!(
                 pending.stage,
-                CallStage::AwaitingLeader | CallStage::Proposed
+                CallStage::AwaitingLeader | CallStage::SubmittedToRaft
             ) && is_read(&pending.call)
         };
         for operation in self.find_pending_calls(is_pending_read) {
@@ -340,7 +349,7 @@ impl Server {
     }
 
     /// Drops a call that the client has abandoned, if the call is still waiting for a leader.
-    pub(in crate::member) fn cancel_call(&mut self, operation: OperationId) {
+    pub(in crate::member) fn cancel_call_if_awaiting_leader(&mut self, operation: OperationId) {
         if self.call_stage(operation) == Some(CallStage::AwaitingLeader) {
             self.pending_calls.remove(&operation);
         }
@@ -456,7 +465,7 @@ impl Server {
         if let Ok(response) = &result {
             self.track_lease_change(request, response);
             if let Request::LeaseRevoke(id) = request {
-                self.fail_pending_keep_alives(*id, out);
+                self.fail_expired_lease_keep_alives(*id, out);
             }
             if let ResponseBody::V2(V2Response::Event(_) | V2Response::Synced) = &response.body {
                 self.schedule_expiry_check();
@@ -493,7 +502,7 @@ impl Server {
             let call = pending.call.clone();
             let result = match &*call {
                 Call::Store(Request::Auth(AuthRequest::Authenticate(login))) => {
-                    self.authenticate(operation, login, out);
+                    self.verify_and_propose_login(operation, login, out);
                     continue;
                 }
                 Call::Store(request) => {

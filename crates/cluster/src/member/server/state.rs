@@ -89,7 +89,7 @@ pub(in crate::member) fn restore_state(
     };
     store.advance_v2_index(records);
     let published = !options.as_etcd;
-    let membership = ClusterMembership::new(
+    let membership = ClusterMembership::with_default_members(
         options.member_ids(),
         published || options.behaviour().first_members_are_named(),
         published,
@@ -165,7 +165,8 @@ mod tests {
             store.apply(&Request::put(key, vec![number])).unwrap();
         }
         store.apply(&Request::delete("\u{3}")).unwrap();
-        let membership = ClusterMembership::new([NodeId(1), NodeId(4)].into_iter(), true, true);
+        let membership =
+            ClusterMembership::with_default_members([NodeId(1), NodeId(4)].into_iter(), true, true);
         let snapshot = snapshot(&store, Arc::new(membership));
         let bytes = postcard::to_stdvec(&snapshot).unwrap();
         let from_disk: Snapshot = postcard::from_bytes(&bytes).unwrap();

@@ -9,7 +9,7 @@ use super::World;
 use crate::call::Call;
 use crate::client::{ClientError, ClientId, Operation, OperationId, Outcome};
 use crate::environment::ScheduledEvent;
-use crate::retry::{Attempt, AttemptCounter, Balancer, is_safe_retry};
+use crate::retry::{AttemptCounter, Balancer, LatestAttempt, is_safe_retry};
 use crate::workload::Workload;
 use generator::RequestGenerator;
 use quorum_raft::NodeId;
@@ -144,7 +144,11 @@ impl World {
     ///
     /// Records whether the member was reachable, so that the client can skip unreachable members. Retries the request
     /// if it failed, is safe to resend, and has attempts and time left. Otherwise removes it from the pending requests.
-    pub(super) fn maybe_retry_workload_request(&mut self, ended: &Operation, outcome: &Outcome) {
+    pub(super) fn finish_or_retry_workload_request(
+        &mut self,
+        ended: &Operation,
+        outcome: &Outcome,
+    ) {
         let (now, timeout_us) = (self.environment.now, self.options.client_timeout_us);
         let Some(active) = self.workloads.get_mut(&ended.client) else {
             return;
@@ -220,24 +224,24 @@ impl World {
     }
 
     /// Passes the outcome of an operation to the client's request generator, which tracks the revisions of the keys.
-    pub(super) fn record_workload_outcome(&mut self, operation: &Operation, outcome: &Outcome) {
+    pub(super) fn pass_outcome_to_generator(&mut self, operation: &Operation, outcome: &Outcome) {
         if let Some(active) = self.workloads.get_mut(&operation.client) {
             active.generator.record_outcome(&operation.call, outcome);
         }
     }
 
     /// Looks up `operation` as the latest attempt of one of the client's unfinished workload requests. Returns `None`
-    /// if there is no such request. The returned [`Attempt`] holds the id of the previous attempt, if any.
+    /// if there is no such request. The returned [`LatestAttempt`] holds the id of the previous attempt, if any.
     pub(super) fn find_workload_attempt(
         &self,
         client: ClientId,
         operation: OperationId,
-    ) -> Option<Attempt> {
+    ) -> Option<LatestAttempt> {
         let mut requests = self.workloads.get(&client)?.pending_requests.iter();
         let previous = requests
             .rfind(|pending| pending.operation == operation)?
             .previous_operation;
-        Some(Attempt { previous })
+        Some(LatestAttempt { previous })
     }
 
     /// Returns whether an operation belongs to a workload.

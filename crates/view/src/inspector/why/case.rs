@@ -334,7 +334,7 @@ impl Case<'_> {
         if !self.world.connected(from, to) {
             return Some(reason(self.cut_since(from, to), key!("why.cut"), &ends));
         }
-        if !self.world.has_tls_trust(from, to) {
+        if !self.world.tls_allows_traffic(from, to) {
             return Some(reason(None, key!("why.expired"), &ends));
         }
         self.paused(to)

@@ -40,7 +40,7 @@ impl World {
                 client, program, ..
             } => {
                 match *client {
-                    ClientId::KUBECTL => self.check_kubernetes_client(*client)?,
+                    ClientId::KUBECTL => self.check_kubernetes_client_exists(*client)?,
                     client => require_client(client)?,
                 }
                 self.check_not_paused(*client)?;
@@ -52,7 +52,7 @@ impl World {
                 run: process,
                 input,
             } => {
-                let running = self.running_program(*process)?;
+                let running = self.require_running_program(*process)?;
                 if *input == Input::Exit {
                     return Ok(());
                 }
@@ -61,7 +61,7 @@ impl World {
                 self.check_not_paused(running.client)
             }
             Action::Interrupt { run: process } => {
-                let running = self.running_program(*process)?;
+                let running = self.require_running_program(*process)?;
                 self.check_not_paused(running.client)
             }
             Action::SetLoad { client, load } => {
@@ -84,7 +84,7 @@ impl World {
             Action::Data { change } => self.check_data_change(change),
             Action::Signal { client, signal } => {
                 if client.is_kubernetes_client() {
-                    self.check_kubernetes_client(*client)?;
+                    self.check_kubernetes_client_exists(*client)?;
                 } else {
                     require_client(*client)?;
                 }
@@ -233,7 +233,10 @@ impl World {
         require(sides >= 2, ActionError::OneSided)
     }
 
-    fn running_program(&self, process: ProcessId) -> Result<RunningProgram<'_>, ActionError> {
+    fn require_running_program(
+        &self,
+        process: ProcessId,
+    ) -> Result<RunningProgram<'_>, ActionError> {
         let running = self.programs().find(|running| running.run == process);
         running.ok_or(ActionError::NoSuchRun(process))
     }
