@@ -19,13 +19,13 @@ impl Input {
 
 impl Operation {
     quorum_base::deprecated_aliases! {
-        "Operation::indeterminate" => pub fn unknown(id: u64, input: Input, called: u64) -> Vec<Operation> { Self::indeterminate(id, input, called) }
+        "Operation::indeterminate_alternatives" => pub fn unknown(id: u64, input: Input, called: u64) -> Vec<Operation> { Self::indeterminate_alternatives(id, input, called) }
     }
 }
 
 impl State {
     quorum_base::deprecated_aliases! {
-        "State::values_only" => pub fn without_numbers() -> State { Self::values_only() }
+        "State::new_tracking_only_values" => pub fn without_numbers() -> State { Self::new_tracking_only_values() }
         "State::set_hidden_writes" => pub fn set_blurred(&mut self, hidden_writes: bool) { self.set_hidden_writes(hidden_writes) }
         "State::step_in_place" => pub fn take(&mut self, input: &Input, reply: &Reply) -> bool { self.step_in_place(input, reply) }
     }

@@ -25,7 +25,7 @@ pub(super) fn persisted_entry(disk: &PersistentState, index: Index) -> Option<&E
 
 /// Returns the term of the entry at `index`, or `None` if the disk doesn't record it. The disk records the term of each
 /// entry in its log, and of the last compacted entry.
-pub(super) fn persisted_term(disk: &PersistentState, index: Index) -> Option<Term> {
+pub(super) fn persisted_entry_term(disk: &PersistentState, index: Index) -> Option<Term> {
     if let Some(entry) = persisted_entry(disk, index) {
         return Some(entry.term);
     }
@@ -37,7 +37,7 @@ pub(super) fn persisted_term(disk: &PersistentState, index: Index) -> Option<Ter
 
 /// Returns whether `disk` has the entry with this index and term in its log, or a snapshot that covers the index.
 pub(super) fn is_persisted(disk: &PersistentState, index: Index, term: Term) -> bool {
-    disk.snapshot.index >= index || persisted_term(disk, index) == Some(term)
+    disk.snapshot.index >= index || persisted_entry_term(disk, index) == Some(term)
 }
 
 /// Checks that a newly committed entry is persisted on a quorum.
@@ -77,7 +77,7 @@ pub(super) fn check_persisted_on_member(
         let lacks = Observation::NotDurable {
             member,
             index,
-            instead: persisted_term(disk, index),
+            instead: persisted_entry_term(disk, index),
         };
         (now.to_evidence(observation), lacks)
     });
@@ -271,7 +271,7 @@ mod tests {
         let mut disk = disk(3, &[1, 2, 2, 3]);
         disk.entries.trim_front(2);
         disk.prev_term = Term(2);
-        let terms = (0..6).map(|index| persisted_term(&disk, Index(index)));
+        let terms = (0..6).map(|index| persisted_entry_term(&disk, Index(index)));
         let known = [None, None, Some(2), Some(2), Some(3), None];
         assert_eq!(terms.collect::<Vec<_>>(), known.map(|term| term.map(Term)));
         assert_eq!(persisted_entry(&disk, Index(2)), None);

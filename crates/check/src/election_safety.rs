@@ -35,7 +35,7 @@ mod tests {
         let mut elections = ElectionSafetyChecker::default();
         let mut report = Report::default();
         for (step, (member, term)) in (1..).zip(leaders) {
-            elections.check_leader(report.at_step(step), NodeId(*member), Term(*term));
+            elections.check_leader(report.begin_test_step(step), NodeId(*member), Term(*term));
         }
         report.take_violated_properties()
     }
@@ -58,8 +58,8 @@ mod tests {
     fn evidence_names_both_leaders_and_times() {
         let mut elections = ElectionSafetyChecker::default();
         let mut report = Report::default();
-        elections.check_leader(report.at_step(7), NodeId(1), Term(2));
-        elections.check_leader(report.at_step(9), NodeId(3), Term(2));
+        elections.check_leader(report.begin_test_step(7), NodeId(1), Term(2));
+        elections.check_leader(report.begin_test_step(9), NodeId(3), Term(2));
         assert_eq!(
             report.take_violations()[0].to_string(),
             "Election Safety is violated: infra1 is the leader of term 2 (step 7, 0.007 s), but infra3 is the leader of \

@@ -37,7 +37,7 @@ pub(super) struct KeyHistory {
     /// The highest compacted revision, or 0. Members may have discarded the history before it.
     pub compact_revision: u64,
     /// Whether any key has ever been attached to a lease. If so, keys may have expired without a client request.
-    pub has_leased_keys: bool,
+    pub ever_had_leased_keys: bool,
     /// Whether authentication was ever enabled. If so, a lease revocation that deleted no keys may have been denied.
     auth_ever_enabled: bool,
     /// Whether the replay missed an entry or couldn't reproduce its effect. If so, reads and watches can no longer be
@@ -82,7 +82,7 @@ impl Default for KeyHistory {
             // A new store is at revision 1.
             current_revision: 1,
             compact_revision: 0,
-            has_leased_keys: false,
+            ever_had_leased_keys: false,
             auth_ever_enabled: false,
             is_incomplete: false,
         }
@@ -193,7 +193,7 @@ impl KeyHistory {
         let mut key_changes: Vec<KeyChange> = Vec::with_capacity(1);
         let (last, leased) = (
             Arc::make_mut(&mut self.last_change_by_key),
-            &mut self.has_leased_keys,
+            &mut self.ever_had_leased_keys,
         );
         let state = Arc::make_mut(&mut self.current_state);
         self.is_incomplete |= !state.apply_committed(input, revision, &mut |key, record| {

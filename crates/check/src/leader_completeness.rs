@@ -195,7 +195,7 @@ mod tests {
         let mut report = Report::default();
         for (step, (member, committed_in_term, index, term)) in (1..).zip(commits) {
             checker.check_commit(
-                report.at_step(step),
+                report.begin_test_step(step),
                 NodeId(*member),
                 Term(*committed_in_term),
                 Index(*index),
@@ -203,7 +203,7 @@ mod tests {
             );
         }
         if let Some((term, log)) = elected {
-            elect(&mut checker, report.at_step(99), term, log);
+            elect(&mut checker, report.begin_test_step(99), term, log);
         }
         report.take_violated_properties()
     }
@@ -255,9 +255,9 @@ mod tests {
         let violations_for = |log: &[u64]| {
             let mut checker = CommitChecker::default();
             let mut report = Report::default();
-            elect(&mut checker, report.at_step(1), 3, log);
+            elect(&mut checker, report.begin_test_step(1), 3, log);
             let (member, index) = (NodeId(1), Index(2));
-            checker.check_commit(report.at_step(2), member, Term(2), index, Term(2));
+            checker.check_commit(report.begin_test_step(2), member, Term(2), index, Term(2));
             report.take_violated_properties()
         };
         assert_eq!(violations_for(&[2]), [Property::LeaderCompleteness]);

@@ -158,7 +158,7 @@ mod tests {
         let mut report = Report::default();
         for (step, (member, prev_term, entry)) in (1..).zip(held) {
             logs.check_entry(
-                report.at_step(step),
+                report.begin_test_step(step),
                 NodeId(*member),
                 Term(*prev_term),
                 entry,
@@ -209,7 +209,7 @@ mod tests {
             let mut report = Report::default();
             let observed_at = StepTime::default();
             check_leader_append_only(
-                report.at_step(2),
+                report.begin_test_step(2),
                 NodeId(1),
                 Term(2),
                 ObservedLogEnd {

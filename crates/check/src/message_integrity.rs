@@ -100,7 +100,7 @@ mod tests {
         let mut messages = MessageIntegrityChecker::default();
         let mut report = Report::default();
         messages.on_sent(FlightId(1), message("a"));
-        act(&mut messages, report.at_step(2));
+        act(&mut messages, report.begin_test_step(2));
         report.take_violated_properties()
     }
 
@@ -132,8 +132,8 @@ mod tests {
             messages.on_sent(FlightId(id), message("a"));
         }
         for id in (0..1_000).map(|number| number * 7 % 1_000) {
-            deliver(&mut messages, report.at_step(2), id, &message("a"));
-            deliver(&mut messages, report.at_step(3), id, &message("a"));
+            deliver(&mut messages, report.begin_test_step(2), id, &message("a"));
+            deliver(&mut messages, report.begin_test_step(3), id, &message("a"));
         }
         assert!(messages.in_flight.is_empty());
         let count = report.count(Property::NothingUnsent);

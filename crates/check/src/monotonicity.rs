@@ -67,7 +67,12 @@ mod tests {
         let mut number = MonotonicCounter::default();
         let mut report = Report::default();
         for (step, value) in (1..).zip(values) {
-            number.check_and_update(report.at_step(step), NodeId(1), Counter::Commit, *value);
+            number.check_and_update(
+                report.begin_test_step(step),
+                NodeId(1),
+                Counter::Commit,
+                *value,
+            );
         }
         report.take_violated_properties()
     }

@@ -27,7 +27,7 @@ pub(super) struct QuorumOverlapChecker {
 #[derive(Clone, Debug, Default)]
 struct NewestConfig {
     /// The configuration's position in `QuorumOverlapChecker::observed_configs`.
-    position: usize,
+    index_in_observed_configs: usize,
     /// The highest applied index that any member had when it switched to this configuration. A switch at a lower index
     /// comes from a member that is catching up, so it doesn't replace this configuration as the newest.
     applied_index: Index,
@@ -70,7 +70,7 @@ impl QuorumOverlapChecker {
         });
         if applied >= self.newest_config.applied_index {
             self.newest_config = NewestConfig {
-                position,
+                index_in_observed_configs: position,
                 applied_index: applied,
             };
         }
@@ -79,7 +79,7 @@ impl QuorumOverlapChecker {
     /// Returns the newest configuration, in log order, that any member has applied.
     pub fn newest_config(&self) -> Option<&ConfState> {
         self.observed_configs
-            .get(self.newest_config.position)
+            .get(self.newest_config.index_in_observed_configs)
             .map(|known| &known.conf)
     }
 
@@ -90,7 +90,10 @@ impl QuorumOverlapChecker {
     }
 
     fn check_overlap(&self, report: &mut Report, member: NodeId, conf: &ConfState) {
-        let Some(newest) = self.observed_configs.get(self.newest_config.position) else {
+        let Some(newest) = self
+            .observed_configs
+            .get(self.newest_config.index_in_observed_configs)
+        else {
             return;
         };
         let overlaps = newest.conf == *conf || quorums_overlap(&newest.conf, conf);
@@ -119,9 +122,9 @@ mod tests {
         let mut checker = QuorumOverlapChecker::default();
         let mut report = Report::default();
         for (step, conf) in (1..).zip(confs) {
-            checker.on_config_applied(report.at_step(step), NodeId(1), conf, Index(step));
+            checker.on_config_applied(report.begin_test_step(step), NodeId(1), conf, Index(step));
         }
-        checker.on_quorum_decision(report.at_step(99), NodeId(2), deciding_conf);
+        checker.on_quorum_decision(report.begin_test_step(99), NodeId(2), deciding_conf);
         report.take_violated_properties()
     }
 
@@ -172,7 +175,12 @@ mod tests {
         let mut checker = QuorumOverlapChecker::default();
         let mut report = Report::default();
         let newest = steps.iter().map(|(conf, applied)| {
-            checker.on_config_applied(report.at_step(*applied), NodeId(1), conf, Index(*applied));
+            checker.on_config_applied(
+                report.begin_test_step(*applied),
+                NodeId(1),
+                conf,
+                Index(*applied),
+            );
             checker
                 .newest_config()
                 .expect("a configuration was applied")

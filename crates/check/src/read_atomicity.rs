@@ -87,7 +87,7 @@ impl ReadAtomicityChecker {
     ) {
         let checked_by_search =
             !range.serializable && range.revision <= 0 && is_unfiltered_range(range);
-        if checked_by_search && !history.has_leased_keys {
+        if checked_by_search && !history.ever_had_leased_keys {
             return;
         }
         let bound = range.serializable.then(|| {

@@ -107,7 +107,11 @@ mod tests {
             match revision {
                 None => checker.on_invoke(operation),
                 Some(revision) => {
-                    checker.on_response(report.at_step(step), operation, Revision(*revision));
+                    checker.on_response(
+                        report.begin_test_step(step),
+                        operation,
+                        Revision(*revision),
+                    );
                 }
             }
         }

@@ -18,7 +18,7 @@ pub struct Count {
 
 impl Count {
     /// Adds two counts field by field.
-    pub(super) fn sum(self, other: Count) -> Count {
+    pub(super) fn plus(self, other: Count) -> Count {
         Count {
             checked: self.checked + other.checked,
             violated: self.violated + other.violated,
@@ -93,7 +93,7 @@ impl Report {
         contradiction: impl FnOnce() -> (Evidence, Observation),
     ) {
         self.record_check(property);
-        if !holds && self.record_violation(property) {
+        if !holds && self.count_violation_and_check_limit(property) {
             let (earlier, mut observation) = contradiction();
             if let Some(recovery) = self.recovery_method {
                 observation = Observation::AfterLoss {
@@ -121,7 +121,7 @@ impl Report {
     /// After a disaster recovery, which may discard committed entries, only violations that clients can see are counted
     /// or reported.
     #[cold]
-    fn record_violation(&mut self, property: Property) -> bool {
+    fn count_violation_and_check_limit(&mut self, property: Property) -> bool {
         if self.after_disaster_recovery && !is_client_visible(property) {
             return false;
         }
@@ -154,7 +154,7 @@ fn is_client_visible(property: Property) -> bool {
 #[cfg(test)]
 impl Report {
     /// Begins step number `step` in a test. For simplicity, the step's simulated time is `step` milliseconds.
-    pub fn at_step(&mut self, step: u64) -> &mut Report {
+    pub fn begin_test_step(&mut self, step: u64) -> &mut Report {
         self.begin_step(StepTime {
             step,
             time: SimTime(step * 1000),
@@ -187,7 +187,7 @@ mod tests {
         };
         for step in 0..100 {
             report
-                .at_step(step)
+                .begin_test_step(step)
                 .check(Property::NothingGoesBack, false, || {
                     (
                         StepTime::default().to_evidence(observation(step + 1)),

@@ -50,7 +50,7 @@ mod tests {
         let mut report = Report::default();
         for (step, (member, term, candidate)) in (1..).zip(votes) {
             let (member, candidate) = (NodeId(*member), NodeId(*candidate));
-            checker.check_vote(report.at_step(step), member, Term(*term), candidate);
+            checker.check_vote(report.begin_test_step(step), member, Term(*term), candidate);
         }
         report.take_violated_properties()
     }

@@ -131,7 +131,7 @@ impl ApplyChecker {
         let mut known = latest.into_iter().chain([Default::default()]);
         let keys_hash = known.find_map(|(earlier, keys_hash)| {
             let new_versions = store.changes_since_older_clone(&earlier)?;
-            Some(new_versions.fold(keys_hash, hash_key_version))
+            Some(new_versions.fold(keys_hash, extend_hash_with_key_version))
         });
         let keys_hash = keys_hash.unwrap_or_default();
         self.last_hashed_stores
@@ -142,7 +142,7 @@ impl ApplyChecker {
 
 /// Returns `before`, the hash of a store's earlier changes, extended with one more change. `version` is the key-value
 /// pair that a put wrote, or the tombstone that a delete left.
-fn hash_key_version(before: u64, version: &KeyValue) -> u64 {
+fn extend_hash_with_key_version(before: u64, version: &KeyValue) -> u64 {
     let KeyValue {
         key,
         value,
@@ -194,7 +194,7 @@ mod tests {
             let mut prefix_hash = 0;
             for (index, term) in (1..).zip(*terms) {
                 prefix_hash = extend_prefix_hash(prefix_hash, Term(*term), 0);
-                let report = report.at_step(member);
+                let report = report.begin_test_step(member);
                 checker.check_applied_entry(
                     report,
                     NodeId(member),
@@ -224,7 +224,7 @@ mod tests {
             let mut checker = ApplyChecker::default();
             let mut report = Report::default();
             for (member, revision) in [(1, 5), (2, second)] {
-                let report = report.at_step(member);
+                let report = report.begin_test_step(member);
                 checker.check_applied_entry(
                     report,
                     NodeId(member),
@@ -252,7 +252,7 @@ mod tests {
                 conf: ConfState::from_voters([NodeId(1)]),
                 data,
             };
-            checker.check_snapshot(report.at_step(member), NodeId(member), &snapshot);
+            checker.check_snapshot(report.begin_test_step(member), NodeId(member), &snapshot);
         }
         report.take_violated_properties()
     }

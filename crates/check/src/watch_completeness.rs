@@ -190,7 +190,7 @@ impl WatchChecker {
     }
 
     /// Reports a violation for each response that an `etcdctl watch` process received in this step but didn't print.
-    pub fn end_step(&mut self, report: &mut Report) {
+    pub fn report_unprinted_responses(&mut self, report: &mut Report) {
         if self.unprinted_responses.is_empty() {
             return;
         }

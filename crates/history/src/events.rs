@@ -169,7 +169,11 @@ impl HistoryBuilder {
     pub fn finish(self) -> History {
         let expand_indeterminate = |operation: Operation| match operation.returned {
             Some(_) => vec![operation],
-            None => Operation::indeterminate(operation.id, operation.input, operation.called),
+            None => Operation::indeterminate_alternatives(
+                operation.id,
+                operation.input,
+                operation.called,
+            ),
         };
         let operations = self
             .operations

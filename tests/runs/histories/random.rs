@@ -130,7 +130,7 @@ fn simulate(draws: &[Draw]) -> Vec<Operation> {
         let (id, [called, _, returned]) = (who as u64, times[who]);
         let input = input(draw.deed);
         if draw.lost {
-            history.extend(Operation::indeterminate(id, input, called));
+            history.extend(Operation::indeterminate_alternatives(id, input, called));
         } else {
             history.push(Operation {
                 id,
@@ -188,7 +188,7 @@ proptest! {
                     if operation.returned.is_none() || contradiction.operations.contains(&operation.id) {
                         vec![operation.clone()]
                     } else {
-                        Operation::indeterminate(operation.id, operation.input.clone(), operation.called)
+                        Operation::indeterminate_alternatives(operation.id, operation.input.clone(), operation.called)
                     }
                 })
                 .collect();

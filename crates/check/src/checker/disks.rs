@@ -2,7 +2,7 @@
 
 use super::super::cluster_filter::ClusterFilter;
 use super::super::durability::{
-    check_entry_not_lost, is_persisted, persisted_entry, persisted_term,
+    check_entry_not_lost, is_persisted, persisted_entry, persisted_entry_term,
 };
 use super::super::log_matching::{LogEnd, ObservedLogEnd};
 use super::Checker;
@@ -25,7 +25,7 @@ impl Checker {
         observed.leadership = None;
         observed.last_persisted_index = last_persisted_index(disk);
         let end = observed.last_persisted_index;
-        let term = persisted_term(disk, end).unwrap_or_default();
+        let term = persisted_entry_term(disk, end).unwrap_or_default();
         observed.log_end = ObservedLogEnd {
             end: LogEnd { index: end, term },
             observed_at: now,
@@ -72,7 +72,7 @@ impl Checker {
         if let Some((first, last)) = entries {
             for entry in (first.0..=last.0).filter_map(|index| persisted_entry(disk, Index(index)))
             {
-                let prev_term = persisted_term(disk, entry.index.prev()).unwrap_or_default();
+                let prev_term = persisted_entry_term(disk, entry.index.prev()).unwrap_or_default();
                 self.log_matching.check_entry(report, id, prev_term, entry);
             }
             let replaced = first <= observed.last_persisted_index
@@ -103,7 +103,8 @@ impl Checker {
         if let (Some(evidence), Some(term), Some(conf)) =
             (evidence, self.commits.term_at(index), conf)
         {
-            let has_entry = |id| is_persisted_on(&self.cluster_filter, world, id, index, term);
+            let has_entry =
+                |id| counts_as_persisted_on(&self.cluster_filter, world, id, index, term);
             check_entry_not_lost(&mut self.report, evidence, index, conf, has_entry);
         }
     }
@@ -111,7 +112,7 @@ impl Checker {
 
 /// Returns whether member `id` has persisted the entry with this index and term. A member that was wiped or has joined
 /// another cluster counts as having it (see [`is_wiped_or_in_other_cluster`]).
-pub(super) fn is_persisted_on(
+pub(super) fn counts_as_persisted_on(
     clusters: &ClusterFilter,
     world: &World,
     id: NodeId,

@@ -131,7 +131,7 @@ impl Checker {
             .other_cluster_checkers
             .iter()
             .map(|other| other.count(property));
-        others.fold(self.report.count(property), Count::sum)
+        others.fold(self.report.count(property), Count::plus)
     }
 
     /// Returns whether any property has been violated so far in the run.
@@ -193,7 +193,7 @@ impl Checker {
             touched &= touched - 1;
             self.check_member(slot, world, &step);
         }
-        self.watches.end_step(&mut self.report);
+        self.watches.report_unprinted_responses(&mut self.report);
         let mut violations = self.report.take_violations();
         for other in &mut self.other_cluster_checkers {
             violations.extend(other.observe(events, world));

@@ -9,7 +9,7 @@ use super::super::log_matching::{
 };
 use super::super::monotonicity::MonotonicCounter;
 use super::super::state_machine_safety::extend_prefix_hash;
-use super::disks::{is_persisted_on, is_wiped_or_in_other_cluster};
+use super::disks::{counts_as_persisted_on, is_wiped_or_in_other_cluster};
 use super::{Checker, Leadership, StepActivity};
 use quorum_cluster::{Counter, OperationId, Property, World};
 use quorum_kv::Revision;
@@ -158,7 +158,8 @@ impl Checker {
         let evidence = self.commits.commit_evidence(commit);
         if let (Some(evidence), Some(term)) = (evidence, self.commits.term_at(commit)) {
             let confs = [&observed.conf, node.conf()];
-            let has_entry = |id| is_persisted_on(&self.cluster_filter, world, id, commit, term);
+            let has_entry =
+                |id| counts_as_persisted_on(&self.cluster_filter, world, id, commit, term);
             check_persisted_on_quorum(report, evidence, commit, confs, has_entry);
             self.quorum_overlap
                 .on_quorum_decision(report, observed.id, &observed.conf);

@@ -4,7 +4,7 @@
 //! it backtracks.
 
 /// The position used for a call or return that isn't in the list.
-pub(super) const NO_ENTRY: u32 = u32::MAX;
+pub(super) const NOT_IN_LIST: u32 = u32::MAX;
 
 /// A doubly linked list of the calls and returns that aren't linearized yet, identified by their positions in the
 /// history.
@@ -21,7 +21,7 @@ struct Links {
     next: u32,
 }
 
-/// The positions of one operation's call and return in the history. Either is [`NO_ENTRY`] if it isn't in the list.
+/// The positions of one operation's call and return in the history. Either is [`NOT_IN_LIST`] if it isn't in the list.
 #[derive(Clone, Copy)]
 pub(super) struct EntryPair {
     pub call: u32,
@@ -57,7 +57,7 @@ impl EntryList {
     pub fn lift(&mut self, EntryPair { call, ret }: EntryPair) -> usize {
         self.unlink(call);
         self.unlink(ret);
-        usize::from(ret != NO_ENTRY)
+        usize::from(ret != NOT_IN_LIST)
     }
 
     /// Puts an operation's call and return events back in the list, undoing the most recent [`EntryList::lift`].
@@ -66,11 +66,11 @@ impl EntryList {
     pub fn unlift(&mut self, EntryPair { call, ret }: EntryPair) -> usize {
         self.link(ret);
         self.link(call);
-        usize::from(ret != NO_ENTRY)
+        usize::from(ret != NOT_IN_LIST)
     }
 
     fn unlink(&mut self, at: u32) {
-        if at != NO_ENTRY {
+        if at != NOT_IN_LIST {
             let Links { prev, next } = self.links[at as usize];
             self.links[prev as usize].next = next;
             self.links[next as usize].prev = prev;
@@ -78,7 +78,7 @@ impl EntryList {
     }
 
     fn link(&mut self, at: u32) {
-        if at != NO_ENTRY {
+        if at != NOT_IN_LIST {
             let Links { prev, next } = self.links[at as usize];
             self.links[prev as usize].next = at;
             self.links[next as usize].prev = at;

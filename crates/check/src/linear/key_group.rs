@@ -200,7 +200,7 @@ impl KeyGroupHistory {
             None => {
                 let Operation { input, called, .. } = pending.operation;
                 self.indeterminate_ops
-                    .extend(Operation::indeterminate(id, input, called));
+                    .extend(Operation::indeterminate_alternatives(id, input, called));
                 self.update_hidden_writes();
             }
         }
@@ -433,7 +433,9 @@ impl KeyGroupHistory {
         let mut indeterminate = self.indeterminate_ops.clone();
         let pending = self.pending_ops.iter().map(|pending| &pending.operation);
         indeterminate.extend(
-            pending.flat_map(|o| Operation::indeterminate(o.id, o.input.clone(), o.called)),
+            pending.flat_map(|o| {
+                Operation::indeterminate_alternatives(o.id, o.input.clone(), o.called)
+            }),
         );
         let start_states: Vec<SearchState> = self
             .prefix_states

@@ -120,7 +120,7 @@ impl Operation {
     ///
     /// A read yields none, because it has no effect. A plain write yields one. A transaction yields up to two, because
     /// either of its branches may have run: one if `then` contains a write, and one if `otherwise` does.
-    pub fn indeterminate(id: u64, input: Input, called: u64) -> Vec<Operation> {
+    pub fn indeterminate_alternatives(id: u64, input: Input, called: u64) -> Vec<Operation> {
         let operation_with = |input: Input, output| Operation {
             id,
             input,

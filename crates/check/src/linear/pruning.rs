@@ -71,7 +71,7 @@ impl WritePruner {
                 ReadRequirement::ExactValue,
             ),
             Ok(None) => ReadRequirement::NoRead,
-            Err(NotSingleValue) => ReadRequirement::AnyWriteMayMatter,
+            Err(NoSingleRequiredValue) => ReadRequirement::AnyWriteMayMatter,
         };
         let mut indeterminate_reads: Vec<ReadRequirement> =
             problem.indeterminate_ops.iter().map(requirement).collect();
@@ -114,13 +114,13 @@ impl WritePruner {
 
 /// The error from [`required_value`]: the operation depends on its key, but doesn't need one specific value. A delete
 /// is an example.
-struct NotSingleValue;
+struct NoSingleRequiredValue;
 
 /// Returns the value that `operation`'s key must hold for its response to be legal.
 ///
 /// Returns `Ok(None)` for a put that overwrites the key without reading it. Returns an error if the operation depends
 /// on the key, but not on one specific value.
-fn required_value(operation: &Operation) -> Result<Option<&Bytes>, NotSingleValue> {
+fn required_value(operation: &Operation) -> Result<Option<&Bytes>, NoSingleRequiredValue> {
     match (&operation.input, &operation.reply.output) {
         (Input::Get { .. }, Some(Output::Got { records, .. })) => match &records[..] {
             [
@@ -131,7 +131,7 @@ fn required_value(operation: &Operation) -> Result<Option<&Bytes>, NotSingleValu
                     },
                 ),
             ] => Ok(Some(value)),
-            _ => Err(NotSingleValue),
+            _ => Err(NoSingleRequiredValue),
         },
         (input, None | Some(Output::Put { before: None })) if input.blind_write_key().is_some() => {
             Ok(None)
@@ -146,9 +146,9 @@ fn required_value(operation: &Operation) -> Result<Option<&Bytes>, NotSingleValu
                 Target::Value(value) if compare.relation == Relation::Equal => Some(value),
                 _ => None,
             });
-            equal.map(Some).ok_or(NotSingleValue)
+            equal.map(Some).ok_or(NoSingleRequiredValue)
         }
-        _ => Err(NotSingleValue),
+        _ => Err(NoSingleRequiredValue),
     }
 }
 

@@ -3,7 +3,7 @@
 use super::super::spec::State;
 use super::Operation;
 use super::bitset::BitSet;
-use super::entry_list::{EntryList, EntryPair, NO_ENTRY};
+use super::entry_list::{EntryList, EntryPair, NOT_IN_LIST};
 use super::problem::SearchProblem;
 use super::pruning::WritePruner;
 use super::search_state::SearchState;
@@ -145,8 +145,8 @@ impl<'a> Search<'a> {
         entries.sort_unstable_by_key(|entry| entry.time);
         let mut positions = vec![
             EntryPair {
-                call: NO_ENTRY,
-                ret: NO_ENTRY
+                call: NOT_IN_LIST,
+                ret: NOT_IN_LIST
             };
             problem.completed_ops.len()
         ];

@@ -83,7 +83,9 @@ impl Shrinker<'_> {
         let mut indeterminate = self.problem.indeterminate_ops.to_vec();
         let removed = self.problem.completed_ops.iter().filter(|o| !is_kept(o.id));
         indeterminate.extend(
-            removed.flat_map(|o| Operation::indeterminate(o.id, o.input.clone(), o.called)),
+            removed.flat_map(|o| {
+                Operation::indeterminate_alternatives(o.id, o.input.clone(), o.called)
+            }),
         );
         // Search states refer to operations by index in the full list, so renumber them.
         let index_of = |operation: &Operation| {
@@ -121,7 +123,7 @@ mod tests {
             indeterminate_ops: &[],
             cutoff_time: u64::MAX,
         };
-        let start_states = [SearchState::new(State::values_only())];
+        let start_states = [SearchState::new(State::new_tracking_only_values())];
         minimal_counterexample(problem, &start_states, 100_000)
     }
 

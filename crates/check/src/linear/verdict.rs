@@ -41,7 +41,7 @@ pub struct Contradiction {
 /// Checks whether a history is linearizable, starting from an empty store.
 ///
 /// `operations` must be sorted by call time. The check is meant for histories whose responses show only values, not
-/// revisions (see [`State::values_only`]).
+/// revisions (see [`State::new_tracking_only_values`]).
 ///
 /// The history is split into independent groups of keys. For each group, the search makes at most `budget` attempts to
 /// linearize an operation; [`BUDGET`] is the default.
@@ -60,7 +60,9 @@ pub fn check_linearizable(operations: &[Operation], budget: u64) -> Verdict {
         match search.is_linearizable(&initial_states()) {
             Some(true) => {}
             Some(false) => {
-                return Verdict::NotLinearizable(find_contradiction(problem, &search, budget));
+                return Verdict::NotLinearizable(contradiction_from_failed_search(
+                    problem, &search, budget,
+                ));
             }
             None => verdict = Verdict::Unknown,
         }
@@ -69,7 +71,7 @@ pub fn check_linearizable(operations: &[Operation], budget: u64) -> Verdict {
 }
 
 fn initial_states() -> [SearchState; 1] {
-    [SearchState::new(State::values_only())]
+    [SearchState::new(State::new_tracking_only_values())]
 }
 
 /// Splits a history into sub-histories that share no keys, and so can be checked independently.
@@ -90,7 +92,7 @@ fn partition_by_key(operations: &[Operation]) -> Vec<Vec<Operation>> {
 
 /// Builds a counterexample after `search` has found no linearization. Ignores everything after the response that first
 /// made the history non-linearizable.
-fn find_contradiction(
+fn contradiction_from_failed_search(
     problem: SearchProblem<'_>,
     search: &Search<'_>,
     budget: u64,

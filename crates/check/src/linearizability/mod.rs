@@ -26,7 +26,7 @@ const MAX_RECENT_RESPONSES: usize = 64;
 
 /// The maximum number of operations that a violation report shows as context, besides the conflicting operations. The
 /// context is the end of the longest sequence that the search managed to linearize.
-const MAX_REPORTED_OPERATIONS: usize = 6;
+const MAX_CONTEXT_OPERATIONS_IN_REPORT: usize = 6;
 
 /// Checks the linearizability of client operations, keeping one history per independent group of keys.
 #[derive(Clone, Debug, Default)]
@@ -52,7 +52,7 @@ struct PendingCall {
     /// The index in `LinearizabilityChecker::key_groups` of the history that the call was added to. That history may
     /// since have been merged into another.
     group: usize,
-    call: Arc<Call>,
+    client_request: Arc<Call>,
 }
 
 impl LinearizabilityChecker {
@@ -95,7 +95,7 @@ impl LinearizabilityChecker {
             operation,
             PendingCall {
                 group,
-                call: call.clone(),
+                client_request: call.clone(),
             },
         );
     }
@@ -108,7 +108,11 @@ impl LinearizabilityChecker {
         operation: OperationId,
         response: &Response,
     ) {
-        let Some(PendingCall { group, call }) = self.pending_calls.remove(&operation) else {
+        let Some(PendingCall {
+            group,
+            client_request: call,
+        }) = self.pending_calls.remove(&operation)
+        else {
             return;
         };
         let Call::Store(request) = &*call else {
@@ -189,7 +193,11 @@ impl LinearizabilityChecker {
             }),
             Err(CheckError::Contradiction(result)) => {
                 let (mut operations, mut longest) = (result.operations, result.longest);
-                longest.drain(..longest.len().saturating_sub(MAX_REPORTED_OPERATIONS));
+                longest.drain(
+                    ..longest
+                        .len()
+                        .saturating_sub(MAX_CONTEXT_OPERATIONS_IN_REPORT),
+                );
                 if operations.is_empty() {
                     operations.push(operation.0);
                 }

@@ -55,7 +55,7 @@ const PUT_RESPONSE: ResponseBody = ResponseBody::Put(None);
 impl Fixture {
     fn invoke(&mut self, id: u64, request: Request) -> &mut Self {
         self.step += 1;
-        let report = self.report.at_step(self.step);
+        let report = self.report.begin_test_step(self.step);
         let call = Call::Store(request).into();
         self.checker.on_invoke(report, OperationId(id), &call);
         self
@@ -63,7 +63,7 @@ impl Fixture {
 
     fn respond(&mut self, id: u64, revision: u64, body: ResponseBody) -> &mut Self {
         self.step += 1;
-        let report = self.report.at_step(self.step);
+        let report = self.report.begin_test_step(self.step);
         let revision = Revision(revision);
         let response = Response { revision, body };
         self.checker.on_response(report, OperationId(id), &response);
@@ -72,7 +72,7 @@ impl Fixture {
 
     fn fail(&mut self, id: u64, definite_failure: bool) -> &mut Self {
         self.step += 1;
-        let report = self.report.at_step(self.step);
+        let report = self.report.begin_test_step(self.step);
         self.checker
             .on_failure(report, OperationId(id), definite_failure);
         self

@@ -60,7 +60,12 @@ fn read_violations(range: &RangeRequest, revision: u64, response: RangeResponse)
     let operation = OperationId(1);
     reads.on_invoke(&sample_history(), operation, NodeId(1), range);
     let response = Some((Revision(revision), &response));
-    reads.on_return(report.at_step(1), &sample_history(), operation, response);
+    reads.on_return(
+        report.begin_test_step(1),
+        &sample_history(),
+        operation,
+        response,
+    );
     report.take_violated_properties().len()
 }
 
@@ -210,7 +215,7 @@ fn count_violations(events: &[ReadEvent]) -> usize {
         ..RangeRequest::default()
     };
     for (step, event) in (1..).zip(events) {
-        let report = report.at_step(step);
+        let report = report.begin_test_step(step);
         match *event {
             ReadEvent::Invoke(operation, member) => {
                 reads.on_invoke(&history, OperationId(operation), NodeId(member), &range);

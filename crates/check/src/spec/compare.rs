@@ -45,7 +45,7 @@ fn satisfies(relation: Relation, ordering: Ordering) -> bool {
 
 /// Returns the logical AND of `results`, in which `None` means unknown. Returns `Some(false)` if any result is false,
 /// and otherwise `None` if any result is unknown.
-pub(super) fn all_hold(results: impl Iterator<Item = Option<bool>>) -> Option<bool> {
+pub(super) fn three_valued_and(results: impl Iterator<Item = Option<bool>>) -> Option<bool> {
     let mut all = Some(true);
     for holds in results {
         match holds {
@@ -64,7 +64,7 @@ impl Compare {
         if records.is_empty() {
             return Some(self.holds_without_record());
         }
-        all_hold(
+        three_valued_and(
             records
                 .iter()
                 .map(|(_, record)| self.holds_for_record(record)),
@@ -88,11 +88,15 @@ impl Compare {
             Target::Value(value) => Some(satisfies(self.relation, record.value.cmp(value))),
             Target::Lease(lease) => Some(satisfies(self.relation, record.lease.cmp(lease))),
             // An existing key has a version and revisions of at least 1.
-            Target::Version(number) => self.holds_for_number(record.version, 1, *number),
-            Target::Created(number) => self.holds_for_number(record.created, 1, *number),
+            Target::Version(number) => self.holds_for_number_or_bound(record.version, 1, *number),
+            Target::Created(number) => self.holds_for_number_or_bound(record.created, 1, *number),
             Target::Modified(number) => match record.modified {
-                RevisionBound::Is(revision) => self.holds_for_number(Some(revision), 1, *number),
-                RevisionBound::After(floor) => self.holds_for_number(None, floor + 1, *number),
+                RevisionBound::Is(revision) => {
+                    self.holds_for_number_or_bound(Some(revision), 1, *number)
+                }
+                RevisionBound::After(floor) => {
+                    self.holds_for_number_or_bound(None, floor + 1, *number)
+                }
             },
         }
     }
@@ -101,7 +105,12 @@ impl Compare {
     ///
     /// `known` is that version or revision. If it is `None`, only its `lower_bound` is known, and the result is `None`
     /// unless the bound alone decides the comparison.
-    fn holds_for_number(&self, known: Option<u64>, lower_bound: u64, number: u64) -> Option<bool> {
+    fn holds_for_number_or_bound(
+        &self,
+        known: Option<u64>,
+        lower_bound: u64,
+        number: u64,
+    ) -> Option<bool> {
         match known {
             Some(known) => Some(satisfies(self.relation, known.cmp(&number))),
             None if number < lower_bound => Some(satisfies(self.relation, Ordering::Greater)),

@@ -1,6 +1,6 @@
 //! The state of the model key-value store ([`State`]), and the rules by which each request changes it.
 
-use super::compare::all_hold;
+use super::compare::three_valued_and;
 use super::{Compare, Input, ObservedRecord, Output, Reply, Span};
 use bytes::Bytes;
 use quorum_base::SharedSort;
@@ -62,7 +62,7 @@ struct RequestExecutor<'a> {
 impl State {
     /// Creates an empty store for histories in which clients see only values. It doesn't predict a key's `version` or
     /// `create_revision`.
-    pub fn values_only() -> State {
+    pub fn new_tracking_only_values() -> State {
         State {
             hidden_writes_possible: true,
             ..State::default()
@@ -140,7 +140,7 @@ impl State {
     /// Returns whether all comparisons hold, or `None` if that depends on an unknown version or revision.
     pub(crate) fn evaluate_compares(&self, compare: &[Compare]) -> Option<bool> {
         let records = |compare: &Compare| &self.records[self.index_range(&compare.span)];
-        all_hold(
+        three_valued_and(
             compare
                 .iter()
                 .map(|compare| compare.holds(records(compare))),

@@ -137,7 +137,7 @@ impl Fixture {
         let operation = OperationId(self.operation);
         let report = self
             .report
-            .at_step(self.operation * 100 + self.message_count);
+            .begin_test_step(self.operation * 100 + self.message_count);
         self.watches.on_stream_message(
             report,
             &self.history,
@@ -149,7 +149,7 @@ impl Fixture {
             self.watches
                 .check_printed_response(report, PROCESS, &call_response);
         }
-        self.watches.end_step(report);
+        self.watches.report_unprinted_responses(report);
     }
 
     /// Delivers `events` in one response, which the client prints.
@@ -334,7 +334,7 @@ fn client_must_print_exactly_what_it_receives() {
     assert_eq!(fixture.violation_count(), 1, "response not printed");
     fixture.deliver(watch_response(1), 6, true);
     assert_eq!(fixture.violation_count(), 0);
-    let report = fixture.report.at_step(500);
+    let report = fixture.report.begin_test_step(500);
     let call_response = Fixture::response(watch_response(1), 6);
     fixture
         .watches
@@ -352,13 +352,15 @@ fn duplicated_message_is_ignored() {
     };
     let call_response = Arc::new(Fixture::response(copy, 6));
     fixture.watches.on_stream_message(
-        fixture.report.at_step(300),
+        fixture.report.begin_test_step(300),
         &fixture.history,
         OperationId(fixture.operation),
         fixture.message_count,
         &call_response,
     );
-    fixture.watches.end_step(&mut fixture.report);
+    fixture
+        .watches
+        .report_unprinted_responses(&mut fixture.report);
     fixture.deliver_events(events_by_revision()[1].clone());
     assert_eq!(fixture.violation_count(), 0);
 }
@@ -375,7 +377,7 @@ fn compaction_cancel_requires_compacted_revision() {
         };
         let call_response = Arc::new(Fixture::response(watch_response, 0));
         let operation = OperationId(fixture.operation);
-        let report = fixture.report.at_step(200);
+        let report = fixture.report.begin_test_step(200);
         fixture
             .watches
             .on_stream_closed(report, &fixture.history, operation, Some(&call_response));
