@@ -223,7 +223,7 @@ impl History {
     }
 
     /// Formats the operation counts, for example `120 operations, 3 with an unknown outcome`.
-    pub(super) fn describe_size(&self) -> String {
+    pub(super) fn describe_operation_counts(&self) -> String {
         let indeterminate = self.operations.iter().filter(|o| o.returned.is_none());
         let total = self.sources.len();
         match indeterminate.count() {

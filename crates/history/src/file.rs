@@ -27,13 +27,15 @@ pub fn read(text: &str, format: Option<Format>) -> Result<History, ParseError> {
     let (text, history) = pasted::parse_with_cleanup(text, |text| match format {
         Some(format) => parse_with_format(text, format),
         // A `jepsen.log` also contains EDN maps that aren't operations, so fall back to the column format.
-        None => parse_with_format(text, detect_format(skip_title(text).1)).or_else(|error| {
-            if jepsen_text::has_client_events(text) {
-                parse_with_format(text, Format::Columns)
-            } else {
-                Err(error)
-            }
-        }),
+        None => parse_with_format(text, detect_format(skip_leading_free_text(text).1)).or_else(
+            |error| {
+                if jepsen_text::has_client_events(text) {
+                    parse_with_format(text, Format::Columns)
+                } else {
+                    Err(error)
+                }
+            },
+        ),
     });
     history.map_err(|mut error| {
         let line = text.lines().nth(error.line.saturating_sub(1));
@@ -45,7 +47,7 @@ pub fn read(text: &str, format: Option<Format>) -> Result<History, ParseError> {
 }
 
 fn parse_with_format(text: &str, format: Format) -> Result<History, ParseError> {
-    let (title_lines, rest) = skip_title(text);
+    let (title_lines, rest) = skip_leading_free_text(text);
     let offset_error = |ParseError { line, message }| ParseError::new(title_lines + line, message);
     let history = match format {
         Format::Json => json_lines::parse_history(rest).map_err(offset_error)?,
@@ -67,7 +69,7 @@ fn require_invocations(history: History) -> Result<History, ParseError> {
 
 /// Skips any free text, such as a title or comments, before the first line that looks like JSON or EDN. Returns the
 /// number of skipped lines and the remaining text.
-fn skip_title(text: &str) -> (usize, &str) {
+fn skip_leading_free_text(text: &str) -> (usize, &str) {
     let starts_history = |line: &str| {
         line.trim_start().starts_with(['{', '[', '(', '#', ';']) && !line.starts_with("# ")
     };

@@ -43,7 +43,7 @@ impl JepsenHistoryBuilder {
                 Err(error_at_event(event, message))
             }
             "invoke" => {
-                let (key, value) = match parse_versioned_invocation(event)? {
+                let (key, value) = match key_and_value_if_versioned(event)? {
                     Some((key, value)) => {
                         self.pending_versioned_keys
                             .insert(process.clone(), key.clone());
@@ -62,7 +62,7 @@ impl JepsenHistoryBuilder {
                 let PendingOperation { id, input } = self.inner.take_pending(line, process)?;
                 let (reply, description) = match versioned_key {
                     Some(key) => parse_versioned_reply(event, &input, &key)?,
-                    None => parse_reply(event, &input)?,
+                    None => parse_unversioned_reply(event, &input)?,
                 };
                 self.inner.record_ok(line, id, reply, description);
                 Ok(())
@@ -94,7 +94,7 @@ fn as_pair<'e>(value: &'e NodeKind<'e>) -> Option<(&'e NodeKind<'e>, &'e NodeKin
 ///
 /// The `:value` of a versioned invocation has the form `[key [nil value]]`, or `[nil value]` in a single-key history.
 /// The completion replaces the `nil` with the key's version (its number of writes).
-fn parse_versioned_invocation<'e>(
+fn key_and_value_if_versioned<'e>(
     event: &RawEvent<'e>,
 ) -> Result<Option<(Bytes, &'e NodeKind<'e>)>, ParseError> {
     let strip_nil_version = |value| match as_pair(value) {
@@ -236,7 +236,10 @@ fn parse_invocation(
 
 /// Parses an `:ok` completion whose `:value` doesn't include the key's version (its number of writes). Returns the
 /// reply and its text for reports.
-fn parse_reply(event: &RawEvent<'_>, input: &Input) -> Result<(Reply, String), ParseError> {
+fn parse_unversioned_reply(
+    event: &RawEvent<'_>,
+    input: &Input,
+) -> Result<(Reply, String), ParseError> {
     let (output, description) = match input {
         Input::Get { span, .. } => {
             let (_, value) = split_key_value(event)?;

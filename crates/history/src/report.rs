@@ -27,7 +27,7 @@ pub struct Report {
 
 /// The maximum number of operations to print from the longest valid order that the checker found. If that order is
 /// longer, the report shows only its end.
-const MAX_PRINTED_OPERATIONS: usize = 10;
+const MAX_PRINTED_LINEARIZATION_LEN: usize = 10;
 
 /// Checks whether a history is linearizable, and returns the outcome with an explanation.
 ///
@@ -36,14 +36,14 @@ const MAX_PRINTED_OPERATIONS: usize = 10;
 /// group.
 pub fn report(history: &History, budget: u64) -> Report {
     let (outcome, details) = match check_linearizable(&history.operations, budget) {
-        Verdict::Linearizable => report_version_check(history, budget),
+        Verdict::Linearizable => check_versions_and_explain(history, budget),
         Verdict::NotLinearizable(contradiction) => (
             Outcome::NotLinearizable,
             describe_contradiction(history, &contradiction),
         ),
         Verdict::Unknown => (Outcome::Unknown, String::new()),
     };
-    let size = history.describe_size();
+    let size = history.describe_operation_counts();
     let text = match outcome {
         Outcome::Linearizable => format!("linearizable: {size}\n{details}"),
         Outcome::NotLinearizable => format!("not linearizable: {size}\n{details}"),
@@ -58,7 +58,7 @@ pub fn report(history: &History, budget: u64) -> Report {
 /// lines to add to the report.
 ///
 /// The history must already have passed the linearizability search, which checks only that versions are in order.
-fn report_version_check(history: &History, budget: u64) -> (Outcome, String) {
+fn check_versions_and_explain(history: &History, budget: u64) -> (Outcome, String) {
     let name = |key: &Bytes| {
         if key.is_empty() {
             "the register".to_owned()
@@ -77,7 +77,7 @@ fn report_version_check(history: &History, budget: u64) -> (Outcome, String) {
                 );
                 return (Outcome::NotLinearizable, text);
             }
-            VersionCheck::MissingVersions => {
+            VersionCheck::ResponsesOmitVersion => {
                 text += &format!(
                     "some responses for {} have no version; the rest are in order, but were not checked for gaps\n",
                     name(key)
@@ -106,7 +106,7 @@ fn describe_contradiction(history: &History, contradiction: &Contradiction) -> S
         longest.len(),
         if longest.is_empty() { "" } else { ":" }
     );
-    let omitted = longest.len().saturating_sub(MAX_PRINTED_OPERATIONS);
+    let omitted = longest.len().saturating_sub(MAX_PRINTED_LINEARIZATION_LEN);
     if omitted > 0 {
         text += &format!("  … {omitted} earlier\n");
     }

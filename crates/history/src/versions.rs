@@ -22,7 +22,7 @@ pub(super) enum VersionCheck {
     /// created it.
     Inconsistent(VersionGap),
     /// Some responses omit the register's version, so the check could not run.
-    MissingVersions,
+    ResponsesOmitVersion,
     /// The check gave up, because matching writes to versions took more search steps than `--budget` allows.
     BudgetExhausted,
 }
@@ -65,9 +65,9 @@ struct SearchState<'a> {
     version: u64,
     value: RegisterValue<'a>,
     /// The number of writes that the search has already assigned from each group of identical writes in
-    /// `RegisterHistory::indeterminate_writes`. The search takes a group's writes in invocation order, so the count
+    /// `RegisterHistory::indeterminate_write_invocation_times`. The search takes a group's writes in invocation order, so the count
     /// also says which ones are taken.
-    used: Vec<u32>,
+    assigned_count_by_write_group: Vec<u32>,
 }
 
 fn to_register_write(input: &Input) -> Option<RegisterWrite<'_>> {
@@ -108,7 +108,7 @@ pub(super) fn check_versions(history: &History, budget: u64) -> Vec<(&Bytes, Ver
         (
             key,
             RegisterHistory::from_operations(&operations)
-                .map_or(VersionCheck::MissingVersions, check),
+                .map_or(VersionCheck::ResponsesOmitVersion, check),
         )
     });
     results.collect()
@@ -127,7 +127,7 @@ struct RegisterHistory<'a> {
     deadline_by_version: BTreeMap<u64, Completion>,
     /// The invocation times of the writes whose outcome is unknown. Writes with the same expected value and the same
     /// new value form one group.
-    indeterminate_writes: BTreeMap<RegisterWrite<'a>, Vec<u64>>,
+    indeterminate_write_invocation_times: BTreeMap<RegisterWrite<'a>, Vec<u64>>,
 }
 
 impl<'a> RegisterHistory<'a> {
@@ -139,7 +139,7 @@ impl<'a> RegisterHistory<'a> {
             let write = to_register_write(&operation.input);
             let Some(returned) = operation.returned else {
                 register
-                    .indeterminate_writes
+                    .indeterminate_write_invocation_times
                     .entry(write?)
                     .or_default()
                     .push(operation.called);
@@ -195,7 +195,11 @@ impl<'a> RegisterHistory<'a> {
             return vec![0];
         };
         let last = first.saturating_sub(self.written_by_version.contains_key(first).into());
-        let writes: usize = self.indeterminate_writes.values().map(Vec::len).sum();
+        let writes: usize = self
+            .indeterminate_write_invocation_times
+            .values()
+            .map(Vec::len)
+            .sum();
         let all = last.saturating_sub(writes as u64).max(1)..=last;
         all.filter(|version| self.matches_observed(*version, value))
             .collect()
@@ -206,13 +210,13 @@ impl<'a> RegisterHistory<'a> {
     /// The search is depth-first and takes at most `budget` steps. `initial` is the register's value before the first
     /// operation.
     fn check_version_gaps(&self, initial: RegisterValue<'a>, mut budget: u64) -> VersionCheck {
-        let none_used = vec![0_u32; self.indeterminate_writes.len()];
+        let none_used = vec![0_u32; self.indeterminate_write_invocation_times.len()];
         let initial_versions = self.possible_initial_versions(initial).into_iter();
         let mut stack: Vec<_> = initial_versions
             .map(|version| SearchState {
                 version,
                 value: initial,
-                used: none_used.clone(),
+                assigned_count_by_write_group: none_used.clone(),
             })
             .collect();
         let mut visited = BTreeSet::new();
@@ -220,7 +224,7 @@ impl<'a> RegisterHistory<'a> {
         while let Some(SearchState {
             mut version,
             mut value,
-            used,
+            assigned_count_by_write_group: used,
         }) = stack.pop()
         {
             while let Some(written_value) = self.written_by_version.get(&(version + 1)) {
@@ -235,7 +239,7 @@ impl<'a> RegisterHistory<'a> {
                 operation: deadline.operation,
             });
             for (group, (RegisterWrite { from, to }, invocation_times)) in
-                self.indeterminate_writes.iter().enumerate()
+                self.indeterminate_write_invocation_times.iter().enumerate()
             {
                 let is_invoked_in_time = invocation_times
                     .get(used[group] as usize)
@@ -254,9 +258,9 @@ impl<'a> RegisterHistory<'a> {
                 let mut state = SearchState {
                     version: next,
                     value: Some(*to),
-                    used: used.clone(),
+                    assigned_count_by_write_group: used.clone(),
                 };
-                state.used[group] += 1;
+                state.assigned_count_by_write_group[group] += 1;
                 if visited.insert(state.clone()) {
                     stack.push(state);
                 }
