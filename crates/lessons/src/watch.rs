@@ -21,7 +21,7 @@ pub(super) struct Watch {
 impl Watch {
     /// Watches from the playhead on.
     pub(super) fn new(session: &Session) -> Watch {
-        let begin = session.trace_cursor();
+        let begin = session.cursor_at_playhead();
         Watch {
             seen: (session.current_branch(), begin.clone()),
             begin,
@@ -58,7 +58,7 @@ impl Watch {
                 last = Some(moment.position());
             }
         };
-        session.advance_cursor(&mut self.seen.1, &mut see);
+        session.visit_steps_since_cursor(&mut self.seen.1, &mut see);
         // Nothing may have happened, or only time have passed.
         see(session.moment());
         last
@@ -66,6 +66,6 @@ impl Watch {
 
     /// Goes on with the same run on the branch to which it has just been copied.
     pub(super) fn follow(&mut self, session: &Session) {
-        self.seen = (session.current_branch(), session.trace_cursor());
+        self.seen = (session.current_branch(), session.cursor_at_playhead());
     }
 }

@@ -26,7 +26,7 @@ pub struct Certainty {
     is_conf_stable: bool,
     /// Each member's replication progress, with one record per term. Records from before the term of `last_certain` are
     /// dropped.
-    replicas: Vec<ReplicaProgress>,
+    progress_by_member_and_term: Vec<MemberProgressInTerm>,
     /// The term and index of the last entry that can no longer be lost.
     last_certain: (Term, Index),
 }
@@ -34,7 +34,7 @@ pub struct Certainty {
 /// One member's progress in replicating the entries of one term. It leaves out entries that reached the member in a
 /// later term, because Raft's commit rule doesn't count those copies.
 #[derive(Clone, Debug)]
-struct ReplicaProgress {
+struct MemberProgressInTerm {
     term: Term,
     member: NodeId,
     /// The index of the last entry of `term` in the member's in-memory log.
@@ -82,7 +82,7 @@ impl Certainty {
                         role: Role::Leader, ..
                     }
                     | Event::ConfChanged { .. } => {
-                        certain = self.handle_conf_change(world).or(certain)
+                        certain = self.reload_voters_and_advance(world).or(certain)
                     }
                     _ => {}
                 },
@@ -92,7 +92,9 @@ impl Certainty {
                 } => certain = self.record_persisted(*member, world).or(certain),
                 TraceEventKind::Crashed { member, .. } => self.discard_unpersisted(*member),
                 TraceEventKind::Started { member } => {
-                    certain = self.handle_member_start(*member, world).or(certain)
+                    certain = self
+                        .reread_disks_on_member_start(*member, world)
+                        .or(certain)
                 }
                 _ => {}
             }
@@ -114,10 +116,13 @@ impl Certainty {
         if node.term_at(last) != Some(term) || term < self.last_certain.0 {
             return;
         }
-        let replicas = &mut self.replicas;
-        match replicas.iter_mut().find(|it| it.matches(term, id)) {
+        let replicas = &mut self.progress_by_member_and_term;
+        match replicas
+            .iter_mut()
+            .find(|it| it.has_term_and_member(term, id))
+        {
             Some(replica) => replica.appended_index = last,
-            None => replicas.push(ReplicaProgress {
+            None => replicas.push(MemberProgressInTerm {
                 term,
                 member: id,
                 appended_index: last,
@@ -134,8 +139,8 @@ impl Certainty {
         let persisted = world.member(id)?.persistent_state();
         let last = persisted.entries.last()?.index;
         let mut certain = None;
-        for slot in 0..self.replicas.len() {
-            let replica = &mut self.replicas[slot];
+        for slot in 0..self.progress_by_member_and_term.len() {
+            let replica = &mut self.progress_by_member_and_term[slot];
             if replica.member != id || replica.persisted_index >= replica.appended_index {
                 continue;
             }
@@ -155,18 +160,19 @@ impl Certainty {
             }
         }
         let (term, _) = self.last_certain;
-        self.replicas.retain(|replica| replica.term >= term);
+        self.progress_by_member_and_term
+            .retain(|replica| replica.term >= term);
         certain
     }
 
     /// Advances `last_certain` if more entries of `term` have become impossible to lose. Returns the highest of them,
     /// if any.
     fn maybe_advance(&mut self, term: Term) -> Option<CertainEntry> {
-        let index = self.certain_index(term);
+        let index = self.last_certain_index_in_term(term);
         if (term, index) <= self.last_certain || index == Index(0) {
             return None;
         }
-        let mut replicas = self.replicas.iter();
+        let mut replicas = self.progress_by_member_and_term.iter();
         let replica =
             replicas.find(|replica| replica.term == term && replica.persisted_index >= index)?;
         let is_new_log = self.last_certain == Default::default();
@@ -180,11 +186,14 @@ impl Certainty {
 
     /// Returns the index of the last entry of `term` that can no longer be lost, or 0 if there is none. An entry can't
     /// be lost once the voters that lack it are too few to elect a leader.
-    fn certain_index(&self, term: Term) -> Index {
+    fn last_certain_index_in_term(&self, term: Term) -> Index {
         let configs = [&self.conf_state.voters, &self.conf_state.voters_outgoing];
         let per_config = configs.into_iter().filter(|voters| !voters.is_empty());
         let per_config = per_config.map(|voters| {
-            let replicas = self.replicas.iter().filter(|replica| replica.term == term);
+            let replicas = self
+                .progress_by_member_and_term
+                .iter()
+                .filter(|replica| replica.term == term);
             let replicas = replicas.filter(|replica| voters.contains(&replica.member));
             let mut persisted: Vec<Index> =
                 replicas.map(|replica| replica.persisted_index).collect();
@@ -204,15 +213,19 @@ impl Certainty {
 
     /// Reloads the set of voters from `world`. Returns the highest entry that became impossible to lose as a result, if
     /// any. This can happen without a disk write, because an entry may need fewer copies after a configuration change.
-    fn handle_conf_change(&mut self, world: &World) -> Option<CertainEntry> {
+    fn reload_voters_and_advance(&mut self, world: &World) -> Option<CertainEntry> {
         (self.conf_state, self.is_conf_stable) = (world.conf_state(), world.is_membership_stable());
-        let latest = self.replicas.iter().map(|replica| replica.term).max();
+        let latest = self
+            .progress_by_member_and_term
+            .iter()
+            .map(|replica| replica.term)
+            .max();
         self.maybe_advance(latest?)
     }
 
     fn discard_unpersisted(&mut self, id: NodeId) {
         for replica in self
-            .replicas
+            .progress_by_member_and_term
             .iter_mut()
             .filter(|replica| replica.member == id)
         {
@@ -225,7 +238,7 @@ impl Certainty {
     ///
     /// The tracked state may be out of date: while the member was down, an operator may have replaced its data
     /// directory or bootstrapped a new cluster.
-    fn handle_member_start(&mut self, id: NodeId, world: &World) -> Option<CertainEntry> {
+    fn reread_disks_on_member_start(&mut self, id: NodeId, world: &World) -> Option<CertainEntry> {
         let has_entry = |id: NodeId, (term, index): (Term, Index)| {
             world.member(id).is_some_and(|member| {
                 let persisted = member.persistent_state();
@@ -235,7 +248,7 @@ impl Certainty {
                 })
             })
         };
-        let replicas = &mut self.replicas;
+        let replicas = &mut self.progress_by_member_and_term;
         replicas.retain(|replica| {
             replica.member != id || has_entry(id, (replica.term, replica.persisted_index))
         });
@@ -251,7 +264,7 @@ impl Certainty {
         let last_committed = committed.max();
         let is_new_log = !members.iter().any(|id| has_entry(*id, self.last_certain));
         if is_new_log {
-            (self.replicas, self.last_certain) = Default::default();
+            (self.progress_by_member_and_term, self.last_certain) = Default::default();
             for id in members {
                 self.record_appended(id, world);
                 self.record_persisted(id, world);
@@ -267,7 +280,7 @@ impl Certainty {
                 is_new_log,
             }
         });
-        self.handle_conf_change(world).or(last_committed)
+        self.reload_voters_and_advance(world).or(last_committed)
     }
 
     /// Returns whether `member` belongs to the main cluster (see [`World::main_cluster`]). Several clusters can coexist
@@ -285,8 +298,8 @@ fn has_conf_change(leader: NodeId, indexes: RangeInclusive<Index>, world: &World
     entries.any(|entry| matches!(entry.payload, Payload::ConfChange(_)))
 }
 
-impl ReplicaProgress {
-    fn matches(&self, term: Term, member: NodeId) -> bool {
+impl MemberProgressInTerm {
+    fn has_term_and_member(&self, term: Term, member: NodeId) -> bool {
         (self.term, self.member) == (term, member)
     }
 }

@@ -7,7 +7,7 @@ use crate::run_state::{Operations, update_operations};
 use crate::saved::Saved;
 use crate::session::{Moment, Session, TraceCursor};
 use crate::summary::{
-    EntryOutcome, LatencyBucket, LatencyDistribution, Marker, MemberTimeline, Outage,
+    EntryOutcome, LatencyBucket, Marker, MemberTimeline, OccupiedLatencyBuckets, Outage,
     PartitionInterval, RemovalInterval, Request, RequestClass, RunSummary, StatusInterval,
 };
 use crate::trace::{Trace, TraceIter};
@@ -29,7 +29,7 @@ quorum_base::deprecated_aliases! {
     "RunSummary" => pub type Chronicle = RunSummary;
     "LatencyBucket" => pub use crate::summary::LatencyBucket as Height;
     "RequestClass" => pub use crate::summary::RequestClass as Sign;
-    "LatencyDistribution" => pub type Waits = LatencyDistribution;
+    "OccupiedLatencyBuckets" => pub type Waits = OccupiedLatencyBuckets;
     "StepFilter" => pub use crate::step_filter::StepFilter as Landmark;
     "update_operations" => pub fn note(operations: &mut Operations, event: &TraceEvent) { update_operations(operations, event) }
     "MemberAttribute" => pub use crate::session::MemberAttribute as Aspect;
@@ -50,7 +50,7 @@ impl LatencyBucket {
     }
 }
 
-impl LatencyDistribution {
+impl OccupiedLatencyBuckets {
     quorum_base::deprecated_aliases! {
         "LatencyDistribution::bucket_mask" => pub fn of(&self, class: RequestClass) -> u64 { self.bucket_mask(class) }
     }
@@ -86,15 +86,15 @@ impl RunSummary {
         "RunSummary::partitions" => pub fn cuts(&self) -> &[PartitionInterval] { self.partitions() }
         "RunSummary::removals" => pub fn absences(&self) -> &[RemovalInterval] { self.removals() }
         "RunSummary::change_count" => pub fn changes(&self) -> u64 { self.change_count() }
-        "RunSummary::last_marker_before" => pub fn last_before(&self, time: SimTime) -> Option<&Marker> { self.last_marker_before(time) }
+        "RunSummary::last_marker_at_or_before" => pub fn last_before(&self, time: SimTime) -> Option<&Marker> { self.last_marker_at_or_before(time) }
         "RunSummary::entry_for_write" => pub fn entry_of(&self, write: OperationId) -> Option<(Index, Term)> { self.entry_for_write(write) }
         "RunSummary::write_for_entry" => pub fn write_of(&self, index: Index, term: Term) -> Option<OperationId> { self.write_for_entry(index, term) }
         "RunSummary::entry_outcome" => pub fn fate(&self, entry: (Index, Term), appended_at: Position, now: Position) -> EntryOutcome { self.entry_outcome(entry, appended_at, now) }
         "RunSummary::write_outcome" => pub fn fate_of(&self, write: OperationId, now: Position) -> Option<EntryOutcome> { self.write_outcome(write, now) }
         "RunSummary::certain_index_at" => pub fn certain_at(&self, at: Position) -> Index { self.certain_index_at(at) }
         "RunSummary::count_requests_before" => pub fn sent_before(&self, time: SimTime) -> usize { self.count_requests_before(time) }
-        "RunSummary::latencies" => pub fn waits(&self, indices: Range<usize>) -> LatencyDistribution { self.latencies(indices) }
-        "RunSummary::pending_requests" => pub fn waiting(&self, indices: Range<usize>) -> impl DoubleEndedIterator<Item = usize> { self.pending_requests(indices) }
+        "RunSummary::occupied_latency_buckets" => pub fn waits(&self, indices: Range<usize>) -> OccupiedLatencyBuckets { self.occupied_latency_buckets(indices) }
+        "RunSummary::pending_requests_in_range" => pub fn waiting(&self, indices: Range<usize>) -> impl DoubleEndedIterator<Item = usize> { self.pending_requests_in_range(indices) }
     }
 }
 
@@ -111,8 +111,8 @@ impl Session {
         "Session::branch_operations" => pub fn whole_operations(&self) -> &Operations { self.branch_operations() }
         "Session::branch_violations" => pub fn whole_violations(&self) -> &[Violation] { self.branch_violations() }
         "Session::latest_end_time" => pub fn longest_end(&self) -> SimTime { self.latest_end_time() }
-        "Session::trace_cursor" => pub fn trail(&self) -> TraceCursor { self.trace_cursor() }
-        "Session::advance_cursor" => pub fn follow(&self, cursor: &mut TraceCursor, visit: &mut dyn FnMut(Moment<'_>)) { self.advance_cursor(cursor, visit) }
+        "Session::cursor_at_playhead" => pub fn trail(&self) -> TraceCursor { self.cursor_at_playhead() }
+        "Session::visit_steps_since_cursor" => pub fn follow(&self, cursor: &mut TraceCursor, visit: &mut dyn FnMut(Moment<'_>)) { self.visit_steps_since_cursor(cursor, visit) }
         "Session::visit_range" => pub fn look_through(&self, from: Position, to: Position, visit: &mut dyn FnMut(&World)) { self.visit_range(from, to, visit) }
     }
 }

@@ -101,7 +101,7 @@ impl BranchHistory {
     }
 
     /// Executes an action at the end of the branch and records it.
-    pub fn append_action(&mut self, action: Action) -> Result<(), ActionError> {
+    pub fn execute_and_record(&mut self, action: Action) -> Result<(), ActionError> {
         let stored_action = match &action {
             Action::Request { .. } => StoredAction::Request(self.head_state.operations.len()),
             other => StoredAction::Other(Arc::new(other.clone())),
@@ -153,7 +153,7 @@ impl BranchHistory {
 
     /// Advances the clock at the end of the branch to `time` without executing events. Returns `false` and changes
     /// nothing if an event is due earlier or `time` is in the past.
-    pub fn wait_until(&mut self, time: SimTime) -> bool {
+    pub fn advance_clock_without_events(&mut self, time: SimTime) -> bool {
         self.head_state.world.advance_to_if_idle(time)
     }
 
@@ -411,7 +411,7 @@ impl BranchHistory {
             self.segment_events(segment)
         };
         group_by_step(events)
-            .filter(move |events| filter.matches(events))
+            .filter(move |events| filter.matches_step(events))
             .map(|events| events[0].step)
     }
 }

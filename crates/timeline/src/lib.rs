@@ -92,9 +92,9 @@ pub use step_filter::StepFilter;
 #[expect(deprecated, reason = "kept for backward compatibility")]
 pub use summary::Vacancy;
 pub use summary::{
-    EntryOutcome, LatencyBucket, LatencyDistribution, Marker, MarkerKind, MemberStatus,
-    MemberTimeline, Outage, PartitionInterval, RemovalInterval, Request, RequestClass, RequestEnd,
-    RequestKind, RunSummary, StatusInterval,
+    EntryOutcome, LatencyBucket, Marker, MarkerKind, MemberStatus, MemberTimeline,
+    OccupiedLatencyBuckets, Outage, PartitionInterval, RemovalInterval, Request, RequestClass,
+    RequestEnd, RequestKind, RunSummary, StatusInterval,
 };
 pub use trace::Trace;
 pub use wire::link_codec;

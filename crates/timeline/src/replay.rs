@@ -265,7 +265,7 @@ impl Replayer {
             self.session.step();
             self.count_step(budget);
         }
-        if !self.session.wait_until(until.time) {
+        if !self.session.advance_clock_without_events(until.time) {
             return Err(until.into());
         }
         Ok(true)

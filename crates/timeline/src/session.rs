@@ -187,10 +187,13 @@ impl Session {
     /// Returns an error if the action is invalid in the current state. The session is then unchanged.
     pub fn act(&mut self, action: Action) -> Result<(), ActionError> {
         match &self.rewound {
-            None => self.branches.current_history_mut().append_action(action)?,
+            None => self
+                .branches
+                .current_history_mut()
+                .execute_and_record(action)?,
             Some(_) => {
                 let mut history = self.history_until_playhead();
-                history.append_action(action)?;
+                history.execute_and_record(action)?;
                 self.add_fork_at_playhead(history);
             }
         }
@@ -261,8 +264,12 @@ impl Session {
 
     /// Advances the clock at the end of the branch to `time` without executing events. Returns `false` and changes
     /// nothing if an event is due earlier, `time` is in the past, or the session is rewound.
-    pub(super) fn wait_until(&mut self, time: SimTime) -> bool {
-        self.is_live() && self.branches.current_history_mut().wait_until(time)
+    pub(super) fn advance_clock_without_events(&mut self, time: SimTime) -> bool {
+        self.is_live()
+            && self
+                .branches
+                .current_history_mut()
+                .advance_clock_without_events(time)
     }
 
     fn history(&self) -> &BranchHistory {

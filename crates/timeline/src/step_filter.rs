@@ -35,7 +35,7 @@ impl StepFilter {
     ];
 
     /// Returns whether the step that emitted `events` matches this filter.
-    pub(super) fn matches(self, events: &[TraceEvent]) -> bool {
+    pub(super) fn matches_step(self, events: &[TraceEvent]) -> bool {
         let any = |predicate: fn(&TraceEventKind) -> bool| {
             events.iter().any(|event| predicate(&event.fact))
         };
@@ -55,7 +55,7 @@ impl StepFilter {
             }),
             StepFilter::Commit => {
                 any_raft_event(|event| matches!(event, Event::Committed { .. }))
-                    && !any(is_leader_message)
+                    && !any(is_delivery_from_leader)
             }
             StepFilter::Election => any_raft_event(
                 |event| matches!(event, Event::RoleChanged { role, .. } if *role == Role::Leader),
@@ -72,7 +72,7 @@ impl StepFilter {
 
 /// Returns whether the event is the delivery of a Raft message from a leader. Followers learn the commit index from
 /// these messages.
-pub(super) fn is_leader_message(kind: &TraceEventKind) -> bool {
+pub(super) fn is_delivery_from_leader(kind: &TraceEventKind) -> bool {
     let TraceEventKind::Delivered { packet, .. } = kind else {
         return false;
     };
@@ -88,7 +88,7 @@ impl StepFilterSet {
     pub fn from_step_events(events: &[TraceEvent]) -> StepFilterSet {
         let bits = StepFilter::ALL
             .into_iter()
-            .filter(|filter| filter.matches(events));
+            .filter(|filter| filter.matches_step(events));
         StepFilterSet(bits.fold(0, |set, filter| set | filter.bit()))
     }
 

@@ -10,6 +10,10 @@ pub(super) fn operation(all: &Operations, id: OperationId) -> Option<&Operation>
 
 /// Returns whether an operation has failed, and its client has retried it or is about to.
 pub(crate) fn is_retried(session: &Session, operation: &Operation) -> bool {
-    let has_retry = session.summary().retries(operation.id).next().is_some();
+    let has_retry = session
+        .summary()
+        .retries_of_request(operation.id)
+        .next()
+        .is_some();
     operation.returned.is_some() && (has_retry || session.world().awaits_retry(operation))
 }

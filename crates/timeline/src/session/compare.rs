@@ -11,7 +11,7 @@ use quorum_sim::SimTime;
 use std::collections::BTreeSet;
 
 /// The maximum number of trace events per branch in a comparison, counted from the first difference.
-const MAX_DIFF_EVENTS: usize = 40;
+const MAX_REPORTED_EVENTS_PER_BRANCH: usize = 40;
 
 /// The differences between two branches, as returned by [`Session::compare_branches`].
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -120,7 +120,8 @@ impl Session {
             histories.map(|history| Trace::new(history, history.head_state().event_count, None));
         let diverged_at = first_difference(histories, traces);
         let events = |trace: Trace<'_>| {
-            let events = diverged_at.map(|from| trace.iter_from(from).take(MAX_DIFF_EVENTS));
+            let events =
+                diverged_at.map(|from| trace.iter_from(from).take(MAX_REPORTED_EVENTS_PER_BRANCH));
             events.into_iter().flatten().cloned().collect()
         };
         let events: [Vec<TraceEvent>; 2] = traces.map(events);

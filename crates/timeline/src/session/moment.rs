@@ -59,7 +59,7 @@ impl<'a> Moment<'a> {
 
 /// A bookmark in a run, for inspecting the state after every step.
 ///
-/// Create it with [`Session::trace_cursor`] and advance the session. [`Session::advance_cursor`] then visits each step
+/// Create it with [`Session::cursor_at_playhead`] and advance the session. [`Session::visit_steps_since_cursor`] then visits each step
 /// between the bookmark and the session's new position.
 #[derive(Clone, Debug)]
 pub struct TraceCursor {
@@ -79,9 +79,9 @@ impl Session {
         Moment::from_state(self.playhead_state())
     }
 
-    /// Bookmarks the session's current position, so that [`Session::advance_cursor`] can later visit every step after
+    /// Bookmarks the session's current position, so that [`Session::visit_steps_since_cursor`] can later visit every step after
     /// it.
-    pub fn trace_cursor(&self) -> TraceCursor {
+    pub fn cursor_at_playhead(&self) -> TraceCursor {
         TraceCursor {
             state: self.playhead_state().clone(),
         }
@@ -91,7 +91,11 @@ impl Session {
     /// the cursor is already at or after that position.
     ///
     /// The cursor must be on the current branch.
-    pub fn advance_cursor(&self, cursor: &mut TraceCursor, visit: &mut dyn FnMut(Moment<'_>)) {
+    pub fn visit_steps_since_cursor(
+        &self,
+        cursor: &mut TraceCursor,
+        visit: &mut dyn FnMut(Moment<'_>),
+    ) {
         let until = SeekTarget::Step(self.steps());
         let on_step = &mut |state: &RunState| visit(Moment::from_state(state));
         self.history()

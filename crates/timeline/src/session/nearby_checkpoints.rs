@@ -44,7 +44,7 @@ impl NearbyCheckpoints {
     }
 
     /// Returns the latest cached checkpoint at or before `target`.
-    pub fn latest_before(&self, target: SeekTarget) -> Option<&RunState> {
+    pub fn latest_at_or_before(&self, target: SeekTarget) -> Option<&RunState> {
         let mut checkpoints = self.checkpoints.iter().rev();
         checkpoints.find(|state| target.is_at_or_after(state.position()))
     }

@@ -80,7 +80,7 @@ impl Session {
             self.seek_step(step);
             return true;
         }
-        let Some(steps) = self.steps_to_next_match(filter) else {
+        let Some(steps) = self.steps_past_end_until_match(filter) else {
             return false;
         };
         self.go_live();
@@ -125,14 +125,14 @@ impl Session {
 
     /// Simulates past the end of the branch until a step matches `filter`, without changing the session. Returns the
     /// number of steps simulated, or `None` if no step matches within [`MAX_LOOKAHEAD_STEPS`].
-    fn steps_to_next_match(&self, filter: StepFilter) -> Option<u64> {
+    fn steps_past_end_until_match(&self, filter: StepFilter) -> Option<u64> {
         let mut future = self.history().head_state().clone();
         for steps in 1..=MAX_LOOKAHEAD_STEPS {
             let mut events = Vec::new();
             if !future.step(&mut |event| events.push(event)) {
                 return None;
             }
-            if !events.is_empty() && filter.matches(&events) {
+            if !events.is_empty() && filter.matches_step(&events) {
                 return Some(steps);
             }
         }
@@ -226,7 +226,7 @@ impl Session {
         let known_events = first + events.len();
         let found = current
             .into_iter()
-            .chain(self.nearby_checkpoints.latest_before(target));
+            .chain(self.nearby_checkpoints.latest_at_or_before(target));
         let found = found
             .filter(|found| {
                 found.position() > start && (is_cached || found.event_count <= known_events)

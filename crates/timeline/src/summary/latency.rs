@@ -73,38 +73,44 @@ impl Request {
 /// A coarse latency histogram of a group of requests. For each [`RequestClass`], it records which [`LatencyBucket`]s
 /// contain at least one request. It keeps no counts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct LatencyDistribution {
-    all_attempts: [u64; 4],
-    last_attempts: [u64; 4],
+pub struct OccupiedLatencyBuckets {
+    all_attempt_masks: [u64; 4],
+    last_attempt_masks: [u64; 4],
 }
 
-impl LatencyDistribution {
+impl OccupiedLatencyBuckets {
     /// Returns a mask in which bit `n` is set if a request of `class` falls into [`LatencyBucket`] `n`. The mask is 0
     /// for [`RequestClass::Waiting`], because pending requests have no latency yet.
     pub fn bucket_mask(&self, class: RequestClass) -> u64 {
-        self.all_attempts.get(class as usize).copied().unwrap_or(0)
+        self.all_attempt_masks
+            .get(class as usize)
+            .copied()
+            .unwrap_or(0)
     }
 
     /// Returns a mask in which bit `n` is set if a request of `class` falls into [`LatencyBucket`] `n`. Unlike
-    /// [`LatencyDistribution::bucket_mask`], it ignores requests that the client later retried.
+    /// [`OccupiedLatencyBuckets::bucket_mask`], it ignores requests that the client later retried.
     pub fn last_attempt_bucket_mask(&self, class: RequestClass) -> u64 {
-        self.last_attempts.get(class as usize).copied().unwrap_or(0)
+        self.last_attempt_masks
+            .get(class as usize)
+            .copied()
+            .unwrap_or(0)
     }
 
     fn add(&mut self, request: &Request) {
         if let (Some(class), Some(returned)) = (request.class(), request.returned) {
             let bucket_bit = 1 << LatencyBucket::from_micros(returned.since(request.called)).0;
-            self.all_attempts[class as usize] |= bucket_bit;
+            self.all_attempt_masks[class as usize] |= bucket_bit;
             if request.next_attempt().is_none() {
-                self.last_attempts[class as usize] |= bucket_bit;
+                self.last_attempt_masks[class as usize] |= bucket_bit;
             }
         }
     }
 
-    fn merge(&mut self, other: &LatencyDistribution) {
-        for class in 0..self.all_attempts.len() {
-            self.all_attempts[class] |= other.all_attempts[class];
-            self.last_attempts[class] |= other.last_attempts[class];
+    fn merge(&mut self, other: &OccupiedLatencyBuckets) {
+        for class in 0..self.all_attempt_masks.len() {
+            self.all_attempt_masks[class] |= other.all_attempt_masks[class];
+            self.last_attempt_masks[class] |= other.last_attempt_masks[class];
         }
     }
 }
@@ -115,7 +121,7 @@ const REQUESTS_PER_BLOCK: usize = 16;
 /// Pre-aggregated latencies of all requests, in blocks of [`REQUESTS_PER_BLOCK`], for fast range queries.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LatencyIndex {
-    blocks: Vec<LatencyDistribution>,
+    blocks: Vec<OccupiedLatencyBuckets>,
     /// The indices in [`RunSummary::requests`] of the reads and writes that are still pending.
     pending_requests: BTreeSet<usize>,
 }
@@ -137,18 +143,18 @@ impl LatencyIndex {
         }
         self.blocks.resize(
             self.blocks.len().max(index / REQUESTS_PER_BLOCK + 1),
-            LatencyDistribution::default(),
+            OccupiedLatencyBuckets::default(),
         );
         self.blocks[index / REQUESTS_PER_BLOCK].add(request);
     }
 
-    /// Recomputes the [`LatencyDistribution`] of the block that contains `requests[index]`.
+    /// Recomputes the [`OccupiedLatencyBuckets`] of the block that contains `requests[index]`.
     ///
     /// Call this when that request is retried, to remove it from the block's `last_attempts` mask. Just clearing its
     /// bit would be wrong, because other requests may fall into the same latency bucket.
     pub fn rebuild_block(&mut self, index: usize, requests: &[Request]) {
         let block = &mut self.blocks[index / REQUESTS_PER_BLOCK];
-        *block = LatencyDistribution::default();
+        *block = OccupiedLatencyBuckets::default();
         for request in requests[index / REQUESTS_PER_BLOCK * REQUESTS_PER_BLOCK..]
             .iter()
             .take(REQUESTS_PER_BLOCK)
@@ -166,8 +172,8 @@ impl RunSummary {
     }
 
     /// Returns the latency distribution of the requests at the given indices of [`RunSummary::requests`].
-    pub fn latencies(&self, indices: Range<usize>) -> LatencyDistribution {
-        let mut distribution = LatencyDistribution::default();
+    pub fn occupied_latency_buckets(&self, indices: Range<usize>) -> OccupiedLatencyBuckets {
+        let mut distribution = OccupiedLatencyBuckets::default();
         let (first, last) = (
             indices.start.div_ceil(REQUESTS_PER_BLOCK),
             indices.end / REQUESTS_PER_BLOCK,
@@ -191,7 +197,7 @@ impl RunSummary {
 
     /// Returns the indices of the pending reads and writes within the given range of [`RunSummary::requests`], oldest
     /// first.
-    pub fn pending_requests(
+    pub fn pending_requests_in_range(
         &self,
         indices: Range<usize>,
     ) -> impl DoubleEndedIterator<Item = usize> {

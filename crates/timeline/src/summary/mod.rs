@@ -12,13 +12,13 @@ mod request;
 pub use certain_entries::EntryOutcome;
 #[expect(deprecated, reason = "kept for backward compatibility")]
 pub use deprecated::Vacancy;
-pub use latency::{LatencyBucket, LatencyDistribution, RequestClass};
+pub use latency::{LatencyBucket, OccupiedLatencyBuckets, RequestClass};
 pub use outage::Outage;
 pub use request::{Request, RequestEnd, RequestKind};
 
 use super::position::Position;
 use super::run_state::{Operations, RunState};
-use super::step_filter::is_leader_message;
+use super::step_filter::is_delivery_from_leader;
 use certain_entries::CertainEntries;
 use latency::LatencyIndex;
 use quorum_cluster::{Address, OperationId, TraceEvent, TraceEventKind, World};
@@ -147,16 +147,16 @@ pub struct RunSummary {
     /// Whether an outage is in progress or a member's disk is stalled. While this is set, every disk write and applied
     /// entry sets `needs_outage_check`, because it may start or end an outage. For example, a leader with a stalled
     /// disk blocks on its next write.
-    is_outage_or_stalled: bool,
+    has_outage_or_stalled_disk: bool,
     /// The log entries that leaders appended in the current step, as (leader, index range) pairs.
-    step_appends: Vec<(NodeId, RangeInclusive<Index>)>,
+    appends_in_current_step: Vec<(NodeId, RangeInclusive<Index>)>,
     /// The number of client requests sent in the current step.
-    step_request_count: usize,
+    requests_in_current_step: usize,
     /// The highest log index committed in the current step.
-    step_commit_index: Option<Index>,
+    commit_index_in_current_step: Option<Index>,
     /// Whether a member received a message from a leader in the current step. If so, a commit in this step is just a
     /// follower catching up with the leader's commit index, and gets no timeline marker.
-    heard_from_leader: bool,
+    heard_leader_in_current_step: bool,
 }
 
 impl RunSummary {
@@ -234,10 +234,11 @@ impl RunSummary {
                     }
                 }
                 Event::Committed { index } => {
-                    self.step_commit_index = self.step_commit_index.max(Some(*index));
+                    self.commit_index_in_current_step =
+                        self.commit_index_in_current_step.max(Some(*index));
                 }
                 Event::Appended { first, last } => {
-                    self.step_appends.push((*member, *first..=*last))
+                    self.appends_in_current_step.push((*member, *first..=*last))
                 }
                 Event::ConfChanged { .. } => self.needs_interval_update = true,
                 Event::TransferStarted { .. } | Event::TransferAborted { .. } => {
@@ -246,14 +247,14 @@ impl RunSummary {
                 _ => {}
             },
             TraceEventKind::Wrote { .. } | TraceEventKind::Synced { .. }
-                if self.is_outage_or_stalled =>
+                if self.has_outage_or_stalled_disk =>
             {
                 self.needs_outage_check = true;
             }
             // An entry without a client operation may be an etcd alarm, which members raise on their own.
             TraceEventKind::Applied { operation, .. } => {
                 let is_internal = operation.unwrap_or_default() == OperationId::default();
-                self.needs_outage_check |= is_internal || self.is_outage_or_stalled;
+                self.needs_outage_check |= is_internal || self.has_outage_or_stalled_disk;
             }
             TraceEventKind::Called { call, .. } => self.record_call(at, call),
             TraceEventKind::Returned {
@@ -262,18 +263,22 @@ impl RunSummary {
             TraceEventKind::Acted(_)
             | TraceEventKind::Ended { .. }
             | TraceEventKind::FailedToStart { .. } => self.needs_interval_update = true,
-            kind => self.heard_from_leader |= is_leader_message(kind),
+            kind => self.heard_leader_in_current_step |= is_delivery_from_leader(kind),
         }
     }
 
     /// Updates the summary at the end of a step. `state` is the run state after that step.
     pub(super) fn finish_step(&mut self, state: &RunState) {
         let (at, world) = (state.position(), &state.world);
-        let heard_from_leader = std::mem::take(&mut self.heard_from_leader);
-        if let Some(index) = self.step_commit_index.take().filter(|_| !heard_from_leader) {
+        let heard_from_leader = std::mem::take(&mut self.heard_leader_in_current_step);
+        if let Some(index) = self
+            .commit_index_in_current_step
+            .take()
+            .filter(|_| !heard_from_leader)
+        {
             self.add_marker(at, MarkerKind::Committed(index));
         }
-        while let Some((leader, indexes)) = self.step_appends.pop() {
+        while let Some((leader, indexes)) = self.appends_in_current_step.pop() {
             self.record_appended_entries(at, leader, indexes, world);
         }
         self.link_retries(state);
@@ -386,7 +391,7 @@ impl RunSummary {
             member: timeline.member,
             stretches: clone_prefix(&timeline.stretches, |interval| before(&interval.from)),
         });
-        let requests = self.requests_until(step, &state.operations);
+        let requests = self.requests_as_of_step(step, &state.operations);
         let mut truncated = RunSummary {
             member_timelines: timelines
                 .filter(|timeline| !timeline.stretches.is_empty())
@@ -414,7 +419,7 @@ impl RunSummary {
     }
 
     /// Returns the last marker at or before `time`.
-    pub fn last_marker_before(&self, time: SimTime) -> Option<&Marker> {
+    pub fn last_marker_at_or_before(&self, time: SimTime) -> Option<&Marker> {
         let after = self
             .markers
             .partition_point(|marker| marker.at.time <= time);

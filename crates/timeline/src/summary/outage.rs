@@ -44,7 +44,7 @@ impl RunSummary {
 
     pub(super) fn update_outages(&mut self, at: Position, world: &World) {
         let is_write_available = world.is_write_available();
-        self.is_outage_or_stalled =
+        self.has_outage_or_stalled_disk =
             !is_write_available || world.members().any(|it| it.settings().stalled);
         let last = self.outages.last_mut().filter(|last| last.to.is_none());
         match (last, is_write_available) {

@@ -126,7 +126,7 @@ impl RunSummary {
 
     /// Returns the IDs of all recorded retries of request `id`, oldest first. This includes retries sent after the
     /// position to which the session has been rewound.
-    pub fn retries(&self, id: OperationId) -> impl Iterator<Item = OperationId> {
+    pub fn retries_of_request(&self, id: OperationId) -> impl Iterator<Item = OperationId> {
         let next = |id: &OperationId| self.request(*id)?.next_attempt;
         std::iter::successors(next(&id), next)
     }
@@ -182,13 +182,13 @@ impl RunSummary {
         let request = Request::from_call(call, at.time);
         self.latency_index.record(self.requests.len(), &request);
         self.requests.push(request);
-        self.step_request_count += 1;
+        self.requests_in_current_step += 1;
         self.change_count += 1;
     }
 
     /// Links each request sent in the current step to the failed attempt that it retries, if any.
     pub(super) fn link_retries(&mut self, state: &RunState) {
-        let first = self.requests.len() - std::mem::take(&mut self.step_request_count);
+        let first = self.requests.len() - std::mem::take(&mut self.requests_in_current_step);
         for slot in first..self.requests.len() {
             if let Some(operation) = state.operations.get(slot)
                 && let Some(previous) = state.world.previous_attempt(operation)
@@ -235,7 +235,7 @@ impl RunSummary {
 
     /// Returns the requests as they were just after `step`, omitting the outcomes, retries and log entries that came
     /// later. `operations` must be [`RunState::operations`] at that step.
-    pub(super) fn requests_until(&self, step: u64, operations: &Operations) -> Vec<Request> {
+    pub(super) fn requests_as_of_step(&self, step: u64, operations: &Operations) -> Vec<Request> {
         let requests = self.requests.iter().zip(operations.iter());
         let requests = requests.map(|(request, operation)| {
             let mut request = *request;

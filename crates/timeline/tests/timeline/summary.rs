@@ -185,7 +185,7 @@ fn latency_index_matches_individual_requests() {
             (0, requests.len()),
             (70, 70),
         ] {
-            let latencies = summary.latencies(from..to);
+            let latencies = summary.occupied_latency_buckets(from..to);
             for (class, seen) in REQUEST_CLASSES.into_iter().zip(&mut seen) {
                 let all = requests[from..to]
                     .iter()
@@ -202,7 +202,7 @@ fn latency_index_matches_individual_requests() {
                 *seen |= buckets;
             }
             let waiting = (from..to).filter(|at| requests[*at].end == RequestEnd::Waiting);
-            assert!(summary.pending_requests(from..to).eq(waiting));
+            assert!(summary.pending_requests_in_range(from..to).eq(waiting));
         }
         assert!(seen[0] != 0 && seen[1] != 0, "{seen:?}");
         assert!(is_fork || seen[2] != 0, "{seen:?}");

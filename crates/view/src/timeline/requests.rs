@@ -7,7 +7,7 @@ use crate::wording::names::duration;
 use quorum_cluster::OperationId;
 use quorum_sim::SimTime;
 use quorum_timeline::{
-    LatencyBucket, LatencyDistribution, Request, RequestClass, RunSummary, Session,
+    LatencyBucket, OccupiedLatencyBuckets, Request, RequestClass, RunSummary, Session,
 };
 use quorum_words::tell;
 use std::ops::Range;
@@ -93,7 +93,7 @@ pub(super) fn requests(
         let x = window.place(chronicle.requests()[next].called, width);
         let column = next..column_end(chronicle, window, width, x).clamp(next + 1, last);
         next = column.end;
-        let waits = chronicle.latencies(column.clone());
+        let waits = chronicle.occupied_latency_buckets(column.clone());
         let mut add = |sign, height| {
             let mark = RequestMark { x, height, sign };
             marks.add(mark, is_retried(mark, &waits));
@@ -110,7 +110,7 @@ pub(super) fn requests(
                 heights &= heights - 1;
             }
         }
-        if let Some(longest) = chronicle.pending_requests(column).next() {
+        if let Some(longest) = chronicle.pending_requests_in_range(column).next() {
             let waited = chronicle.requests()[longest].latency_us(end);
             if waited >= WAITS_US {
                 add(RequestClass::Waiting, LatencyBucket::from_micros(waited));
@@ -121,7 +121,7 @@ pub(super) fn requests(
 }
 
 /// Returns whether a mark stands only for attempts that were retried. `waits` are those of its column.
-fn is_retried(mark: RequestMark, waits: &LatencyDistribution) -> bool {
+fn is_retried(mark: RequestMark, waits: &OccupiedLatencyBuckets) -> bool {
     let retried = waits.bucket_mask(mark.sign) & !waits.last_attempt_bucket_mask(mark.sign);
     retried & (1 << mark.height.0) != 0
 }
@@ -146,7 +146,7 @@ pub fn grows(chronicle: &RunSummary, end: SimTime) -> bool {
         .outages()
         .last()
         .is_some_and(|last| last.to.is_none());
-    let oldest = chronicle.pending_requests(all).next();
+    let oldest = chronicle.pending_requests_in_range(all).next();
     let waited = oldest.map(|place| chronicle.requests()[place].latency_us(end));
     is_open || waited.is_some_and(|waited| waited >= WAITS_US)
 }
@@ -191,7 +191,12 @@ impl TimelineView {
         let failures = self.requests.iter().copied();
         failures
             .filter(|mark| matches!(mark.sign, RequestClass::Failed | RequestClass::Unknown))
-            .filter(|mark| is_retried(*mark, &chronicle.latencies(self.column(chronicle, mark.x))))
+            .filter(|mark| {
+                is_retried(
+                    *mark,
+                    &chronicle.occupied_latency_buckets(self.column(chronicle, mark.x)),
+                )
+            })
             .collect()
     }
 

@@ -84,7 +84,7 @@ pub(crate) fn words_under(
 pub(crate) fn words_at(chronicle: &RunSummary, told: &Told, now: SimTime) -> String {
     let [at, end] = [now, told.end].map(told.clock);
     let mut words = tell!("time.playhead", now = at, end = end);
-    if let Some(last) = chronicle.last_marker_before(now) {
+    if let Some(last) = chronicle.last_marker_at_or_before(now) {
         words += &tell!("time.last", what = (told.happened)(last.what));
     }
     let state = told.state(chronicle, now);

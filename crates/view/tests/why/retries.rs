@@ -31,7 +31,7 @@ fn refused_and_retried(session: &Session) -> (OperationId, OperationId) {
     let chronicle = session.summary();
     let mut ids = (1..=chronicle.requests().len() as u64).map(OperationId);
     let found = ids.find_map(|id| {
-        let last = chronicle.retries(id).last()?;
+        let last = chronicle.retries_of_request(id).last()?;
         let is_refused = chronicle.request(id)?.end == RequestEnd::Failed;
         (is_refused && answered(session, last)).then_some((id, last))
     });
@@ -72,7 +72,7 @@ fn only_the_last_attempt_is_called_given_up_or_not_executed() {
         // A workload shares one call between all attempts of a request.
         let mut later = operations.iter().filter(|other| other.id > attempt.id);
         let retry = later.find(|other| std::sync::Arc::ptr_eq(&other.call, &attempt.call));
-        let linked = session.summary().retries(attempt.id).next();
+        let linked = session.summary().retries_of_request(attempt.id).next();
         assert_eq!(linked, retry.map(|it| it.id));
         let chain = told(&why(&session, Topic::Operation(attempt.id))).join("\n");
         assert_eq!(chain.contains("gives up"), retry.is_none(), "{chain}");
@@ -98,7 +98,10 @@ fn answer_at_an_earlier_moment_does_not_know_the_outcome_of_the_retry() {
     // A branch from before the retry forgets it, and links it again when it happens.
     session.seek(session.summary().request(refused).unwrap().called);
     session.fork();
-    assert_eq!(session.summary().retries(refused).next(), None);
+    assert_eq!(session.summary().retries_of_request(refused).next(), None);
     session.advance(6 * SECOND);
-    assert_eq!(session.summary().retries(refused).last(), Some(last));
+    assert_eq!(
+        session.summary().retries_of_request(refused).last(),
+        Some(last)
+    );
 }

@@ -318,7 +318,7 @@ impl Why {
     /// Explains an attempt that the client retries: the request's outcome is that of its last attempt.
     fn retried(&mut self, case: &Case, attempt: &Operation) {
         // Retries after the playhead are not among the operations.
-        let retries = case.session.summary().retries(attempt.id);
+        let retries = case.session.summary().retries_of_request(attempt.id);
         let retries = retries.map_while(|id| operation(case.session.operations(), id));
         let Some(last) = retries.last() else {
             self.say(None, key!("why.operation.retry-due"), &[]);

@@ -179,7 +179,11 @@ impl State {
 
 /// Returns whether the client is still retrying a request at the playhead.
 fn is_being_retried(id: OperationId, session: &Session) -> bool {
-    let last = session.summary().retries(id).last().unwrap_or(id);
+    let last = session
+        .summary()
+        .retries_of_request(id)
+        .last()
+        .unwrap_or(id);
     let last = session.operations().get(last.0 as usize - 1);
     last.is_none_or(|last| last.returned.is_none() || session.world().awaits_retry(last))
 }
