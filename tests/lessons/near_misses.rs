@@ -49,7 +49,8 @@ fn told(name: &str, attempt: &str) -> String {
     let script = Lesson::parse(&other)
         .unwrap_or_else(|errors| panic!("{}", errors.render(name)))
         .script;
-    let mut runner = Runner::resume(script, step.story.start, guide.place().names.clone());
+    let mut runner =
+        Runner::new_at_statement(script, step.story.start, guide.place().names.clone());
     loop {
         match runner.next(&mut session, SimTime(u64::MAX)) {
             Progress::Finished(Verdict::Passed) => break,

@@ -40,7 +40,7 @@ pub(super) fn run(
     let name = name_of(&options.script);
     let text = read_text(&options.script, input, MAX_SCRIPT_BYTES)?;
     let mut script = Script::parse(&text).map_err(|errors| errors.render(&name))?;
-    let older = script.select_edition(&text);
+    let older = script.fall_back_to_passing_edition(&text);
     let session = script.session(options.seed);
     let mut session = session.map_err(|error| format!("{name}: {error}"))?;
     if let Some(edition) = older {

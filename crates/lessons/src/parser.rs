@@ -58,7 +58,7 @@ impl Lesson {
                 "this lesson has {} bytes; the limit is {MAX_LESSON_BYTES}",
                 text.len()
             );
-            return Err(ScriptErrors::from_message(message));
+            return Err(ScriptErrors::for_whole_script(message));
         }
         let mut parser = Parser::new(text);
         let (front, body) = parser.front();
@@ -69,7 +69,7 @@ impl Lesson {
         let (steps, besides): (Vec<Step>, Vec<Besides>) =
             sections.filter_map(|section| parser.step(&section)).unzip();
         if steps.is_empty() && parser.errors.is_empty() {
-            return Err(ScriptErrors::from_message(
+            return Err(ScriptErrors::for_whole_script(
                 "this lesson has no steps; start one with a heading: ## Leader election".to_owned(),
             ));
         }

@@ -120,7 +120,7 @@ pub(super) fn run_of(lesson: &Lesson, step: usize) -> Option<Session> {
     let mut steps = lesson.steps.iter().enumerate();
     let (_, last) = steps.rfind(|(other, _)| lesson.start_of(*other) == start)?;
     let mut session = lesson.script.session(None).ok()?;
-    let mut runner = Runner::resume(
+    let mut runner = Runner::new_at_statement(
         lesson.script.clone(),
         start.unwrap_or(0),
         NameBindings::new(),

@@ -1,6 +1,6 @@
 //! Places in the file of a lesson.
 
-use quorum_script::{ScriptError, SourcePosition};
+use quorum_script::{ScriptError, SourceSpan};
 use std::ops::Range;
 
 /// A text with the places of its lines.
@@ -39,7 +39,7 @@ impl<'a> Source<'a> {
     }
 
     /// The place of some bytes. It ends with the line on which they begin.
-    pub(super) fn place(&self, bytes: Range<usize>) -> SourcePosition {
+    pub(super) fn place(&self, bytes: Range<usize>) -> SourceSpan {
         let number = self.line_at(bytes.start);
         let line = self.range(number);
         let characters = |from: usize, to: usize| match self.text.get(from..to) {
@@ -47,7 +47,7 @@ impl<'a> Source<'a> {
             None => 0,
         };
         let start = bytes.start.min(line.end);
-        SourcePosition {
+        SourceSpan {
             line: number,
             column: characters(line.start, start) + 1,
             length: characters(start, bytes.end.min(line.end)).max(1),

@@ -79,7 +79,8 @@ fn note(step: &Step, results: &[Attempt]) -> Option<Flaw> {
 fn attempt(learner: u64, guide: &Guide, session: &Session, step: &Step) -> Attempt {
     let (mut guide, mut session) = (guide.clone(), session.clone());
     let script = guide.lesson().script.clone();
-    let mut runner = Runner::resume(script, step.story.start, guide.place().names.clone());
+    let mut runner =
+        Runner::new_at_statement(script, step.story.start, guide.place().names.clone());
     let mut reads = 0;
     pass(learner * LATER_US, &mut guide, &mut session);
     while runner.statement_index() < step.story.end && guide.phase() == Phase::Doing {

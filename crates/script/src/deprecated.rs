@@ -1,7 +1,7 @@
 //! Deprecated aliases for renamed public items, kept for backward compatibility. Quorum itself doesn't use them.
 
 use crate::comparison::NumericPredicate;
-use crate::error::{ScriptError, ScriptErrors, SourcePosition, closest_match};
+use crate::error::{ScriptError, ScriptErrors, SourceSpan, closest_match};
 use crate::faults::LinkEndpoints;
 use crate::members::{MemberSelection, Members, Target};
 use crate::parser::{FragmentParser, LineParser};
@@ -12,7 +12,7 @@ use quorum_cluster::World;
 use quorum_raft::NodeId;
 
 quorum_base::deprecated_aliases! {
-    "SourcePosition" => pub type Place = SourcePosition;
+    "SourceSpan" => pub type Place = SourceSpan;
     "closest_match" => pub fn nearest<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> { closest_match(word, candidates) }
     "LinkEndpoints" => pub type Ends = LinkEndpoints;
     "StartTime" => pub use crate::faults::StartTime as When;
@@ -56,18 +56,19 @@ impl Members {
 impl Runner {
     quorum_base::deprecated_aliases! {
         "Runner::statement_index" => pub fn place(&self) -> usize { self.statement_index() }
+        "Runner::new_at_statement" => pub fn resume(script: Script, statement_index: usize, names: NameBindings) -> Runner { Self::new_at_statement(script, statement_index, names) }
     }
 }
 
 impl Script {
     quorum_base::deprecated_aliases! {
-        "Script::select_edition" => pub fn settle_edition(&mut self, text: &str) -> Option<u64> { self.select_edition(text) }
+        "Script::fall_back_to_passing_edition" => pub fn settle_edition(&mut self, text: &str) -> Option<u64> { self.fall_back_to_passing_edition(text) }
     }
 }
 
 impl ScriptErrors {
     quorum_base::deprecated_aliases! {
-        "ScriptErrors::from_message" => pub fn whole(message: String) -> ScriptErrors { Self::from_message(message) }
+        "ScriptErrors::for_whole_script" => pub fn whole(message: String) -> ScriptErrors { Self::for_whole_script(message) }
     }
 }
 

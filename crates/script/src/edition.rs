@@ -31,7 +31,7 @@ impl Script {
     ///
     /// Returns `None` and changes nothing if the script specifies an edition, passes under the current edition, or
     /// fails under all editions. `text` is the script's source. This method may run the whole script once per edition.
-    pub fn select_edition(&mut self, text: &str) -> Option<u64> {
+    pub fn fall_back_to_passing_edition(&mut self, text: &str) -> Option<u64> {
         let succeeds = |edition: u64| {
             let mut script = self.clone();
             script.start.options.edition = edition;
@@ -79,12 +79,15 @@ expect one is running";
     fn older_edition_is_selected_only_if_current_one_fails() {
         let mut script = parse_script(WIPED_DISK_SCRIPT);
         assert_eq!(script.start.options.edition, EDITION);
-        assert_eq!(script.select_edition(WIPED_DISK_SCRIPT), Some(1));
+        assert_eq!(
+            script.fall_back_to_passing_edition(WIPED_DISK_SCRIPT),
+            Some(1)
+        );
         assert_eq!(script.start.options.edition, 1);
 
         let today = WIPED_DISK_SCRIPT.replace("is running", "is crashed");
         let mut script = parse_script(&today);
-        assert_eq!(script.select_edition(&today), None);
+        assert_eq!(script.fall_back_to_passing_edition(&today), None);
         assert_eq!(script.start.options.edition, EDITION);
     }
 
@@ -92,14 +95,17 @@ expect one is running";
     fn explicit_edition_is_kept() {
         let named =
             WIPED_DISK_SCRIPT.replace("members\n", &format!("members with edition {EDITION}\n"));
-        assert_eq!(parse_script(&named).select_edition(&named), None);
+        assert_eq!(
+            parse_script(&named).fall_back_to_passing_edition(&named),
+            None
+        );
     }
 
     #[test]
     fn script_failing_in_all_editions_keeps_current_edition() {
         let fails = WIPED_DISK_SCRIPT.replace("one is running", "none is running");
         let mut script = parse_script(&fails);
-        assert_eq!(script.select_edition(&fails), None);
+        assert_eq!(script.fall_back_to_passing_edition(&fails), None);
         assert_eq!(script.start.options.edition, EDITION);
     }
 }

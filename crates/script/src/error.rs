@@ -6,7 +6,7 @@ use strsim::osa_distance;
 /// A span of characters within one line of a script.
 #[doc(alias = "Span")]
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct SourcePosition {
+pub struct SourceSpan {
     /// The line number, starting at 1.
     pub line: usize,
     /// The column of the span's first character, starting at 1 and counted in characters.
@@ -15,11 +15,11 @@ pub struct SourcePosition {
     pub length: usize,
 }
 
-impl SourcePosition {
+impl SourceSpan {
     /// Returns the span from the start of `self` to the end of `last`, which must be on the same line.
-    pub(super) fn extend_to(self, last: SourcePosition) -> SourcePosition {
+    pub(super) fn extend_to(self, last: SourceSpan) -> SourceSpan {
         let end = (last.column + last.length).max(self.column + 1);
-        SourcePosition {
+        SourceSpan {
             length: end - self.column,
             ..self
         }
@@ -31,7 +31,7 @@ impl SourcePosition {
 pub struct ScriptError {
     /// The span of source text that caused the error.
     #[doc(alias = "span")]
-    pub place: SourcePosition,
+    pub place: SourceSpan,
     /// The source line that contains the error; empty if the error applies to the script as a whole.
     pub source: String,
     /// The error message, without a trailing full stop.
@@ -62,7 +62,7 @@ impl ScriptError {
     /// Formats the error like a compiler diagnostic, with the source line and carets under the error's span. `name`
     /// identifies the script, usually by its file name.
     pub fn render(&self, name: &str) -> String {
-        let SourcePosition { line, column, .. } = self.place;
+        let SourceSpan { line, column, .. } = self.place;
         if self.source.is_empty() {
             return format!("{name}: {}", self.message);
         }
@@ -117,7 +117,7 @@ impl ScriptError {
 
 impl fmt::Display for ScriptError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let SourcePosition { line, column, .. } = self.place;
+        let SourceSpan { line, column, .. } = self.place;
         write!(f, "line {line}, column {column}: {}", self.message)?;
         match &self.help {
             Some(help) => write!(f, " ({help})"),
@@ -143,8 +143,8 @@ const MAX_RENDERED_ERRORS: usize = 20;
 
 impl ScriptErrors {
     /// Creates a single error that applies to the script as a whole rather than to one line.
-    pub fn from_message(message: String) -> ScriptErrors {
-        let span = SourcePosition {
+    pub fn for_whole_script(message: String) -> ScriptErrors {
+        let span = SourceSpan {
             line: 1,
             column: 1,
             length: 1,
@@ -239,7 +239,7 @@ mod tests {
     fn caret_stays_aligned_in_long_lines() {
         let source = format!("put k {} vai leader", "ä".repeat(500));
         let error = ScriptError {
-            place: SourcePosition {
+            place: SourceSpan {
                 line: 12,
                 column: 508,
                 length: 3,

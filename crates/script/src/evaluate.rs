@@ -96,7 +96,7 @@ impl Evaluator<'_> {
                 .max_across_members(number.quantity)
                 .is_some_and(|(highest, _)| number.comparison.holds(highest, number.number))),
             Predicate::Equal(subject, members) => {
-                Ok(self.first_difference(*subject, members)?.is_none())
+                Ok(self.describe_first_difference(*subject, members)?.is_none())
             }
             Predicate::Safe => Ok(!self.moment.checker().is_violated()),
             Predicate::Answer(client, expected) => {
@@ -166,10 +166,12 @@ impl Evaluator<'_> {
                 }
                 None => "no member is running".to_owned(),
             },
-            Predicate::Equal(subject, members) => match self.first_difference(*subject, members) {
-                Ok(Some(difference)) | Err(difference) => difference,
-                Ok(None) => "they are equal".to_owned(),
-            },
+            Predicate::Equal(subject, members) => {
+                match self.describe_first_difference(*subject, members) {
+                    Ok(Some(difference)) | Err(difference) => difference,
+                    Ok(None) => "they are equal".to_owned(),
+                }
+            }
             Predicate::Safe => match describe_first_violation(self.moment) {
                 Some(violation) => violation,
                 None => "no safety property was violated".to_owned(),
@@ -287,7 +289,7 @@ impl Evaluator<'_> {
             MemberPredicate::LogHas(request) => member_state
                 .entries()
                 .any(|entry| is_entry_for_request(entry, request)),
-            MemberPredicate::LostWrite => self.find_lost_write(member_state).is_some(),
+            MemberPredicate::LostWrite => self.find_uncommittable_write(member_state).is_some(),
         })
     }
 
@@ -323,7 +325,7 @@ impl Evaluator<'_> {
                 }
             }
             MemberPredicate::Entry(index, ..) => describe_entry(member_state, *index),
-            MemberPredicate::LostWrite => match self.find_lost_write(member_state) {
+            MemberPredicate::LostWrite => match self.find_uncommittable_write(member_state) {
                 Some(entry) => format!(
                     "entry {} at {name} is lost ({})",
                     entry.index,
@@ -350,7 +352,7 @@ impl Evaluator<'_> {
     }
 
     /// Describes the first difference between the logs or stores of `members`. Returns `None` if they are all equal.
-    fn first_difference(
+    fn describe_first_difference(
         &self,
         compared: ComparedState,
         members: &Members,
@@ -402,10 +404,10 @@ impl Evaluator<'_> {
             (_, None) => false,
             (ExpectedResponse::Given, Some(_)) => true,
             (ExpectedResponse::Is(wanted), Some((_, Outcome::Answered(response)))) => {
-                response_text(response).is_some_and(|text| text == wanted.as_bytes())
+                response_value_as_text(response).is_some_and(|text| text == wanted.as_bytes())
             }
             (ExpectedResponse::Nothing, Some((_, Outcome::Answered(response)))) => {
-                response_text(response).is_none()
+                response_value_as_text(response).is_none()
             }
             (ExpectedResponse::Fails(wanted), Some((_, Outcome::Failed(error)))) => wanted
                 .as_ref()
@@ -458,7 +460,7 @@ impl Evaluator<'_> {
 
     /// Finds a write in the member's log that can never commit, because another member has committed a different entry
     /// at the same index.
-    fn find_lost_write<'b>(&self, member_state: MemberState<'b>) -> Option<&'b Entry> {
+    fn find_uncommittable_write<'b>(&self, member_state: MemberState<'b>) -> Option<&'b Entry> {
         let is_lost = |entry: &&Entry| {
             let is_write = matches!(entry.payload, Payload::Command(_));
             is_write
@@ -480,7 +482,7 @@ impl Evaluator<'_> {
         match &operation.returned {
             None => format!("{client} is waiting for a response to {request}"),
             Some((_, Outcome::Failed(error))) => format!("{request} failed: {error}"),
-            Some((_, Outcome::Answered(response))) => match response_text(response) {
+            Some((_, Outcome::Answered(response))) => match response_value_as_text(response) {
                 Some(text) => format!("{request} returned {}", format_bytes(&text.into())),
                 None => format!("{request} returned nothing"),
             },
@@ -506,7 +508,7 @@ fn response_revision(operation: &Operation) -> Option<Revision> {
 
 /// Returns the text that `answer is TEXT` compares with: the value for a get, the number of deleted keys for a delete,
 /// and otherwise `OK`. Returns `None` for a get that found no key.
-fn response_text(call_response: &cluster::CallResponse) -> Option<Vec<u8>> {
+fn response_value_as_text(call_response: &cluster::CallResponse) -> Option<Vec<u8>> {
     let Some(response) = call_response.response() else {
         // Maintenance and membership responses have no key-value body.
         return Some(b"OK".to_vec());

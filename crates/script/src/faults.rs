@@ -86,7 +86,7 @@ impl Fault {
         resolver: &MemberResolver<'_>,
     ) -> Result<Vec<Action>, ResolveError> {
         match self {
-            Fault::Members(fault, members) => resolver.fault_actions(members, *fault),
+            Fault::Members(fault, members) => resolver.fault_action_per_member(members, *fault),
             Fault::Links(fault, endpoints) => Ok(vec![
                 fault.action(Links::List(endpoints.resolve_links(resolver)?)),
             ]),

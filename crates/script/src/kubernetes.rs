@@ -43,7 +43,7 @@ pub(super) fn evaluate_predicate(
             let mut workers = status.workers.iter();
             workers.any(|worker| worker.client == client && worker.runs)
         }
-        KubernetesPredicate::ControllersHaveGivenUp => have_controllers_given_up(&status),
+        KubernetesPredicate::ControllersHaveGivenUp => have_controllers_lost_lease(&status),
     })
 }
 
@@ -62,7 +62,7 @@ pub(super) fn describe_status(world: &World) -> String {
         status.serving_pods(),
         status.dead_endpoints(),
         format_list(&crashed, "and", "no worker"),
-        if have_controllers_given_up(&status) {
+        if have_controllers_lost_lease(&status) {
             "have given up"
         } else {
             "are running"
@@ -70,7 +70,7 @@ pub(super) fn describe_status(world: &World) -> String {
     )
 }
 
-fn have_controllers_given_up(status: &KubernetesStatus) -> bool {
+fn have_controllers_lost_lease(status: &KubernetesStatus) -> bool {
     matches!(
         status.controllers,
         Controllers::HearNothing | Controllers::AreRefused

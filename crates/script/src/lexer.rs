@@ -1,7 +1,7 @@
 //! Splits a line of a script into tokens.
 
 use super::comparison::Comparison;
-use super::error::{ScriptError, SourcePosition};
+use super::error::{ScriptError, SourceSpan};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum TokenKind {
@@ -23,7 +23,7 @@ pub(super) enum TokenKind {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Token {
     pub(super) kind: TokenKind,
-    pub(super) span: SourcePosition,
+    pub(super) span: SourceSpan,
 }
 
 impl Token {
@@ -87,8 +87,8 @@ impl Lexer<'_> {
     }
 
     /// Returns the span from the character offset `start` to the current offset.
-    fn span_since(&self, start: usize) -> SourcePosition {
-        SourcePosition {
+    fn span_since(&self, start: usize) -> SourceSpan {
+        SourceSpan {
             line: self.line,
             column: start + 1,
             length: (self.offset - start).max(1),

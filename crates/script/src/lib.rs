@@ -82,7 +82,7 @@ mod syntax;
 pub use comparison::{Comparison, MemberMetric, NumericPredicate};
 pub use edition::edition_advice;
 pub use error::closest_match;
-pub use error::{ScriptError, ScriptErrors, SourcePosition};
+pub use error::{ScriptError, ScriptErrors, SourceSpan};
 pub use faults::{Fault, LinkEndpoints, Side, StartTime, Timing};
 pub use lost_writes::lost_write;
 pub use members::{Group, MemberSelection, Members, MembersItem, Quantifier, Target};

@@ -190,7 +190,7 @@ impl MemberResolver<'_> {
     }
 
     /// Returns one action per member in `targets`, each applying `fault` to that member.
-    pub(super) fn fault_actions(
+    pub(super) fn fault_action_per_member(
         &self,
         targets: &Members,
         fault: MemberFault,

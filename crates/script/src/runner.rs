@@ -60,7 +60,7 @@ struct StatementError {
     kind: FailureKind,
     /// The explanation for the failure report. If the statement checked a condition, this describes the state that it
     /// found. If it couldn't be executed, this gives the reason.
-    found: String,
+    explanation: String,
 }
 
 /// An etcdctl command for a simulated client to run.
@@ -187,7 +187,7 @@ impl Runner {
 
     /// Creates a runner positioned at `script.statements[statement_index]`. `names` holds the `let` bindings made by
     /// the earlier statements.
-    pub fn resume(script: Script, statement_index: usize, names: NameBindings) -> Runner {
+    pub fn new_at_statement(script: Script, statement_index: usize, names: NameBindings) -> Runner {
         Runner {
             statement_index,
             names,
@@ -236,7 +236,13 @@ impl Runner {
             && let Some(found) = describe_first_violation(session.moment())
         {
             let kind = FailureKind::Violation;
-            return self.fail(session, StatementError { kind, found });
+            return self.fail(
+                session,
+                StatementError {
+                    kind,
+                    explanation: found,
+                },
+            );
         }
         let Some(statement) = self.script.statements.get(self.statement_index) else {
             return self.finish(Verdict::Passed);
@@ -274,7 +280,7 @@ impl Runner {
             line,
             statement,
             kind: error.kind,
-            found: error.found,
+            found: error.explanation,
             time: session.now(),
             state: members
                 .map(|member| MemberState { member }.summary())
@@ -314,7 +320,7 @@ impl Runner {
                 } else {
                     Err(StatementError {
                         kind: FailureKind::Expectation,
-                        found: evaluator.describe_failures(condition),
+                        explanation: evaluator.describe_failures(condition),
                     })
                 }
             }
@@ -335,7 +341,10 @@ impl Runner {
                         let within_us = *within_us;
                         let found = self.evaluator(session).describe_failures(condition);
                         let kind = FailureKind::Timeout { within_us };
-                        Err(StatementError { kind, found })
+                        Err(StatementError {
+                            kind,
+                            explanation: found,
+                        })
                     }
                     (_, step) => Ok(step),
                 }
@@ -421,10 +430,14 @@ impl Runner {
                 Ok(vec![Action::Signal { client, signal }])
             }
             StatementKind::Restore(members, from) => restore_actions(&resolver, members, from),
-            StatementKind::Join(members) => resolver.fault_actions(members, MemberFault::Join),
-            StatementKind::Crash(members) => resolver.fault_actions(members, MemberFault::Crash),
+            StatementKind::Join(members) => {
+                resolver.fault_action_per_member(members, MemberFault::Join)
+            }
+            StatementKind::Crash(members) => {
+                resolver.fault_action_per_member(members, MemberFault::Crash)
+            }
             StatementKind::Restart(members) => {
-                resolver.fault_actions(members, MemberFault::Restart)
+                resolver.fault_action_per_member(members, MemberFault::Restart)
             }
             StatementKind::Cut(groups) => Ok(vec![partition_action(&resolver, groups)?]),
             &StatementKind::Shop { workers, pods } => Ok(vec![Action::OpenShop { workers, pods }]),
@@ -463,7 +476,7 @@ impl Runner {
 fn cannot_execute_error(reason: String) -> StatementError {
     StatementError {
         kind: FailureKind::Impossible,
-        found: reason,
+        explanation: reason,
     }
 }
 

@@ -8,7 +8,7 @@ use super::super::syntax::{
 };
 use super::cursor::{Cursor, ParseResult};
 use super::members::{can_start_selection, parse_members, parse_selection, parse_target};
-use super::{ParseContext, kubernetes, parse_bytes, parse_client, validate_request};
+use super::{ParseContext, kubernetes, parse_client, parse_text_as_bytes, validate_request};
 use quorum_cluster::ClientId;
 use quorum_kv::Request;
 use quorum_raft::{Index, Term};
@@ -73,7 +73,7 @@ fn parse_predicate(
     context: &ParseContext,
 ) -> ParseResult<ParsedPredicate> {
     if cursor.eat_keyword("no") {
-        return parse_absence_predicate(cursor, context);
+        return parse_no_leader_or_value(cursor, context);
     }
     if let Some(predicate) = kubernetes::maybe_parse_predicate(cursor, context)? {
         return Ok(predicate);
@@ -106,7 +106,7 @@ fn parse_predicate(
 }
 
 /// Parses the rest of `no leader` or `no value KEY at SELECTION`.
-fn parse_absence_predicate(
+fn parse_no_leader_or_value(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
 ) -> ParseResult<ParsedPredicate> {
@@ -118,12 +118,12 @@ fn parse_absence_predicate(
     }
     cursor.expect_keyword("value")?;
     let key = parse_key(cursor)?;
-    Ok(parse_at_clause(cursor, context, MemberPredicate::Value(key, None))?.into())
+    Ok(parse_at_members_clause(cursor, context, MemberPredicate::Value(key, None))?.into())
 }
 
 fn parse_key(cursor: &mut Cursor<'_>) -> ParseResult<bytes::Bytes> {
     let start = cursor.token_index();
-    let key = parse_bytes(cursor, "a key")?;
+    let key = parse_text_as_bytes(cursor, "a key")?;
     let request = Request::delete(key.clone());
     validate_request(cursor, start, &request)?;
     Ok(key)
@@ -131,7 +131,7 @@ fn parse_key(cursor: &mut Cursor<'_>) -> ParseResult<bytes::Bytes> {
 
 /// Parses an `at SELECTION` clause, such as `at any of minority`. Returns a [`Predicate::Members`] that applies
 /// `predicate` to the selected members.
-fn parse_at_clause(
+fn parse_at_members_clause(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
     predicate: MemberPredicate,
@@ -177,8 +177,8 @@ fn parse_value_predicate(
         }
         None => return Err(cursor.unexpected_token()),
     }
-    let value = parse_bytes(cursor, "a value")?;
-    parse_at_clause(cursor, context, MemberPredicate::Value(key, Some(value)))
+    let value = parse_text_as_bytes(cursor, "a value")?;
+    parse_at_members_clause(cursor, context, MemberPredicate::Value(key, Some(value)))
 }
 
 /// Parses the rest of `entry INDEX [of term TERM] is STATE at SELECTION`, as in `entry 4 is committed at leader`.
@@ -195,7 +195,7 @@ fn parse_entry_predicate(
     let state = cursor
         .eat_one_of(&ENTRY_STATE_KEYWORDS)
         .ok_or_else(|| cursor.unexpected_token())?;
-    parse_at_clause(cursor, context, MemberPredicate::Entry(index, term, state))
+    parse_at_members_clause(cursor, context, MemberPredicate::Entry(index, term, state))
 }
 
 /// Parses the rest of `log has ( put KEY VALUE | delete KEY | lost write ) at SELECTION`, as in `log has put name joe
@@ -204,17 +204,17 @@ fn parse_log_predicate(cursor: &mut Cursor<'_>, context: &ParseContext) -> Parse
     cursor.expect_keyword("has")?;
     if cursor.eat_keyword("lost") {
         cursor.expect_keyword("write")?;
-        return parse_at_clause(cursor, context, MemberPredicate::LostWrite);
+        return parse_at_members_clause(cursor, context, MemberPredicate::LostWrite);
     }
     let request = parse_write_request(cursor)?;
-    parse_at_clause(cursor, context, MemberPredicate::LogHas(request))
+    parse_at_members_clause(cursor, context, MemberPredicate::LogHas(request))
 }
 
 /// Parses `put KEY VALUE` or `delete KEY` inside a predicate.
 fn parse_write_request(cursor: &mut Cursor<'_>) -> ParseResult<Request> {
     if cursor.eat_keyword("put") {
         let key = parse_key(cursor)?;
-        let value = parse_bytes(cursor, "a value")?;
+        let value = parse_text_as_bytes(cursor, "a value")?;
         return Ok(Request::put(key, value));
     }
     cursor.expect_keyword("delete")?;
@@ -262,7 +262,7 @@ fn parse_response_predicate(
             Some(parse_client(cursor)?)
         }
     } else {
-        Some(context.default_client)
+        Some(context.default_client_for_predicates)
     };
     if cursor.eat_keyword("lacks") {
         cursor.expect_keyword("own")?;

@@ -1,7 +1,7 @@
 //! The token cursor, which steps through one line and tracks the expected tokens for error messages.
 
 use super::super::comparison::Comparison;
-use super::super::error::{ScriptError, SourcePosition, closest_match, format_list};
+use super::super::error::{ScriptError, SourceSpan, closest_match, format_list};
 use super::super::lexer::{Token, TokenKind};
 
 /// A cursor over the tokens of one line.
@@ -71,9 +71,9 @@ impl<'a> Cursor<'a> {
     }
 
     /// Returns the span of the next token. At the end of the line, returns a span just past the last token.
-    pub(super) fn peek_span(&self) -> SourcePosition {
+    pub(super) fn peek_span(&self) -> SourceSpan {
         let last = self.tokens.last().map(|token| token.span);
-        let end = SourcePosition {
+        let end = SourceSpan {
             line: self.line,
             column: last.map_or(1, |last| last.column + last.length + 1),
             length: 1,
@@ -83,14 +83,14 @@ impl<'a> Cursor<'a> {
 
     /// Returns the span of the token at `index`. If `index` is out of range, returns the span of the cursor's current
     /// position.
-    pub(super) fn span_at(&self, index: usize) -> SourcePosition {
+    pub(super) fn span_at(&self, index: usize) -> SourceSpan {
         self.tokens
             .get(index)
             .map_or_else(|| self.peek_span(), |token| token.span)
     }
 
     /// Returns the span from the token at index `start` through the last consumed token.
-    pub(super) fn span_since(&self, start: usize) -> SourcePosition {
+    pub(super) fn span_since(&self, start: usize) -> SourceSpan {
         let last = self.token_index.max(start + 1) - 1;
         match (self.tokens.get(start), self.tokens.get(last)) {
             (Some(first), Some(last)) => first.span.extend_to(last.span),
@@ -233,7 +233,7 @@ impl<'a> Cursor<'a> {
     }
 
     /// Creates an error that points at `span` in the current line.
-    pub(super) fn error_at(&self, span: SourcePosition, message: impl Into<String>) -> ScriptError {
+    pub(super) fn error_at(&self, span: SourceSpan, message: impl Into<String>) -> ScriptError {
         ScriptError {
             place: span,
             source: self.source.to_owned(),

@@ -95,7 +95,7 @@ pub(super) fn parse_fault(
 /// Parses a set of network links, such as `infra1 -> infra2` (one direction) or `client A <-> all` (both directions).
 fn parse_links(cursor: &mut Cursor<'_>, context: &ParseContext) -> ParseResult<LinkEndpoints> {
     let from = parse_link_side(cursor, context)?;
-    parse_link_destination(cursor, context, from)
+    parse_arrow_and_destination(cursor, context, from)
 }
 
 /// Parses one side of the arrow in network links such as `client A -> infra2`: either `MEMBERS` or `client LETTER`.
@@ -112,7 +112,7 @@ pub(super) fn parse_link_side(
 
 /// Parses the arrow and the right side of network links such as `infra1 -> infra2` or `infra1 <-> infra2`. `from` is
 /// the left side, which the caller has already parsed.
-pub(super) fn parse_link_destination(
+pub(super) fn parse_arrow_and_destination(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
     from: Side,
@@ -219,7 +219,7 @@ pub(super) fn parse_start_time(cursor: &mut Cursor<'_>) -> ParseResult<Option<St
 
 /// Parses the optional `for DURATION` suffix of a statement. Wraps `kind` in [`StatementKind::Timed`] if the statement
 /// has a duration or a start time (`when`).
-pub(super) fn parse_timing_suffix(
+pub(super) fn parse_for_duration_suffix(
     cursor: &mut Cursor<'_>,
     kind: StatementKind,
     when: Option<StartTime>,

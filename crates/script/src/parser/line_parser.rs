@@ -1,7 +1,7 @@
 //! Incremental parsing, for scripts that are embedded in another document, such as a lesson (a tutorial in the web
 //! app).
 
-use super::super::error::{ScriptError, SourcePosition};
+use super::super::error::{ScriptError, SourceSpan};
 use super::super::lexer::tokenize;
 use super::super::members::{Members, Target};
 use super::super::syntax::{Condition, Script, Start, Statement, StatementKind};
@@ -29,12 +29,12 @@ impl LineParser {
     pub fn new(edition: u64) -> LineParser {
         LineParser {
             context: ParseContext {
-                edition,
+                default_edition: edition,
                 member_count: MAX_MEMBERS as u64,
                 defined_names: BTreeSet::new(),
                 has_start_statement: false,
                 worker_count: None,
-                default_client: ClientId(0),
+                default_client_for_predicates: ClientId(0),
             },
             start: None,
             statements: Vec::new(),
@@ -63,7 +63,7 @@ impl LineParser {
                     "the first statement must start a cluster: start 5 members seed 7".to_owned();
                 return Err(error);
             }
-            let start = start::parse_start(&mut cursor, number, context.edition)?;
+            let start = start::parse_start(&mut cursor, number, context.default_edition)?;
             context.member_count = start.options.members as u64;
             match self.start {
                 None => self.start = Some(start),
@@ -92,7 +92,10 @@ impl LineParser {
     pub fn reset_for_new_cluster(&mut self) {
         self.context.has_start_statement = false;
         self.context.defined_names.clear();
-        (self.context.worker_count, self.context.default_client) = (None, ClientId(0));
+        (
+            self.context.worker_count,
+            self.context.default_client_for_predicates,
+        ) = (None, ClientId(0));
     }
 
     /// Returns whether the parser has seen a statement, even an invalid one, since it was created or
@@ -146,8 +149,8 @@ impl LineParser {
 }
 
 /// Converts a span within a fragment to a span within the whole line. The fragment begins at `column`.
-fn fragment_span_to_line_span(span: SourcePosition, column: usize) -> SourcePosition {
-    SourcePosition {
+fn fragment_span_to_line_span(span: SourceSpan, column: usize) -> SourceSpan {
+    SourceSpan {
         column: span.column + column - 1,
         ..span
     }

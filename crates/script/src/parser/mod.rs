@@ -85,7 +85,7 @@ fn statement_keywords() -> impl Iterator<Item = &'static str> {
 #[derive(Debug)]
 struct ParseContext {
     /// The edition (version of the simulated etcd behaviour) to use if `start` doesn't specify one.
-    edition: u64,
+    default_edition: u64,
     /// The number of members created by `start` and `add` statements so far. The parser checks names such as `infra4`
     /// against it.
     ///
@@ -102,7 +102,7 @@ struct ParseContext {
     ///
     /// This is client A at first. A `kubectl` statement switches it to the client that runs kubectl, and a request from
     /// client A switches it back. Requests from other clients don't affect it.
-    default_client: ClientId,
+    default_client_for_predicates: ClientId,
 }
 
 impl Script {
@@ -118,7 +118,7 @@ impl Script {
         let (_, script) = pasted::parse_with_cleanup(text, parse_script);
         script.map_err(|errors| {
             if is_recording(text) {
-                ScriptErrors::from_message(
+                ScriptErrors::for_whole_script(
                     "this is a saved run, not a script; open it in the Quorum web app".to_owned(),
                 )
             } else {
@@ -164,7 +164,7 @@ fn remap_errors_to_source(mut errors: ScriptErrors, text: &str) -> ScriptErrors 
 
 fn parse_script(text: &str) -> Result<Script, ScriptErrors> {
     if text.len() > MAX_SCRIPT_BYTES {
-        return Err(ScriptErrors::from_message(format!(
+        return Err(ScriptErrors::for_whole_script(format!(
             "this script has {} bytes; the limit is {MAX_SCRIPT_BYTES}",
             text.len()
         )));
@@ -174,7 +174,7 @@ fn parse_script(text: &str) -> Result<Script, ScriptErrors> {
     for (number, source) in (1..).zip(text.lines()) {
         errors.extend(parser.parse_line(number, source).err());
         if parser.statement_count() > MAX_STATEMENTS {
-            return Err(ScriptErrors::from_message(format!(
+            return Err(ScriptErrors::for_whole_script(format!(
                 "this script has more than {MAX_STATEMENTS} statements; split it"
             )));
         }
@@ -183,7 +183,7 @@ fn parse_script(text: &str) -> Result<Script, ScriptErrors> {
         return Err(ScriptErrors { errors });
     }
     parser.finish().ok_or_else(|| {
-        ScriptErrors::from_message(
+        ScriptErrors::for_whole_script(
             "this script is empty; start a cluster, for example: start 5 members seed 7".to_owned(),
         )
     })
@@ -201,7 +201,7 @@ fn parse_statement(
         let span = cursor.span_at(start);
         return Err(cursor.error_at(span, "this statement cannot be scheduled"));
     }
-    context.default_client = match &kind {
+    context.default_client_for_predicates = match &kind {
         StatementKind::Kubectl(..) => ClientId::KUBECTL,
         StatementKind::Request { client, .. }
         | StatementKind::Membership { client, .. }
@@ -210,9 +210,9 @@ fn parse_statement(
         {
             *client
         }
-        _ => context.default_client,
+        _ => context.default_client_for_predicates,
     };
-    faults::parse_timing_suffix(cursor, kind, when)
+    faults::parse_for_duration_suffix(cursor, kind, when)
 }
 
 fn parse_untimed_statement(
@@ -306,7 +306,7 @@ fn parse_request(
     verb: &str,
 ) -> ParseResult<StatementKind> {
     let start = cursor.token_index();
-    let key = parse_bytes(cursor, "a key")?;
+    let key = parse_text_as_bytes(cursor, "a key")?;
     let mut request = match verb {
         "put" => Request::put(key, parse_value(cursor)?),
         "get" => Request::get(key, false),
@@ -336,10 +336,10 @@ fn parse_value(cursor: &mut Cursor<'_>) -> ParseResult<Bytes> {
         let length = cursor.expect_number("a number of bytes", 1, max)?;
         return Ok(vec![b'.'; length as usize].into());
     }
-    parse_bytes(cursor, "a value")
+    parse_text_as_bytes(cursor, "a value")
 }
 
-fn parse_bytes(cursor: &mut Cursor<'_>, description: &'static str) -> ParseResult<Bytes> {
+fn parse_text_as_bytes(cursor: &mut Cursor<'_>, description: &'static str) -> ParseResult<Bytes> {
     let text = cursor.expect_text(description)?.text;
     Ok(Bytes::copy_from_slice(text.as_bytes()))
 }
@@ -428,7 +428,7 @@ fn parse_partition(
                     return Err(cursor.error_at(verb_span, message).with_help(help));
                 }
                 side => {
-                    let endpoints = faults::parse_link_destination(cursor, context, side)?;
+                    let endpoints = faults::parse_arrow_and_destination(cursor, context, side)?;
                     return Ok(StatementKind::Fault(Fault::Links(
                         LinkFault::Cut,
                         endpoints,
