@@ -19,19 +19,19 @@ use rand_pcg::Pcg32;
 // Most writes affect a single key, to keep the linearizability check fast. See `random_two_key_request`.
 
 /// The number of clients that run a continuous workload. These clients have the lowest IDs.
-const WORKLOAD_CLIENTS: u8 = 3;
+const WORKLOAD_CLIENT_COUNT: u8 = 3;
 /// The number of clients that send single requests and start watches.
-const AD_HOC_CLIENTS: u8 = 3;
+const AD_HOC_CLIENT_COUNT: u8 = 3;
 
 /// The limit on concurrent client commands, such as `etcdctl watch`. No new watch starts while this many are running.
-const MAX_RUNNING_PROGRAMS: usize = 4;
+const MAX_CLIENT_PROCESSES: usize = 4;
 
 /// A generator of random client actions. Each action sends a single request, starts or interrupts a watch, or makes a
 /// client send requests continuously.
 #[derive(Clone, Debug)]
 pub(super) struct ClientActionGenerator {
     rng: Pcg32,
-    /// The number of setup actions generated so far. The first [`WORKLOAD_CLIENTS`] of them each make one client send
+    /// The number of setup actions generated so far. The first [`WORKLOAD_CLIENT_COUNT`] of them each make one client send
     /// requests continuously, and the last one starts a watch.
     setup_actions_done: u8,
     value_counter: u64,
@@ -49,12 +49,12 @@ impl ClientActionGenerator {
     /// Returns the next setup action, or `None` once setup is complete. Setup makes several clients send requests
     /// continuously, and then starts a watch.
     pub fn next_setup_action(&mut self, world: &World) -> Option<Action> {
-        if self.setup_actions_done > WORKLOAD_CLIENTS {
+        if self.setup_actions_done > WORKLOAD_CLIENT_COUNT {
             return None;
         }
         self.setup_actions_done += 1;
         Some(match self.setup_actions_done {
-            ..=WORKLOAD_CLIENTS => self.random_workload(ClientId(self.setup_actions_done - 1)),
+            ..=WORKLOAD_CLIENT_COUNT => self.random_workload(ClientId(self.setup_actions_done - 1)),
             _ => self.random_watch(world),
         })
     }
@@ -63,10 +63,10 @@ impl ClientActionGenerator {
     pub fn next_action(&mut self, world: &World) -> Action {
         match self.rng.random_range(0..40) {
             0 => {
-                let client = ClientId(self.rng.random_range(0..WORKLOAD_CLIENTS));
+                let client = ClientId(self.rng.random_range(0..WORKLOAD_CLIENT_COUNT));
                 self.random_workload(client)
             }
-            1..4 if world.programs().count() < MAX_RUNNING_PROGRAMS => self.random_watch(world),
+            1..4 if world.programs().count() < MAX_CLIENT_PROCESSES => self.random_watch(world),
             4 => self.interrupt_watch(world),
             _ => {
                 let request = self.random_request(world);
@@ -82,7 +82,7 @@ impl ClientActionGenerator {
     fn random_ad_hoc_client(&mut self) -> ClientId {
         ClientId(
             self.rng
-                .random_range(WORKLOAD_CLIENTS..WORKLOAD_CLIENTS + AD_HOC_CLIENTS),
+                .random_range(WORKLOAD_CLIENT_COUNT..WORKLOAD_CLIENT_COUNT + AD_HOC_CLIENT_COUNT),
         )
     }
 

@@ -43,7 +43,7 @@ impl BackupActionGenerator {
             return Some(copy_data_dir(BACKUP_DIR.to_owned(), member.data_dir()));
         }
         let mut members = world.members();
-        let down = members.find(|member| can_start(world, member) && member.has_data())?;
+        let down = members.find(|member| can_start_safely(world, member) && member.has_data())?;
         self.backup = Some(Backup {
             member: down.id(),
             wal_len: length(down),
@@ -64,7 +64,7 @@ fn copy_data_dir(from: String, to: String) -> Action {
 /// to the cluster. Bootstrapping again is unsafe, because the member has forgotten its votes and its log. To make sure
 /// that a peer tells it, a wiped member may start only if the cluster has a leader and the member can reach every
 /// running peer.
-pub(super) fn can_start(world: &World, member: &Member) -> bool {
+pub(super) fn can_start_safely(world: &World, member: &Member) -> bool {
     let is_known = || {
         let leader = world.leader().map(Member::id);
         let both_ways = |id| world.connected(id, member.id()) && world.connected(member.id(), id);
@@ -99,7 +99,7 @@ pub(super) fn can_wipe(world: &World, member: &Member) -> bool {
 /// because these flags apply only to an empty data directory.
 pub(super) fn launch_with_random_flags(rng: &mut Pcg32, world: &World) -> Option<Action> {
     let mut members = world.members();
-    let down = members.find(|member| can_start(world, member) && member.has_data())?;
+    let down = members.find(|member| can_start_safely(world, member) && member.has_data())?;
     let defaults = Launch::for_machine(down.machine(), world.options());
     // Lease-based reads require the same timeouts on all members.
     let has_leases = world.options().raft.read_mode == ReadMode::LeaseBased;

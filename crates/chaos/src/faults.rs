@@ -3,7 +3,8 @@
 use super::case::Case;
 use super::clients::random_member;
 use super::data_dirs::{
-    BackupActionGenerator, can_start, can_wipe, launch_wiped_as_existing, launch_with_random_flags,
+    BackupActionGenerator, can_start_safely, can_wipe, launch_wiped_as_existing,
+    launch_with_random_flags,
 };
 use super::membership::{MembershipChange, random_membership_change};
 use super::profile::Profile;
@@ -21,16 +22,16 @@ const MAX_FAULT_DURATION_US: u64 = 1_000_000;
 #[derive(Clone, Copy, Debug)]
 pub(super) enum FaultKind {
     /// A fault on one member. The function generates the fault with random parameters.
-    Member(fn(&mut Pcg32) -> MemberFault),
+    MemberFault(fn(&mut Pcg32) -> MemberFault),
     /// A fault on one member, such as a pause, that ends by itself after a random duration.
-    TemporaryMember(MemberFault),
+    TemporaryMemberFault(MemberFault),
     /// A fault on a random set of network links. The function generates the fault with random parameters.
-    Links(fn(&mut Pcg32) -> LinkFault),
+    LinkFault(fn(&mut Pcg32) -> LinkFault),
     /// A crash of one member, with or without a torn write.
     Crash(MemberFault),
     ForceElectionTimeout,
     ReleaseHeldLinks,
-    MessageFault,
+    SingleMessageFault,
     Partition,
     Heal,
     Restart,
@@ -47,19 +48,19 @@ pub(super) enum FaultKind {
 type Weights = &'static [(FaultKind, u32)];
 
 const LOSSY_WEIGHTS: Weights = &[
-    (FaultKind::Links(random_loss), 3),
-    (FaultKind::Links(random_duplication), 3),
-    (FaultKind::Links(random_delay), 2),
-    (FaultKind::Links(|_| LinkFault::Hold), 2),
+    (FaultKind::LinkFault(random_loss), 3),
+    (FaultKind::LinkFault(random_duplication), 3),
+    (FaultKind::LinkFault(random_delay), 2),
+    (FaultKind::LinkFault(|_| LinkFault::Hold), 2),
     (FaultKind::ReleaseHeldLinks, 2),
-    (FaultKind::MessageFault, 6),
+    (FaultKind::SingleMessageFault, 6),
     (FaultKind::ForceElectionTimeout, 1),
 ];
 
 const PARTITION_WEIGHTS: Weights = &[
     (FaultKind::Partition, 3),
-    (FaultKind::Member(|_| MemberFault::Isolate), 3),
-    (FaultKind::Links(|_| LinkFault::Cut), 2),
+    (FaultKind::MemberFault(|_| MemberFault::Isolate), 3),
+    (FaultKind::LinkFault(|_| LinkFault::Cut), 2),
     (FaultKind::Heal, 3),
     (FaultKind::ForceElectionTimeout, 1),
 ];
@@ -67,8 +68,8 @@ const PARTITION_WEIGHTS: Weights = &[
 const CRASH_WEIGHTS: Weights = &[
     (FaultKind::Crash(MemberFault::Crash), 4),
     (FaultKind::Restart, 6),
-    (FaultKind::TemporaryMember(MemberFault::Pause), 2),
-    (FaultKind::Member(random_slowdown), 1),
+    (FaultKind::TemporaryMemberFault(MemberFault::Pause), 2),
+    (FaultKind::MemberFault(random_slowdown), 1),
     (FaultKind::ForceElectionTimeout, 1),
 ];
 
@@ -76,8 +77,8 @@ const DISK_WEIGHTS: Weights = &[
     (FaultKind::Crash(MemberFault::Crash), 2),
     (FaultKind::Crash(MemberFault::Tear), 2),
     (FaultKind::Restart, 5),
-    (FaultKind::TemporaryMember(MemberFault::Stall), 2),
-    (FaultKind::Member(random_slow_disk), 2),
+    (FaultKind::TemporaryMemberFault(MemberFault::Stall), 2),
+    (FaultKind::MemberFault(random_slow_disk), 2),
     (FaultKind::CorruptDisk, 1),
     (FaultKind::ForceElectionTimeout, 1),
 ];
@@ -85,7 +86,7 @@ const DISK_WEIGHTS: Weights = &[
 const CLOCK_WEIGHTS: Weights = &[
     (FaultKind::ClockRate, 4),
     (FaultKind::ClockJump, 3),
-    (FaultKind::Member(|_| MemberFault::Isolate), 1),
+    (FaultKind::MemberFault(|_| MemberFault::Isolate), 1),
     (FaultKind::Heal, 1),
     (FaultKind::ForceElectionTimeout, 1),
 ];
@@ -168,7 +169,7 @@ pub(super) struct FaultGenerator {
     /// Whether the run has reached its limit of corrupted or wiped disks. The limit is at most one, because losing a
     /// second disk could cost the cluster its quorum permanently.
     disk_loss_budget_spent: bool,
-    data_dirs: BackupActionGenerator,
+    backup_generator: BackupActionGenerator,
     /// Whether to restart wiped members under their old identity, which is an unsafe operator error.
     restarts_wiped_members: bool,
 }
@@ -186,7 +187,7 @@ impl FaultGenerator {
             // lost member. With four, every election would need all three survivors, and split votes would often
             // outlast the time limit of the recovery phase.
             disk_loss_budget_spent: case.members < 3 || case.members.is_multiple_of(2),
-            data_dirs: BackupActionGenerator::default(),
+            backup_generator: BackupActionGenerator::default(),
             restarts_wiped_members,
         }
     }
@@ -213,7 +214,7 @@ impl FaultGenerator {
             return Some(launch);
         }
         let mut members = world.members();
-        let down = members.find(|member| can_start(world, member))?;
+        let down = members.find(|member| can_start_safely(world, member))?;
         Some(Action::Restart { member: down.id() })
     }
 
@@ -236,17 +237,17 @@ impl FaultGenerator {
     fn action_for_kind(&mut self, kind: FaultKind, world: &World) -> Option<Action> {
         let member = self.choose_victim(world);
         Some(match kind {
-            FaultKind::Member(fault) => fault(&mut self.rng).action(member),
-            FaultKind::TemporaryMember(fault) => {
+            FaultKind::MemberFault(fault) => fault(&mut self.rng).action(member),
+            FaultKind::TemporaryMemberFault(fault) => {
                 let for_us = self.rng.random_range(1_000..MAX_FAULT_DURATION_US);
                 fault.action(member).during(for_us)
             }
             FaultKind::ForceElectionTimeout => {
                 MemberFault::TimeOut.action(self.choose_follower(world)?)
             }
-            FaultKind::Links(fault) => self.random_link_fault(world, fault),
+            FaultKind::LinkFault(fault) => self.random_link_fault(world, fault),
             FaultKind::ReleaseHeldLinks => LinkFault::Release.action(Links::BetweenMembers),
-            FaultKind::MessageFault => return self.random_message_fault(world),
+            FaultKind::SingleMessageFault => return self.random_single_message_fault(world),
             FaultKind::Partition => self.random_partition(world),
             FaultKind::Heal => self.random_heal(world),
             FaultKind::Crash(crash_fault) => self.crash_or_restart(crash_fault, member, world),
@@ -258,7 +259,7 @@ impl FaultGenerator {
                 return random_membership_change(change_kind, &mut self.rng, world);
             }
             FaultKind::WipeDisk => return self.wipe_disk(world),
-            FaultKind::BackUpOrRestore => return self.data_dirs.back_up_or_restore(world),
+            FaultKind::BackUpOrRestore => return self.backup_generator.back_up_or_restore(world),
             FaultKind::RestartWithFlags => return launch_with_random_flags(&mut self.rng, world),
         })
     }
@@ -289,7 +290,7 @@ impl FaultGenerator {
 
     /// Generates an action on a random message in flight. The action drops, duplicates or immediately delivers the
     /// message, or suspends or resumes its delivery.
-    fn random_message_fault(&mut self, world: &World) -> Option<Action> {
+    fn random_single_message_fault(&mut self, world: &World) -> Option<Action> {
         let flights: Vec<FlightId> = world
             .messages_in_flight()
             .map(|(flight, _)| flight)
@@ -365,7 +366,8 @@ impl FaultGenerator {
     /// joining.
     fn wipe_disk(&mut self, world: &World) -> Option<Action> {
         let mut members = world.members();
-        let down = members.find(|member| can_start(world, member) && can_wipe(world, member))?;
+        let down =
+            members.find(|member| can_start_safely(world, member) && can_wipe(world, member))?;
         if self.disk_loss_budget_spent || !world.options().raft.forward_proposals {
             return None;
         }

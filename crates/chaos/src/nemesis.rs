@@ -18,8 +18,8 @@ const MEAN_STEPS_PER_FAULT: u64 = 40;
 #[derive(Clone, Debug)]
 pub(super) struct Nemesis {
     rng: Pcg32,
-    faults: FaultGenerator,
-    clients: ClientActionGenerator,
+    fault_generator: FaultGenerator,
+    client_action_generator: ClientActionGenerator,
     next_client_action_step: u64,
     next_fault_step: u64,
 }
@@ -30,8 +30,8 @@ impl Nemesis {
     pub fn new(case: &Case, restarts_wiped_members: bool) -> Nemesis {
         let mut nemesis = Nemesis {
             rng: case.rng_stream("chaos storm"),
-            faults: FaultGenerator::new(case, restarts_wiped_members),
-            clients: ClientActionGenerator::new(case),
+            fault_generator: FaultGenerator::new(case, restarts_wiped_members),
+            client_action_generator: ClientActionGenerator::new(case),
             next_client_action_step: 0,
             next_fault_step: 0,
         };
@@ -43,19 +43,19 @@ impl Nemesis {
     /// Returns the next fault or client action, or `None` if none is due yet. `step` is the number of simulation steps
     /// executed so far. [`World::act`] may reject the action.
     pub fn poll_action(&mut self, step: u64, world: &World) -> Option<Action> {
-        if let Some(action) = self.clients.next_setup_action(world) {
+        if let Some(action) = self.client_action_generator.next_setup_action(world) {
             return Some(action);
         }
         if step >= self.next_fault_step {
             self.next_fault_step = step + self.random_step_gap(MEAN_STEPS_PER_FAULT);
-            if let Some(action) = self.faults.next_fault(world) {
+            if let Some(action) = self.fault_generator.next_fault(world) {
                 return Some(action);
             }
         }
         if step >= self.next_client_action_step {
             self.next_client_action_step =
                 step + self.random_step_gap(MEAN_STEPS_PER_CLIENT_ACTION);
-            return Some(self.clients.next_action(world));
+            return Some(self.client_action_generator.next_action(world));
         }
         None
     }
@@ -65,7 +65,7 @@ impl Nemesis {
     /// Call this when the simulation has run out of events, as happens when all members are down. The restart lets the
     /// run continue.
     pub fn restart_when_idle(&self, world: &World) -> Option<Action> {
-        self.faults.restart_down_member(world)
+        self.fault_generator.restart_down_member(world)
     }
 
     fn random_step_gap(&mut self, mean: u64) -> u64 {

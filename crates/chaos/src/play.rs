@@ -51,11 +51,11 @@ fn run_with_nemesis(
     while run.failure.is_none() && run.world.steps() < case.events {
         if let Some(action) = nemesis.poll_action(run.world.steps(), &run.world) {
             run.run_due_events();
-            run.try_inject_action(action);
+            run.inject_and_add_to_schedule(action);
         }
         if run.failure.is_none() && !run.step() {
             match nemesis.restart_when_idle(&run.world) {
-                Some(action) => run.try_inject_action(action),
+                Some(action) => run.inject_and_add_to_schedule(action),
                 None => break,
             }
         }
@@ -87,7 +87,7 @@ pub fn replay_with_predicate(
     );
     for timed in &schedule.deeds {
         run.advance_to(timed.time);
-        run.try_inject_action(timed.action.clone());
+        run.inject_and_add_to_schedule(timed.action.clone());
     }
     run.advance_to(schedule.end);
     finish_with_recovery(run)

@@ -25,7 +25,7 @@ pub fn scenario_for_rule(rule: Rule) -> Option<RuleScenario> {
 /// Checks that a follower that rejoins after being isolated doesn't depose the leader. Returns a failure message if it
 /// does.
 fn check_rejoin_keeps_leader(seed: u64, rules: Rules) -> Option<String> {
-    check_leader_unchanged(seed, rules, |world, isolated| {
+    check_disturbance_keeps_leader(seed, rules, |world, isolated| {
         let groups = vec![vec![isolated]];
         world.act(Action::Partition { groups }).ok()?;
         advance_election_timeouts(world, 10);
@@ -37,7 +37,7 @@ fn check_rejoin_keeps_leader(seed: u64, rules: Rules) -> Option<String> {
 /// Checks that a follower that starts an election doesn't depose a healthy leader. Returns a failure message if it
 /// does.
 fn check_campaign_keeps_leader(seed: u64, rules: Rules) -> Option<String> {
-    check_leader_unchanged(seed, rules, |world, member| {
+    check_disturbance_keeps_leader(seed, rules, |world, member| {
         world.act(Action::TimeOutNow { member }).ok()?;
         Some(format!("infra{member} started an election"))
     })
@@ -47,7 +47,7 @@ fn check_campaign_keeps_leader(seed: u64, rules: Rules) -> Option<String> {
 /// changes.
 ///
 /// `disturb` returns a description of what it did, such as "infra2 rejoined", for use in that message.
-fn check_leader_unchanged(
+fn check_disturbance_keeps_leader(
     seed: u64,
     rules: Rules,
     disturb: fn(&mut World, NodeId) -> Option<String>,

@@ -27,12 +27,12 @@ pub(super) struct CheckedRun<'a> {
     /// history of client operations, because only the condition needs that history.
     failure_predicate: Option<(FailurePredicate<'a>, Operations)>,
     schedule: FaultSchedule,
-    actions: Vec<RecordedAction>,
+    recorded_actions: Vec<RecordedAction>,
     /// The ID of the most recently invoked client operation.
     last_invoked_op: OperationId,
     /// The count of client requests that timed out after all faults were healed. `None` until the recovery phase starts
     /// counting.
-    timeouts: Option<TimeoutCounter>,
+    timeouts_after_healing: Option<TimeoutCounter>,
     on_step: &'a mut dyn FnMut(&[TraceEvent]),
 }
 
@@ -64,9 +64,9 @@ impl<'a> CheckedRun<'a> {
                 deeds: Vec::new(),
                 end: SimTime::ZERO,
             },
-            actions: Vec::new(),
+            recorded_actions: Vec::new(),
             last_invoked_op: OperationId::default(),
-            timeouts: None,
+            timeouts_after_healing: None,
             on_step,
         };
         run.check_last_step();
@@ -98,7 +98,7 @@ impl<'a> CheckedRun<'a> {
 
     /// Executes `action` and appends it to the fault schedule. Does nothing if [`World::act`] rejects the action or the
     /// run has already failed.
-    pub fn try_inject_action(&mut self, action: Action) {
+    pub fn inject_and_add_to_schedule(&mut self, action: Action) {
         let time = self.world.now();
         if self.failure.is_none() && self.execute_action(action.clone()).is_ok() {
             self.schedule.deeds.push(TimedAction { time, action });
@@ -108,10 +108,10 @@ impl<'a> CheckedRun<'a> {
     /// Executes `action`, adds it to the [`Recording`] of the whole run, and runs the checkers.
     ///
     /// The action is not added to the [`FaultSchedule`], the list of actions that a replay injects. To add it there
-    /// too, use [`Self::try_inject_action`].
+    /// too, use [`Self::inject_and_add_to_schedule`].
     pub fn execute_action(&mut self, action: Action) -> Result<(), ActionError> {
         self.world.act(action.clone())?;
-        self.actions.push(RecordedAction {
+        self.recorded_actions.push(RecordedAction {
             step: self.world.steps(),
             time: self.world.now(),
             action,
@@ -130,7 +130,7 @@ impl<'a> CheckedRun<'a> {
                 self.last_invoked_op = operation;
             }
         }
-        if let Some(counter) = &mut self.timeouts {
+        if let Some(counter) = &mut self.timeouts_after_healing {
             let timeouts = events
                 .iter()
                 .filter(|event| is_timeout(&event.fact, counter.first_op));
@@ -181,7 +181,7 @@ impl<'a> CheckedRun<'a> {
     /// been affected by faults, so they are allowed to time out.
     pub fn start_counting_timeouts(&mut self) {
         let first_op = OperationId(self.last_invoked_op.0 + 1);
-        self.timeouts = Some(TimeoutCounter { first_op, count: 0 });
+        self.timeouts_after_healing = Some(TimeoutCounter { first_op, count: 0 });
     }
 
     /// Returns the number of watches that have not yet received all events for their keys.
@@ -191,7 +191,9 @@ impl<'a> CheckedRun<'a> {
 
     /// Returns the number of requests that were sent after [`Self::start_counting_timeouts`] and timed out.
     pub fn timeout_count(&self) -> usize {
-        self.timeouts.as_ref().map_or(0, |counter| counter.count)
+        self.timeouts_after_healing
+            .as_ref()
+            .map_or(0, |counter| counter.count)
     }
 
     /// Runs the simulation until `condition` holds or the run fails, for at most `timeout_us` microseconds.
@@ -219,7 +221,7 @@ impl<'a> CheckedRun<'a> {
             recording: Recording {
                 options: self.schedule.options.clone(),
                 seed: self.schedule.seed,
-                actions: self.actions,
+                actions: self.recorded_actions,
                 end: Position::of(&self.world),
             },
             story: self.schedule,
