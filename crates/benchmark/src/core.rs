@@ -13,7 +13,7 @@ pub struct CoreLoad {
     nodes: Vec<Node>,
     queue: VecDeque<Envelope>,
     /// The number of uncommitted proposals to maintain at the leader.
-    writes_in_flight: u64,
+    target_writes_in_flight: u64,
     proposed: u64,
     committed: u64,
     command: Bytes,
@@ -43,7 +43,7 @@ impl CoreLoad {
         let mut load = CoreLoad {
             nodes: (1..=members).map(node).collect(),
             queue: VecDeque::new(),
-            writes_in_flight,
+            target_writes_in_flight: writes_in_flight,
             proposed: 0,
             committed: 0,
             command: Bytes::from_static(&[7; 32]),
@@ -72,7 +72,7 @@ impl CoreLoad {
     }
 
     fn refill_proposals(&mut self) {
-        while self.proposed - self.committed < self.writes_in_flight {
+        while self.proposed - self.committed < self.target_writes_in_flight {
             let proposed = self.nodes[LEADER_INDEX].propose(self.command.clone());
             proposed.expect("the leader accepts all proposals");
             self.proposed += 1;

@@ -16,7 +16,7 @@ const WRITES_PER_SECOND: u64 = 20;
 #[derive(Clone, Debug)]
 pub struct SessionLoad {
     session: Session,
-    members: u64,
+    member_count: u64,
     writes: u64,
 }
 
@@ -29,7 +29,7 @@ impl SessionLoad {
         let options = WorldOptions::with_members(members as usize);
         SessionLoad {
             session: Session::new(options, 1).expect("the cluster size is valid"),
-            members,
+            member_count: members,
             writes: 0,
         }
     }
@@ -52,7 +52,7 @@ impl SessionLoad {
             let request = Request::put(key, format!("value number {number}"));
             let result = self.session.act(Action::Request {
                 client: ClientId((number % 4) as u8),
-                member: NodeId(number % self.members + 1),
+                member: NodeId(number % self.member_count + 1),
                 request,
             });
             result.expect("the member exists");

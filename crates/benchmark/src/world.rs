@@ -26,7 +26,7 @@ pub struct WorldLoad {
     trace: Vec<TraceEvent>,
     leader: NodeId,
     deliveries: u64,
-    writes: u64,
+    writes_sent: u64,
 }
 
 impl WorldLoad {
@@ -44,7 +44,7 @@ impl WorldLoad {
             trace: Vec::new(),
             leader: NodeId(1),
             deliveries: 0,
-            writes: 0,
+            writes_sent: 0,
         };
         while load.world.leader().is_none() {
             load.step();
@@ -59,14 +59,14 @@ impl WorldLoad {
     /// Runs the simulation until `deliveries` more messages have been delivered.
     pub fn run(&mut self, deliveries: u64) -> WorldWork {
         let until = self.deliveries + deliveries;
-        let (steps, writes) = (self.world.steps(), self.writes);
+        let (steps, writes) = (self.world.steps(), self.writes_sent);
         while self.deliveries < until {
             self.step();
         }
         WorldWork {
             events: self.world.steps() - steps,
             // Each completed write triggers a new write, so writes sent equal writes completed.
-            writes: self.writes - writes,
+            writes: self.writes_sent - writes,
         }
     }
 
@@ -101,13 +101,13 @@ impl WorldLoad {
     }
 
     fn send_write(&mut self) {
-        self.writes += 1;
+        self.writes_sent += 1;
         let request = Request::put(
             Bytes::from_static(b"name"),
-            Bytes::copy_from_slice(&self.writes.to_be_bytes()),
+            Bytes::copy_from_slice(&self.writes_sent.to_be_bytes()),
         );
         let result = self.world.act(Action::Request {
-            client: ClientId((self.writes % 8) as u8),
+            client: ClientId((self.writes_sent % 8) as u8),
             member: self.leader,
             request,
         });
@@ -142,7 +142,7 @@ mod tests {
     fn checked_load_completes_writes_without_violation() {
         let mut load = WorldLoad::new(3, 16, true);
         load.run(3_000);
-        assert!(load.writes > 100, "{}", load.writes);
+        assert!(load.writes_sent > 100, "{}", load.writes_sent);
         assert!(!load.is_violated());
     }
 
