@@ -8,7 +8,8 @@ use quorum_raft::rules::Rules;
 use quorum_raft::{Event, Index, NodeId, Role};
 use quorum_timeline::Certainty;
 
-/// Evidence that [`Certainty`] miscalculated which entries are *certain* (can no longer be lost).
+/// A bug in the [`Certainty`] analysis, which decides when a Raft log entry is *certain*: replicated so widely that it
+/// can no longer be lost, even if no member knows yet that it is committed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CertaintyViolation {
     /// The member committed the entry at this index too early: according to [`Certainty`], a future leader could still

@@ -1,7 +1,7 @@
 //! Faults that can be injected into a member, into network links or into a single message.
 //!
 //! The UI, randomized tests and `.quorum` scripts describe faults as [`Fault`]s, but the simulation executes and
-//! records [`Action`]s. The `define_faults!` table below generates the conversions in both directions.
+//! records [`Action`]s. The `impl_fault_action_conversions!` table below generates the conversions in both directions.
 
 use super::action::{Action, Links};
 use super::data_change::{Certificates, DataChange, DataCopy};

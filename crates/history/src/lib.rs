@@ -1,7 +1,7 @@
 //! Parses client histories, such as those that Jepsen records, and reports whether they are linearizable.
 //!
 //! A history is a sequence of events, each of which is the invocation or the completion of an operation by a client
-//! process. [`read`] parses a text in any supported [`Format`] into a [`History`]. [`report`] runs the linearizability
+//! process. [`read`] parses a text in any supported [`Format`] into a [`History`]. [`report()`] runs the linearizability
 //! checker of `quorum-check` on the history and formats the result. `docs/history.md` describes the formats.
 //!
 //! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.

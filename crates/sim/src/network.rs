@@ -108,7 +108,7 @@ pub struct Network<A, M> {
     sorted_link_indices: SmallMap<LinkKey, LinkEntry<A>>,
     /// The index of each link in `links`, hashed for fast lookup.
     link_indices: FxHashMap<LinkKey, usize>,
-    /// The messages in flight, indexed by ID minus `first_flight_id`. IDs are consecutive, so a removed message leaves
+    /// The messages in flight, indexed by ID minus `in_flight_front_id`. IDs are consecutive, so a removed message leaves
     /// a `None` until all earlier messages are removed too.
     in_flight: VecDeque<Option<Flight<A, M>>>,
     in_flight_front_id: u64,

@@ -70,7 +70,7 @@ impl ClientId {
 pub struct KubernetesStatus {
     /// All worker nodes, in order from `worker1`.
     pub workers: Vec<Worker>,
-    /// The current activity of the Kubernetes controllers.
+    /// The state of the Kubernetes controllers: starting, reconciling, waiting for a worker node, or blocked by etcd.
     pub controllers: Controllers,
     /// The Deployment's desired number of Pods, as last read by the controllers. `None` if there is no Deployment.
     #[doc(alias = "desired_replicas")]
@@ -114,7 +114,7 @@ pub struct Pod {
     pub is_new: bool,
 }
 
-/// The current activity of the Kubernetes controllers.
+/// The state of the Kubernetes controllers: starting, reconciling, waiting for a worker node, or blocked by etcd.
 #[doc(alias = "ControllerStatus")]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]

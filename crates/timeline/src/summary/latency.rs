@@ -150,7 +150,7 @@ impl LatencyIndex {
 
     /// Recomputes the [`OccupiedLatencyBuckets`] of the block that contains `requests[index]`.
     ///
-    /// Call this when that request is retried, to remove it from the block's `last_attempts` mask. Just clearing its
+    /// Call this when that request is retried, to remove it from the block's `last_attempt_masks`. Just clearing its
     /// bit would be wrong, because other requests may fall into the same latency bucket.
     pub fn rebuild_block(&mut self, index: usize, requests: &[Request]) {
         let block = &mut self.blocks[index / REQUESTS_PER_BLOCK];

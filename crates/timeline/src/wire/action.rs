@@ -31,7 +31,7 @@ const MEMBER_LIMIT: ListLimit = ListLimit {
 /// Defines `action_tag` and `empty_action`, which map each kind of action to its tag (field number) and back. Each row
 /// gives a tag, an [`Action`] variant, and placeholder field values for the decoder to overwrite.
 ///
-/// Faults get their tags from `define_faults!` in `quorum_cluster` instead.
+/// Faults get their tags from `impl_fault_action_conversions!` in `quorum_cluster` instead.
 macro_rules! action_tags {
     ($($number:literal => $variant:ident { $($field:ident: $empty:expr),* },)*) => {
         fn action_tag(action: &Action) -> u32 {

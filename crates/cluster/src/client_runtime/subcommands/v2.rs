@@ -33,7 +33,7 @@ pub(in crate::client_runtime) enum V2Step {
     /// Listing the members before adding, removing or updating one. A removal or update is only sent if the member is
     /// listed.
     ///
-    /// `first_connection` is the index of the first connection to a member's client URL. Lower indexes belong to the
+    /// The field is the index of the first connection to a member's client URL. Lower indexes belong to the
     /// endpoints that the user gave.
     ListMembersBeforeChange { first_discovered_connection: usize },
     /// Waiting for the response to a v2 key request or watch. The client then outputs the response and exits, except

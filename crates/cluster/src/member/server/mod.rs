@@ -126,7 +126,7 @@ enum CallStage {
     /// The leader has confirmed the read index, and the read can be served once that index is applied.
     ///
     /// A login (`Authenticate`) also reaches this stage, because it reads the password before it is proposed to Raft.
-    /// The login then stays in this stage. If it moved to `Proposed`, the timer that retries reads would submit it a
+    /// The login then stays in this stage. If it moved to `SubmittedToRaft`, the timer that retries reads would submit it a
     /// second time.
     ReadIndexConfirmed,
     /// The call is waiting for a leadership transfer to the given member.
