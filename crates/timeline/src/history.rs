@@ -1,10 +1,9 @@
 //! The history of one branch of a session. Any past state of the branch can be reconstructed from it.
 
-use super::actions::{ActionRecord, StoredAction};
 use super::hash::TraceHasher;
 use super::position::Position;
 use super::recording::RecordedAction;
-use super::run_state::RunState;
+use super::run_state::{Operations, RunState};
 use super::segment::{CACHED_SEGMENTS, Segment, merge_old_segments};
 use super::step_filter::{StepFilter, StepFilterSet};
 use super::summary::RunSummary;
@@ -455,5 +454,44 @@ mod tests {
                 assert!(joined[2] - joined[0] > max_steps, "{joined:?} of {end}");
             }
         }
+    }
+}
+
+/// An executed action and the position just after it.
+#[derive(Clone, Debug)]
+struct ActionRecord {
+    position: Position,
+    action: StoredAction,
+}
+
+/// An [`Action`] in compact form. Most actions are client requests, and the run's [`Operations`] list already holds
+/// everything about a request except its step number. Any other action is stored in full.
+#[derive(Clone, Debug)]
+enum StoredAction {
+    /// A client request, stored as an index into the run's [`Operations`].
+    Request(usize),
+    Other(Arc<Action>),
+}
+
+impl ActionRecord {
+    /// Reconstructs the full action. A client request is looked up in `operations`, which must list all requests of the
+    /// branch.
+    fn to_recorded(&self, operations: &Operations) -> RecordedAction {
+        let action = match &self.action {
+            StoredAction::Other(action) => (**action).clone(),
+            StoredAction::Request(index) => {
+                let operation = &operations[*index];
+                Action::Request {
+                    client: operation.client,
+                    member: operation.member,
+                    request: operation
+                        .request()
+                        .expect("the operation is a request")
+                        .clone(),
+                }
+            }
+        };
+        let Position { step, time } = self.position;
+        RecordedAction { step, time, action }
     }
 }

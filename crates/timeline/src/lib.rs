@@ -57,7 +57,6 @@
 
 #![warn(missing_docs)]
 
-mod actions;
 mod certainty;
 mod deprecated;
 mod hash;

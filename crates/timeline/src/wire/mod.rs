@@ -17,7 +17,6 @@ mod action;
 mod error;
 mod field_codec;
 pub mod link_codec;
-mod network_links;
 mod options;
 mod session_codec;
 
