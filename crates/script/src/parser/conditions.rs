@@ -8,7 +8,9 @@ use super::super::syntax::{
 };
 use super::cursor::{Cursor, ParseResult};
 use super::members::{can_start_selection, parse_members, parse_selection, parse_target};
-use super::{ParseContext, kubernetes, parse_client, parse_text_as_bytes, validate_request};
+use super::{
+    ParseContext, ParsedPredicate, kubernetes, parse_client, parse_text_as_bytes, validate_request,
+};
 use quorum_cluster::ClientId;
 use quorum_kv::Request;
 use quorum_raft::{Index, Term};
@@ -28,14 +30,6 @@ const ENTRY_STATE_KEYWORDS: [(&str, EntryState); 5] = [
     ("applied", EntryState::Applied),
     ("missing", EntryState::Missing),
 ];
-
-/// A parsed predicate, and whether the script used its negative form, such as `no leader`.
-pub(super) struct ParsedPredicate {
-    pub(super) predicate: Predicate,
-    /// Whether the script used the negative form of `predicate`, such as `no leader` for `leader`. A leading `not`
-    /// doesn't affect this flag; [`parse_condition`] handles it.
-    pub(super) inverted: bool,
-}
 
 impl From<Predicate> for ParsedPredicate {
     fn from(predicate: Predicate) -> Self {

@@ -5,11 +5,10 @@
 
 use super::super::error::ScriptError;
 use super::super::syntax::{KubernetesPredicate, Predicate, StatementKind};
-use super::ParseContext;
-use super::conditions::ParsedPredicate;
 use super::cursor::{
     Cursor, ParseResult, is_digits, parse_positive_number, peek_word_without_comma,
 };
+use super::{ParseContext, ParsedPredicate};
 use quorum_cluster::ClientId;
 use quorum_cluster::kubernetes::{MAX_PODS, MAX_WORKERS};
 use quorum_etcdctl::read_kubectl;

@@ -19,7 +19,7 @@ mod tests;
 use super::error::{ScriptError, ScriptErrors};
 use super::faults::{Fault, Side};
 use super::lexer::TokenKind;
-use super::syntax::{Condition, Script, StatementKind};
+use super::syntax::{Condition, Predicate, Script, StatementKind};
 use bytes::Bytes;
 use cursor::{Cursor, ParseResult, is_digits};
 use quorum_base::pasted;
@@ -79,6 +79,14 @@ const MAINTENANCE_KEYWORDS: [&str; 5] = ["compact", "defrag", "disarm", "move-le
 fn statement_keywords() -> impl Iterator<Item = &'static str> {
     let verbs = STATEMENT_KEYWORDS.into_iter().chain(MAINTENANCE_KEYWORDS);
     verbs.chain(faults::fault_keywords())
+}
+
+/// A parsed predicate, and whether the script used its negative form, such as `no leader`.
+struct ParsedPredicate {
+    predicate: Predicate,
+    /// Whether the script used the negative form of `predicate`, such as `no leader` for `leader`. A leading `not`
+    /// doesn't affect this flag; [`conditions::parse_condition`] handles it.
+    inverted: bool,
 }
 
 /// Parser state that carries over from earlier lines of the script.
