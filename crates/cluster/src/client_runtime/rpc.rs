@@ -34,7 +34,7 @@ pub(super) struct Rpc {
     pub in_backoff: bool,
     /// The number of stream messages received during the latest attempt.
     pub messages_received: u64,
-    /// The time at which the latest attempt was sent or last received a stream message.
+    /// The arrival time of the last stream message. Until the latest attempt gets one, this is its send time.
     pub last_heard_at: SimTime,
     /// For a watch, the first store revision that the client hasn't received yet. A retry resumes from here.
     pub next_revision: i64,
