@@ -29,8 +29,8 @@ fn files_are_modules() {
     for (file, expected) in [
         ("src/ui/mod.rs", vec!["ui"]),
         ("src/ui/pace/frame.rs", vec!["ui", "pace", "frame"]),
-        ("crates/view/src/lib.rs", vec![]),
-        ("crates/view/src/stage/mod.rs", vec!["stage"]),
+        ("crates/presentation/view/src/lib.rs", vec![]),
+        ("crates/presentation/view/src/stage/mod.rs", vec!["stage"]),
     ] {
         assert_eq!(modules(Path::new(file)), expected, "{file}");
     }
@@ -110,12 +110,11 @@ fn is_pair(one: &str, other: &str) -> bool {
 
 /// The sources of all crates.
 fn crates() -> Vec<String> {
-    let crates = std::fs::read_dir("crates").expect("the crates are there");
-    let names = crates.map(|folder| folder.expect("readable").path());
-    let mut folders: Vec<String> = names
-        .map(|path| format!("{}/src", path.display()))
+    let files = sources::files("crates").into_iter().map(|(path, _)| path);
+    let roots = files.filter(|path| path.ends_with("src/lib.rs"));
+    let folders: Vec<String> = roots
+        .map(|root| root.with_file_name("").display().to_string())
         .collect();
-    folders.sort();
     assert!(folders.len() >= 16, "only {folders:?}");
     folders
 }
@@ -125,7 +124,7 @@ fn crates() -> Vec<String> {
 #[test]
 fn files_do_not_import_from_the_root_of_their_crate() {
     let mut found: Vec<String> = Vec::new();
-    for folder in ["crates/cluster/src", "crates/view/src"] {
+    for folder in ["crates/engine/cluster/src", "crates/presentation/view/src"] {
         let files = without_tests(module_files(folder));
         let is_module = |name: &String| files.iter().any(|(other, _)| other.first() == Some(name));
         for (modules, text) in files.iter().filter(|(modules, _)| !modules.is_empty()) {

@@ -242,9 +242,9 @@ fn phrases() -> Vec<(&'static str, &'static str)> {
 
 /// The texts that errors carry: why a recording has an impossible value, and which option is too long.
 fn carried() -> Vec<&'static str> {
-    let mut files = sources::files("crates/timeline/src/wire");
+    let mut files = sources::files("crates/engine/timeline/src/wire");
     files.retain(|(path, _)| !path.ends_with("error.rs"));
-    let options = "crates/cluster/src/options.rs";
+    let options = "crates/engine/cluster/src/options.rs";
     files.push((options.into(), sources::text(options)));
     let mut texts = Vec::new();
     for (_, code) in files {

@@ -7,10 +7,10 @@
 //!
 //! **A new tool in the sidebar** touches:
 //!
-//! - `crates/view/src`: the module with what it shows
+//! - `crates/presentation/view/src`: the module with what it shows
 //! - this folder: the module with the tool. `real.rs` is an example
 //! - this file: its `mod` line and its row
-//! - `crates/words/src`: its words, in each language
+//! - `crates/presentation/words/src`: its words, in each language
 //! - `styles`: a style sheet, if it needs one, and its line in `index.css`
 
 pub mod branches;

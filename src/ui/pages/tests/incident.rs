@@ -12,7 +12,7 @@ use crate::view::stage::wording::member_label;
 
 const LOGS: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
-    "/crates/incident/tests/incidents/leader-killed"
+    "/crates/operations/incident/tests/incidents/leader-killed"
 );
 
 /// A page with the logs of three members, above a run in which something was done.

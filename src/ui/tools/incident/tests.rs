@@ -2,11 +2,11 @@ use super::*;
 
 const INCIDENTS: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
-    "/crates/incident/tests/incidents"
+    "/crates/operations/incident/tests/incidents"
 );
 const FOLDER: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
-    "/crates/incident/tests/incidents/leader-killed"
+    "/crates/operations/incident/tests/incidents/leader-killed"
 );
 
 /// The page after these files were read.

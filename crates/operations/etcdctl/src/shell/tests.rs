@@ -1,0 +1,318 @@
+use super::super::output::Stream;
+use super::*;
+
+#[test]
+fn a_line_goes_on_behind_a_backslash() {
+    let mut shell = Shell::new();
+    assert!(matches!(shell.enter("echo one \\"), LineResult::More));
+    assert_eq!(shell.prompt(), "> ");
+    let LineResult::Done(out, 0) = shell.enter("  two") else {
+        panic!("it is whole");
+    };
+    assert_eq!(out.all(Stream::Out), "one two\n");
+    assert_eq!(shell.history(), ["echo one   two"]);
+}
+
+/// Runs lines that need no cluster. Returns their output, their errors, and the last exit code.
+pub(super) fn run(shell: &mut Shell, text: &str) -> (String, String, u8) {
+    let (mut out, mut err) = (String::new(), String::new());
+    for line in text.split('\n') {
+        let mut entered = Some(shell.enter(line));
+        while let Some(next) = entered {
+            if let LineResult::Done(printed, _) = next {
+                out += &printed.all(Stream::Out);
+                err += &printed.all(Stream::Err);
+            }
+            entered = shell.go_on();
+        }
+    }
+    (out, err, shell.status())
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+mod as_in_bash {
+    use super::*;
+    use std::fmt::Write;
+    use std::path::{Path, PathBuf};
+    use std::process::{Command, Stdio};
+
+    /// The tables, each with a test for the tools that it was recorded with.
+    const TABLES: [(&str, &str); 3] = [
+        ("shell.txt", "test $(jq --version) = jq-1.6 && type hexdump"),
+        ("jq.txt", "test $(jq --version) = jq-1.6"),
+        ("runbooks.txt", "true"),
+    ];
+
+    /// A command that succeeds with bash 5 and GNU tools. macOS has bash 3.2 and BSD tools, which print other things.
+    const IS_GNU: &str =
+        "((BASH_VERSINFO >= 5)) && date --version | grep GNU && sed --version | grep GNU";
+
+    fn file(table: &str) -> PathBuf {
+        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests/etcdctl");
+        folder.join(table)
+    }
+
+    /// The commands of the table, each with the output that it has to have.
+    fn entries(table: &str) -> Vec<(String, String)> {
+        let mut entries: Vec<(String, String)> = Vec::new();
+        for line in table.lines().filter(|line| !line.starts_with('#')) {
+            let more = line.strip_prefix("> ").or((line == ">").then_some(""));
+            match (line.strip_prefix("$ "), more, entries.last_mut()) {
+                (Some(typed), ..) => entries.push((typed.to_owned(), String::new())),
+                (_, Some(more), Some((typed, _))) => *typed += &format!("\n{more}"),
+                (_, _, Some((_, printed))) => *printed += &format!("{line}\n"),
+                _ => {}
+            }
+        }
+        entries
+    }
+
+    fn written(mut out: String, code: &str) -> String {
+        if !out.is_empty() && !out.ends_with('\n') {
+            out += "\n[...]\n";
+        }
+        match code {
+            "0" => out,
+            code => out + &format!("[exit {code}]\n"),
+        }
+    }
+
+    #[test]
+    fn lines_print_what_the_tables_say() {
+        let mut report = String::new();
+        for (table, _) in TABLES {
+            let mut shell = Shell::new();
+            for (typed, expected) in entries(&std::fs::read_to_string(file(table)).unwrap()) {
+                let (out, err, code) = run(&mut shell, &typed);
+                let found = written(out, &code.to_string());
+                if found != expected {
+                    let _ = writeln!(
+                        report,
+                        "$ {typed}\nexpected:\n{expected}found:\n{found}{err}"
+                    );
+                }
+            }
+        }
+        assert!(report.is_empty(), "{report}");
+    }
+
+    #[test]
+    fn the_tables_say_what_bash_prints() {
+        for (table, tools) in TABLES {
+            compare_with_bash(table, tools);
+        }
+    }
+
+    /// Compares a table with what bash prints. `UPDATE_GOLDEN=1` writes that to the table, also for new `$ ` lines.
+    fn compare_with_bash(table: &str, tools: &str) {
+        let mut text = std::fs::read_to_string(file(table)).unwrap();
+        let entries = entries(&text);
+        let folder = std::env::temp_dir().join(format!("quorum-{table}-{}", std::process::id()));
+        std::fs::create_dir_all(&folder).unwrap();
+        let all = entries.iter();
+        let script: String = all
+            .map(|(typed, _)| format!("{typed}\nprintf '\\001%d\\001' $?\n"))
+            .collect();
+        let script = format!("{{ {IS_GNU} && {tools}; }} > /dev/null || exit 77\n{script}");
+        std::fs::write(folder.join(".script"), script).unwrap();
+        let path = std::env::var_os("PATH").unwrap_or_default();
+        let ran = Command::new("bash")
+            .args(["--norc", ".script"])
+            .current_dir(&folder)
+            .env_clear()
+            .envs([("PATH", path), ("LC_ALL", "C".into())])
+            .stdin(Stdio::null())
+            .stderr(Stdio::null())
+            .output();
+        std::fs::remove_dir_all(&folder).unwrap();
+        let Some(ran) = ran.ok().filter(|ran| ran.status.code() != Some(77)) else {
+            return eprintln!("{table}: this machine lacks the tools to compare with");
+        };
+        let said = String::from_utf8(ran.stdout).unwrap();
+        let parts: Vec<&str> = said.split('\u{1}').collect();
+        let pairs = parts.as_chunks().0.iter();
+        let found = pairs.map(|&[output, status]| written(output.to_owned(), status));
+        let found: Vec<String> = found.collect();
+        assert_eq!(found.len(), entries.len(), "{said}");
+        if std::env::var_os("UPDATE_GOLDEN").is_some() {
+            text = text
+                .lines()
+                .take_while(|line| line.starts_with('#'))
+                .map(|line| format!("{line}\n"))
+                .collect();
+            for ((typed, _), found) in entries.iter().zip(&found) {
+                let _ = write!(text, "$ {}\n{found}", typed.replace('\n', "\n> "));
+            }
+            return std::fs::write(file(table), text).unwrap();
+        }
+        for ((typed, expected), found) in entries.iter().zip(&found) {
+            assert_eq!(expected, found, "$ {typed}");
+        }
+    }
+}
+
+#[test]
+fn what_is_not_known_is_refused_in_words() {
+    for (line, part) in [
+        ("while true; do echo a; done", "not `while`"),
+        ("if true; then echo a; fi", "not `if`"),
+        ("{ echo a; }", "not `{`"),
+        ("echo a; done", "unmatched `done`"),
+        ("for i; do echo a; done", "for NAME in"),
+        ("for i in 1; echo a; done", "`do`"),
+        ("&& echo a", "before `&`"),
+        ("echo a | | echo b", "before `|`"),
+        ("echo a; ; echo b", "before `;`"),
+        ("echo $((1 + 2))", "no arithmetic"),
+        ("echo $1", "not support $1"),
+        ("echo ${A:-b}", "${A:-b}"),
+        ("echo $'a'", "not support $'"),
+        ("echo a (b)", "quotes"),
+        ("echo a 2> b.txt", "> FILE 2>&1"),
+        ("echo a 2>&1 > b.txt", "before 2>&1"),
+        ("cat < nothing.txt", "No such file"),
+        ("echo a | less", "command not found"),
+        ("echo a | grep", "PATTERN"),
+        ("echo a | grep -z a", "-z"),
+        ("echo a | grep '\\d'", "[0-9]"),
+        ("echo a | grep a b.txt", "b.txt: No such file"),
+        ("grep a b.txt c.txt", "cat b.txt c.txt | grep"),
+        ("echo a | grep [", "grep: "),
+        ("echo a | head -n x", "NUMBER"),
+        ("echo a | tail -f", "-f"),
+        ("echo a | cut -f", "-f"),
+        ("echo a | awk '{x = 1}'", "prints fields"),
+        ("echo a | awk '{print $1; x++}'", "prints fields"),
+        ("echo a | sed 'y/a/b/'", "supports s, d and p"),
+        ("echo a | sed 's/a/b/w out'", "supports s, d and p"),
+        ("echo a | sed -i s/a/b/", "-i"),
+        ("echo a | sort -R", "-R"),
+        ("echo a | tr", "usage"),
+        ("echo a | jq '.a | foo'", "foo"),
+        ("echo a | jq --arg a b .", "--arg"),
+        ("echo a | xargs -P 4 echo", "-P"),
+        ("echo a | tee -x", "-x"),
+        ("cat -n a.txt", "cat: this console does not support -n"),
+        ("ls -l", "ls: this console does not support -l"),
+        ("rm -rf /", "cannot remove '/'"),
+        ("echo a > /no/b.txt", "/no/b.txt: No such file or directory"),
+        ("echo a > /tmp", "/tmp: Is a directory"),
+        ("for i in 1; do echo $i; done &", "background"),
+        ("printf %x 5", "%x"),
+        ("echo {1..9999999}", "at most"),
+        (
+            "vi x",
+            "vi: command not found. Available commands: etcdctl, etcdutl",
+        ),
+        ("get k", "get: command not found. Did you mean: etcdctl get"),
+    ] {
+        let (out, err, code) = run(&mut Shell::new(), line);
+        assert!(out.is_empty() && code != 0, "{line}: {code} {out}");
+        assert!(err.contains(part), "{line}: {err}");
+    }
+}
+
+/// `sudo` is not on every machine, so this is not in the table.
+#[test]
+fn xargs_runs_what_stands_behind_a_sudo() {
+    let line = "echo a b | xargs -n1 sudo -u root echo got";
+    let done = ("got a\ngot b\n".to_owned(), String::new(), 0);
+    assert_eq!(run(&mut Shell::new(), line), done);
+}
+
+/// Where it is depends on the machine, so this is not in the table.
+#[test]
+fn the_console_is_in_the_home_directory() {
+    let mut shell = Shell::new();
+    let line = "echo a > ~/a.txt; A=~/a.txt; cat a.txt; echo ~ $A '~' b~ ~b; ls /root /root/*.txt";
+    let printed = "a\n/root /root/a.txt ~ b~ ~b\n/root/a.txt\n\n/root:\na.txt\n";
+    assert_eq!(
+        run(&mut shell, line),
+        (printed.to_owned(), String::new(), 0)
+    );
+}
+
+#[test]
+fn lines_that_belong_together_are_waited_for() {
+    for (lines, expected) in [
+        (&["echo 'a", "b'"][..], "a\nb\n"),
+        (&["echo $(echo a", ")"], "a\n"),
+        (&["true &&", "echo b"], "b\n"),
+        (&["echo a |", "cat"], "a\n"),
+        (&["for i in 1 2", "do echo $i", "done"], "1\n2\n"),
+        (&["cat <<EOF", "a b", "EOF"], "a b\n"),
+    ] {
+        let mut shell = Shell::new();
+        let (last, first) = lines.split_last().unwrap();
+        for line in first {
+            assert!(matches!(shell.enter(line), LineResult::More), "{line}");
+        }
+        assert_eq!(run(&mut shell, last).0, expected);
+        assert!(!shell.history()[0].is_empty());
+    }
+    let mut shell = Shell::new();
+    run(&mut shell, "for i in 1 2\ndo\n  echo $i &&\n  echo b\ndone");
+    let line = "for i in 1 2; do echo $i && echo b; done";
+    assert_eq!(shell.history(), [line]);
+    run(&mut shell, "echo 'a\nb'");
+    assert_eq!(shell.history()[1], "echo 'a\nb'");
+}
+
+#[test]
+fn jobs_are_for_whoever_runs_them() {
+    let mut shell = Shell::new();
+    assert!(matches!(shell.enter("jobs"), LineResult::Job(Job::List)));
+    // The output of `echo` comes before the job.
+    assert!(matches!(
+        shell.enter("echo a; false || kill -9 %2"),
+        LineResult::Done(_, _)
+    ));
+    let killed = Job::Signal(2, JobSignal::Kill);
+    assert!(matches!(shell.go_on(), Some(LineResult::Job(job)) if job == killed));
+    assert!(shell.go_on().is_none());
+}
+
+#[test]
+fn ctrl_c_leaves_the_variables_as_they_were() {
+    let mut shell = Shell::new();
+    run(&mut shell, "A=1");
+    assert!(matches!(
+        shell.enter("(A=2; sleep 5)"),
+        LineResult::Begun(..)
+    ));
+    shell.abandon();
+    assert_eq!(run(&mut shell, "echo $A").0, "1\n");
+}
+
+#[test]
+fn what_is_shown_of_a_command_is_what_it_came_to() {
+    let mut shell = Shell::new();
+    run(&mut shell, "A=some");
+    for (line, typed) in [
+        ("etcdctl get a | grep b", "etcdctl get a"),
+        ("etcdctl get $A; true", "etcdctl get some"),
+        ("etcdctl put a 'b c'", "etcdctl put a 'b c'"),
+        (
+            "etcdctl put a <<EOF\nb c\nEOF",
+            "etcdctl put a <<EOF\nb c\nEOF",
+        ),
+    ] {
+        let mut last = LineResult::More;
+        for line in line.split('\n') {
+            last = shell.enter(line);
+        }
+        assert!(matches!(last, LineResult::Begun(..)), "{line}");
+        assert_eq!(shell.typed(), typed);
+        shell.abandon();
+    }
+}
+
+#[test]
+fn another_terminal_has_the_history_and_the_files_but_no_variables() {
+    let mut shell = Shell::new();
+    run(&mut shell, "export A=1\necho b > b.txt");
+    let mut shell = shell.reopened();
+    let (printed, _, _) = run(&mut shell, "echo \"a$A\"; cat b.txt");
+    assert_eq!(printed, "a\nb\n");
+    assert_eq!(shell.history()[0], "export A=1");
+}
