@@ -153,7 +153,10 @@ mod tests {
     use super::*;
 
     fn run_with(files: &[&str], json: bool) -> (u8, String, String) {
-        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../operations/incident/tests/incidents/");
+        let folder = concat!(
+            env!("CARGO_MANIFEST_DIR"),
+            "/../../operations/incident/tests/incidents/"
+        );
         let options = IncidentOptions {
             files: files
                 .iter()

@@ -26,6 +26,6 @@ pub use phrase::{Localize, Phrase, Value};
 pub use quote::quote;
 pub use shared_vec::SharedVec;
 pub use sort::{CollectByInsert, SharedSort};
-pub use text::{NotText, decode_text, escape_markup};
+pub use text::{NotText, decode_text, escape_markup, split_digits};
 
 pub use deprecated::*;

@@ -67,6 +67,12 @@ pub fn escape_markup(text: &str) -> String {
     markup
 }
 
+/// Splits `text` after its leading ASCII digits.
+pub fn split_digits(text: &str) -> (&str, &str) {
+    let end = text.find(|c: char| !c.is_ascii_digit());
+    text.split_at(end.unwrap_or(text.len()))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -1,6 +1,7 @@
 //! Reads and prints values like Go's standard library, which produces many of etcdctl's messages.
 
 pub(crate) use quorum_base::quote;
+use quorum_base::split_digits;
 
 /// Reads the string literal at the beginning of `text`, in double quotes or backquotes, like
 /// `strconv.Unquote`. Also returns the rest of `text`.
@@ -118,12 +119,6 @@ pub(crate) fn parse_bool(text: &str) -> Result<bool, String> {
     }
 }
 
-/// Splits a text after the digits at its beginning.
-pub(crate) fn digits(text: &str) -> (&str, &str) {
-    let end = text.find(|c: char| !c.is_ascii_digit());
-    text.split_at(end.unwrap_or(text.len()))
-}
-
 /// Reads a duration such as `1.5s` or `2m30s` like `time.ParseDuration`. The result is in
 /// microseconds; nanoseconds are cut off.
 pub(crate) fn parse_duration(text: &str) -> Result<i64, String> {
@@ -138,8 +133,8 @@ pub(crate) fn parse_duration(text: &str) -> Result<i64, String> {
     }
     let mut nanos: u64 = 0;
     while !rest.is_empty() {
-        let (whole, after) = digits(rest);
-        let (fraction, after) = after.strip_prefix('.').map_or(("", after), digits);
+        let (whole, after) = split_digits(rest);
+        let (fraction, after) = after.strip_prefix('.').map_or(("", after), split_digits);
         if whole.is_empty() && fraction.is_empty() {
             return Err(invalid());
         }

@@ -1,7 +1,6 @@
 //! Paths of files on the machine on which the console is.
 
-/// The home directory, in which the console is.
-pub(crate) const HOME: &str = "/root";
+pub(crate) use quorum_shell::HOME;
 
 /// Directories of every Linux machine in which people keep files. Those around them exist, too.
 pub(crate) const USUAL: [&str; 12] = [

@@ -1,12 +1,7 @@
 //! What a command is, once its words are known.
 
-use super::grammar::List;
-
-/// The programs that can read the output of another one.
-pub(super) const FILTERS: [&str; 17] = [
-    "grep", "egrep", "fgrep", "head", "tail", "wc", "sort", "uniq", "cat", "cut", "awk", "sed",
-    "tr", "base64", "hexdump", "jq", "paste",
-];
+use quorum_shell::filter::FILTERS;
+use quorum_shell::grammar::List;
 
 /// What a command does.
 #[derive(Clone, PartialEq, Eq, Debug)]

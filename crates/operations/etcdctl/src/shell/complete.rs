@@ -1,6 +1,5 @@
 //! Tab completion for the last word of a line.
 
-use super::command_kind::FILTERS;
 use super::containers::{ENGINES, after_exec};
 use super::programs::PROGRAMS;
 use crate::cobra::find;
@@ -8,6 +7,7 @@ use crate::command::flags_of;
 use crate::kubectl;
 use crate::v3;
 use quorum_base::SharedSort;
+use quorum_shell::filter::FILTERS;
 
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Completion {

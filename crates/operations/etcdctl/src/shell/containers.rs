@@ -1,10 +1,10 @@
 //! `docker` and `crictl`, as far as runbooks use them: to find the container of a member, and to run a command in it.
 
-use super::options::KnownOptions;
 use crate::env::{Env, IN_CONTAINER};
 use crate::version::VERSION;
 use quorum_cluster::Member;
 use quorum_raft::NodeId;
+use quorum_shell::options::KnownOptions;
 
 /// The programs that run containers.
 pub(super) const ENGINES: [&str; 5] = ["docker", "crictl", "podman", "nerdctl", "docker-compose"];

@@ -1,7 +1,7 @@
 //! `date`, as that of GNU prints it on a machine whose time zone is UTC.
 
-use super::options::KnownOptions;
 use quorum_base::calendar::{self, DAY, SECOND, Timestamp};
+use quorum_shell::options::KnownOptions;
 
 const KNOWN: KnownOptions = KnownOptions {
     flags: "uR",

@@ -1,9 +1,9 @@
 //! Expands words as bash does: variables, `$(…)`, braces such as `{a,b}`, and patterns for file names such as `*.db`.
 
 use super::MAX_WORDS;
-use super::grammar::{List, Piece, Word, is_name, unknown};
 use crate::env::Env;
 use crate::paths::HOME;
+use quorum_shell::grammar::{List, Piece, Word, is_name, unknown};
 
 /// Why words cannot be expanded.
 #[derive(Clone, PartialEq, Eq, Debug)]

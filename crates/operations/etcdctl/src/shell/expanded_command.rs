@@ -2,10 +2,10 @@
 
 use super::command_kind::CommandKind;
 use super::expand::{Expansion, NotExpanded};
-use super::grammar::{Redirect, ShellCommand, ShellCommandKind};
 use super::streams::{Streams, To};
 use super::within::within;
 use crate::env::Env;
+use quorum_shell::grammar::{Redirect, ShellCommand, ShellCommandKind};
 
 /// A command whose words and redirections are known.
 #[derive(Clone, PartialEq, Eq, Debug)]

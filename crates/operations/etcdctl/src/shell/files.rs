@@ -1,11 +1,11 @@
 //! `ls`, `mkdir`, `cp`, `mv` and `rm`, for data directories, snapshots and text files.
 
-use super::options::{KnownOptions, Options, known};
 use crate::env::Env;
 use crate::output::{Output, Stream};
 use crate::paths::{absolute, is_within, split};
 use quorum_base::SharedSort;
 use quorum_cluster::{DataChange, DataCopy};
+use quorum_shell::options::{KnownOptions, Options, known};
 
 /// The tools, with the options that they know.
 pub(super) const TOOLS: [(&str, KnownOptions); 5] = [

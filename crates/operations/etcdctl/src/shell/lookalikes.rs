@@ -1,7 +1,7 @@
 //! Finds characters that web pages and word processors put in the place of spaces, quotes and dashes.
 
-use super::grammar::{List, Piece, ShellCommandKind};
 use quorum_base::pasted::is_odd_space;
+use quorum_shell::grammar::{List, Piece, ShellCommandKind};
 
 /// A note about the first such character outside quotes. The line runs as it would in bash, to which they are letters.
 pub(super) fn note(list: &List) -> Option<String> {

@@ -8,12 +8,10 @@ mod date;
 mod expand;
 mod expanded_command;
 mod files;
-mod grammar;
 mod history;
 mod job;
 mod kubectl;
 mod lookalikes;
-mod options;
 mod pipe;
 mod process;
 mod programs;
@@ -30,7 +28,8 @@ pub use reaction::Reaction;
 use super::env::Env;
 use super::output::Output;
 use expand::Expansion;
-use grammar::{List, ShellCommandKind, Unfinished};
+use quorum_shell::BAD_LINE;
+use quorum_shell::grammar::{self, List, ShellCommandKind, Unfinished};
 use turn::{Scope, Todo};
 
 /// A subset of bash: etcdctl, and the tools that people use around it.
@@ -74,8 +73,6 @@ const MAX_WORDS: usize = 100_000;
 
 /// The exit code for a program that does not exist, as in bash.
 const NOT_FOUND: u8 = 127;
-/// The exit code for a syntax error, as in bash.
-const BAD_LINE: u8 = 2;
 
 impl Shell {
     pub fn new() -> Shell {

@@ -1,7 +1,7 @@
 //! The names of the programs, and small ones such as `echo`, `printf`, `seq` and `xargs`.
 
-use super::command_kind::FILTERS;
 use crate::output::{Output, Stream};
+use quorum_shell::filter::FILTERS;
 use std::collections::VecDeque;
 
 /// The programs that Tab completes, and that are listed when a command is not found.

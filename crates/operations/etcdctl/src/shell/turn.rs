@@ -3,12 +3,12 @@
 use super::command_kind::CommandKind;
 use super::expand::{Expansion, NotExpanded};
 use super::expanded_command::{ExpandedCommand, expanded};
-use super::grammar::{List, Pipeline, When};
 use super::streams::Streams;
 use super::within::within;
 use super::{BAD_LINE, Job, LineResult, Shell};
 use crate::env::Variables;
 use crate::output::{Output, Stream};
+use quorum_shell::grammar::{List, Pipeline, When};
 use std::collections::VecDeque;
 
 /// How deep `$(…)`, subshells and loops may be nested.

@@ -1,11 +1,12 @@
 //! Finds the command behind `sudo`, `env`, `sh -c`, `docker exec` and `kubectl exec`.
 
 use super::assignment;
-use super::command_kind::{ChildEnvironment, CommandKind, FILTERS};
+use super::command_kind::{ChildEnvironment, CommandKind};
 use super::containers::{self, ENGINES, after_exec};
-use super::grammar::{Unfinished, parse};
 use super::programs::is_program;
 use crate::env::Env;
+use quorum_shell::filter::FILTERS;
+use quorum_shell::grammar::{Unfinished, parse};
 
 /// Options of `sudo` that have a value.
 const VALUED: [&str; 6] = ["-u", "-g", "-h", "-p", "-C", "-D"];

@@ -196,7 +196,10 @@ fn the_same_night_can_be_simulated() {
 fn recorded(name: &str) -> DrawnIncident {
     let mut reader = Reader::default();
     for member in 1..=3 {
-        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../operations/incident/tests/incidents");
+        let folder = concat!(
+            env!("CARGO_MANIFEST_DIR"),
+            "/../../operations/incident/tests/incidents"
+        );
         let bytes = std::fs::read(format!("{folder}/{name}/infra{member}.log.gz")).unwrap();
         reader.begin("log").unwrap();
         reader.feed(&bytes).unwrap();

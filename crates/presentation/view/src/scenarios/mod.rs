@@ -226,7 +226,10 @@ mod tests {
     fn what_the_page_has_is_what_the_scripts_do() {
         for scenario in SCENARIOS {
             let (mut session, written) = play(scenario.script);
-            let file = format!("crates/automation/script/src/scenarios/{}.played", scenario.name);
+            let file = format!(
+                "crates/automation/script/src/scenarios/{}.played",
+                scenario.name
+            );
             let file = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../..")).join(file);
             if std::env::var_os("UPDATE_GOLDEN").is_some() {
                 std::fs::write(file, written).unwrap();

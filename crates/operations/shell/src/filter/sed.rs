@@ -2,8 +2,8 @@
 
 use super::regular::{Syntax, pattern};
 use super::{Filter, Tool, print, tool};
-use crate::go::digits;
-use crate::shell::options::KnownOptions;
+use crate::options::KnownOptions;
+use quorum_base::split_digits;
 use regex_lite::Regex;
 
 const KNOWN: KnownOptions = KnownOptions {
@@ -143,7 +143,7 @@ impl Parser<'_> {
     }
 
     fn number(&mut self) -> Option<usize> {
-        let (number, rest) = digits(self.rest);
+        let (number, rest) = split_digits(self.rest);
         let number = number.parse().ok()?;
         self.rest = rest;
         Some(number)

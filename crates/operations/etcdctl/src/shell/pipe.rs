@@ -1,54 +1,13 @@
-//! Pipelines, and the filters with which people shorten what etcdctl prints. Each does what the tool of its name does
-//! on Linux, or refuses what it does not support; `shell.txt` and `jq.txt` in `tests/etcdctl` have lines that print the
-//! same in bash.
+//! Passes a command's output through the filters of its pipeline, and applies the redirections.
 
-mod awk;
-mod bytes;
-mod fields;
-mod grep;
-mod jq;
-mod lines;
-mod paste;
-mod regular;
-mod sed;
-mod tool;
-
-use super::BAD_LINE;
-use super::command_kind::{CommandKind, FILTERS};
-use super::expanded_command::ExpandedCommand;
+use super::command_kind::CommandKind;
+use super::expanded_command::{ExpandedCommand, read};
 use super::streams::{Streams, To};
 use crate::env::Env;
 use crate::etcd::Exit;
 use crate::output::{Output, Stream};
-use tool::{Tool, tool};
-
-/// A tool behind a `|`, which gets its input piece by piece.
-trait Filter {
-    /// A line has arrived, without its `\n`; or any piece of text, if the filter does not work by line.
-    fn read(&mut self, text: &str, out: &mut String);
-
-    fn is_by_line(&self) -> bool {
-        true
-    }
-
-    /// A file has ended, and another one follows.
-    fn next_file(&mut self) {}
-
-    /// The input has ended.
-    fn end(&mut self, _out: &mut String) {}
-
-    fn verdict(&self) -> Verdict {
-        (0, None)
-    }
-}
-
-/// The exit code of a filter, and an error message, if there is one.
-type Verdict = (u8, Option<String>);
-
-fn print(line: &str, out: &mut String) {
-    out.push_str(line);
-    out.push('\n');
-}
+use quorum_shell::BAD_LINE;
+use quorum_shell::filter::{self, Tool};
 
 /// The filters of a pipeline, and where the output of each of its commands goes.
 #[derive(Debug, Default)]
@@ -66,8 +25,9 @@ impl Pipe {
         outer: Streams,
         env: &Env,
     ) -> Result<Pipe, Exit> {
+        let read = |path: &str| read(path, env);
         let filters = commands.iter().map(|command| match &command.kind {
-            CommandKind::Simple(words, _) => Ok((filter(words, env)?, command.streams)),
+            CommandKind::Simple(words, _) => Ok((filter::start(words, &read)?, command.streams)),
             _ => Err((
                 BAD_LINE,
                 "only simple commands can read from a pipe".to_owned(),
@@ -136,33 +96,4 @@ impl Pipe {
             To::Nowhere => {}
         }
     }
-}
-
-fn filter(words: &[String], env: &Env) -> Result<Tool, Exit> {
-    let refused = |why| (BAD_LINE, why);
-    let [name, rest @ ..] = words else {
-        return Err(refused("expected a command after |".to_owned()));
-    };
-    let tool = match name.as_str() {
-        "grep" | "egrep" | "fgrep" => grep::grep(name, rest),
-        "head" | "tail" => lines::head_or_tail(name, rest),
-        "wc" => bytes::wc(rest),
-        "sort" => lines::sort(rest),
-        "uniq" => lines::uniq(rest),
-        "cat" => bytes::cat(rest),
-        "cut" => fields::cut(rest),
-        "paste" => paste::paste(rest),
-        "awk" => awk::awk(rest),
-        "sed" => sed::sed(rest),
-        "tr" => bytes::tr(rest),
-        "base64" => bytes::base64(rest),
-        "hexdump" => bytes::hexdump(rest),
-        "jq" => Ok(jq::jq(rest)?),
-        other => Err(format!(
-            "{other}: command not found. Available after |: {}",
-            FILTERS.join(", ")
-        )),
-    };
-    let opened = tool.and_then(|tool| tool.with_files(name, env));
-    opened.map_err(refused)
 }

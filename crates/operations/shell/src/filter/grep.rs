@@ -2,7 +2,7 @@
 
 use super::regular::{Syntax, pattern};
 use super::{Filter, Tool, Verdict, print, tool};
-use crate::shell::options::KnownOptions;
+use crate::options::KnownOptions;
 use regex_lite::Regex;
 use std::collections::VecDeque;
 

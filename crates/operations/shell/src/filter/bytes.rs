@@ -1,7 +1,7 @@
 //! Filters that do not work line by line: `cat`, `wc`, `tr`, `base64`, `hexdump`.
 
 use super::{Filter, Tool, Verdict, tool};
-use crate::shell::options::{KnownOptions, known};
+use crate::options::{KnownOptions, known};
 use base64ct::{Base64, Encoding};
 
 struct Cat;

@@ -1,7 +1,7 @@
 //! `paste`.
 
 use super::{Filter, Tool, print, tool};
-use crate::shell::options::KnownOptions;
+use crate::options::KnownOptions;
 
 const KNOWN: KnownOptions = KnownOptions {
     flags: "s",

@@ -1,7 +1,7 @@
 //! Parses words: quotes, variables, and `$(…)`.
 
 use super::{ENDS, Parser, Piece, Unfinished, Word, parse, wrong};
-use crate::paths::HOME;
+use crate::HOME;
 
 impl Parser<'_> {
     pub(super) fn word(&mut self) -> Result<Word, Unfinished> {
@@ -137,12 +137,12 @@ impl Parser<'_> {
 }
 
 /// Why a variable with this name cannot be used.
-pub(in super::super) fn unknown(name: &str) -> String {
+pub fn unknown(name: &str) -> String {
     format!("this console does not support ${name}; write '$' for a literal $")
 }
 
 /// Whether a variable can have this name.
-pub(in super::super) fn is_name(name: &str) -> bool {
+pub fn is_name(name: &str) -> bool {
     let good = name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
     good && name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')
 }

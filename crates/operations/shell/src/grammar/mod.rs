@@ -5,14 +5,14 @@ mod redirects;
 mod words;
 
 use std::sync::Arc;
-pub(super) use words::{is_name, unknown};
+pub use words::{is_name, unknown};
 
 /// Pipelines that run one after the other.
-pub(super) type List = Arc<[Pipeline]>;
+pub type List = Arc<[Pipeline]>;
 
 /// A pipeline: commands joined by `|`.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Pipeline {
+pub struct Pipeline {
     pub when: When,
     /// At least one.
     pub commands: Vec<ShellCommand>,
@@ -22,14 +22,14 @@ pub(super) struct Pipeline {
 
 /// A pipeline runs after any exit code (`;`), only after a success (`&&`), or only after a failure (`||`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum When {
+pub enum When {
     Always,
     Success,
     Failure,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct ShellCommand {
+pub struct ShellCommand {
     pub kind: ShellCommandKind,
     /// In the order in which they were typed, which matters for `> FILE 2>&1`.
     pub redirects: Vec<Redirect>,
@@ -38,7 +38,7 @@ pub(super) struct ShellCommand {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum ShellCommandKind {
+pub enum ShellCommandKind {
     /// A program with its arguments, or only assignments.
     Simple(Vec<Word>),
     /// `for NAME in WORDS; do …; done`.
@@ -47,11 +47,11 @@ pub(super) enum ShellCommandKind {
     Subshell(List),
 }
 
-pub(super) type Word = Vec<Piece>;
+pub type Word = Vec<Piece>;
 
 /// A piece of a word. The `bool` says whether it was in double quotes: then its value is not split into words.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Piece {
+pub enum Piece {
     /// Text without quotes: `*` and `{a,b}` are expanded.
     Plain(String),
     /// Text in quotes, or after a backslash: nothing in it is expanded.
@@ -64,7 +64,7 @@ pub(super) enum Piece {
 
 /// A redirection. The numbers are file descriptors: 1 for output, 2 for errors.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Redirect {
+pub enum Redirect {
     /// `2>&1`: the first goes to where the second goes now.
     Copy(u8, u8),
     /// `> FILE`, and whether to append (`>>`).
@@ -77,7 +77,7 @@ pub(super) enum Redirect {
 
 /// Why a text cannot be parsed.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Unfinished {
+pub enum Unfinished {
     /// It is not complete: more lines have to follow.
     More,
     /// A syntax error, or something that is not supported, as a message.
@@ -93,7 +93,7 @@ const INNER: [&str; 8] = ["do", "done", "then", "elif", "else", "fi", "esac", "}
 /// The characters that end a word, unless they are in quotes.
 const ENDS: &str = " \t\n;&|<>()";
 
-pub(super) fn parse(text: &str) -> Result<List, Unfinished> {
+pub fn parse(text: &str) -> Result<List, Unfinished> {
     Parser::of(text).list(ListEnd::Text)
 }
 

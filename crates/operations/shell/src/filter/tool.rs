@@ -1,8 +1,6 @@
 //! A filter that runs, and what it reads: standard input, or files as in `grep x FILE`.
 
-use super::super::expanded_command::read;
-use super::{Filter, Verdict};
-use crate::env::Env;
+use super::{Filter, ReadFile, Verdict};
 use std::fmt;
 
 /// Filters that print something else for several files than for all their lines together, such as the names.
@@ -16,7 +14,7 @@ const STRICT: [&str; 7] = ["grep", "egrep", "fgrep", "sort", "sed", "awk", "jq"]
 /// Filters that print nothing if one of their files cannot be read.
 const NEED_ALL: [&str; 2] = ["sort", "paste"];
 
-pub(super) struct Tool {
+pub struct Tool {
     name: String,
     filter: Box<dyn Filter>,
     /// The names of its files. Without any but `-` it reads standard input as it comes.
@@ -51,7 +49,7 @@ pub(super) fn tool(filter: impl Filter + 'static, names: &[&str]) -> Result<Tool
 
 impl Tool {
     /// Opens its files, if it was given any.
-    pub fn with_files(mut self, name: &str, env: &Env) -> Result<Tool, String> {
+    pub(super) fn with_files(mut self, name: &str, read: ReadFile) -> Result<Tool, String> {
         name.clone_into(&mut self.name);
         if self.names.iter().all(|file| file == "-") {
             return Ok(self);
@@ -63,7 +61,7 @@ impl Tool {
             ));
         }
         let files = self.names.iter();
-        let files = files.map(|file| (file != "-").then(|| read(file, env)));
+        let files = files.map(|file| (file != "-").then(|| read(file)));
         self.files = files.collect();
         Ok(self)
     }

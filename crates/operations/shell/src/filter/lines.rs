@@ -2,7 +2,7 @@
 
 use super::bytes::whole;
 use super::{Filter, Tool, print, tool};
-use crate::shell::options::KnownOptions;
+use crate::options::KnownOptions;
 use quorum_base::SharedSort;
 use std::cmp::Ordering;
 use std::collections::VecDeque;

@@ -6,9 +6,9 @@ mod parse;
 mod run;
 mod value;
 
+use super::Exit;
 use super::{Filter, Tool, Verdict, tool};
-use crate::etcd::Exit;
-use crate::shell::options::{KnownOptions, known};
+use crate::options::{KnownOptions, known};
 use parse::parse;
 use run::run;
 use serde_json::{Deserializer, Value};

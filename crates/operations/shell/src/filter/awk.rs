@@ -2,8 +2,8 @@
 
 use super::regular::{Syntax, pattern};
 use super::{Filter, Tool, print, tool};
-use crate::go::digits;
-use crate::shell::options::KnownOptions;
+use crate::options::KnownOptions;
+use quorum_base::split_digits;
 use regex_lite::Regex;
 
 const KNOWN: KnownOptions = KnownOptions {
@@ -121,7 +121,7 @@ impl Parser<'_> {
     }
 
     fn number(&mut self) -> Option<usize> {
-        let (number, rest) = digits(self.0);
+        let (number, rest) = split_digits(self.0);
         let number = number.parse().ok()?;
         self.0 = rest.trim_start();
         Some(number)
