@@ -48,7 +48,13 @@ pub use quorum_words as words;
 
 pub use quorum_incident as incident;
 
-pub use quorum_view as view;
+/// View models: everything that the app draws, as plain data. The three feature modules are crates of their own.
+pub mod view {
+    pub use quorum_homework_view as proofs;
+    pub use quorum_incident_view as incident;
+    pub use quorum_lesson_view as lesson;
+    pub use quorum_view::*;
+}
 
 // It runs only in a browser. Without one its tests need it, but none of the other programs.
 #[cfg(all(feature = "page", any(target_arch = "wasm32", test, doc)))]

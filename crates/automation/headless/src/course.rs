@@ -1,7 +1,7 @@
 //! Checks a course as a whole: a folder of lessons whose order is given by `course.json`.
 
+use quorum_lesson_view::premature_terms;
 use quorum_lessons::Flaw;
-use quorum_view::lesson::premature_terms;
 use quorum_words::{Language, speak};
 use serde::Deserialize;
 use std::fs;

@@ -1,7 +1,7 @@
 //! Checks of questions, and their optional `story.txt`.
 
+use quorum_lesson_view::{STORY_BEGINS, question_flaws, story};
 use quorum_lessons::{Flaw, Lesson};
-use quorum_view::lesson::{STORY_BEGINS, question_flaws, story};
 use std::path::Path;
 
 /// Checks a lesson as a question if it is in the FAQ's folder, has a `story.txt` beside it, or gets one because of `writes`.

@@ -85,7 +85,7 @@ fn loss(event: &TraceEvent, world: &World, names: &Names, label: Labeller) -> Op
 }
 
 /// A message that was sent and arrives at these times.
-pub(super) fn flight_view(
+pub fn flight_view(
     id: FlightId,
     (from, to): (Address, Address),
     (sent, arrives): (SimTime, SimTime),

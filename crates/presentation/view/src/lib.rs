@@ -28,16 +28,13 @@ pub mod auto_speed;
 pub mod certainty;
 pub mod commands;
 pub mod embed;
-pub mod incident;
 pub mod inspector;
 pub mod knowledge;
-pub mod lesson;
 pub mod log;
 pub mod picture;
 pub mod places;
 pub mod planner;
 pub mod playground;
-pub mod proofs;
 pub mod real;
 pub mod replication;
 pub mod rules;
@@ -65,3 +62,15 @@ pub use wording::describe::Described;
 pub use wording::labels::{MessageLabel, client_name, command_line, response_lines, text};
 pub use wording::phrase::{phrase, word};
 pub use wording::{Wording, names};
+
+/// Building blocks for the `*-view` crates. Not public API.
+#[doc(hidden)]
+pub mod internal {
+    pub use crate::flights::flight_view;
+    pub use crate::members::term_of;
+    pub use crate::sequence::labels::{Labels, Priority};
+    pub use crate::sequence::lanes::{background, marks};
+    pub use crate::sequence::messages::{End, Journey};
+    pub use crate::stage::wording::member_label;
+    pub use crate::wording::labels::client_letter;
+}

@@ -45,7 +45,8 @@ impl Names {
     }
 
     /// The same for a place with room for so many letters: names that are too long for it are [`shortened`].
-    pub(crate) fn short(&self, ids: &[NodeId], room: usize) -> Vec<String> {
+    #[doc(hidden)]
+    pub fn short(&self, ids: &[NodeId], room: usize) -> Vec<String> {
         let names: Vec<String> = ids.iter().map(|id| self.member(*id)).collect();
         let long: Vec<&str> = { names.iter() }
             .filter(|name| !fits(name, room))

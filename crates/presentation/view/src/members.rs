@@ -6,7 +6,7 @@ use quorum_kv::LeaseId;
 use quorum_raft::{Entry, Index, Node, NodeId, Role, Term};
 
 /// The current term of a member, which decides its hue.
-pub(super) fn term_of(world: &World, id: NodeId) -> Term {
+pub fn term_of(world: &World, id: NodeId) -> Term {
     world
         .member(id)
         .map(|member| match member.server() {

@@ -182,12 +182,9 @@ impl Scene for Session {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::incident::{DrawnIncident, IncidentScene};
     use crate::wording::names;
     use quorum_cluster::{Action, Launch, WorldOptions};
-    use quorum_incident::{Incident, Member};
     use quorum_raft::NodeId;
-    use std::rc::Rc;
 
     /// A run whose second member is called blue.
     fn blue() -> Session {
@@ -204,23 +201,10 @@ mod tests {
     }
 
     #[test]
-    fn each_scene_calls_its_members_by_their_own_names() {
+    fn a_session_uses_the_names_that_members_were_launched_with() {
         let run = blue();
-        let member = Member {
-            name: "etcd-0".to_owned(),
-            ..Member::default()
-        };
-        let incident = Incident {
-            members: vec![member],
-            lanes: vec![Vec::new()],
-            ..Incident::default()
-        };
-        let incident = IncidentScene::new(Rc::new(DrawnIncident::new(incident)));
         let ids = [1, 2].map(NodeId);
-        let told = |scene: &dyn Scene| scene.frame().names.members(&ids);
-        let scenes: [&dyn Scene; 3] = [&run, &incident, &run];
-        let expected = ["infra1, blue", "etcd-0, infra2", "infra1, blue"];
-        assert_eq!(scenes.map(told), expected);
+        assert_eq!(Scene::frame(&run).names.members(&ids), "infra1, blue");
         let cut = Action::Partition {
             groups: vec![ids.into()],
         };

@@ -2,7 +2,6 @@
 
 mod faults;
 mod shop;
-mod story;
 mod view;
 mod why;
 

@@ -29,7 +29,7 @@ mod languages;
 pub use deprecated::{is_known, knows_all, learn, learn_more, learn_tools, other, translate};
 pub use languages::Language;
 
-use quorum_base::CollectByInsert;
+use quorum_base::{CollectByInsert, Phrase, phrase};
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::fmt::{Display, Write};
@@ -228,6 +228,17 @@ fn fill(text: &'static str, values: &[(&str, &dyn Display)]) -> String {
         }
     }
     told
+}
+
+/// Returns the error for a lesson that doesn't fit in a URL. The lesson and embedding code share it.
+#[doc(hidden)]
+pub fn lesson_link_too_long(length: usize, limit: usize) -> Phrase {
+    phrase!(
+        "error.lesson-link",
+        "this lesson is too long for a link ({n} characters; the limit is {most}); save it as a file, then host the file or export it as a package",
+        n = length,
+        most = limit
+    )
 }
 
 #[cfg(test)]

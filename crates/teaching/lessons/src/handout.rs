@@ -40,12 +40,7 @@ impl Localize for HandoutError {
                 "error.lesson-newer",
                 "this lesson needs a newer version of Quorum; reload this page to update"
             ),
-            HandoutError::TooLong(n) => phrase!(
-                "error.lesson-link",
-                "this lesson is too long for a link ({n} characters; the limit is {most}); save it as a file, then host the file or export it as a package",
-                n = n,
-                most = MAX_LINK
-            ),
+            HandoutError::TooLong(n) => quorum_words::lesson_link_too_long(*n, MAX_LINK),
         }
     }
 }

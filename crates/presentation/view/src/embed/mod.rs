@@ -7,7 +7,6 @@ pub use poster::{letters, picture};
 use crate::wording::Wording;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use quorum_base::escape_markup;
-use quorum_lessons::HandoutError;
 use quorum_timeline::MAX_LINK;
 use std::fmt::Write;
 
@@ -33,7 +32,7 @@ impl Lesson {
         let name = self.name.clone()?;
         match name.len() {
             ..=MAX_LINK => Ok(Subject::Lesson(name, step)),
-            length => Err(HandoutError::TooLong(length).wording()),
+            length => Err(quorum_words::lesson_link_too_long(length, MAX_LINK).wording()),
         }
     }
 }

@@ -15,7 +15,7 @@ const ALONE: (f64, f64) = (120.0, 2_000.0);
 
 /// How important a label is; the first one wins.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub(crate) enum Priority {
+pub enum Priority {
     /// The selected message, or one that carries the selected entry.
     Selected,
     /// What happened on a lane.
@@ -37,7 +37,7 @@ struct Label {
 
 /// The labels of one kind.
 #[derive(Default)]
-pub(crate) struct Labels {
+pub struct Labels {
     wanted: Vec<Label>,
 }
 

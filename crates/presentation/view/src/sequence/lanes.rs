@@ -30,7 +30,7 @@ pub(super) fn draw(picture: &mut Picture, session: &Session, wanted: &Wanted, pl
 
 /// What every picture has: lines for the moments of its axis, the cuts, the lanes of the members, and the playhead. A
 /// moment is written only if half of it (`half_moment`) has room at the left edge: of 6.0 s that might leave 0 s.
-pub(crate) fn background(
+pub fn background(
     picture: &mut Picture,
     chronicle: &RunSummary,
     now: SimTime,
@@ -195,7 +195,7 @@ fn operations(picture: &mut Picture, session: &Session, plot: &Plot) {
 }
 
 /// Elections, crashes and violations, and commits if they are wanted.
-pub(crate) fn marks(
+pub fn marks(
     picture: &mut Picture,
     chronicle: &RunSummary,
     now: Position,

@@ -26,14 +26,14 @@ const LONGEST_US: u64 = 2_000_000;
 
 /// How a message ended.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum End {
+pub enum End {
     Delivered,
     Lost,
     Flying,
 }
 
 /// A message in sight.
-pub(crate) struct Journey {
+pub struct Journey {
     pub flight: FlightId,
     pub from: Address,
     pub to: Address,

@@ -17,7 +17,8 @@ mod tests;
 
 pub(crate) use paper::hue;
 pub use paper::svg;
-pub(crate) use plot::LETTERS;
+#[doc(hidden)]
+pub use plot::LETTERS;
 pub use plot::{GUTTER, Plot, View};
 
 use super::stage::geometry::{Point, off_the_way};
@@ -226,7 +227,8 @@ impl Picture {
     }
 
     /// Sorts the shapes, the lowest layer first.
-    pub(crate) fn sort(&mut self) {
+    #[doc(hidden)]
+    pub fn sort(&mut self) {
         self.shapes.shared_sort_by_key(|shape| shape.look.row().1);
     }
 

@@ -6,7 +6,7 @@ use quorum_sim::SimTime;
 /// The room on the left for the names of the lanes.
 pub const GUTTER: f64 = 78.0;
 /// As many letters of a name fit there.
-pub(crate) const LETTERS: usize = 10;
+pub const LETTERS: usize = 10;
 /// The room above the lanes for the axis.
 const TOP: f64 = 26.0;
 /// The room below the lanes.

@@ -13,13 +13,15 @@ mod wording;
 pub use deprecated::{
     VacancyView, comparison_words, happening_words, outline, playhead_words, under_words,
 };
-pub(crate) use outages::{OutageNames, leaderless_names, outage_names};
+pub(crate) use outages::{OutageNames, leaderless_names};
 pub use outages::{OutageView, outage_summary};
 pub use requests::{RequestMark, grows};
 pub(crate) use requests::{longest_wait, request_words};
 pub use window::Window;
-pub(crate) use wording::{Told, decimals, words_at, words_under};
+pub(crate) use wording::{Told, words_at, words_under};
 pub use wording::{last_action_words, vacancy_words};
+#[doc(hidden)]
+pub use {outages::outage_names, wording::decimals};
 
 use quorum_base::SharedSort;
 use quorum_raft::{NodeId, Term};
@@ -156,7 +158,8 @@ pub fn timeline(session: &Session, window: Window, width: u32) -> TimelineView {
 }
 
 /// The same of an outline, whoever has written it. `end`: how far it goes. `names`: what an outage is called.
-pub(crate) fn picture(
+#[doc(hidden)]
+pub fn picture(
     chronicle: &RunSummary,
     window: Window,
     width: u32,
@@ -305,7 +308,8 @@ pub(crate) fn round(least: u64) -> u64 {
 }
 
 /// The moments on an axis that are multiples of `step` microseconds.
-pub(crate) fn moments(from: SimTime, to: SimTime, step: u64) -> impl Iterator<Item = SimTime> {
+#[doc(hidden)]
+pub fn moments(from: SimTime, to: SimTime, step: u64) -> impl Iterator<Item = SimTime> {
     (from.0.div_ceil(step)..=to.0 / step).map(move |n| SimTime(n * step))
 }
 

@@ -61,7 +61,7 @@ pub(super) fn bands(
 }
 
 /// The names of an outage of a run that goes on until `end`: `nobody could write · 1.6 s`, then `1.6 s`.
-pub(crate) fn outage_names(outage: &Outage, end: SimTime) -> Vec<String> {
+pub fn outage_names(outage: &Outage, end: SimTime) -> Vec<String> {
     let time = duration(outage.duration_us(end));
     match outage.is_startup() {
         true => vec![

@@ -184,7 +184,7 @@ fn aspect(aspect: MemberAttribute) -> &'static str {
 }
 
 /// How many decimals of a second differ between moments that are `step` microseconds apart.
-pub(crate) fn decimals(step: u64) -> usize {
+pub fn decimals(step: u64) -> usize {
     let mut enough = (0..6).filter(|digits| step.is_multiple_of(10_u64.pow(6 - digits)));
     enough.next().unwrap_or(6) as usize
 }

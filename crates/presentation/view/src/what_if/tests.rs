@@ -181,7 +181,10 @@ fn a_played_incident_is_compared_with_its_crash_at_any_timeout() {
         wait until leader is infra3 within 60s
         after 2s crash infra3 for 12s
         wait 19s";
-    let session = crate::incident::simulate(story).unwrap();
+    let script = Script::parse(story).unwrap();
+    let mut session = script.session(None).unwrap();
+    Runner::new(script).run(&mut session);
+    session.seek_position(quorum_timeline::Position::START);
     for timeout in [2_000, 3_000, 4_000, 5_000] {
         let what_if = other(
             &session,

@@ -287,7 +287,7 @@ pub fn client_name(id: ClientId) -> String {
 }
 
 /// The letter in the name of a client: `A`.
-pub(crate) fn client_letter(id: ClientId) -> String {
+pub fn client_letter(id: ClientId) -> String {
     let name = client_name(id);
     name.rsplit(' ').next().unwrap_or_default().to_owned()
 }

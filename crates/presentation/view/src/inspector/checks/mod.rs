@@ -237,7 +237,8 @@ fn answers<'a>(session: &'a Session, violation: &Violation) -> Vec<&'a Operation
 }
 
 /// The latest write of the same keys that was answered before an operation was called.
-pub(crate) fn write_before(session: &Session, id: OperationId) -> Option<OperationId> {
+#[doc(hidden)]
+pub fn write_before(session: &Session, id: OperationId) -> Option<OperationId> {
     let wrong = operation(session.branch_operations(), id)?;
     (1..id.0).rev().map(OperationId).find(|id| {
         operation(session.branch_operations(), *id).is_some_and(|other| {

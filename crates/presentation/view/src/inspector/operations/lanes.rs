@@ -79,7 +79,7 @@ pub(super) fn keys_of(call: &Call) -> Vec<LaneKey> {
 }
 
 /// Whether two calls have a key in common.
-pub(crate) fn share_keys(one: &Call, other: &Call) -> bool {
+pub fn share_keys(one: &Call, other: &Call) -> bool {
     let keys = keys_of(one);
     keys_of(other).iter().any(|key| keys.contains(key))
 }

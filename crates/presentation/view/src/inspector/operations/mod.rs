@@ -25,7 +25,8 @@ use crate::sequence::lanes::{HALF_MOMENT, background, marks};
 use crate::sequence::{Form, LaneView, Look, Picture, Plot, Spot, Thing, View};
 use crate::stage::geometry::Point;
 use bars::Drawn;
-pub(crate) use lanes::share_keys;
+#[doc(hidden)]
+pub use lanes::share_keys;
 use lanes::{LaneKey, lanes_of};
 use quorum_cluster::{
     Action, Address, Evidence, Observation, OperationId, TraceEventKind, Violation,

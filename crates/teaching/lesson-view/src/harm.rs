@@ -1,14 +1,14 @@
 //! What comes of a rule that a learner has broken: a broken promise or none, and the clients who suffer.
 
-use crate::client::operation_view;
-use crate::frame::OutcomeView;
-use crate::inspector::checks::{Broken, broken, write_before};
-use crate::inspector::operations::share_keys;
-use crate::wording::labels::client_name;
 use quorum_cluster::{Operation, Outcome};
 use quorum_lessons::Guide;
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
+use quorum_view::OutcomeView;
+use quorum_view::client_name;
+use quorum_view::inspector::checks::{Broken, broken, write_before};
+use quorum_view::inspector::operations::share_keys;
+use quorum_view::operation_view;
 use quorum_words::say;
 
 /// How long a client may wait for an answer that is not in vain, in microseconds.

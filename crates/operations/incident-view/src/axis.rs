@@ -1,9 +1,9 @@
 //! The time axis, with the times of the logs.
 
 use super::DrawnIncident;
-use crate::timeline::{self, Window, decimals};
 use quorum_incident::stamp::{self, Timestamp};
 use quorum_sim::SimTime;
+use quorum_view::timeline::{self, Window, decimals};
 
 /// The possible distances between two labels: parts of a second in microseconds, and whole seconds.
 const PARTS: [u64; 12] = [

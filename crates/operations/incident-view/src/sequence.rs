@@ -2,17 +2,17 @@
 
 use super::axis::moments;
 use super::{DrawnIncident, member, position};
-use crate::frame::MessageShape;
-use crate::sequence::labels::{Labels, Priority};
-use crate::sequence::lanes::{background, marks};
-use crate::sequence::messages::{End, Journey};
-use crate::sequence::{LETTERS, LaneView, Look, Picture, Plot, View};
-use crate::wording::labels::MessageLabel;
 use quorum_cluster::Address;
 use quorum_incident::stamp::Timestamp;
 use quorum_incident::{Vote, stamp};
 use quorum_raft::{NodeId, Term};
 use quorum_sim::{FlightId, SimTime};
+use quorum_view::MessageLabel;
+use quorum_view::MessageShape;
+use quorum_view::internal::{End, Journey};
+use quorum_view::internal::{Labels, Priority};
+use quorum_view::internal::{background, marks};
+use quorum_view::sequence::{LETTERS, LaneView, Look, Picture, Plot, View};
 use quorum_words::{key, say, tell};
 
 /// The most messages that are drawn at once.

@@ -1,8 +1,8 @@
 //! What the pages of questions play of a run.
 
+use quorum_lesson_view::story;
 use quorum_lessons::Lesson;
 use quorum_timeline::Saved;
-use quorum_view::lesson::story;
 use quorum_view::{RoleView, frame};
 
 /// The scenes of a lesson with these steps, each as its rows.

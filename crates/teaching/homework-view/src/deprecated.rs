@@ -2,8 +2,8 @@
 //! itself uses [`Class`](super::Class) and [`tables`](super::tables), which have a row for each student.
 #![deprecated(note = "now `view::proofs::Class` and `view::proofs::tables`")]
 
-use crate::wording::Wording;
 use quorum_lessons::{Judged, Lesson, Proof, cell};
+use quorum_view::wording::Wording;
 use quorum_words::say;
 use std::fmt::Write;
 

@@ -1,10 +1,10 @@
 use super::*;
-use crate::frame::RoleView;
-use crate::scene::Scene;
-use crate::stage::wording::member_label;
 use quorum_cluster::Address;
 use quorum_incident::{Member, Reader, Stretch};
 use quorum_script::{Runner, Script, Verdict};
+use quorum_view::RoleView;
+use quorum_view::Scene;
+use quorum_view::internal::member_label;
 use std::rc::Rc;
 
 const X: &str = "3946eed05236dc5f";
@@ -196,10 +196,7 @@ fn the_same_night_can_be_simulated() {
 fn recorded(name: &str) -> DrawnIncident {
     let mut reader = Reader::default();
     for member in 1..=3 {
-        let folder = concat!(
-            env!("CARGO_MANIFEST_DIR"),
-            "/../../operations/incident/tests/incidents"
-        );
+        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../incident/tests/incidents");
         let bytes = std::fs::read(format!("{folder}/{name}/infra{member}.log.gz")).unwrap();
         reader.begin("log").unwrap();
         reader.feed(&bytes).unwrap();
@@ -305,4 +302,30 @@ fn nobody_is_said_to_have_crashed_whose_log_says_no_such_thing() {
     scene.seek(SimTime(2_000_000));
     let told = scene.playhead_words();
     assert!(told.ends_with("went down"), "{told}");
+}
+
+#[test]
+fn a_scene_does_not_inherit_member_names_from_the_previous_one() {
+    use quorum_cluster::{Action, Launch, WorldOptions};
+    let mut run = quorum_timeline::Session::new(WorldOptions::with_members(3), 7).unwrap();
+    let machine = NodeId(2);
+    run.act(Action::Crash { member: machine }).unwrap();
+    let mut launch = Box::new(Launch::for_machine(machine, run.world().options()));
+    launch.name = "blue".to_owned();
+    run.act(Action::Launch { machine, launch }).unwrap();
+    let member = Member {
+        name: "etcd-0".to_owned(),
+        ..Member::default()
+    };
+    let incident = Incident {
+        members: vec![member],
+        lanes: vec![Vec::new()],
+        ..Incident::default()
+    };
+    let incident = IncidentScene::new(Rc::new(DrawnIncident::new(incident)));
+    let ids = [1, 2].map(NodeId);
+    let told = |scene: &dyn Scene| scene.frame().names.members(&ids);
+    let scenes: [&dyn Scene; 3] = [&run, &incident, &run];
+    let expected = ["infra1, blue", "etcd-0, infra2", "infra1, blue"];
+    assert_eq!(scenes.map(told), expected);
 }

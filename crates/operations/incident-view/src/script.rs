@@ -3,13 +3,13 @@
 //! try what else could have happened.
 
 use super::{DrawnIncident, member};
-use crate::wording::names;
 use quorum_base::SharedSort;
 use quorum_cluster::{Action, ClientId, Workload};
 use quorum_incident::stamp::{SECOND, Timestamp};
 use quorum_incident::{Finding, Incident, What, sentences::duration};
 use quorum_script::{Runner, Script};
 use quorum_timeline::{MarkerKind, Position, Session};
+use quorum_view::wording::names;
 use quorum_words::{say, tell};
 
 /// The most members that a script can have.

@@ -1,14 +1,14 @@
 //! An incident as a scene.
 
 use super::{DrawnIncident, Pace, axis, frame, position, sequence};
-use crate::frame::Frame;
-use crate::member_names::Names;
-use crate::scene::Scene;
-use crate::sequence::{Picture, View, Wanted};
-use crate::timeline::{TimelineView, Window};
 use quorum_incident::stamp::Timestamp;
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Position, RunSummary, StepFilter};
+use quorum_view::Frame;
+use quorum_view::Names;
+use quorum_view::Scene;
+use quorum_view::sequence::{Picture, View, Wanted};
+use quorum_view::timeline::{TimelineView, Window};
 use quorum_words::tell;
 use std::rc::Rc;
 

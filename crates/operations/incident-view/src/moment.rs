@@ -3,17 +3,17 @@
 
 use super::sequence::{LONGEST, label, sent_between};
 use super::{DrawnIncident, member};
-use crate::flights::flight_view;
-use crate::frame::{
-    BallotView, FlightView, Frame, LinkView, LogMatrix, LossView, MachineView, MemberView,
-    RoleView, Span, Vitals,
-};
 use quorum_base::SharedSort;
 use quorum_cluster::Address;
 use quorum_incident::stamp::{self, Timestamp};
 use quorum_incident::{Standing, Stretch, What, sentences};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::{FlightId, SimTime};
+use quorum_view::internal::flight_view;
+use quorum_view::{
+    BallotView, FlightView, Frame, LinkView, LogMatrix, LossView, MachineView, MemberView,
+    RoleView, Span, Vitals,
+};
 use quorum_words::{say, tell};
 use std::collections::BTreeSet;
 

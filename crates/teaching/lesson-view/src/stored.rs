@@ -1,12 +1,12 @@
 //! What the members have stored, side by side.
 
 use super::{LessonPage, Words};
-use crate::inspector::keys::{clipped, legible};
-use crate::members::term_of;
 use quorum_cluster::World;
 use quorum_kv::Revision;
 use quorum_lessons::{Halo, Link, Part};
 use quorum_raft::{NodeId, Term};
+use quorum_view::inspector::keys::{clipped, legible};
+use quorum_view::internal::term_of;
 use quorum_words::say;
 use std::collections::BTreeMap;
 
@@ -123,7 +123,7 @@ fn words_for_keys(words: &Words) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::lesson::page;
+    use crate::page;
     use quorum_cluster::{Action, ClientId, WorldOptions};
     use quorum_kv::Request;
     use quorum_lessons::{Guide, Lesson, play};

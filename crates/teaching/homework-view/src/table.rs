@@ -3,8 +3,8 @@
 use super::assignment::{Assignment, Column, standing};
 use super::class::{Class, Marked, Verdict};
 use super::sent::{Sent, is_alike, words};
-use crate::wording::Wording;
 use quorum_lessons::{Homework, ProofError};
+use quorum_view::wording::Wording;
 use quorum_words::{say, tell};
 use std::collections::BTreeMap;
 

@@ -2,7 +2,7 @@
 
 use super::class::Verdict;
 use super::table::{Row, Table};
-use crate::wording::Wording;
+use quorum_view::wording::Wording;
 use quorum_words::say;
 
 /// The table with its headings. The students who have sent nothing for its lesson come last.

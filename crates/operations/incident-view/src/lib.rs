@@ -1,6 +1,6 @@
 //! The incident of a real cluster, drawn by the same parts of the page that show simulated runs. They need no simulated
 //! world: the timeline and the lanes of the sequence view draw a [`RunSummary`], the stage draws a
-//! [`Frame`](crate::Frame), and both are made here from the logs.
+//! [`Frame`](quorum_view::Frame), and both are made here from the logs.
 //!
 //! A [`SimTime`] is in microseconds since the midnight before the first line here, in the time of the logs.
 
@@ -20,8 +20,6 @@ pub use scene::{IncidentScene, Replay};
 pub use script::{replay, script, simulate};
 pub use sequence::sequence;
 
-use crate::member_names::Names;
-use crate::timeline::{TimelineView, Window, outage_names, picture};
 use quorum_base::SharedSort;
 use quorum_incident::stamp::{SECOND, Timestamp};
 use quorum_incident::{Incident, Standing, What};
@@ -31,6 +29,8 @@ use quorum_timeline::{
     Marker, MarkerKind, MemberTimeline, Outage, PartitionInterval, Position, RemovalInterval,
     RunSummary, StatusInterval,
 };
+use quorum_view::Names;
+use quorum_view::timeline::{TimelineView, Window, outage_names, picture};
 
 /// An incident, prepared for drawing.
 #[derive(Debug, Default)]

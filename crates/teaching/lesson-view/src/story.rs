@@ -15,19 +15,19 @@
 //! | `500 sends 1 2 request 1 650 append 4` | a message goes from one to the other, in a term, and takes so long. An answer is `granted` or `refused`, and what doesn't arrive is `lost` |
 //! | `0 link #r=…` | a link to the run as it is at the end of the scene |
 
-use crate::compose::frame;
-use crate::flights::flight_view;
-use crate::frame::{
-    BallotView, CellState, FlightView, Frame, LogRow, MemberView, MessageShape, OutcomeView,
-    RoleView,
-};
-use crate::member_names::Names;
-use crate::wording::labels::client_letter;
 use quorum_cluster::{Address, Packet, TraceEventKind};
 use quorum_lessons::{Lesson, play};
 use quorum_script::Failure;
 use quorum_sim::{FlightId, SimTime};
 use quorum_timeline::{Position, Saved, Session};
+use quorum_view::Names;
+use quorum_view::frame;
+use quorum_view::internal::client_letter;
+use quorum_view::internal::flight_view;
+use quorum_view::{
+    BallotView, CellState, FlightView, Frame, LogRow, MemberView, MessageShape, OutcomeView,
+    RoleView,
+};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
