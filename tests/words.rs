@@ -76,7 +76,7 @@ fn every_line_of_a_catalogue_is_a_key_with_a_text() {
 fn every_key_that_the_code_asks_for_is_in_english() {
     let english = catalogue(Language::English);
     let source = source();
-    for call in ["say!(\"", "tell!(\"", "key!(\"", "say=\""] {
+    for call in ["tr!(\"", "tr!(\"", "key!(\"", "say=\""] {
         for after in source.split(call).skip(1) {
             let key = after.split(['"', '\'']).next().unwrap();
             assert!(english.contains_key(key), "en.txt lacks {key}");
@@ -127,7 +127,7 @@ fn every_key_has_its_text_in_every_language_or_else_the_english_one() {
     for language in Language::ALL {
         let own = catalogue(language);
         for (key, text) in &english {
-            let said = speaking(language, || words::say(Key::named(key)));
+            let said = speaking(language, || words::tr(Key::named(key)));
             assert_eq!(said, *own.get(key).unwrap_or(text), "{key}");
         }
     }

@@ -6,7 +6,7 @@
 
 use crate::ui::browser::{now_ms, recall_here, remember_here};
 use crate::ui::pages::{Page, SavedPosition, checksum};
-use crate::words::say;
+use crate::words::tr;
 use std::rc::Rc;
 
 /// The storage keys of the run's code, of its position, and of the code of the run before.
@@ -104,7 +104,7 @@ impl Autosave {
         // It takes the place of the run before, which has to be stored by then.
         let fits = self.write_before(page) && remember_here(self.names[0], &code);
         if !fits && !self.full {
-            page.run.status = Some(say!("recording.full").to_owned());
+            page.run.status = Some(tr!("recording.full").to_owned());
         }
         self.full = !fits;
         self.code = checksum(&code).to_owned();

@@ -8,7 +8,7 @@ use crate::ui::pages::{Page, chunks};
 use crate::ui::run::{Chunk, Request, ViewId};
 use crate::ui::tools::Message;
 use crate::ui::tools::lesson::{Met, Progress};
-use crate::words::{Key, Language, key, language, say};
+use crate::words::{Key, Language, key, language, tr};
 use std::borrow::Cow;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -107,7 +107,7 @@ fn mark_language() {
     mark_root("lang", language().tag());
     CRASH_TEXTS
         .iter()
-        .for_each(|(selector, text)| write(selector, say(*text)));
+        .for_each(|(selector, text)| write(selector, tr(*text)));
 }
 
 /// The preferences as the browser stores them: the key of each, and its text.

@@ -2,7 +2,7 @@
 
 use super::{Listener, document, window};
 use crate::base::decode_text;
-use crate::words::say;
+use crate::words::tr;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -68,7 +68,7 @@ pub fn read_file(file: &File, most: usize, too_long: &str, tell: Callback<Result
         let text = bytes_of(&file)
             .await
             .and_then(|bytes| decode_text(bytes).ok());
-        tell.emit(text.ok_or_else(|| say!("recording.unreadable").to_owned()));
+        tell.emit(text.ok_or_else(|| tr!("recording.unreadable").to_owned()));
     });
 }
 

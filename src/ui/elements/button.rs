@@ -1,5 +1,5 @@
 use crate::ui::run::{Control, Navigation, Request, ViewId, ask};
-use crate::words::{Key, key, say};
+use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
 /// The shapes of the buttons that step back and forward.
@@ -52,7 +52,7 @@ pub fn icon_button<R: Request + Clone>(
 }
 
 pub fn close_button<R: Request + Clone>(id: &'static str, request: R) -> Html {
-    icon_button(id, say!("stage.close"), html! { "×" }, request)
+    icon_button(id, tr!("stage.close"), html! { "×" }, request)
 }
 
 /// A button with a shape of 14 by 14 units, as an SVG path. `name` is its tooltip, and what a screen reader says.
@@ -62,7 +62,7 @@ pub fn shape_button<R: Request + Clone>(
     shape: &'static str,
     request: R,
 ) -> Html {
-    let name = say(name);
+    let name = tr(name);
     html! {
         <button type="button" {class} onclick={click(request)} aria-label={name} title={name}>
             <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><path d={shape} fill="currentColor" /></svg>
@@ -72,7 +72,7 @@ pub fn shape_button<R: Request + Clone>(
 
 /// A button for somebody who waits for something while the run is paused.
 pub fn play_again() -> Html {
-    button("why-more", say!("play.play"), Control::Play)
+    button("why-more", tr!("play.play"), Control::Play)
 }
 
 /// The button that plays and pauses.

@@ -2,18 +2,18 @@
 
 use crate::cluster::kubernetes::is_lease_key;
 use crate::view::{CellState, LogCell};
-use crate::words::{Key, key, say, tell};
+use crate::words::{Key, key, tr, tr_with};
 
 /// The label of the entry that starts a term, in a frame.
 const NO_OP: &str = "∅";
 
 pub fn cell_text(cell: &LogCell) -> String {
     let text = match cell.state {
-        CellState::Snapshot => say!("log.snap"),
+        CellState::Snapshot => tr!("log.snap"),
         CellState::Missing => "",
         // Until it is stored, a crash would take it away.
         CellState::Unsynced => "…",
-        _ if cell.label == NO_OP => say!("value.no-op"),
+        _ if cell.label == NO_OP => tr!("value.no-op"),
         _ => short(&cell.label),
     };
     text.to_owned()
@@ -41,11 +41,11 @@ pub fn cell_label(index: u64, cell: &LogCell) -> String {
         _ => key!("log.cell"),
     };
     let label = match &cell.label[..] {
-        NO_OP => say!("value.no-op"),
+        NO_OP => tr!("value.no-op"),
         label => label,
     };
-    let state = say(state_names(cell.state).1);
-    tell(
+    let state = tr(state_names(cell.state).1);
+    tr_with(
         key,
         &[
             ("index", &index),

@@ -1,7 +1,7 @@
 //! A shell command that can be copied.
 
 use crate::ui::browser::copy_text;
-use crate::words::say;
+use crate::words::tr;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -24,9 +24,9 @@ pub fn CommandText(props: &CommandTextProps) -> Html {
         html! { <><span>{word[..end].to_owned()}</span>{word[end..].to_owned()}</> }
     });
     let name = match *copied {
-        Some(true) => say!("recording.copied"),
-        Some(false) => say!("recording.not-copied"),
-        None => say!("recording.copy"),
+        Some(true) => tr!("recording.copied"),
+        Some(false) => tr!("recording.not-copied"),
+        None => tr!("recording.copy"),
     };
     html! {
         <div class="command-text">

@@ -5,19 +5,19 @@ use crate::cluster::Address;
 use crate::ui::run::{Control, Selection, ViewId};
 use crate::view::commands::{CommandView, Section, Target, Way};
 use crate::view::{Names, client_name};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The name of the selected thing.
 pub fn target_name(target: Target, names: &Names) -> String {
     match target {
-        Target::Network => say!("network.title").to_owned(),
+        Target::Network => tr!("network.title").to_owned(),
         Target::Member(id) => names.member(id),
         Target::Link(from, to) => {
             let (from, to) = (names.address_name(from), names.address_name(to));
-            tell!("link.name", from = from, to = to)
+            tr!("link.name", from = from, to = to)
         }
-        Target::Message(_) => say!("message.title").to_owned(),
+        Target::Message(_) => tr!("message.title").to_owned(),
         Target::Client(id) => client_name(id),
     }
 }
@@ -47,7 +47,7 @@ pub fn command_bar(selection: &Selection, names: &Names, place: ViewId) -> Html 
         .collect();
     let name = target_name(selection.target, names);
     html! {
-        <div class="row actions" role="group" aria-label={tell!("command.actions", target = name)}>
+        <div class="row actions" role="group" aria-label={tr!("command.actions", target = name)}>
             if let Target::Link(from, to) = selection.target { {ways(selection.way, from, to)} }
             {buttons}
         </div>
@@ -57,13 +57,13 @@ pub fn command_bar(selection: &Selection, names: &Names, place: ViewId) -> Html 
 fn ways(chosen: Way, from: Address, to: Address) -> Html {
     let arrow = |from: Address, to: Address| format!("{} → {}", short(from), short(to));
     let choices = [
-        (Way::Both, say!("way.both").to_owned()),
+        (Way::Both, tr!("way.both").to_owned()),
         (Way::There, arrow(from, to)),
         (Way::Back, arrow(to, from)),
     ];
     let each = choices.into_iter();
     let each = each.map(|(way, text)| segment(text, way == chosen, Control::Direction(way)));
-    html! { <div class="segments" role="group" aria-label={say!("way.title")}>{for each}</div> }
+    html! { <div class="segments" role="group" aria-label={tr!("way.title")}>{for each}</div> }
 }
 
 fn short(address: Address) -> String {

@@ -1,7 +1,7 @@
 //! Tooltips that define a term in one sentence, on hover and on focus. Words that have one are underlined with dots.
 
 use crate::ui::browser::window_size;
-use crate::words::{Key, say};
+use crate::words::{Key, tr};
 use std::cell::RefCell;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget};
@@ -40,7 +40,7 @@ pub fn close_definition() -> bool {
 
 /// A word with a dotted underline. `word` is its definition in the catalogue: `word.quorum`.
 pub fn define(word: Key, text: impl Into<AttrValue>) -> Html {
-    let open = move |event: MouseEvent| open(say(word), event.target());
+    let open = move |event: MouseEvent| open(tr(word), event.target());
     let text = text.into();
     explained(
         word,
@@ -62,8 +62,8 @@ pub(crate) fn define_inline(definition: &'static str, text: &str) -> Html {
 
 /// Wraps an element, so that it shows a definition on hover and on focus.
 pub fn explained(word: Key, content: Html) -> Html {
-    let over = move |event: MouseEvent| open(say(word), event.target());
-    let focus = move |event: FocusEvent| open(say(word), event.target());
+    let over = move |event: MouseEvent| open(tr(word), event.target());
+    let focus = move |event: FocusEvent| open(tr(word), event.target());
     html! {
         <span class="explained" onmouseover={over} onmouseout={leave} onfocusin={focus} onfocusout={blur}>{content}</span>
     }

@@ -1,6 +1,6 @@
 use crate::ui::browser::chosen_files;
 use crate::ui::run::{Request, ask};
-use crate::words::{Key, say};
+use crate::words::{Key, tr};
 use web_sys::{File, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -71,7 +71,7 @@ pub fn number<R: Request>(
     html! {
         <label class="number" for={id.clone()}>
             <input {id} type="text" inputmode="decimal" autocomplete="off" value={text.to_owned()} oninput={typing(request)} />
-            <span>{say(name)}</span>
+            <span>{tr(name)}</span>
         </label>
     }
 }

@@ -4,7 +4,7 @@ use super::term_style;
 use crate::timeline::Position;
 use crate::view::inspector::why::Life;
 use crate::view::{Names, names::seconds};
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 /// When each member received, stored, committed and applied an entry. `link` renders a moment; without it, moments are
@@ -28,10 +28,10 @@ pub fn life_table(life: &Life, names: &Names, link: Option<&dyn Fn(Position) -> 
         <table class="life" data-testid="life">
             <thead><tr>
                 <td></td>
-                <th scope="col">{say!("why.life.received")}</th>
-                <th scope="col">{say!("why.life.stored")}</th>
-                <th scope="col">{say!("why.life.committed")}</th>
-                <th scope="col">{say!("why.life.applied")}</th>
+                <th scope="col">{tr!("why.life.received")}</th>
+                <th scope="col">{tr!("why.life.stored")}</th>
+                <th scope="col">{tr!("why.life.committed")}</th>
+                <th scope="col">{tr!("why.life.applied")}</th>
             </tr></thead>
             <tbody>{for rows}</tbody>
         </table>

@@ -1,7 +1,7 @@
 //! A field with a link, or another text, to copy.
 
 use crate::ui::browser::copy;
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -37,8 +37,8 @@ pub fn LinkField(props: &LinkFieldProps) -> Html {
 /// Says whether something was copied.
 pub fn copied_words(copied: Option<bool>) -> &'static str {
     match copied {
-        Some(true) => say!("recording.copied"),
-        Some(false) => say!("recording.not-copied"),
+        Some(true) => tr!("recording.copied"),
+        Some(false) => tr!("recording.not-copied"),
         None => "",
     }
 }

@@ -2,7 +2,7 @@
 
 use super::pod::{customer, pod};
 use crate::ui::pace::{Memo, memo};
-use crate::words::{Key, key, say};
+use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
 /// The value in the example of a log entry.
@@ -134,7 +134,7 @@ impl Mark {
 pub fn marks_button(has_shop: bool) -> Html {
     html! {
         <details class="marks">
-            <summary class="btn">{say!("marks.title")}</summary>
+            <summary class="btn">{tr!("marks.title")}</summary>
             <div class="marks-sheet" tabindex="0">{legend(has_shop)}</div>
         </details>
     }
@@ -146,7 +146,7 @@ pub fn legend(has_shop: bool) -> Html {
         <>
             if has_shop {
                 {marks(&Mark::OF_SHOP)}
-                <p class="marks-note">{say!("marks.shop-leaves-out")}</p>
+                <p class="marks-note">{tr!("marks.shop-leaves-out")}</p>
             }
             {marks(&Mark::ALL)}
         </>
@@ -162,7 +162,7 @@ impl Memo for Vec<Mark> {
     fn view(&self) -> Html {
         let lines = self.iter().map(|mark| {
             let (picture, text) = mark.explained();
-            let (name, more) = say(text).split_once(". ").unwrap_or((say(text), ""));
+            let (name, more) = tr(text).split_once(". ").unwrap_or((tr(text), ""));
             html! { <li>{picture}<span><b>{name}{". "}</b>{more}</span></li> }
         });
         html! { <ul class="marks-list">{for lines}</ul> }

@@ -6,7 +6,7 @@ use crate::ui::run::Navigation;
 use crate::view::stage::cut::polyline;
 use crate::view::stage::geometry::{Point, tenths, timer_fraction};
 use crate::view::{RoleView, TimerView};
-use crate::words::say;
+use crate::words::tr;
 use std::f64::consts::{FRAC_PI_2, TAU};
 use yew::prelude::*;
 
@@ -49,5 +49,5 @@ pub fn role_name(role: RoleView) -> &'static str {
 
 /// Leads to what the selected member knows.
 pub fn be_button() -> Html {
-    button("btn be", say!("know.be"), Navigation::Be)
+    button("btn be", tr!("know.be"), Navigation::Be)
 }

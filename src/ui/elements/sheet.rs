@@ -2,7 +2,7 @@
 
 use super::click;
 use crate::ui::run::Request;
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The head: a title, more beside it, and a button that closes the sheet.
@@ -11,7 +11,7 @@ pub fn sheet_head<R: Request + Clone>(title: &'static str, more: Html, close: R)
         <div class="sheet-head">
             <h2>{title}</h2>
             {more}
-            <button type="button" class="btn ghost icon sheet-close" aria-label={say!("stage.close")}
+            <button type="button" class="btn ghost icon sheet-close" aria-label={tr!("stage.close")}
                 onclick={click(close)}>{"×"}</button>
         </div>
     }

@@ -4,7 +4,7 @@ use super::typed;
 use crate::raft::NodeId;
 use crate::ui::run::{Control, Request, ask};
 use crate::view::Names;
-use crate::words::{Key, key, say};
+use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
 /// The list of members with its label.
@@ -20,7 +20,7 @@ pub fn choose_member<R: Request>(
     let options = ids.iter().map(|id| {
         html! { <option value={id.to_string()} selected={*id == chosen}>{names.member(*id)}</option> }
     });
-    html! { <><label for={id}>{say(name)}</label><select {id} {onchange}>{for options}</select></> }
+    html! { <><label for={id}>{tr(name)}</label><select {id} {onchange}>{for options}</select></> }
 }
 
 /// The choice of the member that requests and commands go to.

@@ -1,7 +1,7 @@
 //! The progress of a write towards a quorum, for the lists of writes.
 
 use crate::view::playground::{Tone, WriteView};
-use crate::words::tell;
+use crate::words::tr;
 use yew::prelude::*;
 
 /// Returns the name of a tone for the style sheet.
@@ -15,7 +15,7 @@ pub fn tone_name(tone: Tone) -> &'static str {
 
 /// Renders a dot for each voter, filled if it has the write, and a tick after the quorum.
 pub fn quorum_dots(write: &WriteView) -> Html {
-    let copies = tell!("writes.copies", n = write.copies, total = write.voters);
+    let copies = tr!("writes.copies", n = write.copies, total = write.voters);
     let dots = (0..write.voters).map(|place| {
         let has_tick = place + 1 == write.quorum();
         html! { <i class={classes!((place < write.copies).then_some("filled"), has_tick.then_some("quorum"))}></i> }

@@ -3,7 +3,7 @@
 //! The chosen size is a CSS variable of the root element, so nothing is drawn again. The browser stores it.
 
 use crate::ui::browser::{self, find, recall, remember, window_size};
-use crate::words::say;
+use crate::words::tr;
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
@@ -127,8 +127,8 @@ pub fn edge(edge: Edge) -> Html {
         set(edge, None, &handle);
     };
     let (class, label, orientation) = match edge {
-        Edge::Dock => ("split split-dock", say!("split.dock"), "horizontal"),
-        Edge::Side => ("split split-side", say!("split.side"), "vertical"),
+        Edge::Dock => ("split split-dock", tr!("split.dock"), "horizontal"),
+        Edge::Side => ("split split-side", tr!("split.side"), "vertical"),
     };
     let (least, most) = edge.range();
     let now = edge.chosen().unwrap_or(least);

@@ -4,7 +4,7 @@ use super::Message;
 use crate::ui::browser::{glide, home};
 use crate::ui::elements::click;
 use crate::ui::run::ask;
-use crate::words::{Language, language, say};
+use crate::words::{Language, language, tr};
 use yew::prelude::*;
 
 /// The top bar of a page without a run.
@@ -21,7 +21,7 @@ pub fn plain_bar(dark: bool) -> Html {
 
 /// The name of the product, which is a link to the home page.
 pub fn brand() -> Html {
-    html! { <a class="brand" href={home()}>{logo()}{say!("top.brand")}</a> }
+    html! { <a class="brand" href={home()}>{logo()}{tr!("top.brand")}</a> }
 }
 
 /// The switch between the lesson alone and the workbench with it. `alone`: which of them is shown.
@@ -33,16 +33,16 @@ pub fn lesson_switch(alone: bool) -> Html {
         }
     };
     html! {
-        <div class="segments faces" role="group" aria-label={say!("lesson.faces")}>
-            {choice(true, say!("lesson.face"))}{choice(false, say!("lesson.workbench"))}
+        <div class="segments faces" role="group" aria-label={tr!("lesson.faces")}>
+            {choice(true, tr!("lesson.face"))}{choice(false, tr!("lesson.workbench"))}
         </div>
     }
 }
 
 pub fn theme_button(dark: bool) -> Html {
     let name = match dark {
-        true => say!("top.to-light"),
-        false => say!("top.to-dark"),
+        true => tr!("top.to-light"),
+        false => tr!("top.to-dark"),
     };
     html! {
         <button type="button" id="theme" class="btn ghost icon" aria-label={name} title={name} data-press="theme"

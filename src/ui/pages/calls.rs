@@ -6,7 +6,7 @@ use crate::lessons::Phase;
 use crate::ui::browser::Call;
 use crate::ui::run::{Chunk, Effect, Speed};
 use crate::ui::tools::{lesson, share};
-use crate::words::say;
+use crate::words::tr;
 use serde_json::{Value, json};
 use std::collections::VecDeque;
 
@@ -87,7 +87,7 @@ impl Page {
     fn answer_call(&mut self, call: &Call) {
         let (id, method, argument) = (call.id, &call.method[..], &call.argument[..]);
         let answer = match method {
-            _ if missing_chunk(call).is_some() => Err(say!("chunk.failed").to_owned()),
+            _ if missing_chunk(call).is_some() => Err(tr!("chunk.failed").to_owned()),
             "act" => {
                 chunks::lesson::run_statement(argument, &mut self.run).map_or(Ok(Value::Null), Err)
             }

@@ -5,7 +5,7 @@ use crate::ui::elements::button;
 use crate::ui::layout;
 use crate::ui::run::{Chunk, ViewId};
 use crate::ui::tools::{log, stage, timeline};
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 pub struct Embedded;
@@ -41,13 +41,13 @@ impl Kind for Embedded {
         html! {
             <>
                 <main>
-                    <h1 class="visually-hidden">{say!("top.brand")}</h1>
+                    <h1 class="visually-hidden">{tr!("top.brand")}</h1>
                     {page.bench(html! { <div class="stagewrap">{stage::of_embed(&page.tools.stage, run)}</div> }, has.collect(), panels)}
                 </main>
-                <footer class="transport" aria-label={say!("play.title")}>
+                <footer class="transport" aria-label={tr!("play.title")}>
                     if shows(ViewId::Branches) { {page.once_loaded(Chunk::Workbench, chunks::workbench::draw_timeline)} }
                     {timeline::small(run)}
-                    {button("btn ghost", say!("embed.full"), layout::Message::Full)}
+                    {button("btn ghost", tr!("embed.full"), layout::Message::Full)}
                 </footer>
                 {log::card(&page.tools.log)}
                 {page.panels()}

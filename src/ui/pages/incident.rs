@@ -4,7 +4,7 @@ use super::{Kind, Page, Place, chunks};
 use crate::ui::layout::plain_bar;
 use crate::ui::run::{Area, Chunk, ViewId};
 use crate::ui::tools::{incident, sentence, timeline};
-use crate::words::{Key, key, say};
+use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
 pub struct Incident;
@@ -65,7 +65,7 @@ fn world(page: &Page) -> Html {
         <div class="incident-world">
             {page.stages()}
             {sentence::view(run, &page.said)}
-            <footer class="incident-time" aria-label={say!("play.title")}>
+            <footer class="incident-time" aria-label={tr!("play.title")}>
                 {timeline::small(run)}
                 <time class="mono" data-testid="incident-clock">{scene.clock(scene.position().time)}</time>
                 {timeline::view(&page.tools.timeline, run)}

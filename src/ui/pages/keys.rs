@@ -190,13 +190,13 @@ const KEYS_OF_RUNS: [Fixed; 16] = [
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::words::say;
+    use crate::words::tr;
 
     #[test]
     fn the_key_of_a_tool_does_nothing_else() {
         for (key, _, view) in tool_keys() {
             let does = message(key, Focus::Page, NodeId(1));
-            let title = say(view.row().title);
+            let title = tr(view.row().title);
             assert_eq!(
                 does,
                 Some(toggle(view)),

@@ -9,7 +9,7 @@ use crate::ui::elements::{close_button, marks_button};
 use crate::ui::layout::{brand, language_button, lesson_switch, theme_button};
 use crate::ui::run::{Chunk, Navigation, Run, ViewId};
 use crate::ui::tools::{Message, knowledge, lesson, log, sentence, share, stage, timeline};
-use crate::words::{key, say};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
 /// What every lesson can show.
@@ -40,7 +40,7 @@ impl Lesson {
                     {page.lesson_menu()}
                 </header>
                 <main>
-                    <section class={classes!("words", answers.then_some("with-answer"))} aria-label={say!("lesson.face")}>
+                    <section class={classes!("words", answers.then_some("with-answer"))} aria-label={tr!("lesson.face")}>
                         {lesson::reader(state, page.lesson_tool(Part::Write, Page::write))}
                         if answers { {page.lesson_answer()} }
                         {stage::cut_panel(&page.tools.stage, run)}
@@ -177,7 +177,7 @@ impl Page {
         html! {
             <>
                 <button type="button" class="btn ghost icon more" aria-expanded="false" aria-controls="lesson-more"
-                    aria-label={say!("command.more")} title={say!("command.more")}
+                    aria-label={tr!("command.more")} title={tr!("command.more")}
                     onclick={toggle} onkeydown={escape}>{"•••"}</button>
                 <div id="lesson-more" class="lesson-more" onclick={|_| _ = close_menu(MORE)} onkeydown={escape}>
                     {lesson_switch(true)}
@@ -222,7 +222,7 @@ impl Page {
                         {sentence::view(run, &self.said)}{lesson::stopped(state)}
                     }
                 </div>
-                <footer class="transport" aria-label={say!("play.title")}>
+                <footer class="transport" aria-label={tr!("play.title")}>
                     {timeline::small(run)}
                     {lesson::line(state)}
                 </footer>
@@ -241,7 +241,7 @@ impl Page {
                 </div>
                 <div class="lesson-tools" data-used="false">{marks_button(false)}</div>
                 <div class="lesson-say" data-plays="false">{lesson::waits()}</div>
-                <footer class="transport" aria-label={say!("play.title")}>{lesson::line(state)}</footer>
+                <footer class="transport" aria-label={tr!("play.title")}>{lesson::line(state)}</footer>
             </>
         }
     }
@@ -273,7 +273,7 @@ impl Page {
 
     /// The answer to a question, below the text.
     fn lesson_answer(&self) -> Html {
-        let (page, title) = (self, say!("why.page.title"));
+        let (page, title) = (self, tr!("why.page.title"));
         let close = Navigation::Close(ViewId::Why);
         html! {
             <section class="lesson-why" id="lesson-why" tabindex="-1" aria-label={title}>
@@ -296,14 +296,14 @@ fn lesson_log(state: &lesson::State, run: &Run) -> Html {
         ("missing", key!("log.missing")),
     ];
     let legend = states.map(|(state, name)| {
-        html! { <span><i class="cell" data-state={state}></i>{say(name)}</span> }
+        html! { <span><i class="cell" data-state={state}></i>{tr(name)}</span> }
     });
     html! {
         <>
             {log::view(run, log::Look::Taught { tells_certain })}
             <p class="log-legend" aria-hidden="true">
                 {for legend}
-                if tells_certain { <span><b class="certain">{say!("log.underlined")}</b>{say!("log.certain")}</span> }
+                if tells_certain { <span><b class="certain">{tr!("log.underlined")}</b>{tr!("log.certain")}</span> }
             </p>
         </>
     }

@@ -6,7 +6,7 @@ use crate::ui::elements::{click, play_button};
 use crate::ui::layout::{self, brand, language_button, theme_button};
 use crate::ui::run::{Chunk, Effect, Navigation, ViewId};
 use crate::ui::tools::{Message, knowledge, timeline};
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 pub struct Member;
@@ -20,7 +20,7 @@ impl Member {
                 <header class="topbar">
                     <h1>{brand()}</h1>
                     {knowledge::chooser(state, run)}
-                    <button type="button" class="btn primary" id="know-leave" onclick={click(Navigation::Be)}>{say!("know.leave")}</button>
+                    <button type="button" class="btn primary" id="know-leave" onclick={click(Navigation::Be)}>{tr!("know.leave")}</button>
                     {language_button()}
                     {theme_button(page.dark)}
                 </header>
@@ -29,7 +29,7 @@ impl Member {
                     {knowledge::table(state, true)}
                     {knowledge::sentence(state, run)}
                 </main>
-                <footer class="transport" aria-label={say!("play.title")}>{knowledge::transport(run, play)}</footer>
+                <footer class="transport" aria-label={tr!("play.title")}>{knowledge::transport(run, play)}</footer>
                 {page.panels()}
             </>
         }

@@ -5,7 +5,7 @@ use crate::ui::elements::close_button;
 use crate::ui::run::{Navigation, ViewId, Wait};
 use crate::ui::tools::{Message, log, playground, stage};
 use crate::view::playground::{TOUR_MEMBERS, new_cluster};
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 #[non_exhaustive]
@@ -99,7 +99,7 @@ impl Page {
         let (state, run) = (&self.tools.playground, &self.run);
         html! {
             <main class="pg">
-                if self.is_embedded { <h1 class="visually-hidden">{say!("top.brand")}</h1> }
+                if self.is_embedded { <h1 class="visually-hidden">{tr!("top.brand")}</h1> }
                 <div class="pg-stage">{playground::client_cards(state, run)}{stage}</div>
                 {playground::status_line(state, run)}
                 <div class="pg-dock">{playground::actions(state, run)}{playground::transport(state, run)}</div>
@@ -116,7 +116,7 @@ impl Page {
     }
 
     fn playground_answer(&self) -> Html {
-        let title = say!("why.page.title");
+        let title = tr!("why.page.title");
         html! {
             <section class="lesson-why" id="lesson-why" tabindex="-1" aria-label={title}>
                 <h2 class="visually-hidden">{title}</h2>

@@ -12,7 +12,7 @@ use crate::ui::tools::lesson::PrintedStep;
 use crate::ui::tools::{knowledge, lesson, log, picture, sequence, stage};
 use crate::view::embed::Subject;
 use crate::view::picture::turns;
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The sizes of the stage, in pixels: beside the text of a step, and across the paper.
@@ -51,7 +51,7 @@ impl Page {
             <>
                 {head(&lesson.title, address.as_deref())}
                 {for steps.iter().map(step)}
-                <section class="learned"><h2>{say!("lesson.known")}</h2><p>{lesson::with_code(&lesson.learn)}</p></section>
+                <section class="learned"><h2>{tr!("lesson.known")}</h2><p>{lesson::with_code(&lesson.learn)}</p></section>
                 {lesson::printed_terms(state)}
             </>
         })
@@ -66,7 +66,7 @@ impl Page {
                 still,
                 |_, sentence| html! { {sentence.to_owned()} },
             );
-            return html! { <>{head(say!("picture.cluster"), None)}{figures}</> };
+            return html! { <>{head(tr!("picture.cluster"), None)}{figures}</> };
         }
         let run = Run::still(session.clone());
         let turns = turns(session, TURNS).into_iter().map(|at| {
@@ -77,17 +77,17 @@ impl Page {
         let turns: Vec<Html> = turns.collect();
         html! {
             <>
-                {head(&tell!("picture.moment", time = session.now()), None)}
+                {head(&tr!("picture.moment", time = session.now()), None)}
                 <figure class="across">
                     if self.layout.stage == ViewId::Sequence {
-                        <img src={picture_address(&sequence::paper(&self.tools.sequence, &self.run))} alt={say!("sequence.title")} />
+                        <img src={picture_address(&sequence::paper(&self.tools.sequence, &self.run))} alt={tr!("sequence.title")} />
                     } else {
                         {stage::still(&run, ACROSS)}
                     }
                     <figcaption>{said(&run)}</figcaption>
                 </figure>
                 {log::table(&run, ENTRIES.1)}
-                if !turns.is_empty() { <section><h2>{say!("picture.happened")}</h2><table class="turns">{for turns}</table></section> }
+                if !turns.is_empty() { <section><h2>{tr!("picture.happened")}</h2><table class="turns">{for turns}</table></section> }
             </>
         }
     }

@@ -7,7 +7,7 @@ use crate::ui::layout;
 use crate::ui::run::{Chunk, ViewId};
 use crate::ui::tools::picture::Seen;
 use crate::ui::tools::{branches, embed, help, picture, sentence, sequence, share, stage, write};
-use crate::words::{language, say};
+use crate::words::{language, tr};
 use yew::prelude::*;
 
 impl Page {
@@ -117,7 +117,7 @@ fn mistakes(mistakes: &[String]) -> Html {
     html! {
         <div class="address-note" role="alert">
             {for mistakes.iter().map(|mistake| html! { <p>{mistake.clone()}</p> })}
-            {button("btn", say!("stage.close"), layout::Message::Understood)}
+            {button("btn", tr!("stage.close"), layout::Message::Understood)}
         </div>
     }
 }

@@ -1,7 +1,7 @@
 //! The title of the browser's tab.
 
 use super::Page;
-use crate::words::{key, say, tell};
+use crate::words::{key, tr};
 
 impl Page {
     /// The title of what is open. It begins with what differs between tabs, since a tab shows only the first words. `None`
@@ -26,7 +26,7 @@ impl Page {
                 } else {
                     ","
                 };
-                let step = tell!("lesson.of", n = n, all = all);
+                let step = tr!("lesson.of", n = n, all = all);
                 return Some(format!("{title}{comma} {step}"));
             }
             _ if lesson.is_here() => return None,
@@ -35,6 +35,6 @@ impl Page {
                 None => key!("lesson.workbench"),
             },
         };
-        Some(format!("{} · {}", say(name), say!("top.brand")))
+        Some(format!("{} · {}", tr(name), tr!("top.brand")))
     }
 }

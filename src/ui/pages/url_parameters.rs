@@ -4,7 +4,7 @@
 use crate::script::closest_match;
 use crate::sim::SimTime;
 use crate::ui::run::{Allowed, Permission, Speed, ViewId};
-use crate::words::{Language, key, tell};
+use crate::words::{Language, key, tr, tr_with};
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct UrlParameters {
@@ -57,7 +57,7 @@ impl UrlParameters {
                     [("name", &name), ("value", &value), ("expected", &expected)];
                 parameters
                     .mistakes
-                    .push(tell(key!("embed.mistake"), &fills));
+                    .push(tr_with(key!("embed.mistake"), &fills));
             }
         }
         parameters
@@ -111,7 +111,7 @@ impl UrlParameters {
 
 /// The note about a step, from 0, that a lesson with so many steps does not have.
 pub fn no_such_step(step: usize, steps: usize) -> String {
-    tell!(
+    tr!(
         "embed.mistake",
         name = "step",
         value = step + 1,

@@ -7,7 +7,7 @@ use crate::ui::elements::button;
 use crate::ui::layout;
 use crate::ui::run::{Chunk, Navigation, ViewId};
 use crate::ui::tools::{Message, share};
-use crate::words::{Language, say};
+use crate::words::{Language, tr};
 use yew::prelude::*;
 
 /// The views that open without another chunk. The place of the console says by itself that it is being loaded.
@@ -151,12 +151,12 @@ impl Page {
     /// Says that these chunks are being loaded, or could not be.
     fn progress(&self, chunks: &[Chunk]) -> Html {
         match chunks.iter().any(|it| self.waiting.failed.contains(it)) {
-            false => html! { <p>{say!("chunk.loading")}</p> },
+            false => html! { <p>{tr!("chunk.loading")}</p> },
             true => html! {
                 <>
-                    <p>{say!("chunk.failed")}</p>
-                    {button("btn", say!("chunk.again"), layout::Message::TryAgain)}
-                    <button type="button" class="btn" onclick={|_| press("reload")}>{say!("chunk.reload")}</button>
+                    <p>{tr!("chunk.failed")}</p>
+                    {button("btn", tr!("chunk.again"), layout::Message::TryAgain)}
+                    <button type="button" class="btn" onclick={|_| press("reload")}>{tr!("chunk.reload")}</button>
                 </>
             },
         }
@@ -179,7 +179,7 @@ impl Page {
             if !lacks.is_empty() {
                 <div class="address-note chunk-note" role="status">
                     {self.progress(&lacks)}
-                    if self.is_drawable() { {button("btn", say!("new.cancel"), layout::Message::Escape)} }
+                    if self.is_drawable() { {button("btn", tr!("new.cancel"), layout::Message::Escape)} }
                 </div>
             }
         }

@@ -8,7 +8,7 @@ use crate::ui::run::{Area, Chunk, Navigation, ViewId};
 use crate::ui::tools::{
     inspector, log, picture, sequence, settings, share, stage, timeline, vitals, what_if,
 };
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 pub struct Workbench;
@@ -39,7 +39,7 @@ impl Workbench {
                     {page.turns.show(Slot::Inspector, || page.inspector())}
                     {log::card(&tools.log)}
                 </main>
-                <footer class="transport" aria-label={say!("play.title")}>
+                <footer class="transport" aria-label={tr!("play.title")}>
                     {timeline::transport(&tools.timeline, run, page.sheet_buttons(), tools.lesson.is_here())}
                     {page.turns.show(Slot::Timeline, || page.timeline())}
                     {page.turns.show(Slot::Clock, || timeline::clock(run, layout.is_open(ViewId::Branches)))}
@@ -103,7 +103,7 @@ impl Page {
         let switch = switch.map(|view| view_button(view, view == shown, "btn"));
         html! {
             <div class="stagewrap">
-                <div class="switch" role="group" aria-label={say!("sequence.views")}>{for switch}</div>
+                <div class="switch" role="group" aria-label={tr!("sequence.views")}>{for switch}</div>
                 {match shown {
                     ViewId::Sequence => sequence::view(&self.tools.sequence, &self.run),
                     ViewId::Both => self.both_stages(),
@@ -111,7 +111,7 @@ impl Page {
                 }}
                 if shown == ViewId::Stage {
                     <button type="button" class="btn ghost ask-marks"
-                        onclick={click(Navigation::Toggle(ViewId::Help))}>{say!("marks.title")}</button>
+                        onclick={click(Navigation::Toggle(ViewId::Help))}>{tr!("marks.title")}</button>
                 }
             </div>
         }
@@ -138,21 +138,21 @@ impl Page {
             <header class="topbar">
                 <h1>{brand()}</h1>
                 if page.tools.lesson.is_here() { {lesson_switch(false)} }
-                <div class="parts" role="group" aria-label={say!("top.parts")}>
+                <div class="parts" role="group" aria-label={tr!("top.parts")}>
                     {sidebar_button("open-left", "btn part open-left", layout.sidebar_open)}
-                    {part("open-log", ViewId::Log, layout.log_stands, say!("play.sheet-log"))}
-                    {part("open-inspector", layout.inspector, layout.inspector_stands, say!("top.inspector"))}
+                    {part("open-log", ViewId::Log, layout.log_stands, tr!("play.sheet-log"))}
+                    {part("open-inspector", layout.inspector, layout.inspector_stands, tr!("top.inspector"))}
                 </div>
                 <div class="anchor">
                     <button type="button" class="btn" id="new-cluster" aria-expanded={sets.to_string()}
-                        onclick={click(Navigation::Toggle(ViewId::Settings))}>{say!("top.new-cluster")}</button>
+                        onclick={click(Navigation::Toggle(ViewId::Settings))}>{tr!("top.new-cluster")}</button>
                     if sets { {settings::view(&page.tools.settings, &page.run)} }
                 </div>
                 {vitals::view(&page.run)}
                 {share::button(layout.is_open(ViewId::Share))}
                 {language_button()}
                 {theme_button(page.dark)}
-                {icon_button("help", say!("top.keys"), html! { "?" }, Navigation::Toggle(ViewId::Help))}
+                {icon_button("help", tr!("top.keys"), html! { "?" }, Navigation::Toggle(ViewId::Help))}
             </header>
         }
     }
@@ -162,8 +162,8 @@ impl Page {
         let open = self.layout.sidebar;
         let tabs = ViewId::of(Area::Sidebar);
         let tabs = tabs.filter(|view| *view == open || self.tools.is_begun(*view));
-        let tabs = tabs.map(|view| tab(view, view == open, say(view.row().title)));
-        let (id, title) = (open.row().tab, say!("sidebar.title"));
+        let tabs = tabs.map(|view| tab(view, view == open, tr(view.row().title)));
+        let (id, title) = (open.row().tab, tr!("sidebar.title"));
         let close = layout::Message::ToggleSidebar;
         html! {
             <aside class="left" id="left" data-tab={id} aria-label={title}>
@@ -197,9 +197,9 @@ impl Page {
         let views = ViewId::of(Area::Dock);
         let views = views.map(|view| view_button(view, view == layout.dock, "view"));
         html! {
-            <section class={classes!("write", (layout.dock == ViewId::Console).then_some("console-dock"))} id="sheet-write" aria-label={say!("write.title")}>
+            <section class={classes!("write", (layout.dock == ViewId::Console).then_some("console-dock"))} id="sheet-write" aria-label={tr!("write.title")}>
                 if layout.dock == ViewId::Console { {edge(Edge::Dock)} }
-                <div class="views" role="group" aria-label={say!("console.views")}>{for views}</div>
+                <div class="views" role="group" aria-label={tr!("console.views")}>{for views}</div>
                 {match layout.dock {
                     ViewId::Console => self.console(),
                     _ => self.write(),
@@ -229,11 +229,11 @@ impl Page {
             None => false,
         };
         html! {
-            <nav class="sheets" aria-label={say!("play.sheets")}>
+            <nav class="sheets" aria-label={tr!("play.sheets")}>
                 {sidebar_button("open-left-sheet", "btn sheet-button", layout.sidebar_open && !is_displaced)}
-                {button("btn single-button", Area::Log, say!("play.sheet-log"))}
-                {button("btn single-button", Area::Dock, say!("play.sheet-write"))}
-                {button("btn drawer-button", Area::Inspector, say!("play.sheet-member"))}
+                {button("btn single-button", Area::Log, tr!("play.sheet-log"))}
+                {button("btn single-button", Area::Dock, tr!("play.sheet-write"))}
+                {button("btn drawer-button", Area::Inspector, tr!("play.sheet-member"))}
             </nav>
         }
     }
@@ -243,7 +243,7 @@ impl Page {
 fn view_button(view: ViewId, shown: bool, class: &'static str) -> Html {
     html! {
         <button type="button" {class} aria-pressed={shown.to_string()}
-            onclick={click(Navigation::Open(view))}>{say(view.row().title)}</button>
+            onclick={click(Navigation::Open(view))}>{tr(view.row().title)}</button>
     }
 }
 
@@ -254,7 +254,7 @@ fn sidebar_button(id: &'static str, class: &'static str, open: bool) -> Html {
         false => Navigation::Open(ViewId::Scenarios),
     };
     html! {
-        <button type="button" {class} {id} aria-expanded={open.to_string()} title={say!("sidebar.title")}
-            onclick={click(navigation)}>{say!("sidebar.scenarios")}</button>
+        <button type="button" {class} {id} aria-expanded={open.to_string()} title={tr!("sidebar.title")}
+            onclick={click(navigation)}>{tr!("sidebar.scenarios")}</button>
     }
 }

@@ -6,7 +6,7 @@ use crate::ui::pace::StillAt;
 use crate::ui::pages::Page;
 use crate::ui::run::{Run, ViewId};
 use crate::ui::tools::stage;
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The stages of a desktop and a phone. The style sheet shows one of them, scaled to the window.
@@ -15,7 +15,7 @@ const STAGES: [(&str, (f64, f64)); 2] = [("roomy", (993.0, 620.0)), ("compact", 
 /// Renders the first frame in the current language.
 pub(super) async fn first_frame() -> String {
     let mut page = Page::new_playground(false, false);
-    page.run.notice = Some((ViewId::Stage, say!("playground.loading").to_owned()));
+    page.run.notice = Some((ViewId::Stage, tr!("playground.loading").to_owned()));
     page.run.frame.flights = Default::default();
     let mut stages = String::new();
     for (class, size) in STAGES {

@@ -6,7 +6,7 @@ use super::static_page::Draft;
 use crate::ui::tools::lesson::term_name;
 use crate::view::lesson::{Introduction, introductions};
 use crate::words::glossary::{Term, terms};
-use crate::words::{language, say, slug, tell};
+use crate::words::{language, slug, tr};
 use yew::prelude::*;
 
 pub(super) fn draft(content: &Content) -> Draft {
@@ -28,13 +28,13 @@ pub(super) fn draft(content: &Content) -> Draft {
         });
         html! { <><h2 id={letter.clone()}>{letter}</h2><dl>{for entries}</dl></> }
     });
-    let description = tell!("glossary.about", n = sorted.len());
+    let description = tr!("glossary.about", n = sorted.len());
     let main = html! {
         <main class="page long">
             <section class="intro">
-                <h1>{say!("glossary.title")}</h1>
+                <h1>{tr!("glossary.title")}</h1>
                 <p class="answer">{description.clone()}</p>
-                <nav class="letters" aria-label={say!("glossary.letters")}>{for letters}</nav>
+                <nav class="letters" aria-label={tr!("glossary.letters")}>{for letters}</nav>
             </section>
             <article class="all">{for sections}</article>
         </main>
@@ -42,7 +42,7 @@ pub(super) fn draft(content: &Content) -> Draft {
     Draft {
         kind: "glossary",
         folder: "glossary".to_owned(),
-        title: say!("glossary.title").to_owned(),
+        title: tr!("glossary.title").to_owned(),
         description,
         picture: plain_cluster(3),
         main,
@@ -62,7 +62,7 @@ fn entry(term: &Term, link: Option<Html>) -> Html {
 fn lesson_link(introduction: &Introduction, lessons: &[&Document]) -> Html {
     let lesson = lessons[introduction.lesson];
     let (name, step, code) = (&lesson.name, introduction.step + 1, language().code());
-    let text = tell!(
+    let text = tr!(
         "glossary.lesson",
         n = introduction.lesson + 1,
         title = lesson.title()

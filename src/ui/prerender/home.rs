@@ -4,7 +4,7 @@ use super::content::{Content, Document, Group};
 use super::first_frame::first_frame;
 use super::{ring, set_language};
 use crate::ui::elements::render;
-use crate::words::{Key, Language, language, say, tell};
+use crate::words::{Key, Language, language, tr};
 use yew::prelude::*;
 
 /// Replaces the comments that name a part, and the elements with a `say` attribute.
@@ -56,7 +56,7 @@ async fn fill_texts(template: &str) -> Result<String, String> {
         page += before;
         for language in Language::ALL {
             set_language(language);
-            let text = render(html! { {say(Key::named(key))} }).await;
+            let text = render(html! { {tr(Key::named(key))} }).await;
             page += &format!("<{start} lang=\"{}\">{text}</{name}>", language.tag());
         }
         rest = after;
@@ -96,9 +96,9 @@ fn contents(content: &Content) -> Html {
     let (lessons, puzzles) = split_puzzles(content);
     html! {
         <>
-            {in_each(|| tell!("welcome.contents", lessons = lessons.len(), puzzles = puzzles.len()))}
+            {in_each(|| tr!("welcome.contents", lessons = lessons.len(), puzzles = puzzles.len()))}
             // The single file has no FAQ pages, and leaves out everything with `data-page`.
-            <i data-page="">{in_each(|| tell!("welcome.contents-faq", questions = content.questions().count()))}</i>
+            <i data-page="">{in_each(|| tr!("welcome.contents-faq", questions = content.questions().count()))}</i>
         </>
     }
 }
@@ -106,8 +106,8 @@ fn contents(content: &Content) -> Html {
 fn first_lesson(first: &Document) -> Html {
     html! {
         <>
-            <a class="btn primary" href={format!("{}/", first.folder)}>{in_each(|| say!("welcome.first"))}</a>
-            <small>{in_each(|| tell!("welcome.minutes", n = first.lesson().minutes))}</small>
+            <a class="btn primary" href={format!("{}/", first.folder)}>{in_each(|| tr!("welcome.first"))}</a>
+            <small>{in_each(|| tr!("welcome.minutes", n = first.lesson().minutes))}</small>
         </>
     }
 }
@@ -130,7 +130,7 @@ fn groups<T>(
 fn course(content: &Content) -> Html {
     let (lessons, _) = split_puzzles(content);
     let sum = in_each(|| {
-        tell!(
+        tr!(
             "welcome.sum",
             lessons = lessons.len(),
             minutes = minutes(lessons.iter().copied())
@@ -146,7 +146,7 @@ fn course(content: &Content) -> Html {
     };
     html! {
         <>
-            <p><b>{in_each(|| say!("welcome.course"))}</b><span>{sum}</span></p>
+            <p><b>{in_each(|| tr!("welcome.course"))}</b><span>{sum}</span></p>
             {groups(&content.course, |lessons| format!("{} min", minutes(lessons)), link)}
         </>
     }
@@ -155,7 +155,7 @@ fn course(content: &Content) -> Html {
 fn faq(content: &Content) -> Html {
     html! {
         <>
-            <p><b>{in_each(|| say!("welcome.faq"))}</b><a href="questions/">{in_each(|| say!("welcome.search"))}</a></p>
+            <p><b>{in_each(|| tr!("welcome.faq"))}</b><a href="questions/">{in_each(|| tr!("welcome.search"))}</a></p>
             {groups(&content.faq, |questions| questions.len().to_string(), |question| html! {
                 <a href={format!("{}/", question.document.folder)}>{in_each(|| question.document.title())}</a>
             })}

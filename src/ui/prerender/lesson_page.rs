@@ -8,7 +8,7 @@ use super::urls::{app_url, file_name};
 use crate::lessons::{Question, Step, afterwords, morals};
 use crate::ui::tools::lesson::key_terms;
 use crate::view::lesson as view;
-use crate::words::{language, say, tell};
+use crate::words::{language, tr};
 use yew::prelude::*;
 
 /// Renders the page of each lesson in the current language.
@@ -51,8 +51,8 @@ fn main(document: &Document, group: String, next: Option<&Document>) -> Html {
                 <h1>{document.title()}</h1>
                 <p class="answer">{with_code(&lesson.learn)}</p>
                 <p class="try">
-                    <a class="btn" href={app_url(&format!("lesson={}", document.name))}>{say!("welcome.start")}</a>
-                    {" "}{tell!("welcome.minutes", n = lesson.minutes)}
+                    <a class="btn" href={app_url(&format!("lesson={}", document.name))}>{tr!("welcome.start")}</a>
+                    {" "}{tr!("welcome.minutes", n = lesson.minutes)}
                 </p>
             </section>
             <article class="all">
@@ -60,7 +60,7 @@ fn main(document: &Document, group: String, next: Option<&Document>) -> Html {
                 {key_terms(&view::key_terms(source), None)}
                 if let Some(next) = next {
                     <p class="next">
-                        {say!("lesson-page.next")}{" "}
+                        {tr!("lesson-page.next")}{" "}
                         <a href={format!("../{}/{}", next.name, file_name(language()))}>{next.title()}</a>
                     </p>
                 }
@@ -83,11 +83,11 @@ fn section(step: &Step, conclusion: Option<Html>) -> Html {
         <section>
             <h2>{step.title.clone()}</h2>
             {blocks(&step.text)}
-            if !goals.is_empty() { <p>{say!("lesson-page.goals")}</p><ul>{for goals}</ul> }
+            if !goals.is_empty() { <p>{tr!("lesson-page.goals")}</p><ul>{for goals}</ul> }
             if let Some(asked) = &step.question {
                 {question(asked, conclusion)}
             } else if conclusion.is_some() {
-                <details><summary>{say!("lesson-page.done")}</summary>{conclusion}</details>
+                <details><summary>{tr!("lesson-page.done")}</summary>{conclusion}</details>
             }
         </section>
     }
@@ -101,7 +101,7 @@ fn question(question: &Question, conclusion: Option<Html>) -> Html {
             {blocks(&question.text)}
             <ol>{for question.choices.iter().map(|choice| html! { <li>{spans(&choice.text)}</li> })}</ol>
             <details>
-                <summary>{say!("lesson-page.answer")}</summary>
+                <summary>{tr!("lesson-page.answer")}</summary>
                 {for right.map(|choice| html! { <p><b>{spans(&choice.text)}</b>{" "}{inline(&choice.reply)}</p> })}
                 {conclusion}
             </details>

@@ -10,7 +10,7 @@ use crate::ui::pace::Shared;
 use crate::ui::pages::{Incident, Kind, Lesson, Page, Proofs, Workbench};
 use crate::ui::tools::lesson;
 use crate::view::embed::letters;
-use crate::words::{Language, language, say};
+use crate::words::{Language, language, tr};
 use serde_json::{Value, json};
 use yew::html;
 
@@ -118,7 +118,7 @@ async fn snapshot(page: &Page, parts: &mut Parts, files: &mut Files) -> Value {
         .map(|member| (**member).clone())
         .collect();
     if page.run.shop.is_some() || members.len() > ring::MAX_MEMBERS {
-        let note = html! { <p class="stage-loading">{say!("playground.loading")}</p> };
+        let note = html! { <p class="stage-loading">{tr!("playground.loading")}</p> };
         snapshot["placeholder"] = parts.split(&render(note).await).into();
     } else if page.kind.has_run() {
         let table = format!("previews/ring-{}-{}.json", page.kind.name(), members.len());

@@ -5,7 +5,7 @@ use super::urls::file_name;
 use crate::ui::elements::render;
 use crate::ui::layout::{logo, theme_icon};
 use crate::view::lesson::glossary_url;
-use crate::words::{Language, language, say};
+use crate::words::{Language, language, tr};
 use serde::Serialize;
 use yew::prelude::*;
 
@@ -71,12 +71,12 @@ fn top_bar(root: &str) -> Html {
     });
     html! {
         <header class="bar">
-            <a class="brand" href={root.to_owned()}>{logo()}{say!("top.brand")}</a>
-            <a href={format!("{root}questions/{}", file_name(language()))}>{say!("question.all")}</a>
-            <a href={format!("{root}{}", glossary_url())}>{say!("glossary.title")}</a>
-            <a class="wide" href={root.to_owned()}>{say!("question.course")}</a>
+            <a class="brand" href={root.to_owned()}>{logo()}{tr!("top.brand")}</a>
+            <a href={format!("{root}questions/{}", file_name(language()))}>{tr!("question.all")}</a>
+            <a href={format!("{root}{}", glossary_url())}>{tr!("glossary.title")}</a>
+            <a class="wide" href={root.to_owned()}>{tr!("question.course")}</a>
             {for others}
-            <button type="button" id="theme" title={say!("welcome.theme")} aria-label={say!("welcome.theme")}>{theme_icon()}</button>
+            <button type="button" id="theme" title={tr!("welcome.theme")} aria-label={tr!("welcome.theme")}>{theme_icon()}</button>
         </header>
     }
 }

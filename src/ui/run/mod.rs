@@ -42,7 +42,7 @@ use crate::view::replication::{self, Labelling, Replication, ShownKey};
 use crate::view::shop::{ShopView, shop_view};
 use crate::view::stage::LookAhead;
 use crate::view::{Frame, MessageView, Wording, WritesView, message_view};
-use crate::words::{key, language, say, tell};
+use crate::words::{key, language, tr, tr_with};
 use std::rc::Rc;
 
 /// The run, and what all tools know of it.
@@ -356,7 +356,7 @@ impl Run {
             return false;
         }
         if !self.allowed.permits_action(&action) {
-            self.notice = Some((view, say!("embed.not-allowed").to_owned()));
+            self.notice = Some((view, tr!("embed.not-allowed").to_owned()));
             return false;
         }
         let branch = self.session.current_branch();
@@ -395,7 +395,7 @@ impl Run {
             let (branch, parent) = (self.branch_name(current), self.branch_name(before));
             let names: [(&str, &dyn std::fmt::Display); 2] =
                 [("branch", &branch), ("parent", &parent)];
-            self.status = Some(tell(key!("time.branched"), &names));
+            self.status = Some(tr_with(key!("time.branched"), &names));
         }
     }
 

@@ -2,7 +2,7 @@
 
 use crate::ui::pace::LONGEST_FRAME_US;
 use crate::view::auto_speed::Tempo;
-use crate::words::{say, tell};
+use crate::words::tr;
 
 /// The speeds, slowest first, as numerator and denominator.
 const STEPS: [(u32, u32); 13] = [
@@ -91,11 +91,11 @@ impl Speed {
     /// The same for a screen reader: `1/20 of real time`.
     pub fn description(self) -> String {
         match STEPS[self.0] {
-            (1, 1) => say!("speed.real").to_owned(),
-            (numerator, 1) => tell!("speed.times", n = numerator),
+            (1, 1) => tr!("speed.real").to_owned(),
+            (numerator, 1) => tr!("speed.times", n = numerator),
             (numerator, denominator) => {
                 let part = format!("{numerator}/{denominator}");
-                tell!("speed.part", part = part)
+                tr!("speed.part", part = part)
             }
         }
     }
@@ -110,9 +110,9 @@ fn label(ratio: (u32, u32)) -> String {
 
 fn words(ratio: (u32, u32)) -> String {
     match ratio {
-        (1, 1) => say!("speed.real").to_owned(),
-        (1, times) => tell!("speed.slower", n = times),
-        (times, _) => tell!("speed.faster", n = times),
+        (1, 1) => tr!("speed.real").to_owned(),
+        (1, times) => tr!("speed.slower", n = times),
+        (times, _) => tr!("speed.faster", n = times),
     }
 }
 

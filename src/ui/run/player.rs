@@ -6,7 +6,7 @@ use crate::sim::SimTime;
 use crate::timeline::Position;
 use crate::ui::pace::Coming;
 use crate::view::{Scene, shop};
-use crate::words::{say, tell};
+use crate::words::tr;
 
 /// How many steps happen before the run asks whether there is enough: about a millisecond of 25 members.
 const STEPS_AT_ONCE: u64 = 50;
@@ -45,13 +45,13 @@ impl Run {
             return match self.playback.is_automatic() {
                 true => (
                     self.playback.present_words(),
-                    say!("speed.automatic").to_owned(),
+                    tr!("speed.automatic").to_owned(),
                 ),
                 false => (speed.words(), speed.description()),
             };
         }
         let times = format!("{}×", speed.times());
-        let told = tell!("incident.pace", times = times);
+        let told = tr!("incident.pace", times = times);
         (times, told)
     }
 

@@ -7,7 +7,7 @@ use crate::view::Scene;
 use crate::view::commands::{
     self, Command, CommandView, Knob, KnobError, Parameter, Target, Unit, Way, parse_knob,
 };
-use crate::words::{Key, key, say, tell};
+use crate::words::{Key, key, tr};
 use std::collections::BTreeMap;
 
 /// An hour in microseconds: the longest duration of a temporary fault, and how far ahead a fault can be planned.
@@ -103,9 +103,9 @@ impl Selection {
 
     /// The label of a command's button, with the typed duration.
     pub fn label(&self, view: &CommandView) -> String {
-        let command = say(view.command.name());
+        let command = tr(view.command.name());
         match view.can_end && !self.lasts.trim().is_empty() {
-            true => tell!(
+            true => tr!(
                 "command.for-while",
                 what = command,
                 time = self.lasts.trim()
@@ -121,16 +121,16 @@ impl Selection {
 /// A sentence that names the number and what would be possible.
 pub fn read(text: &str, knob: &Knob) -> Result<i64, String> {
     parse_knob(text, knob).map_err(|error| {
-        let (name, unit) = (say(knob.name), knob.unit);
+        let (name, unit) = (tr(knob.name), knob.unit);
         let text = text.trim();
         match error {
-            KnobError::NoNumber => tell!(
+            KnobError::NoNumber => tr!(
                 "knob.no-number",
                 text = text,
                 name = name,
                 example = unit.write(knob.usual)
             ),
-            KnobError::OutOfRange => tell!(
+            KnobError::OutOfRange => tr!(
                 "knob.range",
                 text = text,
                 name = name,

@@ -6,7 +6,7 @@ use crate::ui::pace::{Memo, memo};
 use crate::ui::run::{Navigation, Permission, Run, Tool, ViewId, ask};
 use crate::view::Wording;
 use crate::view::timeline::{self, BranchView};
-use crate::words::{key, say, tell};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Debug)]
@@ -99,7 +99,7 @@ fn report(result: Result<(), BranchError>, run: &mut Run) {
 pub fn view(state: &State, run: &Run) -> Html {
     // Empty if there is only one. The list doesn't use the positions on the timeline.
     let branches = timeline::branches(&run.session, run.scene().whole(), 1);
-    let (name, close) = (say!("time.branches"), Navigation::Toggle(ViewId::Branches));
+    let (name, close) = (tr!("time.branches"), Navigation::Toggle(ViewId::Branches));
     html! {
         <section class="panel branches" aria-label={name}>
             <div class="row between">
@@ -107,11 +107,11 @@ pub fn view(state: &State, run: &Run) -> Html {
                 {close_button("close-branches", close)}
             </div>
             <p class="run-facts">
-                <span data-testid="steps">{define(key!("word.step"), tell!("play.steps", n = run.side_frame.step))}</span>
+                <span data-testid="steps">{define(key!("word.step"), tr!("play.steps", n = run.side_frame.step))}</span>
                 {" · "}
-                <span data-testid="seed">{define(key!("word.seed"), tell!("play.seed", n = run.session.seed()))}</span>
+                <span data-testid="seed">{define(key!("word.seed"), tr!("play.seed", n = run.session.seed()))}</span>
             </p>
-            if branches.is_empty() { <p class="dim">{say!("time.one-branch")}</p> }
+            if branches.is_empty() { <p class="dim">{tr!("time.one-branch")}</p> }
             <ul>{for branches.iter().map(|branch| row(branch, state))}</ul>
             <p class="error" role="alert">{run.notice_at(ViewId::Branches)}</p>
         </section>
@@ -128,7 +128,7 @@ struct Name {
 
 impl Memo for Name {
     fn view(&self) -> Html {
-        let (id, label) = (self.id, tell!("time.name-of", branch = self.name));
+        let (id, label) = (self.id, tr!("time.name-of", branch = self.name));
         let rename = ask().reform(move |event: Event| Message::Rename(id, typed(&event)));
         html! { <input type="text" value={self.name.clone()} maxlength="60" aria-label={label} onchange={rename} /> }
     }
@@ -136,7 +136,7 @@ impl Memo for Name {
 
 fn row(branch: &BranchView, state: &State) -> Html {
     let id = branch.id;
-    let about = tell!(
+    let about = tr!(
         "time.about",
         from = branch.fork,
         to = branch.end,
@@ -148,20 +148,20 @@ fn row(branch: &BranchView, state: &State) -> Html {
             {memo(Name { id, name: branch.name.clone() })}
             <span class="faint">{about}</span>
             if branch.current {
-                <b>{say!("time.here")}</b>
+                <b>{tr!("time.here")}</b>
             } else {
                 <span class="row">
-                    {button("btn", say!("time.go"), Message::Switch(id))}
+                    {button("btn", tr!("time.go"), Message::Switch(id))}
                     <button type="button" class="btn" aria-expanded={compared.is_some().to_string()}
-                        onclick={click(Message::Compare(id))}>{say!("time.compare")}</button>
-                    {button("btn", say!("time.delete"), Message::AskDelete(Some(id)))}
+                        onclick={click(Message::Compare(id))}>{tr!("time.compare")}</button>
+                    {button("btn", tr!("time.delete"), Message::AskDelete(Some(id)))}
                 </span>
             }
             if state.deleting == Some(id) {
                 <p class="row" role="alert">
-                    {tell!("time.really", branch = branch.name)}
-                    {button("btn", say!("time.delete-it"), Message::Delete(id))}
-                    {button("btn", say!("time.keep-it"), Message::AskDelete(None))}
+                    {tr!("time.really", branch = branch.name)}
+                    {button("btn", tr!("time.delete-it"), Message::Delete(id))}
+                    {button("btn", tr!("time.keep-it"), Message::AskDelete(None))}
                 </p>
             }
             if let Some((_, lines)) = compared {

@@ -4,7 +4,7 @@ use crate::ui::browser::site;
 use crate::ui::elements::{Dialog, close_button, legend};
 use crate::ui::run::{Navigation, ViewId, ask};
 use crate::view::lesson::glossary_url;
-use crate::words::{Key, say};
+use crate::words::{Key, tr};
 use yew::prelude::*;
 
 /// Keys that do the same thing, or its opposite, and what that is.
@@ -12,10 +12,10 @@ pub type Keys = (Vec<&'static str>, Key);
 
 /// The dialog with these keys, and with what the marks mean. `can_act`: whether a person can do anything to the members.
 pub fn dialog(keys: &[Keys], can_act: bool, has_shop: bool) -> Html {
-    let (title, close) = (say!("top.keys"), Navigation::Close(ViewId::Help));
+    let (title, close) = (tr!("top.keys"), Navigation::Close(ViewId::Help));
     let rows = keys.iter().map(|(keys, what)| {
         let keys = keys.iter().map(|key| html! { <kbd>{*key}</kbd> });
-        html! { <div><dt>{for keys}</dt><dd>{say(*what)}</dd></div> }
+        html! { <div><dt>{for keys}</dt><dd>{tr(*what)}</dd></div> }
     });
     html! {
         <Dialog class="help" label={title} close={ask().reform(move |()| close)}>
@@ -24,11 +24,11 @@ pub fn dialog(keys: &[Keys], can_act: bool, has_shop: bool) -> Html {
                 {close_button("close-help", close)}
             </div>
             <dl>{for rows}</dl>
-            if can_act { <p class="dim">{say!("key.pointer")}</p> }
-            <h2>{say!("marks.title")}</h2>
+            if can_act { <p class="dim">{tr!("key.pointer")}</p> }
+            <h2>{tr!("marks.title")}</h2>
             {legend(has_shop)}
             if let Some(site) = site() {
-                <p><a href={site + &glossary_url()} target="_blank">{say!("glossary.all")}</a></p>
+                <p><a href={site + &glossary_url()} target="_blank">{tr!("glossary.all")}</a></p>
             }
         </Dialog>
     }

@@ -5,7 +5,7 @@ use crate::ui::browser::copy;
 use crate::ui::elements::{button, copied_words, segment, typed};
 use crate::ui::run::{Effect, Run, Tool, ViewId, ask};
 use crate::view::real::{File, Form, Real, real};
-use crate::words::{Language, language, say};
+use crate::words::{Language, language, tr};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -86,21 +86,21 @@ impl Tool for State {
         let remarks = remarks.map(|remark| html! { <li>{remark.clone()}</li> });
         html! {
             <div class="sect real" data-testid="real">
-                <p class="dim">{say!("real.about")}</p>
+                <p class="dim">{tr!("real.about")}</p>
                 {forms(self.form)}
                 <div class="row">
-                    <select aria-label={say!("real.file")} onchange={choose}>{for names}</select>
-                    <button type="button" class="btn" onclick={copy}>{say!("real.copy")}</button>
-                    {button("btn", say!("real.download"), Message::Save)}
+                    <select aria-label={tr!("real.file")} onchange={choose}>{for names}</select>
+                    <button type="button" class="btn" onclick={copy}>{tr!("real.copy")}</button>
+                    {button("btn", tr!("real.download"), Message::Save)}
                     <b role="status">{copied_words(self.copied)}</b>
                 </div>
                 <textarea id="real-text" readonly=true wrap="off" spellcheck="false" lang="en"
-                    aria-label={say!("real.file")} value={file.text.clone()} />
+                    aria-label={tr!("real.file")} value={file.text.clone()} />
                 if !self.real.remarks.is_empty() {
-                    <h2>{say!("real.differs")}</h2>
+                    <h2>{tr!("real.differs")}</h2>
                     <ul>{for remarks}</ul>
                 }
-                <p><a href="?incident">{say!("incident.open")}</a></p>
+                <p><a href="?incident">{tr!("incident.open")}</a></p>
             </div>
         }
     }
@@ -117,12 +117,12 @@ impl State {
 
 fn forms(chosen: Form) -> Html {
     let forms = [
-        (Form::Procfile, say!("real.procfile")),
-        (Form::Systemd, say!("real.systemd")),
-        (Form::Compose, say!("real.compose")),
+        (Form::Procfile, tr!("real.procfile")),
+        (Form::Systemd, tr!("real.systemd")),
+        (Form::Compose, tr!("real.compose")),
     ];
     let forms = forms.map(|(form, name)| segment(name, form == chosen, Message::Form(form)));
-    html! { <div class="segments" role="group" aria-label={say!("real.form")}>{for forms}</div> }
+    html! { <div class="segments" role="group" aria-label={tr!("real.form")}>{for forms}</div> }
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@
 
 use crate::ui::elements::{button, sentence};
 use crate::ui::run::{Navigation, Run};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// `said`: the text for a screen reader. It changes less often than the sentence, or the screen reader would never
@@ -13,12 +13,12 @@ pub fn view(run: &Run, said: &AttrValue) -> Html {
         <div class="say">
             if !modified.is_empty() {
                 <p class="modified" data-testid="modified">
-                    {tell!("vital.modified-note", rules = modified.join(", "))}
+                    {tr!("vital.modified-note", rules = modified.join(", "))}
                 </p>
             }
             <p class="sentence" data-testid="sentence">{sentence(&run.side_frame.sentence, &run.side_frame.names)}</p>
             if run.incident.is_none() {
-                {button("btn ghost say-why", say!("why.page.ask"), Navigation::Why(None))}
+                {button("btn ghost say-why", tr!("why.page.ask"), Navigation::Why(None))}
             }
             <p class="visually-hidden" aria-live="polite">{said}</p>
         </div>

@@ -4,7 +4,7 @@ use crate::ui::elements::{click, define, term_style};
 use crate::ui::pace::{Memo, Shared, memo};
 use crate::ui::run::{Navigation, Run, ViewId};
 use crate::view::{Names, Vitals, WritesView, names::duration};
-use crate::words::{key, say, tell};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
 pub fn view(run: &Run) -> Html {
@@ -27,21 +27,18 @@ fn vital(name: Html, key: &'static str, value: String) -> Html {
 /// Renders the availability for writes, and the number of further failures that the cluster tolerates.
 fn writes(vitals: &Vitals) -> Html {
     let (class, told) = match vitals.writes {
-        WritesView::Possible => ("vital available", say!("vital.available").to_owned()),
-        WritesView::Starting => ("vital", say!("vital.writes-starting").to_owned()),
-        WritesView::NoneFor(us) => (
-            "vital warn",
-            tell!("vital.unavailable", time = duration(us)),
-        ),
+        WritesView::Possible => ("vital available", tr!("vital.available").to_owned()),
+        WritesView::Starting => ("vital", tr!("vital.writes-starting").to_owned()),
+        WritesView::NoneFor(us) => ("vital warn", tr!("vital.unavailable", time = duration(us))),
     };
     let can_lose = vitals
         .can_lose()
         .filter(|_| vitals.writes == WritesView::Possible);
     html! {
         <>
-            <div {class} title={say!("vital.availability")}><b data-vital="writes">{told}</b></div>
+            <div {class} title={tr!("vital.availability")}><b data-vital="writes">{told}</b></div>
             if let Some(more) = can_lose {
-                {vital(define(key!("word.quorum"), say!("vital.can-lose")), "can-lose", tell!("vital.more", n = more))}
+                {vital(define(key!("word.quorum"), tr!("vital.can-lose")), "can-lose", tr!("vital.more", n = more))}
             }
         </>
     }
@@ -57,14 +54,14 @@ impl Memo for Shown {
             _ => number.to_string(),
         };
         html! {
-            <section class="vitals" aria-label={say!("top.vitals")} style={term_style(vitals.term)} data-leader={leader}>
+            <section class="vitals" aria-label={tr!("top.vitals")} style={term_style(vitals.term)} data-leader={leader}>
                 if vitals.violated { {violation()} }
                 {writes(vitals)}
-                {vital(define(key!("word.term"), say!("vital.term")), "term", told(vitals.term.0))}
-                {vital(define(key!("word.revision"), say!("vital.revision")), "revision", told(vitals.revision))}
+                {vital(define(key!("word.term"), tr!("vital.term")), "term", told(vitals.term.0))}
+                {vital(define(key!("word.revision"), tr!("vital.revision")), "revision", told(vitals.revision))}
                 if !vitals.modified.is_empty() {
                     <div class="vital warn" title={vitals.modified.join(", ")}>
-                        <span>{say!("vital.modified")}</span>
+                        <span>{tr!("vital.modified")}</span>
                         <b data-vital="modified">{vitals.modified.len()}</b>
                     </div>
                 }
@@ -76,9 +73,9 @@ impl Memo for Shown {
 /// Renders the notice that a safety property is violated. A click shows all properties.
 fn violation() -> Html {
     html! {
-        <button type="button" class="vital violated" title={say!("vital.checks")} onclick={click(Navigation::Open(ViewId::Checks))}>
-            <b data-vital="violated">{"✕ "}{say!("vital.violated")}</b>
-            <span class="visually-hidden">{", "}{say!("vital.checks")}</span>
+        <button type="button" class="vital violated" title={tr!("vital.checks")} onclick={click(Navigation::Open(ViewId::Checks))}>
+            <b data-vital="violated">{"✕ "}{tr!("vital.violated")}</b>
+            <span class="visually-hidden">{", "}{tr!("vital.checks")}</span>
         </button>
     }
 }

@@ -14,7 +14,7 @@ use quorum_view::{
     BallotView, FlightView, Frame, LinkView, LogMatrix, LossView, MachineView, MemberView,
     RoleView, Span, Vitals,
 };
-use quorum_words::{say, tell};
+use quorum_words::tr;
 use std::collections::BTreeSet;
 
 /// As many letters of a name have room on the ring.
@@ -101,14 +101,14 @@ fn member_view(drawn: &DrawnIncident, place: usize, name: String, at: Timestamp)
         Standing::Down => RoleView::Crashed,
     };
     let note = match (standing, concluded) {
-        (Standing::Unknown, _) => say!("incident.note-unknown"),
-        (Standing::Paused, _) => say!("incident.note-paused"),
-        (Standing::Down, true) => say!("incident.note-ended"),
-        (Standing::Down, false) => say!("incident.note-stopped"),
-        (Standing::Leader, false) => say!("role.leader"),
-        (Standing::Follower, false) => say!("role.follower"),
-        (Standing::Candidate, false) => say!("role.candidate"),
-        (_, true) => say!("incident.note-others"),
+        (Standing::Unknown, _) => tr!("incident.note-unknown"),
+        (Standing::Paused, _) => tr!("incident.note-paused"),
+        (Standing::Down, true) => tr!("incident.note-ended"),
+        (Standing::Down, false) => tr!("incident.note-stopped"),
+        (Standing::Leader, false) => tr!("role.leader"),
+        (Standing::Follower, false) => tr!("role.follower"),
+        (Standing::Candidate, false) => tr!("role.candidate"),
+        (_, true) => tr!("incident.note-others"),
     };
     let one = &drawn.incident.members[place];
     MemberView {
@@ -201,7 +201,7 @@ fn links(cut: &BTreeSet<(NodeId, NodeId)>) -> Vec<LinkView> {
             loss_ppm: 0,
             duplicate_ppm: 0,
             delay_us: None,
-            label: say!("state.cut").to_owned(),
+            label: tr!("state.cut").to_owned(),
         })
         .collect()
 }
@@ -226,7 +226,7 @@ fn flights(drawn: &DrawnIncident, at: Timestamp) -> (Vec<FlightView>, Vec<LossVi
             None => losses.push(LossView {
                 at: flight.sent.after(SEEN as u64 / 2),
                 flight,
-                reason: say!("incident.no-answer").to_owned(),
+                reason: tr!("incident.no-answer").to_owned(),
             }),
         }
     }
@@ -246,9 +246,9 @@ fn sentence(drawn: &DrawnIncident, at: Timestamp) -> String {
         .map(|reign| {
             let (member, term) = (name(reign.leader), reign.term);
             let what = match (reign.elected, term) {
-                (true, _) => tell!("time.elected", member = member, term = term),
-                (false, 0) => tell!("question.leads", who = member),
-                (false, _) => tell!("stage.leads", member = member, term = term),
+                (true, _) => tr!("time.elected", member = member, term = term),
+                (false, 0) => tr!("question.leads", who = member),
+                (false, _) => tr!("stage.leads", member = member, term = term),
             };
             told_at(reign.from, what)
         });
@@ -257,7 +257,7 @@ fn sentence(drawn: &DrawnIncident, at: Timestamp) -> String {
             stretch(drawn, place, at).filter(|stretch| stretch.standing == Standing::Candidate)?;
         Some(told_at(
             stretch.from,
-            tell!("incident.campaigns", who = name(place)),
+            tr!("incident.campaigns", who = name(place)),
         ))
     });
     let told = sentences::findings(incident);

@@ -9,7 +9,7 @@ use quorum_view::Names;
 use quorum_view::Scene;
 use quorum_view::sequence::{Picture, View, Wanted};
 use quorum_view::timeline::{TimelineView, Window};
-use quorum_words::tell;
+use quorum_words::tr;
 use std::rc::Rc;
 
 /// An incident with a playhead.
@@ -149,7 +149,7 @@ impl Scene for IncidentScene {
     fn happening_words(&self, what: MarkerKind) -> String {
         match what {
             MarkerKind::Crashed(member) => {
-                tell!("time.went-down", member = self.names().member(member))
+                tr!("time.went-down", member = self.names().member(member))
             }
             what => self.names().happening_words(what),
         }

@@ -10,7 +10,7 @@ use quorum_incident::{Finding, Incident, What, sentences::duration};
 use quorum_script::{Runner, Script};
 use quorum_timeline::{MarkerKind, Position, Session};
 use quorum_view::wording::names;
-use quorum_words::{say, tell};
+use quorum_words::tr;
 
 /// The most members that a script can have.
 const MOST_MEMBERS: usize = 25;
@@ -175,8 +175,8 @@ fn differences(
     };
     let all = incident.findings.iter().filter(is_own).count();
     let mut said = vec![match all - near.len() {
-        0 => tell!("incident.played", n = per_second),
-        left => tell!(
+        0 => tr!("incident.played", n = per_second),
+        left => tr!(
             "incident.played-without",
             n = per_second,
             left = left,
@@ -185,7 +185,7 @@ fn differences(
     }];
     let is_long = |one: &&Finding| one.until.unwrap_or(incident.span.1) - one.from > LONGEST;
     if near.iter().any(is_long) {
-        said.push(tell!("incident.played-shorter", most = duration(LONGEST)));
+        said.push(tr!("incident.played-shorter", most = duration(LONGEST)));
     }
     let outages = session.summary().outages().iter();
     let outages = outages.filter(|outage| outage.from.time > begins.time);
@@ -195,8 +195,8 @@ fn differences(
     let (here, there) = (here as i64, incident.outages().least());
     if here.max(there) > SECOND / 10 {
         said.push(match there {
-            0 => tell!("incident.played-only-here", here = duration(here)),
-            _ => tell!(
+            0 => tr!("incident.played-only-here", here = duration(here)),
+            _ => tr!(
                 "incident.played-writes",
                 here = duration(here),
                 there = duration(there)
@@ -213,7 +213,7 @@ fn differences(
             _ => None,
         });
     if !elected.eq(real.map(|reign| member(reign.leader))) {
-        said.push(say!("incident.played-elections").to_owned());
+        said.push(tr!("incident.played-elections").to_owned());
     }
     said.join(" ")
 }

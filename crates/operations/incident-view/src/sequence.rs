@@ -13,7 +13,7 @@ use quorum_view::internal::{End, Journey};
 use quorum_view::internal::{Labels, Priority};
 use quorum_view::internal::{background, marks};
 use quorum_view::sequence::{LETTERS, LaneView, Look, Picture, Plot, View};
-use quorum_words::{key, say, tell};
+use quorum_words::{key, tr, tr_with};
 
 /// The most messages that are drawn at once.
 const MOST_MESSAGES: usize = 400;
@@ -122,8 +122,8 @@ pub(super) fn label(vote: &Vote) -> MessageLabel {
         Some(false) => MessageShape::Refused,
     };
     let (label, description) = match (vote.answer, vote.pre) {
-        (None, true) => (say!("label.pre-vote?"), key!("incident.asks-first")),
-        (None, false) => (say!("label.vote?"), key!("incident.asks")),
+        (None, true) => (tr!("label.pre-vote?"), key!("incident.asks-first")),
+        (None, false) => (tr!("label.vote?"), key!("incident.asks")),
         (Some(true), _) => ("✓", key!("incident.grants")),
         (Some(false), _) => ("✕", key!("incident.refuses")),
     };
@@ -131,6 +131,6 @@ pub(super) fn label(vote: &Vote) -> MessageLabel {
         shape,
         term: Some(Term(vote.term)),
         label: label.to_owned(),
-        description: tell(description, &[("term", &vote.term)]),
+        description: tr_with(description, &[("term", &vote.term)]),
     }
 }

@@ -12,7 +12,7 @@ use super::said::Trouble;
 use super::stamp::{self, SECOND, Timestamp};
 use super::{Incident, Member};
 use choice::trouble;
-use quorum_words::{Key, key, say, tell};
+use quorum_words::{Key, key, tr, tr_with};
 use std::fmt::Display;
 
 /// A finding in words.
@@ -117,18 +117,18 @@ pub fn remarks(incident: &Incident) -> Vec<String> {
             true => key!("incident.no-log-known"),
             false => key!("incident.no-log"),
         };
-        remarks.push(tell(key, &[("who", &teller.names(&missing))]));
+        remarks.push(tr_with(key, &[("who", &teller.names(&missing))]));
     }
     remarks.extend(incident.members.iter().filter_map(clock));
     for (name, _) in incident.files.iter().filter(|(_, used)| !used) {
-        remarks.push(tell!("incident.no-etcd", file = name));
+        remarks.push(tr!("incident.no-etcd", file = name));
     }
     if !incident.is_empty() && !incident.election.1 {
         let timeout = duration(incident.election.0);
-        remarks.push(tell!("incident.no-timeout", timeout = timeout));
+        remarks.push(tr!("incident.no-timeout", timeout = timeout));
     }
     if !incident.is_empty() {
-        remarks.push(say!("incident.utc").to_owned());
+        remarks.push(tr!("incident.utc").to_owned());
     }
     remarks
 }
@@ -154,7 +154,7 @@ fn clock(member: &Member) -> Option<String> {
     };
     let by = duration(if is_zone { zone } else { ahead }.abs());
     let unsure = duration(member.clock_unsure_us);
-    Some(tell(
+    Some(tr_with(
         key,
         &[("who", &member.name), ("by", &by), ("unsure", &unsure)],
     ))
@@ -234,13 +234,13 @@ impl<'a> Teller<'a> {
         match &names[..] {
             [] => String::new(),
             [one] => (*one).to_owned(),
-            [first @ .., last] => tell!("incident.and", first = first.join(", "), last = last),
+            [first @ .., last] => tr!("incident.and", first = first.join(", "), last = last),
         }
     }
 
     fn time(&self, at: Timestamp) -> String {
         if at == 0 {
-            return say!("incident.no-time").to_owned();
+            return tr!("incident.no-time").to_owned();
         }
         let time = stamp::format_time(at, 1);
         match self.has_days {
@@ -313,7 +313,7 @@ impl<'a> Teller<'a> {
             ..SECOND => key!("incident.again-at-once"),
             _ => key!("incident.again"),
         };
-        let again = tell(
+        let again = tr_with(
             key,
             &[
                 ("n", &all.len()),
@@ -353,12 +353,7 @@ impl<'a> Teller<'a> {
                 ("before", before.to_owned()),
                 (
                     "leader",
-                    if is_meant {
-                        say!("incident.it")
-                    } else {
-                        before
-                    }
-                    .to_owned(),
+                    if is_meant { tr!("incident.it") } else { before }.to_owned(),
                 ),
                 ("next", self.names(change.next.as_slice())),
                 ("without", duration(change.without)),
@@ -373,14 +368,14 @@ impl<'a> Teller<'a> {
             let values = values
                 .iter()
                 .map(|(name, value)| (*name, value as &dyn Display));
-            tell(key, &values.collect::<Vec<_>>())
+            tr_with(key, &values.collect::<Vec<_>>())
         };
         for (name, key_of_time) in [
             ("when", choice::when(finding, self.incident.span.0)),
             ("during", choice::during(finding)),
         ] {
             let mut time = fill(key_of_time, &values);
-            if say(key).starts_with(&format!("{{{name}}}")) {
+            if tr(key).starts_with(&format!("{{{name}}}")) {
                 let first = time.remove(0);
                 time = format!("{}{time}", first.to_uppercase());
             }

@@ -5,7 +5,7 @@ use super::outline::{Standing, stretches};
 use super::sentences::{self, Told};
 use super::stamp::{self, Timestamp};
 use super::{Incident, Line};
-use quorum_words::{say, tell};
+use quorum_words::tr;
 use std::fmt::Write;
 
 /// How many lines are quoted for each finding.
@@ -60,7 +60,7 @@ const STYLE: &str = "body{font:16px/1.5 system-ui,sans-serif;max-width:960px;mar
 
 fn title(incident: &Incident) -> String {
     let day = stamp::format_date(incident.span.0);
-    tell!("ticket.title", day = day)
+    tr!("ticket.title", day = day)
 }
 
 /// How much was seen, and whether clients could write.
@@ -73,7 +73,7 @@ fn head(incident: &Incident) -> [String; 2] {
         .collect();
     let writes = format!("{} {}", answer.writes, answer.quiet);
     [
-        tell!(
+        tr!(
             "ticket.seen",
             seen = answer.seen,
             members = names.join(", ")
@@ -137,12 +137,12 @@ fn window(incident: &Incident) -> (Timestamp, Timestamp) {
 /// How a state is drawn: a character, a colour, and its name.
 fn look(standing: Standing) -> (char, &'static str, &'static str) {
     match standing {
-        Standing::Leader => ('█', "#1d4ed8", say!("ticket.leader")),
-        Standing::Follower => ('─', "#94a3b8", say!("ticket.follower")),
-        Standing::Candidate => ('?', "#f59e0b", say!("ticket.candidate")),
-        Standing::Paused => ('z', "#7c3aed", say!("ticket.paused")),
-        Standing::Down => ('×', "#dc2626", say!("ticket.down")),
-        Standing::Unknown => (' ', "none", say!("ticket.unknown")),
+        Standing::Leader => ('█', "#1d4ed8", tr!("ticket.leader")),
+        Standing::Follower => ('─', "#94a3b8", tr!("ticket.follower")),
+        Standing::Candidate => ('?', "#f59e0b", tr!("ticket.candidate")),
+        Standing::Paused => ('z', "#7c3aed", tr!("ticket.paused")),
+        Standing::Down => ('×', "#dc2626", tr!("ticket.down")),
+        Standing::Unknown => (' ', "none", tr!("ticket.unknown")),
     }
 }
 

@@ -16,7 +16,7 @@ use quorum_cluster::{Member, Server, World};
 use quorum_raft::quorum::majority;
 use quorum_raft::{Index, Role};
 use quorum_timeline::Session;
-use quorum_words::say;
+use quorum_words::tr;
 
 /// How many columns of the log a frame holds: the latest ones.
 pub const LOG_COLUMNS: u64 = 100;
@@ -58,7 +58,7 @@ pub(crate) fn compose_labelled(session: &Session, label: Labeller) -> Frame {
             .map(|member| {
                 let mut view = member_view(world, member);
                 if removed.contains(&member.id()) {
-                    view.note = say!("label.removed");
+                    view.note = tr!("label.removed");
                 }
                 let node = member.server().map(Server::node);
                 view.ballots = node.map_or_else(Vec::new, |node| ballots(session, node));
@@ -140,13 +140,13 @@ fn member_view(world: &World, member: &Member) -> MemberView {
         commit: member.commit_index(),
         synced: stored_index(member),
         revision: 1,
-        note: say!("state.crashed"),
+        note: tr!("state.crashed"),
         learner: is_learner(world, member),
         machine: machine::machine(world, member),
         ..MemberView::default()
     };
     if member.failure().is_some() {
-        view.note = say!("state.refuses-to-start");
+        view.note = tr!("state.refuses-to-start");
     }
     let last = last_index(member);
     if last > Index(0) {
@@ -192,15 +192,15 @@ fn fill_running(world: &World, member: &Member, server: &Server, view: &mut Memb
         .and_then(Member::server);
     let is_replaced = newest.is_none_or(|newest| newest.node().term() > node.term());
     (view.role, view.note) = match node.role() {
-        Role::Follower if view.learner => (RoleView::Follower, say!("role.learner")),
-        Role::Follower => (RoleView::Follower, say!("role.follower")),
-        Role::PreCandidate => (RoleView::PreCandidate, say!("role.asks-pre-votes")),
-        Role::Candidate => (RoleView::Candidate, say!("role.candidate")),
-        Role::Leader if is_replaced => (RoleView::Leader, say!("role.believes")),
-        Role::Leader => (RoleView::Leader, say!("role.leader")),
+        Role::Follower if view.learner => (RoleView::Follower, tr!("role.learner")),
+        Role::Follower => (RoleView::Follower, tr!("role.follower")),
+        Role::PreCandidate => (RoleView::PreCandidate, tr!("role.asks-pre-votes")),
+        Role::Candidate => (RoleView::Candidate, tr!("role.candidate")),
+        Role::Leader if is_replaced => (RoleView::Leader, tr!("role.believes")),
+        Role::Leader => (RoleView::Leader, tr!("role.leader")),
     };
     if member.settings().paused {
-        view.note = say!("state.paused");
+        view.note = tr!("state.paused");
     } else if view.role != RoleView::Leader {
         view.timer = timer(world, member, server);
     }

@@ -9,7 +9,7 @@ use super::wording::labels::MessageLabel;
 use quorum_cluster::{Address, Packet, TraceEvent, TraceEventKind, World};
 use quorum_sim::{Flight, FlightId, SimTime};
 use quorum_timeline::Session;
-use quorum_words::tell;
+use quorum_words::tr_with;
 use std::sync::Arc;
 
 /// How long a lost message stays in sight, in microseconds of virtual time.
@@ -80,7 +80,7 @@ fn loss(event: &TraceEvent, world: &World, names: &Names, label: Labeller) -> Op
             label(world, ends, packet, names),
         ),
         at: event.time,
-        reason: tell(key, &[("member", &names.address_name(ends.1))]),
+        reason: tr_with(key, &[("member", &names.address_name(ends.1))]),
     })
 }
 

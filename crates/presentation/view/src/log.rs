@@ -6,7 +6,7 @@ use super::members::{entry, last_index, leader, lease_left, stored_index};
 use quorum_cluster::{self as cluster, Member, World};
 use quorum_kv::{LeaseId, Request};
 use quorum_raft::{Entry, Index, Payload, Term};
-use quorum_words::tell;
+use quorum_words::tr;
 
 /// The columns `first` to `last` of all members' logs.
 pub fn log_matrix(world: &World, first: Index, last: Index) -> LogMatrix {
@@ -59,7 +59,7 @@ fn label(entry: &Entry, lives: &[(LeaseId, u64)], names: &Names) -> String {
         _ => None,
     };
     match left {
-        Some((_, seconds)) => tell!("label.lease", seconds = seconds),
+        Some((_, seconds)) => tr!("label.lease", seconds = seconds),
         None => names.entry_label(entry),
     }
 }

@@ -16,7 +16,7 @@ use quorum_raft::quorum::majority;
 use quorum_raft::{Ballot, Event, Index, Message, Node, NodeId, Role};
 use quorum_sim::Flight;
 use quorum_timeline::{EntryOutcome, Session};
-use quorum_words::{key, tell};
+use quorum_words::{key, tr};
 
 /// How many recent events a frame has.
 const RECENT: usize = 60;
@@ -49,7 +49,7 @@ fn no_quorum(world: &World) -> Option<Vec<Span>> {
         return None;
     }
     let total = voters(world).len();
-    let sentence = tell!("said.quorum-lost", quorum = majority(total), total = total);
+    let sentence = tr!("said.quorum-lost", quorum = majority(total), total = total);
     Some(vec![Span::Text(sentence)])
 }
 

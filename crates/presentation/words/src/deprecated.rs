@@ -1,6 +1,4 @@
-//! Names of the first release that have been replaced. Programs that use them compile and work as before, and each name
-//! says what its successor is. The project itself uses none of them.
-#![deprecated(note = "each name in here says what it is called now")]
+//! Deprecated aliases of released names. The project itself uses none of them.
 
 use super::{Language, Piece, Texts, fill, language, lines, slug, split};
 use std::fmt::Display;
@@ -16,6 +14,7 @@ pub fn other(key: &str, english: &'static str) -> &'static str {
 /// sentence that the catalogue does not have stays English.
 ///
 /// Errors and claims have translations of their own now: `view::Wording`.
+#[deprecated(note = "use `view::Wording`")]
 pub fn translate(text: &str) -> String {
     let Some(Texts { by_key: spoken, .. }) = Texts::spoken() else {
         return text.to_owned();
@@ -92,3 +91,18 @@ pub fn knows_all(_: Language) -> bool {
 pub fn is_known(_: Language) -> bool {
     true
 }
+
+quorum_base::deprecated_aliases! {
+    "tr" => pub fn say(key: crate::Key) -> &'static str { crate::tr(key) }
+    "tr_with" => pub fn tell(key: crate::Key, values: &[(&str, &dyn std::fmt::Display)]) -> String { crate::tr_with(key, values) }
+}
+
+#[doc(hidden)]
+#[deprecated = "renamed to `tr!`"]
+#[macro_export]
+macro_rules! say { ($($args:tt)*) => { $crate::tr!($($args)*) }; }
+
+#[doc(hidden)]
+#[deprecated = "renamed to `tr!`"]
+#[macro_export]
+macro_rules! tell { ($($args:tt)*) => { $crate::tr!($($args)*) }; }

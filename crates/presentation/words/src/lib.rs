@@ -25,8 +25,7 @@ pub mod glossary;
 mod keys;
 mod languages;
 
-#[expect(deprecated, reason = "released names, for programs that use them")]
-pub use deprecated::{is_known, knows_all, learn, learn_more, learn_tools, other, translate};
+pub use deprecated::*;
 pub use languages::Language;
 
 use quorum_base::{CollectByInsert, Phrase, phrase};
@@ -114,19 +113,17 @@ macro_rules! key {
     };
 }
 
-/// `say!("write.title")` is the text of that key.
+/// Translates a message of the catalogue into the current language.
+///
+/// `tr!("write.title")` returns a `&'static str`. `tr!("time.crashed", member = name)` fills in the placeholders, and
+/// returns a `String`.
 #[macro_export]
-macro_rules! say {
+macro_rules! tr {
     ($key:literal) => {
-        $crate::say($crate::key!($key))
+        $crate::tr($crate::key!($key))
     };
-}
-
-/// `tell!("time.crashed", member = name)` is the text of that key with its placeholders filled in.
-#[macro_export]
-macro_rules! tell {
     ($key:literal $(, $name:tt = $value:expr)+ $(,)?) => {
-        $crate::tell($crate::key!($key), &[$(($crate::placeholder!($name), &$value)),+])
+        $crate::tr_with($crate::key!($key), &[$(($crate::placeholder!($name), &$value)),+])
     };
 }
 
@@ -143,7 +140,7 @@ macro_rules! placeholder {
 }
 
 /// The text of a key.
-pub fn say(key: Key) -> &'static str {
+pub fn tr(key: Key) -> &'static str {
     Texts::spoken().map_or(key.english, |texts| texts.say(key))
 }
 
@@ -155,7 +152,7 @@ pub const fn place(key: &str) -> usize {
 /// The text at a place of the catalogue.
 pub fn say_at(place: usize) -> &'static str {
     let name = keys::NAMES.lines().nth(place);
-    name.map_or("", |name| say(Key::named(name)))
+    name.map_or("", |name| tr(Key::named(name)))
 }
 
 /// Translates a text whose English is not in the catalogue, but in a table or a script. The other languages have it
@@ -184,7 +181,7 @@ pub enum Piece {
 
 /// The text of a key in pieces, for callers that put more than text into the placeholders.
 pub fn pieces(key: Key) -> impl Iterator<Item = Piece> {
-    split(say(key))
+    split(tr(key))
 }
 
 fn split(text: &'static str) -> impl Iterator<Item = Piece> {
@@ -210,8 +207,8 @@ fn split(text: &'static str) -> impl Iterator<Item = Piece> {
 }
 
 /// The text of a key with its placeholders filled in.
-pub fn tell(key: Key, values: &[(&str, &dyn Display)]) -> String {
-    fill(say(key), values)
+pub fn tr_with(key: Key, values: &[(&str, &dyn Display)]) -> String {
+    fill(tr(key), values)
 }
 
 fn fill(text: &'static str, values: &[(&str, &dyn Display)]) -> String {
@@ -257,7 +254,7 @@ mod tests {
     #[test]
     fn places_are_filled_and_words_kept() {
         assert_eq!(
-            tell(key!("words.test"), &[("member", &"infra1"), ("n", &2)]),
+            tr_with(key!("words.test"), &[("member", &"infra1"), ("n", &2)]),
             "infra1 has 2 votes"
         );
     }
@@ -266,7 +263,7 @@ mod tests {
     fn each_thread_speaks_its_language() {
         speak(Language::Portuguese);
         assert_eq!(
-            tell(key!("words.test"), &[("member", &"infra1"), ("n", &2)]),
+            tr_with(key!("words.test"), &[("member", &"infra1"), ("n", &2)]),
             "infra1 tem 2 votos"
         );
         speak(Language::English);

@@ -1,7 +1,7 @@
 //! What a lesson asks students to hand in.
 
 use quorum_lessons::{Block, Homework, Lesson, Span, Text, to_explain};
-use quorum_words::{say, tell};
+use quorum_words::tr;
 
 /// A lesson, as homework.
 #[derive(Clone, PartialEq, Debug)]
@@ -45,10 +45,10 @@ impl Assignment {
         for column in &self.columns {
             let n = column.step + 1;
             if column.has_task && !is_done(column.step) {
-                missing.push(tell!("proofs.task-of", n = n));
+                missing.push(tr!("proofs.task-of", n = n));
             }
             if column.question.is_some() && homework.explanation(Some(column.step)).is_none() {
-                missing.push(tell!("proofs.explanation-of", n = n));
+                missing.push(tr!("proofs.explanation-of", n = n));
             }
         }
         missing
@@ -78,7 +78,7 @@ impl Column {
 /// Says that everything is handed in, or what is not.
 pub fn standing(missing: &[String]) -> String {
     match missing {
-        [] => say!("proofs.finished").to_owned(),
-        _ => tell!("proofs.missing", what = missing.join(", ")),
+        [] => tr!("proofs.finished").to_owned(),
+        _ => tr!("proofs.missing", what = missing.join(", ")),
     }
 }

@@ -4,7 +4,7 @@
 
 use quorum_lessons::{Judged, Lesson, Proof, cell};
 use quorum_view::wording::Wording;
-use quorum_words::say;
+use quorum_words::tr;
 use std::fmt::Write;
 
 /// A row in the table of proofs.
@@ -77,7 +77,7 @@ pub fn found(text: &str) -> Vec<ProofRow> {
         if links.is_empty() && line.contains('\t') && !beside.is_empty() {
             rows.push(ProofRow {
                 by: beside,
-                worth: Some(Worth::Unclear(say!("proofs.no-link").to_owned())),
+                worth: Some(Worth::Unclear(tr!("proofs.no-link").to_owned())),
                 ..ProofRow::default()
             });
             continue;
@@ -166,7 +166,7 @@ pub fn as_cells(rows: &[ProofRow], verdicts: [&str; 2], same: &dyn Fn(&str) -> S
                 same_as(rows, place).map(same).unwrap_or_default(),
             ),
             Some(Worth::Unclear(why)) => ("", String::new(), why.clone()),
-            None => ("", String::new(), say!("proofs.plays").to_owned()),
+            None => ("", String::new(), tr!("proofs.plays").to_owned()),
         };
         // Writing to a string cannot fail.
         let _ = writeln!(

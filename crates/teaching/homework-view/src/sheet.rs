@@ -3,26 +3,26 @@
 use super::class::Verdict;
 use super::table::{Row, Table};
 use quorum_view::wording::Wording;
-use quorum_words::say;
+use quorum_words::tr;
 
 /// The table with its headings. The students who have sent nothing for its lesson come last.
 pub fn sheet(table: &Table) -> String {
     let mut headings = vec![
-        say!("proofs.name").to_owned(),
-        say!("proofs.result").to_owned(),
+        tr!("proofs.name").to_owned(),
+        tr!("proofs.result").to_owned(),
     ];
     for column in &table.columns {
         if column.has_task {
-            headings.extend([column.title.clone(), say!("proofs.actions").to_owned()]);
+            headings.extend([column.title.clone(), tr!("proofs.actions").to_owned()]);
         }
         if column.question.is_some() {
             headings.push(column.asks());
         }
     }
-    headings.extend([say!("proofs.remarks"), say!("proofs.other")].map(str::to_owned));
+    headings.extend([tr!("proofs.remarks"), tr!("proofs.other")].map(str::to_owned));
     let rows = table.rows.iter().map(|row| cells(table, row));
     let absent =
-        { table.absent.iter() }.map(|name| vec![name.clone(), say!("proofs.no-proof").to_owned()]);
+        { table.absent.iter() }.map(|name| vec![name.clone(), tr!("proofs.no-proof").to_owned()]);
     let columns = headings.len();
     let lines = [headings].into_iter().chain(rows).chain(absent);
     let line = |mut cells: Vec<String>| {

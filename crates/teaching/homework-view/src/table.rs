@@ -5,7 +5,7 @@ use super::class::{Class, Marked, Verdict};
 use super::sent::{Sent, is_alike, words};
 use quorum_lessons::{Homework, ProofError};
 use quorum_view::wording::Wording;
-use quorum_words::{say, tell};
+use quorum_words::tr;
 use std::collections::BTreeMap;
 
 /// Shorter explanations are often the same by chance. In words.
@@ -119,7 +119,7 @@ fn students(sent: &[Sent]) -> Vec<Vec<&Sent>> {
 
 fn name(sent: &Sent) -> String {
     match &sent.name[..] {
-        "" => say!("proofs.nobody").to_owned(),
+        "" => tr!("proofs.nobody").to_owned(),
         name => name.to_owned(),
     }
 }
@@ -153,7 +153,7 @@ fn row(class: &Class, student: &[&Sent], place: Option<usize>) -> Row {
             earlier.extend(
                 before
                     .filter(|before| !text.contains(before))
-                    .map(|before| tell!("proofs.earlier", text = before)),
+                    .map(|before| tr!("proofs.earlier", text = before)),
             );
         }
         for (step, verdict) in verdicts {
@@ -218,10 +218,10 @@ fn row(class: &Class, student: &[&Sent], place: Option<usize>) -> Row {
 fn without_result(class: &Class, student: &[&Sent]) -> &'static str {
     let is_open = |it: &Marked| it.assignment.is_none() && !it.lacks;
     match links(class, student).last() {
-        _ if marked(class, student).any(is_open) => say!("proofs.plays"),
-        None => say!("proofs.no-proof"),
-        Some(Ok(Marked { lacks: false, .. })) => say!("proofs.other-lesson"),
-        Some(_) => say!("proofs.not-judged"),
+        _ if marked(class, student).any(is_open) => tr!("proofs.plays"),
+        None => tr!("proofs.no-proof"),
+        Some(Ok(Marked { lacks: false, .. })) => tr!("proofs.other-lesson"),
+        Some(_) => tr!("proofs.not-judged"),
     }
 }
 
@@ -230,17 +230,17 @@ fn remarks(class: &Class, student: &[&Sent], own: &[&Marked]) -> Vec<String> {
     let name = &student[student.len() - 1].name;
     let of_link = |link: &Result<Marked, ProofError>| match link {
         Err(why) => Some(why.wording()),
-        Ok(it) if it.lacks => Some(tell!("proofs.no-lesson", name = it.homework.lesson)),
+        Ok(it) if it.lacks => Some(tr!("proofs.no-lesson", name = it.homework.lesson)),
         Ok(it) => {
             let by = &it.homework.by;
             let is_other = !by.is_empty() && by != name && !is_alike(name, by);
-            is_other.then(|| tell!("proofs.other-name", who = by))
+            is_other.then(|| tr!("proofs.other-name", who = by))
         }
     };
     let mut remarks: Vec<String> = links(class, student).filter_map(of_link).collect();
     remarks.dedup();
     if own.len() > 1 {
-        remarks.push(tell!("proofs.several", n = own.len()));
+        remarks.push(tr!("proofs.several", n = own.len()));
     }
     remarks
 }
@@ -260,12 +260,12 @@ fn compare(rows: &mut [Row], column: usize) {
     for (place, who) in same(rows, column, run) {
         rows[place].cells[column]
             .remarks
-            .push(tell!("proofs.same", who = who));
+            .push(tr!("proofs.same", who = who));
     }
     for (place, who) in same(rows, column, text) {
         rows[place].cells[column]
             .remarks
-            .push(tell!("proofs.same-words", who = who));
+            .push(tr!("proofs.same-words", who = who));
     }
 }
 
@@ -285,7 +285,7 @@ fn same(rows: &[Row], column: usize, what: fn(&Cell) -> Option<String>) -> Vec<(
             .join(", ");
         match (group.len() - 1).saturating_sub(NAMED) {
             0 => who,
-            n => tell!("proofs.and-more", who = who, n = n),
+            n => tr!("proofs.and-more", who = who, n = n),
         }
     };
     let groups = groups.values().filter(|group| group.len() > 1);
@@ -322,10 +322,10 @@ impl Cell {
     pub fn verdict(&self) -> &'static str {
         match &self.run {
             None if !self.is_known => "",
-            None => say!("proofs.not-done"),
-            Some((_, Verdict::Unclear(_))) => say!("proofs.unclear"),
-            Some((_, verdict)) if verdict.is_reached() => say!("proofs.reached"),
-            Some(_) => say!("proofs.not-reached"),
+            None => tr!("proofs.not-done"),
+            Some((_, Verdict::Unclear(_))) => tr!("proofs.unclear"),
+            Some((_, verdict)) if verdict.is_reached() => tr!("proofs.reached"),
+            Some(_) => tr!("proofs.not-reached"),
         }
     }
 }

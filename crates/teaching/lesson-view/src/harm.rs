@@ -9,7 +9,7 @@ use quorum_view::client_name;
 use quorum_view::inspector::checks::{Broken, broken, write_before};
 use quorum_view::inspector::operations::share_keys;
 use quorum_view::operation_view;
-use quorum_words::say;
+use quorum_words::tr;
 
 /// How long a client may wait for an answer that is not in vain, in microseconds.
 const PATIENCE_US: u64 = 10_000_000;
@@ -95,8 +95,8 @@ fn exchange(operation: &Operation, is_bad: bool) -> Exchange {
             // A read prints the key, and then the value.
             OutcomeView::Done(mut lines) => lines
                 .pop()
-                .unwrap_or_else(|| say!("write.no-key").to_owned()),
-            _ => say!("lesson.no-answer").to_owned(),
+                .unwrap_or_else(|| tr!("write.no-key").to_owned()),
+            _ => tr!("lesson.no-answer").to_owned(),
         },
         is_bad,
     }

@@ -2,7 +2,7 @@
 
 use quorum_lessons::{Forward, Guide, Halo, Lesson, Phase, Read, Span, Text};
 use quorum_timeline::Session;
-use quorum_words::say;
+use quorum_words::tr;
 use std::ops::Range;
 
 /// A text, and what it refers to.
@@ -141,8 +141,8 @@ pub fn script(text: &str, lesson: &Lesson, step: usize) -> String {
 /// replaces the statements that would give it away.
 pub fn visible_script(text: &str, guide: &Guide) -> String {
     let comment = match guide.phase() {
-        Phase::Doing | Phase::Showing => say!("lesson.script-after-task"),
-        Phase::Asking => say!("lesson.script-after-answer"),
+        Phase::Doing | Phase::Showing => tr!("lesson.script-after-task"),
+        Phase::Asking => tr!("lesson.script-after-answer"),
         _ => return script(text, guide.lesson(), guide.number()),
     };
     let setup = match guide.number() {

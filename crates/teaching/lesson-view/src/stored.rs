@@ -7,7 +7,7 @@ use quorum_lessons::{Halo, Link, Part};
 use quorum_raft::{NodeId, Term};
 use quorum_view::inspector::keys::{clipped, legible};
 use quorum_view::internal::term_of;
-use quorum_words::say;
+use quorum_words::tr;
 use std::collections::BTreeMap;
 
 /// How many keys are shown.
@@ -84,7 +84,7 @@ pub fn spoken(page: &LessonPage, world: &World, since: Revision) -> Spoken {
     let all: Vec<String> = table.collect();
     // ASCII case only: the Unicode case tables would add 4 kB to every lesson.
     let is_named = |row: &str| words.iter().any(|words| words.contains(row));
-    let revision = is_named(&say!("lesson.revision").to_ascii_lowercase());
+    let revision = is_named(&tr!("lesson.revision").to_ascii_lowercase());
     let named: Vec<String> = { all.iter() }
         .filter(|key| is_named(&key.to_ascii_lowercase()))
         .cloned()

@@ -15,7 +15,7 @@ use crate::ui::run::Navigation;
 use crate::view::commands::Target;
 use crate::view::sequence::{GUTTER, LaneView, Picture, Thing};
 use crate::view::stage::geometry::Point;
-use crate::words::{Key, say, tell};
+use crate::words::{Key, tr, tr_with};
 use drawing::Drawing;
 use web_sys::Element;
 use yew::prelude::*;
@@ -115,7 +115,7 @@ pub fn Chart(props: &ChartProps) -> Html {
         <div class={names.class} dir="ltr" data-testid={names.test}>
             <div class="sq-scroll">
                 <div class="sq-plot" ref={&plot} tabindex="0" role="application"
-                    style={format!("min-height:{}px", height as u32)} aria-label={say(names.label)} {onkeydown}>
+                    style={format!("min-height:{}px", height as u32)} aria-label={tr(names.label)} {onkeydown}>
                     if let Some(picture) = picture {
                         {memo(Drawing { picture: picture.clone(), pace, prefix: names.prefix })}
                     }
@@ -128,19 +128,19 @@ pub fn Chart(props: &ChartProps) -> Html {
                 }
             </div>
             if left_out > 0 {
-                <p class="sq-left-out" role="status">{tell(names.left_out, &[("n", &left_out)])}</p>
+                <p class="sq-left-out" role="status">{tr_with(names.left_out, &[("n", &left_out)])}</p>
             }
             <p class="visually-hidden" role="status" data-testid={format!("{}-chosen", names.test)}>{chosen}</p>
             <div class="sq-tools">
-                {button("out", say!("sequence.zoom-out"), "−", Gesture::Zoom(1_500))}
-                {button("in", say!("sequence.zoom-in"), "+", Gesture::Zoom(667))}
-                if props.can_fit { {button("fit", say!("clients.fit"), "↔", Gesture::Fit)} }
+                {button("out", tr!("sequence.zoom-out"), "−", Gesture::Zoom(1_500))}
+                {button("in", tr!("sequence.zoom-in"), "+", Gesture::Zoom(667))}
+                if props.can_fit { {button("fit", tr!("clients.fit"), "↔", Gesture::Fit)} }
                 if !pace.follows {
-                    {button("follow", say!("sequence.follow"), "⇥", Gesture::Follow)}
+                    {button("follow", tr!("sequence.follow"), "⇥", Gesture::Follow)}
                 }
                 if names.can_be_saved {
                     <button type="button" id={format!("{}-save", names.prefix)} class="btn" onclick={click(Gesture::Save)}
-                        title={say!("sequence.save")} aria-label={say!("sequence.save")}>{"SVG"}</button>
+                        title={tr!("sequence.save")} aria-label={tr!("sequence.save")}>{"SVG"}</button>
                 }
             </div>
         </div>

@@ -15,7 +15,7 @@ fn every_preset_elects_a_leader_without_a_warning() {
         assert!(page.drawn().roles().contains(&"leader"), "{preset:?}");
         page.send(toggle(ViewId::Settings));
         let selected = page.text("[aria-labelledby=preset] [aria-pressed=true]");
-        assert_eq!(selected, crate::words::say(preset.name()));
+        assert_eq!(selected, crate::words::tr(preset.name()));
     }
 }
 

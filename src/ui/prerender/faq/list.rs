@@ -5,12 +5,12 @@ use crate::ui::prerender::content::{Content, Question};
 use crate::ui::prerender::static_page::Draft;
 use crate::ui::prerender::text::{interpolate, split_first_sentence, with_code};
 use crate::ui::prerender::urls::file_name;
-use crate::words::{key, language, say, tell};
+use crate::words::{key, language, tr};
 use yew::prelude::*;
 
 pub(super) fn draft(content: &Content) -> Draft {
-    let description = tell!("question.about", n = content.questions().count());
-    let examples = say!("question.examples")
+    let description = tr!("question.about", n = content.questions().count());
+    let examples = tr!("question.examples")
         .split("; ")
         .enumerate()
         .map(|(i, words)| {
@@ -21,7 +21,7 @@ pub(super) fn draft(content: &Content) -> Draft {
     let first = content.first_lesson();
     let href = format!("../{}/{}", first.folder, file_name(language()));
     let invitation = [
-        ("lesson", html! { <a {href}>{say!("question.begin")}</a> }),
+        ("lesson", html! { <a {href}>{tr!("question.begin")}</a> }),
         ("n", html! { {first.lesson().minutes} }),
     ];
     let groups = content.faq.iter().map(|group| {
@@ -32,17 +32,17 @@ pub(super) fn draft(content: &Content) -> Draft {
     let main = html! {
         <main class="page long">
             <section class="intro">
-                <h1>{say!("question.title")}</h1>
+                <h1>{tr!("question.title")}</h1>
                 <p class="answer">{description.clone()}</p>
                 <div id="find">
-                    <label for="words">{say!("question.find")}</label>
+                    <label for="words">{tr!("question.find")}</label>
                     <input id="words" type="search" spellcheck="false" />
-                    <p>{say!("question.such-as")}{for examples}</p>
+                    <p>{tr!("question.such-as")}{for examples}</p>
                 </div>
                 <p class="new">{interpolate(key!("question.new"), &invitation)}</p>
             </section>
             <section class="all">
-                <p id="result" role="status" data-found={say!("question.found")} data-none={say!("question.none")}></p>
+                <p id="result" role="status" data-found={tr!("question.found")} data-none={tr!("question.none")}></p>
                 <ul id="found" hidden=true></ul>
                 <div id="groups">{for groups}</div>
             </section>
@@ -51,7 +51,7 @@ pub(super) fn draft(content: &Content) -> Draft {
     Draft {
         kind: "list",
         folder: "questions".to_owned(),
-        title: say!("question.title").to_owned(),
+        title: tr!("question.title").to_owned(),
         description,
         picture: key_picture(&content.faq[0].items[0]),
         main,
@@ -65,7 +65,7 @@ fn item(question: &Question) -> Html {
         <li data-words={question.entry.words.join("; ")}>
             <a href={format!("{}/{}", document.name, file_name(language()))}>
                 {thumbnail(question.key_state())}<b>{document.title()}</b><span>{with_code(answer)}</span>
-                <small class="matches" data-label={say!("question.matches")}></small>
+                <small class="matches" data-label={tr!("question.matches")}></small>
             </a>
         </li>
     }

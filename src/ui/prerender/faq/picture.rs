@@ -5,7 +5,7 @@ use crate::ui::elements::{customer, pod};
 use crate::ui::prerender::content::{Event, Member, Outcome, Question, Role, State, Trouble};
 use crate::view::stage::cut::polyline;
 use crate::view::stage::geometry::{Point, ring_angle, tenths, translate};
-use crate::words::say;
+use crate::words::tr;
 use std::collections::BTreeMap;
 use yew::prelude::*;
 
@@ -225,18 +225,18 @@ fn caption(member: &Member, voters: usize) -> Option<&'static str> {
         _ => false,
     };
     Some(match (member.trouble, member.role) {
-        (Some(Trouble::Paused), _) => say!("state.paused"),
-        (Some(Trouble::ExpiredCertificate), _) => say!("state.expired"),
-        (Some(Trouble::SlowDisk), _) => say!("question.slow-disk"),
+        (Some(Trouble::Paused), _) => tr!("state.paused"),
+        (Some(Trouble::ExpiredCertificate), _) => tr!("state.expired"),
+        (Some(Trouble::SlowDisk), _) => tr!("question.slow-disk"),
         _ if is_needless && !member.writes.is_empty() => return None,
-        (_, Role::Leader) => say!("role.leader"),
-        (_, Role::StaleLeader) => say!("role.believes"),
-        (_, Role::Follower) => say!("role.follower"),
-        (_, Role::Candidate) => say!("question.asks"),
-        (_, Role::Learner) => say!("role.learner"),
-        (_, Role::Crashed) => say!("question.down"),
-        (_, Role::RefusesToStart) => say!("state.refuses-to-start"),
-        (_, Role::Unstarted) => say!("question.new-member"),
+        (_, Role::Leader) => tr!("role.leader"),
+        (_, Role::StaleLeader) => tr!("role.believes"),
+        (_, Role::Follower) => tr!("role.follower"),
+        (_, Role::Candidate) => tr!("question.asks"),
+        (_, Role::Learner) => tr!("role.learner"),
+        (_, Role::Crashed) => tr!("question.down"),
+        (_, Role::RefusesToStart) => tr!("state.refuses-to-start"),
+        (_, Role::Unstarted) => tr!("question.new-member"),
     })
 }
 
@@ -280,7 +280,7 @@ pub(super) fn clients(question: &Question, state: &State) -> Html {
         html! {
             <p class="client" data-client={name.clone()} data-outcome={outcome}>
                 <small class={(title.is_none() && !has_several).then_some("plain")}>
-                    {title.clone().unwrap_or_else(|| say!("question.client").to_owned())}
+                    {title.clone().unwrap_or_else(|| tr!("question.client").to_owned())}
                     if has_several { {" "}{name.clone()} }
                 </small>
                 <span><code>{shorten_keys(&client.command)}</code>{" "}<small>{format!("→\u{a0}infra{}", client.member)}</small></span>
@@ -388,7 +388,7 @@ fn shop(state: &State) -> Html {
             {for workers}{lines("wires", &wires)}
             <rect class="border" x="4" y={tenths(API_SERVER_BOTTOM - 30.0)} width={tenths(WIDTH - 8.0)} height="30" rx="6" />
             <text class="api" x={tenths(WIDTH / 2.0)} y={tenths(API_SERVER_BOTTOM - 10.0)}>
-                {if waits { say!("shop.api-server-waits") } else { say!("shop.api-server") }}
+                {if waits { tr!("shop.api-server-waits") } else { tr!("shop.api-server") }}
             </text>
         </g>
     };

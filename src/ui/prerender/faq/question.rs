@@ -10,7 +10,7 @@ use crate::ui::prerender::text::{
     blocks, inline, interpolate, split_first_sentence, unbroken_options, with_code,
 };
 use crate::ui::prerender::urls::{app_url, file_name};
-use crate::words::{key, language, say, tell};
+use crate::words::{key, language, tr};
 use yew::prelude::*;
 
 pub(super) async fn draft(question: &Question, group: String, content: &Content) -> Draft {
@@ -67,7 +67,7 @@ fn try_it(question: &Question, content: &Content) -> Html {
     });
     let (run, how) = (
         app_url("play=yes") + &question.link,
-        html! { {say!("question.try-how")} },
+        html! { {tr!("question.try-how")} },
     );
     let (href, hint) = match lesson {
         Some((href, _)) if question.entry.shop => (href, how),
@@ -80,7 +80,7 @@ fn try_it(question: &Question, content: &Content) -> Html {
         }
         None => (run, how),
     };
-    html! { <p class="try"><a class="btn" {href}>{say!("question.try")}</a>{" "}<span>{hint}</span></p> }
+    html! { <p class="try"><a class="btn" {href}>{tr!("question.try")}</a>{" "}<span>{hint}</span></p> }
 }
 
 fn related(question: &Question, content: &Content) -> Html {
@@ -94,7 +94,7 @@ fn related(question: &Question, content: &Content) -> Html {
     });
     html! {
         if !question.entry.related.is_empty() {
-            <nav class="related" aria-labelledby="related"><h2 id="related">{say!("question.related")}</h2><ul>{for items}</ul></nav>
+            <nav class="related" aria-labelledby="related"><h2 id="related">{tr!("question.related")}</h2><ul>{for items}</ul></nav>
         }
     }
 }
@@ -138,10 +138,10 @@ fn animated_figure(question: &Question, steps: &[Step], json: String) -> Html {
                     <svg width="14" height="16" viewBox="0 0 14 16" aria-hidden="true">
                         <path class="plays" d="M1 1l12 7-12 7z" /><path class="pauses" d="M1 1h4v14h-4zM8 1h4v14h-4z" />
                     </svg>
-                    <span class="watch">{raw(tell!("question.watch", n = seconds))}</span>
-                    <span class="pause">{say!("play.pause")}</span>
-                    <span class="go-on">{say!("question.go-on")}</span>
-                    <span class="again">{say!("question.again")}</span>
+                    <span class="watch">{raw(tr!("question.watch", n = seconds))}</span>
+                    <span class="pause">{tr!("play.pause")}</span>
+                    <span class="go-on">{tr!("question.go-on")}</span>
+                    <span class="again">{tr!("question.again")}</span>
                 </button>
                 <p>
                     <span id="says" aria-live="polite">{inline(&steps[question.moment].text)}</span>
@@ -172,14 +172,14 @@ fn summary(scene: &Scene) -> (bool, String) {
         Some(Outcome::Error(error))
             if error.contains("deadline") || error.contains("timed out") =>
         {
-            return (false, say!("question.no-answer").to_owned());
+            return (false, tr!("question.no-answer").to_owned());
         }
-        Some(Outcome::Error(_)) => return (false, say!("question.refused").to_owned()),
+        Some(Outcome::Error(_)) => return (false, tr!("question.refused").to_owned()),
         _ if clients
             .values()
             .any(|client| client.outcome == Outcome::Pending) =>
         {
-            return (false, say!("question.waits").to_owned());
+            return (false, tr!("question.waits").to_owned());
         }
         _ => {}
     }
@@ -190,9 +190,9 @@ fn summary(scene: &Scene) -> (bool, String) {
         .filter(|(_, member)| member.role.acts_as_leader());
     let leaders: Vec<String> = leaders.map(|(id, _)| format!("infra{id}")).collect();
     match &leaders[..] {
-        [] => (false, say!("question.nobody").to_owned()),
-        [leader] => (true, tell!("question.leads", who = leader)),
-        _ => (true, tell!("question.lead", who = leaders.join(", "))),
+        [] => (false, tr!("question.nobody").to_owned()),
+        [leader] => (true, tr!("question.leads", who = leader)),
+        _ => (true, tr!("question.lead", who = leaders.join(", "))),
     }
 }
 

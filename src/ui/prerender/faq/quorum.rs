@@ -5,7 +5,7 @@ use crate::raft::quorum::majority;
 use crate::ui::prerender::content::{Role, State};
 use crate::view::stage::cut::polyline;
 use crate::view::stage::geometry::{Point, tenths};
-use crate::words::tell;
+use crate::words::tr;
 use std::collections::BTreeMap;
 use yew::prelude::*;
 
@@ -64,7 +64,7 @@ pub fn sides(state: &State, places: &BTreeMap<u64, Point>, radius: f64) -> (Html
         };
         let label = html! {
             <text class={classes!("side", has_quorum)} x={tenths(at.x)} y={tenths(at.y + 5.0)}>
-                {tell!("meter.count", n = running, total = total)}
+                {tr!("meter.count", n = running, total = total)}
             </text>
         };
         (tint, label)

@@ -6,7 +6,7 @@ use crate::cluster::{Action, Member, ProcessId, ProgramEvent, TraceEvent, TraceE
 use crate::etcdctl::Reaction;
 use crate::timeline::{BranchId, BranchInfo, Session};
 use crate::ui::run::Run;
-use crate::words::tell;
+use crate::words::tr;
 use std::mem::take;
 
 impl State {
@@ -106,7 +106,7 @@ impl State {
             let (text, code) = match (started, failure) {
                 (Err(why), _) => (run.scene().names().wording(&why), 1),
                 (_, Some((code, why))) => (why.to_owned(), code),
-                _ => (tell!("console.started", member = name), 0),
+                _ => (tr!("console.started", member = name), 0),
             };
             let style = if code == 0 { Style::Remark } else { Style::Err };
             self.screen.print_line(step, style, &text);

@@ -22,7 +22,7 @@ use crate::etcdctl::{LineResult, Reaction, Shell};
 use crate::timeline::BranchId;
 use crate::ui::run::{Chunk, Permission, Run, Tool};
 use crate::view::{client_views, text, write::choose_client};
-use crate::words::say;
+use crate::words::tr;
 use console_command::{ConsoleCommand, client_for};
 use search::Search;
 use std::collections::VecDeque;
@@ -142,7 +142,7 @@ impl State {
         let line = std::mem::take(&mut self.line);
         self.recalled = 0;
         if !run.permits(Permission::Write) {
-            return self.remark(say!("embed.not-allowed"), run);
+            return self.remark(tr!("embed.not-allowed"), run);
         }
         let Some(mut running) = self.foreground.take() else {
             return self.run_line(line, run);
@@ -154,7 +154,7 @@ impl State {
             self.react(&mut running, reaction, run);
         } else {
             if !line.is_empty() {
-                self.remark(say!("console.waits"), run);
+                self.remark(tr!("console.waits"), run);
             }
             self.ahead.push_back(line);
         }

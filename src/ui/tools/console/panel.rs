@@ -6,7 +6,7 @@ use crate::ui::elements::{click, error, feed, play_again, through, typing};
 use crate::ui::pace::{Memo, Shared, keyed_memo, memo};
 use crate::ui::run::{Run, ViewId, ask};
 use crate::view::Names;
-use crate::words::say;
+use crate::words::tr;
 use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlInputElement};
 use yew::prelude::*;
@@ -17,11 +17,11 @@ pub fn view(state: &State, run: &Run) -> Html {
     let search = state.search.as_ref();
     let sought = search.map(|search| match &search.found {
         Some(line) => line.clone(),
-        None if state.line.is_empty() => say!("console.search-keys").to_owned(),
-        None => say!("console.not-found").to_owned(),
+        None if state.line.is_empty() => tr!("console.search-keys").to_owned(),
+        None => tr!("console.not-found").to_owned(),
     });
     let prompt = match search {
-        Some(_) => say!("console.search").to_owned(),
+        Some(_) => tr!("console.search").to_owned(),
         None => state.prompt(run),
     };
     let console = memo(Console {
@@ -121,8 +121,8 @@ impl Memo for Console {
         let texts = joined(&self.shown).into_iter().enumerate();
         let texts = texts.map(|(at, printed)| keyed_memo(at as u64, printed));
         let examples = match self.has_shop {
-            true => say!("console.empty-shop"),
-            false => say!("console.empty"),
+            true => tr!("console.empty-shop"),
+            false => tr!("console.empty"),
         };
         let output = html! {
             <>
@@ -131,18 +131,18 @@ impl Memo for Console {
                 {for texts}
                 if self.stands {
                     <p class="waits" data-testid="stands">
-                        {say!("write.stands")}{" "}{play_again()}
+                        {tr!("write.stands")}{" "}{play_again()}
                     </p>
                 }
             </>
         };
         let name = match self.sought {
-            Some(_) => say!("console.search"),
-            None => say!("console.line"),
+            Some(_) => tr!("console.search"),
+            None => tr!("console.line"),
         };
         html! {
             <div class="console">
-                {feed("screen", say!("console.output"), output)}
+                {feed("screen", tr!("console.output"), output)}
                 // It is always there, so that screen readers say what changes in it.
                 <output for="console-line" class={if self.sought.is_some() { "sought" } else { "visually-hidden" }}>
                     {self.sought.clone()}
@@ -154,7 +154,7 @@ impl Memo for Console {
                         {onkeydown} onpaste={on_paste} aria-label={name} />
                     if self.busy {
                         <button type="button" class="btn" onclick={click(Message::Interrupt)}>
-                            {say!("console.interrupt")}
+                            {tr!("console.interrupt")}
                         </button>
                     }
                     {through((&self.ids, &self.names), self.through)}

@@ -2,7 +2,7 @@
 
 use crate::etcdctl::{Output, Stream, was_killed};
 use crate::ui::pace::Shared;
-use crate::words::tell;
+use crate::words::tr;
 
 /// How many texts are kept.
 const MAX_PRINTED: usize = 2_000;
@@ -89,7 +89,7 @@ impl Screen {
     /// Prints the exit code, if a command has failed.
     pub fn print_exit(&mut self, step: u64, code: u8) {
         if code != 0 && !was_killed(code) {
-            let remark = tell!("console.exit", code = code);
+            let remark = tr!("console.exit", code = code);
             self.print_line(step, Style::Remark, &remark);
         }
     }

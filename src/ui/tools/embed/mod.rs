@@ -9,7 +9,7 @@ use crate::ui::run::{Effect, Permission, Run, Tool, ViewId};
 use crate::view::embed::{Embedding, Form, Lesson, PICTURE, Subject, letters, picture};
 use crate::view::frame;
 use crate::view::playground::can_continue;
-use crate::words::say;
+use crate::words::tr;
 pub use panel::dialog;
 
 #[derive(Clone, PartialEq, Debug)]
@@ -148,7 +148,7 @@ impl State {
                 let step = self.step.trim().parse().unwrap_or(1).max(1);
                 (lesson.from_step(step)?, lesson.title.clone())
             }
-            (None, Some(link)) => (Subject::Run(link.clone()?), say!("embed.run").to_owned()),
+            (None, Some(link)) => (Subject::Run(link.clone()?), tr!("embed.run").to_owned()),
             (None, None) => return Err(String::new()),
         };
         let mut parameters = Vec::new();

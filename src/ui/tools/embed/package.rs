@@ -4,7 +4,7 @@ use super::Message;
 use crate::lessons::{NEEDED, Packed, package};
 use crate::ui::browser::{load_text, save_bytes};
 use crate::ui::run::ask;
-use crate::words::say;
+use crate::words::tr;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::Callback;
@@ -27,7 +27,7 @@ pub fn save(lesson: &Packed) {
                 }
             }
             // A page that was opened as a file has no site to load from.
-            Err(_) => ask().emit(Message::Packed(Err(say!("embed.no-site").to_owned()))),
+            Err(_) => ask().emit(Message::Packed(Err(tr!("embed.no-site").to_owned()))),
         };
         load_text(&from, Callback::from(tell));
     }

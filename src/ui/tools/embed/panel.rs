@@ -4,7 +4,7 @@ use crate::ui::browser::{copy, home, is_here_only, window_size};
 use crate::ui::elements::{Dialog, button, close_button, copied_words, segment, typed, typing};
 use crate::ui::run::{Navigation, Permission, ViewId, ask};
 use crate::view::embed::{Embedding, Form, Lesson};
-use crate::words::{Language, key, say, tell};
+use crate::words::{Language, key, tr};
 use yew::prelude::*;
 
 /// The room for the preview, in pixels.
@@ -17,7 +17,7 @@ const CLOSE: Navigation = Navigation::Close(ViewId::Embed);
 
 /// Renders the dialog.
 pub fn dialog(state: &State) -> Html {
-    let title = say!("embed.title");
+    let title = tr!("embed.title");
     let home = home();
     html! {
         <Dialog label={title} class="embed" close={ask().reform(|()| CLOSE)}>
@@ -50,17 +50,17 @@ impl State {
         let parts = ViewId::EMBEDDED.into_iter().enumerate();
         let parts = parts.map(|(place, (_, part))| {
             let name = match part {
-                ViewId::Log => say!("log.title"),
-                ViewId::Write => say!("write.title"),
-                ViewId::Console => say!("console.title"),
-                _ => say!("embed.timeline"),
+                ViewId::Log => tr!("log.title"),
+                ViewId::Write => tr!("write.title"),
+                ViewId::Console => tr!("console.title"),
+                _ => tr!("embed.timeline"),
             };
             check(name, !self.hidden()[place], Message::Part(place))
         });
         let pages = [
-            (Shown::Playground, say!("embed.playground")),
-            (Shown::Parts, say!("embed.parts")),
-            (Shown::Workbench, say!("embed.whole")),
+            (Shown::Playground, tr!("embed.playground")),
+            (Shown::Parts, tr!("embed.parts")),
+            (Shown::Workbench, tr!("embed.whole")),
         ];
         let pages = pages.into_iter().skip(usize::from(!self.fits_playground));
         let pages =
@@ -69,7 +69,7 @@ impl State {
         let rights = Permission::ALL.into_iter().enumerate();
         let rights = rights.filter(|(_, (_, it))| !is_playground || *it != Permission::Faults);
         let rights = rights.map(|(place, (_, permission))| {
-            let name = say(match permission {
+            let name = tr(match permission {
                 Permission::Time => key!("embed.time"),
                 Permission::Write => key!("embed.write"),
                 Permission::Crash => key!("embed.crash"),
@@ -81,33 +81,33 @@ impl State {
         html! {
             <>
                 if let Some(Lesson { title, .. }) = &self.lesson {
-                    <div class="segments" role="group" aria-label={say!("embed.what")}>
+                    <div class="segments" role="group" aria-label={tr!("embed.what")}>
                         {segment(title.clone(), !self.shows_run, Message::Lesson(true))}
-                        {segment(say!("embed.moment"), self.shows_run, Message::Lesson(false))}
+                        {segment(tr!("embed.moment"), self.shows_run, Message::Lesson(false))}
                     </div>
                 }
                 if self.chosen().is_none() {
                     <fieldset>
-                        <legend>{say!("embed.shown")}</legend>
+                        <legend>{tr!("embed.shown")}</legend>
                         <div class="segments">{for pages}</div>
-                        if !self.fits_playground { <p class="dim">{say!("embed.no-playground")}</p> }
+                        if !self.fits_playground { <p class="dim">{tr!("embed.no-playground")}</p> }
                         if self.page() == Shown::Parts { {for parts} }
                     </fieldset>
                 }
-                <fieldset><legend>{say!("embed.allowed")}</legend>{for rights}</fieldset>
+                <fieldset><legend>{tr!("embed.allowed")}</legend>{for rights}</fieldset>
                 <fieldset>
-                    <legend>{say!("embed.looks")}</legend>
+                    <legend>{tr!("embed.looks")}</legend>
                     if self.chosen().is_some() {
-                        {size("embed-step", say!("embed.step"), &self.step, "1", Message::Step)}
+                        {size("embed-step", tr!("embed.step"), &self.step, "1", Message::Step)}
                     }
-                    {size("embed-width", say!("embed.width"), &self.width, "100%", Message::Width)}
-                    {size("embed-height", say!("embed.height"), &self.height,
+                    {size("embed-width", tr!("embed.width"), &self.width, "100%", Message::Width)}
+                    {size("embed-height", tr!("embed.height"), &self.height,
                         &HEIGHTS[1].to_string(), Message::Height)}
-                    {select("embed-language", say!("embed.language"), &self.language,
+                    {select("embed-language", tr!("embed.language"), &self.language,
                         &Language::ALL.map(|language| (language.code(), language.name())), Message::Language)}
-                    {select("embed-theme", say!("embed.theme"), &self.theme,
-                        &[("light", say!("top.to-light")), ("dark", say!("top.to-dark"))], Message::Theme)}
-                    {check(say!("embed.poster"), !self.at_once, Message::Poster(self.at_once))}
+                    {select("embed-theme", tr!("embed.theme"), &self.theme,
+                        &[("light", tr!("top.to-light")), ("dark", tr!("top.to-dark"))], Message::Theme)}
+                    {check(tr!("embed.poster"), !self.at_once, Message::Poster(self.at_once))}
                 </fieldset>
             </>
         }
@@ -124,14 +124,14 @@ impl State {
         let onclick = ask().reform(|_: MouseEvent| Message::Copied(copy("#embed-code")));
         html! {
             <div class="embed-code">
-                <div class="segments" role="group" aria-label={say!("embed.form")}>{for forms}</div>
-                <textarea id="embed-code" readonly=true rows="4" spellcheck="false" aria-label={say!("embed.code")}
+                <div class="segments" role="group" aria-label={tr!("embed.form")}>{for forms}</div>
+                <textarea id="embed-code" readonly=true rows="4" spellcheck="false" aria-label={tr!("embed.code")}
                     value={embedding.write(self.form, home)} />
-                if is_here_only() { <p class="dim">{tell!("embed.home", address = home)}</p> }
+                if is_here_only() { <p class="dim">{tr!("embed.home", address = home)}</p> }
                 <div class="row">
-                    <button type="button" class="btn primary" {onclick}>{say!("recording.copy")}</button>
+                    <button type="button" class="btn primary" {onclick}>{tr!("recording.copy")}</button>
                     if self.form == Form::Markdown {
-                        {button("btn", say!("embed.picture"), Message::Picture)}
+                        {button("btn", tr!("embed.picture"), Message::Picture)}
                     }
                     {self.package()}
                     <b role="status">{copied_words(self.copied)}</b>
@@ -156,13 +156,13 @@ impl State {
             title: title.clone(),
         };
         let onclick = Callback::from(move |_: MouseEvent| package::save(&lesson));
-        html! { <button type="button" class="btn" {onclick}>{say!("embed.package")}</button> }
+        html! { <button type="button" class="btn" {onclick}>{tr!("embed.package")}</button> }
     }
 
     /// Says whether the package was saved.
     fn packed(&self) -> Html {
         match &self.packed {
-            Some(Ok(())) => html! { <p role="status">{say!("embed.packed")}</p> },
+            Some(Ok(())) => html! { <p role="status">{tr!("embed.packed")}</p> },
             Some(Err(why)) => html! { <p class="error" role="alert">{why.clone()}</p> },
             None => Html::default(),
         }
@@ -191,7 +191,7 @@ fn preview(embedding: &Embedding, home: &str) -> Html {
     html! {
         <div class="embed-view" style={room}>
             // Without a new key, the frame would only go to another place of the same page.
-            <iframe key={address.clone()} src={address} title={say!("embed.preview")} style={frame}></iframe>
+            <iframe key={address.clone()} src={address} title={tr!("embed.preview")} style={frame}></iframe>
         </div>
     }
 }
@@ -220,7 +220,7 @@ fn select(
     message: fn(String) -> Message,
 ) -> Html {
     let onchange = ask().reform(move |event: Event| message(typed(&event)));
-    let usual = [("", say!("embed.reader"))];
+    let usual = [("", tr!("embed.reader"))];
     let options = usual.iter().chain(choices).map(|(value, name)| {
         html! { <option value={*value} selected={*value == chosen}>{*name}</option> }
     });

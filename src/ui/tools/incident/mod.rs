@@ -18,7 +18,7 @@ use crate::ui::browser::{Piece, Reading, home, today_us};
 use crate::ui::pace::Shared;
 use crate::ui::run::{Chunk, Effect, Run, Tool};
 use crate::view::incident::{DrawnIncident, IncidentScene, replay};
-use crate::words::{say, tell};
+use crate::words::tr;
 use log::Excerpt;
 use std::mem;
 
@@ -92,7 +92,7 @@ impl Tool for State {
                     self.show(found, run);
                     self.came_with = Some(code);
                 }
-                None => self.error = Some(say!("incident.bad-link").to_owned()),
+                None => self.error = Some(tr!("incident.bad-link").to_owned()),
             },
             Message::Stop => self.stop(),
             Message::Another => {
@@ -148,7 +148,7 @@ impl Tool for State {
             }
             Message::Link => {
                 let code = self.shared().to_link();
-                let too_long = || tell!("incident.link-too-long", most = LONGEST_LINK);
+                let too_long = || tr!("incident.link-too-long", most = LONGEST_LINK);
                 let link = code
                     .map(|code| format!("{}?incident#n={code}", home()))
                     .ok_or_else(too_long);
@@ -241,7 +241,7 @@ impl State {
             Piece::All => return self.conclude(run),
             Piece::Unreadable(name) => {
                 self.stop();
-                self.error = Some(tell!("incident.unreadable", file = name));
+                self.error = Some(tr!("incident.unreadable", file = name));
                 return;
             }
         };
@@ -260,7 +260,7 @@ impl State {
                 self.begin_anew(run);
                 self.show(found, run);
             }
-            None => self.error = Some(say!("incident.bad-file").to_owned()),
+            None => self.error = Some(tr!("incident.bad-file").to_owned()),
         }
     }
 
@@ -270,7 +270,7 @@ impl State {
         self.reader.now = today_us();
         let found = self.reader.finish();
         match found.is_empty() {
-            true => self.error = Some(say!("incident.nothing").to_owned()),
+            true => self.error = Some(tr!("incident.nothing").to_owned()),
             false => self.show(found, run),
         }
     }
@@ -329,7 +329,7 @@ impl State {
                 run.ask(Effect::Say(differs));
                 run.ask(Effect::Address("?workbench".to_owned()));
             }
-            None => self.error = Some(say!("incident.not-simulated").to_owned()),
+            None => self.error = Some(tr!("incident.not-simulated").to_owned()),
         }
     }
 }
@@ -338,12 +338,12 @@ fn refused(refusal: &Refusal) -> String {
     match refusal {
         Refusal::TooMuch => {
             let most = crate::incident::MOST_BYTES >> 20;
-            tell!(
+            tr!(
                 "incident.too-much",
                 most = most,
                 files = crate::incident::MOST_FILES
             )
         }
-        Refusal::Damaged(name) => tell!("incident.damaged", file = name),
+        Refusal::Damaged(name) => tr!("incident.damaged", file = name),
     }
 }

@@ -4,7 +4,7 @@ use super::{Message, State};
 use crate::ui::browser::{Reading, chosen_files, read_pieces};
 use crate::ui::elements::{button, typing};
 use crate::ui::run::ask;
-use crate::words::{say, tell};
+use crate::words::tr;
 use web_sys::File;
 use yew::prelude::*;
 
@@ -25,21 +25,21 @@ pub fn form(state: &State) -> Html {
     let onchange = |event: Event| read(chosen_files(&event));
     html! {
         <section class="incident-open" aria-labelledby="incident-title">
-            <h1 id="incident-title">{say!("incident.title")}</h1>
-            <p>{say!("incident.about")}</p>
+            <h1 id="incident-title">{tr!("incident.title")}</h1>
+            <p>{tr!("incident.about")}</p>
             <div class="files">
                 <label class="btn file primary">
-                    {say!("incident.choose")}
+                    {tr!("incident.choose")}
                     <input type="file" id="incident-files" multiple=true {onchange} />
                 </label>
-                <p>{say!("incident.drop")}</p>
+                <p>{tr!("incident.drop")}</p>
             </div>
             <div role="status">if let Some((_, read, all)) = &state.reading { {progress(*read, *all)} }</div>
             <p class="error" role="alert">{state.error.clone()}</p>
-            <label for="incident-text">{say!("incident.paste")}</label>
-            <textarea id="incident-text" wrap="off" spellcheck="false" placeholder={say!("incident.example")}
+            <label for="incident-text">{tr!("incident.paste")}</label>
+            <textarea id="incident-text" wrap="off" spellcheck="false" placeholder={tr!("incident.example")}
                 oninput={typing(Message::Paste)} />
-            <p class="small">{say!("incident.local")}</p>
+            <p class="small">{tr!("incident.local")}</p>
         </section>
     }
 }
@@ -49,7 +49,7 @@ pub fn add() -> Html {
     let onchange = |event: Event| read(chosen_files(&event));
     html! {
         <label class="btn file">
-            {say!("incident.add")}
+            {tr!("incident.add")}
             <input type="file" id="incident-files" multiple=true {onchange} />
         </label>
     }
@@ -58,12 +58,12 @@ pub fn add() -> Html {
 /// How much was read, in bytes.
 pub fn progress(read: u64, all: u64) -> Html {
     let mb = |bytes: u64| format!("{}.{}", bytes >> 20, ((bytes % (1 << 20)) * 10) >> 20);
-    let words = tell!("incident.reads", read = mb(read), all = mb(all));
+    let words = tr!("incident.reads", read = mb(read), all = mb(all));
     html! {
         <div class="row" data-testid="incident-progress">
-            <progress max={all.to_string()} value={read.to_string()} aria-label={say!("incident.title")} />
+            <progress max={all.to_string()} value={read.to_string()} aria-label={tr!("incident.title")} />
             <span>{words}</span>
-            {button("btn", say!("what-if.stop"), Message::Stop)}
+            {button("btn", tr!("what-if.stop"), Message::Stop)}
         </div>
     }
 }

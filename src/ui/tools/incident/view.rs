@@ -10,7 +10,7 @@ use crate::ui::elements::{LinkField, button, click, copied_words, typing};
 use crate::ui::pace::{Memo, Shared, memo};
 use crate::ui::run::ask;
 use crate::view::incident::DrawnIncident;
-use crate::words::{say, tell};
+use crate::words::tr;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -67,14 +67,14 @@ impl Memo for Page {
         let first: Html = findings.by_ref().take(FIRST).collect();
         html! {
             <section class="incident-told" aria-labelledby="incident-title" data-testid="incident">
-                <h1 id="incident-title">{say!("incident.happened")}</h1>
+                <h1 id="incident-title">{tr!("incident.happened")}</h1>
                 <p class="small" data-testid="incident-seen">{answer.seen}</p>
                 <p class="writes" data-testid="incident-writes"><b>{writes.to_owned()}</b>{rest.to_owned()}</p>
                 if !answer.quiet.is_empty() { <p>{answer.quiet}</p> }
                 <ol class="plain findings">{first}</ol>
                 if more > 0 {
                     <details>
-                        <summary>{tell!("incident.more", n = more)}</summary>
+                        <summary>{tr!("incident.more", n = more)}</summary>
                         <ol class="plain findings" start={(FIRST + 1).to_string()}>{for findings}</ol>
                     </details>
                 }
@@ -82,9 +82,9 @@ impl Memo for Page {
                 <p class="error" role="alert">{self.error.clone()}</p>
                 <div role="status">if let Some((read, all)) = self.read { {progress(read, all)} }</div>
                 <div class="row">
-                    {button("btn primary", say!("incident.play-here"), Message::PlayHere)}
+                    {button("btn primary", tr!("incident.play-here"), Message::PlayHere)}
                     if self.has_logs { {add()} }
-                    {button("btn", say!("incident.another"), Message::Another)}
+                    {button("btn", tr!("incident.another"), Message::Another)}
                 </div>
                 {self.remarks()}
                 {self.members()}
@@ -106,8 +106,8 @@ impl Page {
         let told = &group.told;
         // Either a line says it directly, or it is concluded.
         let kind = match finding.what.is_logged() {
-            true => ("logged", say!("incident.logged")),
-            false => ("concluded", say!("incident.concluded")),
+            true => ("logged", tr!("incident.logged")),
+            false => ("concluded", tr!("incident.concluded")),
         };
         let all = group
             .findings
@@ -127,7 +127,7 @@ impl Page {
                 if is_open {
                     <div class="why">
                         {self.times(group)}
-                        <h2>{say!("incident.rests-on")}</h2>
+                        <h2>{tr!("incident.rests-on")}</h2>
                         <ul class="plain">{for lines}</ul>
                     </div>
                 }
@@ -149,7 +149,7 @@ impl Page {
                 <ul class="plain">{first}</ul>
                 if more > 0 {
                     <details>
-                        <summary>{tell!("incident.more", n = more)}</summary>
+                        <summary>{tr!("incident.more", n = more)}</summary>
                         <ul class="plain">{for lines}</ul>
                     </details>
                 }
@@ -170,7 +170,7 @@ impl Page {
             let at = stamp::format_time(self.drawn.incident.findings[place].from, 1);
             button("btn to-line mono", at, Message::Go(place))
         });
-        html! { <p class="row times">{say!("incident.times")}{for times}</p> }
+        html! { <p class="row times">{tr!("incident.times")}{for times}</p> }
     }
 
     /// A line: when it was written and what it says. The rest is folded. `times`: how many lines are like it.
@@ -190,8 +190,8 @@ impl Page {
         html! {
             <li>
                 <button type="button" class="btn to-line mono" onclick={click(Message::Read(line))}
-                    title={say!("incident.read")}>{place}</button>
-                if times > 1 { <small>{" "}{tell!("incident.alike", n = (times - 1))}</small> }
+                    title={tr!("incident.read")}>{place}</button>
+                if times > 1 { <small>{" "}{tr!("incident.alike", n = (times - 1))}</small> }
                 {text}
             </li>
         }
@@ -207,7 +207,7 @@ impl Page {
             .map(|remark| html! { <li>{remark}</li> });
         html! {
             <details class="remarks">
-                <summary>{say!("incident.of-logs")}</summary>
+                <summary>{tr!("incident.of-logs")}</summary>
                 <ul>{for remarks}</ul>
             </details>
         }
@@ -220,14 +220,14 @@ impl Page {
             let oninput = typing(move |name| Message::Call(place, name));
             html! {
                 <li>
-                    <label for={id.clone()}>{tell!("incident.member", n = (place + 1))}</label>
+                    <label for={id.clone()}>{tr!("incident.member", n = (place + 1))}</label>
                     <input {id} type="text" autocomplete="off" spellcheck="false" value={member.name.clone()} {oninput} />
                 </li>
             }
         });
         html! {
             <details class="names">
-                <summary>{say!("incident.names")}</summary>
+                <summary>{tr!("incident.names")}</summary>
                 <ul class="plain">{for fields}</ul>
             </details>
         }
@@ -240,7 +240,7 @@ impl Page {
         let link = self.link.as_ref().map(|link| match link {
             Ok(link) => html! {
                 <>
-                    <LinkField id="incident-link" name={say!("incident.link")} link={link.clone()} copied={self.copied}
+                    <LinkField id="incident-link" name={tr!("incident.link")} link={link.clone()} copied={self.copied}
                         tell={ask().reform(Message::Copied)} />
                     <span role="status">{copied_words(self.copied)}</span>
                 </>
@@ -249,23 +249,23 @@ impl Page {
         });
         html! {
             <details class="share-incident">
-                <summary>{say!("incident.share")}</summary>
+                <summary>{tr!("incident.share")}</summary>
                 <label class="check">
                     <input type="checkbox" id="incident-mask" checked={self.is_masked} {onchange} />
-                    {say!("incident.mask")}
+                    {tr!("incident.mask")}
                 </label>
                 <div class="row">
-                    {button("btn", say!("incident.copy-report"), Message::Report)}
-                    {button("btn", say!("incident.save-report"), Message::SaveReport)}
+                    {button("btn", tr!("incident.copy-report"), Message::Report)}
+                    {button("btn", tr!("incident.save-report"), Message::SaveReport)}
                 </div>
                 if let Some((text, copied)) = &self.report {
-                    <LinkField id="incident-report" name={say!("incident.report")} link={text.clone()} copied={*copied}
+                    <LinkField id="incident-report" name={tr!("incident.report")} link={text.clone()} copied={*copied}
                         is_long=true tell={ask().reform(Message::ReportCopied)} />
                     <span role="status">{copied_words(*copied)}</span>
                 }
                 <div class="row">
-                    {button("btn", say!("incident.save"), Message::Save)}
-                    {button("btn", say!("incident.make-link"), Message::Link)}
+                    {button("btn", tr!("incident.save"), Message::Save)}
+                    {button("btn", tr!("incident.make-link"), Message::Link)}
                 </div>
                 {link.unwrap_or_default()}
             </details>
@@ -296,11 +296,11 @@ fn log(excerpt: &Excerpt) -> Html {
     });
     html! {
         <section class="incident-log" aria-label={excerpt.name.clone()} data-testid="incident-log">
-            {button("btn", say!("incident.back-to-told"), Message::CloseLog)}
+            {button("btn", tr!("incident.back-to-told"), Message::CloseLog)}
             <h1 class="mono">{excerpt.name.clone()}</h1>
-            {button("btn", say!("incident.up"), Message::ReadOn(false))}
+            {button("btn", tr!("incident.up"), Message::ReadOn(false))}
             <ol tabindex="0">{for lines}</ol>
-            {button("btn", say!("incident.down"), Message::ReadOn(true))}
+            {button("btn", tr!("incident.down"), Message::ReadOn(true))}
         </section>
     }
 }

@@ -6,29 +6,29 @@ use crate::ui::elements::click;
 use crate::ui::run::{Navigation, ViewId};
 use crate::view::inspector::checks::{CheckRow, ChecksView, EvidenceView, RuleOff, Verdict};
 use crate::view::names;
-use crate::words::{key, say, tell};
+use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
 pub fn view(view: &ChecksView) -> Html {
     html! {
         <div class="checks" data-testid="checks">
             <div class="sect">
-                <h2>{say!("checks.about")}</h2>
+                <h2>{tr!("checks.about")}</h2>
                 if view.violated == 0 {
-                    <p><span class="ok">{"✓ "}</span>{tell!("checks.held", n = grouped(view.checked))}</p>
+                    <p><span class="ok">{"✓ "}</span>{tr!("checks.held", n = grouped(view.checked))}</p>
                 } else {
-                    <p class="error">{format!("✕ {}", tell!("checks.broken", n = view.violated))}</p>
+                    <p class="error">{format!("✕ {}", tr!("checks.broken", n = view.violated))}</p>
                 }
                 <ul class="check-list">{for view.rows.iter().map(|row| self::row(row, view.now))}</ul>
             </div>
             <div class="sect">
                 <button type="button" class="btn" onclick={click(Navigation::Open(ViewId::Search))}>{
-                    say!("search.open")
+                    tr!("search.open")
                 }</button>
             </div>
             if !view.rules.is_empty() {
                 <div class="sect">
-                    <h2>{say!("checks.rules")}</h2>
+                    <h2>{tr!("checks.rules")}</h2>
                     <ul class="check-list">{for view.rules.iter().map(rule)}</ul>
                 </div>
             }
@@ -48,12 +48,12 @@ fn row(row: &CheckRow, now: Position) -> Html {
                     <span {class} aria-hidden="true">{sign}</span>
                     <span>{row.name.clone()}{" "}
                         <span class={if told { class } else { "visually-hidden" }}>{verdict}</span></span>
-                    <span class="mono faint">{tell!("checks.count", n = grouped(row.checked))}</span>
+                    <span class="mono faint">{tr!("checks.count", n = grouped(row.checked))}</span>
                 </summary>
                 <p class="faint">{row.demand}</p>
                 {for row.violations.iter().map(|evidence| violation(evidence, now))}
                 if more > 0 && !row.violations.is_empty() {
-                    <p class="faint">{tell!("checks.more", n = more)}</p>
+                    <p class="faint">{tr!("checks.more", n = more)}</p>
                 }
             </details>
         </li>
@@ -65,8 +65,8 @@ fn violation(evidence: &[EvidenceView], now: Position) -> Html {
     let last = evidence.len().saturating_sub(1);
     let facts = evidence.iter().enumerate().map(|(place, fact)| {
         let name = match place == last {
-            true => say!("checks.after"),
-            false => say!("checks.earlier"),
+            true => tr!("checks.after"),
+            false => tr!("checks.earlier"),
         };
         self::fact(name, fact, now)
     });
@@ -78,7 +78,7 @@ fn fact(name: &'static str, fact: &EvidenceView, now: Position) -> Html {
     let here = at.step == now.step;
     let claim = match fact.operation {
         Some(id) => html! {
-            <button type="button" class="asked" title={say!("checks.in-clients")}
+            <button type="button" class="asked" title={tr!("checks.in-clients")}
                 onclick={click(Navigation::Operation(id))}><code>{claim}</code></button>
         },
         None => html! { {claim} },
@@ -87,7 +87,7 @@ fn fact(name: &'static str, fact: &EvidenceView, now: Position) -> Html {
         <li aria-current={here.then_some("step")}>
             <span><b>{name}</b>{" "}{claim}</span>
             <button type="button" class="moment" onclick={click(Navigation::Go(at))}
-                aria-label={tell!("why.page.go", time = at.time)}>{names::seconds(at.time)}</button>
+                aria-label={tr!("why.page.go", time = at.time)}>{names::seconds(at.time)}</button>
         </li>
     }
 }
@@ -95,22 +95,22 @@ fn fact(name: &'static str, fact: &EvidenceView, now: Position) -> Html {
 /// The verdict on a property: a class, a sign, and words.
 fn verdict(row: &CheckRow) -> (&'static str, &'static str, String) {
     let linear = row.property == Property::Linearizability;
-    let words = |key| say(key).to_owned();
+    let words = |key| tr(key).to_owned();
     match row.verdict {
         Verdict::Violated if linear => ("error", "✕", words(key!("checks.linear.violated"))),
         Verdict::Violated => {
-            let words = tell!("checks.violated", n = row.violated);
+            let words = tr!("checks.violated", n = row.violated);
             ("error", "✕", words)
         }
         Verdict::Unknown { budget, groups } => {
             let fills: [(&str, &dyn std::fmt::Display); 2] =
                 [("groups", &groups), ("budget", &grouped(budget))];
-            ("warn", "?", tell(key!("checks.unknown"), &fills))
+            ("warn", "?", tr_with(key!("checks.unknown"), &fills))
         }
         Verdict::NotYet if row.later.is_none() => ("faint", "·", words(key!("checks.not-yet"))),
         Verdict::Holds | Verdict::NotYet => match row.later {
             Some(at) => {
-                let words = tell!("checks.later", time = at.time);
+                let words = tr!("checks.later", time = at.time);
                 ("warn", "✓", words)
             }
             None if linear => ("ok", "✓", words(key!("checks.linear.holds"))),
@@ -126,8 +126,8 @@ fn rule(rule: &RuleOff) -> Html {
     html! {
         <li class="rule-off">
             <p>{rule.sentence}</p>
-            <p class="warn">{format!("⚠ {}", tell!("checks.rule-off", without = rule.without))}</p>
-            <p class="faint">{tell(key!("checks.rule"), &fills)}</p>
+            <p class="warn">{format!("⚠ {}", tr!("checks.rule-off", without = rule.without))}</p>
+            <p class="faint">{tr_with(key!("checks.rule"), &fills)}</p>
         </li>
     }
 }

@@ -8,7 +8,7 @@ use crate::ui::run::{Navigation, Run, ViewId};
 use crate::view::commands::Target;
 use crate::view::shop::worker_words;
 use crate::view::{ClientView, Names, OutcomeView, client_name};
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 pub fn view(id: ClientId, run: &Run) -> Html {
@@ -20,7 +20,7 @@ pub fn view(id: ClientId, run: &Run) -> Html {
                 <b class="title">{client_name(id)}</b>
                 {command_bar(&run.selection, &run.side_frame.names, ViewId::Selected)}
                 {notice}
-                <dl>{pair(say!("shop.worker-state"), worker_words(worker).into())}</dl>
+                <dl>{pair(tr!("shop.worker-state"), worker_words(worker).into())}</dl>
             </div>
         };
     }
@@ -30,7 +30,7 @@ pub fn view(id: ClientId, run: &Run) -> Html {
         return html! {
             <div class="sect" data-testid="client">
                 <b class="title">{target_name(Target::Client(id), &run.side_frame.names)}</b>
-                <p class="faint">{say!("client.gone")}</p>
+                <p class="faint">{tr!("client.gone")}</p>
                 {notice}
                 {form(run)}
             </div>
@@ -64,13 +64,13 @@ fn facts(client: &ClientView, names: &Names) -> Html {
     });
     html! {
         <dl>
-            {pair(say!("client.talks-to"), button("btn ghost", member, wire))}
-            {pair(say!("client.pending"), client.pending.into())}
+            {pair(tr!("client.talks-to"), button("btn ghost", member, wire))}
+            {pair(tr!("client.pending"), client.pending.into())}
             if let Some(waiting) = waiting {
-                {pair(say!("client.waits"), waiting.command.clone().into())}
+                {pair(tr!("client.waits"), waiting.command.clone().into())}
             }
-            if let Some(last) = last { {pair(say!("client.last"), last)} }
-            if let Some(rate) = client.load { {pair(say!("client.load"), rate.into())} }
+            if let Some(last) = last { {pair(tr!("client.last"), last)} }
+            if let Some(rate) = client.load { {pair(tr!("client.load"), rate.into())} }
         </dl>
     }
 }

@@ -3,7 +3,7 @@
 use crate::ui::elements::sentence;
 use crate::ui::run::SharedFrame;
 use crate::view::names;
-use crate::words::{key, say, tell};
+use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
 /// The list of faults. Renders nothing if there are none.
@@ -16,12 +16,12 @@ pub fn faults(frame: &SharedFrame) -> Html {
             true => key!("faults.planned"),
             false => key!("faults.until"),
         };
-        let when = tell(key, &[("time", &names::seconds(fault.at))]);
+        let when = tr_with(key, &[("time", &names::seconds(fault.at))]);
         html! { <li>{sentence(&fault.sentence, &frame.names)}{" "}<span class="faint">{when}</span></li> }
     });
     html! {
         <div class="sect faults">
-            <h2>{say!("faults.running")}</h2>
+            <h2>{tr!("faults.running")}</h2>
             <ul class="plain">{for each}</ul>
         </div>
     }

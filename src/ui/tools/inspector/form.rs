@@ -5,7 +5,7 @@ use crate::ui::elements::{button, command_button, number};
 use crate::ui::pace::{Memo, Shared, memo};
 use crate::ui::run::{AT, LASTS, Run, Selection, ViewId};
 use crate::view::commands::{CommandView, Section, Target};
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The form for the selected thing. It is collapsed, except for a client.
@@ -29,7 +29,7 @@ impl Memo for Shared<Selection> {
             <>
                 <div class="row when">
                     <span>{lasts}{" s"}</span><span>{at}{" s"}</span>
-                    <small class="faint">{say!("command.when-hint")}</small>
+                    <small class="faint">{tr!("command.when-hint")}</small>
                 </div>
                 {for sections}
             </>
@@ -39,7 +39,7 @@ impl Memo for Shared<Selection> {
                 if matches!(selection.target, Target::Client(_)) {
                     {all}
                 } else {
-                    <details><summary>{say!("command.faults")}</summary>{all}</details>
+                    <details><summary>{tr!("command.faults")}</summary>{all}</details>
                 }
             </div>
         }
@@ -58,7 +58,7 @@ fn fieldset(section: Section, selection: &Selection) -> Html {
     let buttons = plain.into_iter();
     html! {
         <fieldset>
-            <legend>{say(section.title())}</legend>
+            <legend>{tr(section.title())}</legend>
             <div class="row">{for buttons.map(|view| command_button(selection, view, ViewId::Selected))}</div>
             {for numbered.into_iter().map(|view| row(selection, view))}
         </fieldset>
@@ -82,7 +82,7 @@ fn row(selection: &Selection, view: &CommandView) -> Html {
             {for numbers}
             {command_button(selection, view, ViewId::Selected)}
             if view.changed {
-                {button("btn ghost", say!("command.usual"), Message::Usual(view.command))}
+                {button("btn ghost", tr!("command.usual"), Message::Usual(view.command))}
             }
         </div>
     }

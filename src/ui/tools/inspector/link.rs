@@ -5,7 +5,7 @@ use crate::cluster::Address;
 use crate::ui::elements::{command_bar, error, target_name};
 use crate::ui::run::{Run, ViewId};
 use crate::view::commands::Target;
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 pub fn view(from: Address, to: Address, run: &Run) -> Html {
@@ -26,7 +26,7 @@ fn direction(from: Address, to: Address, run: &Run) -> Html {
     let mut unusual = run.side_frame.links.iter();
     let state = match unusual.find(|link| (link.from, link.to) == ends) {
         Some(link) => link.label.clone(),
-        None => say!("link.well").to_owned(),
+        None => tr!("link.well").to_owned(),
     };
     let names = &run.side_frame.names;
     let name = format!("{} → {}", names.address_name(from), names.address_name(to));

@@ -8,7 +8,7 @@ use crate::ui::run::{Navigation, Run, ViewId};
 use crate::view::inspector::member::{DiskView, disk, log_on_disk, log_range, lost, synced};
 use crate::view::real;
 use crate::view::{MemberView, Names, RoleView, names};
-use crate::words::{key, say, tell};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
 #[derive(Default)]
@@ -32,7 +32,7 @@ impl State {
     /// Draws the page of the selected member.
     pub fn view(&self, run: &Run) -> Html {
         let Some(member) = run.side_frame.member(run.member) else {
-            let words = tell!(
+            let words = tr!(
                 "look.absent",
                 member = run.side_frame.names.member(run.member)
             );
@@ -84,20 +84,20 @@ fn keys(member: &MemberView, disk: Option<&DiskView>) -> Html {
     });
     html! {
         <div class="sect">
-            <h2>{say!("look.keys")}</h2>
+            <h2>{tr!("look.keys")}</h2>
             if keys.is_empty() {
-                <p class="faint">{say!("look.no-keys")}</p>
+                <p class="faint">{tr!("look.no-keys")}</p>
             } else {
                 <table class="keys" data-testid="keys">
                     <thead><tr>
-                        <th scope="col">{say!("write.key")}</th><th scope="col">{say!("write.value")}</th>
-                        <th scope="col" class="num">{say!("vital.revision")}</th>
+                        <th scope="col">{tr!("write.key")}</th><th scope="col">{tr!("write.value")}</th>
+                        <th scope="col" class="num">{tr!("vital.revision")}</th>
                     </tr></thead>
                     <tbody>{for rows}</tbody>
                 </table>
-                if more > 0 { <p class="faint">{tell!("keys.more", n = more)}</p> }
+                if more > 0 { <p class="faint">{tr!("keys.more", n = more)}</p> }
                 if !is_down {
-                    {button("btn", say!("keys.all"), Navigation::Open(ViewId::Keys))}
+                    {button("btn", tr!("keys.all"), Navigation::Open(ViewId::Keys))}
                 }
             }
         </div>
@@ -109,13 +109,13 @@ fn flags(member: &MemberView, command: Option<&str>) -> Html {
     html! {
         <div class="sect start-flags">
             <button type="button" class="btn ghost" aria-expanded={command.is_some().to_string()}
-                onclick={click(Message::Flags)}>{say!("real.flags")}</button>
+                onclick={click(Message::Flags)}>{tr!("real.flags")}</button>
             if let Some(command) = command {
                 <pre tabindex="0" data-testid="flags" lang="en">{command.to_owned()}</pre>
-                {button("btn", say!("sidebar.real"), Navigation::Toggle(ViewId::Real))}
+                {button("btn", tr!("sidebar.real"), Navigation::Toggle(ViewId::Real))}
             }
             if member.role == RoleView::Crashed {
-                {button("btn", say!("real.start"), Message::Start)}
+                {button("btn", tr!("real.start"), Message::Start)}
             }
         </div>
     }
@@ -123,7 +123,7 @@ fn flags(member: &MemberView, command: Option<&str>) -> Html {
 
 /// The state of the member: of its process or, while it is down, what its disk holds.
 fn facts(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> Html {
-    let none = || say!("vital.none").to_owned();
+    let none = || tr!("vital.none").to_owned();
     let name = |text: &'static str| html! { {text} };
     let fact = |name: Html, test: &'static str, value: String| {
         html! { <><dt>{name}</dt><dd data-fact={test}>{value}</dd></> }
@@ -135,8 +135,8 @@ fn facts(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> Html {
     };
     let voted = member.voted_for.map_or_else(none, |id| names.member(id));
     let leader = member.leader.map_or_else(none, |id| names.member(id));
-    let commit = define(key!("word.commit-index"), say!("look.commit"));
-    let applied = define(key!("word.applied"), say!("look.applied"));
+    let commit = define(key!("word.commit-index"), tr!("look.commit"));
+    let applied = define(key!("word.applied"), tr!("look.applied"));
     let revision = match is_down {
         true => disk.map(|disk| disk.revision),
         false => Some(member.revision),
@@ -145,26 +145,26 @@ fn facts(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> Html {
     let remarks = &member.machine.remarks;
     html! {
         <>
-            if is_down { <p class="on-disk" data-testid="on-disk">{say!("look.on-disk")}{" "}{lost}</p> }
+            if is_down { <p class="on-disk" data-testid="on-disk">{tr!("look.on-disk")}{" "}{lost}</p> }
             <dl>
-                <dt>{define(key!("word.term"), say!("vital.term"))}</dt>
+                <dt>{define(key!("word.term"), tr!("vital.term"))}</dt>
                 <dd class="term" data-fact="term" style={term_style(member.term)}>{member.term.0}</dd>
-                {fact(define(key!("word.log"), say!("look.log")), "log", log)}
+                {fact(define(key!("word.log"), tr!("look.log")), "log", log)}
                 {fact(commit, "commit", member.commit.to_string())}
                 if !is_down { {fact(applied, "applied", member.applied.to_string())} }
-                {fact(name(say!("look.voted")), "voted", voted)}
+                {fact(name(tr!("look.voted")), "voted", voted)}
                 if !is_down {
-                    {fact(define(key!("word.leader"), say!("role.leader")), "leader", leader)}
-                    {fact(name(say!("look.disk")), "disk", synced(member.synced))}
+                    {fact(define(key!("word.leader"), tr!("role.leader")), "leader", leader)}
+                    {fact(name(tr!("look.disk")), "disk", synced(member.synced))}
                 }
                 if let Some(revision) = revision {
-                    {fact(define(key!("word.revision"), say!("vital.revision")), "revision", revision.to_string())}
+                    {fact(define(key!("word.revision"), tr!("vital.revision")), "revision", revision.to_string())}
                 }
                 if let Some(progress) = member.progress {
-                    {fact(define(key!("word.progress"), say!("log.progress")), "progress", names::progress(progress))}
+                    {fact(define(key!("word.progress"), tr!("log.progress")), "progress", names::progress(progress))}
                 }
                 if !remarks.is_empty() {
-                    {fact(name(say!("command.machine")), "machine", remarks.join(", "))}
+                    {fact(name(tr!("command.machine")), "machine", remarks.join(", "))}
                 }
             </dl>
         </>

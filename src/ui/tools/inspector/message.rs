@@ -6,12 +6,12 @@ use crate::ui::elements::{button, command_bar, error, term_style};
 use crate::ui::run::{Navigation, Run, ViewId};
 use crate::view::inspector::why::Topic;
 use crate::view::{MessageState, names::seconds};
-use crate::words::{key, say, tell};
+use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
 pub fn view(run: &Run) -> Html {
     let Some(message) = &run.message else {
-        return html! { <div class="sect"><p class="faint">{say!("message.gone")}</p></div> };
+        return html! { <div class="sect"><p class="faint">{tr!("message.gone")}</p></div> };
     };
     let names = &run.side_frame.names;
     let fields = message.fields.iter().map(|(name, value)| {
@@ -23,10 +23,10 @@ pub fn view(run: &Run) -> Html {
         <div class="sect" data-testid="message" style={message.term.map_or("", term_style)}>
             <p><b class="title name">{message.label.clone()}</b>{" "}<span class="dim">{message.kind}</span></p>
             <p>{format!("{} → {}", names.address_name(message.from), names.address_name(message.to))}{", "}
-                {tell!("message.sent", time = seconds(message.sent))}</p>
+                {tr!("message.sent", time = seconds(message.sent))}</p>
             <p data-testid="message-state" class={if lost { "error" } else { "dim" }}>{state(message.state)}</p>
             {command_bar(&run.selection, names, ViewId::Selected)}
-            {button("btn", say!("why.page.ask"), why)}
+            {button("btn", tr!("why.page.ask"), why)}
             {error("message-error", run.notice_at(ViewId::Selected))}
             <dl class="fields">{for fields}</dl>
             if !run.selection.commands.is_empty() { {form(run)} }
@@ -44,11 +44,11 @@ fn state(state: MessageState) -> String {
         MessageState::Lost(at, _) => (key!("message.lost"), at),
     };
     let reason = match state {
-        MessageState::Lost(_, LossReason::Cut) => say!("message.reason-cut"),
-        MessageState::Lost(_, LossReason::ReceiverCrashed) => say!("message.reason-crashed"),
-        MessageState::Lost(_, LossReason::Chance) => say!("message.reason-chance"),
-        MessageState::Lost(_, LossReason::Dropped) => say!("message.reason-dropped"),
+        MessageState::Lost(_, LossReason::Cut) => tr!("message.reason-cut"),
+        MessageState::Lost(_, LossReason::ReceiverCrashed) => tr!("message.reason-crashed"),
+        MessageState::Lost(_, LossReason::Chance) => tr!("message.reason-chance"),
+        MessageState::Lost(_, LossReason::Dropped) => tr!("message.reason-dropped"),
         _ => "",
     };
-    tell(key, &[("time", &seconds(at)), ("reason", &reason)])
+    tr_with(key, &[("time", &seconds(at)), ("reason", &reason)])
 }

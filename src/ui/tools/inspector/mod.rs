@@ -32,7 +32,7 @@ use crate::ui::run::{Effect, Navigation, Priority, Run, Tool, ViewId, requests};
 use crate::view::commands::{self, Command, Parameter, Target};
 use crate::view::inspector::checks::{ChecksView, checks};
 use crate::view::real;
-use crate::words::say;
+use crate::words::tr;
 use tabs::Tabs;
 use yew::prelude::*;
 
@@ -199,13 +199,13 @@ fn set_back(command: Command, run: &mut Run) {
 pub fn view(page: ViewId, body: Html, run: &Run, open: bool, edge: Html) -> Html {
     let selected = match run.selection.target {
         // The names of both ends would be too long.
-        Target::Link(..) => say!("why.tab.selected").to_owned(),
+        Target::Link(..) => tr!("why.tab.selected").to_owned(),
         target => target_name(target, &run.side_frame.names),
     };
     html! {
         <aside class="inspector drawer" id="sheet-member" data-open={open.to_string()}
-            aria-label={say!("look.member")}>
-            {sheet_head(say!("look.member"), Html::default(), Navigation::Close(ViewId::Selected))}
+            aria-label={tr!("look.member")}>
+            {sheet_head(tr!("look.member"), Html::default(), Navigation::Close(ViewId::Selected))}
             {edge}
             <Tabs {page} {selected} />
             <div class="inspector-body" role="tabpanel" aria-labelledby={page.row().tab}>{body}</div>

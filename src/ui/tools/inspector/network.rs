@@ -8,7 +8,7 @@ use crate::cluster::Address;
 use crate::ui::elements::{button, choose_member, command_bar, error, target_name};
 use crate::ui::run::{Navigation, Run, ViewId};
 use crate::view::commands::Target;
-use crate::words::{key, say};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
 /// How many links are listed at most.
@@ -32,12 +32,12 @@ pub fn view(places: &places::State, run: &Run) -> Html {
                 {error("network-error", run.notice_at(ViewId::Selected))}
                 {form(run)}
                 <div class="row choose">
-                    {button("btn", say!("client.new"), Message::NewClient)}
+                    {button("btn", tr!("client.new"), Message::NewClient)}
                 </div>
             </div>
             <div class="sect">
-                <h2>{say!("network.links")}</h2>
-                if run.side_frame.links.is_empty() { <p class="faint">{say!("network.no-links")}</p> }
+                <h2>{tr!("network.links")}</h2>
+                if run.side_frame.links.is_empty() { <p class="faint">{tr!("network.no-links")}</p> }
                 <ul class="plain">{for links}</ul>
                 if run.side_frame.ids.len() > 1 { {choose(run)} }
             </div>
@@ -55,7 +55,7 @@ fn choose(run: &Run) -> Html {
         <div class="row choose">
             {choose_member("link-from", key!("network.from"), members, from, move |from| Message::Link(from, to))}
             {choose_member("link-to", key!("network.to"), members, to, move |to| Message::Link(from, to))}
-            {button("btn", say!("network.open"), Navigation::Select(link, true))}
+            {button("btn", tr!("network.open"), Navigation::Select(link, true))}
         </div>
     }
 }

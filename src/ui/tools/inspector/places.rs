@@ -9,7 +9,7 @@ use crate::view::places::{
     Area, Cost, Costs, Leg, Range, Region, Zone, are_reset, areas, costs, measured, put_back,
     write_from,
 };
-use crate::words::{key, say, tell};
+use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -68,11 +68,11 @@ impl State {
             <>
                 if !areas.is_empty() {
                     <div class="sect places" data-testid="places">
-                        <h2>{say!("places.title")}</h2>
+                        <h2>{tr!("places.title")}</h2>
                         <ul class="plain">{for areas.iter().map(|one| area(one, &run.side_frame.names))}</ul>
                         if are_reset(world) {
-                            <p>{say!("places.reset")}</p>
-                            {button("btn", say!("places.put-back"), Message::PutBack)}
+                            <p>{tr!("places.reset")}</p>
+                            {button("btn", tr!("places.put-back"), Message::PutBack)}
                         }
                     </div>
                 }
@@ -95,11 +95,11 @@ impl State {
         let (Some(costs), Some(chosen)) = (&costs, chosen.or_else(farthest).or(rows.first()))
         else {
             return html! {
-                <div class="sect prices"><h2>{say!("places.costs")}</h2><p class="faint">{say!("places.no-leader")}</p></div>
+                <div class="sect prices"><h2>{tr!("places.costs")}</h2><p class="faint">{tr!("places.no-leader")}</p></div>
             };
         };
         let rows = costs.rows.iter().map(|cost| {
-            let name = say(cost.region.name());
+            let name = tr(cost.region.name());
             let is_chosen = cost.region == chosen.region;
             html! {
                 <tr data-from={cost.region.slug()} aria-current={is_chosen.then_some("true")}>
@@ -111,27 +111,27 @@ impl State {
                 </tr>
             }
         });
-        let leader = tell!(
+        let leader = tr!(
             "places.leader",
             leader = run.side_frame.names.member(costs.leader),
-            place = say(costs.at.region.name())
+            place = tr(costs.at.region.name())
         );
         html! {
             <div class="sect prices" data-testid="costs">
-                <h2>{say!("places.costs")}</h2>
+                <h2>{tr!("places.costs")}</h2>
                 <p>{leader}</p>
                 {parts(chosen, measured(&run.session, chosen), &run.side_frame.names)}
                 <table>
-                    <caption>{say!("places.unit")}</caption>
+                    <caption>{tr!("places.unit")}</caption>
                     <thead><tr>
-                        <th scope="col">{say!("places.from")}</th>
-                        <th scope="col">{say!("places.write")}</th>
-                        <th scope="col">{say!("places.read")}</th>
-                        <th scope="col">{say!("places.local")}</th>
+                        <th scope="col">{tr!("places.from")}</th>
+                        <th scope="col">{tr!("places.write")}</th>
+                        <th scope="col">{tr!("places.read")}</th>
+                        <th scope="col">{tr!("places.local")}</th>
                     </tr></thead>
                     <tbody>{for rows}</tbody>
                 </table>
-                <p class="faint">{say!("places.assumed")}{" "}{say!("places.source")}</p>
+                <p class="faint">{tr!("places.assumed")}{" "}{tr!("places.source")}</p>
             </div>
         }
     }
@@ -155,7 +155,7 @@ fn area(area: &Area, names: &Names) -> Html {
         true => key!("places.go-on"),
         false => key!("places.stop"),
     };
-    let without = tell(without, &[("left", &area.left), ("voters", &area.voters)]);
+    let without = tr_with(without, &[("left", &area.left), ("voters", &area.voters)]);
     let (text, title) = match area.is_cut {
         true => (key!("places.mend"), key!("places.mend-name")),
         false => (key!("places.cut"), key!("places.cut-name")),
@@ -166,15 +166,15 @@ fn area(area: &Area, names: &Names) -> Html {
             data-stands={area.others_go_on().to_string()}>
             <span><b>{name.clone()}</b>{" "}{names.members(&area.members)}<br />
                 <span class="faint">{without}</span></span>
-            <button type="button" class="btn" aria-label={tell(title, &[("place", &name)])}
-                onclick={click(message)}>{say(text)}</button>
+            <button type="button" class="btn" aria-label={tr_with(title, &[("place", &name)])}
+                onclick={click(message)}>{tr(text)}</button>
         </li>
     }
 }
 
 /// What the time of a write from one region is made of.
 fn parts(cost: &Cost, measured: Option<u64>, names: &Names) -> Html {
-    let place = say(cost.region.name());
+    let place = tr(cost.region.name());
     let member = names.member(cost.through);
     let legs = cost.legs.iter().map(|(leg, time)| {
         let key = match leg {
@@ -182,27 +182,27 @@ fn parts(cost: &Cost, measured: Option<u64>, names: &Names) -> Html {
             Leg::Forwarded => key!("places.leg-forwarded"),
             Leg::Majority => key!("places.leg-majority"),
         };
-        html! { <><dt>{tell(key, &[("member", &member)])}</dt><dd>{range(*time)}</dd></> }
+        html! { <><dt>{tr_with(key, &[("member", &member)])}</dt><dd>{range(*time)}</dd></> }
     });
     let measured = measured.map(|us| {
-        html! { <><dt>{say!("places.measured")}</dt><dd data-testid="measured">{ms(us)}</dd></> }
+        html! { <><dt>{tr!("places.measured")}</dt><dd data-testid="measured">{ms(us)}</dd></> }
     });
     html! {
-        <div class="legs" role="group" aria-label={tell!("places.write-from", place = place)}>
+        <div class="legs" role="group" aria-label={tr!("places.write-from", place = place)}>
             <dl>
-                <dt><b>{tell!("places.write-from", place = place)}</b></dt>
+                <dt><b>{tr!("places.write-from", place = place)}</b></dt>
                 <dd><b data-testid="cost">{range(cost.write)}</b></dd>
                 {for legs}
                 {measured}
             </dl>
-            {button("btn primary", tell!("places.do-write", place = place), Message::Write(cost.region))}
+            {button("btn primary", tr!("places.do-write", place = place), Message::Write(cost.region))}
         </div>
     }
 }
 
 /// `Frankfurt`, or `Frankfurt a`.
 fn area_name(region: Region, zone: Option<Zone>) -> String {
-    let name = say(region.name());
+    let name = tr(region.name());
     match zone {
         Some(zone) => format!("{name} {}", zone.letter()),
         None => name.to_owned(),

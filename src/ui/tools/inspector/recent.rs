@@ -2,7 +2,7 @@ use crate::ui::elements::{feed, sentence};
 use crate::ui::pace::{Memo, Shared, memo};
 use crate::ui::run::Run;
 use crate::view::{Names, RecentEvent, names};
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 /// How many events are drawn while the run plays, since nobody scrolls back then.
@@ -39,7 +39,7 @@ impl Memo for Recent {
                 </li>
             }
         });
-        let title = say!("look.happened");
+        let title = tr!("look.happened");
         html! {
             <div class="sect recent">
                 <h2>{title}</h2>

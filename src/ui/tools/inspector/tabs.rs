@@ -4,7 +4,7 @@ use super::Message;
 use crate::ui::browser::SizeWatch;
 use crate::ui::elements::tab;
 use crate::ui::run::{Area, ViewId, ask};
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -28,12 +28,12 @@ pub fn Tabs(props: &TabsProps) -> Html {
     let tabs = ViewId::of(Area::Inspector).map(|page| {
         let name = match page {
             ViewId::Selected => props.selected.clone(),
-            _ => say(page.row().title).to_owned(),
+            _ => tr(page.row().title).to_owned(),
         };
         tab(page, props.page == page, name)
     });
     html! {
-        <div class="tabs" role="tablist" aria-label={say!("why.tabs")} ref={node}>
+        <div class="tabs" role="tablist" aria-label={tr!("why.tabs")} ref={node}>
             {for tabs}
         </div>
     }

@@ -9,7 +9,7 @@ use crate::ui::elements::{BACK, FORWARD, chosen, shape_button, term_style, typin
 use crate::ui::pace::{Moving, mover};
 use crate::ui::run::{Navigation, Run, ask};
 use crate::view::commands::Target;
-use crate::words::{key, say, tell};
+use crate::words::{key, tr};
 use std::collections::BTreeMap;
 use yew::prelude::*;
 
@@ -22,9 +22,9 @@ pub fn chooser(state: &State, run: &Run) -> Html {
     let onchange = ask()
         .reform(move |event: Event| Navigation::Select(Target::Member(ids[chosen(&event)]), false));
     let options = known.ring.iter().map(|peer| {
-        html! { <option key={peer.id.0} selected={peer.id == run.member}>{tell!("know.title", member = peer.name)}</option> }
+        html! { <option key={peer.id.0} selected={peer.id == run.member}>{tr!("know.title", member = peer.name)}</option> }
     });
-    html! { <select id="know-who" aria-label={say!("know.who")} {onchange}>{for options}</select> }
+    html! { <select id="know-who" aria-label={tr!("know.who")} {onchange}>{for options}</select> }
 }
 
 /// What the member has just done.
@@ -33,8 +33,8 @@ pub fn sentence(state: &State, run: &Run) -> Html {
         Some(known) => known
             .deed
             .clone()
-            .unwrap_or_else(|| say!("know.only").to_owned()),
-        None => tell!("know.absent", member = run.frame.names.member(run.member)),
+            .unwrap_or_else(|| tr!("know.only").to_owned()),
+        None => tr!("know.absent", member = run.frame.names.member(run.member)),
     };
     // A screen reader would never stop while the run plays.
     let live = if run.playback.playing {
@@ -79,9 +79,9 @@ pub fn transport(run: &Run, play: Html) -> Html {
             <div class="own-time">
                 <div aria-hidden="true">{for bars}</div>
                 <input type="range" min="0" max={end.to_string()} step="any" value={session.now().0.to_string()}
-                    aria-label={say!("know.line")} aria-valuetext={session.now().to_string()} {oninput} />
+                    aria-label={tr!("know.line")} aria-valuetext={session.now().to_string()} {oninput} />
             </div>
-            <b class="time" data-testid="clock" role="timer" aria-label={say!("play.time")}>
+            <b class="time" data-testid="clock" role="timer" aria-label={tr!("play.time")}>
                 {mover("span", "", Moving::Clock, Html::default())}
             </b>
         </>

@@ -6,7 +6,7 @@ use crate::ui::elements::{crown, role_name, term_style, timer};
 use crate::view::knowledge::{Knowledge, Line, Peer, Received};
 use crate::view::stage::geometry::{Point, ring_angle};
 use crate::view::{RoleView, names};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The radius of a member in its own small picture, and that of its timer.
@@ -107,7 +107,7 @@ fn own(known: &Knowledge, me: &Peer) -> Html {
                     <text class="term-number" y="17">{format!("T{}", known.term)}</text>
                 </g>
             </svg>
-            <p><b>{say!("know.you")}</b></p>
+            <p><b>{tr!("know.you")}</b></p>
         </>
     }
 }
@@ -122,7 +122,7 @@ fn other(peer: &Peer) -> Html {
                 if let Some(term) = peer.term { <text class="term-number" y="17">{format!("T{term}")}</text> }
             </svg>
             <p><b>{peer.name.clone()}</b>{" "}<span>{peer.heard.clone()}</span></p>
-            if let Some(term) = peer.term { <p class="visually-hidden">{" "}{tell!("know.term", n = term)}</p> }
+            if let Some(term) = peer.term { <p class="visually-hidden">{" "}{tr!("know.term", n = term)}</p> }
         </>
     }
 }

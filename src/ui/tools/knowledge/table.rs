@@ -6,7 +6,7 @@ use crate::raft::Index;
 use crate::ui::elements::{button, cell_label, cell_state, cell_text, term_style};
 use crate::view::LogCell;
 use crate::view::knowledge::{Knowledge, Peer};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// `travels`: whether a person may go to other moments.
@@ -28,14 +28,14 @@ pub fn table(state: &State, travels: bool) -> Html {
                 <dt>{fact.name}</dt>
                 <dd>
                     {line(&fact.line)}
-                    if fact.has_voted == Some(true) && travels { {" "}{button("quiet", say!("know.vote.go"), Message::Vote)} }
+                    if fact.has_voted == Some(true) && travels { {" "}{button("quiet", tr!("know.vote.go"), Message::Vote)} }
                 </dd>
             </div>
         }
     });
     html! {
-        <section class="has" tabindex="0" aria-label={say!("know.has")} data-testid="has">
-            <h2>{say!("know.has")}</h2>
+        <section class="has" tabindex="0" aria-label={tr!("know.has")} data-testid="has">
+            <h2>{tr!("know.has")}</h2>
             <ul>{for rows}</ul>
             <dl>{for facts}</dl>
             if !behind.is_empty() { <ul>{for behind.into_iter().map(other)}</ul> }
@@ -56,7 +56,7 @@ fn own(known: &Knowledge, me: &Peer) -> Html {
         <li class="mine">
             <b>{me.name.clone()}</b>
             <span class="entries">
-                if known.log.is_empty() { <span class="dim">{say!("know.log.empty")}</span> }
+                if known.log.is_empty() { <span class="dim">{tr!("know.log.empty")}</span> }
                 {for known.log.iter().map(entry)}
             </span>
         </li>
@@ -65,8 +65,8 @@ fn own(known: &Knowledge, me: &Peer) -> Html {
 
 fn other(peer: &Peer) -> Html {
     let said = match peer.stored {
-        Some(index) => tell!("know.stored", index = index),
-        None => say!("know.unseen").to_owned(),
+        Some(index) => tr!("know.stored", index = index),
+        None => tr!("know.unseen").to_owned(),
     };
     html! { <li><span>{peer.name.clone()}</span>{" "}<span class="cloth">{said}</span></li> }
 }

@@ -5,7 +5,7 @@ use super::{Message, State};
 use crate::ui::browser::Listed;
 use crate::ui::elements::chosen;
 use crate::ui::run::ask;
-use crate::words::{language, say};
+use crate::words::{language, tr};
 use yew::prelude::*;
 
 impl Listed {
@@ -39,9 +39,9 @@ pub fn chooser(state: &State) -> Html {
         html! { <option {selected}>{lesson.label()}</option> }
     });
     html! {
-        <select id="lesson" aria-label={say!("lesson.face")} {onchange}>
+        <select id="lesson" aria-label={tr!("lesson.face")} {onchange}>
             {for options}
-            <option selected={open == Some(OWN)}>{say!("lesson.own")}</option>
+            <option selected={open == Some(OWN)}>{tr!("lesson.own")}</option>
             if let Some(title) = other { <option selected=true>{title}</option> }
         </select>
     }

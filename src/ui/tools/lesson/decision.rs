@@ -6,7 +6,7 @@ use crate::ui::elements::button;
 use crate::ui::run::{Navigation, Run};
 use crate::view::lesson::{Exchange, Harm, Words};
 use crate::view::rules;
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 impl State {
@@ -31,7 +31,7 @@ fn all_morals(guide: &Guide) -> impl Iterator<Item = (usize, &Moral)> {
 
 /// Replaces the sentence while the learner decides.
 pub fn waits() -> Html {
-    html! { <div class="say asks"><p><b>{say!("know.waits")}</b>{" "}{say!("know.only")}</p></div> }
+    html! { <div class="say asks"><p><b>{tr!("know.waits")}</b>{" "}{tr!("know.only")}</p></div> }
 }
 
 /// Replaces the sentence where a run without a rule has stopped.
@@ -42,8 +42,8 @@ pub fn lacks(state: &State, run: &Run) -> Option<Html> {
     let rule = guide?.broken_rule().filter(|_| !state.is_exploring(run))?;
     Some(html! {
         <div class="say">
-            <p class="sentence" data-testid="sentence">{tell!("lesson.lacks", rule = rules::sentence(rule))}</p>
-            {button("btn ghost say-why", say!("why.page.ask"), Navigation::Why(None))}
+            <p class="sentence" data-testid="sentence">{tr!("lesson.lacks", rule = rules::sentence(rule))}</p>
+            {button("btn ghost say-why", tr!("why.page.ask"), Navigation::Why(None))}
         </div>
     })
 }
@@ -68,9 +68,9 @@ fn verdict(open: &Open) -> Option<(&'static str, Vec<Span>)> {
                 ..Span::default()
             };
             let promise = moral.map_or_else(|| vec![demand()], |moral| moral.promise.clone());
-            Some((say!("lesson.broken"), promise))
+            Some((tr!("lesson.broken"), promise))
         }
-        Some(_) => Some((say!("lesson.vain"), Vec::new())),
+        Some(_) => Some((tr!("lesson.vain"), Vec::new())),
         None => {
             let chosen = guide.question()?.choices.get(guide.answered()?)?;
             let moral = moral.filter(|_| chosen.is_right && guide.phase() == Phase::Stopped)?;
@@ -79,7 +79,7 @@ fn verdict(open: &Open) -> Option<(&'static str, Vec<Span>)> {
                 ..Span::default()
             };
             let paragraph = [&moral.rule[..], &[line_break], &moral.promise].concat();
-            Some((say!("lesson.remember"), paragraph))
+            Some((tr!("lesson.remember"), paragraph))
         }
     }
 }
@@ -130,16 +130,16 @@ pub fn morals(state: &State) -> Html {
                 <td class="nth"><span>{step + 1}</span></td>
                 <th scope="row">
                     {spans(&moral.rule)}
-                    if open.tried.contains(&step) { <small>{say!("lesson.tried")}</small> }
+                    if open.tried.contains(&step) { <small>{tr!("lesson.tried")}</small> }
                 </th>
                 <td>{spans(&moral.promise)}</td>
             </tr>
         }
     });
     html! {
-        <section class="morals" tabindex="0" aria-label={say!("lesson.rules")}>
+        <section class="morals" tabindex="0" aria-label={tr!("lesson.rules")}>
             <table>
-                <thead><tr><td /><th scope="col">{say!("lesson.rules")}</th><th scope="col">{say!("lesson.protects")}</th></tr></thead>
+                <thead><tr><td /><th scope="col">{tr!("lesson.rules")}</th><th scope="col">{tr!("lesson.protects")}</th></tr></thead>
                 <tbody>{for rows}</tbody>
             </table>
         </section>

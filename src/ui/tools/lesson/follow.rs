@@ -8,7 +8,7 @@ use crate::timeline::RecordedAction;
 use crate::ui::elements::close_definition;
 use crate::ui::run::{Effect, Navigation, Run, ViewId, Wait};
 use crate::view::lesson as view;
-use crate::words::say;
+use crate::words::tr;
 
 impl State {
     /// Checks how far the lesson has got after this much wall-clock time. Returns whether something has changed by
@@ -65,7 +65,7 @@ impl State {
                 }
                 let stands = self.open.as_ref().is_some_and(|open| open.guide.is_still());
                 run.playback.wait = if stands { Wait::Acts } else { Wait::Not };
-                self.said = say!("lesson.reached").to_owned();
+                self.said = tr!("lesson.reached").to_owned();
             }
             GuideEvent::Stopped | GuideEvent::Opened => self.show_place(run),
         }

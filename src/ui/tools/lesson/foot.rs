@@ -6,7 +6,7 @@ use crate::lessons::{Forward as Leads, Phase};
 use crate::ui::browser::home;
 use crate::ui::elements::{button, click};
 use crate::view::lesson::LessonPage;
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 /// Says that the learner has left the way of the lesson, and leads back.
@@ -16,8 +16,8 @@ pub fn exploring(state: &State) -> Html {
     }
     html! {
         <div class="exploring" role="status">
-            {say!("lesson.exploring")}
-            {button("btn", say!("lesson.return"), Message::Return)}
+            {tr!("lesson.exploring")}
+            {button("btn", tr!("lesson.return"), Message::Return)}
         </div>
     }
 }
@@ -29,8 +29,8 @@ pub(super) fn own_run(page: &LessonPage) -> Html {
     }
     html! {
         <p class="small own-run">
-            {say!("lesson.its-run")}{" "}
-            {button("quiet", say!("lesson.your-run"), Message::OwnRun)}
+            {tr!("lesson.its-run")}{" "}
+            {button("quiet", tr!("lesson.your-run"), Message::OwnRun)}
         </p>
     }
 }
@@ -46,7 +46,7 @@ pub fn foot(state: &State) -> Html {
     html! {
         <div class="lesson-foot" data-returns={returns.to_string()}>
             <button type="button" class="btn big" id="lesson-back" data-press="back" disabled={!page.can_go_back}
-                onclick={click(Message::Back)}>{arrow("M13 8H3m4-4L3 8l4 4")}<span>{say!("lesson.back")}</span></button>
+                onclick={click(Message::Back)}>{arrow("M13 8H3m4-4L3 8l4 4")}<span>{tr!("lesson.back")}</span></button>
             {forward(page, state, returns)}
         </div>
     }
@@ -55,17 +55,17 @@ pub fn foot(state: &State) -> Html {
 /// `returns`: whether it leads back to a decision.
 fn forward(page: &LessonPage, state: &State, returns: bool) -> Html {
     let name = match page.forward {
-        Leads::Next if returns => say!("lesson.again").to_owned(),
-        Leads::Next => say!("lesson.next").to_owned(),
-        Leads::Skip => say!("lesson.skip").to_owned(),
-        Leads::GoOn => say!("lesson.go-on").to_owned(),
+        Leads::Next if returns => tr!("lesson.again").to_owned(),
+        Leads::Next => tr!("lesson.next").to_owned(),
+        Leads::Skip => tr!("lesson.skip").to_owned(),
+        Leads::GoOn => tr!("lesson.go-on").to_owned(),
         Leads::NextLesson => match state.next_listed() {
             Some(next) => next.label(),
             // The lesson is in no course, so its end leads nowhere.
             None if state.course.is_empty() => return Html::default(),
             None => {
                 return html! {
-                    <a class="btn big primary forward" id="lesson-next" href={home()}>{say!("lesson.course")}</a>
+                    <a class="btn big primary forward" id="lesson-next" href={home()}>{tr!("lesson.course")}</a>
                 };
             }
         },

@@ -5,7 +5,7 @@ use super::{Message, feedback};
 use crate::lessons::Phase;
 use crate::ui::browser::{ScrollWatch, SizeWatch, find, reveal, scroll_to, window_size};
 use crate::ui::run::ask;
-use crate::words::say;
+use crate::words::tr;
 use std::cell::Cell;
 use yew::prelude::*;
 
@@ -109,7 +109,7 @@ impl Component for Forward {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let (name, way) = match props.asks() && self.is_below {
-            true => (say!("lesson.answers"), "M8 3v10M4 9l4 4 4-4"),
+            true => (tr!("lesson.answers"), "M8 3v10M4 9l4 4 4-4"),
             false if props.returns => (&props.name[..], "M3 6h6.5a3.5 3.5 0 0 1 0 7H6M6 3L3 6l3 3"),
             false => (&props.name[..], "M3 8h10M9 4l4 4-4 4"),
         };

@@ -4,7 +4,7 @@ use super::own::OWN;
 use super::{Open, State};
 use crate::lessons::Handout;
 use crate::view::embed::Lesson;
-use crate::words::say;
+use crate::words::tr;
 
 impl State {
     pub fn given(&self) -> Option<Lesson> {
@@ -13,8 +13,8 @@ impl State {
         if is_own && self.trouble.is_some() {
             // The text has errors, so the open lesson is an earlier version of it.
             return Some(Lesson {
-                name: Err(say!("lesson.unfinished").to_owned()),
-                title: say!("lesson.own").to_owned(),
+                name: Err(tr!("lesson.unfinished").to_owned()),
+                title: tr!("lesson.own").to_owned(),
                 step: 1,
                 files: self.own_handout().files().collect(),
             });

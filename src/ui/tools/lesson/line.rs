@@ -6,7 +6,7 @@ use crate::lessons::Phase;
 use crate::ui::elements::{click, term_style};
 use crate::view::names::duration;
 use crate::view::timeline::vacancy_words;
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 pub fn line(state: &State) -> Html {
@@ -21,7 +21,7 @@ pub fn line(state: &State) -> Html {
         }
         let words = match bar.vacant_us {
             Some(lasted) => vacancy_words(lasted),
-            None => say!("time.vacant").to_owned(),
+            None => tr!("time.vacant").to_owned(),
         };
         // If there is no room for the words, the style sheet shows only the time.
         let time = bar.vacant_us.map(duration);
@@ -29,7 +29,7 @@ pub fn line(state: &State) -> Html {
     });
     let steps = line.steps.iter().enumerate().map(|(step, at)| {
         let (number, title) = (step + 1, &open.guide.lesson().steps[step].title);
-        let name = tell!("lesson.go-to", n = number, title = title);
+        let name = tr!("lesson.go-to", n = number, title = title);
         html! {
             <button type="button" class="step" style={format!("left:{}", percent(*at))} aria-label={name.clone()} title={name}
                 aria-current={(step == present).then_some("step")} data-seen={(step <= present).to_string()}
@@ -37,7 +37,7 @@ pub fn line(state: &State) -> Html {
         }
     });
     html! {
-        <div class="lesson-line" role="group" aria-label={say!("lesson.steps")}>
+        <div class="lesson-line" role="group" aria-label={tr!("lesson.steps")}>
             {for reigns}
             // What comes of a broken rule is a dead end.
             if open.guide.broken_rule().is_some() && open.guide.phase() == Phase::Stopped {
@@ -52,7 +52,7 @@ pub fn line(state: &State) -> Html {
 
 /// Replaces the sentence while a question is open.
 pub fn asks() -> Html {
-    html! { <div class="say asks"><p>{say!("lesson.choose")}</p></div> }
+    html! { <div class="say asks"><p>{tr!("lesson.choose")}</p></div> }
 }
 
 /// A note beside the sentence while the lesson has stopped the run.
@@ -63,7 +63,7 @@ pub fn stopped(state: &State) -> Html {
     html! {
         <p class="stopped">
             <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><path d="M3 2v10M9 2v10" /></svg>
-            {say!("lesson.stopped")}
+            {tr!("lesson.stopped")}
         </p>
     }
 }

@@ -12,7 +12,7 @@ use crate::view::Wording;
 use crate::view::embed::Subject;
 use crate::view::lesson::{self as view, addresses};
 use crate::view::proofs::Assignment;
-use crate::words::{key, language, tell};
+use crate::words::{key, language, tr_with};
 use std::collections::BTreeSet;
 use std::fmt::Display;
 
@@ -107,7 +107,7 @@ impl State {
             }
             Err(why) => {
                 let fills: [(&str, &dyn Display); 2] = [("address", &from), ("why", &why)];
-                self.trouble = Some(tell(key!("lesson.missing"), &fills));
+                self.trouble = Some(tr_with(key!("lesson.missing"), &fills));
             }
         }
     }

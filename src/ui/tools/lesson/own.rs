@@ -6,7 +6,7 @@ use crate::lessons::{MAX_LESSON_BYTES, check_file};
 use crate::ui::browser::read_file;
 use crate::ui::elements::{button, file_button, typing};
 use crate::ui::run::ask;
-use crate::words::{Language, say};
+use crate::words::{Language, tr};
 use web_sys::File;
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ pub const EXAMPLE: &str = include_str!("example.md");
 /// Reads a lesson from the files that somebody has chosen: one file, or one for each language, named by its code as in
 /// the folders of the course.
 pub fn read_all(files: &[File]) {
-    let too_long = say!("lesson.too-long");
+    let too_long = tr!("lesson.too-long");
     let codes = Language::ALL.map(Language::code);
     let translation = |file: &File| {
         let name = file.name();
@@ -55,13 +55,13 @@ pub fn editor(state: &State) -> Html {
     html! {
         <div class="lesson-text own">
             <div class="row between">
-                <h1>{say!("lesson.own")}</h1>
+                <h1>{tr!("lesson.own")}</h1>
                 <span class="row">
-                    {file_button(say!("lesson.file"), ".md,text/markdown,text/plain", true, read_all)}
-                    {button("btn primary", say!("lesson.read"), Message::ToggleWriting)}
+                    {file_button(tr!("lesson.file"), ".md,text/markdown,text/plain", true, read_all)}
+                    {button("btn primary", tr!("lesson.read"), Message::ToggleWriting)}
                 </span>
             </div>
-            <textarea aria-label={say!("lesson.own")} spellcheck="false" value={text.to_owned()} {oninput} />
+            <textarea aria-label={tr!("lesson.own")} spellcheck="false" value={text.to_owned()} {oninput} />
             <pre role="status" class="mistakes">{state.trouble.as_ref().unwrap_or(&state.flaws).clone()}</pre>
         </div>
     }

@@ -9,7 +9,7 @@ use crate::raft::NodeId;
 use crate::ui::pace::Shared;
 use crate::ui::run::{Highlights, Run};
 use crate::view::lesson::{self as view, LessonPage, Words};
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 /// A step, as it is when a learner comes to it.
@@ -80,7 +80,7 @@ fn step_words(page: &LessonPage, address: &str) -> Html {
         html! { <><div class="asked">{words(question, address)}</div><ul class="boxes">{for choices}</ul></> }
     });
     let goals = page.goals.0.iter().map(|goal| match goal.is_empty() {
-        true => html! { <li>{say!("lesson.goal")}</li> },
+        true => html! { <li>{tr!("lesson.goal")}</li> },
         false => html! { <li>{spans(goal, &Words::default(), address)}</li> },
     });
     html! {

@@ -12,7 +12,7 @@ use crate::ui::run::{Effect, Run, ask};
 use crate::view::Wording;
 use crate::view::lesson::Words;
 use crate::view::proofs::{Assignment, Column};
-use crate::words::{key, say, tell};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
 /// What a learner can do with their proof.
@@ -91,7 +91,7 @@ impl Open {
     /// How much of the homework is done, as a sentence.
     fn so_far(&self) -> String {
         let all = self.assignment.parts();
-        tell!("proofs.so-far", n = all - self.missing().len(), all = all)
+        tr!("proofs.so-far", n = all - self.missing().len(), all = all)
     }
 }
 
@@ -170,7 +170,7 @@ fn field(id: &str, asked: Option<(usize, &Text)>, open: &Open) -> Html {
             },
             &open.address,
         ),
-        None => html! { <p>{say!("proofs.explain")}</p> },
+        None => html! { <p>{tr!("proofs.explain")}</p> },
     };
     let value = open
         .homework
@@ -183,7 +183,7 @@ fn field(id: &str, asked: Option<(usize, &Text)>, open: &Open) -> Html {
         <div class="explain">
             <div id={id.clone()}>{question}</div>
             <textarea rows="3" aria-labelledby={id} maxlength={MAX_EXPLANATION.to_string()}
-                placeholder={asked.map(|_| say!("proofs.own-words"))} {value} {oninput} />
+                placeholder={asked.map(|_| tr!("proofs.own-words"))} {value} {oninput} />
         </div>
     }
 }
@@ -204,12 +204,12 @@ pub fn proof(open: &Open, state: &State) -> Html {
                 <div class={around}>
                     <p class={(!is_over).then_some("small")}>
                         {open.so_far()}{" "}
-                        <button type="button" {class} id="my-proof" onclick={click(show(true))}>{say!("proofs.prove")}{"…"}</button>
+                        <button type="button" {class} id="my-proof" onclick={click(show(true))}>{tr!("proofs.prove")}{"…"}</button>
                     </p>
                 </div>
             }
             if state.proved.is_shown {
-                <Dialog label={say!("proofs.for-teacher")} class="proof" close={ask().reform(move |()| show(false))}>
+                <Dialog label={tr!("proofs.for-teacher")} class="proof" close={ask().reform(move |()| show(false))}>
                     {form(open, &state.proved)}
                 </Dialog>
             }
@@ -226,7 +226,7 @@ fn form(open: &Open, proved: &Proved) -> Html {
         None => Html::default(),
         Some(Err(why)) => html! { <p class="error" role="alert">{why.clone()}</p> },
         Some(Ok(link)) => html! {
-            <LinkField id="proof-link" name={say!("proofs.link")} link={home() + link}
+            <LinkField id="proof-link" name={tr!("proofs.link")} link={home() + link}
                 copied={proved.copied} tell={ask().reform(|copied| Message::Proof(Edit::Copied(copied)))} />
         },
     };
@@ -241,27 +241,27 @@ fn form(open: &Open, proved: &Proved) -> Html {
         None => key!("proofs.not-stored"),
     };
     let forgets = match (open.homework.is_empty(), &proved.forgotten) {
-        (false, _) => Some(say!("proofs.forget")),
-        (true, forgotten) => forgotten.as_ref().map(|_| say!("proofs.bring-back")),
+        (false, _) => Some(tr!("proofs.forget")),
+        (true, forgotten) => forgotten.as_ref().map(|_| tr!("proofs.bring-back")),
     };
     html! {
         <>
-            <div class="row between"><h2 id="proof-title" tabindex="-1">{say!("proofs.for-teacher")}</h2>{close_button("close-proof", Message::Proof(Edit::Show(false)))}</div>
+            <div class="row between"><h2 id="proof-title" tabindex="-1">{tr!("proofs.for-teacher")}</h2>{close_button("close-proof", Message::Proof(Edit::Show(false)))}</div>
             <ul class="handed-in">{for open.assignment.columns.iter().map(|column| part(column, open))}</ul>
             if !asks_why(open) { {field("proof", None, open)} }
-            <label for="proof-by">{say!("proofs.by")}</label>
+            <label for="proof-by">{tr!("proofs.by")}</label>
             <div class="row">
                 <input type="text" id="proof-by" autocomplete="name" maxlength="80" value={open.homework.by.clone()}
                     oninput={typing(|name| Message::Proof(Edit::By(name)))} {onkeydown} />
-                {button("btn primary", say!("proofs.prove"), Message::Proof(Edit::Copy))}
+                {button("btn primary", tr!("proofs.prove"), Message::Proof(Edit::Copy))}
             </div>
             <p class="small" role="status">
                 <b>{copied_words(proved.copied)}</b>
-                if !missing.is_empty() { {" "}{tell!("proofs.missing", what = missing.join(", "))} }
+                if !missing.is_empty() { {" "}{tr!("proofs.missing", what = missing.join(", "))} }
             </p>
             {link}
             if let Some(forgets) = forgets {
-                <p class="small">{say(stored)}{" "}{button("quiet", forgets, Message::Proof(Edit::Forget))}</p>
+                <p class="small">{tr(stored)}{" "}{button("quiet", forgets, Message::Proof(Edit::Forget))}</p>
             }
         </>
     }
@@ -282,8 +282,8 @@ fn part(column: &Column, open: &Open) -> Html {
                 <i aria-hidden="true">{if is_done { "✓" } else { "" }}</i>
                 <span>
                     {column.title.clone()}
-                    if is_done { <span class="visually-hidden">{say!("lesson.reached")}</span> }
-                    if !is_done && column.has_task { {button("quiet", say!("proofs.go-there"), Message::Step(column.step))} }
+                    if is_done { <span class="visually-hidden">{tr!("lesson.reached")}</span> }
+                    if !is_done && column.has_task { {button("quiet", tr!("proofs.go-there"), Message::Step(column.step))} }
                 </span>
             </div>
             if let Some(question) = column.question.as_ref().filter(|_| has_come) {

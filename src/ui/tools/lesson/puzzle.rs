@@ -8,7 +8,7 @@ use crate::timeline::Session;
 use crate::ui::elements::button;
 use crate::ui::run::Run;
 use crate::view::lesson::{LessonPage, Words};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// How far a learner is in a puzzle.
@@ -65,7 +65,7 @@ impl State {
         let hint = hints.last().filter(|_| !self.needs_time);
         self.said = match hint {
             Some(hint) => super::words::plain(hint.text),
-            None => say!("puzzle.time").to_owned(),
+            None => tr!("puzzle.time").to_owned(),
         };
     }
 }
@@ -75,21 +75,21 @@ pub fn puzzle(page: &LessonPage, puzzle: &Puzzle) -> Html {
     let (made, fewest) = puzzle.moves;
     let count = match page.phase {
         Phase::Done { by_learner: true } if made <= fewest => {
-            tell!("puzzle.fewest", moves = made)
+            tr!("puzzle.fewest", moves = made)
         }
-        Phase::Done { by_learner: true } => tell!("puzzle.more", moves = made, fewest = fewest),
-        Phase::Doing => tell!("puzzle.moves", moves = made),
+        Phase::Done { by_learner: true } => tr!("puzzle.more", moves = made, fewest = fewest),
+        Phase::Doing => tr!("puzzle.moves", moves = made),
         _ => String::new(),
     };
     let help = match puzzle.has_hint {
-        true => button("btn", say!("lesson.hint"), Message::Hint),
-        false => button("btn", say!("lesson.show-me"), Message::ShowMe),
+        true => button("btn", tr!("lesson.hint"), Message::Hint),
+        false => button("btn", tr!("lesson.show-me"), Message::ShowMe),
     };
     html! {
         <div class="row moves">
             if !count.is_empty() { <span data-testid="moves">{count}</span> }
             if does { {help} }
-            {button("btn", say!("puzzle.again"), Message::StartAgain)}
+            {button("btn", tr!("puzzle.again"), Message::StartAgain)}
         </div>
     }
 }
@@ -104,8 +104,8 @@ pub fn advice(page: &LessonPage, puzzle: &Puzzle, open: &Open, state: &State) ->
     }
     // The last paragraph is the one that stays in view, so the result of the latest move comes after the hint.
     let notes = [
-        state.needs_time.then(|| say!("puzzle.time")),
-        puzzle.explores.then(|| say!("lesson.exploring")),
+        state.needs_time.then(|| tr!("puzzle.time")),
+        puzzle.explores.then(|| tr!("lesson.exploring")),
     ];
     let notes = notes.into_iter().flatten();
     let text = { hint.map(|hint| super::words::plain(&hint.text)).into_iter() }

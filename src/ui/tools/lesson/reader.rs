@@ -15,7 +15,7 @@ use crate::ui::browser::{can_fill_screen, fill_screen, home, site};
 use crate::ui::elements::{button, click, close_definition, marks};
 use crate::view::embed::Subject;
 use crate::view::lesson::{LessonPage, Words, glossary_url, visible_script};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The text, or the editor. Before a lesson is there, says that it is being loaded, or why it could not be. `tools` are
@@ -27,14 +27,14 @@ pub fn reader(state: &State, tools: Html) -> Html {
     let content = match (&state.trouble, &state.page, &state.open) {
         (Some(trouble), ..) => html! {
             <div class="lesson-text" role="alert">
-                <h1>{say!("lesson.trouble")}</h1>
+                <h1>{tr!("lesson.trouble")}</h1>
                 <pre tabindex="0">{trouble.clone()}</pre>
-                <a href={home()}>{say!("lesson.course")}</a>
+                <a href={home()}>{tr!("lesson.course")}</a>
             </div>
         },
         (None, Some(page), Some(open)) => step(page, open, state, tools),
         _ => {
-            html! { <div class="lesson-text"><p class="dim">{say!("lesson.loading")}</p></div> }
+            html! { <div class="lesson-text"><p class="dim">{tr!("lesson.loading")}</p></div> }
         }
     };
     html! { <>{content}<p class="visually-hidden" aria-live="polite">{state.said.clone()}</p></> }
@@ -49,8 +49,8 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
         return html! { <div class="lesson-step" key={place}><div class="lesson-text">{end(page, open, proof(open, state))}</div></div> };
     }
     let name = match state.shows_script {
-        true => say!("lesson.hide-script"),
-        false => say!("lesson.script"),
+        true => tr!("lesson.hide-script"),
+        false => tr!("lesson.script"),
     };
     let decision = open.guide.decision();
     // The script says what the member cannot know. After the answer, the voice of the member would take the room of the reply.
@@ -64,14 +64,14 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
         <div class="lesson-text" data-asks={asks(page)}
             onwheel={|_| _ = close_definition()} onpointercancel={|_| _ = close_definition()}>
             <div class="lesson-at">
-                <span data-testid="lesson-step">{tell!("lesson.step", n = number, all = all)}</span>
+                <span data-testid="lesson-step">{tr!("lesson.step", n = number, all = all)}</span>
                 if can_fill_screen() {
-                    <button type="button" class="quiet full" onclick={|_| fill_screen()}>{say!("embed.fill")}</button>
+                    <button type="button" class="quiet full" onclick={|_| fill_screen()}>{tr!("embed.fill")}</button>
                 } else if !state.is_marked {
                     // What is done in another window does not count for a learning platform.
-                    <a class="quiet full" target="_blank" href={full}>{say!("embed.full")}</a>
+                    <a class="quiet full" target="_blank" href={full}>{tr!("embed.full")}</a>
                 }
-                if open.name == OWN { {button("quiet", say!("lesson.write"), Message::ToggleWriting)} }
+                if open.name == OWN { {button("quiet", tr!("lesson.write"), Message::ToggleWriting)} }
                 if !decides {
                     <button type="button" class="quiet" aria-expanded={state.shows_script.to_string()}
                         onclick={click(Message::ToggleScript)}>{name}</button>
@@ -84,12 +84,12 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
                 }</code></pre>
             }
             if page.phase == Phase::GoingOn {
-                <div class="goes-on">{afterword(open, say!("lesson.goes-on"))}</div>
+                <div class="goes-on">{afterword(open, tr!("lesson.goes-on"))}</div>
             } else {
                 {own_run(page)}
                 if !has_decided { {words(&page.text, &open.address)} }
                 if !state.met.new.is_empty() {
-                    <section class="new-marks" aria-label={say!("marks.new")}>{marks(&state.met.new)}</section>
+                    <section class="new-marks" aria-label={tr!("marks.new")}>{marks(&state.met.new)}</section>
                 }
                 {question(page, open, state.is_marked)}
                 {outcome(open)}
@@ -147,7 +147,7 @@ fn question(page: &LessonPage, open: &Open, is_marked: bool) -> Html {
         <div class="lesson-question" id="lesson-question" role="group" tabindex="-1" aria-label={plain(&question.text)}>
             {words(question, &open.address)}
             <div class="choices">{for answers}</div>
-            if is_marked && page.phase == Phase::Asking { <p class="small">{say!("lesson.marked")}</p> }
+            if is_marked && page.phase == Phase::Asking { <p class="small">{tr!("lesson.marked")}</p> }
         </div>
     }
 }
@@ -167,7 +167,7 @@ fn answer(page: &LessonPage, open: &Open, place: usize, choice: &[Span]) -> Html
         return html! {
             <div class="choice other" data-right={is_right.to_string()}>
                 <span class="letter">{sign}</span>
-                <span>if is_right { <span class="guess">{say!("lesson.right")}</span> }{text}</span>
+                <span>if is_right { <span class="guess">{tr!("lesson.right")}</span> }{text}</span>
             </div>
         };
     }
@@ -182,8 +182,8 @@ fn answer(page: &LessonPage, open: &Open, place: usize, choice: &[Span]) -> Html
     let is_right = page.reply.as_ref().is_some_and(|(_, is_right)| *is_right);
     let sign = if is_right { "✓".to_owned() } else { letter };
     let name = match open.guide.decision() {
-        Some(_) => say!("lesson.decided"),
-        None => say!("lesson.guess"),
+        Some(_) => tr!("lesson.decided"),
+        None => tr!("lesson.guess"),
     };
     html! {
         <div class="choice chosen" data-right={is_right.to_string()}>
@@ -209,8 +209,8 @@ fn goals(page: &LessonPage, open: &Open) -> Html {
             <li class="goal" data-reached={is_reached.to_string()}>
                 <i aria-hidden="true">{sign}</i>
                 <span>
-                    if goal.is_empty() { {say!("lesson.goal")} } else { {spans(goal, &nothing, &open.address)} }
-                    if is_reached { <span class="visually-hidden">{say!("lesson.reached")}</span> }
+                    if goal.is_empty() { {tr!("lesson.goal")} } else { {spans(goal, &nothing, &open.address)} }
+                    if is_reached { <span class="visually-hidden">{tr!("lesson.reached")}</span> }
                 </span>
             </li>
         }
@@ -238,14 +238,14 @@ fn help(page: &LessonPage, open: &Open, offers: bool) -> Html {
     if page.phase != Phase::Doing || (hints.is_empty() && !offers) {
         return Html::default();
     }
-    let offer = offers.then(|| say!("lesson.show-me"));
+    let offer = offers.then(|| tr!("lesson.show-me"));
     let text = hints.iter().map(|hint| plain(&hint.text));
     let text: String = text.chain(offer.map(str::to_owned)).collect();
     let hints = hints.iter().map(|hint| words(hint, &open.address));
     html! {
         <Feedback {text}>
             <div class="lesson-hint" data-testid="hint">
-                <h2>{say!("lesson.hint")}</h2>
+                <h2>{tr!("lesson.hint")}</h2>
                 {for hints}
                 if let Some(offer) = offer { {button("btn", offer, Message::ShowMe)} }
             </div>
@@ -258,12 +258,12 @@ fn end(page: &LessonPage, open: &Open, proof: Html) -> Html {
     html! {
         <>
             <div class="lesson-at of-all"><span>{page.title.clone()}</span></div>
-            <h1 id="lesson-words" tabindex="-1">{say!("lesson.known")}</h1>
+            <h1 id="lesson-words" tabindex="-1">{tr!("lesson.known")}</h1>
             <p class="known">{with_code(learn)}</p>
             {proof}
             if let Some(more) = more {
                 <div class="lesson-hint">
-                    <h2>{say!("lesson.more")}</h2>
+                    <h2>{tr!("lesson.more")}</h2>
                     <p>{with_code(more)}</p>
                 </div>
             }

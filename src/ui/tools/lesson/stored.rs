@@ -5,7 +5,7 @@ use crate::lessons::Part;
 use crate::ui::elements::term_style;
 use crate::ui::run::Run;
 use crate::view::lesson;
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 pub fn stored(state: &State, run: &Run) -> Html {
@@ -32,13 +32,13 @@ pub fn stored(state: &State, run: &Run) -> Html {
         html! { <td>{revision.map_or_else(|| "–".to_owned(), |revision| revision.to_string())}</td> }
     });
     html! {
-        <section class="stored" aria-label={say!("lesson.stored")} data-testid="stored">
+        <section class="stored" aria-label={tr!("lesson.stored")} data-testid="stored">
             <table>
-                <thead><tr><th scope="col">{say!("lesson.key")}</th>{for members}</tr></thead>
+                <thead><tr><th scope="col">{tr!("lesson.key")}</th>{for members}</tr></thead>
                 <tbody>{for rows}</tbody>
-                <tfoot><tr data-spoken={spoken.revision.to_string()}><th scope="row">{say!("lesson.revision")}</th>{for revisions}</tr></tfoot>
+                <tfoot><tr data-spoken={spoken.revision.to_string()}><th scope="row">{tr!("lesson.revision")}</th>{for revisions}</tr></tfoot>
             </table>
-            if stored.more > 0 { <p class="faint">{tell!("lesson.more-keys", n = stored.more)}</p> }
+            if stored.more > 0 { <p class="faint">{tr!("lesson.more-keys", n = stored.more)}</p> }
         </section>
     }
 }

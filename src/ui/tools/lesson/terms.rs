@@ -2,7 +2,7 @@
 
 use crate::ui::elements::define_inline;
 use crate::words::glossary::{Term, lookup, mentions};
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 /// Renders text with a tooltip on each glossary term that is not in `seen` yet, and adds those terms to `seen`.
@@ -44,9 +44,9 @@ pub fn key_terms(terms: &[&'static Term], glossary_url: Option<String>) -> Html 
     });
     html! {
         <section class="key-terms">
-            <h2>{say!("glossary.key-terms")}</h2>
+            <h2>{tr!("glossary.key-terms")}</h2>
             <dl>{for entries}</dl>
-            if let Some(href) = glossary_url { <p><a {href}>{say!("glossary.all")}</a></p> }
+            if let Some(href) = glossary_url { <p><a {href}>{tr!("glossary.all")}</a></p> }
         </section>
     }
 }

@@ -5,7 +5,7 @@ use crate::ui::elements::{life_table, term_style};
 use crate::ui::pace::{Memo, Shared};
 use crate::view::Names;
 use crate::view::inspector::why::Life;
-use crate::words::{key, say, tell};
+use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
 /// The width of the card in CSS pixels; the style sheet agrees.
@@ -32,18 +32,18 @@ impl Memo for Shared<Card> {
         let proposed = life.proposed.map(|(member, at)| {
             let fills: [(&str, &dyn std::fmt::Display); 2] =
                 [("member", &self.names.member(member)), ("time", &at.time)];
-            tell(key!("why.life.proposed"), &fills)
+            tr_with(key!("why.life.proposed"), &fills)
         });
         html! {
             <div class="life-card" role="tooltip" id="life" data-testid="life-card"
                 style={format!("left:{left}px;{place};width:{WIDTH}px")}>
-                <p class="row"><b>{tell!("why.life.entry", index = life.index)}</b>
+                <p class="row"><b>{tr!("why.life.entry", index = life.index)}</b>
                     <code>{life.command.clone()}</code>
                     <span class="term" style={term_style(life.term)}>
-                        {tell!("why.life.term", term = life.term)}
+                        {tr!("why.life.term", term = life.term)}
                     </span>
                 </p>
-                if life.is_empty { <p>{say!("why.life.noop")}</p> }
+                if life.is_empty { <p>{tr!("why.life.noop")}</p> }
                 if let Some(proposed) = proposed { <p class="faint">{proposed}</p> }
                 {life_table(life, &self.names, None)}
             </div>

@@ -9,7 +9,7 @@ use crate::ui::browser::SizeWatch;
 use crate::ui::pace::{Memo, SharedList, keyed_memo, memo};
 use crate::ui::run::Run;
 use crate::view::{CellState, LogRow, MemberView};
-use crate::words::say;
+use crate::words::tr;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -225,13 +225,13 @@ impl Component for Logs {
         } else {
             "logs"
         };
-        let head = html! { <><h2>{say!("log.title")}</h2><span class="legend">{say!("value.log-legend")}</span></> };
+        let head = html! { <><h2>{tr!("log.title")}</h2><span class="legend">{tr!("value.log-legend")}</span></> };
         html! {
             <section class={classes!(class, dense.then_some("dense"))} id="sheet-log"
-                style={format!("--column:{}px", self.column)} aria-label={say!("log.title")}>
+                style={format!("--column:{}px", self.column)} aria-label={tr!("log.title")}>
                 if props.has_values { {head} } else { <div class="sheet-head">{head}</div> }
                 <div class="scroller" ref={&self.scroller} tabindex="0" role="group"
-                    aria-label={say!("log.title")} onscroll={ctx.link().callback(|_| MatrixMessage::Scrolled)}
+                    aria-label={tr!("log.title")} onscroll={ctx.link().callback(|_| MatrixMessage::Scrolled)}
                     onclick={cells::click} onmouseover={cells::hover} onfocusin={cells::focus} onmouseleave={cells::leave}
                     onkeydown={move |event| cells::key(&event, selected)}>
                     {self.matrix(props)}
@@ -288,7 +288,7 @@ impl Logs {
             keyed_memo(row.member.0, ends)
         });
         html! {
-            <div class="matrix" ref={&self.matrix} role="grid" aria-label={say!("log.title")}
+            <div class="matrix" ref={&self.matrix} role="grid" aria-label={tr!("log.title")}
                 aria-colcount={(count + 1).to_string()}>
                 {memo(head)}
                 {for rows}
@@ -315,14 +315,14 @@ impl Memo for Head {
             let is_certain = index <= self.certain.0;
             html! {
                 <span class="index" role="columnheader" key={index} data-certain={is_certain.then_some("true")}
-                    title={is_certain.then(|| say!("log.certain"))}>{index}</span>
+                    title={is_certain.then(|| tr!("log.certain"))}>{index}</span>
             }
         });
         html! {
             <div class="logrow head" role="row">
-                <span class="rowname" role="columnheader">{say!("look.member")}</span>
+                <span class="rowname" role="columnheader">{tr!("look.member")}</span>
                 if self.count == 0 {
-                    <span class="empty" role="columnheader">{say!("log.empty")}</span>
+                    <span class="empty" role="columnheader">{tr!("log.empty")}</span>
                 } else {
                     <div class="cells" style={offset(self.from, self.count, self.column)}>{for numbers}</div>
                 }

@@ -4,7 +4,7 @@ use crate::raft::{Index, Term};
 use crate::ui::elements::{cell_label, cell_state, cell_text, role_name, term_style};
 use crate::ui::pace::{Memo, Shared};
 use crate::view::{CellState, LogCell, LogRow, RoleView};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The style of a row with `count` columns of this width, of which those before `from` are not rendered.
@@ -65,7 +65,7 @@ impl Row {
         let asked = (is_spoken || self.asked == Some(Index(index))).then_some("asked");
         let is_overwritten = self.overwritten.contains(&Index(index));
         let label = match is_overwritten {
-            true => tell!("value.overwritten", index = index, label = cell.label),
+            true => tr!("value.overwritten", index = index, label = cell.label),
             false => cell_label(index, cell),
         };
         let has_value = self.has_values && cell.state != CellState::Snapshot;
@@ -74,7 +74,7 @@ impl Row {
         } else {
             cell_text(cell)
         };
-        let is_no_op = text == say!("value.no-op");
+        let is_no_op = text == tr!("value.no-op");
         let class = classes!(
             "cell",
             asked,

@@ -2,7 +2,7 @@
 
 use crate::ui::elements::{cell_state, cell_text, term_style};
 use crate::ui::run::Run;
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 /// `most`: how many entries have room.
@@ -32,7 +32,7 @@ pub fn table(run: &Run, most: u64) -> Html {
     });
     html! {
         <table class="log-table">
-            <thead><tr><th scope="col">{say!("play.sheet-log")}</th>{for indexes.clone().map(|index| html! { <th scope="col">{index}</th> })}</tr></thead>
+            <thead><tr><th scope="col">{tr!("play.sheet-log")}</th>{for indexes.clone().map(|index| html! { <th scope="col">{index}</th> })}</tr></thead>
             <tbody>{for rows}</tbody>
         </table>
     }

@@ -15,7 +15,7 @@ use crate::ui::run::{Navigation, Run, Tool, ViewId};
 use crate::view::names;
 use crate::view::picture::{Stretch, caption, first_stretch, single, strip_moments};
 use crate::view::timeline::Window;
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// What is on the stage, but says nothing about the cluster: controls and their hints, and the marks of the selection and of the focus.
@@ -142,10 +142,10 @@ pub fn buttons(run: &Run, seen: Seen) -> Html {
     html! {
         <div class="row">
             if has_picture {
-                {save_buttons(say!("picture.save"), save)}
-                {button("btn", say!("picture.strip"), Navigation::Open(ViewId::Strip))}
+                {save_buttons(tr!("picture.save"), save)}
+                {button("btn", tr!("picture.strip"), Navigation::Open(ViewId::Strip))}
             }
-            {button("btn", say!("picture.print"), layout::Message::Print)}
+            {button("btn", tr!("picture.print"), layout::Message::Print)}
         </div>
     }
 }
@@ -154,9 +154,9 @@ pub fn buttons(run: &Run, seen: Seen) -> Html {
 fn save_buttons(what: &'static str, save: impl Fn(&str) + Clone + 'static) -> Html {
     let kind = |ending: &'static str, is_short: bool| {
         let (save, kind) = (save.clone(), ending.to_uppercase());
-        let name = tell!("picture.as", what = what, kind = kind);
+        let name = tr!("picture.as", what = what, kind = kind);
         let text = if is_short {
-            tell!("picture.or", kind = kind)
+            tr!("picture.or", kind = kind)
         } else {
             name.clone()
         };

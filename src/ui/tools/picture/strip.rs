@@ -9,7 +9,7 @@ use crate::ui::run::{Navigation, Run, ViewId};
 use crate::view::names;
 use crate::view::picture::{Panel, strip};
 use crate::view::timeline::Window;
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The size of each picture, in pixels. `styles/picture.css` shows it smaller where there is less room.
@@ -41,14 +41,14 @@ pub fn view(state: &State, still: impl Fn(&Run) -> Html) -> Html {
     };
     let field = |place: usize, sentence: &str| {
         let oninput = typing(move |text| Message::Sentence(place, text));
-        html! { <textarea rows="3" aria-label={tell!("picture.sentence", n = place + 1)} value={sentence.to_owned()} {oninput} /> }
+        html! { <textarea rows="3" aria-label={tr!("picture.sentence", n = place + 1)} value={sentence.to_owned()} {oninput} /> }
     };
     html! {
-        <section class="strip" aria-label={say!("picture.title")}>
+        <section class="strip" aria-label={tr!("picture.title")}>
             <div class="row">
-                {save_buttons(say!("picture.save-strip"), save)}
-                {button("btn", say!("picture.print"), layout::Message::Print)}
-                <p class="dim">{say!("picture.about")}</p>
+                {save_buttons(tr!("picture.save-strip"), save)}
+                {button("btn", tr!("picture.print"), layout::Message::Print)}
+                <p class="dim">{tr!("picture.about")}</p>
                 {close_button("close-strip", Navigation::Close(ViewId::Strip))}
             </div>
             {figures(state, still, field)}
@@ -100,8 +100,8 @@ pub fn handles(state: &State, window: Window) -> [Html; 2] {
         html! { <div class="stretch"><i style={frame}></i>{for ticks}</div> },
         html! {
             <div class="handles">
-                {handle("stretch-from", say!("picture.from"), false, from)}
-                {handle("stretch-to", say!("picture.to"), true, to)}
+                {handle("stretch-from", tr!("picture.from"), false, from)}
+                {handle("stretch-to", tr!("picture.to"), true, to)}
             </div>
         },
     ]

@@ -11,7 +11,7 @@ use crate::view::planner::{
     CHANCES, MOST, MOST_ZONES, Span, Split, USUAL_CHANCE, available, lose_zone, nines,
     split_cluster, splits, tolerated, yearly_outage,
 };
-use crate::words::{Key, key, say, tell};
+use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
 /// What a person can ask of the planner.
@@ -57,14 +57,14 @@ impl Tool for State {
             Message::Chance(chance) => self.chance = chance.min(CHANCES.len() - 1),
             Message::Try(sides) => {
                 let words = match sides[..] {
-                    [all] => tell!("planner.started", n = all),
-                    _ => tell!("planner.tried", shape = shape(&sides, " | ")),
+                    [all] => tr!("planner.started", n = all),
+                    _ => tr!("planner.tried", shape = shape(&sides, " | ")),
                 };
                 watch(split_cluster(&sides).ok(), words, run);
             }
             Message::Zones(zones) => self.zones = zones.clamp(1, MOST_ZONES),
             Message::Lose(zone) => {
-                let words = tell!("planner.lost", zone = zone.letter());
+                let words = tr!("planner.lost", zone = zone.letter());
                 watch(lose_zone(self.members, self.zones, zone), words, run);
             }
         }
@@ -73,20 +73,20 @@ impl Tool for State {
     fn view(&self, _: &Run) -> Html {
         let (plan, members) = (*self, self.members);
         let (quorum, may_fail) = (majority(members), tolerated(members));
-        let start = tell!("planner.start", n = members);
+        let start = tr!("planner.start", n = members);
         html! {
             <div class="sect planner" data-testid="planner">
                 {numbers("planner-members", key!("planner.members"), MOST, members, Message::Members)}
                 <div class="planner-sum" role="status">
                     <p><b data-testid="planner-quorum">{quorum}</b>
-                        {tell!("planner.quorum", n = members)}</p>
-                    <p><b data-testid="planner-tolerated">{may_fail}</b>{say!("planner.tolerated")}</p>
+                        {tr!("planner.quorum", n = members)}</p>
+                    <p><b data-testid="planner-tolerated">{may_fail}</b>{tr!("planner.tolerated")}</p>
                 </div>
                 <p data-testid="planner-why">{why(plan)}</p>
                 {button("btn primary", start, Message::Try(vec![members]))}
                 {zones::view(members, plan.zones)}
-                {cuts(members, 2, say!("planner.two"))}
-                {cuts(members, 3, say!("planner.three"))}
+                {cuts(members, 2, tr!("planner.two"))}
+                {cuts(members, 3, tr!("planner.three"))}
                 {availability(plan)}
             </div>
         }
@@ -119,7 +119,7 @@ fn numbers(
     let numbers = (1..=most).map(segment);
     html! {
         <div class="field">
-            <span {id}>{say(name)}</span>
+            <span {id}>{tr(name)}</span>
             <div class="segments" role="group" aria-labelledby={id}>{for numbers}</div>
         </div>
     }
@@ -131,14 +131,14 @@ fn why(plan: State) -> String {
     let half = members / 2;
     let percent = |members| available(members, CHANCES[plan.chance]);
     match members {
-        1 => say!("planner.one").to_owned(),
-        _ if members % 2 == 1 => tell!(
+        1 => tr!("planner.one").to_owned(),
+        _ if members % 2 == 1 => tr!(
             "planner.odd",
             more = (members + 1),
             quorum = majority(members + 1),
             tolerated = tolerated(members)
         ),
-        _ => tell!(
+        _ => tr!(
             "planner.even",
             n = members,
             quorum = majority(members),
@@ -160,18 +160,18 @@ fn cuts(members: usize, sides: usize, title: &'static str) -> Html {
     let rows = rows.into_iter().map(|Split { sides, ways, spare }| {
         let (shape, short) = (shape(&sides, " | "), shape(&sides, "-"));
         let outcome = match spare {
-            None => say!("planner.none").to_owned(),
-            Some(0) => tell!("planner.just", n = sides[0]),
-            Some(spare) => tell!("planner.spare", n = sides[0], spare = spare),
+            None => tr!("planner.none").to_owned(),
+            Some(0) => tr!("planner.just", n = sides[0]),
+            Some(spare) => tr!("planner.spare", n = sides[0], spare = spare),
         };
-        let name = tell!("planner.try-shape", shape = shape);
+        let name = tr!("planner.try-shape", shape = shape);
         html! {
             <tr data-shape={short} data-stands={spare.is_some().to_string()}>
                 <th scope="row">{shape}</th>
                 <td>{outcome}</td>
                 <td class="num">{ways}</td>
                 <td><button type="button" class="btn" aria-label={name}
-                    onclick={click(Message::Try(sides))}>{say!("planner.try")}</button></td>
+                    onclick={click(Message::Try(sides))}>{tr!("planner.try")}</button></td>
             </tr>
         }
     });
@@ -179,10 +179,10 @@ fn cuts(members: usize, sides: usize, title: &'static str) -> Html {
         <table class="cuts">
             <caption>{title}</caption>
             <thead><tr>
-                <th scope="col">{say!("planner.cut")}</th>
-                <th scope="col">{say!("planner.goes-on")}</th>
-                <th scope="col" class="num">{say!("planner.ways")}</th>
-                <th scope="col"><span class="visually-hidden">{say!("planner.try")}</span></th>
+                <th scope="col">{tr!("planner.cut")}</th>
+                <th scope="col">{tr!("planner.goes-on")}</th>
+                <th scope="col" class="num">{tr!("planner.ways")}</th>
+                <th scope="col"><span class="visually-hidden">{tr!("planner.try")}</span></th>
             </tr></thead>
             <tbody>{for rows}</tbody>
         </table>
@@ -202,18 +202,18 @@ fn availability(plan: State) -> Html {
     let chance = CHANCES[plan.chance];
     let text = percent(chance);
     let choose = typing(|place| Message::Chance(place.parse().unwrap_or_default()));
-    let said = tell!("planner.chance-said", percent = text);
+    let said = tr!("planner.chance-said", percent = text);
     let rows = (1..=MOST).map(|members| {
         let down = match yearly_outage(members, chance) {
-            Span::Days(n) => tell!("planner.days", n = n),
-            Span::Hours(n) => tell!("planner.hours", n = n),
-            Span::Minutes(n) => tell!("planner.minutes", n = n),
-            Span::Seconds(0) => say!("planner.moment").to_owned(),
-            Span::Seconds(n) => tell!("planner.seconds", n = n),
+            Span::Days(n) => tr!("planner.days", n = n),
+            Span::Hours(n) => tr!("planner.hours", n = n),
+            Span::Minutes(n) => tr!("planner.minutes", n = n),
+            Span::Seconds(0) => tr!("planner.moment").to_owned(),
+            Span::Seconds(n) => tr!("planner.seconds", n = n),
         };
         let nines = nines(members, chance) / 100;
         let available = match nines > 7 {
-            true => tell!("planner.nines", n = nines),
+            true => tr!("planner.nines", n = nines),
             false => available(members, chance) + " %",
         };
         html! {
@@ -228,26 +228,26 @@ fn availability(plan: State) -> Html {
     });
     html! {
         <>
-            <h2>{say!("planner.availability")}</h2>
+            <h2>{tr!("planner.availability")}</h2>
             <div class="field">
-                <label for="planner-chance">{say!("planner.chance")}</label>
+                <label for="planner-chance">{tr!("planner.chance")}</label>
                 <output for="planner-chance" class="mono">{text}{" %"}</output>
                 <input id="planner-chance" type="range" min="0" max={(CHANCES.len() - 1).to_string()}
                     value={plan.chance.to_string()} oninput={choose} aria-valuetext={said} />
             </div>
             {plot(plan.members, chance)}
             <table class="availability" id="planner-table">
-                <caption class="visually-hidden">{say!("planner.availability")}</caption>
+                <caption class="visually-hidden">{tr!("planner.availability")}</caption>
                 <thead><tr>
-                    <th scope="col" class="num">{say!("planner.members")}</th>
-                    <th scope="col" class="num">{say!("planner.col-quorum")}</th>
-                    <th scope="col" class="num">{say!("planner.col-fail")}</th>
-                    <th scope="col" class="num">{say!("planner.col-available")}</th>
-                    <th scope="col" class="num">{say!("planner.col-down")}</th>
+                    <th scope="col" class="num">{tr!("planner.members")}</th>
+                    <th scope="col" class="num">{tr!("planner.col-quorum")}</th>
+                    <th scope="col" class="num">{tr!("planner.col-fail")}</th>
+                    <th scope="col" class="num">{tr!("planner.col-available")}</th>
+                    <th scope="col" class="num">{tr!("planner.col-down")}</th>
                 </tr></thead>
                 <tbody>{for rows}</tbody>
             </table>
-            <p class="faint">{say!("planner.independent")}</p>
+            <p class="faint">{tr!("planner.independent")}</p>
         </>
     }
 }
@@ -270,7 +270,7 @@ fn plot(chosen: usize, chance: u32) -> Html {
             1 => "90 %".to_owned(),
             2 => "99 %".to_owned(),
             more if more <= 5 => format!("99.{} %", "9".repeat(more as usize - 2)),
-            more => tell!("planner.nines", n = more),
+            more => tr!("planner.nines", n = more),
         };
         html! {
             <>
@@ -299,7 +299,7 @@ fn plot(chosen: usize, chance: u32) -> Html {
     });
     html! {
         <svg class="plot" viewBox={format!("0 0 {} {}", SIZE.0, 8 + SIZE.1 + ROOM.1)} role="img"
-            aria-label={tell!("planner.plot", percent = percent(chance))} aria-describedby="planner-table">
+            aria-label={tr!("planner.plot", percent = percent(chance))} aria-describedby="planner-table">
             {for grid}{for bars}
         </svg>
     }

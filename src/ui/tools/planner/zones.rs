@@ -3,7 +3,7 @@
 use super::{Message, numbers};
 use crate::ui::elements::click;
 use crate::view::planner::{MOST_ZONES, zones};
-use crate::words::{key, say, tell};
+use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
 /// The choice of a number of zones, and a table of them.
@@ -20,16 +20,16 @@ pub fn view(members: usize, chosen: usize) -> Html {
             true => key!("planner.zone-stands"),
             false => key!("planner.zone-stops"),
         };
-        let outcome = tell(outcome, &[("left", &zone.left), ("n", &members)]);
+        let outcome = tr_with(outcome, &[("left", &zone.left), ("n", &members)]);
         let letter = zone.zone.letter();
-        let name = tell!("planner.lose-zone", zone = letter);
+        let name = tr!("planner.lose-zone", zone = letter);
         html! {
             <tr data-of={letter} data-stands={zone.goes_on.to_string()}>
                 <th scope="row">{letter}{": "}{zone.members}</th>
                 <td>{outcome}</td>
                 <td>if zone.left > 0 {
                     <button type="button" class="btn" aria-label={name}
-                        onclick={click(Message::Lose(zone.zone))}>{say!("planner.try")}</button>
+                        onclick={click(Message::Lose(zone.zone))}>{tr!("planner.try")}</button>
                 }</td>
             </tr>
         }
@@ -37,13 +37,13 @@ pub fn view(members: usize, chosen: usize) -> Html {
     html! {
         <>
             {numbers("planner-zones", key!("planner.zones"), MOST_ZONES, chosen, Message::Zones)}
-            <p data-testid="planner-zones">{say(why)}</p>
+            <p data-testid="planner-zones">{tr(why)}</p>
             <table class="cuts zones">
-                <caption>{say!("planner.zone-lost")}</caption>
+                <caption>{tr!("planner.zone-lost")}</caption>
                 <thead><tr>
-                    <th scope="col">{say!("planner.zone")}</th>
-                    <th scope="col">{say!("planner.zone-others")}</th>
-                    <th scope="col"><span class="visually-hidden">{say!("planner.try")}</span></th>
+                    <th scope="col">{tr!("planner.zone")}</th>
+                    <th scope="col">{tr!("planner.zone-others")}</th>
+                    <th scope="col"><span class="visually-hidden">{tr!("planner.try")}</span></th>
                 </tr></thead>
                 <tbody>{for rows}</tbody>
             </table>

@@ -9,7 +9,7 @@ use crate::ui::run::{Permission, Run, ask};
 use crate::view::RoleView;
 use crate::view::playground::{CLIENTS, ClientCard, Control};
 use crate::view::replication::truncate;
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 pub fn client_cards(state: &State, run: &Run) -> Html {
@@ -38,7 +38,7 @@ struct Card {
 impl Memo for Card {
     fn view(&self) -> Html {
         let (card, id, letter) = (&self.card, self.card.id, self.card.letter());
-        let name = tell!("playground.client", client = letter);
+        let name = tr!("playground.client", client = letter);
         let (corner, press) = if id == CLIENTS[0] {
             ("first", "write-a")
         } else {
@@ -56,12 +56,12 @@ impl Memo for Card {
                 <b>{name}</b>
                 {self.via()}
                 <input type="text" value={card.value.clone()} autocomplete="off" autocapitalize="off" spellcheck="false"
-                    aria-label={tell!("playground.value-label", client = letter)} disabled={!self.may_write}
+                    aria-label={tr!("playground.value-label", client = letter)} disabled={!self.may_write}
                     oninput={typing(move |text| Message::Type(id, text))} {onkeydown} />
                 <button type="button" class={classes!("btn", "primary", self.is_highlighted.then_some("suggested"))}
                     data-press={press} disabled={!self.may_write} onclick={click(Message::Write(id))}
-                    aria-label={tell!("playground.write-label", value = short, client = letter)}>
-                    {say!("playground.write")}{" "}<span class="pg-value">{short}</span>
+                    aria-label={tr!("playground.write-label", value = short, client = letter)}>
+                    {tr!("playground.write")}{" "}<span class="pg-value">{short}</span>
                 </button>
                 <p class="pg-response" role="status" data-tone={tone.map(tone_name)}>{response.map(|it| it.text())}</p>
             </div>
@@ -78,11 +78,11 @@ impl Card {
         let options = self.members.iter().map(|(member, name, is_running)| {
             let key = format!("{member} {}", card.via);
             html! {
-                <option {key} selected={*member == card.via} disabled={!is_running}>{tell!("playground.via", member = name)}</option>
+                <option {key} selected={*member == card.via} disabled={!is_running}>{tr!("playground.via", member = name)}</option>
             }
         });
         html! {
-            <select aria-label={tell!("playground.via-label", client = card.letter())} {onchange}>{for options}</select>
+            <select aria-label={tr!("playground.via-label", client = card.letter())} {onchange}>{for options}</select>
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::ui::run::{Permission, Run, Speed, ask};
 use crate::view::names::duration;
 use crate::view::playground::{Band, Control, CrashButton, SIZES};
 use crate::view::stage::geometry::tenths;
-use crate::words::{key, say, tell};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
 /// The fixed speeds of the menu, as steps of [`Speed`]: from 200× slower to real time.
@@ -34,16 +34,16 @@ fn button(
 pub fn actions(state: &State, run: &Run) -> Html {
     let class = |control| classes!((state.highlight() == Some(control)).then_some("suggested"));
     let crash = match state.crash_button {
-        CrashButton::Restart(id) => tell!("value.restart", member = run.frame.names.member(id)),
-        _ => say!("playground.crash-leader").to_owned(),
+        CrashButton::Restart(id) => tr!("value.restart", member = run.frame.names.member(id)),
+        _ => tr!("playground.crash-leader").to_owned(),
     };
     let network = if run.frame.groups.len() > 1 {
-        html! { {say!("playground.heal")} }
+        html! { {tr!("playground.heal")} }
     } else {
         html! {
             <>
-                <span class="pg-long">{say!("playground.partition")}</span>
-                <span class="pg-short">{say!("playground.partition-short")}</span>
+                <span class="pg-long">{tr!("playground.partition")}</span>
+                <span class="pg-short">{tr!("playground.partition-short")}</span>
             </>
         }
     };
@@ -63,9 +63,9 @@ pub fn actions(state: &State, run: &Run) -> Html {
 
 fn play_button(run: &Run) -> Html {
     let (name, shape) = if run.playback.seems_to_play() {
-        (say!("play.pause"), "M2.5 1H6v12H2.5zM8 1h3.5v12H8z")
+        (tr!("play.pause"), "M2.5 1H6v12H2.5zM8 1h3.5v12H8z")
     } else {
-        (say!("play.play"), "M3.5 1l10 6-10 6z")
+        (tr!("play.play"), "M3.5 1l10 6-10 6z")
     };
     html! {
         <button type="button" class="btn pg-play" data-press="play" aria-label={name} title={name}
@@ -83,7 +83,7 @@ pub fn transport(state: &State, run: &Run) -> Html {
                 {slider(state, run)}
                 {speed_menu(run)}
             }
-            {button("reset", classes!("ghost"), false, Message::Reset, html! { {say!("playground.reset")} })}
+            {button("reset", classes!("ghost"), false, Message::Reset, html! { {tr!("playground.reset")} })}
         </div>
     }
 }
@@ -108,7 +108,7 @@ fn slider(state: &State, run: &Run) -> Html {
     html! {
         <>
             <label class="pg-rewind">
-                <span>{say!("playground.rewind")}</span>
+                <span>{tr!("playground.rewind")}</span>
                 <span class="pg-track">
                     <svg aria-hidden="true">
                         <pattern id="outage" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
@@ -117,10 +117,10 @@ fn slider(state: &State, run: &Run) -> Html {
                         {for rewind.bands.iter().map(band)}
                     </svg>
                     <input type="range" min="0" max={steps(rewind.to)} value={steps(now)} aria-valuetext={clock.clone()}
-                        aria-label={say!("playground.rewind")} {oninput} />
+                        aria-label={tr!("playground.rewind")} {oninput} />
                 </span>
             </label>
-            <span class="pg-clock" title={say!("play.time")}>{clock}</span>
+            <span class="pg-clock" title={tr!("play.time")}>{clock}</span>
         </>
     }
 }
@@ -134,7 +134,7 @@ fn speed_menu(run: &Run) -> Html {
     let offered = all.filter(|speed| FIXED_SPEEDS.contains(&speed.step()) || Some(*speed) == fixed);
     let choices: Vec<Option<Speed>> = [None].into_iter().chain(offered.map(Some)).collect();
     let options = choices.iter().map(|choice| {
-        let text = choice.map_or(say!("playground.auto").to_owned(), Speed::words);
+        let text = choice.map_or(tr!("playground.auto").to_owned(), Speed::words);
         html! { <option selected={*choice == fixed}>{text}</option> }
     });
     let options: Html = options.collect();
@@ -142,12 +142,12 @@ fn speed_menu(run: &Run) -> Html {
     let present = if playback.seems_to_play() {
         playback.present_words()
     } else {
-        say!("playground.paused").to_owned()
+        tr!("playground.paused").to_owned()
     };
     html! {
         <span class="pg-speed">
             <span data-testid="speed">{present}</span>
-            <select aria-label={say!("play.speed")} {onchange}>{options}</select>
+            <select aria-label={tr!("play.speed")} {onchange}>{options}</select>
         </span>
     }
 }
@@ -158,9 +158,9 @@ pub fn size(run: &Run) -> Html {
     let quorum = majority(members);
     let resize = |grows: bool| {
         let (press, name, sign, limit) = if grows {
-            ("more", say!("playground.more"), "+", SIZES.end())
+            ("more", tr!("playground.more"), "+", SIZES.end())
         } else {
-            ("fewer", say!("playground.fewer"), "−", SIZES.start())
+            ("fewer", tr!("playground.fewer"), "−", SIZES.start())
         };
         html! {
             <button type="button" class="btn" data-press={press} aria-label={name} title={name}
@@ -168,15 +168,15 @@ pub fn size(run: &Run) -> Html {
         }
     };
     let count = match members {
-        1 => say!("playground.one-member").to_owned(),
-        n => tell!("playground.members", n = n),
+        1 => tr!("playground.one-member").to_owned(),
+        n => tr!("playground.members", n = n),
     };
     html! {
-        <section class="pg-size" aria-label={say!("playground.size")}>
+        <section class="pg-size" aria-label={tr!("playground.size")}>
             {resize(false)}<b role="status">{count}</b>{resize(true)}
             <p>
-                <span>{define(key!("word.quorum"), say!("playground.quorum"))}{" "}<b>{quorum}</b></span>
-                <span>{say!("playground.tolerance")}{" "}<b>{members - quorum}</b></span>
+                <span>{define(key!("word.quorum"), tr!("playground.quorum"))}{" "}<b>{quorum}</b></span>
+                <span>{tr!("playground.tolerance")}{" "}<b>{members - quorum}</b></span>
             </p>
         </section>
     }

@@ -23,7 +23,7 @@ use crate::view::playground::{
     self, CLIENTS, ClientCard, Clients, Control, CrashButton, KEY, Outcomes, Prompt, Rewind, SIZES,
     TOUR_MEMBERS, Tour, WriteView,
 };
-use crate::words::say;
+use crate::words::tr;
 use status::StatusLine;
 
 /// The time for which an error stays in the status line of a playing run, in microseconds.
@@ -202,11 +202,11 @@ impl State {
             Message::CrashOrRestart => match playground::crash_button(&run.session) {
                 CrashButton::Crash(member) => Action::Crash { member },
                 CrashButton::Restart(member) => Action::Restart { member },
-                _ => return Err(say!("playground.no-leader").to_owned()),
+                _ => return Err(tr!("playground.no-leader").to_owned()),
             },
             Message::PartitionOrHeal if playground::is_partitioned(world) => Action::Heal,
             Message::PartitionOrHeal => playground::partition(world, &mut self.clients)
-                .ok_or(say!("playground.no-network"))?,
+                .ok_or(tr!("playground.no-network"))?,
             other => return self.adjust(other, members, run),
         };
         run.try_action(action, ViewId::Stage);
@@ -225,7 +225,7 @@ impl State {
             Message::Resize(grows) => {
                 let members = if grows { members + 1 } else { members - 1 };
                 if !SIZES.contains(&members) {
-                    return Err(say!("playground.size-limit").to_owned());
+                    return Err(tr!("playground.size-limit").to_owned());
                 }
                 self.restart(members, false, run);
             }

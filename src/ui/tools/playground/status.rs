@@ -7,7 +7,7 @@ use crate::ui::run::{Navigation, Run, ViewId};
 use crate::view::inspector::why::Topic;
 use crate::view::playground::{Status, Tone};
 use crate::view::{Names, Span};
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The least time for which a sentence stays on screen, in microseconds.
@@ -79,7 +79,7 @@ pub fn status_line(state: &State, run: &Run) -> Html {
                 <span role="alert" class="pg-error">{error}</span>
                 <span role="status" data-testid="status" data-tone={status.map(|it| tone_name(it.tone))}>{status.map(|it| marked_up(&it.sentence, &run.frame.names))}</span>
                 {" "}
-                {why.map(|why| button("say-why pg-why", say!("why.page.ask"), why))}
+                {why.map(|why| button("say-why pg-why", tr!("why.page.ask"), why))}
             </p>
         </div>
     }

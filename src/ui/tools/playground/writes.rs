@@ -6,7 +6,7 @@ use crate::ui::pace::{Memo, Shared, keyed_memo};
 use crate::ui::run::{Permission, Run};
 use crate::view::Names;
 use crate::view::playground::{KEY, WriteView};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 pub fn writes(state: &State, run: &Run) -> Html {
@@ -19,8 +19,8 @@ pub fn writes(state: &State, run: &Run) -> Html {
         keyed_memo(write.operation.0, row)
     });
     html! {
-        <section class="pg-writes" aria-label={say!("writes.title")}>
-            <h2>{say!("writes.title")}</h2>
+        <section class="pg-writes" aria-label={tr!("writes.title")}>
+            <h2>{tr!("writes.title")}</h2>
             <ol>{for rows}</ol>
         </section>
     }
@@ -37,11 +37,11 @@ impl Memo for Row {
     fn view(&self) -> Html {
         let write = &self.write;
         let via = self.names.member(write.via);
-        let source = tell!("writes.source", client = write.letter(), member = via);
+        let source = tr!("writes.source", client = write.letter(), member = via);
         html! {
             <li>
                 <button type="button" class="pg-write" data-tone={tone_name(write.state.tone())} style={write.term.map(term_style)}
-                    title={say!("writes.replay")} disabled={!self.may_replay} onclick={click(Message::Replay(write.called))}>
+                    title={tr!("writes.replay")} disabled={!self.may_replay} onclick={click(Message::Replay(write.called))}>
                     <span>
                         <code title={write.value.clone()}>{KEY}{" = "}<bdi>{write.value.clone()}</bdi></code>{" "}
                         <b class="pg-state">{write.state_text()}</b>{" "}

@@ -12,7 +12,7 @@ use crate::ui::browser::read_file;
 use crate::ui::run::{Effect, Run, Tool, ask};
 use crate::view::lesson::addresses;
 use crate::view::proofs::{Class, Table, has_proofs, tables};
-use crate::words::{say, tell};
+use crate::words::tr;
 use web_sys::File;
 
 #[derive(Clone, PartialEq, Debug)]
@@ -57,7 +57,7 @@ pub fn read(files: &[File]) {
         read_file(
             file,
             MAX_TEXT,
-            say!("proofs.too-long"),
+            tr!("proofs.too-long"),
             ask().reform(Message::File),
         );
     }
@@ -72,7 +72,7 @@ impl Tool for State {
             Message::GoOn => self.class.judge(),
             Message::Loaded(from, text) => self.come(&from, text.ok(), run),
             Message::File(Ok(text)) => self.open(&text, run),
-            Message::File(Err(why)) => self.trouble = Some(tell!("proofs.unreadable", why = why)),
+            Message::File(Err(why)) => self.trouble = Some(tr!("proofs.unreadable", why = why)),
             Message::Copied(table, copied) => self.copied = Some((table, copied)),
             Message::Play(None) => {
                 self.plays = false;
@@ -121,7 +121,7 @@ impl State {
             Ok(()) => None,
             Err(_) if has_proofs(text) => return self.paste(text.to_owned(), run),
             Err(mistakes) if self.class.lacks() => Some(mistakes),
-            Err(_) => Some(say!("proofs.none-in-file").to_owned()),
+            Err(_) => Some(tr!("proofs.none-in-file").to_owned()),
         };
     }
 }

@@ -4,7 +4,7 @@ use super::player::player;
 use super::table::table;
 use super::{Message, State, read};
 use crate::ui::elements::{file_button, typing};
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 pub fn view(state: &State) -> Html {
@@ -16,24 +16,24 @@ pub fn view(state: &State) -> Html {
     html! {
         <main class="proofs" data-empty={has_nothing.to_string()}>
             <section class="paste">
-                <h1>{say!("proofs.title")}</h1>
-                <p id="proofs-about" class="proofs-about">{say!("proofs.about")}</p>
+                <h1>{tr!("proofs.title")}</h1>
+                <p id="proofs-about" class="proofs-about">{tr!("proofs.about")}</p>
                 <textarea aria-labelledby="proofs-about" wrap="off" spellcheck="false" value={state.text.clone()}
                     oninput={typing(Message::Paste)} />
                 <p class="small row between">
-                    {say!("proofs.local")}
-                    {file_button(say!("proofs.file"), ".csv,.tsv,.txt,text/csv,text/plain", false, read)}
+                    {tr!("proofs.local")}
+                    {file_button(tr!("proofs.file"), ".csv,.tsv,.txt,text/csv,text/plain", false, read)}
                 </p>
             </section>
-            <section class="results" aria-label={say!("proofs.results")}>
+            <section class="results" aria-label={tr!("proofs.results")}>
                 if state.class.lacks() {
                     <p class="row between">
-                        {say!("proofs.own")}
-                        {file_button(say!("lesson.file"), ".md,text/markdown,text/plain", true, read)}
+                        {tr!("proofs.own")}
+                        {file_button(tr!("lesson.file"), ".md,text/markdown,text/plain", true, read)}
                     </p>
                 }
                 if let Some(trouble) = &state.trouble { <pre role="alert" class="mistakes">{trouble.clone()}</pre> }
-                if has_nothing && !state.text.trim().is_empty() { <p role="status">{say!("proofs.none")}</p> }
+                if has_nothing && !state.text.trim().is_empty() { <p role="status">{tr!("proofs.none")}</p> }
                 {for tables}
             </section>
             {state.played.filter(|_| state.plays).and_then(|place| player(&state.tables, place)).unwrap_or_default()}

@@ -6,7 +6,7 @@ use crate::ui::browser::home;
 use crate::ui::elements::{Dialog, close_button};
 use crate::ui::run::ask;
 use crate::view::proofs::{Table, Verdict};
-use crate::words::{language, say, tell};
+use crate::words::{language, tr};
 use yew::prelude::*;
 
 pub fn player(tables: &[Table], place: Place) -> Option<Html> {
@@ -22,9 +22,9 @@ pub fn player(tables: &[Table], place: Place) -> Option<Html> {
         "{}?show=log&allow=time&speed=1/10&play=yes&at={at}&lang={lang}#r={code}",
         home()
     );
-    let title = tell!("proofs.play-of", who = row.name, task = column.title);
+    let title = tr!("proofs.play-of", who = row.name, task = column.title);
     Some(html! {
-        <Dialog label={say!("proofs.run")} class="proof-run" close={ask().reform(|()| Message::Play(None))}>
+        <Dialog label={tr!("proofs.run")} class="proof-run" close={ask().reform(|()| Message::Play(None))}>
             <div class="proof-text">
                 <div class="row between">
                     <h2>{row.name.clone()}<small>{column.title.clone()}</small></h2>

@@ -6,7 +6,7 @@ use crate::ui::elements::{click, copied_words};
 use crate::ui::run::ask;
 use crate::view::Wording;
 use crate::view::proofs::{Cell, Column, Row, Table, Verdict, sheet};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// `played`: the cell whose button gets the focus back after its run.
@@ -20,7 +20,7 @@ pub fn table(number: usize, table: &Table, copied: Option<bool>, played: Option<
         html! {
             <th scope="col" data-asks={column.question.is_some().to_string()}>
                 {column.title.clone()}
-                <small>{tell!("proofs.done", n = table.done(place), all = all)}</small>
+                <small>{tr!("proofs.done", n = table.done(place), all = all)}</small>
                 if column.question.is_some() { <small>{column.asks()}</small> }
             </th>
         }
@@ -32,30 +32,30 @@ pub fn table(number: usize, table: &Table, copied: Option<bool>, played: Option<
             <tr>
                 {student(row)}
                 {for cells}
-                if has_other { <td data-title={say!("proofs.other")}>{for row.other.iter().map(|text| explanation(text))}</td> }
+                if has_other { <td data-title={tr!("proofs.other")}>{for row.other.iter().map(|text| explanation(text))}</td> }
             </tr>
         }
     });
     html! {
         <div class="result">
             <div class="row between">
-                <h2 aria-live="polite">{tell!("proofs.sum", n = table.finished(), all = all)}<small>{table.title.clone()}</small></h2>
+                <h2 aria-live="polite">{tr!("proofs.sum", n = table.finished(), all = all)}<small>{table.title.clone()}</small></h2>
                 <span class="row">
                     <b role="status">{copied_words(copied)}</b>
-                    <button type="button" class="btn" onclick={copies}>{say!("proofs.copy")}</button>
+                    <button type="button" class="btn" onclick={copies}>{tr!("proofs.copy")}</button>
                 </span>
             </div>
             <textarea id={format!("proofs-cells-{number}")} class="visually-hidden" readonly=true tabindex="-1" aria-hidden="true"
                 value={sheet(table)} />
             <table>
                 <thead><tr>
-                    <th scope="col">{say!("proofs.name")}</th>
+                    <th scope="col">{tr!("proofs.name")}</th>
                     {for columns}
-                    if has_other { <th scope="col">{say!("proofs.other")}</th> }
+                    if has_other { <th scope="col">{tr!("proofs.other")}</th> }
                 </tr></thead>
                 <tbody>{for rows}</tbody>
             </table>
-            if !table.absent.is_empty() { <p class="dim">{tell!("proofs.absent", who = table.absent.join(", "))}</p> }
+            if !table.absent.is_empty() { <p class="dim">{tr!("proofs.absent", who = table.absent.join(", "))}</p> }
         </div>
     }
 }
@@ -72,7 +72,7 @@ fn student(row: &Row) -> Html {
 }
 
 fn cell(place: Place, played: Option<Place>, row: &Row, column: &Column, cell: &Cell) -> Html {
-    let plays = tell!("proofs.play-of", who = row.name, task = column.title);
+    let plays = tr!("proofs.play-of", who = row.name, task = column.title);
     html! {
         <td data-title={column.title.clone()}>
             if column.has_task && cell.is_known {
@@ -81,7 +81,7 @@ fn cell(place: Place, played: Option<Place>, row: &Row, column: &Column, cell: &
                     if let Some((_, Verdict::Judged(..))) = cell.run {
                         <button type="button" class="quiet" id={(played == Some(place)).then_some("played")} aria-label={plays}
                             onclick={click(Message::Play(Some(place)))}>
-                            {say!("play.play")}
+                            {tr!("play.play")}
                         </button>
                     }
                 </div>
@@ -99,7 +99,7 @@ pub(super) fn verdict(cell: &Cell) -> Html {
         Some((_, Verdict::Judged(judged, _))) => html! {
             <span>
                 <b class={judged.is_reached.then_some("reached")}>{cell.verdict()}</b>
-                <small>{tell!("proofs.in-actions", n = judged.actions)}</small>
+                <small>{tr!("proofs.in-actions", n = judged.actions)}</small>
             </span>
         },
         Some(_) => html! { <b class="unclear">{cell.verdict()}</b> },
@@ -111,7 +111,7 @@ pub(super) fn verdict(cell: &Cell) -> Html {
 pub(super) fn explained(column: &Column, cell: &Cell) -> Html {
     match &cell.explanation[..] {
         "" if column.question.is_some() && cell.is_known => {
-            html! { <small>{say!("proofs.not-explained")}</small> }
+            html! { <small>{tr!("proofs.not-explained")}</small> }
         }
         "" => Html::default(),
         text => explanation(text),

@@ -8,7 +8,7 @@ use crate::script::Scenario;
 use crate::timeline::{BranchId, Position};
 use crate::ui::run::{Effect, Run, Tool};
 use crate::view::scenarios::{Played, Reached, open, played, reached};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::Html;
 
 /// What a person can ask of the scenarios.
@@ -139,8 +139,8 @@ impl State {
             Err(error) => return run.ask(Effect::Trouble(error)),
         };
         self.next = Some(Watching::new(scenario, session.current_branch()));
-        let title = say(scenario.title);
-        run.status = Some(tell!("scenario.opened", title = title));
+        let title = tr(scenario.title);
+        run.status = Some(tr!("scenario.opened", title = title));
         run.ask(Effect::Adopt(Box::new(session), true));
         run.ask(Effect::Focus("#scenario-next"));
     }

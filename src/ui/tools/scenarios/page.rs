@@ -7,7 +7,7 @@ use crate::ui::elements::{button, click};
 use crate::view::lesson::questions;
 use crate::view::names::seconds;
 use crate::view::scenarios::{Reached, Step, comment, listed};
-use crate::words::{key, say, tell};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
 pub fn view(state: &State) -> Html {
@@ -24,8 +24,8 @@ fn list() -> Html {
             <li>
                 <button type="button" class="scenario" data-scenario={scenario.name}
                     onclick={click(Message::Watch(scenario))}>
-                    <b>{say(scenario.title)}</b>
-                    <span>{say(scenario.text)}</span>
+                    <b>{tr(scenario.title)}</b>
+                    <span>{tr(scenario.text)}</span>
                 </button>
             </li>
         }
@@ -33,17 +33,17 @@ fn list() -> Html {
     let themes = listed().map(|(theme, scenarios)| {
         html! {
             <section>
-                <h2>{say(theme.name())}</h2>
+                <h2>{tr(theme.name())}</h2>
                 <ul class="scenarios">{for scenarios.iter().map(each)}</ul>
             </section>
         }
     });
     html! {
         <div class="sect">
-            <p class="dim">{say!("scenario.about")}</p>
+            <p class="dim">{tr!("scenario.about")}</p>
             {for themes}
             if let Some(site) = site() {
-                <p><a href={site + &questions()}>{say!("scenario.questions")}</a></p>
+                <p><a href={site + &questions()}>{tr!("scenario.questions")}</a></p>
             }
         </div>
     }
@@ -59,10 +59,10 @@ impl Watching {
         html! {
             <>
                 <div class="sect scenario-page" data-testid="scenario" data-scenario={scenario.name}>
-                    {button("btn ghost scenario-all", say!("scenario.all"), Message::List)}
-                    <h2 class="scenario-title">{say(scenario.title)}</h2>
-                    <p>{say(scenario.text)}</p>
-                    {button("quiet", say(toggle), Message::ToggleScript)}
+                    {button("btn ghost scenario-all", tr!("scenario.all"), Message::List)}
+                    <h2 class="scenario-title">{tr(scenario.title)}</h2>
+                    <p>{tr(scenario.text)}</p>
+                    {button("quiet", tr(toggle), Message::ToggleScript)}
                     {self.script()}
                     <LineInSight {scenario} {reached} />
                 </div>
@@ -76,8 +76,8 @@ impl Watching {
         let reached = self.reached;
         let all = self.played().steps.len();
         let state = match reached.is_own {
-            true => Some(("own", say!("scenario.own"))),
-            false if reached.done == all => Some(("passed", say!("scenario.passed"))),
+            true => Some(("own", tr!("scenario.own"))),
+            false if reached.done == all => Some(("passed", tr!("scenario.passed"))),
             false => None,
         };
         let (back, on) = reached.ends;
@@ -92,16 +92,16 @@ impl Watching {
                     if let Some((kind, text)) = state {
                         <p data-state={kind}>{text}</p>
                         if reached.is_own {
-                            {button("btn", say!("scenario.return"), Message::Return)}
+                            {button("btn", tr!("scenario.return"), Message::Return)}
                         }
                     }
                 </div>
                 <div class="row between">
-                    {step("scenario-before", say!("scenario.before"), Message::Previous, back)}
+                    {step("scenario-before", tr!("scenario.before"), Message::Previous, back)}
                     <span class="mono dim" data-testid="scenario-step">
-                        {tell!("scenario.step", n = reached.done.min(all), all = all)}
+                        {tr!("scenario.step", n = reached.done.min(all), all = all)}
                     </span>
-                    {step("scenario-next", say!("scenario.next"), Message::Next, on)}
+                    {step("scenario-next", tr!("scenario.next"), Message::Next, on)}
                 </div>
             </div>
         }
@@ -132,23 +132,23 @@ impl Watching {
                 },
             }
         });
-        html! { <ol class="script" aria-label={say!("scenario.script")}>{for lines}</ol> }
+        html! { <ol class="script" aria-label={tr!("scenario.script")}>{for lines}</ol> }
     }
 
     fn step(&self, place: usize, step: &Step, text: Html) -> Html {
         let reached = self.reached;
         let (mark, state, name) = match place < reached.done {
-            true => ("✓", "done", say!("scenario.line.done")),
+            true => ("✓", "done", tr!("scenario.line.done")),
             false if place > reached.done || reached.is_own => {
-                ("", "ahead", say!("scenario.line.ahead"))
+                ("", "ahead", tr!("scenario.line.ahead"))
             }
-            false => ("▶", "now", say!("scenario.line.now")),
+            false => ("▶", "now", tr!("scenario.line.now")),
         };
         let moment = seconds(step.from.time);
         html! {
             <li data-state={state} data-line={step.line.to_string()}>
                 <button type="button" class="script-line" aria-current={(state == "now").then_some("step")}
-                    title={tell!("scenario.go", time = moment)}
+                    title={tr!("scenario.go", time = moment)}
                     onclick={click(Message::Go(step.from))}>
                     <i aria-hidden="true">{mark}</i><span>{text}</span>
                     <span class="visually-hidden">{name}</span>

@@ -9,7 +9,7 @@ use crate::ui::run::{Effect, Navigation, Run, Tool};
 use crate::view::aside;
 use crate::view::inspector::why::Topic;
 use crate::view::search::{Hunt, MOST, Report, Search, Wanted, condition};
-use crate::words::say;
+use crate::words::tr;
 use yew::Html;
 
 /// How many members a cluster may have here. With more of them a run takes longer, and shows nothing else.
@@ -131,10 +131,10 @@ impl State {
         else {
             return;
         };
-        run.status = Some(say!("search.watched").to_owned());
+        run.status = Some(tr!("search.watched").to_owned());
         run.ask(Effect::Adopt(Box::new(session), false));
         if let Some(write) = search.lost_write() {
-            run.status = Some(say!("search.watched-lost").to_owned());
+            run.status = Some(tr!("search.watched-lost").to_owned());
             run.ask(Navigation::Why(Some(Topic::Operation(write))));
         }
     }

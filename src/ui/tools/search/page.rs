@@ -9,7 +9,7 @@ use crate::ui::run::ask;
 use crate::view::names::seconds;
 use crate::view::rules;
 use crate::view::search::{Found, MOST, Progress, SOUGHT, profile_name};
-use crate::words::{Key, key, say, tell};
+use crate::words::{Key, key, tr, tr_with};
 use std::fmt::Display;
 use yew::prelude::*;
 
@@ -19,17 +19,17 @@ pub fn view(state: &State) -> Html {
     let searches = state.has_more();
     html! {
         <div class="sect search" data-testid="search">
-            <p>{say!("search.about")}</p>
+            <p>{tr!("search.about")}</p>
             {state.form.choices()}
             {state.form.never()}
             <Results has_begun={search.is_some()} {searches} has_found={progress.found.is_some()}>
                 <div class="row">
                     if searches {
-                        {button("btn", say!("what-if.stop"), Message::Stop)}
+                        {button("btn", tr!("what-if.stop"), Message::Stop)}
                         <progress max={MOST.to_string()} value={progress.tried.to_string()}
-                            aria-label={say!("what-if.plays")} />
+                            aria-label={tr!("what-if.plays")} />
                     } else {
-                        {button("btn primary", say!("search.begin"), Message::Begin)}
+                        {button("btn primary", tr!("search.begin"), Message::Begin)}
                     }
                 </div>
                 if state.search.is_some() { <p class="small" data-testid="search-sum">{state.sum(&progress)}</p> }
@@ -69,13 +69,13 @@ fn Results(props: &ResultsProps) -> Html {
 
 impl Form {
     fn choices(&self) -> Html {
-        let profiles = Profile::ALL.map(|profile| say(profile_name(profile)));
+        let profiles = Profile::ALL.map(|profile| tr(profile_name(profile)));
         let wanted = &self.wanted;
         let profile = Profile::ALL
             .iter()
             .position(|other| *other == wanted.profile);
         let rules = Rule::ALL.map(rules::sentence).into_iter();
-        let rules: Vec<&str> = rules.chain([say!("search.all-rules")]).collect();
+        let rules: Vec<&str> = rules.chain([tr!("search.all-rules")]).collect();
         let off = Rule::ALL
             .iter()
             .position(|rule| Some(*rule) == wanted.without);
@@ -97,17 +97,17 @@ impl Form {
             let message = Message::Never(condition.to_owned());
             html! {
                 <button type="button" class="btn ghost" aria-pressed={(never == condition).to_string()}
-                    onclick={click(message)}>{say(name)}</button>
+                    onclick={click(message)}>{tr(name)}</button>
             }
         });
         html! {
             <div class="field">
-                <label for="search-never">{say!("search.never")}</label>
+                <label for="search-never">{tr!("search.never")}</label>
                 <input id="search-never" type="text" autocomplete="off" spellcheck="false" value={never.clone()}
-                    placeholder={say!("search.always")} aria-invalid={why.is_some().to_string()}
+                    placeholder={tr!("search.always")} aria-invalid={why.is_some().to_string()}
                     aria-describedby="search-never-about search-error" oninput={typing(Message::Never)} />
-                <div class="often" role="group" aria-label={say!("search.often")}>{for often}</div>
-                <span class="small dim" id="search-never-about">{say!("search.never-about")}</span>
+                <div class="often" role="group" aria-label={tr!("search.often")}>{for often}</div>
+                <span class="small dim" id="search-never-about">{tr!("search.never-about")}</span>
                 {error("search-error", why.clone())}
             </div>
         }
@@ -128,7 +128,7 @@ fn choice(
     });
     html! {
         <div class="field">
-            <label for={id}>{say(name)}</label>
+            <label for={id}>{tr(name)}</label>
             <select {id} {onchange}>{for options}</select>
         </div>
     }
@@ -142,10 +142,10 @@ impl State {
         let searches = self.has_more() && progress.found.is_none();
         let left = self.left.filter(|_| searches);
         let left = left.map(|left| match left {
-            0..=90 => tell!("search.seconds-left", n = left),
-            _ => tell!("search.minutes-left", n = left.div_ceil(60)),
+            0..=90 => tr!("search.seconds-left", n = left),
+            _ => tr!("search.minutes-left", n = left.div_ceil(60)),
         });
-        tell(key!("search.sum"), &counts) + &left.unwrap_or_default()
+        tr_with(key!("search.sum"), &counts) + &left.unwrap_or_default()
     }
 }
 
@@ -159,7 +159,7 @@ fn outcome(found: &Found) -> Html {
             <p class="error" data-testid="search-failure">{format!("✕ {}", found.failure)}</p>
             <p data-shortest={found.is_shortest.to_string()} data-testid="search-size">{found.size.clone()}</p>
             <ol class="plain small">{for steps}</ol>
-            {button("btn primary", say!("search.watch"), Message::Watch)}
+            {button("btn primary", tr!("search.watch"), Message::Watch)}
         </>
     }
 }

@@ -12,7 +12,7 @@ use crate::view::inspector::why::Topic;
 use crate::view::sequence::{Picture, Thing, View, Wanted, sequence, svg};
 use crate::view::stage::geometry::Point;
 use crate::view::{Names, names};
-use crate::words::{key, tell};
+use crate::words::{key, tr_with};
 use yew::prelude::*;
 
 /// The size of the picture that is saved as a file, in pixels.
@@ -177,7 +177,7 @@ pub fn paper(state: &State, run: &Run) -> String {
         ("from", &view.start()),
         ("to", &view.to().min(session.now())),
     ];
-    let name = tell(key!("sequence.paper.run"), &fills);
+    let name = tr_with(key!("sequence.paper.run"), &fills);
     svg(&picture, PAPER, &name)
 }
 

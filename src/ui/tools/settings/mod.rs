@@ -22,7 +22,7 @@ use crate::view::settings::{
     Distances, Field, Preset, Section, parse_members, parse_seed, set_up_by_kubeadm, warnings_at,
 };
 use crate::view::shop;
-use crate::words::say;
+use crate::words::tr;
 pub use panel::view;
 use std::collections::BTreeMap;
 
@@ -133,7 +133,7 @@ impl Tool for State {
             Message::Seed(text) => self.seed.edit(text, parse_seed),
             Message::FreshSeed(Some(seed)) => self.seed = Typed::valid(seed),
             Message::FreshSeed(None) => {
-                self.seed.error = Some(say!("new.no-randomness").to_owned());
+                self.seed.error = Some(tr!("new.no-randomness").to_owned());
             }
             Message::Preset(preset) => {
                 self.preset = preset;

@@ -5,7 +5,7 @@ use crate::raft::rules::Rule;
 use crate::ui::elements::{button, click, error, field};
 use crate::view::rules;
 use crate::view::settings::{Field, Input, Section};
-use crate::words::{key, say, tell};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
 pub fn form(state: &State, wrong: &Wrong) -> Html {
@@ -16,16 +16,16 @@ pub fn form(state: &State, wrong: &Wrong) -> Html {
         let rows = rows.map(|field| row(state, *field, wrong));
         html! {
             <details>
-                {summary(say(section.title()), changed)}
+                {summary(tr(section.title()), changed)}
                 <div class="options">
                     {for rows}
-                    if changed { {button("btn ghost", say!("set.reset"), Message::Reset(*section))} }
+                    if changed { {button("btn ghost", tr!("set.reset"), Message::Reset(*section))} }
                 </div>
             </details>
         }
     });
     html! {
-        <div class="settings" role="group" aria-label={say!("set.open")}>
+        <div class="settings" role="group" aria-label={tr!("set.open")}>
             {for sections}
             {rules_form(state)}
         </div>
@@ -35,7 +35,7 @@ pub fn form(state: &State, wrong: &Wrong) -> Html {
 fn summary(title: &'static str, changed: bool) -> Html {
     html! {
         <summary>
-            {title}{" "}if changed { <span class="faint">{say!("set.changed")}</span> }
+            {title}{" "}if changed { <span class="faint">{tr!("set.changed")}</span> }
         </summary>
     }
 }
@@ -46,7 +46,7 @@ fn row(state: &State, option: Field, wrong: &Wrong) -> Html {
         return html! {
             <label class="switch">
                 <input {id} type="checkbox" checked={text == "on"}
-                    onclick={click(Message::Switch(option))} />{say(name)}
+                    onclick={click(Message::Switch(option))} />{tr(name)}
             </label>
         };
     }
@@ -57,7 +57,7 @@ fn row(state: &State, option: Field, wrong: &Wrong) -> Html {
     };
     html! {
         <>
-            <label for={id.clone()}>{say(name)}</label>
+            <label for={id.clone()}>{tr(name)}</label>
             {field(id.clone(), "decimal", text, refused.is_some(), move |text| Message::Type(option, text))}
             {error(format!("{id}-error"), refused)}
         </>
@@ -70,7 +70,7 @@ fn rules_form(state: &State) -> Html {
         let (info, on) = (rule.info(), state.rules.is_on(rule));
         let name = match on {
             true => info.name.to_owned(),
-            false => tell!("set.rule-off", rule = info.name),
+            false => tr!("set.rule-off", rule = info.name),
         };
         html! {
             <label class={if on { "switch" } else { "switch off" }} title={rules::without(rule)}>
@@ -85,10 +85,10 @@ fn rules_form(state: &State) -> Html {
     let all_on = state.rules.all_on();
     html! {
         <details>
-            {summary(say!("set.rules"), !all_on)}
+            {summary(tr!("set.rules"), !all_on)}
             <div class="options rules">
-                <p class="faint">{say!("set.rules-note")}</p>
-                if !all_on { {button("btn ghost", say!("set.all-rules"), Message::AllRules)} }
+                <p class="faint">{tr!("set.rules-note")}</p>
+                if !all_on { {button("btn ghost", tr!("set.all-rules"), Message::AllRules)} }
                 {for each}
             </div>
         </details>

@@ -7,7 +7,7 @@ use crate::ui::pace::{Memo, memo};
 use crate::ui::run::{Navigation, Run, ViewId, ask};
 use crate::view::places::{Plan, PlanError};
 use crate::view::settings::Preset;
-use crate::words::{key, say};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
 pub fn view(state: &State, run: &Run) -> Html {
@@ -41,32 +41,32 @@ impl Memo for Panel {
             _ => None,
         };
         html! {
-            <form class="panel new-cluster" {onsubmit} novalidate=true aria-label={say!("top.new-cluster")}>
+            <form class="panel new-cluster" {onsubmit} novalidate=true aria-label={tr!("top.new-cluster")}>
                 <div class="field">
-                    <label for="members">{say!("new.members")}</label>
+                    <label for="members">{tr!("new.members")}</label>
                     {number("members", &state.members, Message::Members)}
                 </div>
                 {error("members-error", state.members.error.clone())}
                 <div class="field">
                     <span>
-                        <label for="seed">{say!("new.seed")}</label>{" "}
+                        <label for="seed">{tr!("new.seed")}</label>{" "}
                         {define(key!("word.seed"), "?")}
                     </span>
                     {number("seed", &state.seed, Message::Seed)}
-                    <button type="button" class="btn" onclick={fresh}>{say!("new.fresh-seed")}</button>
+                    <button type="button" class="btn" onclick={fresh}>{tr!("new.fresh-seed")}</button>
                 </div>
                 {error("seed-error", state.seed.error.clone())}
                 <div class="field">
-                    <span id="preset">{say!("set.preset")}</span>
+                    <span id="preset">{tr!("set.preset")}</span>
                     {self.presets()}
                 </div>
                 <label class="switch">
                     <input type="checkbox" checked={state.shop} onclick={click(Message::Shop)} />
-                    {say!("set.shop")}
+                    {tr!("set.shop")}
                 </label>
                 <label class="switch">
                     <input type="checkbox" checked={state.kubeadm} onclick={click(Message::Kubeadm)} />
-                    {say!("set.kubeadm")}
+                    {tr!("set.kubeadm")}
                 </label>
                 if !state.kubeadm {
                     {arrangements(state)}
@@ -76,13 +76,13 @@ impl Memo for Panel {
                 {form(state, &wrong)}
                 {error("start-error", self.notice.clone())}
                 <div class="row foot">
-                    <button type="submit" class="btn primary">{say!("new.start")}</button>
+                    <button type="submit" class="btn primary">{tr!("new.start")}</button>
                     if !state.kubeadm && self.stands {
-                        <button type="button" class="btn" title={say!("what-if.about")}
-                            onclick={click(Message::Compare)}>{say!("what-if.compare")}</button>
+                        <button type="button" class="btn" title={tr!("what-if.about")}
+                            onclick={click(Message::Compare)}>{tr!("what-if.compare")}</button>
                     }
-                    {button("btn", say!("new.cancel"), Navigation::Close(ViewId::Settings))}
-                    <span class="faint">{say!("new.note")}</span>
+                    {button("btn", tr!("new.cancel"), Navigation::Close(ViewId::Settings))}
+                    <span class="faint">{tr!("new.note")}</span>
                 </div>
             </form>
         }
@@ -93,7 +93,7 @@ impl Panel {
     fn presets(&self) -> Html {
         let each = Preset::ALL.map(|preset| {
             let is_chosen = preset == self.state.preset;
-            segment(say(preset.name()), is_chosen, Message::Preset(preset))
+            segment(tr(preset.name()), is_chosen, Message::Preset(preset))
         });
         html! { <div class="segments" role="group" aria-labelledby="preset">{for each}</div> }
     }
@@ -111,7 +111,7 @@ fn expect(warnings: &[String]) -> Html {
     html! {
         <div class="warnings" role="status" data-testid="warnings">
             if !warnings.is_empty() {
-                <h2>{say!("set.warnings")}</h2>
+                <h2>{tr!("set.warnings")}</h2>
                 <ul class="plain">{for each}</ul>
             }
         </div>

@@ -8,7 +8,7 @@ use crate::ui::run::ask;
 use crate::view::commands::Unit;
 use crate::view::names;
 use crate::view::places::{Arrangement, Pair, Plan, PlanChange, Region, Zone};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 pub fn arrangements(state: &State) -> Html {
@@ -19,15 +19,15 @@ pub fn arrangements(state: &State) -> Html {
         Message::Arrange(place.and_then(|place| Arrangement::ALL.get(place).copied()))
     });
     let each = Arrangement::ALL.map(|one| {
-        html! { <option selected={present == Some(Some(one))}>{say(one.name())}</option> }
+        html! { <option selected={present == Some(Some(one))}>{tr(one.name())}</option> }
     });
     html! {
         <div class="field">
-            <label for="places">{say!("places.title")}</label>
+            <label for="places">{tr!("places.title")}</label>
             <select id="places" {onchange}>
-                <option selected={present.is_none()}>{say!("places.nowhere")}</option>
+                <option selected={present.is_none()}>{tr!("places.nowhere")}</option>
                 {for each}
-                if present == Some(None) { <option selected=true>{say!("places.own")}</option> }
+                if present == Some(None) { <option selected=true>{tr!("places.own")}</option> }
             </select>
         </div>
     }
@@ -38,15 +38,15 @@ pub fn placement(plan: &Plan, wrong: Option<(Pair, String)>) -> Html {
     let members = (1..).map(NodeId).zip(&plan.members).enumerate();
     let members = members.map(|(at, (id, place))| {
         let name = names::simulated(id);
-        let regions = Region::ALL.map(|region| (say(region.name()), region == place.region));
+        let regions = Region::ALL.map(|region| (tr(region.name()), region == place.region));
         let zones = Zone::ALL.map(|zone| (zone.letter(), zone == place.zone));
         let region = move |chosen| Message::Place(PlanChange::Region(at, Region::ALL[chosen]));
         let zone = move |chosen| Message::Place(PlanChange::Zone(at, Zone::ALL[chosen]));
         html! {
             <>
                 <span>{name.clone()}</span>
-                {choose(tell!("places.region-of", member = name), regions, region)}
-                {choose(tell!("places.zone-of", member = name), zones, zone)}
+                {choose(tr!("places.region-of", member = name), regions, region)}
+                {choose(tr!("places.zone-of", member = name), zones, zone)}
             </>
         }
     });
@@ -57,13 +57,13 @@ pub fn placement(plan: &Plan, wrong: Option<(Pair, String)>) -> Html {
     let trips: Vec<Html> = trips.collect();
     html! {
         <details class="places">
-            <summary>{say!("places.each")}</summary>
+            <summary>{tr!("places.each")}</summary>
             <div class="placement">
                 {for members}
-                if !trips.is_empty() { <p class="faint">{say!("places.trips")}{" "}{say!("places.source")}</p> }
+                if !trips.is_empty() { <p class="faint">{tr!("places.trips")}{" "}{tr!("places.source")}</p> }
                 // One child, however many there are, so that the list that was used above keeps the focus.
                 {trips.into_iter().collect::<Html>()}
-                {button("btn", say!("places.fit"), Message::FitTimers)}
+                {button("btn", tr!("places.fit"), Message::FitTimers)}
             </div>
         </details>
     }
@@ -77,7 +77,7 @@ fn trip(plan: &Plan, pair: Pair, wrong: &Option<(Pair, String)>) -> Html {
     let change = move |text| Message::Place(PlanChange::RoundTrip(pair, text));
     html! {
         <div class="trip">
-            <label for={id.clone()}>{format!("{} – {}", say(pair.0.name()), say(pair.1.name()))}</label>
+            <label for={id.clone()}>{format!("{} – {}", tr(pair.0.name()), tr(pair.1.name()))}</label>
             {field(id.clone(), "decimal", plan.text(pair), refused.is_some(), change)}
             <span>{Unit::Millis.sign()}</span>
             {error(format!("{id}-error"), refused)}

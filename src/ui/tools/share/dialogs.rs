@@ -4,7 +4,7 @@ use super::{Message, State};
 use crate::timeline::Progress;
 use crate::ui::elements::{Dialog, button};
 use crate::ui::run::ask;
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The dialogs that are needed now, usually none.
@@ -17,30 +17,30 @@ pub fn dialogs(state: &State) -> Html {
 
 /// Shown while a long run is being opened.
 fn opening(Progress { done, total }: Progress) -> Html {
-    let title = say!("recording.opening");
-    let progress = tell!("recording.progress", done = done, total = total);
+    let title = tr!("recording.opening");
+    let progress = tr!("recording.progress", done = done, total = total);
     html! {
         <Dialog label={title} close={ask().reform(|()| Message::Cancel)}>
             <h2>{title}</h2>
             <progress max={total.max(1).to_string()} value={done.to_string()} aria-label={title}></progress>
             <p class="dim">{progress}</p>
-            {button("btn", say!("new.cancel"), Message::Cancel)}
+            {button("btn", tr!("new.cancel"), Message::Cancel)}
         </Dialog>
     }
 }
 
 /// Says why something could not be opened.
 fn trouble(why: &str, state: &State) -> Html {
-    let title = say!("recording.trouble");
+    let title = tr!("recording.trouble");
     html! {
         <Dialog label={title} news="trouble-text" close={ask().reform(|()| Message::Dismiss)}>
             <h2>{title}</h2>
             <p id="trouble-text">{why.to_owned()}</p>
-            <p class="dim">{say!("recording.untouched")}</p>
+            <p class="dim">{tr!("recording.untouched")}</p>
             <div class="row">
-                {button("btn primary", say!("stage.close"), Message::Dismiss)}
+                {button("btn primary", tr!("stage.close"), Message::Dismiss)}
                 if state.has_unopened() {
-                    {button("btn", say!("recording.save-kept"), Message::SaveUnopened)}
+                    {button("btn", tr!("recording.save-kept"), Message::SaveUnopened)}
                 }
             </div>
         </Dialog>

@@ -16,7 +16,7 @@ use crate::ui::browser::read_file;
 use crate::ui::run::{Chunk, Effect, Navigation, Run, Tool, ViewId, ask};
 use crate::view::Wording;
 use crate::view::embed::{Lesson, Subject};
-use crate::words::{say, tell};
+use crate::words::tr;
 pub use dialogs::dialogs;
 pub use panel::{button, panel};
 use std::rc::Rc;
@@ -122,8 +122,8 @@ impl Tool for State {
             Message::Cancel => {
                 self.opening = None;
                 run.status = Some(match self.last_visit.is_some() {
-                    true => say!("recording.cancelled-kept").to_owned(),
-                    false => say!("recording.cancelled").to_owned(),
+                    true => tr!("recording.cancelled-kept").to_owned(),
+                    false => tr!("recording.cancelled").to_owned(),
                 });
             }
             Message::Dismiss => {
@@ -299,14 +299,14 @@ impl State {
             Origin::Before => self.before = None,
         }
         let time = session.end().time;
-        run.status = Some(tell!("recording.opened", time = time));
+        run.status = Some(tr!("recording.opened", time = time));
         run.ask(Effect::Adopt(session, false));
     }
 
     fn fail(&mut self, error: String, origin: Origin, run: &mut Run) {
         self.trouble = Some(match origin {
             Origin::Given => error,
-            _ => tell!("recording.kept-error", error = error),
+            _ => tr!("recording.kept-error", error = error),
         });
         self.unopened = match origin {
             Origin::Given => None,

@@ -9,12 +9,12 @@ use crate::ui::elements::{
 use crate::ui::run::{Navigation, ViewId, ask};
 use crate::view::embed::{Lesson, Subject};
 use crate::view::lesson::page_of;
-use crate::words::{key, say, tell};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
 /// The button that opens the panel with a link, or closes it.
 pub fn button(is_open: bool) -> Html {
-    let name = say!("recording.share");
+    let name = tr!("recording.share");
     html! {
         <button type="button" class="btn" id="share" data-press="share" aria-expanded={is_open.to_string()}
             onclick={click(Navigation::Toggle(ViewId::Share))} title={name}>
@@ -29,33 +29,33 @@ pub fn button(is_open: bool) -> Html {
 /// `pictures`: the buttons that save and print them.
 pub fn panel(state: &State, pictures: Html) -> Html {
     html! {
-        <section class="panel share" aria-label={say!("recording.share")}>
+        <section class="panel share" aria-label={tr!("recording.share")}>
             <div class="row between">
-                <h2>{say!("recording.share")}</h2>
+                <h2>{tr!("recording.share")}</h2>
                 {close_button("close-share", Navigation::Close(ViewId::Share))}
             </div>
             if let Some(lesson) = &state.lesson {
-                <div class="segments" role="group" aria-label={say!("share.what")}>
+                <div class="segments" role="group" aria-label={tr!("share.what")}>
                     {segment(lesson.title.clone(), !state.shares_moment, Message::Moment(false))}
-                    {segment(say!("embed.moment"), state.shares_moment, Message::Moment(true))}
+                    {segment(tr!("embed.moment"), state.shares_moment, Message::Moment(true))}
                 </div>
             }
             {link(state)}
             <div class="row">
-                {elements::button("btn", say!("embed.open"), Navigation::Open(ViewId::Embed))}
-                {elements::button("btn", say!("recording.save"), Message::Save)}
+                {elements::button("btn", tr!("embed.open"), Navigation::Open(ViewId::Embed))}
+                {elements::button("btn", tr!("recording.save"), Message::Save)}
                 {page(state)}
-                {file_button(say!("recording.open"), ".quorum,text/plain", false, read)}
+                {file_button(tr!("recording.open"), ".quorum,text/plain", false, read)}
                 if state.has_way_back() && state.lesson().is_none() {
-                    {elements::button("btn", say!("recording.back"), Message::Back)}
+                    {elements::button("btn", tr!("recording.back"), Message::Back)}
                 }
             </div>
-            <p class="dim">{say(match state.lesson() {
+            <p class="dim">{tr(match state.lesson() {
                 Some(_) => key!("share.lesson"),
                 None => key!("recording.about"),
             })}</p>
             {pictures}
-            <p><a href="?incident">{say!("incident.open")}</a></p>
+            <p><a href="?incident">{tr!("incident.open")}</a></p>
         </section>
     }
 }
@@ -73,7 +73,7 @@ fn page(state: &State) -> Html {
     let address = Subject::Lesson(name.clone(), 1).address("", &[("alone", String::new())]);
     let title = title.clone();
     let onclick = Callback::from(move |_: MouseEvent| save_page(&title, &address));
-    html! { <button type="button" class="btn" {onclick}>{say!("share.page")}</button> }
+    html! { <button type="button" class="btn" {onclick}>{tr!("share.page")}</button> }
 }
 
 /// Saves the page that is one file, told to open this address of its own.
@@ -86,7 +86,7 @@ fn save_page(title: &str, address: &str) {
     let name = format!("{}.html", title.replace(['/', '\\', ':'], " "));
     let save = move |page: Result<String, String>| match page {
         Ok(page) => save_file(&name, &page.replacen(HEAD, &opens, 1)),
-        Err(_) => ask().emit(Message::File(Err(say!("embed.no-site").to_owned()))),
+        Err(_) => ask().emit(Message::File(Err(tr!("embed.no-site").to_owned()))),
     };
     load_text("quorum.html", Callback::from(save));
 }
@@ -116,16 +116,16 @@ fn link(state: &State) -> Html {
         Ok(to) => {
             let home = home();
             let link = page_link(to).unwrap_or_else(|| to.address(&home, &[]));
-            let length = tell!("recording.length", n = link.len());
+            let length = tr!("recording.length", n = link.len());
             html! {
                 <>
                     <div class="row">
-                        <LinkField id="share-link" name={say(name)} {link} copied={state.copied}
+                        <LinkField id="share-link" name={tr(name)} {link} copied={state.copied}
                             tell={ask().reform(Message::Copied)} />
-                        {elements::button("btn primary", say!("recording.copy"), Message::Link)}
+                        {elements::button("btn primary", tr!("recording.copy"), Message::Link)}
                     </div>
                     <p><span data-testid="link-length">{length}</span>{" "}<b role="status">{copied_words(state.copied)}</b></p>
-                    if is_here_only() { <p class="dim">{tell!("embed.home", address = home)}</p> }
+                    if is_here_only() { <p class="dim">{tr!("embed.home", address = home)}</p> }
                 </>
             }
         }

@@ -8,7 +8,7 @@ use crate::ui::run::{Navigation, ask};
 use crate::view::commands::Target;
 use crate::view::stage::geometry::{tenths, translate};
 use crate::view::{ClientView, Names, OperationView, OutcomeView, names};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 #[derive(PartialEq)]
@@ -67,7 +67,7 @@ fn name(client: &ClientView, names: &Names) -> String {
         };
         format!("{}: {answer}", last.command)
     });
-    tell!(
+    tr!(
         "client.label",
         client = client.name,
         member = names.member(client.member),
@@ -90,7 +90,7 @@ fn activity(client: &ClientView) -> Html {
             html! {
                 <text class="operation" y="11">
                     if client.pending > 1 {
-                        <title>{tell!("client.unanswered", n = client.pending)}</title>
+                        <title>{tr!("client.unanswered", n = client.pending)}</title>
                     }
                     {mover("tspan", "", waiting, Html::default())}
                 </text>
@@ -98,8 +98,8 @@ fn activity(client: &ClientView) -> Html {
         }
         _ => {
             let doing = match client.load {
-                _ if client.paused => say!("client.paused").to_owned(),
-                Some(rate) => tell!("client.rate", rate = rate),
+                _ if client.paused => tr!("client.paused").to_owned(),
+                Some(rate) => tr!("client.rate", rate = rate),
                 None => return last_response(client),
             };
             html! { <text class="operation" y="11">{doing}</text> }
@@ -109,12 +109,12 @@ fn activity(client: &ClientView) -> Html {
 
 fn last_response(client: &ClientView) -> Html {
     let Some(last) = &client.last else {
-        return html! { <text class="operation" y="11">{say!("client.idle")}</text> };
+        return html! { <text class="operation" y="11">{tr!("client.idle")}</text> };
     };
     let sign = match &last.outcome {
         OutcomeView::Done(_) => "✓",
         OutcomeView::Failed(_) => "✕",
-        _ => say!("client.unknown"),
+        _ => tr!("client.unknown"),
     };
     html! {
         <text class={classes!("operation", names::outcome(&last.outcome))} y="11">

@@ -10,7 +10,7 @@ use crate::ui::elements::{
 use crate::ui::run::{Navigation, Permission, Run, Selection, SharedFrame, ViewId};
 use crate::view::commands::Target;
 use crate::view::stage::geometry::{Point, tenths};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The buttons in the corner.
@@ -20,7 +20,7 @@ pub fn corner(props: &RingProps) -> Html {
         <div class="stagebar">
             if has_network && !props.is_embedded {
                 <button type="button" class="btn" id="network"
-                    onclick={click(Navigation::Select(Target::Network, true))}>{say!("network.button")}</button>
+                    onclick={click(Navigation::Select(Target::Network, true))}>{tr!("network.button")}</button>
             }
             if has_network { {cut_button(props.cuts)} }
             {join(&props.frame)}
@@ -41,13 +41,13 @@ fn cut_button(is_open: bool) -> Html {
             <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
                 <path d="M9 1 5 13M1 7h3M10 7h3" stroke="currentColor" stroke-width="1.5" fill="none" />
             </svg>
-            {say!("stage.cut")}
+            {tr!("stage.cut")}
         </button>
     }
 }
 
 fn heal_button() -> Html {
-    button("btn", say!("stage.heal"), Message::Heal(ViewId::Stage))
+    button("btn", tr!("stage.heal"), Message::Heal(ViewId::Stage))
 }
 
 /// Starts a member that was added, if there is one.
@@ -55,7 +55,7 @@ fn join(frame: &SharedFrame) -> Html {
     let Some((member, name)) = frame.unstarted.first() else {
         return Html::default();
     };
-    let text = tell!("stage.join", member = name);
+    let text = tr!("stage.join", member = name);
     button("btn primary", text, Message::Join(*member))
 }
 
@@ -138,7 +138,7 @@ pub fn action_bar(props: &RingProps, places: &Places, grown: f64) -> Html {
             if shop.is_some() { <b aria-hidden="true">{target_name(selection.target, &props.frame.names)}</b> }
             {command_bar(selection, &props.frame.names, ViewId::Stage)}
             <button type="button" class="btn inspect" onclick={click(Navigation::Open(ViewId::Selected))}>
-                {say!("command.more")}
+                {tr!("command.more")}
             </button>
             if can_be { {be_button()} }
             {close_button("close-bar", Message::CloseBar)}

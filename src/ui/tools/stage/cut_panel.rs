@@ -5,7 +5,7 @@ use super::{Fault, Message, State};
 use crate::ui::elements::{button, click, close_button, define, error, segment};
 use crate::ui::run::{Navigation, Run, ViewId};
 use crate::view::commands::Way;
-use crate::words::{key, say, tell};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
 /// Renders the panel, if it is open.
@@ -21,41 +21,41 @@ pub fn cut_panel(state: &State, run: &Run) -> Html {
             <button type="button" class="chip" onclick={click(Message::NextGroup(*id))} data-side={side.clone()}>
                 <span>
                     {run.frame.names.member(*id)}
-                    if leads { {" "}<small>{say!("role.leader")}</small> }
+                    if leads { {" "}<small>{tr!("role.leader")}</small> }
                 </span>{" "}
-                <span class="visually-hidden">{say!("stage.on-side")}</span>{" "}<b>{side}</b>
+                <span class="visually-hidden">{tr!("stage.on-side")}</span>{" "}<b>{side}</b>
             </button>
         }
     });
     let ways = [(Way::Both, "X ⇄"), (Way::There, "X →"), (Way::Back, "X ←")];
     let ways = ways.map(|(way, sign)| segment(sign, way == chosen, Message::Way(way)));
     let sizes: Vec<String> = draft.sizes().iter().map(usize::to_string).collect();
-    let cut = tell!("cut.do", sizes = sizes.join(" | "));
+    let cut = tr!("cut.do", sizes = sizes.join(" | "));
     let groups = draft.groups;
     html! {
-        <section class="panel cut-panel" aria-label={say!("stage.cut-title")}>
+        <section class="panel cut-panel" aria-label={tr!("stage.cut-title")}>
             <div class="row between">
-                <h2>{define(key!("word.cut"), say!("stage.cut-title"))}</h2>
+                <h2>{define(key!("word.cut"), tr!("stage.cut-title"))}</h2>
                 {close_button("close-cut", Navigation::Toggle(ViewId::Cut))}
             </div>
-            <div class="chips" role="group" aria-label={say!("stage.cut-sides")}>{for chips}</div>
+            <div class="chips" role="group" aria-label={tr!("stage.cut-sides")}>{for chips}</div>
             {error("cut-error", run.notice_at(ViewId::Cut))}
             <div class="row cut-confirm">
                 {button("btn primary", cut, Message::Cut)}
-                if run.frame.groups.len() > 1 { {button("btn", say!("stage.heal"), Message::Heal(ViewId::Cut))} }
+                if run.frame.groups.len() > 1 { {button("btn", tr!("stage.heal"), Message::Heal(ViewId::Cut))} }
                 if groups < draft.members.len() {
-                    {button("btn ghost", say!("cut.more"), Message::Groups(groups + 1))}
+                    {button("btn ghost", tr!("cut.more"), Message::Groups(groups + 1))}
                 }
                 if groups > 2 {
-                    {button("btn ghost", say!("cut.fewer"), Message::Groups(groups - 1))}
+                    {button("btn ghost", tr!("cut.fewer"), Message::Groups(groups - 1))}
                 }
             </div>
             <div class="row">
-                <div class="segments" role="group" aria-label={say!("way.title")}>{for ways}</div>
-                {button("btn", say!("command.slow"), Message::Disturb(Fault::Slow))}
-                {button("btn", say!("command.loss"), Message::Disturb(Fault::Lossy))}
+                <div class="segments" role="group" aria-label={tr!("way.title")}>{for ways}</div>
+                {button("btn", tr!("command.slow"), Message::Disturb(Fault::Slow))}
+                {button("btn", tr!("command.loss"), Message::Disturb(Fault::Lossy))}
             </div>
-            <p class="faint">{say!("stage.cut-hint")}</p>
+            <p class="faint">{tr!("stage.cut-hint")}</p>
         </section>
     }
 }

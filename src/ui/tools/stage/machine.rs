@@ -2,7 +2,7 @@
 
 use crate::view::stage::geometry::{Point, tenths, translate};
 use crate::view::{MachineView, names};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The hatching of a paused member.
@@ -54,7 +54,7 @@ fn disk(machine: &MachineView, at: String) -> Html {
     html! {
         <g class="badge disk" transform={at} data-badge="disk" data-unsynced={machine.unsynced.to_string()}
             data-stalled={machine.disk_stalled.to_string()} data-slow={machine.disk_slow.to_string()}>
-            <title>{tell!("badge.unsynced", n = machine.unsynced)}</title>
+            <title>{tr!("badge.unsynced", n = machine.unsynced)}</title>
             <rect class="back" x="-10" y="-8" width={if is_slow { "29" } else { "20" }} height="16" />
             <path d={outline} />
             if machine.unsynced > 0 { <text y="4">{machine.unsynced.to_string()}</text> }
@@ -68,7 +68,7 @@ fn disk(machine: &MachineView, at: String) -> Html {
 fn certificate(at: String) -> Html {
     html! {
         <g class="badge expired" transform={at} data-badge="certificate">
-            <title>{say!("state.expired")}</title>
+            <title>{tr!("state.expired")}</title>
             <rect class="back" x="-10" y="-11" width="20" height="20" rx="3" />
             <path d="M-6 -1H6V7H-6zM-3 -1V-5A3.5 3.5 0 0 1 3.5 -6.5M0 2V4" />
         </g>
@@ -103,7 +103,7 @@ fn process(machine: &MachineView, at: String) -> Html {
     let width = (14.0 + 6.2 * text.chars().count() as f64).floor();
     html! {
         <g class="badge process" transform={at} data-badge="process">
-            <title>{tell!("badge.inbox", n = machine.inbox)}</title>
+            <title>{tr!("badge.inbox", n = machine.inbox)}</title>
             <rect class="back" x={tenths(8.0 - width)} y="-8" width={tenths(width)} height="16" rx="3" />
             <text x="2" y="4" text-anchor="end">{text}</text>
         </g>

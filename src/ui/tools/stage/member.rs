@@ -11,7 +11,7 @@ use crate::view::replication::{truncate, truncate_key};
 use crate::view::stage::geometry::{LabelPlace, MemberPlace, StageLayout, tenths, translate};
 use crate::view::stage::wording::member_label;
 use crate::view::{MemberView, RoleView, names};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The smallest radius of a circle with two lines of text, in pixels.
@@ -75,7 +75,7 @@ impl Memo for MemberMark {
                     if self.selected { {brackets(arc + 2.0 * scale, scale)} }
                     if let Some(running) = member.timer {
                         <g data-steady={self.has_steady_timer.to_string()}>
-                            <title>{say!("word.election-timer")}</title>
+                            <title>{tr!("word.election-timer")}</title>
                             {timer(running, arc, (radius / 50.0).max(0.6 * scale))}
                         </g>
                     }
@@ -155,8 +155,8 @@ impl MemberMark {
     /// Returns the effect of a click in the playground.
     fn action(&self) -> String {
         match self.member.role {
-            RoleView::Crashed => tell!("value.restart", member = self.member.name),
-            _ => tell!("value.crash", member = self.member.name),
+            RoleView::Crashed => tr!("value.restart", member = self.member.name),
+            _ => tr!("value.crash", member = self.member.name),
         }
     }
 
@@ -211,7 +211,7 @@ impl MemberMark {
     fn label(&self, place: &MemberPlace, layout: &StageLayout) -> Html {
         let (member, sizes) = (&self.member, layout.large_sizes());
         let name = match self.is_you {
-            true => say!("know.you").to_owned(),
+            true => tr!("know.you").to_owned(),
             // Learners have to find themselves, however small the ring is.
             false if place.label == LabelPlace::Hidden => return Html::default(),
             false => member.name.clone(),
@@ -223,10 +223,10 @@ impl MemberMark {
         let role = match member.role {
             _ if member.machine.paused => html! { {member.note} },
             RoleView::Leader if self.is_stale_leader() => html! {
-                <tspan><title>{say!("word.stale-leader")}</title>{say!("value.stale-leader")}</tspan>
+                <tspan><title>{tr!("word.stale-leader")}</title>{tr!("value.stale-leader")}</tspan>
             },
-            RoleView::Leader if is_stale_leader => html! { {say!("role.leader")} },
-            RoleView::PreCandidate => html! { {say!("value.pre-candidate")} },
+            RoleView::Leader if is_stale_leader => html! { {tr!("role.leader")} },
+            RoleView::PreCandidate => html! { {tr!("value.pre-candidate")} },
             _ => html! { {member.note} },
         };
         // A highlighted name has a frame, which needs a little room.
@@ -248,7 +248,7 @@ impl MemberMark {
                         {role}
                         if member.role != RoleView::Crashed && member.knows_term() {
                             {" · "}
-                            <tspan><title>{say!("word.term")}</title>{tell!("value.term", term = member.term)}</tspan>
+                            <tspan><title>{tr!("word.term")}</title>{tr!("value.term", term = member.term)}</tspan>
                         }
                     </text>
                 }

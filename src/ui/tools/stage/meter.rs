@@ -6,7 +6,7 @@ use crate::view::replication::{Meter, MeterState, Tally, truncate};
 use crate::view::stage::geometry::{MeterSize, Point, tenths, translate};
 use crate::view::stage::regions::Division;
 use crate::view::{Names, Span};
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The width of a value in the heading, in columns.
@@ -79,7 +79,7 @@ impl Memo for MeterCard {
             <g class={classes!("meter", (!size.has_heading).then_some("small"))} transform={translate(self.at)}
                 style={term_style(meter.term)} data-state={state} data-shown={self.is_shown.to_string()}
                 role="img" aria-label={label} aria-hidden={(!self.is_shown).then_some("true")}>
-                <title>{say!("word.quorum")}</title>
+                <title>{tr!("word.quorum")}</title>
                 <rect class="meter-card" x={tenths(-size.width / 2.0)} y={tenths(top)} width={tenths(size.width)}
                     height={tenths(size.height)} rx="10" />
                 if size.has_heading { <text class="meter-title" y={tenths(top + 21.0)}>{for title}</text> }

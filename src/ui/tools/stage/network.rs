@@ -10,7 +10,7 @@ use crate::view::commands::Target;
 use crate::view::stage::cut::{self, polyline};
 use crate::view::stage::geometry::{Point, tenths, translate, wave};
 use crate::view::{LinkView, Names};
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 /// If more links than this have faults, the faults are drawn but not written.
@@ -110,7 +110,7 @@ impl Links {
 
 /// Whether a link is cut both ways, and nothing else is wrong with it.
 fn is_severed(link: &LinkView, wrong: &[&LinkView]) -> bool {
-    let is_only_cut = |link: &LinkView| link.label == say!("state.cut");
+    let is_only_cut = |link: &LinkView| link.label == tr!("state.cut");
     let is_back = |other: &&LinkView| (other.from, other.to) == (link.to, link.from);
     is_only_cut(link) && wrong.iter().copied().find(is_back).is_some_and(is_only_cut)
 }
@@ -190,7 +190,7 @@ fn trouble(places: &Places, link: &LinkView, written: bool, names: &Names) -> Op
     let (from, to) = (names.address_name(link.from), names.address_name(link.to));
     let label = format!("{from} → {to}: {}", link.label);
     // A member that nobody connects to has a badge that says why.
-    let says_more = link.label != say!("state.cut") && link.label != say!("state.expired");
+    let says_more = link.label != tr!("state.cut") && link.label != tr!("state.expired");
     Some(html! {
         <g {class} role="img" aria-label={label} data-link={format!("{from}-{to}")}>
             <path class="lane" d={path.clone()} />
@@ -243,7 +243,7 @@ pub fn cuts(
         html! {
             <g class="wall" role="button" tabindex="0" data-testid="wall" onpointerdown={grab}
                 onkeydown={by_key} aria-label={names.cut_label(&cut.behind)}>
-                <title>{say!("wall.label")}</title>
+                <title>{tr!("wall.label")}</title>
                 <path class="wall-hit" d={path.clone()} />
                 <path class="wall-glow" d={path.clone()} />
                 <path class="wall-line" d={path} />

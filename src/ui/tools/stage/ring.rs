@@ -20,7 +20,7 @@ use crate::view::commands::Target;
 use crate::view::replication::{Side, truncate_key};
 use crate::view::stage::geometry::{Area, Point, tenths};
 use crate::view::{FlightView, MessageShape, names};
-use crate::words::tell;
+use crate::words::tr;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -400,7 +400,7 @@ fn caption(key: &str, places: &Places) -> Html {
     };
     html! {
         <text class="key-caption" text-anchor={anchor} x={tenths(x)} y={tenths(at.y + 3.0)}>
-            {tell!("value.caption", key = truncate_key(key, 8))}
+            {tr!("value.caption", key = truncate_key(key, 8))}
         </text>
     }
 }

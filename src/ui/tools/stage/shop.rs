@@ -12,7 +12,7 @@ use crate::view::commands::Target;
 use crate::view::shop::{ShopView, Status, Tone, worker_words};
 use crate::view::stage::geometry::{Area, POD, Point, ShopLayout, tenths, translate};
 use crate::view::{RoleView, client_name};
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 /// Renders the shop, if there is one.
@@ -177,24 +177,24 @@ impl Memo for WorkerMark {
         };
         let first = |one: &Pod| self.names_pod && Some(one) == worker.pods.first();
         let word = None
-            .or_else(|| Some(name(say!("shop.pod"), above(&first)?, layout, true)))
+            .or_else(|| Some(name(tr!("shop.pod"), above(&first)?, layout, true)))
             .or_else(|| {
                 Some(note(
                     "shop-note lost",
-                    say!("shop.no-answer"),
+                    tr!("shop.no-answer"),
                     above(&Pod::is_dead_endpoint)?,
                 ))
             })
             .or_else(|| {
                 Some(note(
                     "shop-note fresh",
-                    say!("shop.new"),
+                    tr!("shop.new"),
                     above(&|it| it.is_new)?,
                 ))
             });
         let mut title = client_name(worker.client);
         if !worker.runs && layout.slabs.len() * 150 <= self.places.layout.width as usize {
-            title = format!("{title} · {}", say!("state.crashed"));
+            title = format!("{title} · {}", tr!("state.crashed"));
         }
         // The texts are outside the button, whose accessible name has them in words.
         html! {

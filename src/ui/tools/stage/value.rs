@@ -6,7 +6,7 @@ use crate::view::replication::{MemberValue, columns, truncate};
 use crate::view::stage::geometry::{
     LabelPlace, MemberPlace, Point, StageLayout, tenths, translate,
 };
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// The width of the value on a chip, in columns.
@@ -60,7 +60,7 @@ impl ValueMark {
             format!("+{}", truncate(&write.value, CHIP_COLUMNS)),
         );
         let size = sizes.card(columns(&text));
-        let title = tell!(
+        let title = tr!(
             "value.unapplied",
             value = truncate(&write.value, TOOLTIP_COLUMNS)
         );
@@ -78,10 +78,10 @@ impl ValueMark {
     /// A stale leader needs no badge where its label says so.
     fn stale_badge(&self, place: &MemberPlace, layout: &StageLayout) -> Html {
         let (is_shown, title) = match self.value.is_stale_leader {
-            true => (place.label != LabelPlace::Below, say!("word.stale-leader")),
-            false => (self.value.is_stale, say!("word.stale")),
+            true => (place.label != LabelPlace::Below, tr!("word.stale-leader")),
+            false => (self.value.is_stale, tr!("word.stale")),
         };
-        let text = say!("value.stale");
+        let text = tr!("value.stale");
         let width = text.chars().count() as f64 * 6.0 + 12.0;
         // On a small member the badge shrinks and moves down, so that it leaves the value free.
         let transform = match layout.radius < 24.0 {

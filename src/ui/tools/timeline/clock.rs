@@ -4,25 +4,25 @@ use super::message::Message;
 use crate::ui::elements::{click, explained};
 use crate::ui::pace::{Moving, mover};
 use crate::ui::run::{Navigation, Run, ViewId};
-use crate::words::{key, say};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
 /// `branches_open`: whether the panel of the branches is open.
 pub fn clock(run: &Run, branches_open: bool) -> Html {
     let branches = match run.session.branches().count() {
-        1 => say!("time.branches").to_owned(),
-        count => format!("{} ({count})", say!("time.branches")),
+        1 => tr!("time.branches").to_owned(),
+        count => format!("{} ({count})", tr!("time.branches")),
     };
     let live = match run.session.is_live() {
-        true => html! { <b class="live">{say!("time.live")}</b> },
+        true => html! { <b class="live">{tr!("time.live")}</b> },
         false => html! {
-            <button type="button" class="btn ghost to-live" title={say!("time.to-live")}
-                onclick={click(Message::Live)}>{say!("time.past")}</button>
+            <button type="button" class="btn ghost to-live" title={tr!("time.to-live")}
+                onclick={click(Message::Live)}>{tr!("time.past")}</button>
         },
     };
     html! {
         <div class="clock" data-step={run.side_frame.step.to_string()} data-seed={run.session.seed().to_string()}>
-            <b class="time" data-testid="clock" role="timer" aria-label={say!("play.time")}>
+            <b class="time" data-testid="clock" role="timer" aria-label={tr!("play.time")}>
                 {mover("span", "", Moving::Clock, Html::default())}
             </b>
             <span class="where">

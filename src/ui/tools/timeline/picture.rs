@@ -10,7 +10,7 @@ use crate::ui::elements::click;
 use crate::ui::pace::{Moving, Shared, memo, mover};
 use crate::ui::run::ask;
 use crate::view::timeline::{BranchView, OutageView, RequestMark, TimelineView};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// How many branches are drawn. The panel lists all of them.
@@ -67,7 +67,7 @@ pub fn Picture(props: &PictureProps) -> Html {
             .is_some_and(|status| status.contains(". "));
     html! {
         <section class={classes!("timeline", picture.has_marks.then_some("with-marks"), plan.is_low().then_some("low"))}
-            aria-label={say!("time.label")} dir="ltr">
+            aria-label={tr!("time.label")} dir="ltr">
             <div class="tl-bar">
                 <p class={classes!("tl-told", is_long.then_some("long"))} role="status" data-testid="time-told">{props.status.clone()}</p>
                 if props.status.is_none() {
@@ -82,13 +82,13 @@ pub fn Picture(props: &PictureProps) -> Html {
                         }
                     </div>
                 }
-                {zoom(-2, say!("time.zoom-out"), "−")}
-                {zoom(2, say!("time.zoom-in"), "+")}
-                {zoom(-99, say!("time.zoom-all"), "↔")}
+                {zoom(-2, tr!("time.zoom-out"), "−")}
+                {zoom(2, tr!("time.zoom-in"), "+")}
+                {zoom(-99, tr!("time.zoom-all"), "↔")}
             </div>
             if picture.has_marks { {scale(plan)} }
             <div class={classes!("tl-area", props.points.then_some("points"))} ref={&area} role="slider" tabindex="0"
-                aria-label={say!("time.playhead-label")} aria-valuemin="0"
+                aria-label={tr!("time.playhead-label")} aria-valuemin="0"
                 aria-valuemax={milliseconds(props.place.1)} aria-valuenow={milliseconds(props.place.0)}
                 aria-valuetext={props.playhead.clone()}>
                 {memo(Drawing { picture: props.picture.clone(), retried: props.retried.clone(), height: props.height })}
@@ -147,7 +147,7 @@ fn branch(branch: &BranchView, picture: &TimelineView) -> Html {
     };
     let (from, width) = (branch.from, to.saturating_sub(branch.from).max(2));
     let rest = Moving::End(picture.window, picture.width);
-    let name = tell!("time.switch", branch = branch.name);
+    let name = tr!("time.switch", branch = branch.name);
     html! {
         <button type="button" class="tl-branch" aria-pressed={branch.current.to_string()}
             title={name.clone()} aria-label={name} onclick={click(Message::Switch(branch.id))}>

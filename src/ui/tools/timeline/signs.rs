@@ -3,7 +3,7 @@
 use super::plan::Plan;
 use crate::timeline::{LatencyBucket, RequestClass};
 use crate::view::timeline::{RequestMark, TimelineView};
-use crate::words::{Key, key, say};
+use crate::words::{Key, key, tr};
 use std::fmt::Write;
 use yew::prelude::*;
 
@@ -96,13 +96,13 @@ pub fn legend(picture: &TimelineView, retried: &[RequestMark]) -> Html {
         let mut path = String::new();
         draw(&mut path, symbol, 5, 5);
         html! {
-            <li><svg width="10" height="10" aria-hidden="true"><path {class} d={path} /></svg>{say(name)}</li>
+            <li><svg width="10" height="10" aria-hidden="true"><path {class} d={path} /></svg>{tr(name)}</li>
         }
     });
     html! {
         <div class="tl-legend" data-testid="signs">
-            <span>{say!("time.legend")}</span>
-            <ul class="plain" aria-label={say!("time.legend")}>{for names}</ul>
+            <span>{tr!("time.legend")}</span>
+            <ul class="plain" aria-label={tr!("time.legend")}>{for names}</ul>
         </div>
     }
 }

@@ -4,7 +4,7 @@ use super::message::Message;
 use crate::timeline::StepFilter;
 use crate::ui::elements::{BACK, FORWARD, button, play_button, shape_button};
 use crate::ui::run::{Permission, Run};
-use crate::words::{key, say};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
 pub fn small(run: &Run) -> Html {
@@ -19,7 +19,7 @@ pub fn small(run: &Run) -> Html {
             {shape_button("btn ghost icon step-message", key!("time.before"), BACK, step(false))}
             {play}
             {shape_button("btn ghost icon step-message", key!("time.next"), FORWARD, step(true))}
-            <span class="pace" role="group" aria-label={say!("play.speed")}>
+            <span class="pace" role="group" aria-label={tr!("play.speed")}>
                 {button("btn ghost icon", "−", Message::Slower)}
                 <output data-testid="speed" title={told}>{speed}</output>
                 {button("btn ghost icon", "+", Message::Faster)}

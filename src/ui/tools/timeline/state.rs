@@ -12,7 +12,7 @@ use crate::ui::run::{Chunk, Effect, Navigation, Permission, Run, Speed, Tool, Vi
 use crate::view::inspector::why::Topic;
 use crate::view::stage::geometry::Point;
 use crate::view::timeline::{self, RequestMark, TimelineView, Window, landing};
-use crate::words::{say, tell};
+use crate::words::tr;
 
 /// As near as this to the pointer counts as under it, in pixels.
 const REACH: u32 = 5;
@@ -251,7 +251,7 @@ impl State {
         };
         run.playback.playing = false;
         let Some(id) = next else {
-            run.status = Some(say!("time.nowhere").to_owned());
+            run.status = Some(tr!("time.nowhere").to_owned());
             return;
         };
         select(id, run);
@@ -295,7 +295,7 @@ impl State {
             self.leave_undone(run);
         }
         let found = run.scene_mut().step(landmark, forward);
-        run.status = (!found).then(|| say!("time.nowhere").to_owned());
+        run.status = (!found).then(|| tr!("time.nowhere").to_owned());
     }
 
     fn undo(&mut self, run: &mut Run) {
@@ -303,17 +303,17 @@ impl State {
             Some(what) => {
                 run.playback.playing = false;
                 self.undone = Some(run.scene().position());
-                tell!("time.undone", what = what)
+                tr!("time.undone", what = what)
             }
-            None => say!("time.nothing-to-undo").to_owned(),
+            None => tr!("time.nothing-to-undo").to_owned(),
         });
     }
 
     fn redo(&mut self, run: &mut Run) {
         self.undone = None;
         run.status = Some(match run.scene_mut().redo() {
-            Some(what) => tell!("time.redone", what = what),
-            None => say!("time.nothing-to-redo").to_owned(),
+            Some(what) => tr!("time.redone", what = what),
+            None => tr!("time.nothing-to-redo").to_owned(),
         });
     }
 }

@@ -6,7 +6,7 @@ use crate::timeline::StepFilter;
 use crate::ui::elements::{BACK, FORWARD, choose, explained, play_button, shape_button, typed};
 use crate::ui::pace::{Memo, memo};
 use crate::ui::run::{Run, Speed, ask};
-use crate::words::{Key, key, say};
+use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
 /// `sheets`: the buttons that open parts of the page on small screens. `has_lesson`: whether a lesson sets the speed.
@@ -76,11 +76,11 @@ impl Memo for Controls {
 
 impl Controls {
     fn step_by(&self) -> Html {
-        let choices = STEPS.map(|(landmark, name)| (say(name), landmark == self.step_by));
+        let choices = STEPS.map(|(landmark, name)| (tr(name), landmark == self.step_by));
         let step_by = |chosen: usize| Message::StepBy(STEPS[chosen].0);
         explained(
             key!("word.step-by"),
-            choose(say!("time.by"), choices, step_by),
+            choose(tr!("time.by"), choices, step_by),
         )
     }
 
@@ -97,10 +97,10 @@ impl Controls {
         });
         html! {
             <div class="speed">
-                <label for="speed">{say!("play.speed")}</label>
-                <select id="speed" aria-label={say!("play.speed")} {onchange}>
+                <label for="speed">{tr!("play.speed")}</label>
+                <select id="speed" aria-label={tr!("play.speed")} {onchange}>
                     if self.offers_automatic {
-                        <option key={self.speed.is_none().to_string()} value="auto" selected={self.speed.is_none()}>{say!("playground.auto")}</option>
+                        <option key={self.speed.is_none().to_string()} value="auto" selected={self.speed.is_none()}>{tr!("playground.auto")}</option>
                     }
                     {for fixed}
                 </select>

@@ -9,7 +9,7 @@ use crate::ui::browser::Crew;
 use crate::ui::run::{Allowed, Effect, Navigation, Priority, Run, Tool, ViewId};
 use crate::view::aside;
 use crate::view::what_if::{BrokenMoment, MANY, WhatIf};
-use crate::words::say;
+use crate::words::tr;
 pub use both::both;
 use yew::Html;
 
@@ -89,7 +89,7 @@ impl Tool for State {
             Message::Stop => what_if.want(0),
             Message::Watch => {
                 if let Some(other) = what_if.other(&run.session) {
-                    self.visit(other, say!("what-if.watched"), run);
+                    self.visit(other, tr!("what-if.watched"), run);
                 }
             }
             Message::Back => self.go_back(run),
@@ -99,7 +99,7 @@ impl Tool for State {
                     self.go_back(run);
                     run.ask(Navigation::Go(position));
                 } else if let Some(other) = what_if.run_at(moment) {
-                    self.visit(other, say!("what-if.watched-broken"), run);
+                    self.visit(other, tr!("what-if.watched-broken"), run);
                 }
             }
             Message::Both => {

@@ -5,7 +5,7 @@ use crate::ui::browser::home;
 use crate::ui::elements::{LinkField, broken_promise, button, copied_words, error};
 use crate::ui::run::ask;
 use crate::view::what_if::{BrokenPromise, Figure, Found, MANY, Row};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 pub fn view(state: &State) -> Html {
@@ -20,11 +20,11 @@ pub fn view(state: &State) -> Html {
     html! {
         <div class="sect what-if" data-testid="what-if">
             {error("what-if-error", state.error.clone())}
-            if what_if.is_none() { <p>{say!("what-if.about")}</p> }
+            if what_if.is_none() { <p>{tr!("what-if.about")}</p> }
             if state.original.is_some() {
                 <div class="away" data-testid="what-if-away">
-                    <p>{say!("what-if.away")}</p>
-                    {button("btn primary", say!("what-if.back"), Message::Back)}
+                    <p>{tr!("what-if.away")}</p>
+                    {button("btn primary", tr!("what-if.back"), Message::Back)}
                 </div>
             }
             <ul class="plain small">{for changes}</ul>
@@ -40,18 +40,18 @@ pub fn view(state: &State) -> Html {
             if plays {
                 <div class="row">
                     <progress max={wanted.to_string()} value={done.to_string()}
-                        aria-label={say!("what-if.plays")} />
-                    {button("btn", say!("what-if.stop"), Message::Stop)}
+                        aria-label={tr!("what-if.plays")} />
+                    {button("btn", tr!("what-if.stop"), Message::Stop)}
                 </div>
             }
             if state.has_first() && state.original.is_none() {
                 <div class="row">
                     if !plays && done < MANY {
-                        {button("btn primary", tell!("what-if.many", n = MANY), Message::Many)}
+                        {button("btn primary", tr!("what-if.many", n = MANY), Message::Many)}
                     }
-                    {button("btn", say!("what-if.both"), Message::Both)}
-                    {button("btn", say!("what-if.watch"), Message::Watch)}
-                    {button("btn", say!("what-if.link"), Message::Link)}
+                    {button("btn", tr!("what-if.both"), Message::Both)}
+                    {button("btn", tr!("what-if.watch"), Message::Watch)}
+                    {button("btn", tr!("what-if.link"), Message::Link)}
                 </div>
                 {link(state)}
             }
@@ -74,7 +74,7 @@ fn link(state: &State) -> Html {
         Some(Err(why)) => html! { <p class="error" role="alert">{why.clone()}</p> },
         Some(Ok(link)) => html! {
             <div class="row">
-                <LinkField id="compare-link" name={say!("what-if.link")} link={home() + link} copied={state.copied}
+                <LinkField id="compare-link" name={tr!("what-if.link")} link={home() + link} copied={state.copied}
                     tell={ask().reform(Message::Copied)} />
                 <b role="status">{copied_words(state.copied)}</b>
             </div>
@@ -100,11 +100,11 @@ fn table(found: &Found) -> Html {
     });
     // Medians belong to the settings, not to one run.
     let (caption, here, there) = match done {
-        1 => (String::new(), say!("what-if.here"), say!("what-if.there")),
+        1 => (String::new(), tr!("what-if.here"), tr!("what-if.there")),
         _ => (
-            tell!("what-if.medians", n = done),
-            say!("what-if.these-settings"),
-            say!("what-if.other-settings"),
+            tr!("what-if.medians", n = done),
+            tr!("what-if.these-settings"),
+            tr!("what-if.other-settings"),
         ),
     };
     html! {

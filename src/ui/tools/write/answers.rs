@@ -10,7 +10,7 @@ use crate::view::inspector::why::Topic;
 use crate::view::playground::WriteView;
 use crate::view::write::{Answer, Answers, WriteStates};
 use crate::view::{Names, OperationView, OutcomeView, names};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 /// After this time, in microseconds of the run, a button leads to the answer.
@@ -60,11 +60,11 @@ impl Memo for AnswerList {
         });
         let items = html! {
             <>
-                if empty { <p class="faint">{say!("write.answers-empty")}</p> }
+                if empty { <p class="faint">{tr!("write.answers-empty")}</p> }
                 <ol>{for lines}</ol>
             </>
         };
-        feed("answers", say!("write.answers"), items)
+        feed("answers", tr!("write.answers"), items)
     }
 }
 
@@ -102,7 +102,7 @@ impl Memo for Line {
                 <span class="prompt">{format!("{} $", self.names.member(*member))}</span>
                 {" "}<span class="command">{operation.command.clone()}</span>
                 <span class="who faint">{client.clone()}</span>
-                {" "}{button("why-more", say!("why.page.ask"), why)}
+                {" "}{button("why-more", tr!("why.page.ask"), why)}
                 <div class="outcome">{outcome(operation)}{self.help()}</div>
                 if let Some(write) = &self.state { {self.progress(write)} }
             </li>
@@ -120,7 +120,7 @@ impl Line {
                 <b>{write.state_text()}</b>{" "}
                 if has_dots { {quorum_dots(write)} }
                 if let Some(leader) = self.retry_at {
-                    <span>{tell!("write.again", leader = self.names.member(leader))}</span>
+                    <span>{tr!("write.again", leader = self.names.member(leader))}</span>
                 }
             </div>
         }
@@ -129,10 +129,10 @@ impl Line {
     /// What somebody can do who waits for the answer.
     fn help(&self) -> Html {
         let (text, button) = match self.delay {
-            Some(Delay::Paused) => (say!("write.stands"), play_again()),
+            Some(Delay::Paused) => (tr!("write.stands"), play_again()),
             Some(Delay::Long) => {
                 let go = Message::GoToAnswer(self.answer.operation.id);
-                let name = say!("write.go-to-answer");
+                let name = tr!("write.go-to-answer");
                 ("", button("why-more", name, go))
             }
             None => return Html::default(),
@@ -147,18 +147,18 @@ fn outcome(operation: &OperationView) -> Html {
     };
     match &operation.outcome {
         OutcomeView::Pending => {
-            let before = format!("{} ", say!("write.waiting"));
+            let before = format!("{} ", tr!("write.waiting"));
             let waiting = Moving::Waiting(before, operation.called);
             mover("span", "line waiting", waiting, Html::default())
         }
         OutcomeView::Done(lines) if lines.is_empty() => {
-            line("line faint", "", say!("write.no-key"), "")
+            line("line faint", "", tr!("write.no-key"), "")
         }
         OutcomeView::Done(lines) => lines
             .iter()
             .map(|text| line("line", "", text, ""))
             .collect(),
-        OutcomeView::Failed(text) => line("line failed", "✕ ", text, say!("write.refused")),
-        OutcomeView::Unknown(text) => line("line unknown", "? ", text, say!("write.unknown")),
+        OutcomeView::Failed(text) => line("line failed", "✕ ", text, tr!("write.refused")),
+        OutcomeView::Unknown(text) => line("line unknown", "? ", text, tr!("write.unknown")),
     }
 }

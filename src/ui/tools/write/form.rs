@@ -4,7 +4,7 @@ use crate::ui::elements::{button, define, error, through, typing};
 use crate::ui::pace::{Memo, Shared};
 use crate::ui::run::ask;
 use crate::view::Names;
-use crate::words::{key, say};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
 #[derive(PartialEq)]
@@ -32,20 +32,20 @@ impl Memo for Form {
             <>
                 {error("write-error", self.notice.clone())}
                 <form class="write-form" {onsubmit} novalidate=true>
-                    <label for="key">{say!("write.key")}</label>
+                    <label for="key">{tr!("write.key")}</label>
                     {self.field("key", &self.key, Message::Key, self.notice.is_some())}
-                    <label for="value">{say!("write.value")}</label>
+                    <label for="value">{tr!("write.value")}</label>
                     {self.field("value", &self.value, Message::Value, false)}
                     {through((&self.ids, &self.names), self.through)}
                     <span class="verbs">
-                        <button type="submit" class="btn primary">{say!("write.put")}</button>
-                        {button("btn", say!("write.get"), Message::Send(Verb::Get))}
-                        {button("btn", say!("write.delete"), Message::Send(Verb::Delete))}
+                        <button type="submit" class="btn primary">{tr!("write.put")}</button>
+                        {button("btn", tr!("write.get"), Message::Send(Verb::Get))}
+                        {button("btn", tr!("write.delete"), Message::Send(Verb::Delete))}
                     </span>
                     <span class="local">
                         <label class="check">
                             <input id="local" type="checkbox" checked={self.local} onchange={toggle_local} />
-                            {say!("write.local")}
+                            {tr!("write.local")}
                         </label>
                         {define(key!("word.local"), "?")}
                     </span>

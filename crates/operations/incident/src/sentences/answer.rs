@@ -5,7 +5,7 @@ use crate::Incident;
 use crate::finding::{Finding, What};
 use crate::stamp::{self, SECOND};
 use quorum_base::CollectByInsert;
-use quorum_words::{key, say, tell};
+use quorum_words::{key, tr, tr_with};
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Answer {
@@ -34,11 +34,11 @@ pub fn answer(incident: &Incident) -> Answer {
     Answer {
         seen: teller.seen(),
         writes: teller.writes(),
-        quiet: if is_quiet { say!("incident.quiet") } else { "" }.to_owned(),
+        quiet: if is_quiet { tr!("incident.quiet") } else { "" }.to_owned(),
         unknown: match unknown {
             0 => String::new(),
-            1 => say!("incident.unknown-one").to_owned(),
-            n => tell!("incident.unknown", n = n),
+            1 => tr!("incident.unknown-one").to_owned(),
+            n => tr!("incident.unknown", n = n),
         },
     }
 }
@@ -67,11 +67,11 @@ impl Teller<'_> {
             stamp::format_time(*to, 0)
         };
         let span = match to {
-            0 => say!("incident.seen-no-times").to_owned(),
+            0 => tr!("incident.seen-no-times").to_owned(),
             _ if to - from < SECOND => format!("{} UTC", day(*from)),
-            _ => tell!("incident.seen-span", from = day(*from), to = end),
+            _ => tr!("incident.seen-span", from = day(*from), to = end),
         };
-        tell(key, &[("n", &n), ("all", &all), ("span", &span)])
+        tr_with(key, &[("n", &n), ("all", &all), ("span", &span)])
     }
 
     fn writes(&self) -> String {
@@ -80,12 +80,12 @@ impl Teller<'_> {
         if let Some((at, _)) = outages.certain.iter().max_by_key(|(from, to)| to - from) {
             let length = match most {
                 Some(most) if most - least < SECOND / 5 => duration(least),
-                Some(most) => tell!(
+                Some(most) => tr!(
                     "incident.least-most",
                     least = duration(least),
                     most = duration(most)
                 ),
-                None => tell!("incident.least", least = duration(least)),
+                None => tr!("incident.least", least = duration(least)),
             };
             let key = match outages.certain[..] {
                 [_] if most.is_none() && least < SECOND / 10 => key!("incident.writes-none-at"),
@@ -95,7 +95,7 @@ impl Teller<'_> {
                 [_] => key!("incident.writes-none"),
                 _ => key!("incident.writes-none-often"),
             };
-            return tell(
+            return tr_with(
                 key,
                 &[
                     ("for", &length),
@@ -109,12 +109,12 @@ impl Teller<'_> {
         let could = match (&outages.possible[..], reigns.clone().next(), most) {
             ([], Some(first), _) => {
                 let leaders = self.sorted_names(reigns.map(|reign| reign.leader));
-                tell!("incident.writes", at = self.time(first.from), who = leaders)
+                tr!("incident.writes", at = self.time(first.from), who = leaders)
             }
             ([_, ..], _, Some(most @ 1..)) => {
-                tell!("incident.writes-at-most", most = duration(most))
+                tr!("incident.writes-at-most", most = duration(most))
             }
-            _ => say!("incident.writes-unknown").to_owned(),
+            _ => tr!("incident.writes-unknown").to_owned(),
         };
         let serves_nobody = |finding: &&Finding| match finding.what {
             What::LeaderLost => finding.change.is_none(),
@@ -132,13 +132,10 @@ impl Teller<'_> {
         };
         match &self.sorted_names(away.flat_map(|finding| finding.members.clone()))[..] {
             "" if incident.findings.iter().any(is_slow) => {
-                format!("{could} {}", say!("incident.writes-slow"))
+                format!("{could} {}", tr!("incident.writes-slow"))
             }
             "" => could,
-            who => format!(
-                "{could} {}",
-                tell!("incident.writes-not-through", who = who)
-            ),
+            who => format!("{could} {}", tr!("incident.writes-not-through", who = who)),
         }
     }
 

@@ -4,7 +4,7 @@ use crate::finding::{Finding, What};
 use crate::last_words::meaning;
 use crate::said::Trouble;
 use crate::stamp::{SECOND, Timestamp};
-use quorum_words::{Key, key, say};
+use quorum_words::{Key, key, tr};
 
 /// Why a connection with TLS did not come about.
 pub(super) enum Refusal {
@@ -139,7 +139,7 @@ pub(super) fn more(finding: &Finding, voters: usize) -> Option<Key> {
 
 /// Why a member could not be reached.
 pub(super) fn trouble(why: Trouble) -> &'static str {
-    say(match why {
+    tr(match why {
         Trouble::Left | Trouble::Ended => key!("incident.trouble-ended"),
         Trouble::Refused => key!("incident.trouble-refused"),
         Trouble::Silent => key!("incident.trouble-silent"),

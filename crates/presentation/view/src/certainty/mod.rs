@@ -18,7 +18,7 @@ use quorum_cluster::{Operation, OperationId, Outcome};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{EntryOutcome, Position, Session};
-use quorum_words::{key, say, tell};
+use quorum_words::{key, tr};
 
 /// What has become of an entry until the playhead, and how.
 #[derive(Clone, PartialEq, Debug)]
@@ -136,7 +136,7 @@ pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certaint
         });
     };
     if let EntryOutcome::Certain(at) = fate {
-        mark(at.time, true, say!("certain.mark").to_owned());
+        mark(at.time, true, tr!("certain.mark").to_owned());
     }
     if let Some((member, at)) = life.committed {
         mark(at.time, false, names.member(member));
@@ -199,14 +199,14 @@ fn about(
     let called = request.map_or_else(|| session.now(), |request| request.called);
     let (index, term) = (life.index, life.term);
     match request {
-        Some(request) => tell!(
+        Some(request) => tr!(
             "certain.about",
             client = client_name(request.client),
             member = names.member(request.member),
             time = seconds(called),
             index = index
         ),
-        None => tell!(
+        None => tr!(
             "certain.own",
             member = names.member(leader),
             term = term,
@@ -219,14 +219,14 @@ fn verdict(fate: EntryOutcome, begin: SimTime, share: Share) -> (Verdict, String
     match fate {
         EntryOutcome::Certain(at) => {
             let after = duration(at.time.since(begin));
-            (Verdict::Certain, tell!("certain.after", time = after))
+            (Verdict::Certain, tr!("certain.after", time = after))
         }
         EntryOutcome::Gone(at) => {
             let after = duration(at.time.since(begin));
-            (Verdict::Gone, tell!("certain.gone", time = after))
+            (Verdict::Gone, tr!("certain.gone", time = after))
         }
         EntryOutcome::Open => {
-            let told = tell!("certain.open", kept = share.kept, all = share.all);
+            let told = tr!("certain.open", kept = share.kept, all = share.all);
             (Verdict::Open, told)
         }
     }
@@ -239,7 +239,7 @@ fn remark(marks: &[Mark], verdict: Verdict, share: Share) -> String {
     // Only without a rule of Raft somebody relies on a write that can still be lost.
     let early = marks.iter().find(|mark| mark.at_us < since);
     if let Some(early) = early {
-        return tell!(
+        return tr!(
             "certain.early",
             who = early.name,
             time = duration(early.at_us)
@@ -248,15 +248,13 @@ fn remark(marks: &[Mark], verdict: Verdict, share: Share) -> String {
     let mut later = marks.iter().filter(|mark| !mark.is_certain);
     let after = |mark: &Mark| duration(mark.at_us - since);
     match (verdict, later.next(), later.next()) {
-        (Verdict::Gone, ..) => say!("certain.never").to_owned(),
-        (Verdict::Open, ..) if share.kept == 0 => say!("certain.would-be-lost").to_owned(),
-        (Verdict::Open, ..) if share.kept == share.all => {
-            say!("certain.may-be-replaced").to_owned()
-        }
-        (Verdict::Open, ..) => say!("certain.may-be-lost").to_owned(),
-        (_, None, _) => say!("certain.unheard").to_owned(),
-        (_, Some(one), None) => tell!("certain.knew", who = one.name, time = after(one)),
-        (_, Some(one), Some(other)) => tell!(
+        (Verdict::Gone, ..) => tr!("certain.never").to_owned(),
+        (Verdict::Open, ..) if share.kept == 0 => tr!("certain.would-be-lost").to_owned(),
+        (Verdict::Open, ..) if share.kept == share.all => tr!("certain.may-be-replaced").to_owned(),
+        (Verdict::Open, ..) => tr!("certain.may-be-lost").to_owned(),
+        (_, None, _) => tr!("certain.unheard").to_owned(),
+        (_, Some(one), None) => tr!("certain.knew", who = one.name, time = after(one)),
+        (_, Some(one), Some(other)) => tr!(
             "certain.knew-both",
             who = one.name,
             time = after(one),

@@ -8,7 +8,7 @@ use quorum_kv::Store;
 use quorum_raft::{Index, NodeId};
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Session};
-use quorum_words::{key, say, tell};
+use quorum_words::{key, tr, tr_with};
 use std::cmp::Ordering;
 
 /// How many keys of a member are shown; `view::inspector::keys` has all.
@@ -79,23 +79,23 @@ fn lost_writes(session: &Session, member: &Member) -> usize {
 pub fn lost(writes: usize) -> Option<String> {
     match writes {
         0 => None,
-        1 => Some(say!("look.lost-one").to_owned()),
-        _ => Some(tell!("look.lost", n = writes)),
+        1 => Some(tr!("look.lost-one").to_owned()),
+        _ => Some(tr!("look.lost", n = writes)),
     }
 }
 
 /// The log of a member that does not run: `1–8, on its disk`. Only the others know how much of it is committed.
 pub fn log_on_disk(log: Option<(Index, Index)>) -> String {
     match log {
-        Some((first, last)) => tell!("look.log-on-disk", range = range(first, last)),
-        None => say!("look.log-empty").to_owned(),
+        Some((first, last)) => tr!("look.log-on-disk", range = range(first, last)),
+        None => tr!("look.log-empty").to_owned(),
     }
 }
 
 /// The log: `1–8 (entry 8 not committed)`.
 pub fn log_range(log: Option<(Index, Index)>, commit: Index) -> String {
     let Some((first, last)) = log else {
-        return say!("look.log-empty").to_owned();
+        return tr!("look.log-empty").to_owned();
     };
     let all = range(first, last);
     let open = Index(commit.0.max(first.0.saturating_sub(1))).next();
@@ -104,14 +104,14 @@ pub fn log_range(log: Option<(Index, Index)>, commit: Index) -> String {
         Ordering::Equal => key!("look.log-open"),
         Ordering::Less => key!("look.log-open-many"),
     };
-    tell(key, &[("range", &all), ("open", &range(open, last))])
+    tr_with(key, &[("range", &all), ("open", &range(open, last))])
 }
 
 /// How much of the log is on the disk.
 pub fn synced(synced: Index) -> String {
     match synced.0 {
-        0 => say!("look.nothing-synced").to_owned(),
-        _ => tell!("look.synced", index = synced),
+        0 => tr!("look.nothing-synced").to_owned(),
+        _ => tr!("look.synced", index = synced),
     }
 }
 

@@ -9,7 +9,7 @@ use quorum_cluster::{Address, LossReason, Packet, StateSnapshot, TraceEventKind,
 use quorum_raft::{Entry, Envelope, Message, ReadRound, SnapshotData, Term, VoteVerdict};
 use quorum_sim::{FlightId, HeldBy, SimTime};
 use quorum_timeline::Session;
-use quorum_words::{say, tell};
+use quorum_words::tr;
 
 /// A message in full.
 #[derive(Clone, PartialEq, Debug)]
@@ -110,9 +110,9 @@ fn view(
 fn kind(packet: &Packet) -> &'static str {
     let envelope = match packet {
         Packet::Raft(envelope) => envelope,
-        Packet::Request { .. } => return say!("kind.request"),
-        Packet::Response { .. } => return say!("kind.reply"),
-        _ => return say!("kind.stream"),
+        Packet::Request { .. } => return tr!("kind.request"),
+        Packet::Response { .. } => return tr!("kind.reply"),
+        _ => return tr!("kind.stream"),
     };
     match envelope.message {
         Message::AppendRequest { .. } => "AppendEntries RPC",
@@ -125,7 +125,7 @@ fn kind(packet: &Packet) -> &'static str {
         Message::PreVoteResponse { .. } => "PreVote reply",
         Message::SnapshotRequest { .. } => "InstallSnapshot RPC",
         Message::TimeoutNow => "TimeoutNow RPC",
-        Message::Propose { .. } => say!("kind.proposal"),
+        Message::Propose { .. } => tr!("kind.proposal"),
         Message::ReadIndexRequest { .. } => "ReadIndex RPC",
         Message::ReadIndexResponse { .. } => "ReadIndex reply",
         Message::TransferLeader { .. } => "TransferLeadership RPC",
@@ -222,7 +222,7 @@ fn raft_fields(envelope: &Envelope, names: &Names) -> Fields {
             granted(verdict, names)
         }
         Message::SnapshotRequest { snapshot } => {
-            let bytes = tell!("field.bytes", n = size(&snapshot.data));
+            let bytes = tr!("field.bytes", n = size(&snapshot.data));
             vec![
                 ("leaderId", from()),
                 ("lastIncludedIndex", text(snapshot.index)),
@@ -260,7 +260,7 @@ fn list(entries: &[Entry], names: &Names) -> String {
         let label = names.entry_label(entry);
         match entry.index.0 {
             0 => label,
-            index => tell!(
+            index => tr!(
                 "field.entry",
                 index = index,
                 term = entry.term,
@@ -270,7 +270,7 @@ fn list(entries: &[Entry], names: &Names) -> String {
     });
     let mut shown: Vec<String> = shown.collect();
     if entries.len() > SHOWN {
-        shown.push(tell!("field.more", n = (entries.len() - SHOWN)));
+        shown.push(tr!("field.more", n = (entries.len() - SHOWN)));
     }
     format!("[{}]", shown.join(", "))
 }

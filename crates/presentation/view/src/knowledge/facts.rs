@@ -7,7 +7,7 @@ use crate::members::{entry, last_index};
 use crate::wording::names::duration;
 use quorum_cluster::{Member, Server};
 use quorum_raft::{Ballot, Index, Node, Role};
-use quorum_words::{key, say, tell};
+use quorum_words::{key, tr};
 
 /// `timer_us`: when its election timer runs out.
 pub(super) fn facts(member: &Member, timer_us: Option<u64>, names: &Names) -> Vec<Fact> {
@@ -41,18 +41,18 @@ pub(super) fn facts(member: &Member, timer_us: Option<u64>, names: &Names) -> Ve
         line,
         has_voted: None,
     };
-    let timer = timer_us.map(|us| Line::plain(tell!("know.timer.left", time = duration(us))));
+    let timer = timer_us.map(|us| Line::plain(tr!("know.timer.left", time = duration(us))));
     let facts = [
-        fact(say!("know.role"), role),
-        fact(say!("know.log"), log(member)),
+        fact(tr!("know.role"), role),
+        fact(tr!("know.log"), log(member)),
         Fact {
             has_voted: Some(vote.is_some()),
-            ..fact(say!("know.vote"), voted)
+            ..fact(tr!("know.vote"), voted)
         },
     ];
     facts
         .into_iter()
-        .chain(timer.map(|line| fact(say!("know.timer"), line)))
+        .chain(timer.map(|line| fact(tr!("know.timer"), line)))
         .collect()
 }
 
@@ -60,7 +60,7 @@ pub(super) fn facts(member: &Member, timer_us: Option<u64>, names: &Names) -> Ve
 fn log(member: &Member) -> Line {
     let (last, commit) = (last_index(member), member.commit_index());
     if last == Index(0) {
-        return Line::plain(say!("know.log.empty").to_owned());
+        return Line::plain(tr!("know.log.empty").to_owned());
     }
     let in_snapshot = member
         .server()
@@ -72,9 +72,9 @@ fn log(member: &Member) -> Line {
         &last,
     );
     let committed = match commit {
-        _ if commit >= last => say!("know.log.all").to_owned(),
-        Index(0) => say!("know.log.none").to_owned(),
-        _ => tell!("know.log.some", index = commit),
+        _ if commit >= last => tr!("know.log.all").to_owned(),
+        Index(0) => tr!("know.log.none").to_owned(),
+        _ => tr!("know.log.some", index = commit),
     };
     line.after = format!("{} {committed}", line.after);
     line

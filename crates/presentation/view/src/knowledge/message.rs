@@ -7,7 +7,7 @@ use crate::wording::names::duration;
 use quorum_cluster::{Address, Packet, TraceEvent, TraceEventKind};
 use quorum_raft::{Envelope, Index, Message, Payload, Term, VoteVerdict};
 use quorum_sim::SimTime;
-use quorum_words::{Key, key, say, tell};
+use quorum_words::{Key, key, tr, tr_with};
 
 /// A message that has come.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -33,14 +33,14 @@ impl Line {
     /// A sentence of the catalogue, in which `{term}` stands for `term 3`, and `{what}` for something else.
     pub(super) fn of(key: Key, term: Term, what: &dyn std::fmt::Display) -> Line {
         const PLACE: char = '\0';
-        let text = tell(key, &[("term", &PLACE), ("what", what)]);
+        let text = tr_with(key, &[("term", &PLACE), ("what", what)]);
         match text
             .rsplit_once(PLACE)
-            .filter(|_| say(key).contains("{term}"))
+            .filter(|_| tr(key).contains("{term}"))
         {
             Some((before, after)) => Line {
                 before: before.to_owned(),
-                term: Some((term, tell!("know.term", n = term))),
+                term: Some((term, tr!("know.term", n = term))),
                 after: after.to_owned(),
             },
             None => Line::plain(text),
@@ -73,16 +73,16 @@ pub(super) fn received(arrival: &TraceEvent, now: SimTime, names: &Names) -> Opt
         _ => Vec::new(),
     };
     let what = match (from, label.shape) {
-        (Address::Client(_), _) => say!("know.request").to_owned(),
+        (Address::Client(_), _) => tr!("know.request").to_owned(),
         (_, MessageShape::Request) => label.label,
-        _ => say!("know.answer").to_owned(),
+        _ => tr!("know.answer").to_owned(),
     };
     Some(Received {
         from: *from,
         sender: names.address_name(*from),
         label: match now.since(arrival.time) {
             ..500 => what,
-            us => tell!("know.ago", what = what, time = duration(us)),
+            us => tr!("know.ago", what = what, time = duration(us)),
         },
         term: label.term,
         lines: match lines.is_empty() {
@@ -138,13 +138,13 @@ fn says(envelope: &Envelope, names: &Names) -> Vec<Line> {
                 [] => Line::of(key!("know.says.commit"), term, commit),
                 [one] => {
                     let label = match one.payload {
-                        Payload::Noop => say!("value.no-op").to_owned(),
+                        Payload::Noop => tr!("value.no-op").to_owned(),
                         _ => names.entry_label(one),
                     };
                     let index = one.index;
-                    Line::plain(tell!("know.says.store", index = index, label = label))
+                    Line::plain(tr!("know.says.store", index = index, label = label))
                 }
-                [first, .., last] => Line::plain(tell!(
+                [first, .., last] => Line::plain(tr!(
                     "know.says.store-many",
                     first = first.index,
                     last = last.index

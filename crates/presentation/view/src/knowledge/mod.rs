@@ -25,7 +25,7 @@ use quorum_base::CollectByInsert;
 use quorum_cluster::{Member, Server, TICK_US, TraceEvent};
 use quorum_raft::{Index, Node, NodeId, Role, Term};
 use quorum_timeline::Session;
-use quorum_words::{say, tell};
+use quorum_words::tr;
 use std::collections::BTreeSet;
 
 /// How many entries of the log are shown: the latest ones.
@@ -111,10 +111,10 @@ pub fn knowledge(
         .filter(|last| now.since(last.time) <= MEMORY_US);
     let news = last.filter(|last| now.since(last.time) <= news_us);
     let silence = || match (node, last) {
-        (None, _) => say!("know.down").to_owned(),
-        (_, Some(last)) => tell!("know.silence", time = duration(now.since(last.time))),
-        _ if mailbox.is_whole(now) => say!("know.no-message").to_owned(),
-        _ => tell!("know.long-silence", n = MEMORY_US / 1_000_000),
+        (None, _) => tr!("know.down").to_owned(),
+        (_, Some(last)) => tr!("know.silence", time = duration(now.since(last.time))),
+        _ if mailbox.is_whole(now) => tr!("know.no-message").to_owned(),
+        _ => tr!("know.long-silence", n = MEMORY_US / 1_000_000),
     };
     let end = last_index(member).0;
     let log = (end.saturating_sub(ENTRIES) + 1..=end).map(Index);
@@ -168,13 +168,13 @@ fn ring(session: &Session, member: &Member, mailbox: &Mailbox, names: &Names) ->
         term: heard(&id).and_then(|heard| heard.term),
         led: heard(&id).is_some_and(|heard| heard.led),
         heard: match heard(&id).map(|heard| (now.since(heard.at), heard.led)) {
-            Some((..500, true)) => say!("know.leads-now").to_owned(),
-            Some((..500, false)) => say!("know.heard-now").to_owned(),
-            Some((us, true)) => tell!("know.led-ago", time = duration(us)),
-            Some((us, false)) => tell!("know.heard", time = duration(us)),
+            Some((..500, true)) => tr!("know.leads-now").to_owned(),
+            Some((..500, false)) => tr!("know.heard-now").to_owned(),
+            Some((us, true)) => tr!("know.led-ago", time = duration(us)),
+            Some((us, false)) => tr!("know.heard", time = duration(us)),
             None if node.is_none() => String::new(),
-            None if mailbox.is_whole(now) => say!("know.not-heard").to_owned(),
-            None => tell!("know.long-not-heard", n = MEMORY_US / 1_000_000),
+            None if mailbox.is_whole(now) => tr!("know.not-heard").to_owned(),
+            None => tr!("know.long-not-heard", n = MEMORY_US / 1_000_000),
         },
         stored: { node.and_then(|node| node.progress(id)) }
             .map(|progress| progress.match_index)

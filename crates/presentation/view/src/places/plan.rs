@@ -14,7 +14,7 @@ use quorum_raft::NodeId;
 use quorum_raft::quorum::majority;
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
-use quorum_words::{Key, key, tell};
+use quorum_words::{Key, key, tr};
 
 table! {
     /// Common ways to spread a cluster, in the order of the form.
@@ -332,7 +332,7 @@ pub fn advice(options: &WorldOptions, distances: &Distances) -> Option<String> {
     // The guide says that half a round trip is enough for a heartbeat.
     let is_short = 2 * raft.heartbeat_interval < heartbeat || raft.election_timeout < timeout;
     (options.members > 1 && is_short).then(|| {
-        tell!(
+        tr!(
             "places.advice",
             rtt = heartbeat,
             least = timeout,

@@ -7,7 +7,7 @@ use quorum_cluster::{Action, ClientId, OperationId, World};
 use quorum_kv::Request;
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
-use quorum_words::{say, tell};
+use quorum_words::tr;
 
 /// Client A, in the left corner, and client B, in the right one.
 pub const CLIENTS: [ClientId; 2] = [ClientId(0), ClientId(1)];
@@ -181,16 +181,16 @@ impl Clients {
     /// A sentence that says what to change: the value is empty or too long, or the client reaches no running member.
     pub fn write(&mut self, card: &ClientCard, world: &World) -> Result<Action, String> {
         if card.value.trim().is_empty() {
-            return Err(tell!("playground.empty-value", client = card.letter()));
+            return Err(tr!("playground.empty-value", client = card.letter()));
         }
         if card.value.chars().count() > MAX_VALUE_CHARS {
-            return Err(tell!("playground.long-value", limit = MAX_VALUE_CHARS));
+            return Err(tr!("playground.long-value", limit = MAX_VALUE_CHARS));
         }
         if world.members().all(|member| member.server().is_none()) {
-            return Err(say!("playground.all-down").to_owned());
+            return Err(tr!("playground.all-down").to_owned());
         }
         if !is_running(world, card.via) {
-            return Err(tell!("playground.side-down", client = card.letter()));
+            return Err(tr!("playground.side-down", client = card.letter()));
         }
         self.typed[slot(card.id)] = None;
         Ok(Action::Request {

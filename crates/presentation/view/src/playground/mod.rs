@@ -29,7 +29,7 @@ use quorum_cluster::{Action, Member, World};
 use quorum_kv::Request;
 use quorum_raft::{ConfState, NodeId};
 use quorum_timeline::Session;
-use quorum_words::say;
+use quorum_words::tr;
 use std::ops::RangeInclusive;
 
 /// The key that both clients write.
@@ -85,7 +85,7 @@ pub fn can_continue(session: &Session) -> bool {
         && frame
             .links
             .iter()
-            .all(|link| is_partition && link.label == say!("state.cut"))
+            .all(|link| is_partition && link.label == tr!("state.cut"))
         && frame.faults.is_empty()
         && frame.vitals.modified.is_empty()
 }

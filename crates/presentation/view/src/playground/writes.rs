@@ -5,7 +5,7 @@ use quorum_cluster::{ClientError, ClientId, Operation, OperationId, Outcome};
 use quorum_raft::quorum::majority;
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
-use quorum_words::{key, say, tell};
+use quorum_words::{key, tr};
 
 /// A write of the playground's key.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -106,7 +106,7 @@ impl WriteView {
 
     pub fn state_text(&self) -> &'static str {
         let timed_out = self.response == Response::TimedOut;
-        say(match self.state {
+        tr(match self.state {
             WriteState::Sending => key!("writes.sending"),
             WriteState::MemberDown => key!("writes.member-down"),
             WriteState::Replicating => key!("writes.replicating"),
@@ -128,7 +128,7 @@ impl WriteView {
     /// Returns the client's result: `OK after 41 ms`.
     pub fn response_text(&self) -> String {
         match self.response {
-            Response::Ok(us) => tell!("writes.ok-after", time = duration(us)),
+            Response::Ok(us) => tr!("writes.ok-after", time = duration(us)),
             other => other.text().to_owned(),
         }
     }
@@ -150,7 +150,7 @@ impl Response {
     }
 
     pub fn text(self) -> &'static str {
-        say(match self {
+        tr(match self {
             Response::Waiting => key!("response.waiting"),
             Response::Ok(_) => key!("response.ok"),
             Response::TimedOut => key!("response.timed-out"),

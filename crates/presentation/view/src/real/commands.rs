@@ -12,7 +12,7 @@ use quorum_cluster::{
 use quorum_kv::Request;
 use quorum_sim::SimTime;
 use quorum_timeline::RecordedAction;
-use quorum_words::{say, tell};
+use quorum_words::tr;
 use std::fmt::Write;
 
 /// Longer comments are cut off, in characters.
@@ -65,22 +65,22 @@ pub(super) fn script(
         match lines {
             Some(lines) => body.push_str(&lines),
             None => {
-                let _ = writeln!(body, "# {}", comment(say!("real.no-way")));
+                let _ = writeln!(body, "# {}", comment(tr!("real.no-way")));
             }
         }
     }
-    let until = tell!("real.script", time = before);
+    let until = tr!("real.script", time = before);
     let start = match form {
-        Form::Procfile => say!("real.start-procfile"),
-        Form::Systemd => &tell!("real.start-units", units = units(servers)),
-        Form::Compose => say!("real.start-compose"),
+        Form::Procfile => tr!("real.start-procfile"),
+        Form::Systemd => &tr!("real.start-units", units = units(servers)),
+        Form::Compose => tr!("real.start-compose"),
     };
     let mut text = format!("#!/bin/sh\n# {}\n# {}\n", comment(&until), comment(start));
     if body.is_empty() {
-        let _ = writeln!(text, "\n# {}", comment(say!("real.nothing")));
+        let _ = writeln!(text, "\n# {}", comment(tr!("real.nothing")));
         return text;
     }
-    let _ = writeln!(text, "# {}", comment(say!("real.behind")));
+    let _ = writeln!(text, "# {}", comment(tr!("real.behind")));
     text.push_str(&faults.helpers());
     if body.contains(&format!("\n{PATIENTLY} ")) {
         let _ = writeln!(

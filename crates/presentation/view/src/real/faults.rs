@@ -10,7 +10,7 @@ use quorum_cluster::{
 use quorum_raft::NodeId;
 use quorum_sim::{FaultId, Layered, LinkChange, LinkOptions, LinkSettings, SimTime};
 use quorum_timeline::RecordedAction;
-use quorum_words::tell;
+use quorum_words::tr;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
@@ -134,7 +134,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         }
         let line = command_line(&flags);
         if self.form != Form::Procfile || !is_plain(&launch.data_dir) {
-            let advice = tell!("real.other-flags", name = server.name);
+            let advice = tr!("real.other-flags", name = server.name);
             return Some(format!("# {}\n# {}\n", comment(&advice), comment(&line)));
         }
         let line = format!("{line} &\n");

@@ -1,16 +1,16 @@
 //! The files that start a cluster.
 
 use super::{File, IMAGE, Server, comment, quoted, value_of, written};
-use quorum_words::{say, tell};
+use quorum_words::tr;
 use std::fmt::Write;
 
 /// A Procfile: a process on each line, run by a shell.
 pub(super) fn procfile(servers: &[Server]) -> File {
-    let mut text = format!("# {}\n", comment(say!("real.start-procfile")));
+    let mut text = format!("# {}\n", comment(tr!("real.start-procfile")));
     for server in servers {
         // goreman takes a line that begins with `#` for a comment.
         let _ = match server.is_late {
-            true => write!(text, "# {}\n# ", comment(say!("real.late"))),
+            true => write!(text, "# {}\n# ", comment(tr!("real.late"))),
             false => Ok(()),
         };
         let _ = writeln!(text, "{}: {}", server.name, command_line(&server.flags));
@@ -44,14 +44,10 @@ pub(super) fn unit(server: &Server, servers: &[Server]) -> File {
     let file = format!("quorum-{}.service", server.name);
     let mut text = format!(
         "# {}\n",
-        comment(&tell!(
-            "real.start-unit",
-            file = file,
-            units = units(servers)
-        ))
+        comment(&tr!("real.start-unit", file = file, units = units(servers)))
     );
     if server.is_late {
-        let _ = writeln!(text, "# {}", comment(say!("real.late")));
+        let _ = writeln!(text, "# {}", comment(tr!("real.late")));
     }
     let _ = write!(
         text,
@@ -82,7 +78,7 @@ LimitNOFILE=40000
 [Install]
 WantedBy=multi-user.target
 ",
-        comment(say!("real.restart"))
+        comment(tr!("real.restart"))
     );
     File { name: file, text }
 }
@@ -108,20 +104,20 @@ pub(super) fn container_address(server: &Server) -> String {
 pub(super) fn compose(servers: &[Server]) -> File {
     let mut text = format!(
         "# {}\nname: quorum\nservices:\n",
-        comment(say!("real.start-compose"))
+        comment(tr!("real.start-compose"))
     );
     for server in servers {
         let _ = write!(
             text,
             "  {}:\n    image: {IMAGE}\n    # {}\n    restart: \"no\"\n",
             server.name,
-            comment(say!("real.restart"))
+            comment(tr!("real.restart"))
         );
         if server.is_late {
             let _ = write!(
                 text,
                 "    # {}\n    profiles: [late]\n",
-                comment(say!("real.late"))
+                comment(tr!("real.late"))
             );
         }
         text.push_str("    command:\n      - etcd\n");

@@ -14,7 +14,7 @@ use quorum_cluster::{Action, ClientSubcommand, Member, World, member_flags};
 use quorum_raft::{NodeId, ReadMode};
 use quorum_sim::SimTime;
 use quorum_timeline::{RecordedAction, Session};
-use quorum_words::{key, say, tell};
+use quorum_words::{key, tr};
 
 const IMAGE: &str = "gcr.io/etcd-development/etcd:v3.5.16";
 
@@ -273,13 +273,13 @@ fn remark(world: &World, form: Form, remarks: &mut Vec<String>) {
     let heartbeat = accepted_heartbeat(raft.heartbeat_interval, raft.election_timeout);
     if heartbeat != raft.heartbeat_interval {
         let values = (heartbeat, raft.heartbeat_interval);
-        remarks.push(tell!("real.heartbeat", ms = values.0, own = values.1));
+        remarks.push(tr!("real.heartbeat", ms = values.0, own = values.1));
     }
     if raft.election_timeout > LONGEST_ELECTION {
-        remarks.push(tell!("real.longest", ms = LONGEST_ELECTION));
+        remarks.push(tr!("real.longest", ms = LONGEST_ELECTION));
     }
     if raft.election_timeout_max != 2 * raft.election_timeout {
-        remarks.push(tell!("real.timeouts", least = raft.election_timeout));
+        remarks.push(tr!("real.timeouts", least = raft.election_timeout));
     }
     let others = [
         (!raft.check_quorum, key!("real.check-quorum")),
@@ -292,7 +292,7 @@ fn remark(world: &World, form: Form, remarks: &mut Vec<String>) {
         (form != Form::Compose, key!("real.one-address")),
     ];
     let others = others.into_iter().filter(|(applies, _)| *applies);
-    remarks.extend(others.map(|(_, key)| say(key).to_owned()));
+    remarks.extend(others.map(|(_, key)| tr(key).to_owned()));
 }
 
 /// Quotes a word for a shell.

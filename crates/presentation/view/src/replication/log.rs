@@ -8,7 +8,7 @@ use crate::members::entry;
 use quorum_cluster::{Member, TraceEvent, TraceEventKind};
 use quorum_raft::{Entry, Event, Index, NodeId, Payload, Term};
 use quorum_timeline::{Position, Session};
-use quorum_words::say;
+use quorum_words::tr;
 
 /// The time for which an overwritten entry stays in view, in microseconds: about a second in slow motion.
 const OVERWRITTEN_SHOWN_US: u64 = 14_000;
@@ -96,7 +96,7 @@ pub fn value_rows(
             return LogCell {
                 state: CellState::Stored,
                 term: old.term,
-                label: { old.value.clone() }.unwrap_or_else(|| say!("value.no-op").to_owned()),
+                label: { old.value.clone() }.unwrap_or_else(|| tr!("value.no-op").to_owned()),
             };
         }
         cell(member, index, |entry| {
@@ -114,7 +114,7 @@ pub fn value_rows(
 
 fn label(entry: &Entry, key: &str) -> Option<String> {
     match entry.payload {
-        Payload::Noop => Some(say!("value.no-op").to_owned()),
+        Payload::Noop => Some(tr!("value.no-op").to_owned()),
         _ => Put::of(entry, key).map(|put| put.value),
     }
 }

@@ -14,7 +14,7 @@ use crate::wording::labels::MessageLabel;
 use quorum_cluster::{Address, Packet, World};
 use quorum_raft::{Entry, Message, Payload, VoteVerdict};
 use quorum_timeline::Session;
-use quorum_words::say;
+use quorum_words::tr;
 
 /// The width of a value in a label, in columns.
 const VALUE_COLUMNS: usize = 7;
@@ -81,7 +81,7 @@ fn short_label(packet: &Packet, key: &str) -> Option<String> {
             let value = written_value(call.request()?, key)?;
             return Some(truncate(&value, VALUE_COLUMNS));
         }
-        Packet::Response { result: Ok(_), .. } => return Some(say!("flight.ok").to_owned()),
+        Packet::Response { result: Ok(_), .. } => return Some(tr!("flight.ok").to_owned()),
         _ => return None,
     };
     let sign = |verdict: &VoteVerdict| match verdict {
@@ -96,9 +96,9 @@ fn short_label(packet: &Packet, key: &str) -> Option<String> {
         }
         Message::AppendAccepted { .. } => "✓".to_owned(),
         Message::AppendRejected { .. } => "✕".to_owned(),
-        Message::VoteRequest { .. } => format!("{}?", say!("flight.vote")),
-        Message::PreVoteRequest { .. } => format!("{}?", say!("flight.pre-vote")),
-        Message::VoteResponse { verdict } => format!("{} {}", say!("flight.vote"), sign(verdict)),
+        Message::VoteRequest { .. } => format!("{}?", tr!("flight.vote")),
+        Message::PreVoteRequest { .. } => format!("{}?", tr!("flight.pre-vote")),
+        Message::VoteResponse { verdict } => format!("{} {}", tr!("flight.vote"), sign(verdict)),
         Message::PreVoteResponse { verdict } => sign(verdict).to_owned(),
         _ => return None,
     })
@@ -109,7 +109,7 @@ fn entries_label(entries: &[Entry], key: &str) -> Option<String> {
     let mut puts = entries.iter().rev().filter_map(|it| Put::of(it, key));
     let Some(newest) = puts.next() else {
         let is_no_op = entries.iter().all(|entry| entry.payload == Payload::Noop);
-        return is_no_op.then(|| say!("value.no-op").to_owned());
+        return is_no_op.then(|| tr!("value.no-op").to_owned());
     };
     let value = truncate(&newest.value, VALUE_COLUMNS);
     Some(match puts.count() {

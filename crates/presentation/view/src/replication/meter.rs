@@ -12,7 +12,7 @@ use quorum_cluster::{OperationId, TraceEventKind, World};
 use quorum_raft::quorum::majority;
 use quorum_raft::{Ballot, ConfState, Entry, Event, Index, Node, NodeId, Role, Term, VoteVerdict};
 use quorum_timeline::{MarkerKind, Session};
-use quorum_words::{key, say, tell};
+use quorum_words::{key, tr};
 use std::cmp::Reverse;
 
 /// The time for which a finished count stays in view, in microseconds.
@@ -84,7 +84,7 @@ impl Meter {
                 key!("meter.write"),
                 &[("value", Span::Code(shorten(value)))],
             ),
-            Subject::Entry(index) => vec![Span::Text(tell!("meter.entry", index = index))],
+            Subject::Entry(index) => vec![Span::Text(tr!("meter.entry", index = index))],
             Subject::Votes => phrase(key!("meter.votes"), &member),
             Subject::PreVotes => phrase(key!("meter.pre-votes"), &member),
         }
@@ -92,18 +92,18 @@ impl Meter {
 
     /// Returns the count with its verdict: `2 of 5 · needs 3`. Without a heading, it names votes and pre-votes itself.
     pub fn caption(&self, has_heading: bool) -> String {
-        let count = |it: &Tally| tell!("meter.count", n = it.counted.len(), total = it.voters);
+        let count = |it: &Tally| tr!("meter.count", n = it.counted.len(), total = it.voters);
         let counts: Vec<String> = self.tallies.iter().map(count).collect();
         let quorums: Vec<String> = { self.tallies.iter() }
             .map(|tally| tally.quorum.to_string())
             .collect();
         let verdict = match (self.state, &self.subject) {
-            (MeterState::Committed, _) => say!("meter.committed").to_owned(),
-            (MeterState::Elected, _) => say!("meter.elected").to_owned(),
-            (MeterState::EarlierTerm, _) => say!("meter.earlier-term").to_owned(),
-            (_, Subject::Votes) if !has_heading => say!("meter.votes-short").to_owned(),
-            (_, Subject::PreVotes) if !has_heading => say!("meter.pre-votes-short").to_owned(),
-            _ => tell!("meter.needs", quorum = quorums.join(" + ")),
+            (MeterState::Committed, _) => tr!("meter.committed").to_owned(),
+            (MeterState::Elected, _) => tr!("meter.elected").to_owned(),
+            (MeterState::EarlierTerm, _) => tr!("meter.earlier-term").to_owned(),
+            (_, Subject::Votes) if !has_heading => tr!("meter.votes-short").to_owned(),
+            (_, Subject::PreVotes) if !has_heading => tr!("meter.pre-votes-short").to_owned(),
+            _ => tr!("meter.needs", quorum = quorums.join(" + ")),
         };
         format!("{} · {verdict}", counts.join(" + "))
     }

@@ -4,7 +4,7 @@ use crate::members::is_awake;
 use crate::reach::is_quorum;
 use quorum_cluster::World;
 use quorum_raft::NodeId;
-use quorum_words::{key, say, tell};
+use quorum_words::{key, tr};
 
 /// A group of members that reach each other and no other member.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -28,7 +28,7 @@ impl Side {
 
     /// Returns `Majority` only for a side with a quorum.
     pub fn name(&self) -> &'static str {
-        say(if self.has_quorum {
+        tr(if self.has_quorum {
             key!("side.majority")
         } else if 2 * self.voters > self.total {
             key!("side.too-few")
@@ -41,15 +41,15 @@ impl Side {
 
     /// Returns the running voters as `3 of 5`.
     pub fn count(&self) -> String {
-        tell!("meter.count", n = self.running, total = self.total)
+        tr!("meter.count", n = self.running, total = self.total)
     }
 
     /// Returns `can commit` or `cannot commit`.
     pub fn verdict(&self) -> &'static str {
         if self.has_quorum {
-            say!("side.can-commit")
+            tr!("side.can-commit")
         } else {
-            say!("side.cannot-commit")
+            tr!("side.cannot-commit")
         }
     }
 }

@@ -9,7 +9,7 @@ use quorum_kv::{Revision, Store};
 use quorum_raft::{Index, NodeId, Role, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Session};
-use quorum_words::{say, tell};
+use quorum_words::tr;
 
 /// The number of recent operations or entries that are searched for writes of the key.
 const WINDOW: usize = 200;
@@ -46,12 +46,12 @@ impl MemberValue {
     pub fn description(&self, key: &str) -> String {
         let applied = match &self.applied {
             Some(value) => format!("{key} = {value}"),
-            None => say!("value.none").to_owned(),
+            None => tr!("value.none").to_owned(),
         };
         let unapplied = self.unapplied.as_ref().filter(|write| !write.is_discarded);
-        let unapplied = unapplied.map(|write| tell!("value.unapplied", value = write.value));
+        let unapplied = unapplied.map(|write| tr!("value.unapplied", value = write.value));
         let stale = self.is_stale || self.is_stale_leader;
-        let stale = stale.then(|| say!("value.stale").to_owned());
+        let stale = stale.then(|| tr!("value.stale").to_owned());
         let parts: Vec<String> = [Some(applied), unapplied, stale]
             .into_iter()
             .flatten()

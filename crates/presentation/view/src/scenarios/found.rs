@@ -2,7 +2,7 @@
 
 use super::comment;
 use quorum_script::{SCENARIOS, Scenario, Theme};
-use quorum_words::say;
+use quorum_words::tr;
 
 /// The scenarios of each theme that say all these words, or longer ones that begin with them. A theme without any is left
 /// out.
@@ -35,7 +35,7 @@ fn words_of(text: &str) -> Vec<String> {
 /// What a scenario says of itself: its title and text with other words for the same, and each comment of its script. The comments are there in English,
 /// too, for those who know the words of the field only in that language.
 fn passages(scenario: &Scenario) -> impl Iterator<Item = String> {
-    let [title, text, words] = [scenario.title, scenario.text, scenario.words].map(say);
+    let [title, text, words] = [scenario.title, scenario.text, scenario.words].map(tr);
     let lines = scenario.script.lines().enumerate();
     let comments = lines.filter_map(|(at, line)| Some((at + 1, line.strip_prefix("# ")?)));
     let comments = comments.flat_map(|(line, english)| [comment(scenario, line, english), english]);

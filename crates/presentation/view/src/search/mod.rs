@@ -16,7 +16,7 @@ use quorum_cluster::{Operation, OperationId};
 use quorum_script::{Condition, lost_write};
 use quorum_sim::SimTime;
 use quorum_timeline::{Saved, Session};
-use quorum_words::{Key, key, say, tell};
+use quorum_words::{Key, key, tr, tr_with};
 
 /// The name of a profile on the page.
 pub const fn profile_name(profile: Profile) -> Key {
@@ -183,7 +183,7 @@ impl Search {
     /// Says that nothing was found, and what was tried.
     pub fn nothing(&self) -> String {
         let (_, tried) = words(self.wanted.profile);
-        tell!("search.nothing", tried = say(tried))
+        tr!("search.nothing", tried = tr(tried))
     }
 
     pub fn progress(&self) -> Progress {
@@ -222,7 +222,7 @@ impl Search {
         let steps = steps.map(|timed| (timed.time, Names::default().action_words(&timed.action)));
         Some(Found {
             failure: self.failure(outcome.failure.as_ref()?),
-            size: tell(size_key, &size),
+            size: tr_with(size_key, &size),
             steps: steps.collect(),
             is_shortest,
         })
@@ -236,7 +236,7 @@ impl Search {
             }
             Failure::Met => {
                 if let Some(lost) = &self.lost_write {
-                    return tell!(
+                    return tr!(
                         "search.write-lost",
                         client = client_name(lost.client),
                         command = call_line(&lost.call)
@@ -244,7 +244,7 @@ impl Search {
                 }
                 let condition = self.wanted.condition.as_ref();
                 let condition = condition.map_or("", |condition| &condition.text);
-                return tell!("search.met", condition = condition);
+                return tr!("search.met", condition = condition);
             }
             // A panic ends the thread, so it is never reported.
             Failure::Undecided | Failure::Panicked(_) => key!("search.undecided"),
@@ -254,6 +254,6 @@ impl Search {
             Failure::Stuck(Stuck::LogsDiffer { .. }) => key!("search.logs-differ"),
             Failure::Stuck(Stuck::WatchesBehind { .. }) => key!("search.watches-behind"),
         };
-        say(key).to_owned()
+        tr(key).to_owned()
     }
 }

@@ -15,7 +15,7 @@ use quorum_cluster::{Address, Packet, TraceEventKind, World};
 use quorum_raft::{Index, Message};
 use quorum_sim::{FlightId, SimTime};
 use quorum_timeline::Session;
-use quorum_words::{key, tell};
+use quorum_words::{key, tr_with};
 use std::sync::Arc;
 
 /// How many messages are drawn: the most important ones.
@@ -184,7 +184,7 @@ impl Journey {
             ("what", &label.description),
             ("time", &self.end),
         ];
-        let description = tell(fate, &fills);
+        let description = tr_with(fate, &fills);
         let (left, right) = within(start, end, plot);
         let selected = priority == Priority::Selected;
         let arrow = self.how == End::Delivered;

@@ -5,7 +5,7 @@ use super::{Form, GUTTER, Look, Picture, Shape};
 use crate::stage::geometry::{Point, tenths};
 use quorum_base::escape_markup;
 use quorum_raft::Term;
-use quorum_words::{key, say, tell};
+use quorum_words::{key, tr};
 
 /// The room above the picture for the title.
 const TITLE: f64 = 46.0;
@@ -34,7 +34,7 @@ pub(crate) fn hue(term: Option<Term>) -> &'static str {
 /// The whole file. `size` is that of the picture, `name` says which run it shows.
 pub fn svg(picture: &Picture, size: (f64, f64), name: &str) -> String {
     let (width, height) = (size.0, size.1 + TITLE + LEGEND);
-    let title = say!("sequence.paper.title");
+    let title = tr!("sequence.paper.title");
     let mut file = Writer::default();
     file.line(&format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {0} {1}\" width=\"{0}\" height=\"{1}\" \
@@ -61,7 +61,7 @@ pub fn svg(picture: &Picture, size: (f64, f64), name: &str) -> String {
         file.text(at, &lane.name, hue(Some(lane.term)), "end", "12");
     }
     if picture.left_out > 0 {
-        let words = tell!("sequence.left-out", n = picture.left_out);
+        let words = tr!("sequence.left-out", n = picture.left_out);
         file.text(Point::new(width - 8.0, 4.0), &words, FAINT, "end", "10");
     }
     file.line("</g>");
@@ -135,7 +135,7 @@ impl Writer {
                 term: None,
                 selected: false,
             });
-            let words = say(key);
+            let words = tr(key);
             self.text(Point::new(x + 28.0, y), words, INK, "start", "11");
             x += 28.0 + words.chars().count() as f64 * 6.3 + 16.0;
         }

@@ -1,7 +1,7 @@
 //! The number of members and the seed, as a person types them.
 
 use quorum_cluster::MAX_MEMBERS;
-use quorum_words::{key, tell};
+use quorum_words::{key, tr_with};
 
 /// Reads the number of members.
 ///
@@ -15,7 +15,7 @@ pub fn parse_members(text: &str) -> Result<usize, String> {
         Err(_) if text.is_empty() => key!("new.members-missing"),
         Err(_) => key!("new.members-number"),
     };
-    Err(tell(key, &[("text", &text), ("most", &MAX_MEMBERS)]))
+    Err(tr_with(key, &[("text", &text), ("most", &MAX_MEMBERS)]))
 }
 
 /// Reads a seed: a decimal number of 64 bits.
@@ -31,7 +31,7 @@ pub fn parse_seed(text: &str) -> Result<u64, String> {
         _ if is_number => key!("new.seed-large"),
         _ => key!("new.seed-number"),
     };
-    Err(tell(key, &[("text", &text), ("most", &u64::MAX)]))
+    Err(tr_with(key, &[("text", &text), ("most", &u64::MAX)]))
 }
 
 #[cfg(test)]

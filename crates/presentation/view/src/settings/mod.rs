@@ -18,7 +18,7 @@ use quorum_cluster::{MAX_DURATION_US, WorldOptions};
 use quorum_raft::ReadMode;
 use quorum_raft::rules::Rule;
 use quorum_sim::PPM;
-use quorum_words::{Key, key, tell};
+use quorum_words::{Key, key, tr};
 pub use warnings::{Distances, warnings, warnings_at};
 
 /// The table of the fields, by section. Each has a name in the code, one in the catalogue, a kind of input, and the
@@ -213,8 +213,8 @@ impl Input {
             Input::Number(knob) => *knob,
         };
         let value = parse_knob(text, &knob).map_err(|error| match error {
-            KnobError::NoNumber => tell!("set.no-number", text = text.trim()),
-            KnobError::OutOfRange => tell!(
+            KnobError::NoNumber => tr!("set.no-number", text = text.trim()),
+            KnobError::OutOfRange => tr!(
                 "set.range",
                 least = knob.unit.write(knob.least),
                 most = knob.unit.write(knob.most),

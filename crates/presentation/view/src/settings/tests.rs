@@ -2,11 +2,11 @@
 
 use super::*;
 use quorum_timeline::Session;
-use quorum_words::say;
+use quorum_words::tr;
 
 /// Whether there is a warning with the text of this key: it contains the longest piece of that text.
 fn warned(options: &WorldOptions, key: Key) -> bool {
-    let pieces = say(key).split(['{', '}']);
+    let pieces = tr(key).split(['{', '}']);
     let longest = pieces.max_by_key(|piece| piece.len()).unwrap_or_default();
     assert!(longest.len() > 12, "{longest}");
     warnings(options).iter().any(|text| text.contains(longest))

@@ -5,7 +5,7 @@ use crate::wording::names::decimal;
 use quorum_cluster::WorldOptions;
 use quorum_raft::ReadMode;
 use quorum_sim::PPM;
-use quorum_words::{Key, key, say, tell};
+use quorum_words::{Key, key, tr, tr_with};
 
 /// `12.5` ms for microseconds.
 fn ms(us: u64) -> String {
@@ -47,7 +47,7 @@ pub fn warnings_at(options: &WorldOptions, distances: &Distances) -> Vec<String>
     elections(options, distances, &mut found);
     if let Some(silent) = silent_ppm(options) {
         let share = decimal(silent, 10_000);
-        found.push(tell!("warn.loss", share = share));
+        found.push(tr!("warn.loss", share = share));
     }
     let (client, nearest) = (
         options.client_network.latency_us,
@@ -56,7 +56,7 @@ pub fn warnings_at(options: &WorldOptions, distances: &Distances) -> Vec<String>
     let disk = sum(&[options.disk.write_us, options.disk.sync_us]);
     let write = sum(&[client, client, nearest, nearest, disk]);
     if write >= options.client_timeout_us {
-        found.push(tell!("warn.client-timeout", least = ms(write)));
+        found.push(tr!("warn.client-timeout", least = ms(write)));
     }
     let raft = &options.raft;
     let switches = [
@@ -65,23 +65,19 @@ pub fn warnings_at(options: &WorldOptions, distances: &Distances) -> Vec<String>
         (!raft.check_quorum, key!("warn.check-quorum")),
     ];
     let wrong = switches.into_iter().filter(|(is_wrong, _)| *is_wrong);
-    found.extend(wrong.map(|(_, key)| say(key).to_owned()));
+    found.extend(wrong.map(|(_, key)| tr(key).to_owned()));
     let members = options.members;
     if members.is_multiple_of(2) {
         let fewer = members - 1;
-        found.push(tell!("warn.even", members = members, fewer = fewer));
+        found.push(tr!("warn.even", members = members, fewer = fewer));
     }
     if members > 7 {
         let quorum = members / 2 + 1;
-        found.push(tell!("warn.many", quorum = quorum));
+        found.push(tr!("warn.many", quorum = quorum));
     }
     for rule in options.raft.rules.switched_off() {
         let info = rule.info();
-        found.push(tell!(
-            "warn.rule",
-            rule = info.name,
-            without = without(rule)
-        ));
+        found.push(tr!("warn.rule", rule = info.name, without = without(rule)));
     }
     found
 }
@@ -101,7 +97,7 @@ fn elections(options: &WorldOptions, distances: &Distances, found: &mut Vec<Stri
     // A leader that has something to write sends its next heartbeat when that is durable.
     let heartbeats_apart = sum(&[heartbeat, network.jitter_us, stored, jitter]);
     let mut say_times = |key: Key, time: u64, timer: u64| {
-        found.push(tell(key, &[("time", &ms(time)), ("timer", &ms(timer))]));
+        found.push(tr_with(key, &[("time", &ms(time)), ("timer", &ms(timer))]));
     };
     if options.members > 1 {
         if quickest_vote >= most {

@@ -11,7 +11,7 @@ use quorum_cluster::kubernetes::{Controllers, KubernetesStatus, Timings, Worker}
 use quorum_cluster::{Action, ActionError, ClientError, ClientId, Operation, Outcome, World};
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
-use quorum_words::{Key, key, say, tell};
+use quorum_words::{Key, key, tr};
 
 /// Everything that is drawn of a shop.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -51,7 +51,7 @@ impl Tone {
 
     fn say(self, key: Key) -> Status {
         Status {
-            text: say(key).to_owned(),
+            text: tr(key).to_owned(),
             tone: self,
         }
     }
@@ -119,7 +119,7 @@ fn controllers(world: &World, shop: &KubernetesStatus) -> Status {
         Controllers::Wait(_) => Tone::Well.say(key!("shop.controllers-wait")),
         Controllers::Open => Tone::Well.say(key!("shop.controllers-open")),
         _ => Status {
-            text: tell!("shop.see", n = shop.seen, wanted = shop.wanted.unwrap_or(0)),
+            text: tr!("shop.see", n = shop.seen, wanted = shop.wanted.unwrap_or(0)),
             tone: Tone::Well,
         },
     }
@@ -178,11 +178,11 @@ pub fn worker_words(worker: &Worker) -> String {
         .count();
     let name = worker.client;
     let state = match worker.runs {
-        true => tell!("shop.worker-runs", worker = name, n = running),
-        false => tell!("shop.worker-crashed", worker = name),
+        true => tr!("shop.worker-runs", worker = name, n = running),
+        false => tr!("shop.worker-crashed", worker = name),
     };
     match waiting {
         0 => state,
-        n => format!("{state} {}", tell!("shop.worker-waiting", n = n)),
+        n => format!("{state} {}", tr!("shop.worker-waiting", n = n)),
     }
 }

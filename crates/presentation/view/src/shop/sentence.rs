@@ -4,16 +4,16 @@ use super::{Tone, kubectl};
 use quorum_cluster::ClientId;
 use quorum_cluster::kubernetes::{Controllers, KubernetesStatus, Pod, Worker};
 use quorum_timeline::Session;
-use quorum_words::{key, say, tell};
+use quorum_words::{key, tr};
 
 /// `None` without a shop, and until etcd has let it open.
 pub(crate) fn sentence(session: &Session) -> Option<String> {
     let (world, shop) = (session.world(), session.world().kubernetes_status()?);
     let can_change = world.is_write_available() && shop.controllers != Controllers::AreRefused;
     Some(match shop.controllers {
-        Controllers::Open if can_change => say!("shop.opens").to_owned(),
+        Controllers::Open if can_change => tr!("shop.opens").to_owned(),
         Controllers::Open => return None,
-        _ if shop.workers.iter().all(|worker| !worker.runs) => say!("shop.no-worker").to_owned(),
+        _ if shop.workers.iter().all(|worker| !worker.runs) => tr!("shop.no-worker").to_owned(),
         _ if can_change => with_etcd(&shop),
         _ => without_etcd(&shop, kubectl(session).tone == Tone::Failed),
     })
@@ -35,13 +35,13 @@ fn without_etcd(shop: &KubernetesStatus, kubectl_has_failed: bool) -> String {
         lacking(shop, |it, _| !it.runs),
         lacking(shop, |it, _| it.runs),
     ) {
-        (_, Some(worker)) => return tell!("shop.nobody-tells", worker = worker),
-        (Some(worker), _) => return tell!("shop.nobody-replaces", worker = worker),
+        (_, Some(worker)) => return tr!("shop.nobody-tells", worker = worker),
+        (Some(worker), _) => return tr!("shop.nobody-replaces", worker = worker),
         _ if shop.serving_pods() == 0 => key!("shop.closed"),
         _ if kubectl_has_failed => key!("shop.kubectl-gives-up"),
         _ => key!("shop.still-sells"),
     };
-    say(key).to_owned()
+    tr(key).to_owned()
 }
 
 fn with_etcd(shop: &KubernetesStatus) -> String {
@@ -49,18 +49,18 @@ fn with_etcd(shop: &KubernetesStatus) -> String {
     let unnoticed = lacking(shop, |it, pod| !it.runs && pod.has_address);
     let key = match (unnoticed, lacking(shop, |it, _| !it.runs)) {
         _ if shop.controllers == Controllers::HearNothing => key!("shop.no-answer-yet"),
-        (Some(worker), _) => return tell!("shop.waits-for-worker", worker = worker),
-        (_, Some(worker)) => return tell!("shop.waits-to-replace", worker = worker),
+        (Some(worker), _) => return tr!("shop.waits-for-worker", worker = worker),
+        (_, Some(worker)) => return tr!("shop.waits-to-replace", worker = worker),
         _ if running as u64 != wanted || shop.dead_endpoints() > 0 => {
-            return tell!("shop.changes", n = running, wanted = wanted);
+            return tr!("shop.changes", n = running, wanted = wanted);
         }
         _ if wanted == 0 => key!("shop.none-wanted"),
         _ => match shop.pods().filter(|pod| pod.is_new).count() {
             0 if running == 1 => key!("shop.one-serves"),
-            0 => return tell!("shop.all-serve", n = running),
+            0 => return tr!("shop.all-serve", n = running),
             1 => key!("shop.one-is-new"),
-            n => return tell!("shop.are-new", n = n),
+            n => return tr!("shop.are-new", n = n),
         },
     };
-    say(key).to_owned()
+    tr(key).to_owned()
 }

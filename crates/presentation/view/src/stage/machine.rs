@@ -7,7 +7,7 @@ use crate::wording::describe::Words;
 use crate::wording::describe::{length, range, share};
 use quorum_cluster::{Action, Address, Member, World};
 use quorum_sim::{DiskOptions, SimTime};
-use quorum_words::{key, say, tell};
+use quorum_words::{key, tr, tr_with};
 
 pub(crate) fn machine(world: &World, member: &Member) -> MachineView {
     let settings = member.settings();
@@ -22,31 +22,31 @@ pub(crate) fn machine(world: &World, member: &Member) -> MachineView {
     let strangers: Vec<String> = strangers.map(Member::name).collect();
     let expired = world.has_expired_certificates(member.machine());
     let remarks = [
-        settings.paused.then(|| say!("state.paused").to_owned()),
-        (settings.delay_us > 0).then(|| tell!("state.slow", time = length(settings.delay_us))),
+        settings.paused.then(|| tr!("state.paused").to_owned()),
+        (settings.delay_us > 0).then(|| tr!("state.slow", time = length(settings.delay_us))),
         (settings.clock.0 != 0).then(|| {
             let key = match settings.clock.0 {
                 ..0 => key!("state.clock-slow"),
                 _ => key!("state.clock-fast"),
             };
-            tell(key, &[("rate", &share(settings.clock.0.unsigned_abs()))])
+            tr_with(key, &[("rate", &share(settings.clock.0.unsigned_abs()))])
         }),
         settings
             .stalled
-            .then(|| say!("state.disk-stalled").to_owned()),
+            .then(|| tr!("state.disk-stalled").to_owned()),
         (disk != usual).then(|| {
             let time = range(least(disk), disk.jitter_us);
-            tell!("state.disk-needs", time = time)
+            tr!("state.disk-needs", time = time)
         }),
-        expired.then(|| say!("state.expired").to_owned()),
-        complaint.map(|why| tell!("state.does-not-serve", why = why)),
+        expired.then(|| tr!("state.expired").to_owned()),
+        complaint.map(|why| tr!("state.does-not-serve", why = why)),
         (!strangers.is_empty()).then(|| {
             let members = strangers.join(", ");
-            tell!("state.other-cluster", members = members)
+            tr!("state.other-cluster", members = members)
         }),
         member
             .failure()
-            .map(|_| say!("state.refuses-to-start").to_owned()),
+            .map(|_| tr!("state.refuses-to-start").to_owned()),
     ];
     MachineView {
         remarks: remarks.into_iter().flatten().collect(),
@@ -100,11 +100,11 @@ pub(crate) fn links(world: &World) -> Vec<LinkView> {
             );
             let (loss, twice) = (options.loss_ppm, options.duplicate_ppm);
             let words = [
-                settings.cut.then(|| say!("state.cut").to_owned()),
-                refused.then(|| say!("state.expired").to_owned()),
-                settings.held.then(|| say!("state.held").to_owned()),
-                (loss > 0).then(|| tell!("state.loses", share = share(loss))),
-                (twice > 0).then(|| tell!("state.doubles", share = share(twice))),
+                settings.cut.then(|| tr!("state.cut").to_owned()),
+                refused.then(|| tr!("state.expired").to_owned()),
+                settings.held.then(|| tr!("state.held").to_owned()),
+                (loss > 0).then(|| tr!("state.loses", share = share(loss))),
+                (twice > 0).then(|| tr!("state.doubles", share = share(twice))),
                 (delay != usual).then(|| range(delay.0, delay.1)),
             ];
             let words: Vec<String> = words.into_iter().flatten().collect();

@@ -4,7 +4,7 @@ use crate::frame::{BallotView, LossView, MemberView, RoleView, Vitals};
 use crate::member_names::Names;
 use crate::wording::names::{named, role};
 use quorum_raft::{NodeId, Term};
-use quorum_words::{key, say, tell};
+use quorum_words::{key, tr, tr_with};
 
 impl Names {
     /// The label of the stage: `The cluster: 5 members, infra4 leads term 3`, and the sides of a cut.
@@ -12,31 +12,31 @@ impl Names {
         let knows_term = vitals.revision > 0 || vitals.term > Term(0);
         let leader = vitals.leader.map(|leader| self.member(leader));
         let leader = match (leader, knows_term) {
-            (Some(leader), true) => tell!("stage.leads", member = leader, term = vitals.term),
-            (Some(leader), false) => tell!("question.leads", who = leader),
-            (None, true) => tell!("stage.nobody-leads", term = vitals.term),
-            (None, false) => say!("incident.note-unknown").to_owned(),
+            (Some(leader), true) => tr!("stage.leads", member = leader, term = vitals.term),
+            (Some(leader), false) => tr!("question.leads", who = leader),
+            (None, true) => tr!("stage.nobody-leads", term = vitals.term),
+            (None, false) => tr!("incident.note-unknown").to_owned(),
         };
         let members: usize = groups.iter().map(Vec::len).sum();
         let key = match members {
             1 => key!("stage.label-one"),
             _ => key!("stage.label"),
         };
-        let mut label = tell(key, &[("n", &members), ("leader", &leader)]);
+        let mut label = tr_with(key, &[("n", &members), ("leader", &leader)]);
         if groups.len() > 1 {
             let sides = groups
                 .iter()
                 .map(|group| self.members(group))
                 .collect::<Vec<_>>();
-            let sides = sides.join(&format!(" {} ", say!("stage.and")));
-            label += &tell!("stage.label-cut", sides = sides);
+            let sides = sides.join(&format!(" {} ", tr!("stage.and")));
+            label += &tr!("stage.label-cut", sides = sides);
         }
         label
     }
 
     /// The label of a cut. It says what a click does, and names the members behind the cut.
     pub fn cut_label(&self, behind: &[NodeId]) -> String {
-        tell!("stage.wall", members = self.members(behind))
+        tr!("stage.wall", members = self.members(behind))
     }
 }
 
@@ -44,10 +44,10 @@ impl Names {
 /// its machine.
 pub fn member_label(view: &MemberView, side: Option<char>) -> String {
     let log = match view.log {
-        Some((_, last)) => tell!("stage.log", last = last, commit = view.commit),
+        Some((_, last)) => tr!("stage.log", last = last, commit = view.commit),
         // Of a real cluster only the lines of its logs are known, and not its data.
         None if view.revision == 0 => String::new(),
-        None => say!("stage.no-log").to_owned(),
+        None => tr!("stage.no-log").to_owned(),
     };
     let granted = |ballot: &&(NodeId, BallotView)| ballot.1 == BallotView::Granted;
     let (votes, voters) = (view.ballots.iter().filter(granted), view.ballots.len());
@@ -55,7 +55,7 @@ pub fn member_label(view: &MemberView, side: Option<char>) -> String {
         0 => key!("stage.member"),
         _ => key!("stage.member-votes"),
     };
-    let mut label = tell(
+    let mut label = tr_with(
         key,
         &[
             ("name", &view.name),
@@ -74,7 +74,7 @@ pub fn member_label(view: &MemberView, side: Option<char>) -> String {
     );
     label.truncate(label.trim_end_matches(", ").len());
     if let Some(side) = side {
-        label += &tell!("stage.side", side = side);
+        label += &tr!("stage.side", side = side);
     }
     for remark in &view.machine.remarks {
         label += ", ";
@@ -86,7 +86,7 @@ pub fn member_label(view: &MemberView, side: Option<char>) -> String {
 /// The label of a lost message.
 pub fn loss_label(loss: &LossView) -> String {
     let (what, reason) = (&loss.flight.description, &loss.reason);
-    tell!("stage.lost", what = what, reason = reason)
+    tr!("stage.lost", what = what, reason = reason)
 }
 
 named! {

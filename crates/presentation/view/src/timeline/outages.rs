@@ -4,7 +4,7 @@ use super::{Window, vacancy_words};
 use crate::wording::names::duration;
 use quorum_sim::SimTime;
 use quorum_timeline::{Outage, RunSummary};
-use quorum_words::{say, tell};
+use quorum_words::tr;
 
 /// The width of a letter in a band, in pixels.
 const LETTER: u32 = 7;
@@ -65,10 +65,10 @@ pub fn outage_names(outage: &Outage, end: SimTime) -> Vec<String> {
     let time = duration(outage.duration_us(end));
     match outage.is_startup() {
         true => vec![
-            tell!("time.starting-for", time = time),
-            say!("time.starting").to_owned(),
+            tr!("time.starting-for", time = time),
+            tr!("time.starting").to_owned(),
         ],
-        false => vec![tell!("time.outage", time = time), time],
+        false => vec![tr!("time.outage", time = time), time],
     }
 }
 
@@ -80,7 +80,7 @@ pub(crate) fn leaderless_names(outage: &Outage) -> Vec<String> {
             let lasted = to.time.since(outage.from.time);
             vec![vacancy_words(lasted), duration(lasted)]
         }
-        None => vec![say!("time.vacant").to_owned()],
+        None => vec![tr!("time.vacant").to_owned()],
     }
 }
 
@@ -99,7 +99,7 @@ pub fn outage_summary(chronicle: &RunSummary, end: SimTime) -> Option<String> {
     let (start, lasted) = (sum(&starts), sum(&outages));
     let whole = end.0.saturating_sub(start);
     (lasted > 0).then(|| {
-        tell!(
+        tr!(
             "time.outages",
             time = duration(lasted),
             whole = duration(whole)

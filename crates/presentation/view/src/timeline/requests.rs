@@ -9,7 +9,7 @@ use quorum_sim::SimTime;
 use quorum_timeline::{
     LatencyBucket, OccupiedLatencyBuckets, Request, RequestClass, RunSummary, Session,
 };
-use quorum_words::tell;
+use quorum_words::tr;
 use std::ops::Range;
 
 /// Marks of the same sign and height that are nearer to each other than this, in pixels, become one.
@@ -251,14 +251,14 @@ pub(crate) fn request_words(session: &Session, id: OperationId, now: SimTime) ->
     let time = duration(ended.unwrap_or(now).since(request.called));
     Some(match request.class().filter(|_| ended.is_some()) {
         Some(RequestClass::Write | RequestClass::Read) => {
-            tell!("time.took", request = what, time = time)
+            tr!("time.took", request = what, time = time)
         }
         Some(_) if request.next_attempt().is_some() => {
-            tell!("time.took-retried", request = what, time = time)
+            tr!("time.took-retried", request = what, time = time)
         }
-        Some(RequestClass::Unknown) => tell!("time.took-unknown", request = what, time = time),
-        Some(RequestClass::Failed) => tell!("time.took-failed", request = what, time = time),
-        _ => tell!("time.waits", request = what, time = time),
+        Some(RequestClass::Unknown) => tr!("time.took-unknown", request = what, time = time),
+        Some(RequestClass::Failed) => tr!("time.took-failed", request = what, time = time),
+        _ => tr!("time.waits", request = what, time = time),
     })
 }
 

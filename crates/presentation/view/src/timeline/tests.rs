@@ -3,7 +3,7 @@ use crate::member_names::Names;
 use crate::wording::names::duration;
 use quorum_cluster::{Action, Links, WorldOptions};
 use quorum_timeline::{Comparison, Difference, MemberAttribute, Position, StepFilter};
-use quorum_words::say;
+use quorum_words::tr;
 
 const WIDTH: u32 = 1000;
 
@@ -249,7 +249,7 @@ fn what_lies_under_the_pointer_has_a_name() {
     assert!(words.contains(" s"), "{words}");
     let (from, to) = view.cuts[0];
     let words = told(&session, &view, from.midpoint(to));
-    assert!(words.contains(say!("time.cut")), "{words}");
+    assert!(words.contains(tr!("time.cut")), "{words}");
     let landing = landing(session.summary(), view.window, WIDTH, tick.x + 2);
     assert!(landing.is_ok());
 }

@@ -9,30 +9,30 @@ use quorum_sim::SimTime;
 use quorum_timeline::{
     Comparison, Difference, MarkerKind, MemberAttribute, Outage, RunSummary, Session,
 };
-use quorum_words::{say, tell};
+use quorum_words::tr;
 
 impl Names {
     /// What happened, as a clause: `infra4 is elected leader of term 3`.
     pub fn happening_words(&self, what: MarkerKind) -> String {
         match what {
             MarkerKind::Elected(member, term) => {
-                tell!("time.elected", member = self.member(member), term = term)
+                tr!("time.elected", member = self.member(member), term = term)
             }
             MarkerKind::Crashed(member) => {
-                tell!("time.crashed", member = self.member(member))
+                tr!("time.crashed", member = self.member(member))
             }
             MarkerKind::Restarted(member) => {
-                tell!("time.restarted", member = self.member(member))
+                tr!("time.restarted", member = self.member(member))
             }
-            MarkerKind::Committed(index) => tell!("time.committed", index = index),
-            MarkerKind::Violated => say!("time.violated").to_owned(),
+            MarkerKind::Committed(index) => tr!("time.committed", index = index),
+            MarkerKind::Violated => tr!("time.violated").to_owned(),
         }
     }
 }
 
 /// How long nobody led: `no leader for 1.6 s`.
 pub fn vacancy_words(lasted_us: u64) -> String {
-    tell!("time.vacant-for", time = duration(lasted_us))
+    tr!("time.vacant-for", time = duration(lasted_us))
 }
 
 /// How a scene tells what its timeline shows.
@@ -55,7 +55,7 @@ impl Told<'_> {
         let outage = chronicle.outages()[..begun]
             .last()
             .filter(|outage| !is_over(outage));
-        let cut = is_cut(chronicle, time).then(|| say!("time.cut").to_owned());
+        let cut = is_cut(chronicle, time).then(|| tr!("time.cut").to_owned());
         let outage = outage.filter(|it| it.to.is_some() || time <= self.end);
         let longest = outage.and_then(|it| (self.outage)(it).into_iter().next());
         cut.into_iter().chain(longest).collect()
@@ -83,9 +83,9 @@ pub(crate) fn words_under(
 /// What happened before a moment, and what was so then.
 pub(crate) fn words_at(chronicle: &RunSummary, told: &Told, now: SimTime) -> String {
     let [at, end] = [now, told.end].map(told.clock);
-    let mut words = tell!("time.playhead", now = at, end = end);
+    let mut words = tr!("time.playhead", now = at, end = end);
     if let Some(last) = chronicle.last_marker_at_or_before(now) {
-        words += &tell!("time.last", what = (told.happened)(last.what));
+        words += &tr!("time.last", what = (told.happened)(last.what));
     }
     let state = told.state(chronicle, now);
     [vec![words], state].concat().join(" · ")
@@ -123,26 +123,26 @@ impl Names {
         at: SimTime,
     ) -> Vec<String> {
         let Some(parted) = comparison.first_difference else {
-            return vec![say!("time.same").to_owned()];
+            return vec![tr!("time.same").to_owned()];
         };
-        let mut lines = vec![tell!("time.parted", time = parted.time)];
+        let mut lines = vec![tr!("time.parted", time = parted.time)];
         for (name, facts) in [first, second].iter().zip(&comparison.facts) {
             let told = facts.iter().find_map(|fact| self.fact_words(fact));
-            let happens = told.unwrap_or_else(|| say!("time.nothing").to_owned());
-            lines.push(tell!("time.there", branch = name, what = happens));
+            let happens = told.unwrap_or_else(|| tr!("time.nothing").to_owned());
+            lines.push(tr!("time.there", branch = name, what = happens));
         }
         if comparison.differences.is_empty() {
-            lines.push(tell!("time.alike", time = at));
+            lines.push(tr!("time.alike", time = at));
             return lines;
         }
-        lines.push(tell!("time.differ", time = at));
+        lines.push(tr!("time.differ", time = at));
         // If a member runs in one of the branches only, the rest cannot be compared.
         let is_running = |it: &Difference| it.aspect == MemberAttribute::Running;
         let all = &comparison.differences;
         let apart = |member| all.iter().any(|it| is_running(it) && it.member == member);
         let telling = |it: &&Difference| is_running(it) || !apart(it.member);
         for difference in all.iter().filter(telling) {
-            lines.push(tell!(
+            lines.push(tr!(
                 "time.difference",
                 member = self.member(difference.member),
                 aspect = aspect(difference.aspect),
@@ -159,27 +159,27 @@ impl Names {
 /// A value of a branch, in the language of the page.
 fn value(value: Option<&str>) -> &str {
     match value.unwrap_or_default() {
-        "" => say!("time.nothing"),
-        "running" => say!("time.value.running"),
-        "crashed" => say!("time.value.crashed"),
-        "Follower" => say!("time.value.follower"),
-        "PreCandidate" => say!("time.value.pre-candidate"),
-        "Candidate" => say!("time.value.candidate"),
-        "Leader" => say!("time.value.leader"),
+        "" => tr!("time.nothing"),
+        "running" => tr!("time.value.running"),
+        "crashed" => tr!("time.value.crashed"),
+        "Follower" => tr!("time.value.follower"),
+        "PreCandidate" => tr!("time.value.pre-candidate"),
+        "Candidate" => tr!("time.value.candidate"),
+        "Leader" => tr!("time.value.leader"),
         other => other,
     }
 }
 
 fn aspect(aspect: MemberAttribute) -> &'static str {
     match aspect {
-        MemberAttribute::Running => say!("time.aspect.running"),
-        MemberAttribute::Role => say!("time.aspect.role"),
-        MemberAttribute::Term => say!("time.aspect.term"),
-        MemberAttribute::Leader => say!("time.aspect.leader"),
-        MemberAttribute::LastIndex => say!("time.aspect.last"),
-        MemberAttribute::Commit => say!("time.aspect.commit"),
-        MemberAttribute::Revision => say!("time.aspect.revision"),
-        MemberAttribute::Keys => say!("time.aspect.keys"),
+        MemberAttribute::Running => tr!("time.aspect.running"),
+        MemberAttribute::Role => tr!("time.aspect.role"),
+        MemberAttribute::Term => tr!("time.aspect.term"),
+        MemberAttribute::Leader => tr!("time.aspect.leader"),
+        MemberAttribute::LastIndex => tr!("time.aspect.last"),
+        MemberAttribute::Commit => tr!("time.aspect.commit"),
+        MemberAttribute::Revision => tr!("time.aspect.revision"),
+        MemberAttribute::Keys => tr!("time.aspect.keys"),
     }
 }
 

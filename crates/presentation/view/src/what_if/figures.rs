@@ -9,7 +9,7 @@ use quorum_sim::SimTime;
 use quorum_timeline::{
     EntryOutcome, MarkerKind, Position, Request, RequestEnd, RequestKind, Session,
 };
-use quorum_words::{Key, key, say};
+use quorum_words::{Key, key, tr};
 use serde::{Deserialize, Serialize};
 
 table! {
@@ -41,7 +41,7 @@ table! {
 
 impl Figure {
     pub fn name(self) -> &'static str {
-        say(self.key())
+        tr(self.key())
     }
 
     /// Whether it is left out if it is zero.

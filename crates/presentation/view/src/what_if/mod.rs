@@ -19,7 +19,7 @@ use quorum_base::SharedSort;
 use quorum_cluster::{Action, Property, WorldOptions};
 use quorum_raft::rules::Rule;
 use quorum_timeline::{Position, RecordedAction, Recording, Saved, Session};
-use quorum_words::{key, say, tell};
+use quorum_words::{key, tr};
 use std::collections::BTreeMap;
 use trial::{Course, Trial};
 
@@ -130,12 +130,12 @@ impl WhatIf {
             field.copy(chosen, &mut others);
         }
         if (&options, own_seed) == (&others, seed) {
-            return Err(say!("what-if.same").to_owned());
+            return Err(tr!("what-if.same").to_owned());
         }
         let run = session.recording();
         let is_launch = |done: &RecordedAction| matches!(done.action, Action::Launch { .. });
         if others.members != options.members && run.actions.iter().any(is_launch) {
-            return Err(say!("what-if.flags").to_owned());
+            return Err(tr!("what-if.flags").to_owned());
         }
         // Settings that are invalid are refused before anything is played.
         Session::new(others.clone(), seed).map_err(|error| error.wording())?;
@@ -309,11 +309,11 @@ impl WhatIf {
             executed: executed(&compared),
             runs: (done, self.wanted),
             refused: (left_out > 0 && !rows.is_empty())
-                .then(|| tell!("what-if.left-out", n = left_out, all = done)),
+                .then(|| tr!("what-if.left-out", n = left_out, all = done)),
             rows,
             delayed: (late_us > 0).then(|| match done {
-                0 | 1 => tell!("what-if.delayed", time = names::duration(late_us)),
-                _ => say!("what-if.waited").to_owned(),
+                0 | 1 => tr!("what-if.delayed", time = names::duration(late_us)),
+                _ => tr!("what-if.waited").to_owned(),
             }),
         }
     }
@@ -328,11 +328,11 @@ impl WhatIf {
         });
         match (compared.len(), is_safe) {
             (0, _) | (_, [false, false]) => None,
-            (_, [true, true]) => Some(say!("what-if.safe-all")),
-            (1, [true, false]) => Some(say!("what-if.safe-here")),
-            (1, [false, true]) => Some(say!("what-if.safe-there")),
-            (_, [true, false]) => Some(say!("what-if.safe-these")),
-            (_, [false, true]) => Some(say!("what-if.safe-others")),
+            (_, [true, true]) => Some(tr!("what-if.safe-all")),
+            (1, [true, false]) => Some(tr!("what-if.safe-here")),
+            (1, [false, true]) => Some(tr!("what-if.safe-there")),
+            (_, [true, false]) => Some(tr!("what-if.safe-these")),
+            (_, [false, true]) => Some(tr!("what-if.safe-others")),
         }
     }
 
@@ -353,11 +353,11 @@ impl WhatIf {
             });
             let moment = moments.clone().next()?;
             let (name, text) = if runs == 1 {
-                let name = [say!("what-if.in-here"), say!("what-if.in-there")][side];
+                let name = [tr!("what-if.in-here"), tr!("what-if.in-there")][side];
                 (name, names::seconds(moment.broken.at.time))
             } else {
-                let name = [say!("what-if.with-these"), say!("what-if.with-others")][side];
-                let text = tell!("what-if.broken-runs", n = moments.count(), all = runs);
+                let name = [tr!("what-if.with-these"), tr!("what-if.with-others")][side];
+                let text = tr!("what-if.broken-runs", n = moments.count(), all = runs);
                 (name, text)
             };
             Some(BrokenPlace { name, text, moment })
@@ -404,7 +404,7 @@ impl WhatIf {
         let (_, refused, _) = self.first.as_ref()?;
         let action = Names::default().action_words(refused.first()?);
         let (n, all) = (refused.len(), self.course.len());
-        Some(tell!("what-if.refused", action = action, n = n, all = all))
+        Some(tr!("what-if.refused", action = action, n = n, all = all))
     }
 }
 
@@ -434,7 +434,7 @@ fn row(figure: Figure, measured: &[&[Figures; 2]]) -> Option<Row> {
         sorted.get(sorted.len() / 2).copied()
     });
     let none = match figure {
-        Figure::Founding => say!("what-if.never"),
+        Figure::Founding => tr!("what-if.never"),
         _ => "–",
     };
     let written = medians.map(|median| median.map_or(none.to_owned(), |it| figure.write(it)));
@@ -458,7 +458,7 @@ fn executed(compared: &[&[Figures; 2]]) -> Option<String> {
     };
     let [here, there] = both.each_ref().map(|run| run.executed);
     let is_unknown = |run: &Figures| run.get(Figure::Unknown) > Some(0);
-    let told = || tell!("what-if.executed", here = here, there = there);
+    let told = || tr!("what-if.executed", here = here, there = there);
     both.iter().any(is_unknown).then(told)
 }
 
@@ -475,7 +475,7 @@ fn sentence(rows: &[Row], is_all: bool) -> String {
     let told = different.map(|row| instead(row.figure.name(), &row.written));
     let told: Vec<String> = told.collect();
     match told.is_empty() {
-        true if is_all => say!("what-if.nothing").to_owned(),
+        true if is_all => tr!("what-if.nothing").to_owned(),
         true => String::new(),
         false => {
             let told = told.join("; ");
@@ -486,7 +486,7 @@ fn sentence(rows: &[Row], is_all: bool) -> String {
 }
 
 fn instead(name: &str, [here, there]: &[String; 2]) -> String {
-    tell!("what-if.instead", name = name, there = there, here = here)
+    tr!("what-if.instead", name = name, there = there, here = here)
 }
 
 /// Says which settings differ, and how.
@@ -498,8 +498,8 @@ fn changes([(here, seed), (there, other_seed)]: &[(WorldOptions, u64); 2]) -> Ve
         }
     };
     let members = [here, there].map(|options| options.members.to_string());
-    compare(say!("what-if.members"), members);
-    compare(say!("what-if.seed"), [seed, other_seed].map(u64::to_string));
+    compare(tr!("what-if.members"), members);
+    compare(tr!("what-if.seed"), [seed, other_seed].map(u64::to_string));
     // The form has one field for both ends of the usual range, and so has this list.
     let is_usual = |options: &WorldOptions| {
         let raft = &options.raft;
@@ -513,7 +513,7 @@ fn changes([(here, seed), (there, other_seed)]: &[(WorldOptions, u64); 2]) -> Ve
                 Field::ElectionLeast if one_timeout => key!("set.election"),
                 _ => field.name(),
             };
-            let name = format!("{}, {}", say(section.title()), say(name));
+            let name = format!("{}, {}", tr(section.title()), tr(name));
             let written =
                 [here, there].map(|options| match (field.input(), field.written(options)) {
                     (Input::Switch(_), text) => on_or_off(text == "on").to_owned(),
@@ -532,8 +532,8 @@ fn changes([(here, seed), (there, other_seed)]: &[(WorldOptions, u64); 2]) -> Ve
 
 fn on_or_off(on: bool) -> &'static str {
     match on {
-        true => say!("what-if.on"),
-        false => say!("what-if.off"),
+        true => tr!("what-if.on"),
+        false => tr!("what-if.off"),
     }
 }
 

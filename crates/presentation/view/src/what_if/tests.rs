@@ -348,7 +348,7 @@ fn the_same_settings_are_no_comparison_and_impossible_ones_are_refused() {
     let session = crash(3);
     let options = session.options().clone();
     let same = WhatIf::new(&session, &options, session.seed());
-    assert_eq!(same.unwrap_err(), say!("what-if.same"));
+    assert_eq!(same.unwrap_err(), tr!("what-if.same"));
     let mut wrong = options.clone();
     wrong.raft.heartbeat_interval = wrong.raft.election_timeout + 1;
     assert!(WhatIf::new(&session, &wrong, 1).is_err());
@@ -422,7 +422,7 @@ fn members_that_were_started_with_flags_cannot_become_fewer() {
     let mut others = session.options().clone();
     others.members = 3;
     let fewer = WhatIf::new(&session, &others, session.seed());
-    assert_eq!(fewer.unwrap_err(), say!("what-if.flags"));
+    assert_eq!(fewer.unwrap_err(), tr!("what-if.flags"));
     others.members = 5;
     others.disk.sync_us *= 2;
     assert!(WhatIf::new(&session, &others, session.seed()).is_ok());

@@ -12,7 +12,7 @@ use quorum_kv::{Request, ResponseBody};
 use quorum_raft::{
     ConfChangeStep, Entry, Envelope, Index, Message, Payload, Term, VoteRefusal, VoteVerdict,
 };
-use quorum_words::{Key, key, say, tell};
+use quorum_words::{Key, key, tr, tr_with};
 use std::fmt::Display;
 
 /// How a message is drawn and labelled.
@@ -43,11 +43,11 @@ impl Names {
                     None => call.name().to_owned(),
                 };
                 let call = call_line(call);
-                (Request, label, tell!("full.request", call = call))
+                (Request, label, tr!("full.request", call = call))
             }
             Packet::Streamed { answer, .. } => {
                 let keys = response_lines(answer).join(" ");
-                let description = tell!("full.watch", keys = keys);
+                let description = tr!("full.watch", keys = keys);
                 (Granted, word(key!("label.events")), description)
             }
             Packet::Upstream { note, .. } => match note {
@@ -66,11 +66,11 @@ impl Names {
                         (Granted, format!("✓ {}", clip(answer.as_bytes(), 8)), answer)
                     }
                     Err(error) => {
-                        let label = format!("✕ {}", say!("label.error"));
+                        let label = format!("✕ {}", tr!("label.error"));
                         (Refused, label, error.to_string())
                     }
                 };
-                (shape, label, tell!("full.answer", answer = answer))
+                (shape, label, tr!("full.answer", answer = answer))
             }
         };
         MessageLabel {
@@ -86,7 +86,7 @@ impl Names {
         let (shape, label) = card(&envelope.message);
         let what = in_full(&envelope.message, self);
         let description = match envelope.term {
-            Some(term) => tell!("full.in-term", what = what, term = term),
+            Some(term) => tr!("full.in-term", what = what, term = term),
             None => what,
         };
         MessageLabel {
@@ -101,10 +101,10 @@ impl Names {
 /// What stands on the card of a message.
 fn card(message: &Message) -> (MessageShape, String) {
     use MessageShape::{Granted, Refused, Request};
-    let at = |key: Key, index: Index| tell(key, &[("index", &index)]);
+    let at = |key: Key, index: Index| tr_with(key, &[("index", &index)]);
     let answer = |key: Key, verdict: &VoteVerdict| match verdict {
-        VoteVerdict::Granted => (Granted, format!("✓ {}", say(key))),
-        VoteVerdict::Refused(_) => (Refused, format!("✕ {}", say(key))),
+        VoteVerdict::Granted => (Granted, format!("✓ {}", tr(key))),
+        VoteVerdict::Refused(_) => (Refused, format!("✕ {}", tr(key))),
     };
     let request = match message {
         Message::AppendAccepted { match_index } => return (Granted, format!("✓ {match_index}")),
@@ -120,7 +120,7 @@ fn card(message: &Message) -> (MessageShape, String) {
         } => match (entries.first(), entries.last()) {
             (Some(first), Some(last)) => {
                 let entries = range(first.index, last.index);
-                tell!("label.append", entries = entries)
+                tr!("label.append", entries = entries)
             }
             _ => at(key!("label.commit"), *commit),
         },
@@ -139,13 +139,14 @@ fn card(message: &Message) -> (MessageShape, String) {
 
 /// What a message says, as a whole phrase.
 fn in_full(message: &Message, names: &Names) -> String {
-    let at = |key: Key, index: Index| tell(key, &[("index", &index)]);
-    let log_end =
-        |key: Key, index: Index, term: Term| tell(key, &[("index", &index), ("last-term", &term)]);
+    let at = |key: Key, index: Index| tr_with(key, &[("index", &index)]);
+    let log_end = |key: Key, index: Index, term: Term| {
+        tr_with(key, &[("index", &index), ("last-term", &term)])
+    };
     let answer = |granted: Key, refused: Key, verdict: &VoteVerdict| match verdict {
         VoteVerdict::Granted => word(granted),
         VoteVerdict::Refused(refusal) => {
-            tell(refused, &[("reason", &names.refusal_words(refusal))])
+            tr_with(refused, &[("reason", &names.refusal_words(refusal))])
         }
     };
     match message {
@@ -168,15 +169,15 @@ fn in_full(message: &Message, names: &Names) -> String {
                 ("last", &last),
                 ("commit", commit),
             ];
-            tell(key, &fills)
+            tr_with(key, &fills)
         }
         Message::AppendAccepted { match_index } => at(key!("full.accepted"), *match_index),
         Message::AppendRejected {
             prev_index,
             hint_index,
             ..
-        } => tell!("full.rejected", index = prev_index, hint = hint_index),
-        Message::Heartbeat { commit, .. } => tell!("full.heartbeat", commit = commit),
+        } => tr!("full.rejected", index = prev_index, hint = hint_index),
+        Message::Heartbeat { commit, .. } => tr!("full.heartbeat", commit = commit),
         Message::HeartbeatResponse { .. } => word(key!("full.heartbeat-answered")),
         Message::VoteRequest {
             last_index,
@@ -203,7 +204,7 @@ fn in_full(message: &Message, names: &Names) -> String {
         Message::ReadIndexRequest { .. } => word(key!("full.read-index")),
         Message::ReadIndexResponse { index, .. } => at(key!("full.read"), *index),
         Message::TransferLeader { target } => {
-            tell!("full.transfer", member = names.member(*target))
+            tr!("full.transfer", member = names.member(*target))
         }
         Message::Committed { index, .. } => at(key!("full.committed"), *index),
     }
@@ -214,20 +215,20 @@ impl Names {
     pub fn refusal_words(&self, refusal: &VoteRefusal) -> String {
         match refusal {
             VoteRefusal::StaleTerm { current } => {
-                tell!("refusal.stale-term", term = current)
+                tr!("refusal.stale-term", term = current)
             }
             VoteRefusal::AlreadyVoted { vote } => {
-                tell!("refusal.voted", member = self.member(*vote))
+                tr!("refusal.voted", member = self.member(*vote))
             }
             VoteRefusal::KnowsLeader { leader } => {
-                tell!("refusal.knows-leader", member = self.member(*leader))
+                tr!("refusal.knows-leader", member = self.member(*leader))
             }
             VoteRefusal::LogBehind {
                 last_index,
                 last_term,
-            } => tell!("refusal.log-behind", index = last_index, term = last_term),
+            } => tr!("refusal.log-behind", index = last_index, term = last_term),
             VoteRefusal::LeaderIsAlive { leader } => {
-                tell!("refusal.hears-leader", member = self.member(*leader))
+                tr!("refusal.hears-leader", member = self.member(*leader))
             }
             VoteRefusal::MayHavePromised => word(key!("refusal.may-have-promised")),
         }
@@ -247,7 +248,7 @@ impl Names {
                         None => request.name().to_owned(),
                     },
                     Some(CommandKind::Publish(publish)) => {
-                        tell!("label.i-am", name = publish.name)
+                        tr!("label.i-am", name = publish.name)
                     }
                     Some(CommandKind::MoveMember(_)) => word(key!("label.urls")),
                     Some(CommandKind::ClusterVersion) => word(key!("label.version")),
@@ -258,7 +259,7 @@ impl Names {
                 [] => word(key!("label.leave-joint")),
                 [ConfChangeStep::AddVoter(id)] => format!("+ {}", self.member(*id)),
                 [ConfChangeStep::AddLearner(id)] => {
-                    tell!("label.learner", member = self.member(*id))
+                    tr!("label.learner", member = self.member(*id))
                 }
                 [ConfChangeStep::Remove(id)] => format!("− {}", self.member(*id)),
                 _ => word(key!("label.members")),
@@ -268,7 +269,7 @@ impl Names {
 }
 
 fn word(key: Key) -> String {
-    say(key).to_owned()
+    tr(key).to_owned()
 }
 
 impl Names {
@@ -360,7 +361,7 @@ pub fn glimpse(bytes: &[u8]) -> String {
     let text = text(bytes);
     match text.char_indices().nth(SHOWN) {
         None => text,
-        Some((end, _)) => tell!("value.long", beginning = &text[..end], bytes = bytes.len()),
+        Some((end, _)) => tr!("value.long", beginning = &text[..end], bytes = bytes.len()),
     }
 }
 

@@ -10,7 +10,7 @@ use crate::frame::{OutcomeView, RoleView};
 use quorum_base::CollectByInsert;
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::SimTime;
-use quorum_words::{key, tell};
+use quorum_words::{key, tr_with};
 use std::collections::BTreeSet;
 
 /// What stands in the circle of a member: the number in its name, or else its first letter.
@@ -60,7 +60,7 @@ pub fn role(role: RoleView, term: Term) -> String {
         RoleView::Leader => key!("role.leader-of"),
         RoleView::Crashed => key!("role.crashed"),
     };
-    tell(key, &[("term", &term)])
+    tr_with(key, &[("term", &term)])
 }
 
 /// The state of an operation, as a word for styles and tests.

@@ -4,7 +4,7 @@ use crate::frame::{ClientView, OutcomeView};
 use quorum_cluster::ClientId;
 use quorum_kv::{KvError, Request};
 use quorum_raft::NodeId;
-use quorum_words::tell;
+use quorum_words::tr;
 use std::borrow::Borrow;
 
 /// What the form asks for.
@@ -31,8 +31,8 @@ pub fn request(verb: Verb, key: &str, value: &str, local: bool) -> Request {
 /// Why a request cannot be sent: etcd's words, and what to change.
 pub fn request_error(error: KvError) -> String {
     match error {
-        KvError::EmptyKey => tell!("write.type-a-key", error = error),
-        KvError::TooLarge => tell!("write.too-large", error = error),
+        KvError::EmptyKey => tr!("write.type-a-key", error = error),
+        KvError::TooLarge => tr!("write.too-large", error = error),
         _ => error.to_string(),
     }
 }

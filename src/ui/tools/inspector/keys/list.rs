@@ -8,7 +8,7 @@ use crate::ui::pace::Shared;
 use crate::ui::run::ask;
 use crate::view::Names;
 use crate::view::inspector::keys::{Elsewhere, KeyRow, KeysView, Lag, Standing};
-use crate::words::{say, tell};
+use crate::words::tr;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -68,7 +68,7 @@ pub fn List(props: &ListProps) -> Html {
     let (height, above) = (view.total as i32 * ROW, view.first as i32 * ROW);
     html! {
         <div id="key-list" class="keys-list" role="listbox" tabindex="0" ref={node}
-            aria-label={tell!("keys.list", member = member)}
+            aria-label={tr!("keys.list", member = member)}
             aria-activedescendant={open.map(|place| format!("key-{place}"))} {onscroll} onkeydown={press}>
             <div style={format!("height:{height}px;padding-block-start:{above}px")}>{for rows}</div>
         </div>
@@ -99,11 +99,11 @@ fn row((place, total): (usize, usize), row: &KeyRow, open: bool, names: &Names) 
             value, modified, ..
         } => (value.clone(), modified.to_string(), "kv"),
         Standing::Deleted(revision) => {
-            let value = say!("keys.history-deleted").to_owned();
+            let value = tr!("keys.history-deleted").to_owned();
             (value, revision.to_string(), "kv gone")
         }
         Standing::Absent => {
-            let value = say!("keys.absent").to_owned();
+            let value = tr!("keys.absent").to_owned();
             (value, "–".to_owned(), "kv gone")
         }
     };

@@ -5,7 +5,7 @@ use super::wording::{kind, lag, sign, standing};
 use crate::ui::elements::{click, pair};
 use crate::view::Names;
 use crate::view::inspector::keys::{Formatted, KeyPage, Lag, Standing};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 pub fn key_page(page: &KeyPage, names: &Names) -> Html {
@@ -13,14 +13,14 @@ pub fn key_page(page: &KeyPage, names: &Names) -> Html {
         <div class="sect key-page" data-testid="key-page">
             <div class="row between">
                 <h2>{page.row.name.clone()}</h2>
-                <button type="button" class="btn ghost icon" aria-label={say!("keys.close")}
+                <button type="button" class="btn ghost icon" aria-label={tr!("keys.close")}
                     onclick={click(Message::Open(None))}>{"×"}</button>
             </div>
             {numbers(&page.row.here)}
             {for page.value.as_ref().map(value)}
-            <h2>{say!("keys.at-members")}</h2>
+            <h2>{tr!("keys.at-members")}</h2>
             {members(page, names)}
-            <h2>{say!("keys.history")}</h2>
+            <h2>{tr!("keys.history")}</h2>
             {history(page)}
         </div>
     }
@@ -39,10 +39,10 @@ fn numbers(here: &Standing) -> Html {
     };
     html! {
         <dl class="key-numbers">
-            {pair(say!("keys.created"), created.into())}
-            {pair(say!("keys.modified"), modified.into())}
-            {pair(say!("keys.version"), version.into())}
-            if let Some(lease) = lease { {pair(say!("keys.lease"), lease.into())} }
+            {pair(tr!("keys.created"), created.into())}
+            {pair(tr!("keys.modified"), modified.into())}
+            {pair(tr!("keys.version"), version.into())}
+            if let Some(lease) = lease { {pair(tr!("keys.lease"), lease.into())} }
         </dl>
     }
 }
@@ -52,11 +52,11 @@ fn value(value: &Formatted) -> Html {
     let mut what = kind.to_owned();
     if value.left_out > 0 {
         what += " · ";
-        what += &tell!("keys.left-out", n = value.left_out);
+        what += &tr!("keys.left-out", n = value.left_out);
     }
     html! {
         <>
-            <pre class="key-value" tabindex="0" aria-label={say!("write.value")}
+            <pre class="key-value" tabindex="0" aria-label={tr!("write.value")}
                 data-kind={kind}>{value.text.clone()}</pre>
             <p class="faint key-kind">{what}</p>
         </>
@@ -66,7 +66,7 @@ fn value(value: &Formatted) -> Html {
 /// What the other members have of the key.
 fn members(page: &KeyPage, names: &Names) -> Html {
     if page.row.elsewhere.is_empty() {
-        return html! { <p class="faint">{say!("keys.as-here")}</p> };
+        return html! { <p class="faint">{tr!("keys.as-here")}</p> };
     }
     let others = page.row.elsewhere.iter().map(|other| {
         let class = match other.lag {
@@ -81,7 +81,7 @@ fn members(page: &KeyPage, names: &Names) -> Html {
 fn history(page: &KeyPage) -> Html {
     let rows = page.history.iter().map(|revision| {
         let (version, value) = match revision.version {
-            0 => (String::new(), say!("keys.history-deleted").to_owned()),
+            0 => (String::new(), tr!("keys.history-deleted").to_owned()),
             version => (version.to_string(), revision.value.clone()),
         };
         html! { <tr><td>{revision.revision}</td><td>{version}</td><td>{value}</td></tr> }
@@ -90,17 +90,17 @@ fn history(page: &KeyPage) -> Html {
         <>
             <table class="keys key-history" data-testid="key-history">
                 <thead><tr>
-                    <th scope="col">{say!("vital.revision")}</th>
-                    <th scope="col">{say!("keys.version")}</th>
-                    <th scope="col">{say!("write.value")}</th>
+                    <th scope="col">{tr!("vital.revision")}</th>
+                    <th scope="col">{tr!("keys.version")}</th>
+                    <th scope="col">{tr!("write.value")}</th>
                 </tr></thead>
                 <tbody>{for rows}</tbody>
             </table>
             if page.older > 0 {
-                <p class="faint">{tell!("keys.history-older", n = page.older)}</p>
+                <p class="faint">{tr!("keys.history-older", n = page.older)}</p>
             }
             if page.compacted > 0 {
-                <p class="faint">{tell!("keys.history-compacted", n = page.compacted)}</p>
+                <p class="faint">{tr!("keys.history-compacted", n = page.compacted)}</p>
             }
         </>
     }

@@ -7,7 +7,7 @@ use crate::ui::elements::{choose, term_style, typing};
 use crate::ui::pace::Shared;
 use crate::view::Names;
 use crate::view::inspector::keys::{Filter, KeysView, LeaseView, StoreView};
-use crate::words::{Key, key, say, tell};
+use crate::words::{Key, key, tr, tr_with};
 use yew::prelude::*;
 
 /// The choices of the filter.
@@ -32,7 +32,7 @@ pub fn panel(state: &State, names: &Shared<Names>) -> Html {
                 if let Some(open) = &view.open { {key_page(open, names)} }
                 if !view.leases.is_empty() { {leases(view)} }
             } else {
-                <p class="sect faint">{tell!("keys.down", member = names.member(view.member))}</p>
+                <p class="sect faint">{tr!("keys.down", member = names.member(view.member))}</p>
             }
         </div>
     }
@@ -40,28 +40,28 @@ pub fn panel(state: &State, names: &Shared<Names>) -> Html {
 
 fn choice(state: &State) -> Html {
     let oninput = typing(Message::Prefix);
-    let filters = FILTERS.map(|(filter, name)| (say(name), filter == state.wanted.filter));
+    let filters = FILTERS.map(|(filter, name)| (tr(name), filter == state.wanted.filter));
     let filter = |place: usize| Message::Filter(FILTERS[place].0);
     html! {
         <div class="keys-choice">
             <input id="keys-prefix" type="text" autocomplete="off" autocapitalize="off" spellcheck="false"
-                aria-label={say!("keys.prefix")} placeholder={say!("keys.prefix")}
+                aria-label={tr!("keys.prefix")} placeholder={tr!("keys.prefix")}
                 value={state.wanted.prefix.clone()} {oninput} />
-            {choose(say!("keys.filter"), filters, filter)}
+            {choose(tr!("keys.filter"), filters, filter)}
         </div>
     }
 }
 
 fn list(view: &Shared<KeysView>, state: &State, names: &Shared<Names>) -> Html {
     let empty = match (state.wanted.filter, state.wanted.prefix.is_empty()) {
-        (Filter::Different, _) => say!("keys.none-different"),
-        (_, false) => say!("keys.none-with"),
-        _ => say!("keys.none"),
+        (Filter::Different, _) => tr!("keys.none-different"),
+        (_, false) => tr!("keys.none-with"),
+        _ => tr!("keys.none"),
     };
     html! {
         <div class="sect keys-sect">
-            <p class="keys-head"><span>{tell!("keys.count", n = view.total)}</span>
-                <span>{say!("vital.revision")}</span></p>
+            <p class="keys-head"><span>{tr!("keys.count", n = view.total)}</span>
+                <span>{tr!("vital.revision")}</span></p>
             if view.total == 0 { <p class="faint">{empty}</p> }
             <List view={view.clone()} names={names.clone()} reveal={state.reveal} />
         </div>
@@ -72,8 +72,8 @@ fn list(view: &Shared<KeysView>, state: &State, names: &Shared<Names>) -> Html {
 fn stores(view: &KeysView, names: &Names) -> Html {
     let chip = |store: &StoreView| {
         let words = match store.revision {
-            None => say!("keys.store-down").to_owned(),
-            Some(_) if store.behind > 0 => tell!("keys.behind", n = store.behind),
+            None => tr!("keys.store-down").to_owned(),
+            Some(_) if store.behind > 0 => tr!("keys.behind", n = store.behind),
             Some(revision) => revision.to_string(),
         };
         let late = store.revision.is_none() || store.behind > 0;
@@ -89,12 +89,12 @@ fn stores(view: &KeysView, names: &Names) -> Html {
     html! {
         <>
             if equal {
-                <p class="faint">{tell!("keys.same", revision = view.revision)}</p>
+                <p class="faint">{tr!("keys.same", revision = view.revision)}</p>
             } else {
                 <ul class="stores" data-testid="stores">{for view.stores.iter().map(chip)}</ul>
             }
             if view.compacted > 0 {
-                <p class="faint">{tell!("keys.compacted", revision = view.compacted)}</p>
+                <p class="faint">{tr!("keys.compacted", revision = view.compacted)}</p>
             }
         </>
     }
@@ -106,12 +106,12 @@ fn leases(view: &KeysView) -> Html {
         let keys = match lease.keys {
             0 => "–".to_owned(),
             1 => lease.first_key.clone(),
-            n => tell!("keys.attached", n = n, key = lease.first_key),
+            n => tr!("keys.attached", n = n, key = lease.first_key),
         };
         let granted = ("granted", &lease.granted as &dyn std::fmt::Display);
         let left = match &lease.left {
-            Some(left) => tell(key!("keys.left"), &[("left", left), granted]),
-            None => tell(key!("keys.left-unknown"), &[granted]),
+            Some(left) => tr_with(key!("keys.left"), &[("left", left), granted]),
+            None => tr_with(key!("keys.left-unknown"), &[granted]),
         };
         html! {
             <li data-lease={lease.id.clone()}>
@@ -121,10 +121,10 @@ fn leases(view: &KeysView) -> Html {
     };
     html! {
         <div class="sect">
-            <h2>{say!("keys.leases")}</h2>
+            <h2>{tr!("keys.leases")}</h2>
             <ul class="leases" data-testid="leases">{for view.leases.iter().map(row)}</ul>
             if view.more_leases > 0 {
-                <p class="faint">{tell!("keys.more", n = view.more_leases)}</p>
+                <p class="faint">{tr!("keys.more", n = view.more_leases)}</p>
             }
         </div>
     }

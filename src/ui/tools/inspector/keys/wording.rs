@@ -2,7 +2,7 @@
 
 use crate::view::Names;
 use crate::view::inspector::keys::{Elsewhere, Kind, Lag, Standing};
-use crate::words::{key, say, tell};
+use crate::words::{key, tr, tr_with};
 
 /// A sign for a member that is behind, ahead, or contradicts.
 pub fn sign(lag: Lag) -> &'static str {
@@ -18,9 +18,9 @@ pub fn standing(there: &Standing) -> String {
     match there {
         Standing::There {
             value, modified, ..
-        } => tell!("keys.there", value = value, revision = modified),
-        Standing::Deleted(revision) => tell!("keys.was-deleted", revision = revision),
-        Standing::Absent => say!("keys.absent").to_owned(),
+        } => tr!("keys.there", value = value, revision = modified),
+        Standing::Deleted(revision) => tr!("keys.was-deleted", revision = revision),
+        Standing::Absent => tr!("keys.absent").to_owned(),
     }
 }
 
@@ -32,12 +32,12 @@ pub fn lag(other: &Elsewhere, names: &Names) -> String {
         Lag::Conflict => key!("keys.lag.conflict"),
     };
     let (member, there) = (names.member(other.member), standing(&other.there));
-    tell(key, &[("member", &member), ("there", &there)])
+    tr_with(key, &[("member", &member), ("there", &there)])
 }
 
 /// The name of a value's format.
 pub fn kind(kind: Kind) -> &'static str {
-    say(match kind {
+    tr(match kind {
         Kind::Text => key!("keys.kind.text"),
         Kind::Json => key!("keys.kind.json"),
         Kind::Yaml => key!("keys.kind.yaml"),

@@ -9,7 +9,7 @@ use crate::view::inspector::operations::OperationPage;
 use crate::view::inspector::why::Topic;
 use crate::view::names;
 use crate::view::sequence::{Look, Picture, Thing};
-use crate::words::{key, say};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
 static NAMES: ChartNames = ChartNames {
@@ -38,14 +38,14 @@ pub fn panel(state: &State) -> Html {
     html! {
         <div class="clients-tab">
             <input id="clients-prefix" type="text" autocomplete="off" autocapitalize="off" spellcheck="false"
-                aria-label={say!("clients.prefix")} placeholder={say!("keys.prefix")}
+                aria-label={tr!("clients.prefix")} placeholder={tr!("keys.prefix")}
                 value={state.prefix.clone()} {oninput} />
             <Chart ..chart />
             if empty {
                 <div class="clients-empty">
                     <p class="faint">{emptiness(state)}</p>
                     if state.fits && state.prefix.is_empty() {
-                        {button("btn", say!("clients.start-load"), super::super::Message::NewClient)}
+                        {button("btn", tr!("clients.start-load"), super::super::Message::NewClient)}
                     }
                 </div>
             }
@@ -58,21 +58,21 @@ pub fn panel(state: &State) -> Html {
 /// Why there is nothing in the chart.
 fn emptiness(state: &State) -> &'static str {
     match (state.fits, state.prefix.is_empty()) {
-        (true, true) => say!("clients.empty"),
-        (true, false) => say!("clients.empty-prefix"),
-        (false, _) => say!("clients.elsewhere"),
+        (true, true) => tr!("clients.empty"),
+        (true, false) => tr!("clients.empty-prefix"),
+        (false, _) => tr!("clients.elsewhere"),
     }
 }
 
 /// The legend of the shapes that are visible.
 fn legend(picture: Option<&Picture>) -> Html {
     let samples = [
-        (Look::Write, say!("clients.legend.write")),
-        (Look::Operation, say!("clients.legend.read")),
-        (Look::Open, say!("clients.legend.open")),
-        (Look::Refused, say!("clients.legend.refused")),
-        (Look::Effect, say!("clients.legend.effect")),
-        (Look::Contradiction, say!("clients.legend.against")),
+        (Look::Write, tr!("clients.legend.write")),
+        (Look::Operation, tr!("clients.legend.read")),
+        (Look::Open, tr!("clients.legend.open")),
+        (Look::Refused, tr!("clients.legend.refused")),
+        (Look::Effect, tr!("clients.legend.effect")),
+        (Look::Contradiction, tr!("clients.legend.against")),
     ];
     let in_sight = |look: Look| {
         picture.is_some_and(|picture| picture.shapes.iter().any(|shape| shape.look == look))
@@ -87,7 +87,7 @@ fn legend(picture: Option<&Picture>) -> Html {
         };
         html! { <li><svg class="sequence" width="16" height="10" aria-hidden="true">{shape}</svg>{name}</li> }
     });
-    html! { <ul class="clients-legend" aria-label={say!("clients.legend")}>{for samples}</ul> }
+    html! { <ul class="clients-legend" aria-label={tr!("clients.legend")}>{for samples}</ul> }
 }
 
 /// The details of an operation.
@@ -100,31 +100,31 @@ fn operation(page: &OperationPage) -> Html {
     };
     let answer = match page.unknown {
         true => {
-            let not_known = say!("clients.not-known");
+            let not_known = tr!("clients.not-known");
             html! { <span class="warn">{format!("{} · {not_known}", page.answer)}</span> }
         }
         false => page.answer.clone().into(),
     };
     let why = Navigation::Why(Some(Topic::Operation(page.id)));
     html! {
-        <section class="sect operation" data-testid="operation" aria-label={say!("clients.page")}>
+        <section class="sect operation" data-testid="operation" aria-label={tr!("clients.page")}>
             <div class="row between">
                 <code>{page.command.clone()}</code>
-                <button type="button" class="btn ghost icon" aria-label={say!("stage.close")}
+                <button type="button" class="btn ghost icon" aria-label={tr!("stage.close")}
                     onclick={click(Message::Close)}>{"×"}</button>
             </div>
             <p class="dim">{format!("{} → {}", page.client, page.member)}</p>
             <dl>
-                {moment(say!("clients.called"), page.called)}
-                if let Some(time) = page.effect { {moment(say!("clients.took-effect"), time)} }
-                if let Some(time) = page.returned { {moment(say!("clients.returned"), time)} }
-                if !page.answer.is_empty() { {pair(say!("clients.answer"), answer)} }
+                {moment(tr!("clients.called"), page.called)}
+                if let Some(time) = page.effect { {moment(tr!("clients.took-effect"), time)} }
+                if let Some(time) = page.returned { {moment(tr!("clients.returned"), time)} }
+                if !page.answer.is_empty() { {pair(tr!("clients.answer"), answer)} }
             </dl>
             <p class="row">
-                {button("btn", say!("why.page.ask"), why)}
+                {button("btn", tr!("why.page.ask"), why)}
                 if page.against.is_some() {
-                    <span class="error">{format!("✕ {}", say!("clients.contradicts"))}</span>
-                    {button("btn", say!("clients.evidence"), Navigation::Open(ViewId::Checks))}
+                    <span class="error">{format!("✕ {}", tr!("clients.contradicts"))}</span>
+                    {button("btn", tr!("clients.evidence"), Navigation::Open(ViewId::Checks))}
                 }
             </p>
         </section>

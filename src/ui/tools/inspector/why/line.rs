@@ -7,7 +7,7 @@ use crate::ui::elements::{button, sentence};
 use crate::ui::run::ask;
 use crate::view::certainty::{Axis, Certainty, Future, Share, Verdict};
 use crate::view::{Names, names::duration};
-use crate::words::{say, tell};
+use crate::words::tr;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
@@ -36,8 +36,8 @@ pub fn view(certainty: &Certainty, question: Option<Html>) -> Html {
         Verdict::Gone => "gone",
     };
     let about = match certainty.futures.is_empty() {
-        false => say!("certain.futures").to_owned(),
-        true => tell!(
+        false => tr!("certain.futures").to_owned(),
+        true => tr!(
             "certain.futures-many",
             all = certainty.shares.last().map_or(0, |share| share.all)
         ),
@@ -46,7 +46,7 @@ pub fn view(certainty: &Certainty, question: Option<Html>) -> Html {
         <div class="sect certainty" data-testid="certainty" data-verdict={verdict}>
             {question}
             if certainty.is_empty {
-                <p>{say!("why.life.noop")}</p>
+                <p>{tr!("why.life.noop")}</p>
             } else {
                 <p><code>{certainty.command.clone()}</code></p>
             }
@@ -69,7 +69,7 @@ pub fn told(certainty: &Certainty, names: &Names) -> Html {
     });
     html! {
         <div class="sect">
-            <h2>{say!("certain.happened")}</h2>
+            <h2>{tr!("certain.happened")}</h2>
             <ol class="plain told">{for told}</ol>
         </div>
     }
@@ -95,7 +95,7 @@ pub fn picture(certainty: &Certainty) -> Html {
         futures.map(|(place, it)| row(it, axis, (ABOVE + place as f64 * PITCH, sure, usual)));
     html! {
         <svg class="futures" viewBox={format!("0 0 {WIDTH} {height}")} role="group" aria-label={certainty.answer.clone()}>
-            <text class="without" x="0" y="11">{if certainty.futures.is_empty() { "" } else { say!("certain.without") }}</text>
+            <text class="without" x="0" y="11">{if certainty.futures.is_empty() { "" } else { tr!("certain.without") }}</text>
             {for numbers(&certainty.shares, axis)}
             {for futures}
             if certainty.futures.is_empty() {
@@ -114,7 +114,7 @@ fn numbers(shares: &[Share], axis: &Axis) -> Vec<Html> {
     // At first no disk has it.
     let first = shares.iter().take_while(|share| share.kept == 0).count();
     for share in shares[first..].iter().rev() {
-        let whole = tell!("certain.share", kept = share.kept, all = share.all);
+        let whole = tr!("certain.share", kept = share.kept, all = share.all);
         let (place, width) = (x(axis, share.from_us), |text: &str| {
             text.chars().count() as f64 * LETTER
         });
@@ -144,7 +144,7 @@ fn row(future: &Future, axis: &Axis, (y, sure, usual): (f64, f64, SimTime)) -> H
     let without = future.without.iter().map(NodeId::to_string);
     let without: Vec<String> = without.collect();
     let label = match without.is_empty() {
-        true => say!("certain.nobody").to_owned(),
+        true => tr!("certain.nobody").to_owned(),
         false => without.join(" "),
     };
     let bar = |class: &'static str, from: f64, to: f64| {
@@ -175,7 +175,7 @@ fn row(future: &Future, axis: &Axis, (y, sure, usual): (f64, f64, SimTime)) -> H
         }
     };
     html! {
-        <g class="future" key={label.clone()} role="button" tabindex="0" aria-label={tell!("certain.watch", members = label)} {onclick} {onkeydown}>
+        <g class="future" key={label.clone()} role="button" tabindex="0" aria-label={tr!("certain.watch", members = label)} {onclick} {onkeydown}>
             <rect class="whole" x="0" y={format!("{y:.1}")} width={WIDTH.to_string()} height={PITCH.to_string()} />
             <text x="0" y={format!("{:.1}", y + 11.5)}>{label}</text>
             <path class="lost" d={format!("M{LEFT} {:.1}H{WIDTH}", y + 2.0 + BAR / 2.0)} />

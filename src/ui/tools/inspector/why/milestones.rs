@@ -4,14 +4,14 @@ use super::State;
 use crate::ui::elements::sentence;
 use crate::view::Names;
 use crate::view::certainty::{Certainty, Told, Verdict};
-use crate::words::say;
+use crate::words::tr;
 use yew::prelude::*;
 
 /// Renders the milestones of the latest write.
 pub fn milestones(state: &State, names: &Names) -> Html {
     let content = match &state.latest.certainty {
         Some(certainty) => periods(certainty, names),
-        None => html! { <p class="faint">{say!("certain.no-write")}</p> },
+        None => html! { <p class="faint">{tr!("certain.no-write")}</p> },
     };
     html! { <div class="milestones">{content}</div> }
 }
@@ -33,7 +33,7 @@ fn periods(certainty: &Certainty, names: &Names) -> Html {
         <>
             <p><code>{certainty.command.clone()}</code></p>
             if certainty.verdict == Verdict::Certain {
-                {period("at-risk", say!("certain.may-be-lost"), before)}
+                {period("at-risk", tr!("certain.may-be-lost"), before)}
                 {period("safe", &certainty.answer, after)}
             } else {
                 {period("at-risk", &certainty.remark, before)}

@@ -15,7 +15,7 @@ use crate::timeline::{BranchId, Position, RequestEnd, Session};
 use crate::ui::run::{Run, ViewId};
 use crate::view::certainty::{Certainty, actions, certainty, latest_write};
 use crate::view::inspector::why::{Offer, Tone, Topic, Why, offers, why};
-use crate::words::{say, tell};
+use crate::words::tr;
 pub use milestones::milestones;
 pub use panel::{futures, panel};
 
@@ -211,10 +211,10 @@ fn watch(time: SimTime, without: &[NodeId], run: &mut Run) {
         let _ = run.session.act(action);
     }
     run.status = Some(match without {
-        [] => say!("certain.watched-all").to_owned(),
+        [] => tr!("certain.watched-all").to_owned(),
         _ => {
             let names = run.scene().names();
-            tell!("certain.watched", members = names.members(without))
+            tr!("certain.watched", members = names.members(without))
         }
     });
     run.playback.playing = true;

@@ -7,7 +7,7 @@ use crate::ui::run::Navigation;
 use crate::view::certainty::Verdict;
 use crate::view::inspector::why::{Offer, Reason, RuleView, Tone, Why};
 use crate::view::{Names, names::seconds};
-use crate::words::{say, tell};
+use crate::words::tr;
 use yew::prelude::*;
 
 pub fn panel(state: &State, names: &Names) -> Html {
@@ -24,7 +24,7 @@ pub fn futures(state: &State) -> Html {
         Some(certainty) => html! {
             <><p><code>{certainty.command.clone()}</code>{" "}<b>{certainty.answer.clone()}</b></p>{line::picture(certainty)}</>
         },
-        None => html! { <p class="faint">{say!("certain.no-write")}</p> },
+        None => html! { <p class="faint">{tr!("certain.no-write")}</p> },
     };
     html! { <div class="lesson-futures">{content}</div> }
 }
@@ -39,8 +39,8 @@ fn questions(offers: &[Offer], names: &Names) -> Html {
     });
     html! {
         <div class="sect">
-            <h2>{say!("why.page.all")}</h2>
-            <p class="faint">{say!("why.page.hint")}</p>
+            <h2>{tr!("why.page.all")}</h2>
+            <p class="faint">{tr!("why.page.hint")}</p>
             <ul class="questions">{for offers}</ul>
         </div>
     }
@@ -86,17 +86,17 @@ fn answer(state: &State, why: &Why, names: &Names) -> Html {
         <>
             <div class="why-head">
                 <button type="button" class="btn ghost why-all" onclick={click(Navigation::Why(None))}>
-                    {"‹ "}{say!("why.page.all")}
+                    {"‹ "}{tr!("why.page.all")}
                 </button>
                 if state.left.is_some() {
                     <p class="why-then">
-                        <span>{say!("certain.in-future")}</span>
-                        {button("btn", say!("certain.back"), Message::Back)}
+                        <span>{tr!("certain.in-future")}</span>
+                        {button("btn", tr!("certain.back"), Message::Back)}
                     </p>
                 } else if state.now < state.asked {
                     <p class="why-then">
-                        <span>{tell!("why.page.as-of", time = state.asked.time)}</span>
-                        {button("btn", say!("why.page.back"), Message::Back)}
+                        <span>{tr!("why.page.as-of", time = state.asked.time)}</span>
+                        {button("btn", tr!("why.page.back"), Message::Back)}
                     </p>
                 }
             </div>
@@ -113,7 +113,7 @@ fn reason(reason: &Reason, now: Position, names: &Names) -> Html {
             <span class="why-links">
                 if let Some(at) = reason.at { {moment(at)} }
                 if let Some(topic) = reason.topic {
-                    {button("why-more", say!("why.page.ask"), Navigation::Why(Some(topic)))}
+                    {button("why-more", tr!("why.page.ask"), Navigation::Why(Some(topic)))}
                 }
             </span>
         </li>
@@ -124,7 +124,7 @@ fn reason(reason: &Reason, now: Position, names: &Names) -> Html {
 fn moment(at: Position) -> Html {
     html! {
         <button type="button" class="moment" onclick={click(Message::Go(at))}
-            aria-label={tell!("why.page.go", time = at.time)}>
+            aria-label={tr!("why.page.go", time = at.time)}>
             {seconds(at.time)}
         </button>
     }
@@ -135,9 +135,9 @@ fn rule_box(rule: &RuleView) -> Html {
     html! {
         <div class="why-rule" data-testid="why-rule">
             <p>{rule.sentence}</p>
-            <p class="faint">{tell!("why.page.rule", section = rule.section, property = rule.property)}</p>
+            <p class="faint">{tr!("why.page.rule", section = rule.section, property = rule.property)}</p>
             if let Some(without) = rule.off {
-                <p class="warn">{"⚠ "}{tell!("why.page.rule-off", without = without)}</p>
+                <p class="warn">{"⚠ "}{tr!("why.page.rule-off", without = without)}</p>
             }
         </div>
     }

@@ -18,7 +18,7 @@ use quorum_cluster::{
 };
 use quorum_sim::SimTime;
 use quorum_timeline::{Position, Session};
-use quorum_words::{say, tell};
+use quorum_words::tr;
 
 /// How many violations of a property are shown; the rest is only counted.
 const SHOWN: usize = 3;
@@ -108,7 +108,7 @@ pub struct Broken {
 impl Broken {
     /// `Leader Completeness is violated`
     pub fn sentence(self) -> String {
-        tell!("checks.is-violated", property = rules::name(self.property))
+        tr!("checks.is-violated", property = rules::name(self.property))
     }
 }
 
@@ -254,7 +254,7 @@ fn in_short(operation: &Operation) -> String {
     let view = operation_view(operation);
     let answer = match view.outcome {
         OutcomeView::Pending => "…".to_owned(),
-        OutcomeView::Done(lines) if lines.is_empty() => say!("write.no-key").to_owned(),
+        OutcomeView::Done(lines) if lines.is_empty() => tr!("write.no-key").to_owned(),
         OutcomeView::Done(lines) => lines.join(" "),
         OutcomeView::Failed(text) | OutcomeView::Unknown(text) => text,
     };

@@ -14,7 +14,7 @@ use quorum_cluster::{Call, CallResponseBody, Operation, OperationId, Outcome, Tr
 use quorum_kv::{Request, ResponseBody};
 use quorum_sim::SimTime;
 use quorum_timeline::{Position, Session};
-use quorum_words::{key, say, tell};
+use quorum_words::{key, tr, tr_with};
 use std::collections::BTreeMap;
 
 /// The width of a character, in pixels.
@@ -173,23 +173,23 @@ impl<'a> Drawn<'a> {
             ("answer", &answer(operation)),
         ];
         let mut words = match (&operation.returned, is_unknown(operation)) {
-            (None, _) => tell(key!("clients.waits"), &fills),
-            (_, true) => tell(key!("clients.unknown"), &fills),
-            (Some((_, Outcome::Failed(_))), _) => tell(key!("clients.failed"), &fills),
-            _ => tell(key!("clients.done"), &fills),
+            (None, _) => tr_with(key!("clients.waits"), &fills),
+            (_, true) => tr_with(key!("clients.unknown"), &fills),
+            (Some((_, Outcome::Failed(_))), _) => tr_with(key!("clients.failed"), &fills),
+            _ => tr_with(key!("clients.done"), &fills),
         };
         let mut add = |more: &str| {
             words.push(' ');
             words.push_str(more);
         };
         if let Some(at) = effect {
-            add(&tell!("clients.effect", time = at));
+            add(&tr!("clients.effect", time = at));
         }
         if against {
-            add(say!("clients.against"));
+            add(tr!("clients.against"));
         }
         if let Some(place) = order {
-            add(&tell!("clients.order", n = (place + 1)));
+            add(&tr!("clients.order", n = (place + 1)));
         }
         words
     }
@@ -269,7 +269,7 @@ fn what(operation: &Operation) -> String {
 fn answer(operation: &Operation) -> String {
     match operation_view(operation).outcome {
         OutcomeView::Pending => String::new(),
-        OutcomeView::Done(lines) if lines.is_empty() => say!("clients.nothing").to_owned(),
+        OutcomeView::Done(lines) if lines.is_empty() => tr!("clients.nothing").to_owned(),
         OutcomeView::Done(lines) => clipped(&lines.join(" "), 80),
         OutcomeView::Failed(text) | OutcomeView::Unknown(text) => text,
     }

@@ -9,7 +9,7 @@ use quorum_cluster::{
     Signal, TraceEventKind, WaitReason,
 };
 use quorum_raft::NodeId;
-use quorum_words::{Key, key, tell};
+use quorum_words::{Key, key, tr};
 
 impl Words<'_> {
     /// Describes what was done to the world. Returns whether it is important, or `None` if it is not described.
@@ -311,7 +311,7 @@ pub(crate) fn length(us: u64) -> String {
 pub(crate) fn range(least_us: u64, more_us: u64) -> String {
     match more_us {
         0 => length(least_us),
-        more => tell!(
+        more => tr!(
             "said.range",
             least = length(least_us),
             most = length(least_us.saturating_add(more))

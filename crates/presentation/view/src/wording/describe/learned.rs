@@ -5,7 +5,7 @@ use Fill::{Member, Members, Word};
 use quorum_raft::{
     CampaignRefusal, Event, InvalidMessage, NodeId, Role, RoleReason, Term, VoteVerdict,
 };
-use quorum_words::{Key, key, say};
+use quorum_words::{Key, key, tr};
 use std::fmt::Display;
 
 impl Words<'_> {
@@ -177,7 +177,7 @@ impl Words<'_> {
 }
 
 fn nonsense_words(reason: InvalidMessage) -> &'static str {
-    say(match reason {
+    tr(match reason {
         InvalidMessage::WrongAddress => key!("said.because.wrong-address"),
         InvalidMessage::NoTerm => key!("said.because.no-term"),
         InvalidMessage::SecondLeader => key!("said.because.second-leader"),
@@ -187,7 +187,7 @@ fn nonsense_words(reason: InvalidMessage) -> &'static str {
 }
 
 fn campaign_refusal_words(reason: CampaignRefusal) -> &'static str {
-    say(match reason {
+    tr(match reason {
         CampaignRefusal::Leads => key!("said.because.leads"),
         CampaignRefusal::NotPromotable => key!("said.because.not-promotable"),
         CampaignRefusal::UnappliedChange => key!("said.because.unapplied-change"),

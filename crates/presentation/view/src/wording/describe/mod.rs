@@ -14,7 +14,7 @@ use quorum_cluster::{
 };
 use quorum_raft::{Index, Message, NodeId, Term};
 use quorum_timeline::Session;
-use quorum_words::{Key, Piece, key, pieces, say, tell};
+use quorum_words::{Key, Piece, key, pieces, tr};
 use std::fmt::Display;
 
 /// How long a major event is the news, in microseconds of virtual time.
@@ -312,9 +312,9 @@ pub(crate) const fn lost(reason: LossReason) -> (Key, Key) {
 /// `entry 8`, `entries 8–11`, or the hard state.
 fn entries(entries: Option<(Index, Index)>) -> String {
     match entries {
-        None => say!("said.hard-state").to_owned(),
-        Some((first, last)) if first == last => tell!("said.entry", index = first),
-        Some((first, last)) => tell!("said.entries", first = first, last = last),
+        None => tr!("said.hard-state").to_owned(),
+        Some((first, last)) if first == last => tr!("said.entry", index = first),
+        Some((first, last)) => tr!("said.entries", first = first, last = last),
     }
 }
 

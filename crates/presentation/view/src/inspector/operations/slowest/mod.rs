@@ -13,7 +13,7 @@ use quorum_base::SharedSort;
 use quorum_cluster::{Operation, OperationId, Outcome};
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
-use quorum_words::{say, tell};
+use quorum_words::tr;
 
 /// The most requests that are listed.
 const LISTED: usize = 8;
@@ -56,13 +56,13 @@ impl Cause {
 
     fn words(self, names: &Names) -> String {
         match self {
-            Cause::Retry => say!("slow.retry").to_owned(),
-            Cause::Leader => say!("slow.leader").to_owned(),
-            Cause::Network => say!("slow.network").to_owned(),
-            Cause::Lost => say!("slow.lost").to_owned(),
-            Cause::Majority => say!("slow.majority").to_owned(),
-            Cause::Disk(id) => tell!("slow.disk", member = names.member(id)),
-            Cause::Process(id) => tell!("slow.process", member = names.member(id)),
+            Cause::Retry => tr!("slow.retry").to_owned(),
+            Cause::Leader => tr!("slow.leader").to_owned(),
+            Cause::Network => tr!("slow.network").to_owned(),
+            Cause::Lost => tr!("slow.lost").to_owned(),
+            Cause::Majority => tr!("slow.majority").to_owned(),
+            Cause::Disk(id) => tr!("slow.disk", member = names.member(id)),
+            Cause::Process(id) => tr!("slow.process", member = names.member(id)),
         }
     }
 }
