@@ -3,7 +3,7 @@
 use super::{Status, name_of, read_text};
 use clap::ValueEnum;
 use quorum_check::linear;
-use quorum_history::{self as history, InitialValues, Outcome, ParseError};
+use quorum_history::{self as history, CheckOutcome, InitialValues, ParseError};
 use std::io::{Read, Write};
 use std::path::PathBuf;
 
@@ -78,9 +78,9 @@ pub(super) fn run(options: &CheckHistory, input: &mut impl Read, out: &mut impl 
     let report = history::report(&read, options.budget);
     write!(out, "{}", report.text)?;
     Ok(match report.outcome {
-        Outcome::Linearizable => LINEARIZABLE,
-        Outcome::NotLinearizable => NOT_LINEARIZABLE,
-        Outcome::Unknown => UNKNOWN,
+        CheckOutcome::Linearizable => LINEARIZABLE,
+        CheckOutcome::NotLinearizable => NOT_LINEARIZABLE,
+        CheckOutcome::Unknown => UNKNOWN,
     })
 }
 

@@ -13,3 +13,7 @@ impl History {
         "History::with_initial_values" => pub fn beginning_with(self, initial: &InitialValues) -> Result<History, String> { self.with_initial_values(initial) }
     }
 }
+
+quorum_base::deprecated_aliases! {
+    "CheckOutcome" => pub use crate::CheckOutcome as Outcome;
+}

@@ -20,6 +20,6 @@ mod versions;
 pub use events::{History, ParseError};
 pub use file::{Format, read};
 pub use initial::InitialValues;
-pub use report::{Outcome, Report, report};
+pub use report::{CheckOutcome, Report, report};
 
 pub use deprecated::*;

@@ -8,7 +8,7 @@ use quorum_check::linear::{Contradiction, Verdict, check_linearizable};
 
 /// The result of a linearizability check.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Outcome {
+pub enum CheckOutcome {
     /// The operations have a valid linearization.
     Linearizable,
     /// The operations have no valid linearization.
@@ -20,7 +20,7 @@ pub enum Outcome {
 /// The result of checking a history, with an explanation for the user.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Report {
-    pub outcome: Outcome,
+    pub outcome: CheckOutcome,
     /// The explanation, as newline-terminated lines. The first line states the outcome.
     pub text: String,
 }
@@ -38,16 +38,16 @@ pub fn report(history: &History, budget: u64) -> Report {
     let (outcome, details) = match check_linearizable(&history.operations, budget) {
         Verdict::Linearizable => check_versions_and_explain(history, budget),
         Verdict::NotLinearizable(contradiction) => (
-            Outcome::NotLinearizable,
+            CheckOutcome::NotLinearizable,
             describe_contradiction(history, &contradiction),
         ),
-        Verdict::Unknown => (Outcome::Unknown, String::new()),
+        Verdict::Unknown => (CheckOutcome::Unknown, String::new()),
     };
     let size = history.describe_operation_counts();
     let text = match outcome {
-        Outcome::Linearizable => format!("linearizable: {size}\n{details}"),
-        Outcome::NotLinearizable => format!("not linearizable: {size}\n{details}"),
-        Outcome::Unknown => format!(
+        CheckOutcome::Linearizable => format!("linearizable: {size}\n{details}"),
+        CheckOutcome::NotLinearizable => format!("not linearizable: {size}\n{details}"),
+        CheckOutcome::Unknown => format!(
             "unknown: {size}; the check needs more than {budget} steps, so try a larger --budget\n"
         ),
     };
@@ -58,7 +58,7 @@ pub fn report(history: &History, budget: u64) -> Report {
 /// lines to add to the report.
 ///
 /// The history must already have passed the linearizability search, which checks only that versions are in order.
-fn check_versions_and_explain(history: &History, budget: u64) -> (Outcome, String) {
+fn check_versions_and_explain(history: &History, budget: u64) -> (CheckOutcome, String) {
     let name = |key: &Bytes| {
         if key.is_empty() {
             "the register".to_owned()
@@ -66,7 +66,7 @@ fn check_versions_and_explain(history: &History, budget: u64) -> (Outcome, Strin
             format!("key {}", String::from_utf8_lossy(key))
         }
     };
-    let (mut outcome, mut text) = (Outcome::Linearizable, String::new());
+    let (mut outcome, mut text) = (CheckOutcome::Linearizable, String::new());
     for (key, result) in check_versions(history, budget) {
         match result {
             VersionCheck::Consistent => {}
@@ -75,7 +75,7 @@ fn check_versions_and_explain(history: &History, budget: u64) -> (Outcome, Strin
                 let text = format!(
                     "\ninconsistent versions: no remaining write can have created version {version} of {key} before this operation:\n  {operation}\n"
                 );
-                return (Outcome::NotLinearizable, text);
+                return (CheckOutcome::NotLinearizable, text);
             }
             VersionCheck::ResponsesOmitVersion => {
                 text += &format!(
@@ -83,7 +83,7 @@ fn check_versions_and_explain(history: &History, budget: u64) -> (Outcome, Strin
                     name(key)
                 );
             }
-            VersionCheck::BudgetExhausted => outcome = Outcome::Unknown,
+            VersionCheck::BudgetExhausted => outcome = CheckOutcome::Unknown,
         }
     }
     (outcome, text)

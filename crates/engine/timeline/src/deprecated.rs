@@ -122,3 +122,7 @@ impl<'a> Trace<'a> {
         "Trace::iter_from" => pub fn from_position(self, from: usize) -> TraceIter<'a> { self.iter_from(from) }
     }
 }
+
+quorum_base::deprecated_aliases! {
+    "ReplayProgress" => pub type Progress = crate::ReplayProgress;
+}

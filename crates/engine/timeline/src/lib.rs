@@ -78,7 +78,7 @@ pub use hash::trace_hash;
 pub use position::Position;
 pub use recording::{RecordedAction, Recording};
 pub use replay::{
-    MAX_ACTIONS, MAX_BRANCHES, MAX_STEPS, MAX_TIME, Progress, Replay, ReplayError, Replayer,
+    MAX_ACTIONS, MAX_BRANCHES, MAX_STEPS, MAX_TIME, Replay, ReplayError, ReplayProgress, Replayer,
 };
 pub use run_state::Operations;
 pub use run_state::update_operations;

@@ -74,7 +74,7 @@ localized_enums! {
 
 /// The progress of a replay, in simulation steps.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Progress {
+pub struct ReplayProgress {
     /// The number of steps replayed so far.
     pub done: u64,
     /// The total number of steps to replay, summed over all branches.
@@ -91,7 +91,7 @@ pub struct Replayer {
     branch_ids: Vec<BranchId>,
     /// The number of actions already executed on the branch being replayed.
     applied_actions: usize,
-    progress: Progress,
+    progress: ReplayProgress,
 }
 
 /// The state of a replay after a call to [`Replayer::advance`]: still running, or done.
@@ -216,7 +216,7 @@ impl Replayer {
             branch_ids: vec![session.current_branch()],
             session,
             applied_actions: 0,
-            progress: Progress { done: 0, total },
+            progress: ReplayProgress { done: 0, total },
             saved,
         };
         replayer.restore_branch_name()?;
@@ -224,7 +224,7 @@ impl Replayer {
     }
 
     /// Returns the number of steps replayed so far and the total.
-    pub fn progress(&self) -> Progress {
+    pub fn progress(&self) -> ReplayProgress {
         self.progress
     }
 

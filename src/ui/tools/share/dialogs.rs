@@ -1,7 +1,7 @@
 //! The dialogs about a run that is being opened, or cannot be.
 
 use super::{Message, State};
-use crate::timeline::Progress;
+use crate::timeline::ReplayProgress;
 use crate::ui::elements::{Dialog, button};
 use crate::ui::run::ask;
 use crate::words::tr;
@@ -16,7 +16,7 @@ pub fn dialogs(state: &State) -> Html {
 }
 
 /// Shown while a long run is being opened.
-fn opening(Progress { done, total }: Progress) -> Html {
+fn opening(ReplayProgress { done, total }: ReplayProgress) -> Html {
     let title = tr!("recording.opening");
     let progress = tr!("recording.progress", done = done, total = total);
     html! {

@@ -10,7 +10,7 @@ mod panel;
 mod tests;
 
 use crate::timeline::{
-    FILE_ENDING, MAX_TEXT, OpenError, Progress, Replay, Replayer, Saved, Session,
+    FILE_ENDING, MAX_TEXT, OpenError, Replay, ReplayProgress, Replayer, Saved, Session,
 };
 use crate::ui::browser::read_file;
 use crate::ui::run::{Chunk, Effect, Navigation, Run, Tool, ViewId, ask};
@@ -175,7 +175,7 @@ impl State {
     }
 
     /// How far opening is; `None` if nothing is being opened. Otherwise the next frame has to send [`Message::GoOn`].
-    pub fn progress(&self) -> Option<Progress> {
+    pub fn progress(&self) -> Option<ReplayProgress> {
         let (replayer, _) = self.opening.as_ref()?;
         Some(replayer.progress())
     }

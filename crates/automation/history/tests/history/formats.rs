@@ -1,7 +1,7 @@
 //! Tests of the history formats, parse errors and initial values.
 
 use super::check_history;
-use quorum_history::{InitialValues, Outcome, read};
+use quorum_history::{CheckOutcome, InitialValues, read};
 
 const STALE_READ_HISTORY: &str = "\
 0\t:invoke\t:write\t\"a b\"
@@ -22,7 +22,7 @@ fn wrap_lines(text: &str, before: &str, after: &str) -> String {
 #[test]
 fn jepsen_text_parses_plain_logged_and_pasted() {
     let expected = check_history(STALE_READ_HISTORY, &[]);
-    assert_eq!(expected.outcome, Outcome::NotLinearizable);
+    assert_eq!(expected.outcome, CheckOutcome::NotLinearizable);
     assert!(
         expected
             .text
@@ -129,11 +129,11 @@ fn initial_values_apply_per_key() {
     );
     assert_eq!(
         check_history(text, &[("a", "1"), ("b", "2")]).outcome,
-        Outcome::Linearizable
+        CheckOutcome::Linearizable
     );
     assert_eq!(
         check_history(text, &[("a", "2"), ("b", "2")]).outcome,
-        Outcome::NotLinearizable
+        CheckOutcome::NotLinearizable
     );
     let per_key = [("c".to_owned(), "1".to_owned())].into();
     let history = read(text, None).unwrap();

@@ -1,7 +1,7 @@
 //! Tests of versioned registers, as in Jepsen's etcd test. The checker's results must match a brute-force search.
 
 use super::check_history;
-use quorum_history::Outcome;
+use quorum_history::CheckOutcome;
 
 /// A register operation. A read sets neither `cas_expected` nor `written_value`, a write sets only `written_value`, and
 /// a compare-and-swap sets both.
@@ -177,9 +177,9 @@ fn verdicts_match_brute_force() {
             )
         };
         let outcome = if expected {
-            Outcome::Linearizable
+            CheckOutcome::Linearizable
         } else {
-            Outcome::NotLinearizable
+            CheckOutcome::NotLinearizable
         };
         assert_eq!(
             report.outcome, outcome,
@@ -209,7 +209,7 @@ fn long_lossy_histories_finish_within_default_budget() {
             );
             assert_eq!(
                 check_history(&text, &[]).outcome,
-                Outcome::Linearizable,
+                CheckOutcome::Linearizable,
                 "{calls}"
             );
         }
@@ -224,8 +224,8 @@ fn single_register_versions_need_no_key() {
         "linearizable: 3 operations\n"
     );
     let stale = check_history(&text.replace("[2 3]", "[1 3]"), &[]);
-    assert_eq!(stale.outcome, Outcome::NotLinearizable);
+    assert_eq!(stale.outcome, CheckOutcome::NotLinearizable);
     let hidden = check_history(&text.replace("[2 3]", "[nil 3]"), &[]);
-    assert_eq!(hidden.outcome, Outcome::Linearizable);
+    assert_eq!(hidden.outcome, CheckOutcome::Linearizable);
     assert!(hidden.text.contains("not checked"), "{}", hidden.text);
 }
