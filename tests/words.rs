@@ -10,13 +10,13 @@ use quorum::script::SCENARIOS;
 use quorum::timeline::OpenError;
 use quorum::view::scenarios::comment;
 use quorum::view::{Wording, rules};
-use quorum::words::{self, Key, Language, glossary, lines, translation};
+use quorum::words::{self, Key, Language, catalogue_entries, glossary, translation};
 use std::collections::{BTreeMap, BTreeSet};
 use support::sources;
 
 fn catalogue(language: Language) -> BTreeMap<&'static str, &'static str> {
     let mut found = BTreeMap::new();
-    for (key, text) in lines(language.file()) {
+    for (key, text) in catalogue_entries(language.file()) {
         assert!(
             found.insert(key, text).is_none(),
             "{}: {key} is there twice",
@@ -49,9 +49,9 @@ fn source() -> String {
 
 /// What `body` gives in a language.
 fn speaking<T>(language: Language, body: impl FnOnce() -> T) -> T {
-    words::speak(language);
+    words::set_language(language);
     let result = body();
-    words::speak(Language::English);
+    words::set_language(Language::English);
     result
 }
 

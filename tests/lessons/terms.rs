@@ -4,7 +4,7 @@ use super::support::files;
 use super::{headless, text};
 use quorum::lessons::Lesson;
 use quorum::view::lesson::{introductions, key_terms};
-use quorum::words::{Language, glossary, speak};
+use quorum::words::{Language, glossary, set_language};
 use std::path::Path;
 
 /// Returns the name and the file of each lesson of the course, in order.
@@ -24,7 +24,7 @@ fn course(language: Language) -> Vec<(String, String)> {
 
 /// Returns the key of each term with the lesson and the step that introduce it, sorted.
 fn introduced(language: Language) -> Vec<(&'static str, usize, usize)> {
-    speak(language);
+    set_language(language);
     let course = course(language);
     let sources: Vec<&str> = course.iter().map(|(_, source)| &source[..]).collect();
     let found = introductions(&sources).into_iter();
@@ -57,7 +57,7 @@ fn first_three_lessons_introduce_raft_consensus_and_high_availability() {
 #[test]
 fn every_lesson_has_the_same_key_terms_in_every_language() {
     let keys = |language| {
-        speak(language);
+        set_language(language);
         let of_lesson = |(name, source): (String, String)| {
             let mut keys: Vec<&str> = key_terms(&source).iter().map(|it| it.key).collect();
             assert!(!keys.is_empty(), "{name} has no key terms");

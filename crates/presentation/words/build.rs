@@ -5,7 +5,7 @@ use std::path::Path;
 use std::{env, fs, io};
 
 /// How released keys began, and how they begin now.
-const RENAMED: [(&str, &str); 5] = [
+const RENAMED_KEY_PREFIXES: [(&str, &str); 5] = [
     ("deed.load", "command.workload"),
     ("deed.start-load", "command.start-workload"),
     ("deed.stop-load", "command.stop-workload"),
@@ -22,20 +22,20 @@ fn main() -> io::Result<()> {
     let lines = english.lines().filter(|line| !line.starts_with('#'));
     let lines = lines.filter_map(|line| line.split_once(" = "));
     let names: Vec<&str> = lines.clone().map(|(key, _)| key).collect();
-    let places = lines
+    let table = lines
         .zip(0..)
-        .map(|((key, text), place)| (key.to_owned(), (place, text)));
-    let mut places: Vec<(String, (u16, &str))> = places.collect();
-    let today = places.clone();
-    for (old, new) in RENAMED {
+        .map(|((key, text), index)| (key.to_owned(), (index, text)));
+    let mut table: Vec<(String, (u16, &str))> = table.collect();
+    let current = table.clone();
+    for (old, new) in RENAMED_KEY_PREFIXES {
         let renamed =
-            |(key, place): &(String, _)| Some((format!("{old}{}", key.strip_prefix(new)?), *place));
-        places.extend(today.iter().filter_map(renamed));
+            |(key, index): &(String, _)| Some((format!("{old}{}", key.strip_prefix(new)?), *index));
+        table.extend(current.iter().filter_map(renamed));
     }
     // Sorted, for a binary search. The first of the same name counts.
-    places.sort_by(|(one, _), (other, _)| one.cmp(other));
-    places.dedup_by(|(one, _), (other, _)| one == other);
+    table.sort_by(|(a, _), (b, _)| a.cmp(b));
+    table.dedup_by(|(a, _), (b, _)| a == b);
     let out = env::var_os("OUT_DIR").expect("cargo sets it");
     fs::write(Path::new(&out).join("names.txt"), names.join("\n"))?;
-    fs::write(Path::new(&out).join("keys.rs"), format!("&{places:?}"))
+    fs::write(Path::new(&out).join("keys.rs"), format!("&{table:?}"))
 }

@@ -141,7 +141,7 @@ chunk! { incident with the tools of Chunk::Incident {
 }}
 
 chunk! { translations {
-    fn speak(language: Language) { crate::words::speak(language) }
+    fn speak(language: Language) { crate::words::set_language(language) }
 }}
 
 impl Chunk {

@@ -3,7 +3,7 @@
 use super::urls::file_name;
 use crate::lessons::{Block, Link, Span, Text};
 use crate::ui::tools::lesson::code_spans;
-use crate::words::{Key, Piece, language, pieces};
+use crate::words::{Key, TemplatePart, language, template_parts};
 use yew::prelude::*;
 
 pub(super) fn blocks(text: &Text) -> Html {
@@ -117,9 +117,9 @@ pub(super) fn split_first_sentence(text: &str) -> (&str, &str) {
 
 /// Renders a text of the catalogue whose placeholders are filled with markup.
 pub(super) fn interpolate(key: Key, values: &[(&str, Html)]) -> Html {
-    let pieces = pieces(key).map(|piece| match piece {
-        Piece::Words(words) => html! { {words} },
-        Piece::Place(name) => values
+    let pieces = template_parts(key).map(|piece| match piece {
+        TemplatePart::Words(words) => html! { {words} },
+        TemplatePart::Place(name) => values
             .iter()
             .filter(|(key, _)| *key == name)
             .map(|(_, html)| html.clone())

@@ -2,7 +2,7 @@
 
 use quorum_lesson_view::premature_terms;
 use quorum_lessons::Flaw;
-use quorum_words::{Language, speak};
+use quorum_words::{Language, set_language};
 use serde::Deserialize;
 use std::fs;
 use std::path::Path;
@@ -36,12 +36,12 @@ pub(super) fn notes(folder: &Path) -> Result<Vec<String>, String> {
         });
         let files: Vec<(&String, String)> = files.collect();
         let course = files.iter().map(|(name, source)| (&name[..], &source[..]));
-        speak(language);
+        set_language(language);
         for (lesson, Flaw { line, message }) in premature_terms(&course.collect::<Vec<_>>()) {
             let path = path(files[lesson].0);
             notes.push(format!("{}:{line}: note: {message}", path.display()));
         }
     }
-    speak(Language::English);
+    set_language(Language::English);
     Ok(notes)
 }

@@ -1,12 +1,15 @@
 //! Deprecated aliases of released names. The project itself uses none of them.
 
-use super::{Language, Piece, Texts, fill, language, lines, slug, split};
+use super::{
+    Catalogue, Language, TemplatePart, catalogue_entries, interpolate, language, parse_template,
+    slug,
+};
 use std::fmt::Display;
 
 /// Now [`translation`](super::translation).
 #[deprecated(note = "now `words::translation`")]
 pub fn other(key: &str, english: &'static str) -> &'static str {
-    let own = lines(language().file()).find(|(own, _)| *own == key);
+    let own = catalogue_entries(language().file()).find(|(own, _)| *own == key);
     own.map_or(english, |(_, text)| text)
 }
 
@@ -16,17 +19,17 @@ pub fn other(key: &str, english: &'static str) -> &'static str {
 /// Errors and claims have translations of their own now: `view::Wording`.
 #[deprecated(note = "use `view::Wording`")]
 pub fn translate(text: &str) -> String {
-    let Some(Texts { by_key: spoken, .. }) = Texts::spoken() else {
+    let Some(Catalogue { by_key: spoken, .. }) = Catalogue::current() else {
         return text.to_owned();
     };
     let whole = ["text", "property"].map(|kind| format!("{kind}.{}", slug(text)));
     if let Some(whole) = whole.iter().find_map(|key| spoken.get(&**key)) {
         return (*whole).to_owned();
     }
-    let texts = lines(include_str!("released.txt"))
+    let texts = catalogue_entries(include_str!("released.txt"))
         .map(|(key, english)| (english, *spoken.get(key).unwrap_or(&english)));
     let found = texts.chain([(SEEN, SEEN)]).filter_map(|(english, told)| {
-        let pieces: Vec<Piece> = split(english).collect();
+        let pieces: Vec<TemplatePart> = parse_template(english).collect();
         Some((told, recognize(&pieces, text)?))
     });
     // Of several matches, the one with the least text in its placeholders.
@@ -37,7 +40,7 @@ pub fn translate(text: &str) -> String {
     let fills = fills.into_iter();
     let fills: Vec<(&str, String)> = fills.map(|(name, it)| (name, translate(it))).collect();
     let fills = fills.iter().map(|(name, it)| (*name, it as &dyn Display));
-    fill(told, &fills.collect::<Vec<_>>())
+    interpolate(told, &fills.collect::<Vec<_>>())
 }
 
 /// A claim with the moment when it was seen to hold.
@@ -46,11 +49,11 @@ const SEEN: &str = "{claim} ({step}, {time})";
 /// The values of the placeholders in a text.
 type Fills<'a> = Vec<(&'static str, &'a str)>;
 
-fn recognize<'a>(pieces: &[Piece], text: &'a str) -> Option<Fills<'a>> {
+fn recognize<'a>(pieces: &[TemplatePart], text: &'a str) -> Option<Fills<'a>> {
     match pieces {
         [] => text.is_empty().then(Vec::new),
-        [Piece::Words(words), more @ ..] => recognize(more, text.strip_prefix(words)?),
-        [Piece::Place(name), more @ ..] => {
+        [TemplatePart::Words(words), more @ ..] => recognize(more, text.strip_prefix(words)?),
+        [TemplatePart::Place(name), more @ ..] => {
             let ends = text.char_indices().map(|(at, one)| at + one.len_utf8());
             let mut ends = ends.take_while(|end| fits(name, &text[..*end]));
             ends.find_map(|end| {
@@ -106,3 +109,12 @@ macro_rules! say { ($($args:tt)*) => { $crate::tr!($($args)*) }; }
 #[deprecated = "renamed to `tr!`"]
 #[macro_export]
 macro_rules! tell { ($($args:tt)*) => { $crate::tr!($($args)*) }; }
+
+quorum_base::deprecated_aliases! {
+    "TemplatePart" => pub use crate::TemplatePart as Piece;
+    "catalogue_entries" => pub fn lines(file: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> { crate::catalogue_entries(file) }
+    "key_index" => pub const fn place(key: &str) -> usize { crate::key_index(key) }
+    "set_language" => pub fn speak(language: Language) { crate::set_language(language) }
+    "template_parts" => pub fn pieces(key: crate::Key) -> impl Iterator<Item = crate::TemplatePart> { crate::template_parts(key) }
+    "tr_at" => pub fn say_at(index: usize) -> &'static str { crate::tr_at(index) }
+}

@@ -11,14 +11,14 @@
 //! spellings to recognize in running text, in place of the name. Any spelling may end in an extra `s`. A spelling with a
 //! capital letter must match exactly, so that `Service` is not found in "the service"; the others ignore ASCII case.
 
-use super::{Language, language, lines, translation};
+use super::{Language, catalogue_entries, language, translation};
 use std::ops::Range;
 use std::sync::OnceLock;
 
-const ENGLISH: &str = include_str!("glossary/en.txt");
+const ENGLISH_SOURCE: &str = include_str!("glossary/en.txt");
 
 /// Terms that occur in nearly every paragraph, where a tooltip on each would clutter the text.
-const FREQUENT: [&str; 14] = [
+const FREQUENT_TERM_KEYS: [&str; 14] = [
     "word.api-server",
     "word.applied",
     "word.backup",
@@ -57,19 +57,19 @@ pub fn terms() -> &'static [Term] {
         [const { OnceLock::new() }; Language::ALL.len()];
     TERMS[language() as usize].get_or_init(|| {
         let is_entry = |key: &str| key.starts_with("word.") && !key.ends_with(".forms");
-        let entries = lines(ENGLISH).filter(|(key, _)| is_entry(key));
-        entries.map(|(key, text)| Term::read(key, text)).collect()
+        let entries = catalogue_entries(ENGLISH_SOURCE).filter(|(key, _)| is_entry(key));
+        entries.map(|(key, text)| Term::parse(key, text)).collect()
     })
 }
 
 impl Term {
-    fn read(key: &'static str, english: &'static str) -> Term {
+    fn parse(key: &'static str, english: &'static str) -> Term {
         let split = |text: &'static str| text.split_once(": ").unwrap_or((text, ""));
         let tooltip = translation(key, english);
         let (name, definition) = split(tooltip);
         let forms_key = format!("{key}.forms");
         // Inflection differs between languages, so a translated term never falls back to the English forms.
-        let english_forms = lines(ENGLISH).find(|(key, _)| *key == forms_key);
+        let english_forms = catalogue_entries(ENGLISH_SOURCE).find(|(key, _)| *key == forms_key);
         let english_forms = english_forms.filter(|_| language() == Language::English);
         let forms = translation(&forms_key, english_forms.map_or(name, |(_, forms)| forms));
         Term {
@@ -78,7 +78,7 @@ impl Term {
             name,
             english_name: split(english).0,
             definition,
-            is_frequent: FREQUENT.contains(&key),
+            is_frequent: FREQUENT_TERM_KEYS.contains(&key),
             spellings: forms.split(", ").collect(),
         }
     }
@@ -86,23 +86,23 @@ impl Term {
 
 /// Returns the term that the whole of `text` names, by its name or another spelling.
 pub fn lookup(text: &str) -> Option<&'static Term> {
-    let is_whole = |spelling: &&str| match_length(text, spelling) == Some(text.len());
-    let names = |term: &&Term| is_whole(&term.name) || term.spellings.iter().any(is_whole);
+    let is_exact = |spelling: &&str| match_length(text, spelling) == Some(text.len());
+    let names = |term: &&Term| is_exact(&term.name) || term.spellings.iter().any(is_exact);
     terms().iter().find(names)
 }
 
 /// Finds the terms in running text, with their byte ranges. The longest spelling wins: "commit index" is one term.
-pub fn mentions(text: &str) -> Vec<(Range<usize>, &'static Term)> {
+pub fn find_mentions(text: &str) -> Vec<(Range<usize>, &'static Term)> {
     let mut found: Vec<(Range<usize>, &'static Term)> = Vec::new();
     let mut is_in_word = false;
     for (start, character) in text.char_indices() {
-        let starts_word = !std::mem::replace(&mut is_in_word, is_letter(character));
+        let starts_word = !std::mem::replace(&mut is_in_word, is_word_char(character));
         if !starts_word || found.last().is_some_and(|(range, _)| start < range.end) {
             continue;
         }
         let matches = terms().iter().flat_map(|term| {
             let spellings = term.spellings.iter();
-            spellings.filter_map(move |it| Some((match_length(&text[start..], it)?, term)))
+            spellings.filter_map(move |form| Some((match_length(&text[start..], form)?, term)))
         });
         if let Some((length, term)) = matches.max_by_key(|(length, _)| *length) {
             found.push((start..start + length, term));
@@ -119,28 +119,28 @@ fn match_length(text: &str, spelling: &str) -> Option<usize> {
         return None;
     }
     let rest = rest.strip_prefix('s').unwrap_or(rest);
-    (!rest.starts_with(is_letter)).then_some(text.len() - rest.len())
+    (!rest.starts_with(is_word_char)).then_some(text.len() - rest.len())
 }
 
 /// Tests for digits and Latin letters. `char::is_alphanumeric` would add Unicode tables to the Wasm module.
-fn is_letter(character: char) -> bool {
+fn is_word_char(character: char) -> bool {
     character.is_ascii_alphanumeric() || ('À'..='ɏ').contains(&character)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::speak;
+    use crate::set_language;
 
-    fn found(text: &str) -> Vec<(&str, &str)> {
-        let mentions = mentions(text).into_iter();
+    fn matched_terms(text: &str) -> Vec<(&str, &str)> {
+        let mentions = find_mentions(text).into_iter();
         mentions.map(|(at, term)| (&text[at], term.name)).collect()
     }
 
     #[test]
     fn longest_spelling_wins() {
         assert_eq!(
-            found("The commit index, then a commit."),
+            matched_terms("The commit index, then a commit."),
             [("commit index", "commit index"), ("commit", "commit")]
         );
     }
@@ -148,24 +148,27 @@ mod tests {
     #[test]
     fn plurals_and_listed_forms_match_in_any_case() {
         assert_eq!(
-            found("Heartbeats and “entries”"),
+            matched_terms("Heartbeats and “entries”"),
             [("Heartbeats", "heartbeat"), ("entries", "entry")]
         );
     }
 
     #[test]
     fn parts_of_words_do_not_match() {
-        assert_eq!(found("terminal, catalog, logé, élog, logss"), []);
+        assert_eq!(matched_terms("terminal, catalog, logé, élog, logss"), []);
     }
 
     #[test]
     fn capitalized_name_must_match_exactly() {
-        assert_eq!(found("the service, a Service"), [("Service", "Service")]);
+        assert_eq!(
+            matched_terms("the service, a Service"),
+            [("Service", "Service")]
+        );
     }
 
     #[test]
-    fn name_that_is_not_among_the_forms_is_only_found_by_lookup() {
-        assert_eq!(found("Watch them."), []);
+    fn name_missing_from_forms_is_found_only_by_lookup() {
+        assert_eq!(matched_terms("Watch them."), []);
         assert_eq!(lookup("watch").unwrap().key, "word.watch");
         assert_eq!(lookup("a quorum"), None);
         assert_eq!(lookup("quorum is"), None);
@@ -173,16 +176,16 @@ mod tests {
 
     #[test]
     fn translated_term_has_its_own_spellings_and_the_english_name() {
-        speak(Language::Portuguese);
+        set_language(Language::Portuguese);
         let term = lookup("partição de rede").unwrap();
         assert_eq!(term.english_name, "network partition");
-        assert_eq!(found("partitioned"), []);
+        assert_eq!(matched_terms("partitioned"), []);
     }
 
     #[test]
-    fn every_term_has_a_definition_and_spellings_of_its_own() {
+    fn every_term_has_a_definition_and_unique_spellings() {
         for language in Language::ALL {
-            speak(language);
+            set_language(language);
             for term in terms() {
                 assert!(term.definition.ends_with('.'), "{}", term.key);
                 for spelling in term.spellings.iter().chain([&term.name]) {
@@ -190,7 +193,7 @@ mod tests {
                 }
             }
             let frequent = terms().iter().filter(|term| term.is_frequent);
-            assert_eq!(frequent.count(), FREQUENT.len());
+            assert_eq!(frequent.count(), FREQUENT_TERM_KEYS.len());
         }
     }
 }

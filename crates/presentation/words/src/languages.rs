@@ -1,7 +1,7 @@
 //! The languages of the page.
 
 /// The catalogue of a language: its interface strings, followed by its glossary.
-macro_rules! catalogue {
+macro_rules! include_catalogue {
     ($tag:literal) => {
         concat!(
             include_str!(concat!($tag, ".txt")),
@@ -39,7 +39,7 @@ macro_rules! languages {
             /// The text of the catalogue's file.
             pub fn file(self) -> &'static str {
                 match self {
-                    $(Language::$language => catalogue!($tag),)*
+                    $(Language::$language => include_catalogue!($tag),)*
                 }
             }
 
@@ -49,7 +49,7 @@ macro_rules! languages {
                     $(Language::$language => const {
                         match Language::$language {
                             Language::English => "",
-                            _ => catalogue!($tag),
+                            _ => include_catalogue!($tag),
                         }
                     },)*
                 }
@@ -91,7 +91,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn tags_of_browsers_find_their_language() {
+    fn browser_tags_map_to_languages() {
         assert_eq!(Language::of_tag("pt"), Some(Language::Portuguese));
         assert_eq!(Language::of_tag("en-GB"), Some(Language::English));
         assert_eq!(Language::of_tag("de"), None);

@@ -35,33 +35,33 @@ use std::fmt::{Display, Write};
 use std::sync::OnceLock;
 
 /// The texts of a language other than English.
-struct Texts {
+struct Catalogue {
     by_key: BTreeMap<&'static str, &'static str>,
     /// By the place of the key in English.
-    by_place: Vec<Option<&'static str>>,
+    by_index: Vec<Option<&'static str>>,
 }
 
-/// [`speak`] fills these, except for that of English.
-static TEXTS: [OnceLock<Texts>; Language::ALL.len()] =
+/// [`set_language`] fills these, except for that of English.
+static CATALOGUES: [OnceLock<Catalogue>; Language::ALL.len()] =
     [const { OnceLock::new() }; Language::ALL.len()];
 
-impl Texts {
-    fn of(file: &'static str) -> Texts {
-        let by_key: BTreeMap<_, _> = lines(file).collect_by_insert();
-        let by_place = keys::NAMES.lines().map(|key| by_key.get(key).copied());
-        Texts {
-            by_place: by_place.collect(),
+impl Catalogue {
+    fn parse(file: &'static str) -> Catalogue {
+        let by_key: BTreeMap<_, _> = catalogue_entries(file).collect_by_insert();
+        let by_index = keys::KEY_NAMES.lines().map(|key| by_key.get(key).copied());
+        Catalogue {
+            by_index: by_index.collect(),
             by_key,
         }
     }
 
     /// The texts of this thread's language; `None` in English.
-    fn spoken() -> Option<&'static Texts> {
-        TEXTS[language() as usize].get()
+    fn current() -> Option<&'static Catalogue> {
+        CATALOGUES[language() as usize].get()
     }
 
-    fn say(&self, key: Key) -> &'static str {
-        self.by_place[usize::from(key.place)].unwrap_or(key.english)
+    fn get(&self, key: Key) -> &'static str {
+        self.by_index[usize::from(key.key_index)].unwrap_or(key.english)
     }
 }
 
@@ -70,9 +70,9 @@ thread_local! {
 }
 
 /// Sets the language of this thread. Nothing else needs the translations, so the page loads them with this function.
-pub fn speak(language: Language) {
+pub fn set_language(language: Language) {
     if language != Language::English {
-        TEXTS[language as usize].get_or_init(|| Texts::of(language.translation()));
+        CATALOGUES[language as usize].get_or_init(|| Catalogue::parse(language.translation()));
     }
     LANGUAGE.set(language);
 }
@@ -83,7 +83,7 @@ pub fn language() -> Language {
 }
 
 /// The keys and texts of a catalogue's file, in its order.
-pub fn lines(file: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
+pub fn catalogue_entries(file: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
     file.lines()
         .filter(|line| !line.starts_with('#'))
         .filter_map(|line| line.split_once(" = "))
@@ -93,15 +93,18 @@ pub fn lines(file: &'static str) -> impl Iterator<Item = (&'static str, &'static
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Key {
     /// The place of its line in the catalogue.
-    place: u16,
+    key_index: u16,
     english: &'static str,
 }
 
 impl Key {
     /// The key with this name. This searches all keys, so it should happen at compile time: see `key!`.
     pub const fn named(name: &str) -> Key {
-        let (place, english) = keys::find(name);
-        Key { place, english }
+        let (index, english) = keys::find(name);
+        Key {
+            key_index: index,
+            english,
+        }
     }
 }
 
@@ -141,24 +144,24 @@ macro_rules! placeholder {
 
 /// The text of a key.
 pub fn tr(key: Key) -> &'static str {
-    Texts::spoken().map_or(key.english, |texts| texts.say(key))
+    Catalogue::current().map_or(key.english, |texts| texts.get(key))
 }
 
-/// The place of a key's text in the catalogue, for [`say_at`]. It is found at compile time.
-pub const fn place(key: &str) -> usize {
-    Key::named(key).place as usize
+/// The place of a key's text in the catalogue, for [`tr_at`]. It is found at compile time.
+pub const fn key_index(key: &str) -> usize {
+    Key::named(key).key_index as usize
 }
 
 /// The text at a place of the catalogue.
-pub fn say_at(place: usize) -> &'static str {
-    let name = keys::NAMES.lines().nth(place);
+pub fn tr_at(index: usize) -> &'static str {
+    let name = keys::KEY_NAMES.lines().nth(index);
     name.map_or("", |name| tr(Key::named(name)))
 }
 
 /// Translates a text whose English is not in the catalogue, but in a table or a script. The other languages have it
 /// under this key.
 pub fn translation(key: &str, english: &'static str) -> &'static str {
-    let translated = Texts::spoken().and_then(|texts| texts.by_key.get(key));
+    let translated = Catalogue::current().and_then(|texts| texts.by_key.get(key));
     translated.unwrap_or(&english)
 }
 
@@ -172,7 +175,7 @@ pub fn slug(english: &str) -> String {
 
 /// A piece of a text with placeholders.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Piece {
+pub enum TemplatePart {
     /// Words as they are.
     Words(&'static str),
     /// The name of a placeholder.
@@ -180,11 +183,11 @@ pub enum Piece {
 }
 
 /// The text of a key in pieces, for callers that put more than text into the placeholders.
-pub fn pieces(key: Key) -> impl Iterator<Item = Piece> {
-    split(tr(key))
+pub fn template_parts(key: Key) -> impl Iterator<Item = TemplatePart> {
+    parse_template(tr(key))
 }
 
-fn split(text: &'static str) -> impl Iterator<Item = Piece> {
+fn parse_template(text: &'static str) -> impl Iterator<Item = TemplatePart> {
     let mut rest = text;
     std::iter::from_fn(move || {
         if rest.is_empty() {
@@ -195,36 +198,36 @@ fn split(text: &'static str) -> impl Iterator<Item = Piece> {
             .and_then(|inner| inner.split_once('}'))
         {
             rest = after;
-            return Some(Piece::Place(name));
+            return Some(TemplatePart::Place(name));
         }
         // Bytes, since the first character may be longer than one; a brace never is part of one.
         let next = rest.bytes().skip(1).position(|byte| byte == b'{');
         let end = next.map_or(rest.len(), |at| at + 1);
-        let (words, after) = rest.split_at(end);
+        let (literal, after) = rest.split_at(end);
         rest = after;
-        Some(Piece::Words(words))
+        Some(TemplatePart::Words(literal))
     })
 }
 
 /// The text of a key with its placeholders filled in.
 pub fn tr_with(key: Key, values: &[(&str, &dyn Display)]) -> String {
-    fill(tr(key), values)
+    interpolate(tr(key), values)
 }
 
-fn fill(text: &'static str, values: &[(&str, &dyn Display)]) -> String {
-    let mut told = String::new();
-    for piece in split(text) {
-        match piece {
-            Piece::Words(words) => told.push_str(words),
-            Piece::Place(name) => {
+fn interpolate(text: &'static str, values: &[(&str, &dyn Display)]) -> String {
+    let mut filled = String::new();
+    for part in parse_template(text) {
+        match part {
+            TemplatePart::Words(literal) => filled.push_str(literal),
+            TemplatePart::Place(name) => {
                 if let Some((_, value)) = values.iter().find(|(other, _)| *other == name) {
                     // Writing to a string cannot fail.
-                    let _ = write!(told, "{value}");
+                    let _ = write!(filled, "{value}");
                 }
             }
         }
     }
-    told
+    filled
 }
 
 /// Returns the error for a lesson that doesn't fit in a URL. The lesson and embedding code share it.
@@ -243,16 +246,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_a_language_lacks_is_english_and_the_order_of_its_lines_is_free() {
-        let texts = Texts::of("# Esperanto\nwrite.key = ŝlosilo\nwords.test = {n} voĉoj\n");
-        let text = |key| texts.say(Key::named(key));
+    fn missing_keys_fall_back_to_english_and_line_order_is_ignored() {
+        let texts = Catalogue::parse("# Esperanto\nwrite.key = ŝlosilo\nwords.test = {n} voĉoj\n");
+        let text = |key| texts.get(Key::named(key));
         assert_eq!(text("words.test"), "{n} voĉoj");
         assert_eq!(text("write.key"), "ŝlosilo");
         assert_eq!(text("write.value"), "value");
     }
 
     #[test]
-    fn places_are_filled_and_words_kept() {
+    fn placeholders_are_interpolated() {
         assert_eq!(
             tr_with(key!("words.test"), &[("member", &"infra1"), ("n", &2)]),
             "infra1 has 2 votes"
@@ -260,12 +263,12 @@ mod tests {
     }
 
     #[test]
-    fn each_thread_speaks_its_language() {
-        speak(Language::Portuguese);
+    fn set_language_switches_the_translation() {
+        set_language(Language::Portuguese);
         assert_eq!(
             tr_with(key!("words.test"), &[("member", &"infra1"), ("n", &2)]),
             "infra1 tem 2 votos"
         );
-        speak(Language::English);
+        set_language(Language::English);
     }
 }

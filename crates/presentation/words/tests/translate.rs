@@ -1,11 +1,11 @@
 //! The deprecated `translate`, which finds a translation by its English text.
 #![expect(deprecated, reason = "this tests a deprecated function")]
 
-use quorum_words::{Language, lines, speak, translate};
+use quorum_words::{Language, catalogue_entries, set_language, translate};
 
 #[test]
 fn released_and_current_wordings_translate_alike() {
-    speak(Language::Portuguese);
+    set_language(Language::Portuguese);
     for (released, current) in [
         ("Nothing Goes Back", "Monotonicity"),
         ("infra1 leads term 2", "infra1 is the leader of term 2"),
@@ -21,8 +21,8 @@ fn released_and_current_wordings_translate_alike() {
 
 #[test]
 fn every_released_key_has_a_translation() {
-    for (key, _) in lines(include_str!("../src/released.txt")) {
-        let mut translations = lines(Language::Portuguese.file());
-        assert!(translations.any(|(own, _)| own == key), "{key}");
+    for (key, _) in catalogue_entries(include_str!("../src/released.txt")) {
+        let mut translations = catalogue_entries(Language::Portuguese.file());
+        assert!(translations.any(|(name, _)| name == key), "{key}");
     }
 }

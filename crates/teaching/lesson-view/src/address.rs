@@ -71,15 +71,15 @@ fn in_language(folder: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorum_words::speak;
+    use quorum_words::set_language;
 
     #[test]
     fn a_question_is_a_folder_with_its_languages() {
         let file = |code: &str| format!("questions/two-leaders/{code}.md");
         assert_eq!(addresses("questions/two-leaders"), [file("en"), file("en")]);
-        speak(Language::Portuguese);
+        set_language(Language::Portuguese);
         let translated = addresses("questions/two-leaders");
-        speak(Language::English);
+        set_language(Language::English);
         assert_eq!(translated, [file("pt"), file("en")]);
     }
 
@@ -96,9 +96,9 @@ mod tests {
         let pages = || ["keys", "questions/two-leaders"].map(|name| page_of(name).unwrap());
         assert_eq!(pages(), ["lessons/keys/", "questions/two-leaders/"]);
         assert_eq!(questions(), "questions/");
-        speak(Language::Portuguese);
+        set_language(Language::Portuguese);
         let translated = (pages(), questions());
-        speak(Language::English);
+        set_language(Language::English);
         let expected = ["lessons/keys/pt.html", "questions/two-leaders/pt.html"];
         let expected = expected.map(str::to_owned);
         assert_eq!(translated, (expected, "questions/pt.html".to_owned()));

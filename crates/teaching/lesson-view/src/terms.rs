@@ -1,7 +1,7 @@
 //! Glossary terms in lessons. A lesson introduces a term by setting it in bold where every student reads it.
 
 use quorum_lessons::{Flaw, Link, Passages, Span, passages};
-use quorum_words::glossary::{Term, lookup, mentions};
+use quorum_words::glossary::{Term, find_mentions, lookup};
 
 /// The step at which a course first introduces a term.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -73,7 +73,10 @@ fn used_terms(prose: &Passages) -> Vec<&'static Term> {
     let is_prose = |span: &&Span| !span.code && !matches!(span.link, Some(Link::Lesson(_)));
     let spans = prose.essential.iter().chain(&prose.incidental);
     let mut terms = Vec::new();
-    for (_, term) in spans.filter(is_prose).flat_map(|span| mentions(&span.text)) {
+    for (_, term) in spans
+        .filter(is_prose)
+        .flat_map(|span| find_mentions(&span.text))
+    {
         if !terms.contains(&term) {
             terms.push(term);
         }

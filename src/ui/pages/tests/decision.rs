@@ -5,7 +5,7 @@ use super::*;
 use crate::lessons::Phase;
 use crate::ui::pages::{Reported, UrlParameters};
 use crate::ui::tools::lesson::Message as Learner;
-use crate::words::speak;
+use crate::words::set_language;
 use std::fs;
 
 const NAME: &str = "you-are-infra3";
@@ -312,7 +312,7 @@ fn another_language_keeps_what_has_come_of_the_answer() {
     page.send(layout::Message::Speak(Language::Portuguese));
     page.load();
     let outcome = page.text(".consequence");
-    speak(Language::English);
+    set_language(Language::English);
     assert!(
         outcome.contains("logs com uma entrada em comum") && outcome.contains("cliente A"),
         "{outcome}"

@@ -5,7 +5,7 @@ use crate::lessons::{Handout, Homework, Phase};
 use crate::ui::pages::UrlParameters;
 use crate::ui::tools::{lesson, share};
 use crate::view::embed::Lesson;
-use crate::words::speak;
+use crate::words::set_language;
 
 const TEXT: &str = "---\ntitle: Who leads?\nminutes: 1\nlearn: One leads.\n---\n```quorum\nstart 3 members\n\
     wait until leader\n```\n## First\nWords.\n## Second\nMore words.\n";
@@ -101,7 +101,7 @@ fn a_lesson_in_several_languages_is_given_away_in_all_of_them() {
     let place = student.tools.lesson.place().unwrap().1;
     student.send(lesson::Message::Back);
     let said = student.tools.lesson.said.clone();
-    speak(Language::English);
+    set_language(Language::English);
     assert_eq!(place, 1, "the step stays");
     assert!(said.contains("Primeiro"), "{said}");
 }

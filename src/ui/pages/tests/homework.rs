@@ -4,7 +4,7 @@ use super::*;
 use crate::lessons::{Homework, Lesson as Parsed, check_file};
 use crate::ui::tools::lesson::{self, Edit};
 use crate::ui::tools::proofs;
-use crate::words::speak;
+use crate::words::set_language;
 
 /// The homework of the manual.
 fn text() -> &'static str {
@@ -157,7 +157,7 @@ fn the_teacher_gets_the_english_lesson_if_there_is_no_other_and_a_file_is_told_b
     );
     teacher.send(proofs::Message::File(Err("No text.".to_owned())));
     assert!(teacher.drawn().text(".mistakes").contains("CSV UTF-8"));
-    speak(Language::Portuguese);
+    set_language(Language::Portuguese);
     teacher.send(proofs::Message::File(Ok(format!(
         "Name,Link\nAna,{link}\n"
     ))));

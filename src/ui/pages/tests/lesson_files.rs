@@ -4,7 +4,7 @@ use super::lesson::learning;
 use super::*;
 use crate::lessons::Phase;
 use crate::ui::tools::{lesson, share};
-use crate::words::speak;
+use crate::words::set_language;
 use std::fs;
 
 #[test]
@@ -29,7 +29,7 @@ fn another_language_changes_the_words_and_nothing_else() {
     page.send(layout::Message::Speak(Language::Portuguese));
     page.load();
     let said = page.tools.lesson.said.clone();
-    speak(Language::English);
+    set_language(Language::English);
     assert_eq!(
         (page.tools.lesson.phase(), page.run.session.position()),
         (Some(Phase::Asking), here)
@@ -88,13 +88,13 @@ fn a_lesson_in_several_files_is_read_in_the_language_that_is_spoken() {
     assert_eq!(learned(&mut page), "Keys");
     page.send(layout::Message::Speak(Language::Portuguese));
     let said = page.tools.lesson.said.clone();
-    speak(Language::English);
+    set_language(Language::English);
     assert_eq!(said, "Chaves");
 }
 
 #[test]
 fn a_lesson_that_a_language_lacks_is_shown_in_english() {
-    speak(Language::Portuguese);
+    set_language(Language::Portuguese);
     let mut page = page(5);
     page.send(lesson::Message::Open("keys".to_owned()));
     let wanted = page.wanted().pop().unwrap();
@@ -105,7 +105,7 @@ fn a_lesson_that_a_language_lacks_is_shown_in_english() {
         "lessons/keys/en.md".to_owned(),
         Ok(text),
     ));
-    speak(Language::English);
+    set_language(Language::English);
     assert_eq!(page.tools.lesson.phase(), Some(Phase::Reading));
 }
 
@@ -123,7 +123,7 @@ fn a_file_that_is_called_by_a_language_has_others_beside_it() {
         "mine/first/pt.md".to_owned(),
         Err("404".to_owned()),
     ));
-    speak(Language::English);
+    set_language(Language::English);
     assert_eq!(wanted.as_deref(), Some("mine/first/pt.md"));
     assert_eq!(
         page.wanted(),

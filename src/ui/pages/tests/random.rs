@@ -17,7 +17,7 @@ use crate::view::inspector::why::Topic;
 use crate::view::places::{Arrangement, PlanChange, Region, Zone};
 use crate::view::settings::{Field, Input, Preset, Section};
 use crate::view::stage::geometry::Point;
-use crate::words::speak;
+use crate::words::set_language;
 use proptest::prelude::*;
 
 /// What may be typed anywhere.
@@ -577,7 +577,7 @@ proptest! {
             page.schedule.rest_ms(rate, page.run.coming());
         }
         page.refresh();
-        speak(Language::English);
+        set_language(Language::English);
         let found = page.run.session.branch_violations();
         prop_assert!(found.is_empty() || !is_sound(&page), "{:?}", found);
     }
@@ -610,7 +610,7 @@ proptest! {
                 prop_assert!(off.all(|rule| rule.info().name == "noop-at-start"));
             }
         }
-        speak(Language::English);
+        set_language(Language::English);
     }
 }
 
@@ -661,6 +661,6 @@ proptest! {
             }
             _ = (page.draw(), page.background(), page.title());
         }
-        speak(Language::English);
+        set_language(Language::English);
     }
 }

@@ -1,7 +1,7 @@
 //! Renders glossary terms in a lesson: tooltips in the text, and the list of key terms.
 
 use crate::ui::elements::define_inline;
-use crate::words::glossary::{Term, lookup, mentions};
+use crate::words::glossary::{Term, find_mentions, lookup};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -12,7 +12,7 @@ pub fn with_tooltips(text: &str, is_bold: bool, seen: &mut Vec<&'static str>) ->
         return define_inline(term.tooltip, text);
     }
     let (mut parts, mut end) = (Vec::new(), 0);
-    for (range, term) in mentions(text) {
+    for (range, term) in find_mentions(text) {
         if !term.is_frequent && !seen.contains(&term.key) {
             seen.push(term.key);
             parts.push(html! { {text[end..range.start].to_owned()} });

@@ -47,7 +47,7 @@ fn passages(scenario: &Scenario) -> impl Iterator<Item = String> {
 mod tests {
     #![expect(deprecated, reason = "it works as before")]
     use super::*;
-    use quorum_words::{Language, speak};
+    use quorum_words::{Language, set_language};
 
     #[test]
     fn scenarios_are_found_by_what_they_say_of_themselves() {
@@ -69,10 +69,10 @@ mod tests {
             "a comment of the script"
         );
         assert!(!finds("eader", "leader-crash"), "no part of a word");
-        speak(Language::Portuguese);
+        set_language(Language::Portuguese);
         let in_portuguese =
             finds("valor antigo", "stale-read") && finds("stale read", "stale-read");
-        speak(Language::English);
+        set_language(Language::English);
         assert!(in_portuguese);
     }
 
@@ -104,7 +104,7 @@ mod tests {
             (Language::Portuguese, portuguese),
             (Language::English, english),
         ] {
-            speak(language);
+            set_language(language);
             let all = in_both.into_iter().chain(own);
             missed.extend(all.filter(|(words, name)| !finds(words, name)));
         }

@@ -62,14 +62,14 @@ mod tests {
     use quorum_raft::{ConfChangeRefusal, DropReason, Term};
     use quorum_sim::SimTime;
     use quorum_timeline::OpenError;
-    use quorum_words::{Language, speak};
+    use quorum_words::{Language, set_language};
 
     /// The sentence by `Display`, in English and in Portuguese.
     fn said(what: &(impl Localize + ToString)) -> [String; 3] {
         let english = what.wording();
-        speak(Language::Portuguese);
+        set_language(Language::Portuguese);
         let portuguese = what.wording();
-        speak(Language::English);
+        set_language(Language::English);
         [what.to_string(), english, portuguese]
     }
 

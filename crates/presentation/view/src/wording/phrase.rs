@@ -1,15 +1,15 @@
 //! Sentences of the catalogue with members and commands in them.
 
 use crate::frame::Span;
-use quorum_words::{Key, Piece, pieces};
+use quorum_words::{Key, TemplatePart, template_parts};
 use std::fmt::Display;
 
 /// The text of a key, with spans in its placeholders. A placeholder without a span stays empty.
 pub fn phrase(key: Key, fills: &[(&str, Span)]) -> Vec<Span> {
-    pieces(key)
+    template_parts(key)
         .filter_map(|piece| match piece {
-            Piece::Words(words) => Some(Span::Text(words.to_owned())),
-            Piece::Place(name) => fills
+            TemplatePart::Words(words) => Some(Span::Text(words.to_owned())),
+            TemplatePart::Place(name) => fills
                 .iter()
                 .find(|(other, _)| *other == name)
                 .map(|(_, span)| span.clone()),

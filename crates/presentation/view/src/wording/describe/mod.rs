@@ -14,7 +14,7 @@ use quorum_cluster::{
 };
 use quorum_raft::{Index, Message, NodeId, Term};
 use quorum_timeline::Session;
-use quorum_words::{Key, Piece, key, pieces, tr};
+use quorum_words::{Key, TemplatePart, key, template_parts, tr};
 use std::fmt::Display;
 
 /// How long a major event is the news, in microseconds of virtual time.
@@ -123,10 +123,10 @@ impl<'a> Words<'a> {
 
     /// Adds a text of the catalogue, with its placeholders filled in.
     pub(crate) fn say(&mut self, key: Key, fills: &[(&str, Fill)]) {
-        for piece in pieces(key) {
+        for piece in template_parts(key) {
             match piece {
-                Piece::Words(words) => self.text(words),
-                Piece::Place(name) => {
+                TemplatePart::Words(words) => self.text(words),
+                TemplatePart::Place(name) => {
                     if let Some((_, fill)) = fills.iter().find(|(other, _)| *other == name) {
                         self.fill(fill);
                     }
