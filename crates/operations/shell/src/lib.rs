@@ -13,4 +13,4 @@ pub mod options;
 pub const HOME: &str = "/root";
 
 /// The exit code for a syntax or usage error, as in bash.
-pub const BAD_LINE: u8 = 2;
+pub const EXIT_USAGE: u8 = 2;

@@ -1,7 +1,7 @@
 //! What a command is, once its words are known.
 
 use quorum_shell::filter::FILTERS;
-use quorum_shell::grammar::List;
+use quorum_shell::grammar::CommandList;
 
 /// What a command does.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -9,9 +9,9 @@ pub(super) enum CommandKind {
     /// A program with its arguments, or only assignments; and whether it runs without the variables of the shell.
     Simple(Vec<String>, bool),
     /// A `for` loop: its variable, the values, and its body.
-    For(String, Vec<String>, List),
+    For(String, Vec<String>, CommandList),
     /// A subshell: `( … )` with all variables, or `sh -c` with only these.
-    Subshell(List, Option<ChildEnvironment>),
+    Subshell(CommandList, Option<ChildEnvironment>),
 }
 
 /// The variables that a `sh -c` begins with: the exported ones, and those assigned in front of it.

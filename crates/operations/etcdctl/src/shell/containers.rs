@@ -4,14 +4,14 @@ use crate::env::{Env, IN_CONTAINER};
 use crate::version::VERSION;
 use quorum_cluster::Member;
 use quorum_raft::NodeId;
-use quorum_shell::options::KnownOptions;
+use quorum_shell::options::OptionSpec;
 
 /// The programs that run containers.
 pub(super) const ENGINES: [&str; 5] = ["docker", "crictl", "podman", "nerdctl", "docker-compose"];
 
-const EXEC: KnownOptions = KnownOptions {
+const EXEC: OptionSpec = OptionSpec {
     flags: "itTs",
-    valued: "eu",
+    with_value: "eu",
     long: &[
         ("interactive", 'i'),
         ("tty", 't'),
@@ -22,9 +22,9 @@ const EXEC: KnownOptions = KnownOptions {
     ],
 };
 
-const PS: KnownOptions = KnownOptions {
+const PS: OptionSpec = OptionSpec {
     flags: "qa",
-    valued: "fNLS",
+    with_value: "fNLS",
     long: &[
         ("quiet", 'q'),
         ("all", 'a'),
@@ -71,7 +71,7 @@ pub(super) fn exec(
         };
     }
     let (options, rest) = args.split_at(end.min(args.len()));
-    let options = EXEC.read(&format!("{engine} exec"), options)?;
+    let options = EXEC.parse(&format!("{engine} exec"), options)?;
     let (container, command) = match rest {
         [container, dashes, command @ ..] if dashes == "--" => (container.as_str(), command),
         [container, command @ ..] => (container.as_str(), command),
@@ -93,7 +93,7 @@ pub(super) fn exec(
             words.push(format!("{IN_CONTAINER}={}", member.name()));
         }
     }
-    for variable in options.all('e') {
+    for variable in options.values('e') {
         words.extend(match variable.split_once('=') {
             Some(_) if super::assignment(variable).is_none() => {
                 return Err(format!(
@@ -141,12 +141,12 @@ pub(super) fn call(engine: &str, args: &[String], env: &Env) -> Result<String, S
             "{engine}: containers are not simulated; only `{engine} ps` and `{engine} exec etcd etcdctl …` work"
         ));
     };
-    let options = PS.read(&format!("{engine} ps"), args)?;
+    let options = PS.parse(&format!("{engine} ps"), args)?;
     let mut filters: Vec<(&str, &str)> = Vec::new();
     for (letter, kind) in [('N', "name"), ('L', "label"), ('S', "status")] {
-        filters.extend(options.all(letter).map(|value| (kind, value)));
+        filters.extend(options.values(letter).map(|value| (kind, value)));
     }
-    let given = options.all('f').chain(options.rest.iter().copied());
+    let given = options.values('f').chain(options.operands.iter().copied());
     filters.extend(given.map(|filter| filter.split_once('=').unwrap_or(("name", filter))));
     let (mut name, mut all, mut matches) = ("etcd", options.has('a'), true);
     for (kind, value) in filters {

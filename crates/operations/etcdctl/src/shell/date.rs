@@ -1,11 +1,11 @@
 //! `date`, as that of GNU prints it on a machine whose time zone is UTC.
 
 use quorum_base::calendar::{self, DAY, SECOND, Timestamp};
-use quorum_shell::options::KnownOptions;
+use quorum_shell::options::OptionSpec;
 
-const KNOWN: KnownOptions = KnownOptions {
+const KNOWN: OptionSpec = OptionSpec {
     flags: "uR",
-    valued: "d",
+    with_value: "d",
     long: &[
         ("utc", 'u'),
         ("universal", 'u'),
@@ -59,14 +59,14 @@ pub(super) fn date(args: &[String], now: Timestamp, zone: Option<&str>) -> Resul
             _ => others.push(arg.clone()),
         }
     }
-    let options = KNOWN.read("date", &others)?;
+    let options = KNOWN.parse("date", &others)?;
     if let Some(zone) = zone.filter(|zone| !UTC.contains(zone) && !options.has('u')) {
         return Err(format!(
             "date: this console supports only UTC, not TZ={zone}"
         ));
     }
     formats.extend(options.has('R').then_some("%a, %d %b %Y %T %z"));
-    for word in &options.rest {
+    for word in &options.operands {
         formats.push(word.strip_prefix('+').ok_or_else(|| {
             format!("date: invalid format '{word}'; use one argument starting with +, such as '+%F %T'. This console cannot set the clock")
         })?);

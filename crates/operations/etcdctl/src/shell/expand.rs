@@ -3,13 +3,13 @@
 use super::MAX_WORDS;
 use crate::env::Env;
 use crate::paths::HOME;
-use quorum_shell::grammar::{List, Piece, Word, is_name, unknown};
+use quorum_shell::grammar::{CommandList, Word, WordPart, is_name, unsupported_parameter};
 
 /// Why words cannot be expanded.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum NotExpanded {
     /// The commands of a `$(…)` have to run first, for their output.
-    Needs(List),
+    Needs(CommandList),
     /// An error message.
     Wrong(String),
     /// Why the command behind `docker exec` or the like cannot be run.
@@ -45,14 +45,14 @@ impl Expansion<'_> {
         // Assignments come first, or after `export`. Their values are not split into words.
         let (mut assigns, mut exports) = (true, false);
         for word in words {
-            if assigns && let Some(Piece::Plain(begin)) = word.first() {
+            if assigns && let Some(WordPart::Unquoted(begin)) = word.first() {
                 let name = begin.split_once('=').map(|(name, _)| name);
                 if name.is_some_and(is_name) {
                     all.push(self.text(word)?);
                     continue;
                 }
             }
-            assigns = exports || assigns && word[..] == [Piece::Plain("export".to_owned())];
+            assigns = exports || assigns && word[..] == [WordPart::Unquoted("export".to_owned())];
             exports = assigns;
             let mut fields = Vec::new();
             self.fields(word, &mut fields)?;
@@ -73,24 +73,26 @@ impl Expansion<'_> {
         let mut text = String::new();
         for piece in word {
             match piece {
-                Piece::Plain(plain) | Piece::Quoted(plain) => text.push_str(plain),
-                Piece::Variable(..) | Piece::Printed(..) => text.push_str(&self.value(piece)?),
+                WordPart::Unquoted(plain) | WordPart::Quoted(plain) => text.push_str(plain),
+                WordPart::Parameter(..) | WordPart::CommandSubstitution(..) => {
+                    text.push_str(&self.value(piece)?)
+                }
             }
         }
         Ok(text)
     }
 
-    fn value(&mut self, piece: &Piece) -> Result<String, NotExpanded> {
+    fn value(&mut self, piece: &WordPart) -> Result<String, NotExpanded> {
         Ok(match piece {
-            Piece::Plain(text) | Piece::Quoted(text) => text.clone(),
-            Piece::Variable(name, _) => match self.env.variable(name) {
+            WordPart::Unquoted(text) | WordPart::Quoted(text) => text.clone(),
+            WordPart::Parameter(name, _) => match self.env.variable(name) {
                 Some(value) => value.to_owned(),
                 None if name.starts_with(|c: char| c.is_ascii_digit()) => {
-                    return Err(NotExpanded::Wrong(unknown(name)));
+                    return Err(NotExpanded::Wrong(unsupported_parameter(name)));
                 }
                 None => String::new(),
             },
-            Piece::Printed(list, _) => match self.printed.next() {
+            WordPart::CommandSubstitution(list, _) => match self.printed.next() {
                 Some(printed) => printed.clone(),
                 None => return Err(NotExpanded::Needs(list.clone())),
             },
@@ -103,8 +105,10 @@ impl Expansion<'_> {
         for piece in word {
             let value = self.value(piece)?;
             let means = match piece {
-                Piece::Plain(_) => Means::Typed,
-                Piece::Variable(_, false) | Piece::Printed(_, false) => Means::Pattern,
+                WordPart::Unquoted(_) => Means::Typed,
+                WordPart::Parameter(_, false) | WordPart::CommandSubstitution(_, false) => {
+                    Means::Pattern
+                }
                 _ => Means::Itself,
             };
             if means != Means::Pattern {

@@ -69,16 +69,16 @@ impl ExpandedCommand {
     ) -> Result<(), NotExpanded> {
         let Streams { out, err } = &mut self.streams;
         match redirect {
-            Redirect::Text(text) => self.input = Some(expansion.text(text)?),
+            Redirect::HereDoc(text) => self.input = Some(expansion.text(text)?),
             Redirect::Input(file) => {
                 let path = expansion.text(file)?;
                 self.input = Some(read(&path, expansion.env).map_err(NotExpanded::Wrong)?);
             }
-            Redirect::Copy(of, to) => {
+            Redirect::Duplicate(of, to) => {
                 let to = if *to == 1 { *out } else { *err };
                 *if *of == 1 { out } else { err } = to;
             }
-            Redirect::File(of, file, appends) => {
+            Redirect::Output(of, file, appends) => {
                 let path = expansion.text(file)?;
                 let to = match path.as_str() {
                     "/dev/null" => Some(To::Nowhere),

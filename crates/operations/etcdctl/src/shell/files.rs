@@ -5,15 +5,21 @@ use crate::output::{Output, Stream};
 use crate::paths::{absolute, is_within, split};
 use quorum_base::SharedSort;
 use quorum_cluster::{DataChange, DataCopy};
-use quorum_shell::options::{KnownOptions, Options, known};
+use quorum_shell::options::{OptionSpec, ParsedArgs, flags_only};
 
 /// The tools, with the options that they know.
-pub(super) const TOOLS: [(&str, KnownOptions); 5] = [
-    ("ls", known("1a", &[("all", 'a')])),
-    ("mkdir", known("p", &[("parents", 'p')])),
-    ("cp", known("rRafp", &[("recursive", 'r'), ("force", 'f')])),
-    ("mv", known("f", &[("force", 'f')])),
-    ("rm", known("rRf", &[("recursive", 'r'), ("force", 'f')])),
+pub(super) const TOOLS: [(&str, OptionSpec); 5] = [
+    ("ls", flags_only("1a", &[("all", 'a')])),
+    ("mkdir", flags_only("p", &[("parents", 'p')])),
+    (
+        "cp",
+        flags_only("rRafp", &[("recursive", 'r'), ("force", 'f')]),
+    ),
+    ("mv", flags_only("f", &[("force", 'f')])),
+    (
+        "rm",
+        flags_only("rRf", &[("recursive", 'r'), ("force", 'f')]),
+    ),
 ];
 
 const MISSING: &str = "No such file or directory";
@@ -24,12 +30,12 @@ const MISSING: &str = "No such file or directory";
 /// Why an option is refused.
 pub(super) fn run(
     program: &str,
-    known: &KnownOptions,
+    known: &OptionSpec,
     args: &[String],
     env: &mut Env,
 ) -> Result<(Output, u8, Vec<DataChange>), String> {
-    let options = known.read(program, args)?;
-    let names = &options.rest[..];
+    let options = known.parse(program, args)?;
+    let names = &options.operands[..];
     let mut tool = Tool {
         program,
         options: &options,
@@ -62,7 +68,7 @@ pub(super) fn run(
 /// A tool that runs.
 struct Tool<'a> {
     program: &'a str,
-    options: &'a Options<'a>,
+    options: &'a ParsedArgs<'a>,
     env: &'a mut Env,
     out: Output,
     /// What it does to data directories.

@@ -1,10 +1,10 @@
 //! Finds characters that web pages and word processors put in the place of spaces, quotes and dashes.
 
 use quorum_base::pasted::is_odd_space;
-use quorum_shell::grammar::{List, Piece, ShellCommandKind};
+use quorum_shell::grammar::{CommandList, ShellCommandKind, WordPart};
 
 /// A note about the first such character outside quotes. The line runs as it would in bash, to which they are letters.
-pub(super) fn note(list: &List) -> Option<String> {
+pub(super) fn note(list: &CommandList) -> Option<String> {
     let mut commands = list.iter().flat_map(|pipeline| &pipeline.commands);
     commands.find_map(|command| match &command.kind {
         ShellCommandKind::Simple(words) => words.iter().find_map(|word| in_word(word)),
@@ -16,10 +16,10 @@ pub(super) fn note(list: &List) -> Option<String> {
     })
 }
 
-fn in_word(word: &[Piece]) -> Option<String> {
+fn in_word(word: &[WordPart]) -> Option<String> {
     word.iter().find_map(|piece| match piece {
-        Piece::Plain(text) => in_text(text),
-        Piece::Printed(list, _) => note(list),
+        WordPart::Unquoted(text) => in_text(text),
+        WordPart::CommandSubstitution(list, _) => note(list),
         _ => None,
     })
 }

@@ -28,8 +28,8 @@ pub use reaction::Reaction;
 use super::env::Env;
 use super::output::Output;
 use expand::Expansion;
-use quorum_shell::BAD_LINE;
-use quorum_shell::grammar::{self, List, ShellCommandKind, Unfinished};
+use quorum_shell::EXIT_USAGE;
+use quorum_shell::grammar::{self, CommandList, ShellCommandKind, SyntaxError};
 use turn::{Scope, Todo};
 
 /// A subset of bash: etcdctl, and the tools that people use around it.
@@ -172,7 +172,7 @@ impl Shell {
             false => format!("{begun}\n{line}"),
         };
         let list = grammar::parse(&text);
-        if list == Err(Unfinished::More) {
+        if list == Err(SyntaxError::Incomplete) {
             self.begun = text;
             return LineResult::More;
         }
@@ -192,7 +192,7 @@ impl Shell {
         self.take(grammar::parse(line))
     }
 
-    fn take(&mut self, list: Result<List, Unfinished>) -> LineResult {
+    fn take(&mut self, list: Result<CommandList, SyntaxError>) -> LineResult {
         match list {
             Ok(list) => {
                 self.scopes = vec![Scope::of(&list)];
@@ -201,8 +201,8 @@ impl Shell {
                 }
                 self.next()
             }
-            Err(Unfinished::More) => self.refuse("incomplete command", BAD_LINE),
-            Err(Unfinished::Wrong(why)) => self.refuse(&why, BAD_LINE),
+            Err(SyntaxError::Incomplete) => self.refuse("incomplete command", EXIT_USAGE),
+            Err(SyntaxError::Invalid(why)) => self.refuse(&why, EXIT_USAGE),
         }
     }
 

@@ -6,14 +6,14 @@ use super::streams::{Streams, To};
 use crate::env::Env;
 use crate::etcd::Exit;
 use crate::output::{Output, Stream};
-use quorum_shell::BAD_LINE;
-use quorum_shell::filter::{self, Tool};
+use quorum_shell::EXIT_USAGE;
+use quorum_shell::filter::{self, FilterProcess};
 
 /// The filters of a pipeline, and where the output of each of its commands goes.
 #[derive(Debug, Default)]
 pub(crate) struct Pipe {
     source: Streams,
-    filters: Vec<(Tool, Streams)>,
+    filters: Vec<(FilterProcess, Streams)>,
     outer: Streams,
 }
 
@@ -29,7 +29,7 @@ impl Pipe {
         let filters = commands.iter().map(|command| match &command.kind {
             CommandKind::Simple(words, _) => Ok((filter::start(words, &read)?, command.streams)),
             _ => Err((
-                BAD_LINE,
+                EXIT_USAGE,
                 "only simple commands can read from a pipe".to_owned(),
             )),
         });
@@ -63,8 +63,8 @@ impl Pipe {
             for place in 0..self.filters.len() {
                 let mut rest = String::new();
                 let (filter, streams) = &mut self.filters[place];
-                filter.end(&mut rest);
-                let (verdict, why) = filter.verdict();
+                filter.close_stdin(&mut rest);
+                let (verdict, why) = filter.exit_status();
                 let streams = *streams;
                 self.feed(place + 1, streams.out, &rest, &mut out);
                 if let Some(why) = why {
@@ -82,7 +82,7 @@ impl Pipe {
             _ if text.is_empty() => return,
             (To::Out, Some((filter, streams))) => {
                 let mut next = String::new();
-                filter.read(text, &mut next);
+                filter.write_stdin(text, &mut next);
                 let to = streams.out;
                 return self.feed(place + 1, to, &next, out);
             }

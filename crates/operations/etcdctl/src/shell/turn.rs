@@ -5,10 +5,10 @@ use super::expand::{Expansion, NotExpanded};
 use super::expanded_command::{ExpandedCommand, expanded};
 use super::streams::Streams;
 use super::within::within;
-use super::{BAD_LINE, Job, LineResult, Shell};
+use super::{EXIT_USAGE, Job, LineResult, Shell};
 use crate::env::Variables;
 use crate::output::{Output, Stream};
-use quorum_shell::grammar::{List, Pipeline, When};
+use quorum_shell::grammar::{CommandList, Pipeline, RunWhen};
 use std::collections::VecDeque;
 
 /// How deep `$(…)`, subshells and loops may be nested.
@@ -51,7 +51,7 @@ pub(super) enum Reader {
 pub(super) enum Todo {
     Pipeline(Pipeline),
     /// A `for` loop that has begun: its variable, the values that are left, and its body.
-    ForRest(String, VecDeque<String>, List),
+    ForRest(String, VecDeque<String>, CommandList),
     /// A pipeline after expansion.
     Run(Vec<ExpandedCommand>),
     /// The commands that are left of an `xargs`, and whether one has failed; `None` before the first.
@@ -64,7 +64,7 @@ pub(super) enum Todo {
 }
 
 impl Scope {
-    pub fn of(list: &List) -> Scope {
+    pub fn of(list: &CommandList) -> Scope {
         Scope {
             todo: list.iter().cloned().map(Todo::Pipeline).collect(),
             ..Scope::default()
@@ -185,7 +185,7 @@ impl Shell {
     pub(super) fn before(&mut self, scope: Scope) -> Option<LineResult> {
         if self.scopes.len() >= MAX_DEPTH {
             self.abandon();
-            return Some(self.refuse("commands are nested too deeply", BAD_LINE));
+            return Some(self.refuse("commands are nested too deeply", EXIT_USAGE));
         }
         self.scopes.push(scope);
         None
@@ -244,7 +244,7 @@ impl Shell {
                 self.turn(Todo::XargsRest(left, failed.or(Some(false))));
                 let kind = match within(words, &self.env) {
                     Ok(kind) => kind,
-                    Err(why) => return Some(self.cannot_run(&why, BAD_LINE)),
+                    Err(why) => return Some(self.cannot_run(&why, EXIT_USAGE)),
                 };
                 let typed = match &kind {
                     CommandKind::Simple(words, _) => {
@@ -267,15 +267,15 @@ impl Shell {
     /// Expands the words of a pipeline and runs it, if its `&&` or `||` allows that.
     fn pipeline(&mut self, pipeline: Pipeline) -> Option<LineResult> {
         let its_turn = match pipeline.when {
-            When::Always => true,
-            When::Success => self.status == 0,
-            When::Failure => self.status != 0,
+            RunWhen::Always => true,
+            RunWhen::Success => self.status == 0,
+            RunWhen::Failure => self.status != 0,
         };
         if !its_turn {
             return None;
         }
         let failed = self.status;
-        if pipeline.when == When::Failure
+        if pipeline.when == RunWhen::Failure
             && let Some(scope) = self.substitution()
         {
             // `$(hostname || echo here)` provides for it.
@@ -296,7 +296,7 @@ impl Shell {
             Ok(commands) => {
                 // `A=$(false)` keeps the exit code of the `$(…)`, as in bash.
                 self.status = if values.is_empty() { 0 } else { self.status };
-                self.run(commands, pipeline.behind)
+                self.run(commands, pipeline.background)
             }
             Err(NotExpanded::Wrong(why)) => Some(self.refuse(&why, 1)),
             Err(NotExpanded::CannotRun(why)) => Some(self.cannot_run(&why, 1)),
@@ -304,7 +304,7 @@ impl Shell {
                 let scope = self.scopes.last_mut()?;
                 scope.values = values;
                 // `&&` and `||` have been checked: the exit code of the `$(…)` must not count for them.
-                let when = When::Always;
+                let when = RunWhen::Always;
                 scope
                     .todo
                     .push_front(Todo::Pipeline(Pipeline { when, ..pipeline }));
@@ -331,7 +331,7 @@ impl Shell {
         let split = (1..commands.len()).rev().find(begins).unwrap_or(0);
         if behind && (file.is_some() || split > 0 || commands[0].kind.is_compound()) {
             let why = "a background job must be a single command, not redirected to a file";
-            return Some(self.refuse(why, BAD_LINE));
+            return Some(self.refuse(why, EXIT_USAGE));
         }
         let reader = match file {
             Some((path, appends)) => Reader::File(path, appends),

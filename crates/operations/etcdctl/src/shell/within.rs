@@ -6,7 +6,7 @@ use super::containers::{self, ENGINES, after_exec};
 use super::programs::is_program;
 use crate::env::Env;
 use quorum_shell::filter::FILTERS;
-use quorum_shell::grammar::{Unfinished, parse};
+use quorum_shell::grammar::{SyntaxError, parse};
 
 /// Options of `sudo` that have a value.
 const VALUED: [&str; 6] = ["-u", "-g", "-h", "-p", "-C", "-D"];
@@ -65,8 +65,8 @@ pub(super) fn within(mut words: Vec<String>, env: &Env) -> Result<CommandKind, S
                 if rest.len() >= 3 && rest[1].starts_with('-') && rest[1].ends_with('c') =>
             {
                 let list = parse(&rest[2]).map_err(|why| match why {
-                    Unfinished::More => format!("{program} -c: incomplete command"),
-                    Unfinished::Wrong(why) => format!("{program} -c: {why}"),
+                    SyntaxError::Incomplete => format!("{program} -c: incomplete command"),
+                    SyntaxError::Invalid(why) => format!("{program} -c: {why}"),
                 })?;
                 let known = ChildEnvironment {
                     alone,

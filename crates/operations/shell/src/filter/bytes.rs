@@ -1,80 +1,80 @@
 //! Filters that do not work line by line: `cat`, `wc`, `tr`, `base64`, `hexdump`.
 
-use super::{Filter, Tool, Verdict, tool};
-use crate::options::{KnownOptions, known};
+use super::{ExitStatus, Filter, FilterProcess, spawn};
+use crate::options::{OptionSpec, flags_only};
 use base64ct::{Base64, Encoding};
 
 struct Cat;
 
-pub(super) fn cat(words: &[String]) -> Result<Tool, String> {
-    tool(Cat, &known("", &[]).read("cat", words)?.rest)
+pub(super) fn cat(args: &[String]) -> Result<FilterProcess, String> {
+    spawn(Cat, &flags_only("", &[]).parse("cat", args)?.operands)
 }
 
 impl Filter for Cat {
-    fn read(&mut self, text: &str, out: &mut String) {
+    fn feed(&mut self, text: &str, out: &mut String) {
         out.push_str(text);
     }
 
-    fn is_by_line(&self) -> bool {
+    fn is_line_based(&self) -> bool {
         false
     }
 }
 
 /// A filter that runs once, when all of its input is there.
-struct Whole {
-    text: String,
-    run: Box<Run>,
-    verdict: Verdict,
+struct Buffered {
+    input: String,
+    run: Box<FilterFn>,
+    status: ExitStatus,
 }
 
-type Run = dyn Fn(&str, &mut String) -> Verdict;
+type FilterFn = dyn Fn(&str, &mut String) -> ExitStatus;
 
-pub(super) fn whole(
+pub(super) fn buffered(
     files: &[&str],
-    run: impl Fn(&str, &mut String) -> Verdict + 'static,
-) -> Result<Tool, String> {
-    let whole = Whole {
-        text: String::new(),
+    run: impl Fn(&str, &mut String) -> ExitStatus + 'static,
+) -> Result<FilterProcess, String> {
+    let filter = Buffered {
+        input: String::new(),
         run: Box::new(run),
-        verdict: (0, None),
+        status: (0, None),
     };
-    tool(whole, files)
+    spawn(filter, files)
 }
 
-impl Filter for Whole {
-    fn read(&mut self, text: &str, _: &mut String) {
-        self.text.push_str(text);
+impl Filter for Buffered {
+    fn feed(&mut self, text: &str, _: &mut String) {
+        self.input.push_str(text);
     }
 
-    fn is_by_line(&self) -> bool {
+    fn is_line_based(&self) -> bool {
         false
     }
 
-    fn end(&mut self, out: &mut String) {
-        self.verdict = (self.run)(&self.text, out);
+    fn finish(&mut self, out: &mut String) {
+        self.status = (self.run)(&self.input, out);
     }
 
-    fn verdict(&self) -> Verdict {
-        self.verdict.clone()
+    fn exit_status(&self) -> ExitStatus {
+        self.status.clone()
     }
 }
 
-pub(super) fn wc(words: &[String]) -> Result<Tool, String> {
+pub(super) fn wc(args: &[String]) -> Result<FilterProcess, String> {
     let long = &[
         ("lines", 'l'),
         ("words", 'w'),
         ("bytes", 'c'),
         ("chars", 'm'),
     ];
-    let options = known("lwcm", long).read("wc", words)?;
+    let options = flags_only("lwcm", long).parse("wc", args)?;
     let given = ['l', 'w', 'm', 'c'].map(|letter| options.has(letter));
     let shown = match given.contains(&true) {
         true => given,
         false => [true, true, false, true],
     };
     // A file's name stands behind its numbers, which are as wide as its size.
-    let file = options.rest.first().map(|name| (*name).to_owned());
-    whole(&options.rest, move |text, out| {
+    let file = options.operands.first().map(|name| (*name).to_owned());
+    buffered(&options.operands, move |text, out| {
         let counts = [
             text.matches('\n').count(),
             text.split_whitespace().count(),
@@ -95,7 +95,7 @@ pub(super) fn wc(words: &[String]) -> Result<Tool, String> {
 }
 
 /// Parses a set of `tr`, such as `a-z` or `[:digit:]`, into its characters.
-fn set(text: &str) -> Result<Vec<char>, String> {
+fn parse_tr_set(text: &str) -> Result<Vec<char>, String> {
     let classes = [
         ("[:lower:]", "a-z"),
         ("[:upper:]", "A-Z"),
@@ -144,65 +144,65 @@ fn set(text: &str) -> Result<Vec<char>, String> {
 }
 
 /// `tr a-z A-Z`, `tr -d ,`, `tr -s ' '`.
-pub(super) fn tr(words: &[String]) -> Result<Tool, String> {
+pub(super) fn tr(args: &[String]) -> Result<FilterProcess, String> {
     let long = &[
         ("delete", 'd'),
         ("squeeze-repeats", 's'),
         ("complement", 'c'),
     ];
-    let options = known("dscC", long).read("tr", words)?;
+    let options = flags_only("dscC", long).parse("tr", args)?;
     let (deletes, squeezes) = (options.has('d'), options.has('s'));
-    let other = options.has('c') || options.has('C');
-    let (first, second) = match (&options.rest[..], deletes, squeezes) {
-        ([gone], true, false) | ([gone], false, true) => (set(gone)?, Vec::new()),
-        ([from, to], false, _) => (set(from)?, set(to)?),
+    let complement = options.has('c') || options.has('C');
+    let (first, second) = match (&options.operands[..], deletes, squeezes) {
+        ([chars], true, false) | ([chars], false, true) => (parse_tr_set(chars)?, Vec::new()),
+        ([from, to], false, _) => (parse_tr_set(from)?, parse_tr_set(to)?),
         _ => return Err("usage: tr FROM TO, tr -d CHARACTERS, or tr -s CHARACTERS".to_owned()),
     };
     if second.is_empty() && !deletes && !squeezes {
         return Err("tr: the second set is empty".to_owned());
     }
-    whole(&[], move |text, out| {
-        let mut before = None;
+    buffered(&[], move |text, out| {
+        let mut prev = None;
         for c in text.chars() {
-            let place = first.iter().rposition(|it| *it == c);
-            let named = place.is_some() != other;
+            let index = first.iter().rposition(|item| *item == c);
+            let in_set = index.is_some() != complement;
             if deletes {
-                out.extend((!named).then_some(c));
+                out.extend((!in_set).then_some(c));
                 continue;
             }
-            let c = match (named, place) {
+            let c = match (in_set, index) {
                 (true, _) if second.is_empty() => c,
-                (true, Some(place)) => second[place.min(second.len() - 1)],
+                (true, Some(index)) => second[index.min(second.len() - 1)],
                 (true, None) => second[second.len() - 1],
                 (false, _) => c,
             };
             let repeats = match second.is_empty() {
-                true => named,
+                true => in_set,
                 false => second.contains(&c),
             };
-            if !(squeezes && repeats && before == Some(c)) {
+            if !(squeezes && repeats && prev == Some(c)) {
                 out.push(c);
             }
-            before = Some(c);
+            prev = Some(c);
         }
         (0, None)
     })
 }
 
 /// `base64`, `base64 -d`.
-pub(super) fn base64(words: &[String]) -> Result<Tool, String> {
-    const BASE64: KnownOptions = KnownOptions {
-        valued: "w",
-        ..known(
+pub(super) fn base64(args: &[String]) -> Result<FilterProcess, String> {
+    const BASE64: OptionSpec = OptionSpec {
+        with_value: "w",
+        ..flags_only(
             "diD",
             &[("decode", 'd'), ("wrap", 'w'), ("ignore-garbage", 'i')],
         )
     };
-    let options = BASE64.read("base64", words)?;
+    let options = BASE64.parse("base64", args)?;
     let width = options.value('w').unwrap_or("76").parse::<usize>();
     let width = width.map_err(|_| "base64: -w requires a number")?;
     if options.has('d') || options.has('D') {
-        return whole(&options.rest, |text, out| {
+        return buffered(&options.operands, |text, out| {
             let text: String = text.split_whitespace().collect();
             // One value may follow another, and what comes before an error is printed.
             let quads = text.as_bytes().chunks(4);
@@ -215,7 +215,7 @@ pub(super) fn base64(words: &[String]) -> Result<Tool, String> {
             }
         });
     }
-    whole(&options.rest, move |text, out| {
+    buffered(&options.operands, move |text, out| {
         let encoded = Base64::encode_string(text.as_bytes());
         if width == 0 {
             *out += &encoded;
@@ -228,17 +228,17 @@ pub(super) fn base64(words: &[String]) -> Result<Tool, String> {
 }
 
 /// `hexdump -C`, with which the documentation of Kubernetes checks whether a secret is encrypted.
-pub(super) fn hexdump(words: &[String]) -> Result<Tool, String> {
-    let options = known("C", &[]).read("hexdump", words)?;
+pub(super) fn hexdump(args: &[String]) -> Result<FilterProcess, String> {
+    let options = flags_only("C", &[]).parse("hexdump", args)?;
     if !options.has('C') {
         return Err("this console supports only hexdump -C".to_owned());
     }
-    whole(&options.rest, |text, dump| {
-        let (mut before, mut starred) = (None, false);
+    buffered(&options.operands, |text, dump| {
+        let (mut prev, mut starred) = (None, false);
         for (number, row) in text.as_bytes().chunks(16).enumerate() {
             // Rows that repeat the one before are shown as one `*`.
-            let same = row.len() == 16 && before == Some(row);
-            before = Some(row);
+            let same = row.len() == 16 && prev == Some(row);
+            prev = Some(row);
             if same {
                 dump.push_str(if starred { "" } else { "*\n" });
                 starred = true;

@@ -1,14 +1,14 @@
 //! `grep`, `egrep`, `fgrep`.
 
-use super::regular::{Syntax, pattern};
-use super::{Filter, Tool, Verdict, print, tool};
-use crate::options::KnownOptions;
+use super::regex::{Syntax, compile_regex};
+use super::{ExitStatus, Filter, FilterProcess, print_line, spawn};
+use crate::options::OptionSpec;
 use regex_lite::Regex;
 use std::collections::VecDeque;
 
-const KNOWN: KnownOptions = KnownOptions {
+const OPTIONS: OptionSpec = OptionSpec {
     flags: "vicEFPGowqnxsha",
-    valued: "emABC",
+    with_value: "emABC",
     long: &[
         ("invert-match", 'v'),
         ("ignore-case", 'i'),
@@ -35,34 +35,34 @@ const KNOWN: KnownOptions = KnownOptions {
 struct Grep {
     patterns: Vec<Regex>,
     /// The options `-v`, `-c`, `-o`, `-q`, `-n` and `-w`, in this order.
-    inverted: bool,
-    counts: bool,
-    only: bool,
+    invert_match: bool,
+    count_only: bool,
+    only_matching: bool,
     quiet: bool,
-    numbered: bool,
-    words: bool,
+    line_numbers: bool,
+    whole_words: bool,
     /// How many lines to find at most (`-m`).
-    most: usize,
+    max_count: usize,
     /// How many lines to print before and after each match (`-B`, `-A`).
-    around: (usize, usize),
-    found: usize,
-    number: u64,
+    context: (usize, usize),
+    match_count: usize,
+    line_number: u64,
     /// The latest lines that were not printed, for `-B`, and how many lines are still to be printed for `-A`.
-    before: VecDeque<(u64, String)>,
-    after: usize,
+    before_context: VecDeque<(u64, String)>,
+    after_remaining: usize,
     /// The number of the last line that was printed.
-    shown: u64,
+    last_printed: u64,
 }
 
-pub(super) fn grep(name: &str, words: &[String]) -> Result<Tool, String> {
-    let mut options = KNOWN.read("grep", words)?;
+pub(super) fn grep(name: &str, args: &[String]) -> Result<FilterProcess, String> {
+    let mut options = OPTIONS.parse("grep", args)?;
     let usage = "usage: grep [-v] [-i] [-c] [-o] [-w] [-n] [-q] [-E] PATTERN [FILE]";
-    let mut texts: Vec<&str> = options.all('e').collect();
+    let mut texts: Vec<&str> = options.values('e').collect();
     if texts.is_empty() {
-        if options.rest.is_empty() {
+        if options.operands.is_empty() {
             return Err(usage.to_owned());
         }
-        texts.push(options.rest.remove(0));
+        texts.push(options.operands.remove(0));
     }
     let syntax = match name {
         "egrep" => Syntax::Extended,
@@ -76,43 +76,44 @@ pub(super) fn grep(name: &str, words: &[String]) -> Result<Tool, String> {
         let number = options.value(letter).map(str::parse).transpose();
         number.map_err(|_| format!("grep: -{letter} requires a number"))
     };
-    let around = number('C')?.unwrap_or(0);
+    let context = number('C')?.unwrap_or(0);
     let patterns = texts.iter().flat_map(|text| text.split('\n'));
-    let (any_case, whole) = (options.has('i'), options.has('x'));
-    let patterns = patterns.map(|text| pattern("grep", text, syntax, any_case, whole));
+    let (ignore_case, whole_line) = (options.has('i'), options.has('x'));
+    let patterns =
+        patterns.map(|text| compile_regex("grep", text, syntax, ignore_case, whole_line));
     let grep = Grep {
         patterns: patterns.collect::<Result<_, String>>()?,
-        inverted: options.has('v'),
-        counts: options.has('c'),
-        only: options.has('o'),
+        invert_match: options.has('v'),
+        count_only: options.has('c'),
+        only_matching: options.has('o'),
         quiet: options.has('q'),
-        numbered: options.has('n'),
-        words: options.has('w'),
-        most: number('m')?.unwrap_or(usize::MAX),
-        around: (
-            number('B')?.unwrap_or(around),
-            number('A')?.unwrap_or(around),
+        line_numbers: options.has('n'),
+        whole_words: options.has('w'),
+        max_count: number('m')?.unwrap_or(usize::MAX),
+        context: (
+            number('B')?.unwrap_or(context),
+            number('A')?.unwrap_or(context),
         ),
         ..Grep::default()
     };
-    tool(grep, &options.rest)
+    spawn(grep, &options.operands)
 }
 
 impl Grep {
     /// All matches in a line, from left to right.
-    fn matches<'l>(&self, line: &'l str) -> Vec<&'l str> {
+    fn find_matches<'l>(&self, line: &'l str) -> Vec<&'l str> {
         let mut found = Vec::new();
         let mut from = 0;
         while from <= line.len() {
-            let all = self.patterns.iter().filter_map(|it| it.find_at(line, from));
+            let all = self.patterns.iter().filter_map(|m| m.find_at(line, from));
             // The leftmost match, and the longest of those that begin there.
-            let Some(next) = all.min_by_key(|it| (it.start(), usize::MAX - it.end())) else {
+            let Some(next) = all.min_by_key(|m| (m.start(), usize::MAX - m.end())) else {
                 break;
             };
             let is_word = |c: Option<char>| c.is_some_and(|c| c.is_alphanumeric() || c == '_');
-            let alone = !is_word(line[..next.start()].chars().next_back())
+            let is_bounded = !is_word(line[..next.start()].chars().next_back())
                 && !is_word(line[next.end()..].chars().next());
-            let fits = !self.words || alone;
+            let fits = !self.whole_words || is_bounded;
             if fits {
                 found.push(next.as_str());
             }
@@ -125,60 +126,61 @@ impl Grep {
         found
     }
 
-    fn show(&mut self, number: u64, line: &str, sign: char, out: &mut String) {
-        if self.around != (0, 0) && self.shown > 0 && number > self.shown + 1 {
-            print("--", out);
+    fn print_match(&mut self, number: u64, line: &str, separator: char, out: &mut String) {
+        if self.context != (0, 0) && self.last_printed > 0 && number > self.last_printed + 1 {
+            print_line("--", out);
         }
-        self.shown = number;
-        if self.numbered {
-            out.push_str(&format!("{number}{sign}"));
+        self.last_printed = number;
+        if self.line_numbers {
+            out.push_str(&format!("{number}{separator}"));
         }
-        print(line, out);
+        print_line(line, out);
     }
 }
 
 impl Filter for Grep {
-    fn read(&mut self, line: &str, out: &mut String) {
-        self.number += 1;
-        let silent = self.counts || self.quiet;
-        let found = self.matches(line);
-        if self.found >= self.most || found.is_empty() != self.inverted {
-            if self.after > 0 && !silent && !self.only {
-                self.after -= 1;
-                self.show(self.number, line, '-', out);
-            } else if self.around.0 > 0 && self.found < self.most {
-                self.before.push_back((self.number, line.to_owned()));
-                if self.before.len() > self.around.0 {
-                    self.before.pop_front();
+    fn feed(&mut self, line: &str, out: &mut String) {
+        self.line_number += 1;
+        let silent = self.count_only || self.quiet;
+        let found = self.find_matches(line);
+        if self.match_count >= self.max_count || found.is_empty() != self.invert_match {
+            if self.after_remaining > 0 && !silent && !self.only_matching {
+                self.after_remaining -= 1;
+                self.print_match(self.line_number, line, '-', out);
+            } else if self.context.0 > 0 && self.match_count < self.max_count {
+                self.before_context
+                    .push_back((self.line_number, line.to_owned()));
+                if self.before_context.len() > self.context.0 {
+                    self.before_context.pop_front();
                 }
             }
             return;
         }
-        self.found += 1;
+        self.match_count += 1;
         if silent {
             return;
         }
-        if self.only {
-            let number = self.number;
+        if self.only_matching {
+            let number = self.line_number;
             for found in found.into_iter().filter(|found| !found.is_empty()) {
-                self.show(number, found, ':', out);
+                self.print_match(number, found, ':', out);
             }
             return;
         }
-        for (number, line) in std::mem::take(&mut self.before) {
-            self.show(number, &line, '-', out);
+        for (number, line) in std::mem::take(&mut self.before_context) {
+            self.print_match(number, &line, '-', out);
         }
-        self.show(self.number, line, ':', out);
-        self.after = self.around.1;
+        self.print_match(self.line_number, line, ':', out);
+        self.after_remaining = self.context.1;
     }
 
-    fn end(&mut self, out: &mut String) {
-        if self.counts && !self.quiet {
-            print(&self.found.to_string(), out);
+    fn finish(&mut self, out: &mut String) {
+        if self.count_only && !self.quiet {
+            print_line(&self.match_count.to_string(), out);
         }
     }
 
-    fn verdict(&self) -> Verdict {
-        (u8::from(self.found == 0), None)
+    fn exit_status(&self) -> ExitStatus {
+        (u8::from(self.match_count == 0), None)
     }
 }

@@ -3,18 +3,18 @@
 
 mod awk;
 mod bytes;
-mod fields;
+mod cut;
 mod grep;
 mod jq;
 mod lines;
 mod paste;
-mod regular;
+mod process;
+mod regex;
 mod sed;
-mod tool;
 
-use crate::BAD_LINE;
-pub use tool::Tool;
-use tool::tool;
+use crate::EXIT_USAGE;
+pub use process::FilterProcess;
+use process::spawn;
 
 /// The programs that can read the output of another one.
 pub const FILTERS: [&str; 17] = [
@@ -26,14 +26,14 @@ pub const FILTERS: [&str; 17] = [
 pub type ReadFile<'a> = &'a dyn Fn(&str) -> Result<String, String>;
 
 /// The exit code and error message of a filter that can't start.
-type Exit = (u8, String);
+type StartError = (u8, String);
 
 /// A tool behind a `|`, which gets its input piece by piece.
 trait Filter {
     /// A line has arrived, without its `\n`; or any piece of text, if the filter does not work by line.
-    fn read(&mut self, text: &str, out: &mut String);
+    fn feed(&mut self, text: &str, out: &mut String);
 
-    fn is_by_line(&self) -> bool {
+    fn is_line_based(&self) -> bool {
         true
     }
 
@@ -41,26 +41,26 @@ trait Filter {
     fn next_file(&mut self) {}
 
     /// The input has ended.
-    fn end(&mut self, _out: &mut String) {}
+    fn finish(&mut self, _out: &mut String) {}
 
-    fn verdict(&self) -> Verdict {
+    fn exit_status(&self) -> ExitStatus {
         (0, None)
     }
 }
 
 /// The exit code of a filter, and an error message, if there is one.
-type Verdict = (u8, Option<String>);
+type ExitStatus = (u8, Option<String>);
 
-fn print(line: &str, out: &mut String) {
+fn print_line(line: &str, out: &mut String) {
     out.push_str(line);
     out.push('\n');
 }
 
 /// Starts the filter that `words` names, with the remaining words as its arguments.
-pub fn start(words: &[String], read: ReadFile) -> Result<Tool, Exit> {
-    let refused = |why| (BAD_LINE, why);
+pub fn start(words: &[String], read: ReadFile) -> Result<FilterProcess, StartError> {
+    let usage_error = |why| (EXIT_USAGE, why);
     let [name, rest @ ..] = words else {
-        return Err(refused("expected a command after |".to_owned()));
+        return Err(usage_error("expected a command after |".to_owned()));
     };
     let tool = match name.as_str() {
         "grep" | "egrep" | "fgrep" => grep::grep(name, rest),
@@ -69,7 +69,7 @@ pub fn start(words: &[String], read: ReadFile) -> Result<Tool, Exit> {
         "sort" => lines::sort(rest),
         "uniq" => lines::uniq(rest),
         "cat" => bytes::cat(rest),
-        "cut" => fields::cut(rest),
+        "cut" => cut::cut(rest),
         "paste" => paste::paste(rest),
         "awk" => awk::awk(rest),
         "sed" => sed::sed(rest),
@@ -82,6 +82,6 @@ pub fn start(words: &[String], read: ReadFile) -> Result<Tool, Exit> {
             FILTERS.join(", ")
         )),
     };
-    let opened = tool.and_then(|tool| tool.with_files(name, read));
-    opened.map_err(refused)
+    let opened = tool.and_then(|tool| tool.open_files(name, read));
+    opened.map_err(usage_error)
 }

@@ -1,11 +1,11 @@
 //! `paste`.
 
-use super::{Filter, Tool, print, tool};
-use crate::options::KnownOptions;
+use super::{Filter, FilterProcess, print_line, spawn};
+use crate::options::OptionSpec;
 
-const KNOWN: KnownOptions = KnownOptions {
+const OPTIONS: OptionSpec = OptionSpec {
     flags: "s",
-    valued: "d",
+    with_value: "d",
     long: &[("serial", 's'), ("delimiters", 'd')],
 };
 
@@ -13,31 +13,31 @@ struct Paste {
     /// Whether each file becomes a line (`-s`), and not a column.
     serial: bool,
     /// What stands between two parts of a line, used in turn. At least one.
-    between: Vec<String>,
+    delimiters: Vec<String>,
     /// For each column, its place in `files`. Those that read standard input share the first of them.
-    columns: Vec<usize>,
+    column_files: Vec<usize>,
     /// The lines of each file that has ended, and of the one that is being read.
-    files: Vec<Vec<String>>,
+    file_lines: Vec<Vec<String>>,
 }
 
-pub(super) fn paste(words: &[String]) -> Result<Tool, String> {
-    let mut options = KNOWN.read("paste", words)?;
-    if options.rest.is_empty() {
-        options.rest.push("-");
+pub(super) fn paste(args: &[String]) -> Result<FilterProcess, String> {
+    let mut options = OPTIONS.parse("paste", args)?;
+    if options.operands.is_empty() {
+        options.operands.push("-");
     }
-    let names = &options.rest;
+    let names = &options.operands;
     let input = names.iter().position(|name| *name == "-");
-    let place = |(place, name): (usize, &&str)| input.filter(|_| *name == "-").unwrap_or(place);
+    let index = |(index, name): (usize, &&str)| input.filter(|_| *name == "-").unwrap_or(index);
     let paste = Paste {
         serial: options.has('s'),
-        between: delimiters(options.value('d').unwrap_or("\t"))?,
-        columns: names.iter().enumerate().map(place).collect(),
-        files: vec![Vec::new()],
+        delimiters: parse_delimiters(options.value('d').unwrap_or("\t"))?,
+        column_files: names.iter().enumerate().map(index).collect(),
+        file_lines: vec![Vec::new()],
     };
-    tool(paste, names)
+    spawn(paste, names)
 }
 
-fn delimiters(list: &str) -> Result<Vec<String>, String> {
+fn parse_delimiters(list: &str) -> Result<Vec<String>, String> {
     let mut all = Vec::new();
     let mut rest = list.chars();
     while let Some(c) = rest.next() {
@@ -57,28 +57,28 @@ fn delimiters(list: &str) -> Result<Vec<String>, String> {
 }
 
 impl Filter for Paste {
-    fn read(&mut self, line: &str, _: &mut String) {
-        if let Some(lines) = self.files.last_mut() {
+    fn feed(&mut self, line: &str, _: &mut String) {
+        if let Some(lines) = self.file_lines.last_mut() {
             lines.push(line.to_owned());
         }
     }
 
     fn next_file(&mut self) {
-        self.files.push(Vec::new());
+        self.file_lines.push(Vec::new());
     }
 
-    fn end(&mut self, out: &mut String) {
-        let mut files: Vec<_> = self.files.iter().map(|lines| lines.iter()).collect();
+    fn finish(&mut self, out: &mut String) {
+        let mut files: Vec<_> = self.file_lines.iter().map(|lines| lines.iter()).collect();
         let mut join = |parts: Vec<Option<&String>>| {
-            let mut between = self.between.iter().cycle();
+            let mut delimiters = self.delimiters.iter().cycle();
             let mut line = String::new();
-            for (place, part) in parts.into_iter().enumerate() {
-                line.extend((place > 0).then(|| between.next()).flatten().cloned());
+            for (index, part) in parts.into_iter().enumerate() {
+                line.extend((index > 0).then(|| delimiters.next()).flatten().cloned());
                 line.extend(part.cloned());
             }
-            print(&line, out);
+            print_line(&line, out);
         };
-        let columns = self.columns.iter();
+        let columns = self.column_files.iter();
         if self.serial {
             return columns.for_each(|file| join(files[*file].by_ref().map(Some).collect()));
         }

@@ -1,14 +1,14 @@
 //! `sed` with the commands `s`, `d`, `p` and `q`.
 
-use super::regular::{Syntax, pattern};
-use super::{Filter, Tool, print, tool};
-use crate::options::KnownOptions;
+use super::regex::{Syntax, compile_regex};
+use super::{Filter, FilterProcess, print_line, spawn};
+use crate::options::OptionSpec;
 use quorum_base::split_digits;
 use regex_lite::Regex;
 
-const KNOWN: KnownOptions = KnownOptions {
+const OPTIONS: OptionSpec = OptionSpec {
     flags: "nEr",
-    valued: "e",
+    with_value: "e",
     long: &[
         ("quiet", 'n'),
         ("silent", 'n'),
@@ -19,27 +19,27 @@ const KNOWN: KnownOptions = KnownOptions {
 
 /// Selects the lines for a command.
 enum Address {
-    Number(usize),
-    Last,
-    Found(Regex),
+    Line(usize),
+    LastLine,
+    Pattern(Regex),
 }
 
 enum Function {
-    Replace(Replacement),
+    Substitute(Substitution),
     Delete,
     Print,
     Quit,
 }
 
 /// `s/PATTERN/TEXT/`
-struct Replacement {
+struct Substitution {
     pattern: Regex,
     /// The text as [`Captures::expand`](regex_lite::Captures::expand) reads it.
-    by: String,
+    replacement: String,
     /// The first occurrence to replace, from 1.
-    from: usize,
+    first_occurrence: usize,
     /// The flag `g`.
-    all: bool,
+    is_global: bool,
     /// The flag `p`.
     prints: bool,
 }
@@ -49,10 +49,10 @@ struct EditingCommand {
     from: Option<Address>,
     to: Option<Address>,
     /// `!`: the command is for all other lines.
-    not: bool,
-    what: Function,
+    is_negated: bool,
+    function: Function,
     /// Whether the range has begun and not ended yet.
-    inside: bool,
+    in_range: bool,
 }
 
 #[derive(Default)]
@@ -60,21 +60,21 @@ struct Sed {
     commands: Vec<EditingCommand>,
     /// `-n`: lines are printed only by the command `p`.
     quiet: bool,
-    number: usize,
+    line_number: usize,
     /// The latest line, held back for the address `$`: only the next one shows that it is not the last.
-    before: Option<String>,
-    over: bool,
+    pending_line: Option<String>,
+    has_quit: bool,
 }
 
 fn usage() -> String {
     "this console's sed supports s, d and p: sed 's/PATTERN/TEXT/g', sed '/PATTERN/d', sed -n '2,5p'".to_owned()
 }
 
-pub(super) fn sed(words: &[String]) -> Result<Tool, String> {
-    let mut options = KNOWN.read("sed", words)?;
-    let mut programs: Vec<&str> = options.all('e').collect();
-    if programs.is_empty() && !options.rest.is_empty() {
-        programs.push(options.rest.remove(0));
+pub(super) fn sed(args: &[String]) -> Result<FilterProcess, String> {
+    let mut options = OPTIONS.parse("sed", args)?;
+    let mut programs: Vec<&str> = options.values('e').collect();
+    if programs.is_empty() && !options.operands.is_empty() {
+        programs.push(options.operands.remove(0));
     }
     let extended = options.has('E') || options.has('r');
     let syntax = if extended {
@@ -88,10 +88,10 @@ pub(super) fn sed(words: &[String]) -> Result<Tool, String> {
             rest: program,
             syntax,
         };
-        parser.skip();
+        parser.skip_separators();
         while !parser.rest.is_empty() {
-            commands.push(parser.command()?);
-            parser.skip();
+            commands.push(parser.parse_command()?);
+            parser.skip_separators();
         }
     }
     if commands.is_empty() {
@@ -102,7 +102,7 @@ pub(super) fn sed(words: &[String]) -> Result<Tool, String> {
         quiet: options.has('n'),
         ..Sed::default()
     };
-    tool(sed, &options.rest)
+    spawn(sed, &options.operands)
 }
 
 struct Parser<'a> {
@@ -111,29 +111,29 @@ struct Parser<'a> {
 }
 
 impl Parser<'_> {
-    fn skip(&mut self) {
+    fn skip_separators(&mut self) {
         self.rest = self.rest.trim_start_matches([' ', ';', '\n']);
     }
 
-    fn next(&mut self) -> Option<char> {
+    fn next_char(&mut self) -> Option<char> {
         let next = self.rest.chars().next()?;
         self.rest = &self.rest[next.len_utf8()..];
         Some(next)
     }
 
-    fn eat(&mut self, sign: char) -> bool {
-        let found = self.rest.strip_prefix(sign);
+    fn eat(&mut self, expected: char) -> bool {
+        let found = self.rest.strip_prefix(expected);
         self.rest = found.unwrap_or(self.rest);
         found.is_some()
     }
 
     /// Consumes the text up to the next `end` without a backslash, and returns it. A backslash before `end` is removed.
-    fn until(&mut self, end: char) -> Result<String, String> {
+    fn take_until(&mut self, end: char) -> Result<String, String> {
         let mut text = String::new();
         loop {
-            match self.next().ok_or_else(usage)? {
+            match self.next_char().ok_or_else(usage)? {
                 c if c == end => return Ok(text),
-                '\\' => match self.next().ok_or_else(usage)? {
+                '\\' => match self.next_char().ok_or_else(usage)? {
                     c if c == end => text.push(c),
                     c => text.extend(['\\', c]),
                 },
@@ -142,35 +142,35 @@ impl Parser<'_> {
         }
     }
 
-    fn number(&mut self) -> Option<usize> {
+    fn parse_number(&mut self) -> Option<usize> {
         let (number, rest) = split_digits(self.rest);
         let number = number.parse().ok()?;
         self.rest = rest;
         Some(number)
     }
 
-    fn address(&mut self) -> Result<Option<Address>, String> {
+    fn parse_address(&mut self) -> Result<Option<Address>, String> {
         if self.eat('$') {
-            return Ok(Some(Address::Last));
+            return Ok(Some(Address::LastLine));
         }
         if self.eat('/') {
-            let text = self.until('/')?;
-            let any_case = self.eat('I');
-            let pattern = pattern("sed", &text, self.syntax, any_case, false)?;
-            return Ok(Some(Address::Found(pattern)));
+            let text = self.take_until('/')?;
+            let ignore_case = self.eat('I');
+            let pattern = compile_regex("sed", &text, self.syntax, ignore_case, false)?;
+            return Ok(Some(Address::Pattern(pattern)));
         }
-        Ok(self.number().map(Address::Number))
+        Ok(self.parse_number().map(Address::Line))
     }
 
-    fn command(&mut self) -> Result<EditingCommand, String> {
-        let from = self.address()?;
+    fn parse_command(&mut self) -> Result<EditingCommand, String> {
+        let from = self.parse_address()?;
         let to = match from.is_some() && self.eat(',') {
-            true => Some(self.address()?.ok_or_else(usage)?),
+            true => Some(self.parse_address()?.ok_or_else(usage)?),
             false => None,
         };
-        let not = self.eat('!');
-        let what = match self.next().ok_or_else(usage)? {
-            's' => Function::Replace(self.replacement()?),
+        let is_negated = self.eat('!');
+        let function = match self.next_char().ok_or_else(usage)? {
+            's' => Function::Substitute(self.parse_substitution()?),
             'd' => Function::Delete,
             'p' => Function::Print,
             'q' if to.is_none() => Function::Quit,
@@ -182,101 +182,101 @@ impl Parser<'_> {
         Ok(EditingCommand {
             from,
             to,
-            not,
-            what,
-            inside: false,
+            is_negated,
+            function,
+            in_range: false,
         })
     }
 
-    fn replacement(&mut self) -> Result<Replacement, String> {
-        let end = self.next().ok_or_else(usage)?;
-        let (text, by) = (self.until(end)?, self.until(end)?);
-        let (mut from, mut all, mut prints, mut any_case) = (1, false, false, false);
+    fn parse_substitution(&mut self) -> Result<Substitution, String> {
+        let end = self.next_char().ok_or_else(usage)?;
+        let (text, by) = (self.take_until(end)?, self.take_until(end)?);
+        let (mut from, mut is_global, mut prints, mut ignore_case) = (1, false, false, false);
         loop {
-            if let Some(number) = self.number() {
+            if let Some(number) = self.parse_number() {
                 from = number.max(1);
             } else if self.eat('g') {
-                all = true;
+                is_global = true;
             } else if self.eat('p') {
                 prints = true;
             } else if self.eat('i') || self.eat('I') {
-                any_case = true;
+                ignore_case = true;
             } else {
                 break;
             }
         }
-        let mut made = String::new();
-        let mut letters = by.chars();
-        while let Some(c) = letters.next() {
-            match (c, if c == '\\' { letters.next() } else { None }) {
-                ('&', _) => made += "${0}",
-                ('$', _) | (_, Some('$')) => made += "$$",
-                (_, Some(group)) if group.is_ascii_digit() => made += &format!("${{{group}}}"),
-                (_, Some('n')) => made.push('\n'),
-                (_, Some('t')) => made.push('\t'),
+        let mut template = String::new();
+        let mut chars = by.chars();
+        while let Some(c) = chars.next() {
+            match (c, if c == '\\' { chars.next() } else { None }) {
+                ('&', _) => template += "${0}",
+                ('$', _) | (_, Some('$')) => template += "$$",
+                (_, Some(group)) if group.is_ascii_digit() => template += &format!("${{{group}}}"),
+                (_, Some('n')) => template.push('\n'),
+                (_, Some('t')) => template.push('\t'),
                 (_, Some(c)) if c.is_ascii_alphabetic() => {
                     return Err(format!(
                         "sed: this console does not support \\{c} in a replacement"
                     ));
                 }
-                (_, Some(c)) | (c, _) => made.push(c),
+                (_, Some(c)) | (c, _) => template.push(c),
             }
         }
-        Ok(Replacement {
-            pattern: pattern("sed", &text, self.syntax, any_case, false)?,
-            by: made,
-            from,
-            all,
+        Ok(Substitution {
+            pattern: compile_regex("sed", &text, self.syntax, ignore_case, false)?,
+            replacement: template,
+            first_occurrence: from,
+            is_global,
             prints,
         })
     }
 }
 
 impl Address {
-    fn is(&self, line: &str, number: usize, last: bool) -> bool {
+    fn matches(&self, line: &str, number: usize, last: bool) -> bool {
         match self {
-            Address::Number(wanted) => *wanted == number,
-            Address::Last => last,
-            Address::Found(pattern) => pattern.is_match(line),
+            Address::Line(wanted) => *wanted == number,
+            Address::LastLine => last,
+            Address::Pattern(pattern) => pattern.is_match(line),
         }
     }
 }
 
 impl EditingCommand {
     /// Whether the command is for this line. Keeps track of ranges.
-    fn concerns(&mut self, line: &str, number: usize, last: bool) -> bool {
+    fn selects(&mut self, line: &str, number: usize, last: bool) -> bool {
         let found = match (&self.from, &self.to) {
             (None, _) => true,
-            (Some(from), None) => from.is(line, number, last),
-            (Some(_), Some(to)) if self.inside => {
-                self.inside = match to {
-                    Address::Number(end) => number < *end,
-                    to => !to.is(line, number, last),
+            (Some(from), None) => from.matches(line, number, last),
+            (Some(_), Some(to)) if self.in_range => {
+                self.in_range = match to {
+                    Address::Line(end) => number < *end,
+                    to => !to.matches(line, number, last),
                 };
                 // `d` has skipped the end of the range for this command.
-                !matches!(to, Address::Number(end) if number > *end)
+                !matches!(to, Address::Line(end) if number > *end)
             }
             (Some(from), Some(to)) => {
-                let begins = from.is(line, number, last);
+                let begins = from.matches(line, number, last);
                 // In `5,2` the range is only line 5.
-                self.inside = begins && !matches!(to, Address::Number(end) if *end <= number);
+                self.in_range = begins && !matches!(to, Address::Line(end) if *end <= number);
                 begins
             }
         };
-        found != self.not
+        found != self.is_negated
     }
 }
 
-impl Replacement {
+impl Substitution {
     /// Replaces the matches in a line; `None` if there are none.
     fn apply(&self, line: &str) -> Option<String> {
         let (mut text, mut end, mut changed) = (String::new(), 0, false);
         for (number, found) in (1..).zip(self.pattern.captures_iter(line)) {
-            let whole = found.get(0)?;
-            if number == self.from || number > self.from && self.all {
-                text.push_str(&line[end..whole.start()]);
-                found.expand(&self.by, &mut text);
-                (end, changed) = (whole.end(), true);
+            let matched = found.get(0)?;
+            if number == self.first_occurrence || number > self.first_occurrence && self.is_global {
+                text.push_str(&line[end..matched.start()]);
+                found.expand(&self.replacement, &mut text);
+                (end, changed) = (matched.end(), true);
             }
         }
         text.push_str(&line[end..]);
@@ -285,58 +285,58 @@ impl Replacement {
 }
 
 impl Sed {
-    fn edit(&mut self, mut line: String, last: bool, out: &mut String) {
-        if self.over {
+    fn run_cycle(&mut self, mut line: String, last: bool, out: &mut String) {
+        if self.has_quit {
             return;
         }
-        self.number += 1;
+        self.line_number += 1;
         for command in &mut self.commands {
-            if !command.concerns(&line, self.number, last) {
+            if !command.selects(&line, self.line_number, last) {
                 continue;
             }
-            match &command.what {
+            match &command.function {
                 Function::Delete => return,
-                Function::Print => print(&line, out),
+                Function::Print => print_line(&line, out),
                 Function::Quit => {
-                    self.over = true;
+                    self.has_quit = true;
                     break;
                 }
-                Function::Replace(replacement) => {
+                Function::Substitute(replacement) => {
                     if let Some(new) = replacement.apply(&line) {
                         line = new;
                         if replacement.prints {
-                            print(&line, out);
+                            print_line(&line, out);
                         }
                     }
                 }
             }
         }
         if !self.quiet {
-            print(&line, out);
+            print_line(&line, out);
         }
     }
 }
 
 impl Filter for Sed {
-    fn read(&mut self, line: &str, out: &mut String) {
+    fn feed(&mut self, line: &str, out: &mut String) {
         // A line has to wait for the next one only if there is a `$`.
         let waits = self.commands.iter().any(|command| {
             let ends = [&command.from, &command.to];
             ends.into_iter()
-                .any(|end| matches!(end, Some(Address::Last)))
+                .any(|end| matches!(end, Some(Address::LastLine)))
         });
         let line = match waits {
-            true => self.before.replace(line.to_owned()),
+            true => self.pending_line.replace(line.to_owned()),
             false => Some(line.to_owned()),
         };
         if let Some(line) = line {
-            self.edit(line, false, out);
+            self.run_cycle(line, false, out);
         }
     }
 
-    fn end(&mut self, out: &mut String) {
-        if let Some(line) = self.before.take() {
-            self.edit(line, true, out);
+    fn finish(&mut self, out: &mut String) {
+        if let Some(line) = self.pending_line.take() {
+            self.run_cycle(line, true, out);
         }
     }
 }

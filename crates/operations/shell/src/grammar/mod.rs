@@ -5,24 +5,24 @@ mod redirects;
 mod words;
 
 use std::sync::Arc;
-pub use words::{is_name, unknown};
+pub use words::{is_name, unsupported_parameter};
 
 /// Pipelines that run one after the other.
-pub type List = Arc<[Pipeline]>;
+pub type CommandList = Arc<[Pipeline]>;
 
 /// A pipeline: commands joined by `|`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Pipeline {
-    pub when: When,
+    pub when: RunWhen,
     /// At least one.
     pub commands: Vec<ShellCommand>,
     /// Whether it runs in the background (`&`).
-    pub behind: bool,
+    pub background: bool,
 }
 
 /// A pipeline runs after any exit code (`;`), only after a success (`&&`), or only after a failure (`||`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum When {
+pub enum RunWhen {
     Always,
     Success,
     Failure,
@@ -42,87 +42,87 @@ pub enum ShellCommandKind {
     /// A program with its arguments, or only assignments.
     Simple(Vec<Word>),
     /// `for NAME in WORDS; do …; done`.
-    For(String, Vec<Word>, List),
+    For(String, Vec<Word>, CommandList),
     /// A subshell, `( … )`: its changes to variables are lost when it ends.
-    Subshell(List),
+    Subshell(CommandList),
 }
 
-pub type Word = Vec<Piece>;
+pub type Word = Vec<WordPart>;
 
 /// A piece of a word. The `bool` says whether it was in double quotes: then its value is not split into words.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Piece {
+pub enum WordPart {
     /// Text without quotes: `*` and `{a,b}` are expanded.
-    Plain(String),
+    Unquoted(String),
     /// Text in quotes, or after a backslash: nothing in it is expanded.
     Quoted(String),
     /// `$NAME` or `${NAME}`.
-    Variable(String, bool),
+    Parameter(String, bool),
     /// `$(…)` or `` `…` ``: the output of these commands.
-    Printed(List, bool),
+    CommandSubstitution(CommandList, bool),
 }
 
 /// A redirection. The numbers are file descriptors: 1 for output, 2 for errors.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Redirect {
     /// `2>&1`: the first goes to where the second goes now.
-    Copy(u8, u8),
+    Duplicate(u8, u8),
     /// `> FILE`, and whether to append (`>>`).
-    File(u8, Word, bool),
+    Output(u8, Word, bool),
     /// `< FILE`.
     Input(Word),
     /// `<<EOF` or `<<< WORD`: standard input is this text.
-    Text(Word),
+    HereDoc(Word),
 }
 
 /// Why a text cannot be parsed.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Unfinished {
+pub enum SyntaxError {
     /// It is not complete: more lines have to follow.
-    More,
+    Incomplete,
     /// A syntax error, or something that is not supported, as a message.
-    Wrong(String),
+    Invalid(String),
 }
 
 /// Reserved words of bash that begin something this shell does not support.
-const UNKNOWN: [&str; 11] = [
+const UNSUPPORTED_KEYWORDS: [&str; 11] = [
     "while", "until", "if", "case", "function", "select", "{", "!", "[[", "time", "coproc",
 ];
 /// Reserved words that can only continue or end something, such as a loop.
-const INNER: [&str; 8] = ["do", "done", "then", "elif", "else", "fi", "esac", "}"];
+const CONTINUATION_KEYWORDS: [&str; 8] = ["do", "done", "then", "elif", "else", "fi", "esac", "}"];
 /// The characters that end a word, unless they are in quotes.
-const ENDS: &str = " \t\n;&|<>()";
+const METACHARS: &str = " \t\n;&|<>()";
 
-pub fn parse(text: &str) -> Result<List, Unfinished> {
-    Parser::of(text).list(ListEnd::Text)
+pub fn parse(text: &str) -> Result<CommandList, SyntaxError> {
+    Parser::new(text).parse_list(ListEnd::Eof)
 }
 
 #[derive(Default)]
 struct Parser<'a> {
     text: &'a str,
-    at: usize,
+    pos: usize,
     /// Where the latest line with here-documents ends, and where its here-documents end.
-    documents: Option<(usize, usize)>,
+    heredoc_span: Option<(usize, usize)>,
     /// The here-documents of the command that is being parsed, as they were typed.
-    typed: String,
+    heredoc_text: String,
 }
 
 /// What ends a list.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ListEnd {
-    Text,
-    Bracket,
-    Done,
+    Eof,
+    CloseParen,
+    DoneKeyword,
 }
 
-fn wrong<T>(why: impl Into<String>) -> Result<T, Unfinished> {
-    Err(Unfinished::Wrong(why.into()))
+fn invalid<T>(why: impl Into<String>) -> Result<T, SyntaxError> {
+    Err(SyntaxError::Invalid(why.into()))
 }
 
 // Characters.
 
 impl<'a> Parser<'a> {
-    fn of(text: &'a str) -> Parser<'a> {
+    fn new(text: &'a str) -> Parser<'a> {
         Parser {
             text,
             ..Parser::default()
@@ -130,58 +130,58 @@ impl<'a> Parser<'a> {
     }
 
     fn rest(&self) -> &'a str {
-        &self.text[self.at..]
+        &self.text[self.pos..]
     }
 
-    fn next(&self) -> Option<char> {
+    fn peek(&self) -> Option<char> {
         self.rest().chars().next()
     }
 
     /// Consumes the next character.
-    fn take(&mut self) -> Result<char, Unfinished> {
-        let next = self.next().ok_or(Unfinished::More)?;
-        self.at += next.len_utf8();
+    fn next_char(&mut self) -> Result<char, SyntaxError> {
+        let next = self.peek().ok_or(SyntaxError::Incomplete)?;
+        self.pos += next.len_utf8();
         Ok(next)
     }
 
-    fn eat(&mut self, sign: &str) -> bool {
-        let found = self.rest().starts_with(sign);
-        self.at += if found { sign.len() } else { 0 };
+    fn eat(&mut self, token: &str) -> bool {
+        let found = self.rest().starts_with(token);
+        self.pos += if found { token.len() } else { 0 };
         found
     }
 
-    /// Consumes the text up to and including `sign`, and returns what is before it.
-    fn until(&mut self, sign: char) -> Result<&'a str, Unfinished> {
-        let (found, _) = self.rest().split_once(sign).ok_or(Unfinished::More)?;
-        self.at += found.len() + sign.len_utf8();
+    /// Consumes the text up to and including `end`, and returns what is before it.
+    fn take_until(&mut self, end: char) -> Result<&'a str, SyntaxError> {
+        let (found, _) = self.rest().split_once(end).ok_or(SyntaxError::Incomplete)?;
+        self.pos += found.len() + end.len_utf8();
         Ok(found)
     }
 
     /// The next word as it was typed, for comparison with reserved words. It is not consumed.
-    fn reserved(&self) -> &'a str {
-        let end = self.rest().find(|c| ENDS.contains(c));
+    fn peek_word(&self) -> &'a str {
+        let end = self.rest().find(|c| METACHARS.contains(c));
         &self.rest()[..end.unwrap_or(self.rest().len())]
     }
 
     /// Skips blanks, comments, and a backslash at the end of a line.
-    fn blanks(&mut self) {
+    fn skip_blanks(&mut self) {
         loop {
-            match self.next() {
-                Some(' ' | '\t') => self.at += 1,
-                Some('\\') if self.rest().starts_with("\\\n") => self.at += 2,
-                Some('#') => self.at += self.rest().find('\n').unwrap_or(self.rest().len()),
+            match self.peek() {
+                Some(' ' | '\t') => self.pos += 1,
+                Some('\\') if self.rest().starts_with("\\\n") => self.pos += 2,
+                Some('#') => self.pos += self.rest().find('\n').unwrap_or(self.rest().len()),
                 _ => return,
             }
         }
     }
 
     /// Like `blanks`, and also skips ends of lines with the here-documents after them.
-    fn lines(&mut self) {
-        self.blanks();
-        while self.next() == Some('\n') {
-            let documents = self.documents.take_if(|(line, _)| *line == self.at);
-            self.at = documents.map_or(self.at + 1, |(_, end)| end);
-            self.blanks();
+    fn skip_newlines(&mut self) {
+        self.skip_blanks();
+        while self.peek() == Some('\n') {
+            let span = self.heredoc_span.take_if(|(line, _)| *line == self.pos);
+            self.pos = span.map_or(self.pos + 1, |(_, end)| end);
+            self.skip_blanks();
         }
     }
 }
@@ -189,100 +189,100 @@ impl<'a> Parser<'a> {
 // Commands.
 
 impl Parser<'_> {
-    fn list(&mut self, end: ListEnd) -> Result<List, Unfinished> {
+    fn parse_list(&mut self, end: ListEnd) -> Result<CommandList, SyntaxError> {
         let mut pipelines = Vec::new();
-        let mut when = When::Always;
+        let mut when = RunWhen::Always;
         loop {
-            self.lines();
+            self.skip_newlines();
             let ends = match end {
-                ListEnd::Text => self.rest().is_empty(),
-                ListEnd::Bracket => self.next() == Some(')'),
-                ListEnd::Done => self.reserved() == "done",
+                ListEnd::Eof => self.rest().is_empty(),
+                ListEnd::CloseParen => self.peek() == Some(')'),
+                ListEnd::DoneKeyword => self.peek_word() == "done",
             };
             match when {
-                When::Always if ends => return Ok(pipelines.into()),
-                _ if self.rest().is_empty() => return Err(Unfinished::More),
-                _ if ends => return wrong("expected a command after && or ||"),
+                RunWhen::Always if ends => return Ok(pipelines.into()),
+                _ if self.rest().is_empty() => return Err(SyntaxError::Incomplete),
+                _ if ends => return invalid("expected a command after && or ||"),
                 _ => {}
             }
-            let commands = self.pipeline()?;
-            self.blanks();
-            let (next, behind) = match self.next() {
-                None | Some('\n' | ')') => (When::Always, false),
-                _ if self.eat("&&") => (When::Success, false),
-                _ if self.eat("||") => (When::Failure, false),
-                _ if self.eat("&") => (When::Always, true),
-                _ if self.eat(";") => (When::Always, false),
-                Some(other) => return wrong(format!("unexpected `{other}`")),
+            let commands = self.parse_pipeline()?;
+            self.skip_blanks();
+            let (next, background) = match self.peek() {
+                None | Some('\n' | ')') => (RunWhen::Always, false),
+                _ if self.eat("&&") => (RunWhen::Success, false),
+                _ if self.eat("||") => (RunWhen::Failure, false),
+                _ if self.eat("&") => (RunWhen::Always, true),
+                _ if self.eat(";") => (RunWhen::Always, false),
+                Some(other) => return invalid(format!("unexpected `{other}`")),
             };
             pipelines.push(Pipeline {
                 when,
                 commands,
-                behind,
+                background,
             });
             when = next;
         }
     }
 
-    fn pipeline(&mut self) -> Result<Vec<ShellCommand>, Unfinished> {
-        let mut commands = vec![self.command()?];
+    fn parse_pipeline(&mut self) -> Result<Vec<ShellCommand>, SyntaxError> {
+        let mut commands = vec![self.parse_command()?];
         loop {
-            self.blanks();
+            self.skip_blanks();
             if self.rest().starts_with("||") || !self.eat("|") {
                 return Ok(commands);
             }
-            if self.next() == Some('&') {
-                return wrong("use 2>&1 | instead of |&");
+            if self.peek() == Some('&') {
+                return invalid("use 2>&1 | instead of |&");
             }
-            self.lines();
+            self.skip_newlines();
             if self.rest().is_empty() {
-                return Err(Unfinished::More);
+                return Err(SyntaxError::Incomplete);
             }
-            commands.push(self.command()?);
+            commands.push(self.parse_command()?);
         }
     }
 
-    fn command(&mut self) -> Result<ShellCommand, Unfinished> {
-        let (begin, outer) = (self.at, std::mem::take(&mut self.typed));
-        let mut kind = match self.reserved() {
-            "for" => self.begin_loop()?,
+    fn parse_command(&mut self) -> Result<ShellCommand, SyntaxError> {
+        let (start, outer) = (self.pos, std::mem::take(&mut self.heredoc_text));
+        let mut kind = match self.peek_word() {
+            "for" => self.parse_for_loop()?,
             "" if self.rest().starts_with("((") => {
-                return wrong("this console has no arithmetic; replace ((…)) with a number");
+                return invalid("this console has no arithmetic; replace ((…)) with a number");
             }
-            "" if self.eat("(") => ShellCommandKind::Subshell(self.inner()?),
-            word if UNKNOWN.contains(&word) => {
-                return wrong(format!(
+            "" if self.eat("(") => ShellCommandKind::Subshell(self.parse_subshell()?),
+            word if UNSUPPORTED_KEYWORDS.contains(&word) => {
+                return invalid(format!(
                     "this console supports command lists and `for`, but not `{word}`"
                 ));
             }
-            word if INNER.contains(&word) => {
-                return wrong(format!("unmatched `{word}`"));
+            word if CONTINUATION_KEYWORDS.contains(&word) => {
+                return invalid(format!("unmatched `{word}`"));
             }
             _ => ShellCommandKind::Simple(Vec::new()),
         };
         let mut redirects = Vec::new();
         loop {
-            self.blanks();
-            if self.redirect(&mut redirects)? {
+            self.skip_blanks();
+            if self.parse_redirect(&mut redirects)? {
                 continue;
             }
-            match (self.next(), &mut kind) {
+            match (self.peek(), &mut kind) {
                 (None | Some('\n' | ';' | '&' | '|' | ')'), _) => break,
-                (Some('('), _) => return wrong("put `(` in quotes to use it literally"),
-                (_, ShellCommandKind::Simple(words)) => words.push(self.word()?),
-                _ => return wrong(format!("unexpected `{}`", self.reserved())),
+                (Some('('), _) => return invalid("put `(` in quotes to use it literally"),
+                (_, ShellCommandKind::Simple(words)) => words.push(self.parse_word()?),
+                _ => return invalid(format!("unexpected `{}`", self.peek_word())),
             }
         }
         if matches!(&kind, ShellCommandKind::Simple(words) if words.is_empty())
             && redirects.is_empty()
         {
-            let sign = self
-                .next()
-                .map_or(String::new(), |sign| format!(" before `{sign}`"));
-            return wrong(format!("expected a command{sign}"));
+            let suffix = self
+                .peek()
+                .map_or(String::new(), |suffix| format!(" before `{suffix}`"));
+            return invalid(format!("expected a command{suffix}"));
         }
-        let typed = std::mem::replace(&mut self.typed, outer);
-        let text = self.text[begin..self.at].trim_end().to_owned() + &typed;
+        let heredocs = std::mem::replace(&mut self.heredoc_text, outer);
+        let text = self.text[start..self.pos].trim_end().to_owned() + &heredocs;
         Ok(ShellCommand {
             kind,
             redirects,
@@ -291,47 +291,47 @@ impl Parser<'_> {
     }
 
     /// The commands of a `( … )` or `$(…)`, after its first bracket.
-    fn inner(&mut self) -> Result<List, Unfinished> {
-        let list = self.list(ListEnd::Bracket)?;
-        self.at += 1;
+    fn parse_subshell(&mut self) -> Result<CommandList, SyntaxError> {
+        let list = self.parse_list(ListEnd::CloseParen)?;
+        self.pos += 1;
         Ok(list)
     }
 
-    fn begin_loop(&mut self) -> Result<ShellCommandKind, Unfinished> {
-        const HEAD: &str = "expected `for NAME in WORDS`";
-        self.at += "for".len();
-        self.blanks();
-        let name = self.reserved().to_owned();
-        self.at += name.len();
-        self.blanks();
-        if !is_name(&name) || self.reserved() != "in" {
+    fn parse_for_loop(&mut self) -> Result<ShellCommandKind, SyntaxError> {
+        const SYNTAX_HINT: &str = "expected `for NAME in WORDS`";
+        self.pos += "for".len();
+        self.skip_blanks();
+        let name = self.peek_word().to_owned();
+        self.pos += name.len();
+        self.skip_blanks();
+        if !is_name(&name) || self.peek_word() != "in" {
             return if self.rest().is_empty() {
-                Err(Unfinished::More)
+                Err(SyntaxError::Incomplete)
             } else {
-                wrong(HEAD)
+                invalid(SYNTAX_HINT)
             };
         }
-        self.at += "in".len();
+        self.pos += "in".len();
         let mut words = Vec::new();
         loop {
-            self.blanks();
-            match self.next() {
+            self.skip_blanks();
+            match self.peek() {
                 None | Some('\n' | ';') => break,
-                Some('&' | '|' | '<' | '>' | '(' | ')') => return wrong(HEAD),
-                _ => words.push(self.word()?),
+                Some('&' | '|' | '<' | '>' | '(' | ')') => return invalid(SYNTAX_HINT),
+                _ => words.push(self.parse_word()?),
             }
         }
         self.eat(";");
-        self.lines();
-        match self.reserved() {
-            "do" => self.at += "do".len(),
-            "" if self.rest().is_empty() => return Err(Unfinished::More),
-            _ => return wrong("expected `do`, as in: for i in 1 2; do …; done"),
+        self.skip_newlines();
+        match self.peek_word() {
+            "do" => self.pos += "do".len(),
+            "" if self.rest().is_empty() => return Err(SyntaxError::Incomplete),
+            _ => return invalid("expected `do`, as in: for i in 1 2; do …; done"),
         }
-        let body = self.list(ListEnd::Done)?;
-        self.at += "done".len();
+        let body = self.parse_list(ListEnd::DoneKeyword)?;
+        self.pos += "done".len();
         match body.is_empty() {
-            true => wrong("expected a command between `do` and `done`"),
+            true => invalid("expected a command between `do` and `done`"),
             false => Ok(ShellCommandKind::For(name, words, body)),
         }
     }

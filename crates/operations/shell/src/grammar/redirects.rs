@@ -1,85 +1,85 @@
 //! Parses redirections and here-documents.
 
-use super::{Parser, Piece, Redirect, Unfinished, Word, wrong};
+use super::{Parser, Redirect, SyntaxError, Word, WordPart, invalid};
 
 impl Parser<'_> {
     /// Parses a redirection, if there is one here.
-    pub(super) fn redirect(&mut self, all: &mut Vec<Redirect>) -> Result<bool, Unfinished> {
+    pub(super) fn parse_redirect(&mut self, all: &mut Vec<Redirect>) -> Result<bool, SyntaxError> {
         let digits = self.rest().bytes().take_while(u8::is_ascii_digit).count();
-        let (number, sign) = self.rest().split_at(digits);
-        let both = digits == 0 && sign.starts_with("&>");
-        if !both && !sign.starts_with(['<', '>']) {
+        let (number, op) = self.rest().split_at(digits);
+        let both = digits == 0 && op.starts_with("&>");
+        if !both && !op.starts_with(['<', '>']) {
             return Ok(false);
         }
-        let reads = sign.starts_with('<');
-        let of = match number {
+        let reads = op.starts_with('<');
+        let fd = match number {
             "" if reads => 0,
             "" | "1" if !reads => 1,
             "2" if !reads => 2,
             "0" if reads => 0,
             other => {
-                return wrong(format!(
+                return invalid(format!(
                     "only file descriptors 1 and 2 can be redirected, not {other}"
                 ));
             }
         };
-        self.at += digits + usize::from(both);
+        self.pos += digits + usize::from(both);
         if self.eat("<<<") {
-            self.blanks();
-            let mut text = self.target()?;
-            text.push(Piece::Quoted("\n".to_owned()));
-            all.push(Redirect::Text(text));
+            self.skip_blanks();
+            let mut text = self.parse_redirect_target()?;
+            text.push(WordPart::Quoted("\n".to_owned()));
+            all.push(Redirect::HereDoc(text));
         } else if self.eat("<<") {
-            all.push(Redirect::Text(self.document()?));
+            all.push(Redirect::HereDoc(self.parse_heredoc()?));
         } else if self.eat("<") {
-            all.push(Redirect::Input(self.target()?));
+            all.push(Redirect::Input(self.parse_redirect_target()?));
         } else if !both && self.eat(">&") {
-            let to = self.reserved();
+            let to = self.peek_word();
             let Ok(to @ 1..=2) = to.parse() else {
-                return wrong("expected 1 or 2 after >&, as in 2>&1");
+                return invalid("expected 1 or 2 after >&, as in 2>&1");
             };
-            self.at += 1;
-            all.push(Redirect::Copy(of, to));
+            self.pos += 1;
+            all.push(Redirect::Duplicate(fd, to));
         } else {
             let appends = self.eat(">>");
-            self.at += usize::from(!appends);
+            self.pos += usize::from(!appends);
             self.eat("|");
-            all.push(Redirect::File(of, self.target()?, appends));
+            all.push(Redirect::Output(fd, self.parse_redirect_target()?, appends));
             if both {
-                all.push(Redirect::Copy(2, 1));
+                all.push(Redirect::Duplicate(2, 1));
             }
         }
         Ok(true)
     }
 
     /// The word after `<`, `>` or `<<<`.
-    fn target(&mut self) -> Result<Word, Unfinished> {
-        self.blanks();
-        let word = self.word()?;
+    fn parse_redirect_target(&mut self) -> Result<Word, SyntaxError> {
+        self.skip_blanks();
+        let word = self.parse_word()?;
         match word.is_empty() {
-            true => wrong("expected a file name after < or >"),
+            true => invalid("expected a file name after < or >"),
             false => Ok(word),
         }
     }
 
     /// The here-document of a `<<EOF`, which begins on the next line.
-    fn document(&mut self) -> Result<Word, Unfinished> {
-        let indented = self.eat("-");
-        self.blanks();
-        let typed = self.reserved();
-        self.at += typed.len();
-        let end = typed.replace(['\'', '"', '\\'], "");
+    fn parse_heredoc(&mut self) -> Result<Word, SyntaxError> {
+        let strip_tabs = self.eat("-");
+        self.skip_blanks();
+        let raw = self.peek_word();
+        self.pos += raw.len();
+        let end = raw.replace(['\'', '"', '\\'], "");
         if end.is_empty() {
-            return wrong("expected a delimiter after <<, as in <<EOF");
+            return invalid("expected a delimiter after <<, as in <<EOF");
         }
-        let line = self.rest().find('\n').ok_or(Unfinished::More)? + self.at;
-        let (line, mut at) = self.documents.unwrap_or((line, line + 1));
+        let line = self.rest().find('\n').ok_or(SyntaxError::Incomplete)? + self.pos;
+        let (line, mut at) = self.heredoc_span.unwrap_or((line, line + 1));
         let mut text = String::new();
         loop {
-            let rest = self.text.get(at..).ok_or(Unfinished::More)?;
+            let rest = self.text.get(at..).ok_or(SyntaxError::Incomplete)?;
             let found = rest.split('\n').next().unwrap_or_default();
             at += found.len() + 1;
-            let found = match indented {
+            let found = match strip_tabs {
                 true => found.trim_start_matches('\t'),
                 false => found,
             };
@@ -87,18 +87,18 @@ impl Parser<'_> {
                 break;
             }
             if at > self.text.len() {
-                return Err(Unfinished::More);
+                return Err(SyntaxError::Incomplete);
             }
             text.push_str(found);
             text.push('\n');
         }
-        self.documents = Some((line, at.min(self.text.len())));
-        self.typed.push_str(&format!("\n{text}{end}"));
-        if end != typed {
-            return Ok(vec![Piece::Quoted(text)]);
+        self.heredoc_span = Some((line, at.min(self.text.len())));
+        self.heredoc_text.push_str(&format!("\n{text}{end}"));
+        if end != raw {
+            return Ok(vec![WordPart::Quoted(text)]);
         }
         let mut word = Vec::new();
-        Parser::of(&text).in_quotes(&mut word, false)?;
+        Parser::new(&text).parse_double_quoted(&mut word, false)?;
         Ok(word)
     }
 }

@@ -6,15 +6,15 @@ mod parse;
 mod run;
 mod value;
 
-use super::Exit;
-use super::{Filter, Tool, Verdict, tool};
-use crate::options::{KnownOptions, known};
+use super::StartError;
+use super::{ExitStatus, Filter, FilterProcess, spawn};
+use crate::options::{OptionSpec, flags_only};
 use parse::parse;
 use run::run;
 use serde_json::{Deserializer, Value};
 use value::{Failure, is_true, tidy};
 
-const KNOWN: KnownOptions = known(
+const KNOWN: OptionSpec = flags_only(
     "rcjMeS",
     &[
         ("raw-output", 'r'),
@@ -27,9 +27,9 @@ const KNOWN: KnownOptions = known(
 );
 
 /// `jq [-r] [-c] FILTER`.
-pub(super) fn jq(words: &[String]) -> Result<Tool, Exit> {
-    let options = KNOWN.read("jq", words).map_err(|why| (2, why))?;
-    let (filter, files) = options.rest.split_first().unwrap_or((&".", &[]));
+pub(super) fn jq(words: &[String]) -> Result<FilterProcess, StartError> {
+    let options = KNOWN.parse("jq", words).map_err(|why| (2, why))?;
+    let (filter, files) = options.operands.split_first().unwrap_or((&".", &[]));
     let filter = parse(filter).map_err(|why| (3, why))?;
     let joined = options.has('j');
     let raw = joined || options.has('r');
@@ -64,11 +64,11 @@ pub(super) fn jq(words: &[String]) -> Result<Tool, Exit> {
         code: 0,
         errors: Vec::new(),
     };
-    tool(jq, files).map_err(|why| (2, why))
+    spawn(jq, files).map_err(|why| (2, why))
 }
 
 /// Applies a filter to a value, and prints the results.
-type Apply = dyn Fn(&Value, &mut String) -> Verdict;
+type Apply = dyn Fn(&Value, &mut String) -> ExitStatus;
 
 struct Jq {
     apply: Box<Apply>,
@@ -96,7 +96,7 @@ impl Jq {
 
 impl Filter for Jq {
     /// Prints the values of the line. One that goes on in the next line waits for the end, so that nothing is parsed twice.
-    fn read(&mut self, line: &str, out: &mut String) {
+    fn feed(&mut self, line: &str, out: &mut String) {
         let is_new = self.begun.is_empty();
         self.begun += line;
         self.begun.push('\n');
@@ -105,7 +105,7 @@ impl Filter for Jq {
         }
     }
 
-    fn end(&mut self, out: &mut String) {
+    fn finish(&mut self, out: &mut String) {
         self.parse(out);
         if !self.begun.is_empty() {
             let why = "jq: error: cannot parse the input; use etcdctl -w json to get JSON";
@@ -114,7 +114,7 @@ impl Filter for Jq {
         }
     }
 
-    fn verdict(&self) -> Verdict {
+    fn exit_status(&self) -> ExitStatus {
         let why = (!self.errors.is_empty()).then(|| self.errors.join("\n"));
         (self.code, why)
     }
@@ -133,9 +133,9 @@ mod tests {
     fn made(filter: &str) -> Result<String, String> {
         let mut jq = jq(&["-c".to_owned(), filter.to_owned()]).map_err(|(_, why)| why)?;
         let mut out = String::new();
-        jq.read(ANSWER, &mut out);
-        jq.end(&mut out);
-        jq.verdict().1.map_or(Ok(out), Err)
+        jq.write_stdin(ANSWER, &mut out);
+        jq.close_stdin(&mut out);
+        jq.exit_status().1.map_or(Ok(out), Err)
     }
 
     #[test]
@@ -222,7 +222,7 @@ mod tests {
         let mut jq = jq(&[".a".to_owned()]).unwrap();
         let mut out = String::new();
         for (text, printed) in [("{\"a\":", ""), ("1}\n{\"a\"", "1\n"), (":2}\n", "1\n2\n")] {
-            jq.read(text, &mut out);
+            jq.write_stdin(text, &mut out);
             assert_eq!(out, printed);
         }
     }
@@ -231,9 +231,9 @@ mod tests {
     fn what_is_no_json_is_refused() {
         for text in ["{\"a\": }", &"[".repeat(100_000)] {
             let (mut jq, mut out) = (jq(&[]).unwrap(), String::new());
-            jq.read(text, &mut out);
-            jq.end(&mut out);
-            assert!(out.is_empty() && jq.verdict().1.is_some());
+            jq.write_stdin(text, &mut out);
+            jq.close_stdin(&mut out);
+            assert!(out.is_empty() && jq.exit_status().1.is_some());
         }
     }
 }

@@ -14,44 +14,46 @@ pub(super) enum Syntax {
     Fixed,
 }
 
-/// Compiles a pattern. `whole`: it has to match the whole line.
-pub(super) fn pattern(
-    tool: &str,
+/// Compiles a pattern. `whole_line`: it has to match the whole line.
+pub(super) fn compile_regex(
+    utility: &str,
     text: &str,
     syntax: Syntax,
-    any_case: bool,
-    whole: bool,
+    ignore_case: bool,
+    whole_line: bool,
 ) -> Result<Regex, String> {
     let translated = match syntax {
         Syntax::Fixed => regex_lite::escape(text),
         Syntax::Perl => text.to_owned(),
-        Syntax::Basic | Syntax::Extended => posix(tool, text, syntax == Syntax::Basic)?,
+        Syntax::Basic | Syntax::Extended => {
+            translate_posix(utility, text, syntax == Syntax::Basic)?
+        }
     };
-    let translated = match whole {
+    let translated = match whole_line {
         true => format!("^(?:{translated})$"),
         false => translated,
     };
     let built = RegexBuilder::new(&translated)
-        .case_insensitive(any_case)
+        .case_insensitive(ignore_case)
         .build();
-    built.map_err(|why| format!("{tool}: {text}: {why}"))
+    built.map_err(|why| format!("{utility}: {text}: {why}"))
 }
 
-fn posix(tool: &str, pattern: &str, basic: bool) -> Result<String, String> {
+fn translate_posix(utility: &str, pattern: &str, basic: bool) -> Result<String, String> {
     let mut text = String::new();
     let mut rest = pattern.chars().peekable();
     // Whether the expression, a group or an alternative begins here. In basic syntax `^` has its meaning only there, `$`
     // only at their end, and `*` only behind what it repeats.
-    let mut begins = true;
+    let mut at_start = true;
     while let Some(c) = rest.next() {
         let special = "+?|(){}".contains(c);
-        let is_first = std::mem::take(&mut begins);
+        let is_first = std::mem::take(&mut at_start);
         match c {
             '\\' => match rest.next() {
                 Some(next) if "+?|(){}".contains(next) => {
                     text.extend((!basic).then_some('\\'));
                     text.push(next);
-                    begins = "(|".contains(next);
+                    at_start = "(|".contains(next);
                 }
                 Some('<') => text.push_str(r"\b{start}"),
                 Some('>') => text.push_str(r"\b{end}"),
@@ -60,10 +62,10 @@ fn posix(tool: &str, pattern: &str, basic: bool) -> Result<String, String> {
                 }
                 Some(next) => {
                     return Err(format!(
-                        "{tool}: \\{next} is not supported; for a digit, use [0-9]"
+                        "{utility}: \\{next} is not supported; for a digit, use [0-9]"
                     ));
                 }
-                None => return Err(format!("{tool}: Trailing backslash")),
+                None => return Err(format!("{utility}: Trailing backslash")),
             },
             '[' => {
                 text.push('[');
@@ -100,7 +102,7 @@ fn posix(tool: &str, pattern: &str, basic: bool) -> Result<String, String> {
                 }
             }
             '*' if basic && is_first => text.push_str("\\*"),
-            '$' if basic && ends(rest.clone()) => text.push('$'),
+            '$' if basic && at_branch_end(rest.clone()) => text.push('$'),
             '^' | '$' if basic => text.extend(['\\', c]),
             _ if special && basic => text.extend(['\\', c]),
             _ => text.push(c),
@@ -110,7 +112,7 @@ fn posix(tool: &str, pattern: &str, basic: bool) -> Result<String, String> {
 }
 
 /// Whether the expression, a group or an alternative ends here, in basic syntax.
-fn ends(mut rest: impl Iterator<Item = char>) -> bool {
+fn at_branch_end(mut rest: impl Iterator<Item = char>) -> bool {
     match rest.next() {
         None => true,
         Some(c) => c == '\\' && rest.next().is_some_and(|c| ")|".contains(c)),

@@ -1,66 +1,73 @@
 //! A filter that runs, and what it reads: standard input, or files as in `grep x FILE`.
 
-use super::{Filter, ReadFile, Verdict};
+use super::{ExitStatus, Filter, ReadFile};
 use std::fmt;
 
 /// Filters that print something else for several files than for all their lines together, such as the names.
-const ONE_AT_A_TIME: [&str; 9] = [
+const SINGLE_FILE_FILTERS: [&str; 9] = [
     "grep", "egrep", "fgrep", "head", "tail", "wc", "uniq", "base64", "hexdump",
 ];
 
 /// Filters whose exit code is 2 if a file cannot be read.
-const STRICT: [&str; 7] = ["grep", "egrep", "fgrep", "sort", "sed", "awk", "jq"];
+const EXIT_2_ON_READ_ERROR: [&str; 7] = ["grep", "egrep", "fgrep", "sort", "sed", "awk", "jq"];
 
 /// Filters that print nothing if one of their files cannot be read.
-const NEED_ALL: [&str; 2] = ["sort", "paste"];
+const ABORT_ON_READ_ERROR: [&str; 2] = ["sort", "paste"];
 
-pub struct Tool {
+pub struct FilterProcess {
     name: String,
     filter: Box<dyn Filter>,
     /// The names of its files. Without any but `-` it reads standard input as it comes.
-    names: Vec<String>,
+    file_names: Vec<String>,
     /// The texts of its files, or why one cannot be read; `None` is standard input.
     files: Vec<Option<Result<String, String>>>,
     /// Standard input, if there are files.
-    input: String,
+    stdin: String,
     /// The beginning of a line whose end has not arrived.
-    begun: String,
+    partial_line: String,
     /// What could not be read.
-    failures: Vec<String>,
+    read_errors: Vec<String>,
 }
 
-impl fmt::Debug for Tool {
+impl fmt::Debug for FilterProcess {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_tuple("Tool").field(&self.name).finish()
     }
 }
 
-pub(super) fn tool(filter: impl Filter + 'static, names: &[&str]) -> Result<Tool, String> {
-    Ok(Tool {
+pub(super) fn spawn(
+    filter: impl Filter + 'static,
+    names: &[&str],
+) -> Result<FilterProcess, String> {
+    Ok(FilterProcess {
         name: String::new(),
         filter: Box::new(filter),
-        names: names.iter().map(|name| (*name).to_owned()).collect(),
+        file_names: names.iter().map(|name| (*name).to_owned()).collect(),
         files: Vec::new(),
-        input: String::new(),
-        begun: String::new(),
-        failures: Vec::new(),
+        stdin: String::new(),
+        partial_line: String::new(),
+        read_errors: Vec::new(),
     })
 }
 
-impl Tool {
+impl FilterProcess {
     /// Opens its files, if it was given any.
-    pub(super) fn with_files(mut self, name: &str, read: ReadFile) -> Result<Tool, String> {
+    pub(super) fn open_files(
+        mut self,
+        name: &str,
+        read: ReadFile,
+    ) -> Result<FilterProcess, String> {
         name.clone_into(&mut self.name);
-        if self.names.iter().all(|file| file == "-") {
+        if self.file_names.iter().all(|file| file == "-") {
             return Ok(self);
         }
-        if self.names.len() > 1 && ONE_AT_A_TIME.contains(&name) {
-            let all = self.names.join(" ");
+        if self.file_names.len() > 1 && SINGLE_FILE_FILTERS.contains(&name) {
+            let all = self.file_names.join(" ");
             return Err(format!(
                 "{name} reads only one file in this console; use cat {all} | {name} …"
             ));
         }
-        let files = self.names.iter();
+        let files = self.file_names.iter();
         let files = files.map(|file| (file != "-").then(|| read(file)));
         self.files = files.collect();
         Ok(self)
@@ -72,62 +79,65 @@ impl Tool {
     }
 
     /// More of standard input has arrived.
-    pub fn read(&mut self, text: &str, out: &mut String) {
+    pub fn write_stdin(&mut self, text: &str, out: &mut String) {
         match self.files.is_empty() {
             true => self.feed(text, out),
-            false => self.input.push_str(text),
+            false => self.stdin.push_str(text),
         }
     }
 
     fn feed(&mut self, text: &str, out: &mut String) {
-        if !self.filter.is_by_line() {
-            return self.filter.read(text, out);
+        if !self.filter.is_line_based() {
+            return self.filter.feed(text, out);
         }
-        self.begun.push_str(text);
-        while let Some(end) = self.begun.find('\n') {
-            let line: String = self.begun.drain(..=end).collect();
-            self.filter.read(&line[..end], out);
+        self.partial_line.push_str(text);
+        while let Some(end) = self.partial_line.find('\n') {
+            let line: String = self.partial_line.drain(..=end).collect();
+            self.filter.feed(&line[..end], out);
         }
     }
 
     /// Standard input has ended.
-    pub fn end(&mut self, out: &mut String) {
+    pub fn close_stdin(&mut self, out: &mut String) {
         let mut texts = Vec::new();
         for file in std::mem::take(&mut self.files) {
             match file {
                 Some(Ok(text)) => texts.push(text),
-                Some(Err(why)) => self.failures.push(format!("{}: {why}", self.name)),
-                None => texts.push(self.input.clone()),
+                Some(Err(why)) => self.read_errors.push(format!("{}: {why}", self.name)),
+                None => texts.push(self.stdin.clone()),
             }
         }
-        if !self.failures.is_empty() && (texts.is_empty() || NEED_ALL.contains(&&self.name[..])) {
+        if !self.read_errors.is_empty()
+            && (texts.is_empty() || ABORT_ON_READ_ERROR.contains(&&self.name[..]))
+        {
             return;
         }
-        for (place, text) in texts.iter().enumerate() {
-            if place > 0 {
+        for (index, text) in texts.iter().enumerate() {
+            if index > 0 {
                 self.filter.next_file();
             }
             self.feed(text, out);
             // A line ends where its file ends.
             let is_open = !text.is_empty() && !text.ends_with('\n');
-            if is_open && place + 1 < texts.len() && self.name != "cat" {
+            if is_open && index + 1 < texts.len() && self.name != "cat" {
                 self.feed("\n", out);
             }
         }
-        if !self.begun.is_empty() {
-            self.filter.read(&std::mem::take(&mut self.begun), out);
+        if !self.partial_line.is_empty() {
+            self.filter
+                .feed(&std::mem::take(&mut self.partial_line), out);
         }
-        self.filter.end(out);
+        self.filter.finish(out);
     }
 
-    pub fn verdict(&self) -> Verdict {
-        let (code, why) = self.filter.verdict();
-        if self.failures.is_empty() {
+    pub fn exit_status(&self) -> ExitStatus {
+        let (code, why) = self.filter.exit_status();
+        if self.read_errors.is_empty() {
             return (code, why);
         }
-        let is_strict = STRICT.contains(&&self.name[..]);
+        let is_strict = EXIT_2_ON_READ_ERROR.contains(&&self.name[..]);
         let code = if is_strict { 2 } else { 1 };
-        let all = self.failures.iter().cloned().chain(why);
+        let all = self.read_errors.iter().cloned().chain(why);
         (code, Some(all.collect::<Vec<_>>().join("\n")))
     }
 }

@@ -1,0 +1,83 @@
+//! `cut`.
+
+use super::{Filter, FilterProcess, print_line, spawn};
+use crate::options::OptionSpec;
+
+const OPTIONS: OptionSpec = OptionSpec {
+    flags: "s",
+    with_value: "dfcb",
+    long: &[
+        ("delimiter", 'd'),
+        ("fields", 'f'),
+        ("characters", 'c'),
+        ("bytes", 'b'),
+        ("only-delimited", 's'),
+    ],
+};
+
+struct Cut {
+    /// The fields or characters to print: the first and the last of each range, counted from 1.
+    ranges: Vec<(usize, usize)>,
+    /// The delimiter of fields (`-d`); `None` if characters are counted (`-c`).
+    delimiter: Option<char>,
+    /// Whether to leave out lines without a delimiter (`-s`).
+    only_delimited: bool,
+}
+
+/// Parses `1`, `2-3`, `4-` and lists of them.
+fn parse_ranges(text: &str) -> Option<Vec<(usize, usize)>> {
+    let range = |part: &str| {
+        let (first, last) = part.split_once('-').unwrap_or((part, part));
+        let number = |text: &str, missing: usize| match text {
+            "" => Some(missing),
+            text => text.parse().ok().filter(|number| *number > 0),
+        };
+        let range = (number(first, 1)?, number(last, usize::MAX)?);
+        (part != "-" && !part.is_empty() && range.0 <= range.1).then_some(range)
+    };
+    text.split(',').map(range).collect()
+}
+
+pub(super) fn cut(args: &[String]) -> Result<FilterProcess, String> {
+    let options = OPTIONS.parse("cut", args)?;
+    let usage = || "usage: cut -d CHARACTER -f NUMBERS, or cut -c NUMBERS".to_owned();
+    let chars = options.value('c').or(options.value('b'));
+    let list = match (chars, options.value('f')) {
+        (Some(list), None) | (None, Some(list)) => list,
+        _ => return Err(usage()),
+    };
+    let mut delimiter = options.value('d').unwrap_or("\t").chars();
+    let (first, more) = (delimiter.next(), delimiter.next());
+    if more.is_some() || first.is_none() {
+        return Err("cut: the delimiter must be a single character".to_owned());
+    }
+    let cut = Cut {
+        ranges: parse_ranges(list).ok_or_else(usage)?,
+        delimiter: first.filter(|_| chars.is_none()),
+        only_delimited: options.has('s'),
+    };
+    spawn(cut, &options.operands)
+}
+
+impl Filter for Cut {
+    fn feed(&mut self, line: &str, out: &mut String) {
+        let chosen = |index: usize| {
+            let mut ranges = self.ranges.iter();
+            ranges.any(|(first, last)| (*first..=*last).contains(&(index + 1)))
+        };
+        let Some(delimiter) = self.delimiter else {
+            let kept = line.chars().enumerate().filter(|(index, _)| chosen(*index));
+            return print_line(&kept.map(|(_, c)| c).collect::<String>(), out);
+        };
+        if !line.contains(delimiter) {
+            if !self.only_delimited {
+                print_line(line, out);
+            }
+            return;
+        }
+        let fields = line.split(delimiter).enumerate();
+        let kept = fields.filter(|(index, _)| chosen(*index));
+        let kept: Vec<&str> = kept.map(|(_, field)| field).collect();
+        print_line(&kept.join(&delimiter.to_string()), out);
+    }
+}
