@@ -4,35 +4,41 @@
 use super::command::Call;
 use super::env::Env;
 use super::output::{Output, Stop, exit, fail};
-use super::paths::{CERTIFICATES, absolute};
+use super::paths::{CERT_PATH_STEMS, absolute};
 use quorum_cluster::{Certificates, DataChange, Security};
 
 /// What etcd's client logs when time is over because a server's certificate has expired. It also says when that was,
 /// which has no date here.
-pub(super) const HAS_EXPIRED: &str = r#"{"level":"warn","logger":"etcd-client","caller":"v3/retry_interceptor.go","msg":"retrying of unary invoker failed","attempt":0,"error":"rpc error: code = DeadlineExceeded desc = latest balancer error: last connection error: connection error: desc = \"transport: authentication handshake failed: tls: failed to verify certificate: x509: certificate has expired or is not yet valid\""}"#;
+pub(super) const CERT_EXPIRED_LOG: &str = r#"{"level":"warn","logger":"etcd-client","caller":"v3/retry_interceptor.go","msg":"retrying of unary invoker failed","attempt":0,"error":"rpc error: code = DeadlineExceeded desc = latest balancer error: last connection error: connection error: desc = \"transport: authentication handshake failed: tls: failed to verify certificate: x509: certificate has expired or is not yet valid\""}"#;
 
 /// What the TLS flags of a command amount to.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Trust {
+pub(super) struct TlsConfig {
     /// Whether it uses TLS for endpoints without `http://` or `https://`.
-    speaks_tls: bool,
+    uses_tls: bool,
     trusts_server: bool,
-    is_trusted: bool,
+    is_client_trusted: bool,
 }
 
-impl Trust {
+impl TlsConfig {
     /// Checks the files that `--cert`, `--key` and `--cacert` name, in the same order as etcdctl.
-    pub fn read(call: &Call) -> Result<Trust, Stop> {
-        let (cert, key, ca) = (call.text("cert"), call.text("key"), call.text("cacert"));
+    pub fn from_flags(call: &Call) -> Result<TlsConfig, Stop> {
+        let (cert, key, ca) = (
+            call.flag_text("cert"),
+            call.flag_text("key"),
+            call.flag_text("cacert"),
+        );
         if cert.is_empty() != key.is_empty() {
             let message =
                 format!("KeyFile and CertFile must both be present[key: {key}, cert: {cert}]");
             return fail(exit::BAD_ARGS, message);
         }
-        let file = |path: &str, ending: &str| {
-            let whole = absolute(path);
-            let name = whole.strip_suffix(ending);
-            let known = CERTIFICATES.into_iter().find(|known| Some(*known) == name);
+        let file = |path: &str, extension: &str| {
+            let full_path = absolute(path);
+            let name = full_path.strip_suffix(extension);
+            let known = CERT_PATH_STEMS
+                .into_iter()
+                .find(|known| Some(*known) == name);
             match known.filter(|_| call.env.is_control_plane()) {
                 Some(name) => Ok(name),
                 None => fail(
@@ -41,32 +47,32 @@ impl Trust {
                 ),
             }
         };
-        let mut trust = Trust {
-            speaks_tls: !(cert.is_empty() && ca.is_empty() && call.on("insecure-transport")),
-            trusts_server: call.on("insecure-skip-tls-verify"),
-            is_trusted: false,
+        let mut tls = TlsConfig {
+            uses_tls: !(cert.is_empty() && ca.is_empty() && call.flag_on("insecure-transport")),
+            trusts_server: call.flag_on("insecure-skip-tls-verify"),
+            is_client_trusted: false,
         };
         if !cert.is_empty() {
             let name = file(cert, ".crt")?;
             if name != file(key, ".key")? {
                 return fail(exit::BAD_ARGS, "tls: private key does not match public key");
             }
-            trust.is_trusted = name.contains("etcd");
+            tls.is_client_trusted = name.contains("etcd");
         }
         if !ca.is_empty() {
-            trust.trusts_server |= file(ca, ".crt")?.ends_with("/etcd/ca");
+            tls.trusts_server |= file(ca, ".crt")?.ends_with("/etcd/ca");
         }
-        Ok(trust)
+        Ok(tls)
     }
 
     /// Whether a connection to this endpoint uses TLS, and whether both sides then accept the
     /// certificates.
-    pub fn of(self, endpoint: &str) -> Security {
+    pub fn security_for(self, endpoint: &str) -> Security {
         let with_tls = match endpoint.split_once("://") {
             Some((scheme, _)) => scheme.eq_ignore_ascii_case("https"),
-            None => self.speaks_tls,
+            None => self.uses_tls,
         };
-        match (with_tls, self.trusts_server && self.is_trusted) {
+        match (with_tls, self.trusts_server && self.is_client_trusted) {
             (false, _) => Security::Plain,
             (true, true) => Security::Trusted,
             (true, false) => Security::Untrusted,
@@ -76,7 +82,7 @@ impl Trust {
 
 /// etcd's certificates: the name that `kubeadm certs renew` takes, and the description that it
 /// prints.
-const RENEWED: [(&str, &str); 4] = [
+const RENEWABLE_CERTS: [(&str, &str); 4] = [
     (
         "apiserver-etcd-client",
         "certificate the apiserver uses to access etcd",
@@ -96,13 +102,13 @@ const RENEWED: [(&str, &str); 4] = [
 ///
 /// # Errors
 /// The error message.
-pub(super) fn kubeadm(
+pub(super) fn run_kubeadm(
     args: &[String],
     env: &Env,
     out: &mut Output,
 ) -> Result<Vec<DataChange>, String> {
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
-    let expired = env.has_expired(env.machine());
+    let expired = env.has_expired_certs(env.current_machine());
     match args[..] {
         _ if !env.is_control_plane() => {
             Err("kubeadm: command not found. This is not a control plane node".to_owned())
@@ -110,10 +116,10 @@ pub(super) fn kubeadm(
         ["certs", "check-expiration", ..] => {
             let left = match expired {
                 true => "<invalid>".to_owned(),
-                false => format!("{}d", env.days_of_certificates()),
+                false => format!("{}d", env.cert_days_left()),
             };
             out.line("CERTIFICATE               EXPIRES        RESIDUAL TIME   CERTIFICATE AUTHORITY   EXTERNALLY MANAGED");
-            for (name, _) in RENEWED {
+            for (name, _) in RENEWABLE_CERTS {
                 out.line(&format!(
                     "{name:<26}no date here   {left:<16}etcd-ca                 no      "
                 ));
@@ -122,28 +128,28 @@ pub(super) fn kubeadm(
             out.line("etcd-ca                 no date here   years           no      ");
             Ok(Vec::new())
         }
-        ["certs", "renew", which, ..] => {
-            let all = RENEWED.iter();
-            let renewed = all.filter(|(name, _)| which == "all" || *name == which);
+        ["certs", "renew", target, ..] => {
+            let all = RENEWABLE_CERTS.iter();
+            let renewed = all.filter(|(name, _)| target == "all" || *name == target);
             let renewed: Vec<_> = renewed.collect();
             if renewed.is_empty() {
-                let names = RENEWED.map(|(name, _)| name).join(", ");
+                let names = RENEWABLE_CERTS.map(|(name, _)| name).join(", ");
                 return Err(format!("kubeadm certs renew: choose from all, {names}"));
             }
-            for (_, what) in &renewed {
-                out.line(&format!("{what} renewed"));
+            for (_, description) in &renewed {
+                out.line(&format!("{description} renewed"));
             }
-            if which == "all" {
+            if target == "all" {
                 out.line("\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.");
             }
             // Connections work again once the server's certificate is renewed. Renewing only
             // another one does not help.
-            let is_served = renewed.len() == RENEWED.len() || *which == *"etcd-server";
+            let renews_server = renewed.len() == RENEWABLE_CERTS.len() || *target == *"etcd-server";
             let change = DataChange::Certificates(Certificates {
-                machine: env.machine().0,
+                machine: env.current_machine().0,
                 expired: false,
             });
-            let changes = (expired && is_served).then_some(change);
+            let changes = (expired && renews_server).then_some(change);
             Ok(changes.into_iter().collect())
         }
         _ => Err("usage: kubeadm certs check-expiration, or kubeadm certs renew all".to_owned()),
@@ -160,7 +166,7 @@ mod tests {
     use quorum_raft::NodeId;
 
     /// A shell on the machine of a control plane.
-    fn control_plane(expired: bool) -> Shell {
+    fn control_plane_shell(expired: bool) -> Shell {
         let mut world = World::new(WorldOptions::with_members(1), 1).unwrap();
         let (machine, launch) = (NodeId(1), Box::new(Launch::kubeadm()));
         world.act(Action::Crash { member: machine }).unwrap();
@@ -172,15 +178,15 @@ mod tests {
             world.act(Action::Data { change }).unwrap();
         }
         let mut shell = Shell::new();
-        shell.env.talk_to(Some("127.0.0.1:2379".to_owned()));
-        shell.env.look_at(&world);
+        shell.env.set_endpoint(Some("127.0.0.1:2379".to_owned()));
+        shell.env.sync_with(&world);
         shell
     }
 
-    fn printed(shell: &mut Shell, line: &str) -> String {
+    fn stdout_of(shell: &mut Shell, line: &str) -> String {
         match shell.enter(line) {
             LineResult::Done(output, _) | LineResult::Begun(_, crate::Reaction { output, .. }) => {
-                output.all(Stream::Out)
+                output.stream_text(Stream::Out)
             }
             other => panic!("{other:?}"),
         }
@@ -199,35 +205,35 @@ CERTIFICATE AUTHORITY   EXPIRES        RESIDUAL TIME   EXTERNALLY MANAGED
 etcd-ca                 no date here   years           no      
 ";
         let line = "kubeadm certs check-expiration";
-        assert_eq!(printed(&mut control_plane(false), line), table);
+        assert_eq!(stdout_of(&mut control_plane_shell(false), line), table);
         let expired = table.replace("364d     ", "<invalid>");
-        let mut shell = control_plane(true);
-        assert_eq!(printed(&mut shell, line), expired);
-        let renewed = printed(&mut shell, "kubeadm certs renew all");
+        let mut shell = control_plane_shell(true);
+        assert_eq!(stdout_of(&mut shell, line), expired);
+        let renewed = stdout_of(&mut shell, "kubeadm certs renew all");
         let advice = "certificate for serving etcd renewed\n\nDone renewing certificates. You must restart the kube-apiserver";
         assert!(renewed.contains(advice), "{renewed}");
-        let renewed = printed(&mut shell, "kubeadm certs renew etcd-server");
+        let renewed = stdout_of(&mut shell, "kubeadm certs renew etcd-server");
         assert_eq!(renewed, "certificate for serving etcd renewed\n");
     }
 
     #[test]
-    fn the_files_of_etcd_are_where_etcdctl_reads_them() {
+    fn ls_lists_certificates_only_on_control_plane() {
         let etcd = "ca.crt\nca.key\nhealthcheck-client.crt\nhealthcheck-client.key\npeer.crt\npeer.key\nserver.crt\nserver.key\n";
-        let mut shell = control_plane(false);
-        assert_eq!(printed(&mut shell, "ls /etc/kubernetes/pki/etcd"), etcd);
+        let mut shell = control_plane_shell(false);
+        assert_eq!(stdout_of(&mut shell, "ls /etc/kubernetes/pki/etcd"), etcd);
         assert_eq!(
-            printed(&mut shell, "ls /etc/kubernetes"),
+            stdout_of(&mut shell, "ls /etc/kubernetes"),
             "manifests\npki\n"
         );
-        assert_eq!(printed(&mut Shell::new(), "ls /etc"), "");
+        assert_eq!(stdout_of(&mut Shell::new(), "ls /etc"), "");
     }
 
     #[test]
-    fn the_log_of_the_client_says_that_a_certificate_has_expired() {
-        let late = ProgramError::Call(ClientError::DeadlineExceeded);
-        let late = ProgramEvent::Ended(ProgramExit::Failed(late));
+    fn client_logs_expired_certificate_on_tls_timeout() {
+        let timeout = ProgramError::Call(ClientError::DeadlineExceeded);
+        let timeout = ProgramEvent::Ended(ProgramExit::Failed(timeout));
         let secured = "etcdctl --endpoints=https://127.0.0.1:2379 get a";
-        for (expired, line, says) in [
+        for (expired, line, expected) in [
             (true, secured, true),
             (false, secured, false),
             (
@@ -241,12 +247,12 @@ etcd-ca                 no date here   years           no
                 false,
             ),
         ] {
-            let LineResult::Begun(mut process, _) = control_plane(expired).enter(line) else {
+            let LineResult::Begun(mut process, _) = control_plane_shell(expired).enter(line) else {
                 panic!("it asks the cluster");
             };
-            let errors = process.event(0, &late).output.all(Stream::Err);
+            let errors = process.event(0, &timeout).output.stream_text(Stream::Err);
             let found = errors.contains("x509: certificate has expired or is not yet valid");
-            assert_eq!(found, says, "{line}: {errors}");
+            assert_eq!(found, expected, "{line}: {errors}");
             assert!(errors.ends_with("Error: context deadline exceeded\n"));
         }
     }

@@ -1,20 +1,20 @@
 //! Finds and runs the command that a line names, by the rules of cobra 1.1.3, the Go library that
 //! etcdctl uses for the version 3 API: abbreviations, suggestions, errors, help.
 
-use super::command::{Call, Command, Input, Path, Step, flags_of};
+use super::command::{Call, Command, CommandPath, NextStep, Stdin, all_flags};
 use super::env::Env;
-use super::flags::{Flag, Kind, Values};
+use super::flags::{Flag, FlagKind, ParsedArgs};
 use super::go;
 use super::help;
 use super::output::{Output, Stop, Stream, exit, fail};
 
 /// Finds the command that the words name. Also returns the words that are left: its flags and
 /// arguments.
-pub(crate) fn find(root: &'static Command, words: &[String]) -> (Path, Vec<String>) {
+pub(crate) fn find_command(root: &'static Command, words: &[String]) -> (CommandPath, Vec<String>) {
     let mut path = vec![root];
     let mut words = words.to_vec();
-    while let Some(next) = argument(&words, &path)
-        && let Some(command) = named(path[path.len() - 1], next)
+    while let Some(next) = first_positional(&words, &path)
+        && let Some(command) = find_subcommand(path[path.len() - 1], next)
     {
         // As in cobra, the first word like this goes, even if it is the value of a flag.
         let at = words.iter().position(|word| word == next);
@@ -25,11 +25,11 @@ pub(crate) fn find(root: &'static Command, words: &[String]) -> (Path, Vec<Strin
 }
 
 /// The first word that is neither a flag nor the value of one, as far as one can tell before the command is known.
-fn argument<'a>(words: &'a [String], path: &[&'static Command]) -> Option<&'a String> {
-    let mut flags = flags_of(path);
+fn first_positional<'a>(words: &'a [String], path: &[&'static Command]) -> Option<&'a String> {
+    let mut flags = all_flags(path);
     // cobra does not know `--help` yet.
     flags.pop();
-    let is_switch = |flag: Option<&&Flag>| flag.is_some_and(|flag| flag.kind == Kind::Bool);
+    let is_switch = |flag: Option<&&Flag>| flag.is_some_and(|flag| flag.kind == FlagKind::Bool);
     let mut rest = words.iter();
     while let Some(word) = rest.next() {
         let takes_next = if word == "--" {
@@ -56,10 +56,10 @@ fn argument<'a>(words: &'a [String], path: &[&'static Command]) -> Option<&'a St
 }
 
 /// The subcommand with this name, or the only one whose name begins with it.
-fn named(command: &'static Command, name: &str) -> Option<&'static Command> {
-    let exact = command.sub.iter().find(|sub| sub.name() == name);
+fn find_subcommand(command: &'static Command, name: &str) -> Option<&'static Command> {
+    let exact = command.subcommands.iter().find(|sub| sub.name() == name);
     let mut matches = command
-        .sub
+        .subcommands
         .iter()
         .filter(|sub| sub.name().starts_with(name));
     let first = matches.next();
@@ -68,28 +68,28 @@ fn named(command: &'static Command, name: &str) -> Option<&'static Command> {
 }
 
 /// Runs the command that `words` name. The first word is the name of the program.
-pub(crate) fn call(
+pub(crate) fn execute(
     root: &'static Command,
     words: &[String],
     env: &Env,
-    input: Input<'_>,
-) -> (Output, Result<Step, Stop>) {
-    let (path, rest) = find(root, &words[1..]);
+    input: Stdin<'_>,
+) -> (Output, Result<NextStep, Stop>) {
+    let (path, rest) = find_command(root, &words[1..]);
     let mut call = Call::new(path, words, env, input);
-    let result = run(&mut call, &rest);
+    let result = parse_and_run(&mut call, &rest);
     (call.out, result)
 }
 
-fn run(call: &mut Call, rest: &[String]) -> Result<Step, Stop> {
-    if let Err(message) = known(&call.path, rest) {
+fn parse_and_run(call: &mut Call, rest: &[String]) -> Result<NextStep, Stop> {
+    if let Err(message) = check_known_command(&call.path, rest) {
         call.out.error(&format!("Error: {message}"));
         let root = call.path[0].name();
         call.out.error(&format!("Run '{root} --help' for usage."));
         return fail(exit::ERROR, message);
     }
     let usage = help::usage(&call.path);
-    match Values::parse(rest, &call.flags) {
-        Ok(values) => call.values = values,
+    match ParsedArgs::parse(rest, &call.flags) {
+        Ok(values) => call.parsed = values,
         Err(message) => {
             call.out.error(&format!("Error: {message}"));
             call.out.print(Stream::Out, &usage);
@@ -98,7 +98,7 @@ fn run(call: &mut Call, rest: &[String]) -> Result<Step, Stop> {
         }
     }
     match call.command().run {
-        Some(run) if !call.on("help") => run(call).or_else(|stop| match stop {
+        Some(run) if !call.flag_on("help") => run(call).or_else(|stop| match stop {
             Stop::Usage(message) => {
                 call.out.error(&format!("Error: {message}"));
                 call.out.print(Stream::Err, &usage);
@@ -108,39 +108,42 @@ fn run(call: &mut Call, rest: &[String]) -> Result<Step, Stop> {
         }),
         _ => {
             call.out.print(Stream::Out, &usage);
-            Ok(Step::Done)
+            Ok(NextStep::Done)
         }
     }
 }
 
 /// Fails if an argument is left for the root command. It takes none, so this is an unknown
 /// subcommand.
-pub(crate) fn known(path: &[&'static Command], rest: &[String]) -> Result<(), String> {
-    match (path, argument(rest, path)) {
-        ([root], Some(word)) => Err(unknown(root, word)),
+pub(crate) fn check_known_command(
+    path: &[&'static Command],
+    rest: &[String],
+) -> Result<(), String> {
+    match (path, first_positional(rest, path)) {
+        ([root], Some(word)) => Err(unknown_command_error(root, word)),
         _ => Ok(()),
     }
 }
 
-fn unknown(root: &Command, word: &str) -> String {
+fn unknown_command_error(root: &Command, word: &str) -> String {
     let mut message = format!(
         "unknown command {} for {}",
         go::quote(word.as_bytes()),
         go::quote(root.name().as_bytes())
     );
     let lower = word.to_ascii_lowercase();
-    let subs = root.sub.iter().map(Command::name);
-    let near = subs.filter(|name| distance(&lower, name) <= 2 || name.starts_with(&lower));
-    let near = near.filter(|name| *name != "help");
-    let near: String = near.map(|name| format!("\t{name}\n")).collect();
-    if !near.is_empty() {
+    let subs = root.subcommands.iter().map(Command::name);
+    let similar = subs.filter(|name| edit_distance(&lower, name) <= 2 || name.starts_with(&lower));
+    let similar = similar.filter(|name| *name != "help");
+    let similar: String = similar.map(|name| format!("\t{name}\n")).collect();
+    if !similar.is_empty() {
         message += "\n\nDid you mean this?\n";
     }
-    message + &near
+    message + &similar
 }
 
 /// The Levenshtein distance of two words, in bytes as cobra counts it.
-fn distance(a: &str, b: &str) -> usize {
+fn edit_distance(a: &str, b: &str) -> usize {
     strsim::generic_levenshtein(&a.as_bytes().to_vec(), &b.as_bytes().to_vec())
 }
 
@@ -149,7 +152,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn distances_are_levenshteins() {
+    fn edit_distance_is_levenshtein() {
         for (a, b, d) in [
             ("", "", 0),
             ("", "abc", 3),
@@ -158,7 +161,7 @@ mod tests {
             ("kitten", "sitting", 3),
             ("bogus", "lock", 4),
         ] {
-            assert_eq!(distance(a, b), d, "{a} {b}");
+            assert_eq!(edit_distance(a, b), d, "{a} {b}");
         }
     }
 }

@@ -1,9 +1,9 @@
 //! Turns the events of a running command into output and an exit code.
 
+use super::formatting;
 use super::go;
 use super::output::{Format, Stop, exit, fail};
-use super::printer::{Health, Printer, Spawn, Subcommand};
-use super::show;
+use super::printer::{ChildCommand, HealthRow, Printer, Subcommand};
 use quorum_cluster::{
     CallResponse, CallResponseBody, ClientError, Header, ProgramError, ProgramEvent, ProgramExit,
     WatchResponse, strip_tls_prefix,
@@ -15,29 +15,29 @@ impl Printer {
     ///
     /// # Errors
     /// The end of the command with its exit code, also if it was successful.
-    pub fn see(&mut self, event: &ProgramEvent) -> Result<(), Stop> {
+    pub fn handle_event(&mut self, event: &ProgramEvent) -> Result<(), Stop> {
         if let Subcommand::V2(printer) = &mut self.subcommand {
-            let result = printer.see(event, &mut self.out);
-            self.commands.append(&mut printer.commands);
+            let result = printer.handle_event(event, &mut self.out);
+            self.pending_spawns.append(&mut printer.pending_spawns);
             return result;
         }
         if let Subcommand::Kubectl(line) = &self.subcommand {
-            return line.see(event, &mut self.out);
+            return line.handle_event(event, &mut self.out);
         }
         match event {
             ProgramEvent::Ready => {}
             ProgramEvent::Answered { endpoint, answer } => {
-                return self.answered(strip_tls_prefix(endpoint), answer);
+                return self.print_response(strip_tls_prefix(endpoint), answer);
             }
             ProgramEvent::Watched { watch, answer } => {
                 if let CallResponseBody::Watch(events) = &answer.body {
-                    let number = usize::try_from(*watch).unwrap_or_default();
-                    return self.watched(number, &answer.header, events);
+                    let index = usize::try_from(*watch).unwrap_or_default();
+                    return self.on_watch_response(index, &answer.header, events);
                 }
             }
             ProgramEvent::Failed { endpoint, error } => {
-                let error = self.text_of(error);
-                self.failed(strip_tls_prefix(endpoint), error);
+                let error = self.format_error(error);
+                self.on_endpoint_error(strip_tls_prefix(endpoint), error);
             }
             ProgramEvent::Health {
                 endpoint,
@@ -45,20 +45,20 @@ impl Printer {
                 error,
             } => {
                 if let Subcommand::Health { rows, .. } = &mut self.subcommand {
-                    rows.push(Health {
+                    rows.push(HealthRow {
                         endpoint: strip_tls_prefix(endpoint).to_owned(),
-                        took: go::duration(*took_us),
+                        took: go::format_duration(*took_us),
                         error: error.clone().unwrap_or_default(),
                     });
                 }
             }
-            ProgramEvent::Locked { answer, key } => return self.locked(answer, key),
+            ProgramEvent::Locked { answer, key } => return self.on_lock_acquired(answer, key),
             ProgramEvent::KeptAlive { header, id, ttl } => {
-                return self.kept_alive(header, *id, *ttl);
+                return self.print_keep_alive(header, *id, *ttl);
             }
             ProgramEvent::LeaseGone { id } => match &self.subcommand {
                 Subcommand::Lock { .. } => return fail(exit::ERROR, "session expired"),
-                Subcommand::Elect { listens: false, .. } => {
+                Subcommand::Elect { listen: false, .. } => {
                     return fail(exit::ERROR, "elect: session expired");
                 }
                 Subcommand::KeepAlive if self.format == Format::Simple => {
@@ -66,7 +66,7 @@ impl Printer {
                 }
                 _ => {}
             },
-            ProgramEvent::Moved { from, to } => return self.moved(*from, *to),
+            ProgramEvent::Moved { from, to } => return self.print_move_leader(*from, *to),
             ProgramEvent::NoLeaderEndpoint => {
                 if let Subcommand::MoveLeader { endpoints, .. } = &self.subcommand {
                     let all = endpoints.join(" ");
@@ -75,16 +75,16 @@ impl Printer {
                 }
             }
             ProgramEvent::Ended(end) => {
-                self.ended(end)?;
+                self.on_exit(end)?;
                 return Err(Stop::Exit(0));
             }
         }
         Ok(())
     }
 
-    fn watched(
+    fn on_watch_response(
         &mut self,
-        number: usize,
+        index: usize,
         header: &Header,
         watch: &WatchResponse,
     ) -> Result<(), Stop> {
@@ -100,14 +100,15 @@ impl Printer {
             self.out
                 .line(&format!("progress notify: {}", header.revision));
         }
-        if let Some(command) = commands.get(number).filter(|command| !command.is_empty()) {
-            self.commands.extend(show::spawns(command, header, watch));
+        if let Some(command) = commands.get(index).filter(|command| !command.is_empty()) {
+            self.pending_spawns
+                .extend(formatting::commands_for_events(command, header, watch));
         }
-        self.watch(header, watch)
+        self.print_watch(header, watch)
     }
 
-    fn failed(&mut self, endpoint: &str, why: String) {
-        let what = match &mut self.subcommand {
+    fn on_endpoint_error(&mut self, endpoint: &str, why: String) {
+        let action = match &mut self.subcommand {
             Subcommand::Status { failed, .. } => {
                 *failed = true;
                 format!("get the status of endpoint {endpoint}")
@@ -122,38 +123,40 @@ impl Printer {
             }
             _ => return,
         };
-        self.out.error(&format!("Failed to {what} ({why})"));
+        self.out.error(&format!("Failed to {action} ({why})"));
     }
 
-    fn locked(&mut self, answer: &CallResponse, key: &[u8]) -> Result<(), Stop> {
+    fn on_lock_acquired(&mut self, reply: &CallResponse, key: &[u8]) -> Result<(), Stop> {
         let Subcommand::Lock { command, held } = &mut self.subcommand else {
             return Ok(());
         };
         *held = true;
         if !command.is_empty() {
             let key = String::from_utf8_lossy(key).into_owned();
-            let revision = answer.header.revision.to_string();
-            self.commands.push(Spawn {
-                words: command.clone(),
+            let revision = reply.header.revision.to_string();
+            self.pending_spawns.push(ChildCommand {
+                argv: command.clone(),
                 env: vec![("ETCD_LOCK_KEY", key), ("ETCD_LOCK_REV", revision)],
             });
             return Ok(());
         }
-        match &answer.body {
-            CallResponseBody::Store(response) => self.stored(&answer.header, &response.body),
+        match &reply.body {
+            CallResponseBody::Store(response) => {
+                self.print_kv_response(&reply.header, &response.body)
+            }
             _ => Ok(()),
         }
     }
 
     /// Prints the collected results when the program has ended, and decides on the exit code.
-    fn ended(&mut self, end: &ProgramExit) -> Result<(), Stop> {
+    fn on_exit(&mut self, end: &ProgramExit) -> Result<(), Stop> {
         match (end, &mut self.subcommand) {
-            (ProgramExit::Done, _) => self.finished(),
+            (ProgramExit::Done, _) => self.print_final_results(),
             (
                 ProgramExit::Interrupted,
                 Subcommand::Lock { held: true, .. }
                 | Subcommand::Elect { held: true, .. }
-                | Subcommand::Elect { listens: true, .. },
+                | Subcommand::Elect { listen: true, .. },
             ) => Ok(()),
             (ProgramExit::Interrupted, Subcommand::Lock { .. } | Subcommand::Elect { .. }) => {
                 fail(exit::ERROR, "context canceled")
@@ -165,45 +168,45 @@ impl Printer {
                 ProgramExit::Failed(error @ ProgramError::Login(_)),
                 Subcommand::Health { endpoints, rows },
             ) => {
-                let failed = |endpoint: &String| Health {
+                let failed = |endpoint: &String| HealthRow {
                     endpoint: endpoint.clone(),
                     took: String::new(),
                     error: error_text(error),
                 };
                 *rows = endpoints.iter().map(failed).collect();
-                self.finished()
+                self.print_final_results()
             }
-            (ProgramExit::Failed(error), _) => self.gave_up(error),
+            (ProgramExit::Failed(error), _) => self.fail_command(error),
         }
     }
 
-    fn finished(&mut self) -> Result<(), Stop> {
+    fn print_final_results(&mut self) -> Result<(), Stop> {
         let (format, out) = (self.format, &mut self.out);
         match &mut self.subcommand {
             Subcommand::Health { rows, .. } => {
-                show::health(format, rows, out)?;
+                formatting::print_health(format, rows, out)?;
                 if rows.iter().any(|row| !row.error.is_empty()) {
                     return fail(exit::ERROR, "unhealthy cluster");
                 }
             }
             Subcommand::Status { rows, failed } => {
-                show::status(format, rows, out)?;
+                formatting::print_status(format, rows, out)?;
                 if *failed {
                     return Err(Stop::Exit(exit::ERROR));
                 }
             }
             Subcommand::HashKv { rows, error } => {
-                show::hash(format, rows, out)?;
+                formatting::print_hash_kv(format, rows, out)?;
                 if let Some(error) = error.take() {
                     return fail(exit::ERROR, error);
                 }
             }
             Subcommand::Defrag { failed: true } => return Err(Stop::Exit(exit::ERROR)),
-            Subcommand::Disarm(alarms) => {
+            Subcommand::AlarmDisarm(alarms) => {
                 let alarms = std::mem::take(alarms);
-                return self.alarms(None, &alarms);
+                return self.print_alarms(None, &alarms);
             }
-            Subcommand::Said(said) => out.line(said),
+            Subcommand::FixedMessage(text) => out.line(text),
             Subcommand::Watch { .. } => {
                 return fail(exit::INTERRUPTED, "watch is canceled by the server");
             }
@@ -213,23 +216,27 @@ impl Printer {
     }
 
     /// The error message and exit code if the program of a command fails.
-    fn gave_up(&self, error: &ProgramError) -> Result<(), Stop> {
-        let text = self.text_of(error);
+    fn fail_command(&self, error: &ProgramError) -> Result<(), Stop> {
+        let text = self.format_error(error);
         let (code, text) = match (&self.subcommand, error) {
-            (Subcommand::Save { .. }, ProgramError::Login(_)) => (exit::INTERRUPTED, text),
+            (Subcommand::SnapshotSave { .. }, ProgramError::Login(_)) => (exit::INTERRUPTED, text),
             (_, ProgramError::Login(_)) => (exit::BAD_CONNECTION, text),
             (_, ProgramError::Members(_)) => {
-                let what = "failed to fetch endpoints from etcd cluster member list: ";
-                (exit::ERROR, format!("{what}{text}"))
+                let prefix = "failed to fetch endpoints from etcd cluster member list: ";
+                (exit::ERROR, format!("{prefix}{text}"))
             }
             (Subcommand::Watch { .. }, _) => {
                 let why = "watch is canceled by the server";
                 (exit::INTERRUPTED, why.to_owned())
             }
-            (Subcommand::Grant, _) => (exit::ERROR, format!("failed to grant lease ({text})")),
-            (Subcommand::Revoke(_), _) => (exit::ERROR, format!("failed to revoke lease ({text})")),
-            (Subcommand::Lease { .. } | Subcommand::KeepAlive, _) => (exit::BAD_CONNECTION, text),
-            (Subcommand::Save { .. }, _) => (exit::INTERRUPTED, text),
+            (Subcommand::LeaseGrant, _) => (exit::ERROR, format!("failed to grant lease ({text})")),
+            (Subcommand::LeaseRevoke(_), _) => {
+                (exit::ERROR, format!("failed to revoke lease ({text})"))
+            }
+            (Subcommand::LeaseQuery { .. } | Subcommand::KeepAlive, _) => {
+                (exit::BAD_CONNECTION, text)
+            }
+            (Subcommand::SnapshotSave { .. }, _) => (exit::INTERRUPTED, text),
             _ => (exit::ERROR, text),
         };
         fail(code, text)
@@ -237,11 +244,13 @@ impl Printer {
 
     /// The error message. For `snapshot save`, `endpoint hashkv` and `defrag`, etcd does not
     /// translate errors of authentication into those of its API, so their text is different.
-    fn text_of(&self, error: &ProgramError) -> String {
+    fn format_error(&self, error: &ProgramError) -> String {
         let text = error_text(error);
         match (&self.subcommand, error) {
             (
-                Subcommand::Save { .. } | Subcommand::HashKv { .. } | Subcommand::Defrag { .. },
+                Subcommand::SnapshotSave { .. }
+                | Subcommand::HashKv { .. }
+                | Subcommand::Defrag { .. },
                 ProgramError::Call(ClientError::Refused(
                     KvError::UserEmpty | KvError::PermissionDenied,
                 )),

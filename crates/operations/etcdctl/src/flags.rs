@@ -10,7 +10,7 @@ pub(crate) struct Flag {
     pub name: &'static str,
     /// The letter of its short form.
     pub short: Option<char>,
-    pub kind: Kind,
+    pub kind: FlagKind,
     pub default: &'static str,
     /// One line for the help.
     pub about: &'static str,
@@ -18,32 +18,32 @@ pub(crate) struct Flag {
 
 /// The type of a flag's value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Kind {
+pub(crate) enum FlagKind {
     /// The flag alone means `true`.
     Bool,
     Int,
     Uint,
     /// A duration such as `5s`.
-    Span,
+    Duration,
     Text,
     /// Values separated by commas. If the flag is given twice, the lists are joined.
     List,
 }
 
-impl Kind {
+impl FlagKind {
     /// The value of a flag without one, which only a switch can be.
-    fn alone(self) -> Option<String> {
-        (self == Kind::Bool).then(|| "true".to_owned())
+    fn implicit_value(self) -> Option<String> {
+        (self == FlagKind::Bool).then(|| "true".to_owned())
     }
 
-    fn check(self, value: &str) -> Result<(), String> {
+    fn validate(self, value: &str) -> Result<(), String> {
         match self {
-            Kind::Bool => go::parse_bool(value).map(|_| ()),
-            Kind::Int => go::parse_int(value, 0).map(|_| ()),
-            Kind::Uint => go::parse_uint(value, 0).map(|_| ()),
-            Kind::Span => go::parse_duration(value).map(|_| ()),
-            Kind::List => list(value).map(|_| ()),
-            Kind::Text => Ok(()),
+            FlagKind::Bool => go::parse_bool(value).map(|_| ()),
+            FlagKind::Int => go::parse_int(value, 0).map(|_| ()),
+            FlagKind::Uint => go::parse_uint(value, 0).map(|_| ()),
+            FlagKind::Duration => go::parse_duration(value).map(|_| ()),
+            FlagKind::List => parse_csv(value).map(|_| ()),
+            FlagKind::Text => Ok(()),
         }
     }
 }
@@ -52,7 +52,7 @@ impl Flag {
     /// A flag without a short form.
     pub const fn new(
         name: &'static str,
-        kind: Kind,
+        kind: FlagKind,
         default: &'static str,
         about: &'static str,
     ) -> Flag {
@@ -66,33 +66,33 @@ impl Flag {
     }
 
     /// A switch that is off by default.
-    pub const fn off(name: &'static str, about: &'static str) -> Flag {
-        Flag::new(name, Kind::Bool, "false", about)
+    pub const fn bool_off(name: &'static str, about: &'static str) -> Flag {
+        Flag::new(name, FlagKind::Bool, "false", about)
     }
 
     /// A switch that is on by default.
-    pub const fn on(name: &'static str, about: &'static str) -> Flag {
-        Flag::new(name, Kind::Bool, "true", about)
+    pub const fn bool_on(name: &'static str, about: &'static str) -> Flag {
+        Flag::new(name, FlagKind::Bool, "true", about)
     }
 
     /// A text, which is empty by default.
     pub const fn text(name: &'static str, about: &'static str) -> Flag {
-        Flag::new(name, Kind::Text, "", about)
+        Flag::new(name, FlagKind::Text, "", about)
     }
 
     /// A number, which is 0 by default.
     pub const fn int(name: &'static str, about: &'static str) -> Flag {
-        Flag::new(name, Kind::Int, "0", about)
+        Flag::new(name, FlagKind::Int, "0", about)
     }
 
     /// A number that is not negative, and 0 by default.
     pub const fn uint(name: &'static str, about: &'static str) -> Flag {
-        Flag::new(name, Kind::Uint, "0", about)
+        Flag::new(name, FlagKind::Uint, "0", about)
     }
 
     /// A duration, which needs a default.
-    pub const fn span(name: &'static str, about: &'static str) -> Flag {
-        Flag::new(name, Kind::Span, "", about)
+    pub const fn duration(name: &'static str, about: &'static str) -> Flag {
+        Flag::new(name, FlagKind::Duration, "", about)
     }
 
     pub const fn default(mut self, value: &'static str) -> Flag {
@@ -107,13 +107,13 @@ impl Flag {
     }
 
     /// Whether this is its name, or the letter of its short form.
-    pub fn is_called(&self, name: &str) -> bool {
+    pub fn has_name(&self, name: &str) -> bool {
         self.name == name || self.short.is_some_and(|letter| name == letter.to_string())
     }
 
     /// Checks a value. The error message is pflag's.
-    pub fn check(&self, value: &str) -> Result<(), String> {
-        self.kind.check(value).map_err(|why| {
+    pub fn validate(&self, value: &str) -> Result<(), String> {
+        self.kind.validate(value).map_err(|why| {
             let name = match self.short {
                 Some(short) => format!("-{short}, --{}", self.name),
                 None => format!("--{}", self.name),
@@ -125,23 +125,23 @@ impl Flag {
 }
 
 /// `--help`, which every command has.
-pub(crate) static HELP: Flag = Flag::off("help", "show help").short('h');
+pub(crate) static HELP: Flag = Flag::bool_off("help", "show help").short('h');
 
 /// The flags on a command line, in order, and its arguments.
 #[derive(Clone, Default, Debug)]
-pub(crate) struct Values {
-    given: Vec<(&'static Flag, String)>,
+pub(crate) struct ParsedArgs {
+    flags: Vec<(&'static Flag, String)>,
     /// The words that are neither flags nor values of flags.
     pub args: Vec<String>,
 }
 
-impl Values {
+impl ParsedArgs {
     /// Reads the words of a command that knows these flags.
     ///
     /// # Errors
     /// pflag's error message.
-    pub fn parse(words: &[String], flags: &[&'static Flag]) -> Result<Values, String> {
-        let mut values = Values::default();
+    pub fn parse(words: &[String], flags: &[&'static Flag]) -> Result<ParsedArgs, String> {
+        let mut values = ParsedArgs::default();
         let mut rest = words.iter();
         while let Some(word) = rest.next() {
             if word == "--" {
@@ -149,7 +149,7 @@ impl Values {
                 break;
             }
             if let Some(long) = word.strip_prefix("--") {
-                let (name, inline) = split_value(long);
+                let (name, inline) = split_name_value(long);
                 if name.is_empty() || name.starts_with('-') {
                     return Err(format!("bad flag syntax: {word}"));
                 }
@@ -157,7 +157,7 @@ impl Values {
                     return Err(format!("unknown flag: --{name}"));
                 };
                 let value = inline
-                    .or_else(|| flag.kind.alone())
+                    .or_else(|| flag.kind.implicit_value())
                     .or_else(|| rest.next().cloned());
                 let value = value.ok_or_else(|| format!("flag needs an argument: --{name}"))?;
                 values.set(flag, value)?;
@@ -174,7 +174,7 @@ impl Values {
                 let more = &group[letter.len_utf8()..];
                 let (value, left) = match more.strip_prefix('=') {
                     Some(value) if !value.is_empty() => (Some(value.to_owned()), ""),
-                    _ if flag.kind == Kind::Bool => (flag.kind.alone(), more),
+                    _ if flag.kind == FlagKind::Bool => (flag.kind.implicit_value(), more),
                     _ if !more.is_empty() => (Some(more.to_owned()), ""),
                     _ => (rest.next().cloned(), ""),
                 };
@@ -186,19 +186,19 @@ impl Values {
         Ok(values)
     }
 
-    /// Reads the words of a command of the version 2 API, as [`read_go`] says.
+    /// Reads the words of a command of the version 2 API, as [`parse_go_flags`] says.
     ///
     /// # Errors
     /// Go's error message.
-    pub fn parse_go(words: &[String], flags: &[&'static Flag]) -> Result<Values, String> {
+    pub fn parse_go_style(words: &[String], flags: &[&'static Flag]) -> Result<ParsedArgs, String> {
         let mut given = Vec::new();
-        let find = |name: &str| flags.iter().find(|flag| flag.is_called(name)).copied();
+        let find = |name: &str| flags.iter().find(|flag| flag.has_name(name)).copied();
         let kind = |name: &str| find(name).map(|flag| flag.kind);
-        let args = read_go(words, kind, |name, value| {
+        let args = parse_go_flags(words, kind, |name, value| {
             given.extend(find(name).map(|flag| (flag, value.to_owned())));
             Ok(())
         })?;
-        Ok(Values { given, args })
+        Ok(ParsedArgs { flags: given, args })
     }
 
     /// Adds a flag with a value, which overrides an earlier one.
@@ -206,24 +206,24 @@ impl Values {
     /// # Errors
     /// pflag's error message if the flag does not accept the value.
     pub fn set(&mut self, flag: &'static Flag, value: String) -> Result<(), String> {
-        flag.check(&value)?;
-        self.given.push((flag, value));
+        flag.validate(&value)?;
+        self.flags.push((flag, value));
         Ok(())
     }
 
     /// Adds the flags of `other`, which override these, and its arguments.
-    pub fn extend(&mut self, other: Values) {
-        self.given.extend(other.given);
+    pub fn extend(&mut self, other: ParsedArgs) {
+        self.flags.extend(other.flags);
         self.args.extend(other.args);
     }
 
-    pub fn given(&self, name: &str) -> bool {
-        self.given.iter().any(|(flag, _)| flag.name == name)
+    pub fn has_flag(&self, name: &str) -> bool {
+        self.flags.iter().any(|(flag, _)| flag.name == name)
     }
 
     /// The value of a flag as text: the last one that is given, or the default.
-    pub fn text<'a>(&'a self, flags: &[&'a Flag], name: &str) -> &'a str {
-        let given = self.given.iter().rev().find(|(flag, _)| flag.name == name);
+    pub fn flag_text<'a>(&'a self, flags: &[&'a Flag], name: &str) -> &'a str {
+        let given = self.flags.iter().rev().find(|(flag, _)| flag.name == name);
         match given {
             Some((_, value)) => value,
             None => {
@@ -234,24 +234,24 @@ impl Values {
     }
 
     /// The lists that are given for a flag, joined.
-    pub fn lists(&self, name: &str) -> Vec<String> {
-        let given = self.given.iter().filter(|(flag, _)| flag.name == name);
+    pub fn flag_list(&self, name: &str) -> Vec<String> {
+        let given = self.flags.iter().filter(|(flag, _)| flag.name == name);
         given
-            .flat_map(|(_, value)| list(value).unwrap_or_default())
+            .flat_map(|(_, value)| parse_csv(value).unwrap_or_default())
             .collect()
     }
 }
 
 /// Reads words like Go's package `flag`, which etcd uses, and etcdctl for the version 2 API: flags have one dash or two,
-/// and end at the first argument. `kind` finds out what value a flag has, and `take` gets it if it is of that kind. Returns
+/// and end at the first argument. `kind` finds out what value a flag has, and `set` gets it if it is of that kind. Returns
 /// the arguments.
 ///
 /// # Errors
 /// Go's error message.
-pub(crate) fn read_go(
+pub(crate) fn parse_go_flags(
     words: &[String],
-    kind: impl Fn(&str) -> Option<Kind>,
-    mut take: impl FnMut(&str, &str) -> Result<(), String>,
+    kind: impl Fn(&str) -> Option<FlagKind>,
+    mut set: impl FnMut(&str, &str) -> Result<(), String>,
 ) -> Result<Vec<String>, String> {
     let mut rest = words.iter();
     while let Some(word) = rest.as_slice().first() {
@@ -266,19 +266,19 @@ pub(crate) fn read_go(
         if name.is_empty() || name.starts_with(['-', '=']) {
             return Err(format!("bad flag syntax: {word}"));
         }
-        let (name, inline) = split_value(name);
+        let (name, inline) = split_name_value(name);
         let Some(kind) = kind(name) else {
             return Err(format!("flag provided but not defined: -{name}"));
         };
         let value = inline
-            .or_else(|| kind.alone())
+            .or_else(|| kind.implicit_value())
             .or_else(|| rest.next().cloned());
         let value = value.ok_or_else(|| format!("flag needs an argument: -{name}"))?;
-        let checked = kind.check(&value).map_err(|_| "parse error".to_owned());
-        checked.and_then(|()| take(name, &value)).map_err(|why| {
+        let checked = kind.validate(&value).map_err(|_| "parse error".to_owned());
+        checked.and_then(|()| set(name, &value)).map_err(|why| {
             let value = go::quote(value.as_bytes());
             match kind {
-                Kind::Bool => format!("invalid boolean value {value} for -{name}: {why}"),
+                FlagKind::Bool => format!("invalid boolean value {value} for -{name}: {why}"),
                 _ => format!("invalid value {value} for flag -{name}: {why}"),
             }
         })?;
@@ -287,7 +287,7 @@ pub(crate) fn read_go(
 }
 
 /// Reads comma-separated values. A value in double quotes may contain commas, and quotes that are doubled.
-pub(crate) fn list(text: &str) -> Result<Vec<String>, String> {
+pub(crate) fn parse_csv(text: &str) -> Result<Vec<String>, String> {
     let mut items = Vec::new();
     let mut rest = Some(text).filter(|text| !text.is_empty());
     while let Some(next) = rest {
@@ -297,12 +297,12 @@ pub(crate) fn list(text: &str) -> Result<Vec<String>, String> {
             let after = after.strip_prefix('"');
             let after = after.filter(|after| after.is_empty() || after.starts_with(','));
             let why = "extraneous or missing \" in quoted-field";
-            let after = after.ok_or_else(|| bad_list(text, why))?;
+            let after = after.ok_or_else(|| csv_error(text, why))?;
             (item.replace("\"\"", "\""), after)
         } else {
             let (item, after) = next.split_at(next.find(',').unwrap_or(next.len()));
             if item.contains('"') {
-                return Err(bad_list(text, "bare \" in non-quoted-field"));
+                return Err(csv_error(text, "bare \" in non-quoted-field"));
             }
             (item.to_owned(), after)
         };
@@ -312,13 +312,13 @@ pub(crate) fn list(text: &str) -> Result<Vec<String>, String> {
     Ok(items)
 }
 
-fn bad_list(text: &str, why: &str) -> String {
+fn csv_error(text: &str, why: &str) -> String {
     let column = text.rfind('"').unwrap_or(0) + 1;
     format!("parse error on line 1, column {column}: {why}")
 }
 
 /// Splits `name=value`.
-fn split_value(text: &str) -> (&str, Option<String>) {
+fn split_name_value(text: &str) -> (&str, Option<String>) {
     match text.split_once('=') {
         Some((name, value)) => (name, Some(value.to_owned())),
         None => (text, None),
@@ -334,24 +334,24 @@ pub(crate) const WRITE_OUT: Flag =
 mod tests {
     use super::*;
 
-    static LIMIT: Flag = Flag::new("limit", Kind::Int, "0", "");
-    static PREFIX: Flag = Flag::off("prefix", "");
-    static OUT: Flag = Flag::new("write-out", Kind::Text, "simple", "").short('w');
-    static ALL: Flag = Flag::off("all", "").short('a');
-    static ENDPOINTS: Flag = Flag::new("endpoints", Kind::List, "", "");
-    static WAIT: Flag = Flag::new("wait", Kind::Span, "5s", "");
+    static LIMIT: Flag = Flag::new("limit", FlagKind::Int, "0", "");
+    static PREFIX: Flag = Flag::bool_off("prefix", "");
+    static OUT: Flag = Flag::new("write-out", FlagKind::Text, "simple", "").short('w');
+    static ALL: Flag = Flag::bool_off("all", "").short('a');
+    static ENDPOINTS: Flag = Flag::new("endpoints", FlagKind::List, "", "");
+    static WAIT: Flag = Flag::new("wait", FlagKind::Duration, "5s", "");
 
     fn flags() -> [&'static Flag; 7] {
         [&LIMIT, &PREFIX, &OUT, &ALL, &ENDPOINTS, &WAIT, &HELP]
     }
 
-    fn parse(line: &str) -> Result<Values, String> {
+    fn parse(line: &str) -> Result<ParsedArgs, String> {
         let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
-        Values::parse(&words, &flags())
+        ParsedArgs::parse(&words, &flags())
     }
 
     #[test]
-    fn flags_stand_anywhere() {
+    fn flags_may_precede_or_follow_arguments() {
         for line in [
             "--limit=3 foo -w json --prefix",
             "foo --limit 3 -wjson --prefix=true",
@@ -361,17 +361,17 @@ mod tests {
             let values = parse(line).unwrap();
             assert_eq!(values.args, ["foo"], "{line}");
             let flags = flags();
-            assert_eq!(values.text(&flags, "write-out"), "json", "{line}");
+            assert_eq!(values.flag_text(&flags, "write-out"), "json", "{line}");
             assert!(
-                go::parse_bool(values.text(&flags, "prefix")).unwrap(),
+                go::parse_bool(values.flag_text(&flags, "prefix")).unwrap(),
                 "{line}"
             );
             assert_eq!(
-                go::parse_int(values.text(&flags, "limit"), 0),
+                go::parse_int(values.flag_text(&flags, "limit"), 0),
                 Ok(3),
                 "{line}"
             );
-            assert_eq!(values.text(&flags, "wait"), "5s");
+            assert_eq!(values.flag_text(&flags, "wait"), "5s");
         }
     }
 
@@ -379,16 +379,16 @@ mod tests {
     fn two_dashes_end_the_flags() {
         let values = parse("-w simple -- -dash --prefix").unwrap();
         assert_eq!(values.args, ["-dash", "--prefix"]);
-        assert!(!values.given("prefix"));
+        assert!(!values.has_flag("prefix"));
         assert_eq!(parse("- x").unwrap().args, ["-", "x"]);
         // A flag takes the next word as its value, even if it begins with a dash.
         let values = parse("-w -- --prefix").unwrap();
-        assert_eq!(values.text(&flags(), "write-out"), "--");
-        assert!(values.given("prefix"));
+        assert_eq!(values.flag_text(&flags(), "write-out"), "--");
+        assert!(values.has_flag("prefix"));
     }
 
     #[test]
-    fn errors_are_pflags() {
+    fn error_messages_match_pflag() {
         for (line, error) in [
             ("--bogus", "unknown flag: --bogus"),
             ("--bogus=3", "unknown flag: --bogus"),
@@ -417,15 +417,17 @@ mod tests {
     }
 
     #[test]
-    fn lists_are_joined() {
+    fn repeated_list_flags_are_concatenated() {
         let values = parse("--endpoints=a,b --endpoints c").unwrap();
-        assert_eq!(values.lists("endpoints"), ["a", "b", "c"]);
-        assert_eq!(list("").unwrap(), Vec::<String>::new());
-        assert_eq!(list("a,").unwrap(), ["a", ""]);
-        assert_eq!(list("\"a,b\",\"c\"\"d\"").unwrap(), ["a,b", "c\"d"]);
+        assert_eq!(values.flag_list("endpoints"), ["a", "b", "c"]);
+        assert_eq!(parse_csv("").unwrap(), Vec::<String>::new());
+        assert_eq!(parse_csv("a,").unwrap(), ["a", ""]);
+        assert_eq!(parse_csv("\"a,b\",\"c\"\"d\"").unwrap(), ["a,b", "c\"d"]);
         for bad in ["a\"b", "\"a", "\"a\"b"] {
             assert!(
-                list(bad).unwrap_err().starts_with("parse error on line 1"),
+                parse_csv(bad)
+                    .unwrap_err()
+                    .starts_with("parse error on line 1"),
                 "{bad}"
             );
         }

@@ -66,9 +66,9 @@ pub(crate) fn parse_int(text: &str, base: u32) -> Result<i64, String> {
         Some(digits) => (true, digits),
         None => (false, text.strip_prefix('+').unwrap_or(text)),
     };
-    let value = magnitude(digits, base).and_then(|value| {
+    let value = parse_magnitude(digits, base).and_then(|value| {
         let limit = i64::MAX.unsigned_abs() + u64::from(negative);
-        (value <= limit).then_some(value).ok_or(RANGE)
+        (value <= limit).then_some(value).ok_or(ERR_RANGE)
     });
     match value {
         Ok(value) if negative => Ok((value as i64).wrapping_neg()),
@@ -79,18 +79,18 @@ pub(crate) fn parse_int(text: &str, base: u32) -> Result<i64, String> {
 
 /// Reads an unsigned number like `strconv.ParseUint`.
 pub(crate) fn parse_uint(text: &str, base: u32) -> Result<u64, String> {
-    magnitude(text, base).map_err(|why| number_error("ParseUint", text, why))
+    parse_magnitude(text, base).map_err(|why| number_error("ParseUint", text, why))
 }
 
-const SYNTAX: &str = "invalid syntax";
-const RANGE: &str = "value out of range";
+const ERR_SYNTAX: &str = "invalid syntax";
+const ERR_RANGE: &str = "value out of range";
 
 fn number_error(function: &str, text: &str, why: &str) -> String {
     let text = quote(text.as_bytes());
     format!("strconv.{function}: parsing {text}: {why}")
 }
 
-fn magnitude(text: &str, base: u32) -> Result<u64, &'static str> {
+fn parse_magnitude(text: &str, base: u32) -> Result<u64, &'static str> {
     let (base, digits) = if base != 0 {
         (base, text.to_owned())
     } else {
@@ -105,9 +105,9 @@ fn magnitude(text: &str, base: u32) -> Result<u64, &'static str> {
         (base, lower[from..].replace('_', ""))
     };
     if digits.is_empty() || !digits.chars().all(|c| c.is_digit(base)) {
-        return Err(SYNTAX);
+        return Err(ERR_SYNTAX);
     }
-    u64::from_str_radix(&digits, base).map_err(|_| RANGE)
+    u64::from_str_radix(&digits, base).map_err(|_| ERR_RANGE)
 }
 
 /// Reads a boolean like `strconv.ParseBool`.
@@ -115,7 +115,7 @@ pub(crate) fn parse_bool(text: &str) -> Result<bool, String> {
     match text {
         "1" | "t" | "T" | "true" | "TRUE" | "True" => Ok(true),
         "0" | "f" | "F" | "false" | "FALSE" | "False" => Ok(false),
-        _ => Err(number_error("ParseBool", text, SYNTAX)),
+        _ => Err(number_error("ParseBool", text, ERR_SYNTAX)),
     }
 }
 
@@ -133,9 +133,9 @@ pub(crate) fn parse_duration(text: &str) -> Result<i64, String> {
     }
     let mut nanos: u64 = 0;
     while !rest.is_empty() {
-        let (whole, after) = split_digits(rest);
+        let (integer, after) = split_digits(rest);
         let (fraction, after) = after.strip_prefix('.').map_or(("", after), split_digits);
-        if whole.is_empty() && fraction.is_empty() {
+        if integer.is_empty() && fraction.is_empty() {
             return Err(invalid());
         }
         let unit_end = after
@@ -155,10 +155,10 @@ pub(crate) fn parse_duration(text: &str) -> Result<i64, String> {
                 return Err(format!("time: unknown unit {unit} in duration {quoted}"));
             }
         };
-        let value: u64 = format!("0{whole}").parse().map_err(|_| invalid())?;
+        let value: u64 = format!("0{integer}").parse().map_err(|_| invalid())?;
         // A float, as in Go.
-        let worth = unit as f64 / 10f64.powi(fraction.len() as i32);
-        let part = fraction.parse().map_or(0.0, |digits: f64| digits * worth);
+        let scale = unit as f64 / 10f64.powi(fraction.len() as i32);
+        let part = fraction.parse().map_or(0.0, |digits: f64| digits * scale);
         nanos = value
             .checked_mul(unit)
             .and_then(|value| value.checked_add(nanos + part as u64))
@@ -171,13 +171,13 @@ pub(crate) fn parse_duration(text: &str) -> Result<i64, String> {
 }
 
 /// Formats microseconds like Go's `time.Duration`: `1.25ms`, `5.001s`, `2m0.5s`.
-pub(crate) fn duration(us: u64) -> String {
+pub(crate) fn format_duration(us: u64) -> String {
     let (hours, minutes) = (us / 3_600_000_000, us / 60_000_000 % 60);
-    let seconds = decimal(us % 60_000_000, 6);
+    let seconds = format_decimal(us % 60_000_000, 6);
     match us {
         0 => "0s".to_owned(),
         1..1_000 => format!("{us}µs"),
-        1_000..1_000_000 => format!("{}ms", decimal(us, 3)),
+        1_000..1_000_000 => format!("{}ms", format_decimal(us, 3)),
         1_000_000..60_000_000 => format!("{seconds}s"),
         60_000_000..3_600_000_000 => format!("{minutes}m{seconds}s"),
         _ => format!("{hours}h{minutes}m{seconds}s"),
@@ -185,14 +185,14 @@ pub(crate) fn duration(us: u64) -> String {
 }
 
 /// Moves the decimal point of a number to the left. Zeros at the end are left out.
-fn decimal(value: u64, places: usize) -> String {
+fn format_decimal(value: u64, places: usize) -> String {
     let unit = 10u64.pow(places as u32);
     let text = format!("{}.{:0places$}", value / unit, value % unit);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
 /// Formats a number of bytes like go-humanize: `20 kB`, `1.5 MB`.
-pub(crate) fn bytes(count: u64) -> String {
+pub(crate) fn format_bytes(count: u64) -> String {
     if count < 10 {
         return format!("{count} B");
     }
@@ -203,17 +203,17 @@ pub(crate) fn bytes(count: u64) -> String {
     }
     let tenths = (value * 10.0 + 0.5).floor();
     let places = usize::from(tenths < 100.0);
-    format!("{:.places$} {}", tenths / 10.0, UNITS[unit])
+    format!("{:.places$} {}", tenths / 10.0, BYTE_UNITS[unit])
 }
 
-const UNITS: [&str; 7] = ["B", "kB", "MB", "GB", "TB", "PB", "EB"];
+const BYTE_UNITS: [&str; 7] = ["B", "kB", "MB", "GB", "TB", "PB", "EB"];
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn quotes_as_go_does() {
+    fn quote_and_unquote_match_go() {
         assert_eq!(
             quote(b"a \"b\" \\ c\n\x01\xff"),
             r#""a \"b\" \\ c\n\x01\xff""#
@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_are_read_as_go_does() {
+    fn number_parsing_matches_go() {
         assert_eq!(parse_int("-42", 10), Ok(-42));
         assert_eq!(parse_int("0x1F", 0), Ok(31));
         assert_eq!(parse_int("010", 0), Ok(8));
@@ -267,7 +267,7 @@ mod tests {
     }
 
     #[test]
-    fn durations_are_read_and_written_as_go_does() {
+    fn duration_parsing_and_formatting_match_go() {
         for (text, us) in [
             ("5s", 5_000_000),
             ("1.5s", 1_500_000),
@@ -304,12 +304,12 @@ mod tests {
             (60_000_000, "1m0s"),
             (3_723_500_000, "1h2m3.5s"),
         ] {
-            assert_eq!(duration(us), text);
+            assert_eq!(format_duration(us), text);
         }
     }
 
     #[test]
-    fn sizes_are_written_for_people() {
+    fn byte_sizes_match_go_humanize() {
         for (count, text) in [
             (9, "9 B"),
             (82, "82 B"),
@@ -320,7 +320,7 @@ mod tests {
             (2_097_152, "2.1 MB"),
             (999_999, "1000 kB"),
         ] {
-            assert_eq!(bytes(count), text);
+            assert_eq!(format_bytes(count), text);
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-pub(crate) fn written(json: &Value) -> String {
+pub(crate) fn to_go_json(json: &Value) -> String {
     // Only strings contain these.
     json.to_string()
         .replace('<', "\\u003c")
@@ -30,7 +30,7 @@ mod tests {
     use serde_json::json;
 
     #[test]
-    fn looks_like_gos() {
+    fn output_matches_go_encoding_json() {
         let json = json!({
             "header": { "revision": 2 },
             "kvs": [{ "key": "Zm9v" }],
@@ -39,13 +39,13 @@ mod tests {
             "id": u64::MAX,
         });
         assert_eq!(
-            written(&json),
+            to_go_json(&json),
             concat!(
                 r#"{"header":{"revision":2},"kvs":[{"key":"Zm9v"}],"#,
                 r#""took":"1.2ms \"\u003c\u0026\u003e\"\n","ok":true,"id":18446744073709551615}"#
             )
         );
         // Since Go 1.22.
-        assert_eq!(written(&json!("\u{8}\u{c}")), r#""\b\f""#);
+        assert_eq!(to_go_json(&json!("\u{8}\u{c}")), r#""\b\f""#);
     }
 }

@@ -8,14 +8,16 @@
 //! ([`Program`](quorum_cluster::Program)) and passes their events back to it. Messages, their order
 //! and exit codes are those of etcdctl 3.5.16; the help is our own.
 
-mod answers;
 mod certificates;
 mod cobra;
 mod command;
+mod deprecated;
 mod env;
-mod etcd;
+mod etcd_flags;
+mod etcdutl;
 mod events;
 mod flags;
+mod formatting;
 mod go;
 mod help;
 mod inspection;
@@ -25,27 +27,27 @@ mod manifest;
 mod output;
 mod paths;
 mod printer;
+mod responses;
 mod restore;
-mod saved;
 mod shell;
-mod show;
+mod snapshot_file;
 mod table;
-mod utl;
 mod v2;
 mod v3;
 mod version;
 mod writer;
 
+pub use deprecated::*;
 pub use env::Env;
-pub use etcd::{Exit, read_flags};
+pub use etcd_flags::{Exit, read_flags};
 pub use inspection::{Inspection, inspect};
 pub use kubectl::read_kubectl;
 pub use output::{Output, Stream};
-pub use saved::SavedFile;
 /// The released name of [`LineResult`]. Rust has no warning for a second name whose variants can be imported.
 pub use shell::LineResult as Entered;
 pub use shell::{
-    Completion, Job, JobSignal, JobState, KILLED_AT_ONCE, LineResult, Process, Reaction, Shell,
-    is_set_up, job_line, was_killed,
+    Completion, JobCommand, JobSignal, JobState, LineResult, Process, Reaction, SIGKILL_EXIT_CODE,
+    Shell, is_ready_or_ended, job_line, was_interrupted,
 };
+pub use snapshot_file::SavedFile;
 pub use table::draw_lines as draw_table;

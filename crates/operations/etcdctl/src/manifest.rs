@@ -7,7 +7,7 @@ use quorum_raft::NodeId;
 pub(super) const PATH: &str = "/etc/kubernetes/manifests/etcd.yaml";
 
 /// What kubeadm writes besides the member's own flags.
-const ALWAYS: [(&str, &str); 12] = [
+const KUBEADM_FLAGS: [(&str, &str); 12] = [
     ("--cert-file", "/etc/kubernetes/pki/etcd/server.crt"),
     ("--client-cert-auth", "true"),
     ("--experimental-initial-corrupt-check", "true"),
@@ -23,19 +23,19 @@ const ALWAYS: [(&str, &str); 12] = [
 ];
 
 /// The manifest on a machine, with the flags of the member that runs there or ran there last.
-pub(super) fn manifest(world: &World, machine: NodeId) -> Option<String> {
+pub(super) fn render_manifest(world: &World, machine: NodeId) -> Option<String> {
     let member = world.member_on_machine(machine)?;
     let data_dir = member.data_dir();
-    let own = member_flags(world, member.id())
+    let flags_of_member = member_flags(world, member.id())
         .into_iter()
         .filter(|(flag, value)| {
             // kubeadm leaves these at etcd's defaults.
             *flag != "--initial-cluster-token"
                 && (*flag, &value[..]) != ("--initial-cluster-state", "new")
         });
-    let mut all: Vec<(&str, String)> = own.collect();
+    let mut all: Vec<(&str, String)> = flags_of_member.collect();
     all.push(("--data-dir", data_dir.clone()));
-    for (flag, value) in ALWAYS {
+    for (flag, value) in KUBEADM_FLAGS {
         if all.iter().all(|(given, _)| *given != flag) {
             all.push((flag, value.to_owned()));
         }

@@ -48,7 +48,7 @@ impl Output {
     }
 
     /// What follows the first `bytes` bytes.
-    pub(crate) fn after(self, mut bytes: usize) -> Output {
+    pub(crate) fn skip_bytes(self, mut bytes: usize) -> Output {
         let mut rest = Output::default();
         for (stream, text) in self.texts {
             let skipped = bytes.min(text.len());
@@ -59,7 +59,7 @@ impl Output {
     }
 
     /// Everything that was printed to this stream.
-    pub fn all(&self, stream: Stream) -> String {
+    pub fn stream_text(&self, stream: Stream) -> String {
         let texts = self.texts.iter().filter(|(on, _)| *on == stream);
         texts.map(|(_, text)| text.as_str()).collect()
     }
@@ -89,7 +89,7 @@ const FORMATS: [(Format, &str); 5] = [
 ];
 
 impl Format {
-    pub fn named(name: &str) -> Option<Format> {
+    pub fn from_name(name: &str) -> Option<Format> {
         let found = FORMATS.iter().find(|(_, known)| *known == name);
         found.map(|(format, _)| *format)
     }
@@ -109,9 +109,9 @@ pub(crate) enum Stop {
     /// Called with wrong arguments: prints the error and the help, and exits.
     Usage(String),
     /// Waits for something that never happens, until it is interrupted.
-    Wait,
+    Hang,
     /// Needs more of standard input, which is still open: run the command again when there is more.
-    More,
+    NeedsInput,
 }
 
 pub(crate) fn fail<T>(code: u8, message: impl Into<String>) -> Result<T, Stop> {

@@ -3,7 +3,7 @@
 pub(crate) use quorum_shell::HOME;
 
 /// Directories of every Linux machine in which people keep files. Those around them exist, too.
-pub(crate) const USUAL: [&str; 12] = [
+pub(crate) const STANDARD_DIRS: [&str; 12] = [
     HOME,
     "/etc",
     "/home",
@@ -20,9 +20,9 @@ pub(crate) const USUAL: [&str; 12] = [
 
 /// The path from the root, in the only way to write it: `./a`, `a/` and `/root/b/../a` are all `/root/a`.
 pub(crate) fn absolute(path: &str) -> String {
-    let before = if path.starts_with('/') { "" } else { HOME };
+    let base = if path.starts_with('/') { "" } else { HOME };
     let mut parts: Vec<&str> = Vec::new();
-    for part in before.split('/').chain(path.split('/')) {
+    for part in base.split('/').chain(path.split('/')) {
         match part {
             "" | "." => {}
             ".." => _ = parts.pop(),
@@ -33,7 +33,7 @@ pub(crate) fn absolute(path: &str) -> String {
 }
 
 /// The directory that contains this file, and the name that it has there. Both are empty for the root.
-pub(crate) fn split(absolute: &str) -> (&str, &str) {
+pub(crate) fn split_parent(absolute: &str) -> (&str, &str) {
     match absolute.rsplit_once('/') {
         Some(("", name)) if !name.is_empty() => ("/", name),
         Some(parts) => parts,
@@ -49,7 +49,7 @@ pub(crate) fn is_within(path: &str, directory: &str) -> bool {
 
 /// The paths of the certificates without `.crt` and `.key`. A certificate authority (CA) has signed each of them, and
 /// itself: that of etcd those with `etcd` in their path, that of Kubernetes the others.
-pub(super) const CERTIFICATES: [&str; 7] = [
+pub(super) const CERT_PATH_STEMS: [&str; 7] = [
     "/etc/kubernetes/pki/etcd/ca",
     "/etc/kubernetes/pki/etcd/server",
     "/etc/kubernetes/pki/etcd/peer",
@@ -60,9 +60,9 @@ pub(super) const CERTIFICATES: [&str; 7] = [
 ];
 
 /// The files with certificates and keys on the machines of such a cluster.
-pub(super) fn of_certificates() -> impl Iterator<Item = String> {
+pub(super) fn certificate_files() -> impl Iterator<Item = String> {
     let endings = |name| [".crt", ".key"].map(|ending| format!("{name}{ending}"));
-    CERTIFICATES.into_iter().flat_map(endings)
+    CERT_PATH_STEMS.into_iter().flat_map(endings)
 }
 
 #[cfg(test)]
@@ -70,13 +70,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_file_has_one_path() {
+    fn paths_are_normalized_split_and_compared() {
         for path in ["a", "./a", "a/", "/root/a", "/root//b/../a", "../root/a"] {
             assert_eq!(absolute(path), "/root/a", "{path}");
         }
         assert_eq!((absolute("/"), absolute("../..")), ("/".into(), "/".into()));
-        assert_eq!(split("/a"), ("/", "a"));
-        assert_eq!(split("/a/b"), ("/a", "b"));
+        assert_eq!(split_parent("/a"), ("/", "a"));
+        assert_eq!(split_parent("/a/b"), ("/a", "b"));
         assert!(is_within("/a/b", "/a") && is_within("/a", "/") && is_within("/a", "/a"));
         assert!(!is_within("/ab", "/a"));
     }

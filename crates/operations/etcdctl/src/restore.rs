@@ -2,7 +2,7 @@
 //! start the member. It makes the same checks as etcd, in the same order and with the same
 //! messages.
 
-use crate::command::{Call, Step};
+use crate::command::{Call, NextStep};
 use crate::flags::Flag;
 use crate::go;
 use crate::output::{Stop, exit, fail};
@@ -19,68 +19,74 @@ pub(crate) const RESTORE_FLAGS: &[Flag] = &[
     Flag::text("initial-advertise-peer-urls", "this member's peer URLs")
         .default("http://localhost:2380"),
     Flag::text("name", "the member's name").default("default"),
-    Flag::off("skip-hash-check", "skip the snapshot's integrity check"),
+    Flag::bool_off("skip-hash-check", "skip the snapshot's integrity check"),
     Flag::uint("bump-revision", "how much to increase the revision"),
-    Flag::off("mark-compacted", "mark earlier revisions as compacted"),
+    Flag::bool_off("mark-compacted", "mark earlier revisions as compacted"),
     Flag::uint("initial-memory-map-size", "the size of the memory map"),
 ];
 
 /// `snapshot restore` of both etcdctl and etcdutl.
-pub(crate) fn restore(call: &mut Call) -> Result<Step, Stop> {
+pub(crate) fn restore(call: &mut Call) -> Result<NextStep, Stop> {
     let [path] = call.args() else {
         let message = "snapshot restore requires exactly one argument";
         return fail(exit::BAD_ARGS, message);
     };
     let path = path.clone();
-    let bump = go::parse_uint(call.text("bump-revision"), 0).unwrap_or_default();
-    if (bump > 0) != call.on("mark-compacted") {
+    let bump = go::parse_uint(call.flag_text("bump-revision"), 0).unwrap_or_default();
+    if (bump > 0) != call.flag_on("mark-compacted") {
         let message = "--mark-compacted required if --revision-bump > 0";
         return fail(exit::BAD_ARGS, message);
     }
-    let name = call.text("name").to_owned();
-    let data_dir = match call.text("data-dir") {
+    let name = call.flag_text("name").to_owned();
+    let data_dir = match call.flag_text("data-dir") {
         "" => format!("{name}.etcd"),
         directory => directory.trim_end_matches('/').to_owned(),
     };
-    check_cluster(call, &name).or_else(|why| fail(exit::ERROR, why))?;
-    if call.env.is_known(&data_dir) && !call.env.is_empty_directory(&data_dir) {
+    check_initial_cluster(call, &name).or_else(|why| fail(exit::ERROR, why))?;
+    if call.env.path_exists(&data_dir) && !call.env.is_empty_directory(&data_dir) {
         let quoted = go::quote(data_dir.as_bytes());
         let message = format!("data-dir {quoted} not empty or could not be read");
         return fail(exit::ERROR, message);
     }
-    let wal_dir = call.text("wal-dir");
-    if !wal_dir.is_empty() && call.env.is_known(wal_dir) {
+    let wal_dir = call.flag_text("wal-dir");
+    if !wal_dir.is_empty() && call.env.path_exists(wal_dir) {
         let quoted = go::quote(wal_dir.as_bytes());
         return fail(exit::ERROR, format!("wal-dir {quoted} exists"));
     }
-    let Some(file) = call.env.file(&path) else {
+    let Some(file) = call.env.snapshot_file(&path) else {
         let message = format!("open {path}: no such file or directory");
         return fail(exit::ERROR, message);
     };
     let mut restore = Restore {
-        directory: call.env.name_of_data(&data_dir),
+        directory: call.env.data_dir_name(&data_dir),
         snapshot: file.content.clone(),
         name,
-        initial_cluster: call.text("initial-cluster").to_owned(),
-        token: call.text("initial-cluster-token").to_owned(),
+        initial_cluster: call.flag_text("initial-cluster").to_owned(),
+        token: call.flag_text("initial-cluster-token").to_owned(),
         bump_revision: bump,
     };
-    if !file.hashed && !call.on("skip-hash-check") {
+    if !file.hashed && !call.flag_on("skip-hash-check") {
         // etcd leaves a data directory with an empty store behind.
         restore.snapshot = Bytes::new();
         let why = "snapshot missing hash but --skip-hash-check=false".to_owned();
         let failed = Stop::Fail(exit::ERROR, why);
-        return Ok(Step::Changed(DataChange::Restore(restore), failed));
+        return Ok(NextStep::ChangeDataDir(
+            DataChange::Restore(restore),
+            failed,
+        ));
     }
-    Ok(Step::Changed(DataChange::Restore(restore), Stop::Exit(0)))
+    Ok(NextStep::ChangeDataDir(
+        DataChange::Restore(restore),
+        Stop::Exit(0),
+    ))
 }
 
 /// Checks that `--initial-cluster` contains this member, with the URLs that it advertises.
-fn check_cluster(call: &Call, name: &str) -> Result<(), String> {
-    let advertised = call.text("initial-advertise-peer-urls").split(',');
+fn check_initial_cluster(call: &Call, name: &str) -> Result<(), String> {
+    let advertised = call.flag_text("initial-advertise-peer-urls").split(',');
     let advertised: Vec<String> = advertised.map(|url| url.trim().to_owned()).collect();
     advertised.iter().try_for_each(|url| check_url(url))?;
-    let cluster = InitialCluster::parse(call.text("initial-cluster"))?;
+    let cluster = InitialCluster::parse(call.flag_text("initial-cluster"))?;
     cluster.check_has_member(name)?;
     cluster.check_advertised_urls(name, &advertised)?;
     cluster.has_no_duplicates()

@@ -2,19 +2,19 @@
 //! capitals, cells aligned to the right, one space on each side.
 
 /// Longer texts are wrapped at spaces. In characters.
-const WIDEST: usize = 30;
+const MAX_CELL_CHARS: usize = 30;
 
 /// Draws a table; without rows only its heading.
-pub(crate) fn draw(heading: &[&str], rows: &[Vec<String>]) -> String {
+pub(crate) fn render(heading: &[&str], rows: &[Vec<String>]) -> String {
     let heading = heading.iter().map(|name| name.to_ascii_uppercase());
     let heading: Vec<String> = heading.collect();
     let mut widths = vec![0; heading.len()];
     let mut lines = Vec::new();
     for row in rows {
-        for (wide, cell) in widths.iter_mut().zip(row) {
-            *wide = width(cell).min(WIDEST).max(*wide);
+        for (column, cell) in widths.iter_mut().zip(row) {
+            *column = width(cell).min(MAX_CELL_CHARS).max(*column);
         }
-        let cells: Vec<Vec<String>> = row.iter().map(|cell| broken(cell)).collect();
+        let cells: Vec<Vec<String>> = row.iter().map(|cell| wrap_words(cell)).collect();
         for at in 0..cells.iter().map(Vec::len).max().unwrap_or(1) {
             let line = cells.iter().map(|cell| cell.get(at).cloned());
             lines.push(line.map(Option::unwrap_or_default).collect());
@@ -26,15 +26,15 @@ pub(crate) fn draw(heading: &[&str], rows: &[Vec<String>]) -> String {
 /// Draws a table whose cells are not wrapped, in columns of at least these widths.
 pub fn draw_lines(heading: &[String], rows: &[Vec<String>], mut widths: Vec<usize>) -> String {
     for row in rows.iter().map(Vec::as_slice).chain([heading]) {
-        for (wide, cell) in widths.iter_mut().zip(row) {
-            *wide = width(cell).max(*wide);
+        for (column, cell) in widths.iter_mut().zip(row) {
+            *column = width(cell).max(*column);
         }
     }
-    let rule = widths.iter().map(|wide| "-".repeat(wide + 2) + "+");
+    let rule = widths.iter().map(|column| "-".repeat(column + 2) + "+");
     let rule = format!("+{}\n", rule.collect::<String>());
     let line = |cells: &[String], is_centered: bool| {
-        let cells = cells.iter().zip(&widths).map(|(cell, wide)| {
-            let free = wide - width(cell);
+        let cells = cells.iter().zip(&widths).map(|(cell, column)| {
+            let free = column - width(cell);
             let left = if is_centered { free / 2 } else { free };
             format!(" {}{cell}{} |", " ".repeat(left), " ".repeat(free - left))
         });
@@ -47,15 +47,15 @@ pub fn draw_lines(heading: &[String], rows: &[Vec<String>], mut widths: Vec<usiz
 /// Wraps a long text at spaces into lines of similar length, like tablewriter's `WrapWords`: the
 /// sum of the squares of the free space in each line, except for the last one, is as small as
 /// possible.
-fn broken(text: &str) -> Vec<String> {
-    if width(text) <= WIDEST {
+fn wrap_words(text: &str) -> Vec<String> {
+    if width(text) <= MAX_CELL_CHARS {
         return vec![text.to_owned()];
     }
     let words: Vec<&str> = text.split(' ').collect();
     let limit = words
         .iter()
         .map(|word| width(word))
-        .fold(WIDEST, usize::max);
+        .fold(MAX_CELL_CHARS, usize::max);
     let length = |from: usize, to: usize| {
         let letters: usize = words[from..to].iter().map(|word| width(word)).sum();
         letters + to - from - 1
@@ -96,10 +96,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn looks_like_etcdctls() {
+    fn table_matches_etcdctl() {
         let rows = [vec!["127.0.0.1:2379".to_owned(), "true".to_owned()]];
         assert_eq!(
-            draw(&["endpoint", "health"], &rows),
+            render(&["endpoint", "health"], &rows),
             "\
 +----------------+--------+
 |    ENDPOINT    | HEALTH |
@@ -112,19 +112,19 @@ mod tests {
 
     #[test]
     fn a_table_without_rows_has_a_heading() {
-        assert_eq!(draw(&["id"], &[]), "+----+\n| ID |\n+----+\n+----+\n");
+        assert_eq!(render(&["id"], &[]), "+----+\n| ID |\n+----+\n+----+\n");
     }
 
     #[test]
-    fn long_texts_are_broken() {
+    fn long_cells_are_wrapped() {
         let long = "etcdserver: rpc not supported for learner";
         assert_eq!(
-            broken(long),
+            wrap_words(long),
             ["etcdserver: rpc not supported", "for learner"]
         );
         let rows = [vec![long.to_owned(), "x".to_owned()]];
         assert_eq!(
-            draw(&["error", "n"], &rows),
+            render(&["error", "n"], &rows),
             "\
 +--------------------------------+---+
 |             ERROR              | N |

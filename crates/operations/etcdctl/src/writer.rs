@@ -3,7 +3,7 @@
 //! JSON leaves out what is zero, false or empty; fields leave out nothing.
 
 use super::go;
-use super::json::{is_empty, written};
+use super::json::{is_empty, to_go_json};
 use super::output::Format;
 use base64ct::{Base64, Encoding};
 use quorum_cluster::Header;
@@ -13,35 +13,35 @@ use serde_json::{Map, Value};
 /// An answer that is being written. A field has a name in JSON and one in fields. If a name is empty, that format leaves
 /// the value out.
 #[derive(Default)]
-pub(super) struct Writer {
+pub(super) struct ResponseWriter {
     /// The innermost object that is not complete.
     pub json: Map<String, Value>,
-    pub text: String,
+    pub fields_text: String,
     /// Comes before the names of fields: `Prev` makes `PrevKey` of `Key`.
     prefix: &'static str,
 }
 
-impl Writer {
+impl ResponseWriter {
     /// The whole answer, with a line break.
     pub fn finish(self, format: Format) -> String {
         match format {
-            Format::Json => written(&self.json.into()) + "\n",
-            _ => self.text,
+            Format::Json => to_go_json(&self.json.into()) + "\n",
+            _ => self.fields_text,
         }
     }
 
     pub fn field(&mut self, json: &str, field: &str, value: impl Into<Value>) {
         let value = value.into();
         let json = if is_empty(&value) { "" } else { json };
-        self.always(json, field, value);
+        self.force_field(json, field, value);
     }
 
     /// Writes a value, in JSON even if it is zero, false or empty.
-    pub fn always(&mut self, json: &str, field: &str, value: impl Into<Value>) {
+    pub fn force_field(&mut self, json: &str, field: &str, value: impl Into<Value>) {
         let value = value.into();
         match &value {
-            Value::String(text) => self.quoted(field, text.as_bytes()),
-            value => self.unquoted(field, &value.to_string()),
+            Value::String(text) => self.quoted_field(field, text.as_bytes()),
+            value => self.raw_field(field, &value.to_string()),
         }
         if !json.is_empty() {
             self.json.insert(json.to_owned(), value);
@@ -50,15 +50,15 @@ impl Writer {
 
     /// Writes bytes: in base64 in JSON, quoted in fields.
     pub fn bytes(&mut self, json: &str, field: &str, bytes: &[u8]) {
-        self.quoted(field, bytes);
+        self.quoted_field(field, bytes);
         self.field(json, "", Base64::encode_string(bytes));
     }
 
-    fn quoted(&mut self, field: &str, bytes: &[u8]) {
-        self.unquoted(field, &go::quote(bytes));
+    fn quoted_field(&mut self, field: &str, bytes: &[u8]) {
+        self.raw_field(field, &go::quote(bytes));
     }
 
-    fn unquoted(&mut self, field: &str, value: &str) {
+    fn raw_field(&mut self, field: &str, value: &str) {
         if !field.is_empty() {
             self.line(&format!("\"{}{field}\" : {value}", self.prefix));
         }
@@ -66,12 +66,12 @@ impl Writer {
 
     /// Writes a line, only in fields.
     pub fn line(&mut self, text: &str) {
-        self.text.push_str(text);
-        self.text.push('\n');
+        self.fields_text.push_str(text);
+        self.fields_text.push('\n');
     }
 
     /// Writes an object in JSON. In fields, what is in it follows like everything else.
-    pub fn object(&mut self, name: &str, fill: impl FnOnce(&mut Writer)) {
+    pub fn object(&mut self, name: &str, fill: impl FnOnce(&mut ResponseWriter)) {
         let outer = std::mem::take(&mut self.json);
         fill(self);
         let object = std::mem::replace(&mut self.json, outer);
@@ -79,7 +79,7 @@ impl Writer {
     }
 
     /// Writes a list of objects. JSON leaves it out if it is empty.
-    pub fn list<T>(&mut self, name: &str, items: &[T], fill: impl Fn(&mut Writer, &T)) {
+    pub fn list<T>(&mut self, name: &str, items: &[T], fill: impl Fn(&mut ResponseWriter, &T)) {
         let outer = std::mem::take(&mut self.json);
         let mut objects = Vec::new();
         for item in items {

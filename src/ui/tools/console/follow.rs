@@ -80,8 +80,8 @@ impl State {
     ) {
         let step = running.now.max(running.began);
         match running.job {
-            Some(_) => self.shell.keep(&reaction),
-            None => self.shell.ended(&reaction),
+            Some(_) => self.shell.save_files(&reaction),
+            None => self.shell.record_reaction(&reaction),
         }
         self.screen.print_output(step, &reaction.output);
         let now = run.session.now();
@@ -91,7 +91,7 @@ impl State {
         let start = |program| running.action(program);
         let act = |action| run.session.act(action);
         let changes_files = !reaction.changes.is_empty() || reaction.launch.is_some();
-        let refused = reaction.carry_out(&mut programs, next, start, act);
+        let refused = reaction.apply(&mut programs, next, start, act);
         running.programs = programs;
         for why in refused {
             self.screen
@@ -114,7 +114,7 @@ impl State {
         }
         if changes_files {
             // The next command of the line finds them.
-            self.shell.env.look_at(run.session.world());
+            self.shell.env.sync_with(run.session.world());
         }
         running.exit = running.exit.or(reaction.exit);
     }
@@ -136,14 +136,14 @@ impl State {
         }
         if let Some(running) = self.foreground.take_if(|running| running.exit.is_some()) {
             let code = running.exit.unwrap_or_default();
-            self.shell.exited(code);
+            self.shell.set_status(code);
             // The next command of the line finds the time and the members as they are now.
-            self.shell.env.look_at(run.session.world());
+            self.shell.env.sync_with(run.session.world());
             self.unsaid = Some((running.now, code));
         }
         self.tell_ended_jobs();
         while self.foreground.is_none() && run.session.is_live() {
-            if let Some(next) = self.shell.go_on() {
+            if let Some(next) = self.shell.advance() {
                 self.entered(next, None, run);
                 continue;
             }

@@ -3,7 +3,7 @@
 use super::console_command::ConsoleCommand;
 use super::{State, Style};
 use crate::cluster::Signal;
-use crate::etcdctl::{Job, JobSignal, JobState, KILLED_AT_ONCE, was_killed};
+use crate::etcdctl::{JobCommand, JobSignal, JobState, SIGKILL_EXIT_CODE, was_interrupted};
 use crate::ui::run::Run;
 use crate::view::client_name;
 
@@ -28,7 +28,7 @@ impl State {
             let Some(code) = running.exit else {
                 return true;
             };
-            let signal = running.signal.filter(|_| was_killed(code));
+            let signal = running.signal.filter(|_| was_interrupted(code));
             let by_signal = signal.and_then(JobSignal::exit_code);
             let state = JobState::Ended(by_signal.unwrap_or(code));
             let line = running.job_line(latest, state);
@@ -57,11 +57,11 @@ impl State {
     }
 
     /// Carries out `jobs`, `fg`, `bg` or `kill`.
-    pub(super) fn job(&mut self, job: Job, run: &mut Run) {
+    pub(super) fn job(&mut self, job: JobCommand, run: &mut Run) {
         let step = run.session.steps();
         let latest = self.latest_job();
         let wanted = match job {
-            Job::List => {
+            JobCommand::List => {
                 for running in &self.background {
                     let state = match run.session.world().is_stopped(running.client) {
                         true => JobState::Stopped,
@@ -72,31 +72,33 @@ impl State {
                 }
                 return;
             }
-            Job::Front(0) | Job::Back(0) | Job::Signal(0, _) => latest,
-            Job::Front(number) | Job::Back(number) | Job::Signal(number, _) => Some(number),
+            JobCommand::Front(0) | JobCommand::Back(0) | JobCommand::Signal(0, _) => latest,
+            JobCommand::Front(number)
+            | JobCommand::Back(number)
+            | JobCommand::Signal(number, _) => Some(number),
         };
         let mut all = self.background.iter();
         let Some(place) = wanted.and_then(|_| all.position(|running| running.job == wanted)) else {
             let text = "no such job; `jobs` lists them";
             self.screen.print_line(step, Style::Err, text);
-            return self.shell.exited(1);
+            return self.shell.set_status(1);
         };
         let mut running = self.background.remove(place);
         let stopped = run.session.world().is_stopped(running.client);
         let signal = match job {
-            Job::Signal(_, JobSignal::Stop) => (!stopped).then_some(Signal::Stop),
-            Job::Signal(_, JobSignal::Kill) => Some(Signal::Kill),
+            JobCommand::Signal(_, JobSignal::Stop) => (!stopped).then_some(Signal::Stop),
+            JobCommand::Signal(_, JobSignal::Kill) => Some(Signal::Kill),
             _ => stopped.then_some(Signal::Continue),
         };
         // If the signal is refused, the process has ended, and the signal would change nothing.
         let done = signal.is_some_and(|signal| run.session.act(running.signal(signal)).is_ok());
         running.now = run.session.steps();
         match job {
-            Job::Front(_) => {
+            JobCommand::Front(_) => {
                 self.screen.print_line(step, Style::Remark, running.line());
                 running.job = None;
             }
-            Job::Signal(
+            JobCommand::Signal(
                 _,
                 signal @ (JobSignal::End | JobSignal::Interrupt | JobSignal::HangUp),
             ) => {
@@ -104,7 +106,9 @@ impl State {
                 let reaction = running.process.interrupt();
                 self.react(&mut running, reaction, run);
             }
-            Job::Signal(_, JobSignal::Kill) if done => running.exit = Some(KILLED_AT_ONCE),
+            JobCommand::Signal(_, JobSignal::Kill) if done => {
+                running.exit = Some(SIGKILL_EXIT_CODE)
+            }
             _ => {}
         }
         self.put_back(running);

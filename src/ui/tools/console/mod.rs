@@ -120,7 +120,7 @@ impl State {
     /// The prompt before the input line; empty while a command runs that reads no input.
     pub fn prompt(&self, run: &Run) -> String {
         match &self.foreground {
-            Some(running) if running.process.reads() => "> ".to_owned(),
+            Some(running) if running.process.awaits_input() => "> ".to_owned(),
             Some(_) => String::new(),
             None => format!(
                 "{} {}",
@@ -147,9 +147,13 @@ impl State {
         let Some(mut running) = self.foreground.take() else {
             return self.run_line(line, run);
         };
-        let prompt = if running.process.reads() { "> " } else { "" };
+        let prompt = if running.process.awaits_input() {
+            "> "
+        } else {
+            ""
+        };
         self.print_typed(&format!("{prompt}{line}"), run);
-        if running.process.reads() {
+        if running.process.awaits_input() {
             let reaction = running.input(&line);
             self.react(&mut running, reaction, run);
         } else {
@@ -163,7 +167,7 @@ impl State {
     }
 
     fn run_line(&mut self, line: String, run: &mut Run) {
-        let line = match self.shell.with_history(&line) {
+        let line = match self.shell.expand_history(&line) {
             Ok(line) => line,
             Err(why) => {
                 self.print_typed(&format!("{}{line}", self.prompt(run)), run);
@@ -175,8 +179,8 @@ impl State {
         // The default endpoint is the member that the person talks to.
         let member = run.frame.member(run.through);
         let endpoint = member.map(|member| member.address.clone());
-        self.shell.env.talk_to(endpoint);
-        self.shell.env.look_at(run.session.world());
+        self.shell.env.set_endpoint(endpoint);
+        self.shell.env.sync_with(run.session.world());
         let entered = self.shell.enter(&line);
         self.entered(entered, Some(run.session.steps()), run);
     }
@@ -210,9 +214,9 @@ impl State {
                 if typed.is_some() {
                     self.screen.put_off_last(step, began);
                 }
-                let line = self.shell.typed().to_owned();
+                let line = self.shell.command_text().to_owned();
                 let mut running = ConsoleCommand::new(process, line, client, began);
-                if self.shell.is_behind() {
+                if self.shell.is_background() {
                     self.number(&mut running);
                 }
                 self.react(&mut running, reaction, run);

@@ -1,6 +1,6 @@
 //! The output of the console, with the steps of the run at which it was printed.
 
-use crate::etcdctl::{Output, Stream, was_killed};
+use crate::etcdctl::{Output, Stream, was_interrupted};
 use crate::ui::pace::Shared;
 use crate::words::tr;
 
@@ -88,7 +88,7 @@ impl Screen {
 
     /// Prints the exit code, if a command has failed.
     pub fn print_exit(&mut self, step: u64, code: u8) {
-        if code != 0 && !was_killed(code) {
+        if code != 0 && !was_interrupted(code) {
             let remark = tr!("console.exit", code = code);
             self.print_line(step, Style::Remark, &remark);
         }

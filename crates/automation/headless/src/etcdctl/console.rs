@@ -10,7 +10,7 @@ use quorum_cluster::{
     Program, ProgramEvent, TraceEventKind, World, WorldOptions, default_data_dir, default_name,
     member_id,
 };
-use quorum_etcdctl::{LineResult, Output, Process, Reaction, Shell, is_set_up};
+use quorum_etcdctl::{LineResult, Output, Process, Reaction, Shell, is_ready_or_ended};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 use regex_lite::{Captures, Regex};
@@ -213,7 +213,7 @@ impl Console {
                 let Some(number) = running.runs.iter().position(|known| *known == run) else {
                     continue;
                 };
-                running.set_up |= is_set_up(&event);
+                running.set_up |= is_ready_or_ended(&event);
                 let reaction = running.process.event(number, &event);
                 let world = self.world.as_mut().expect("it has spoken");
                 running.react(world, reaction, &mut self.shell);
@@ -256,7 +256,7 @@ impl Console {
             ..Ran::default()
         };
         let world = self.world.as_ref().expect("it was asked for above");
-        self.shell.env.look_at(world);
+        self.shell.env.sync_with(world);
         let line = match self.with_ids(&typed.line) {
             Ok(line) => line,
             Err(why) => return (ran, Some(why)),
@@ -294,15 +294,15 @@ impl Console {
                         if running.exit.is_none() {
                             complaint = Some("the command did not exit".to_owned());
                         }
-                        self.shell.exited(running.exit.unwrap_or(0));
+                        self.shell.set_status(running.exit.unwrap_or(0));
                         output.append(running.output);
                     }
                 }
             }
             if let Some(world) = &self.world {
-                self.shell.env.look_at(world);
+                self.shell.env.sync_with(world);
             }
-            entered = self.shell.go_on();
+            entered = self.shell.advance();
         }
         show(&mut ran, &output, self.shell.status());
         let took = self.now().since(began);
@@ -357,7 +357,7 @@ impl Console {
         let line = self.with_ids(command)?;
         self.pass(START_US);
         if let Some(world) = &self.world {
-            self.shell.env.look_at(world);
+            self.shell.env.sync_with(world);
         }
 
         let shown = Ran {

@@ -3,7 +3,7 @@
 use super::recorded::swap_token;
 use super::session::{Ran, lines};
 use quorum_cluster::{Action, ClientId, DataChange, ProcessId, World};
-use quorum_etcdctl::{Output, Process, Reaction, Shell, Stream, was_killed};
+use quorum_etcdctl::{Output, Process, Reaction, Shell, Stream, was_interrupted};
 use quorum_sim::SimTime;
 use std::mem::take;
 
@@ -37,7 +37,7 @@ impl ConsoleCommand {
 
     /// Carries out what the command asks for.
     pub fn react(&mut self, world: &mut World, mut reaction: Reaction, shell: &mut Shell) {
-        shell.ended(&reaction);
+        shell.record_reaction(&reaction);
         self.output.append(take(&mut reaction.output));
         let now = world.now();
         self.wakes = reaction.sleeps.map(|us| now.after(us)).or(self.wakes);
@@ -52,7 +52,7 @@ impl ConsoleCommand {
             typed: self.ran.line.clone(),
         };
         let next = world.next_process_id();
-        for why in reaction.carry_out(&mut self.runs, next, start, |action| world.act(action)) {
+        for why in reaction.apply(&mut self.runs, next, start, |action| world.act(action)) {
             self.fail(1, &why.to_string());
         }
         if let Some((machine, launch)) = reaction.launch {
@@ -71,7 +71,7 @@ impl ConsoleCommand {
 
 /// Fills in what a command printed, and how it ended.
 pub(super) fn show(ran: &mut Ran, output: &Output, code: u8) {
-    ran.out = lines(&output.all(Stream::Out));
-    ran.err = lines(&output.all(Stream::Err));
-    ran.exit = if was_killed(code) { 0 } else { code };
+    ran.out = lines(&output.stream_text(Stream::Out));
+    ran.err = lines(&output.stream_text(Stream::Err));
+    ran.exit = if was_interrupted(code) { 0 } else { code };
 }

@@ -115,7 +115,7 @@ impl Console {
         let endpoints: Vec<String> = members.into_iter().map(address).collect();
         self.shell
             .env
-            .suggest("ETCDCTL_ENDPOINTS", &endpoints.join(","));
+            .export_default("ETCDCTL_ENDPOINTS", &endpoints.join(","));
         Ok(())
     }
 

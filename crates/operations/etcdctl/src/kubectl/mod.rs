@@ -1,15 +1,15 @@
 //! As much of `kubectl` as a [shop](quorum_cluster::shop) has: `get`, `scale` and `delete pod`. It says what it does not know.
 
+mod parse;
 mod print;
-mod read;
 
-pub(crate) use read::Line;
-pub use read::read_kubectl;
+pub(crate) use parse::KubectlArgs;
+pub use parse::read_kubectl;
 
 use quorum_cluster::kubernetes::pod_number;
 
 /// The words that can follow these arguments. `keys`: those that etcd has.
-pub(crate) fn next_words(args: &[String], keys: &[String]) -> Vec<String> {
+pub(crate) fn completions(args: &[String], keys: &[String]) -> Vec<String> {
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
     let words: &[&str] = match args[..] {
         [] => &["get", "scale", "delete"],

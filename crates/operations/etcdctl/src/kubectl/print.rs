@@ -1,6 +1,6 @@
 //! Prints what the API server answers. A column that a shop has nothing for, such as `AGE`, is left out.
 
-use super::Line;
+use super::KubectlArgs;
 use crate::output::{Output, Stop, exit};
 use quorum_cluster::kubernetes::{Kubectl, Objects, Resource, pod_name};
 use quorum_cluster::{
@@ -10,63 +10,79 @@ use quorum_kv::ResponseBody;
 
 type Row = Vec<String>;
 
-impl Line {
+impl KubectlArgs {
     /// Prints what an event means for the command.
     ///
     /// # Errors
     /// The end of the command with its exit code, also if it was successful.
-    pub fn see(&self, event: &ProgramEvent, out: &mut Output) -> Result<(), Stop> {
+    pub fn handle_event(&self, event: &ProgramEvent, out: &mut Output) -> Result<(), Stop> {
         let error = match event {
-            ProgramEvent::Answered { answer, .. } => match self.answered(answer, out) {
+            ProgramEvent::Answered { answer, .. } => match self.print_response(answer, out) {
                 Ok(()) => return Ok(()),
                 Err(error) => error,
             },
             ProgramEvent::Ended(ProgramExit::Done) => return Err(Stop::Exit(0)),
             ProgramEvent::Ended(ProgramExit::Interrupted) => return Err(Stop::Exit(exit::KILLED)),
-            ProgramEvent::Ended(ProgramExit::Failed(ProgramError::Call(error))) => failure(*error),
-            ProgramEvent::Ended(ProgramExit::Failed(_)) => failure(ClientError::ConnectionLost),
+            ProgramEvent::Ended(ProgramExit::Failed(ProgramError::Call(error))) => {
+                format_error(*error)
+            }
+            ProgramEvent::Ended(ProgramExit::Failed(_)) => {
+                format_error(ClientError::ConnectionLost)
+            }
             _ => return Ok(()),
         };
         out.error(&error);
         Err(Stop::Exit(exit::ERROR))
     }
 
-    fn answered(&self, answer: &CallResponse, out: &mut Output) -> Result<(), String> {
-        match (&self.command, answer.response().map(|it| &it.body)) {
+    fn print_response(&self, reply: &CallResponse, out: &mut Output) -> Result<(), String> {
+        match (
+            &self.command,
+            reply.response().map(|response| &response.body),
+        ) {
             (Kubectl::Get(resource), Some(ResponseBody::Range(range))) => {
-                return self.list(
+                return self.print_list(
                     *resource,
-                    &Objects::from_kvs(&range.kvs, answer.revision()),
+                    &Objects::from_kvs(&range.kvs, reply.revision()),
                     out,
                 );
             }
             (Kubectl::DeletePod(name), Some(ResponseBody::DeleteRange(done))) => match done.deleted
             {
-                0 => return Err(not_found("pods", name)),
+                0 => return Err(not_found_error("pods", name)),
                 _ => out.line(&format!("pod \"{name}\" deleted")),
             },
             (_, Some(ResponseBody::Txn(txn))) if txn.succeeded => {
                 out.line("deployment.apps/shop scaled");
             }
-            _ => return Err(not_found("deployments.apps", "shop")),
+            _ => return Err(not_found_error("deployments.apps", "shop")),
         }
         Ok(())
     }
 
-    fn list(&self, resource: Resource, objects: &Objects, out: &mut Output) -> Result<(), String> {
+    fn print_list(
+        &self,
+        resource: Resource,
+        objects: &Objects,
+        out: &mut Output,
+    ) -> Result<(), String> {
         let (kind, heading, mut rows): (&str, &[&str], Vec<Row>) = match resource {
-            Resource::Nodes => ("nodes", &["NAME", "STATUS"], nodes(objects)),
+            Resource::Nodes => ("nodes", &["NAME", "STATUS"], node_rows(objects)),
             Resource::Deployments => {
                 let heading = &["NAME", "READY", "UP-TO-DATE", "AVAILABLE"];
-                ("deployments.apps", heading, deployments(objects))
+                ("deployments.apps", heading, deployment_rows(objects))
             }
-            _ if self.wide => ("pods", &["NAME", "READY", "STATUS", "NODE"], pods(objects)),
-            _ => ("pods", &["NAME", "READY", "STATUS"], pods(objects)),
+            _ if self.wide => (
+                "pods",
+                &["NAME", "READY", "STATUS", "NODE"],
+                pod_rows(objects),
+            ),
+            _ => ("pods", &["NAME", "READY", "STATUS"], pod_rows(objects)),
         };
-        rows.retain(|row| self.name.as_ref().is_none_or(|name| row[0] == *name));
-        match &self.name {
-            _ if !rows.is_empty() => table(heading, &rows, out),
-            Some(name) => return Err(not_found(kind, name)),
+        rows.retain(|row| self.object_name.as_ref().is_none_or(|name| row[0] == *name));
+        match &self.object_name {
+            _ if !rows.is_empty() => print_table(heading, &rows, out),
+            Some(name) => return Err(not_found_error(kind, name)),
             None if resource == Resource::Nodes => out.error("No resources found"),
             None => out.error("No resources found in default namespace."),
         }
@@ -75,34 +91,34 @@ impl Line {
 }
 
 /// What Kubernetes prints up to 1.33. It names etcd, which the error of later versions does not.
-fn failure(error: ClientError) -> String {
+fn format_error(error: ClientError) -> String {
     match error {
         // The load balancer has no API server, or has lost it.
         ClientError::ConnectionLost => "Unable to connect to the server: EOF".to_owned(),
-        ClientError::DeadlineExceeded => failure(ClientError::RequestTimedOut),
+        ClientError::DeadlineExceeded => format_error(ClientError::RequestTimedOut),
         error => format!("Error from server: {error}"),
     }
 }
 
-fn not_found(kind: &str, name: &str) -> String {
+fn not_found_error(kind: &str, name: &str) -> String {
     format!("Error from server (NotFound): {kind} \"{name}\" not found")
 }
 
 /// A pod on a worker that has crashed is still `Running`: only its kubelet would say otherwise.
-fn pods(objects: &Objects) -> Vec<Row> {
+fn pod_rows(objects: &Objects) -> Vec<Row> {
     let rows = objects.pods.iter().map(|(number, pod)| {
         let (ready, status) = match objects.has_started(pod) {
             true => ("1/1", "Running"),
             false => ("0/1", "Pending"),
         };
-        let worker = pod.worker.map(|it| ClientId::worker(it).to_string());
+        let worker = pod.worker.map(|index| ClientId::worker(index).to_string());
         let worker = worker.unwrap_or_else(|| "<none>".to_owned());
         vec![pod_name(*number), ready.into(), status.into(), worker]
     });
     rows.collect()
 }
 
-fn nodes(objects: &Objects) -> Vec<Row> {
+fn node_rows(objects: &Objects) -> Vec<Row> {
     let rows = objects.nodes.iter().filter_map(|(number, node)| {
         let status = if node.ready? { "Ready" } else { "NotReady" };
         Some(vec![ClientId::worker(*number).to_string(), status.into()])
@@ -110,10 +126,10 @@ fn nodes(objects: &Objects) -> Vec<Row> {
     rows.collect()
 }
 
-fn deployments(objects: &Objects) -> Vec<Row> {
+fn deployment_rows(objects: &Objects) -> Vec<Row> {
     let (pods, available) = (objects.pods.len(), objects.available_pods().len());
-    let row = |wanted: u64| {
-        let ready = format!("{available}/{wanted}");
+    let row = |desired: u64| {
+        let ready = format!("{available}/{desired}");
         vec![
             "shop".into(),
             ready,
@@ -125,7 +141,7 @@ fn deployments(objects: &Objects) -> Vec<Row> {
 }
 
 /// Prints as many columns as there are headings, three spaces apart.
-fn table(heading: &[&str], rows: &[Row], out: &mut Output) {
+fn print_table(heading: &[&str], rows: &[Row], out: &mut Output) {
     let heading: Row = heading.iter().map(|name| (*name).to_owned()).collect();
     let all = || [&heading].into_iter().chain(rows);
     let width = |column: usize| all().map(|row| row[column].len()).max().unwrap_or(0);

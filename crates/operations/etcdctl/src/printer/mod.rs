@@ -2,7 +2,7 @@
 
 pub(super) mod v2;
 
-use super::kubectl::Line;
+use super::kubectl::KubectlArgs;
 use super::output::{Format, Output};
 use bytes::Bytes;
 use quorum_cluster::{Header, Input, Status};
@@ -18,18 +18,18 @@ pub(crate) struct Printer {
     /// What it has printed since the last event.
     pub out: Output,
     /// The commands to run after the last event, one after the other.
-    pub commands: Vec<Spawn>,
+    pub pending_spawns: Vec<ChildCommand>,
     /// Inputs for its program as soon as that has started.
-    pub feed: Vec<Input>,
+    pub initial_inputs: Vec<Input>,
     /// What `snapshot save` has received: the path of the file, what to write to it, and the id of the member that sent it.
-    pub snapshot: Option<(String, Bytes, u64)>,
+    pub received_snapshot: Option<(String, Bytes, u64)>,
 }
 
 /// A command that `watch`, `exec-watch` or `lock` runs.
 #[derive(Debug)]
-pub(crate) struct Spawn {
+pub(crate) struct ChildCommand {
     /// The command and its arguments.
-    pub words: Vec<String>,
+    pub argv: Vec<String>,
     /// Additional environment variables: names and values.
     pub env: Vec<(&'static str, String)>,
 }
@@ -39,11 +39,11 @@ pub(crate) struct Spawn {
 pub(crate) enum Subcommand {
     /// One that has nothing to remember, such as `put`
     #[default]
-    Plain,
+    Stateless,
     /// `get`; prints the `complaint`, if there is one, instead of the answer
     Get {
         value_only: bool,
-        complaint: Option<&'static str>,
+        usage_error: Option<&'static str>,
     },
     /// `compaction`
     Compaction(i64),
@@ -53,21 +53,21 @@ pub(crate) enum Subcommand {
         interactive: bool,
     },
     /// `lease grant`
-    Grant,
+    LeaseGrant,
     /// `lease revoke`
-    Revoke(LeaseId),
+    LeaseRevoke(LeaseId),
     /// `lease timetolive`, `lease list` and `lease keep-alive --once`
-    Lease { keys: bool },
+    LeaseQuery { show_keys: bool },
     /// `lease keep-alive`
     KeepAlive,
     /// `lock`, with the command to run while it is held
     Lock { command: Vec<String>, held: bool },
     /// `elect`
-    Elect { listens: bool, held: bool },
+    Elect { listen: bool, held: bool },
     /// `endpoint health`, with the endpoints as typed
     Health {
         endpoints: Vec<String>,
-        rows: Vec<Health>,
+        rows: Vec<HealthRow>,
     },
     /// `endpoint status`
     Status {
@@ -86,22 +86,22 @@ pub(crate) enum Subcommand {
     /// `member add`
     MemberAdd { name: String, urls: String },
     /// `member remove`, `member update` and `member promote`
-    MemberChange { id: u64, done: &'static str },
+    MemberChange { id: u64, verb: &'static str },
     /// `move-leader`
     MoveLeader { target: u64, endpoints: Vec<String> },
     /// `alarm list`
-    Alarms,
+    AlarmList,
     /// `alarm disarm`, with those that were disarmed
-    Disarm(Vec<AlarmMember>),
+    AlarmDisarm(Vec<AlarmMember>),
     /// `snapshot save`, and why the file cannot have that name
-    Save {
+    SnapshotSave {
         path: String,
-        obstacle: Option<&'static str>,
+        rename_error: Option<&'static str>,
     },
     /// Prints the same in every format
-    Said(String),
+    FixedMessage(String),
     /// A change of users or roles, with the message for the simple format
-    Auth(String),
+    AuthChange(String),
     /// `user get`
     UserGet(String),
     /// `user list`
@@ -115,12 +115,12 @@ pub(crate) enum Subcommand {
     /// A command of the version 2 API
     V2(V2Printer),
     /// `kubectl`
-    Kubectl(Line),
+    Kubectl(KubectlArgs),
 }
 
 /// A row of `endpoint health`.
 #[derive(Debug)]
-pub(crate) struct Health {
+pub(crate) struct HealthRow {
     pub endpoint: String,
     /// How long the request took, as Go prints it.
     pub took: String,

@@ -18,9 +18,9 @@ pub(super) enum CommandKind {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct ChildEnvironment {
     /// Without the exported ones, as after `sudo`.
-    pub alone: bool,
+    pub clean_env: bool,
     /// `NAME=value`.
-    pub assigned: Vec<String>,
+    pub assignments: Vec<String>,
     /// `$0`, `$1` and so on.
     pub args: Vec<String>,
 }

@@ -1,9 +1,9 @@
 //! Tab completion for the last word of a line.
 
-use super::containers::{ENGINES, after_exec};
+use super::containers::{ENGINES, exec_args};
 use super::programs::PROGRAMS;
-use crate::cobra::find;
-use crate::command::flags_of;
+use crate::cobra::find_command;
+use crate::command::all_flags;
 use crate::kubectl;
 use crate::v3;
 use quorum_base::SharedSort;
@@ -24,9 +24,9 @@ impl Completion {
             return "";
         };
         let shared = |word: &String| -> usize {
-            let letters = first.chars().zip(word.chars());
-            let same = letters.take_while(|(one, other)| one == other);
-            same.map(|(letter, _)| letter.len_utf8()).sum()
+            let pairs = first.chars().zip(word.chars());
+            let same = pairs.take_while(|(a, b)| a == b);
+            same.map(|(c, _)| c.len_utf8()).sum()
         };
         let end = others.iter().map(shared).min();
         &first[..end.unwrap_or(first.len())]
@@ -39,7 +39,7 @@ pub(super) fn complete(line: &str, keys: &[String]) -> Completion {
     let mut before: Vec<String> = line[..from].split_whitespace().map(str::to_owned).collect();
     let leading = before
         .iter()
-        .take_while(|word| super::assignment(word).is_some());
+        .take_while(|word| super::parse_assignment(word).is_some());
     before.drain(..leading.count());
     let is_engine = |before: &[String]| {
         before
@@ -47,7 +47,7 @@ pub(super) fn complete(line: &str, keys: &[String]) -> Completion {
             .is_some_and(|name| ENGINES.contains(&&name[..]))
     };
     if is_engine(&before)
-        && after_exec(&before[1..]).is_some()
+        && exec_args(&before[1..]).is_some()
         && let Some(inner) = before.iter().position(|word| word == "etcdctl")
     {
         before.drain(..inner);
@@ -57,7 +57,7 @@ pub(super) fn complete(line: &str, keys: &[String]) -> Completion {
         let readers = FILTERS.iter().chain(&["etcdctl", "tee", "xargs"]);
         words.extend(readers.map(|name| (*name).to_owned()));
     } else if is_engine(&before) {
-        let next: &[&str] = match after_exec(&before[1..]) {
+        let next: &[&str] = match exec_args(&before[1..]) {
             None if before.len() == 1 => &["exec", "ps"],
             None => &[],
             Some(rest) if rest.iter().all(|word| word.starts_with('-')) => &["etcd"],
@@ -67,10 +67,10 @@ pub(super) fn complete(line: &str, keys: &[String]) -> Completion {
     } else if before.is_empty() {
         words.extend(PROGRAMS.iter().map(|name| (*name).to_owned()));
     } else if before[0] == "etcdctl" {
-        let (path, _) = find(&v3::ROOT, &before[1..]);
-        let commands = path[path.len() - 1].sub.iter();
+        let (path, _) = find_command(&v3::ROOT, &before[1..]);
+        let commands = path[path.len() - 1].subcommands.iter();
         if last.starts_with('-') {
-            let flags = flags_of(&path).into_iter();
+            let flags = all_flags(&path).into_iter();
             words.extend(flags.map(|flag| format!("--{}", flag.name)));
         } else if commands.len() > 0 {
             words.extend(commands.map(|command| command.name().to_owned()));
@@ -78,7 +78,7 @@ pub(super) fn complete(line: &str, keys: &[String]) -> Completion {
             words.extend_from_slice(keys);
         }
     } else if before[0] == "kubectl" {
-        words.extend(kubectl::next_words(&before[1..], keys));
+        words.extend(kubectl::completions(&before[1..], keys));
     }
     words.retain(|word| word.starts_with(last));
     words.shared_sort();

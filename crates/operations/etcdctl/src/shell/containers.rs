@@ -1,6 +1,6 @@
 //! `docker` and `crictl`, as far as runbooks use them: to find the container of a member, and to run a command in it.
 
-use crate::env::{Env, IN_CONTAINER};
+use crate::env::{CONTAINER_ENV_VAR, Env};
 use crate::version::VERSION;
 use quorum_cluster::Member;
 use quorum_raft::NodeId;
@@ -9,7 +9,7 @@ use quorum_shell::options::OptionSpec;
 /// The programs that run containers.
 pub(super) const ENGINES: [&str; 5] = ["docker", "crictl", "podman", "nerdctl", "docker-compose"];
 
-const EXEC: OptionSpec = OptionSpec {
+const EXEC_OPTIONS: OptionSpec = OptionSpec {
     flags: "itTs",
     with_value: "eu",
     long: &[
@@ -22,7 +22,7 @@ const EXEC: OptionSpec = OptionSpec {
     ],
 };
 
-const PS: OptionSpec = OptionSpec {
+const PS_OPTIONS: OptionSpec = OptionSpec {
     flags: "qa",
     with_value: "fNLS",
     long: &[
@@ -36,28 +36,28 @@ const PS: OptionSpec = OptionSpec {
 };
 
 /// The subcommand and its arguments, without `compose`, `container`, or the socket that `crictl` is given.
-fn subcommand(args: &[String]) -> Option<(&str, &[String])> {
+fn split_subcommand(args: &[String]) -> Option<(&str, &[String])> {
     let (first, rest) = args.split_first()?;
     match first.as_str() {
-        "compose" | "container" => subcommand(rest),
-        "-r" | "--runtime-endpoint" => subcommand(rest.get(1..)?),
-        word if word.starts_with("--runtime-endpoint=") => subcommand(rest),
+        "compose" | "container" => split_subcommand(rest),
+        "-r" | "--runtime-endpoint" => split_subcommand(rest.get(1..)?),
+        word if word.starts_with("--runtime-endpoint=") => split_subcommand(rest),
         word => Some((word, rest)),
     }
 }
 
 /// The arguments after `exec`; `None` for any other subcommand.
-pub(super) fn after_exec(args: &[String]) -> Option<&[String]> {
-    subcommand(args).and_then(|(name, rest)| (name == "exec").then_some(rest))
+pub(super) fn exec_args(args: &[String]) -> Option<&[String]> {
+    split_subcommand(args).and_then(|(name, rest)| (name == "exec").then_some(rest))
 }
 
-/// The command that `exec` runs, after the assignments of the variables that it gets. `outside` gives the value of a
+/// The command that `exec` runs, after the assignments of the variables that it gets. `host_var` gives the value of a
 /// variable for `-e NAME`.
-pub(super) fn exec(
+pub(super) fn parse_exec(
     engine: &str,
     args: &[String],
     env: &Env,
-    outside: impl Fn(&str) -> Option<String>,
+    host_var: impl Fn(&str) -> Option<String>,
 ) -> Result<Vec<String>, String> {
     // The options end at the container: those after it belong to the command.
     let mut end = 0;
@@ -71,7 +71,7 @@ pub(super) fn exec(
         };
     }
     let (options, rest) = args.split_at(end.min(args.len()));
-    let options = EXEC.parse(&format!("{engine} exec"), options)?;
+    let options = EXEC_OPTIONS.parse(&format!("{engine} exec"), options)?;
     let (container, command) = match rest {
         [container, dashes, command @ ..] if dashes == "--" => (container.as_str(), command),
         [container, command @ ..] => (container.as_str(), command),
@@ -84,24 +84,24 @@ pub(super) fn exec(
         ));
     }
     let mut words = Vec::new();
-    if let Some(member) = member_in(container, env).map_err(|why| format!("{engine}: {why}"))? {
+    if let Some(member) = find_member(container, env).map_err(|why| format!("{engine}: {why}"))? {
         if member.server().is_none() {
             let name = member.name();
             return Err(format!("{engine}: {name}'s container is not running"));
         }
-        if member.machine() != env.machine() {
-            words.push(format!("{IN_CONTAINER}={}", member.name()));
+        if member.machine() != env.current_machine() {
+            words.push(format!("{CONTAINER_ENV_VAR}={}", member.name()));
         }
     }
     for variable in options.values('e') {
         words.extend(match variable.split_once('=') {
-            Some(_) if super::assignment(variable).is_none() => {
+            Some(_) if super::parse_assignment(variable).is_none() => {
                 return Err(format!(
                     "{engine} exec: -e takes NAME=VALUE, not {variable}"
                 ));
             }
             Some(_) => Some(variable.to_owned()),
-            None => outside(variable).map(|value| format!("{variable}={value}")),
+            None => host_var(variable).map(|value| format!("{variable}={value}")),
         });
     }
     Ok([&words, command].concat())
@@ -109,17 +109,18 @@ pub(super) fn exec(
 
 /// The member in a container: the one with this name or id, the one on the second machine for `etcd2` or `etcd-2`, and
 /// for any other name the one that the console talks to. `None` without a cluster.
-fn member_in<'a>(container: &str, env: &'a Env) -> Result<Option<&'a Member>, String> {
-    let is_meant = |member: &&Member| member.name() == container || id(member) == container;
-    let named = env.members().find(is_meant).map(Member::machine);
+fn find_member<'a>(container: &str, env: &'a Env) -> Result<Option<&'a Member>, String> {
+    let is_match =
+        |member: &&Member| member.name() == container || container_id(member) == container;
+    let named = env.members().find(is_match).map(Member::machine);
     let number = ["etcd", "infra"].iter().find_map(|name| {
         let number = container.strip_prefix(name)?.trim_start_matches(['-', '_']);
         number.parse().ok().map(NodeId)
     });
     let Some(machine) = named.or(number) else {
-        return Ok(env.on_machine(env.machine()));
+        return Ok(env.member_on_machine(env.current_machine()));
     };
-    env.on_machine(machine).map(Some).ok_or_else(|| {
+    env.member_on_machine(machine).map(Some).ok_or_else(|| {
         let names: Vec<String> = env.members().map(Member::name).collect();
         format!(
             "No such container: {container}. Available: etcd, {}",
@@ -129,19 +130,19 @@ fn member_in<'a>(container: &str, env: &'a Env) -> Result<Option<&'a Member>, St
 }
 
 /// The id of a member's container.
-fn id(member: &Member) -> String {
+fn container_id(member: &Member) -> String {
     format!("{:012x}", member.data_dir_owner().member >> 16)
 }
 
 /// Runs a subcommand other than `exec`, and returns its output. `ps` lists the container on the machine that the console
 /// talks to, or that of the member which a filter names.
-pub(super) fn call(engine: &str, args: &[String], env: &Env) -> Result<String, String> {
-    let Some(("ps" | "ls", args)) = subcommand(args) else {
+pub(super) fn run_ps(engine: &str, args: &[String], env: &Env) -> Result<String, String> {
+    let Some(("ps" | "ls", args)) = split_subcommand(args) else {
         return Err(format!(
             "{engine}: containers are not simulated; only `{engine} ps` and `{engine} exec etcd etcdctl …` work"
         ));
     };
-    let options = PS.parse(&format!("{engine} ps"), args)?;
+    let options = PS_OPTIONS.parse(&format!("{engine} ps"), args)?;
     let mut filters: Vec<(&str, &str)> = Vec::new();
     for (letter, kind) in [('N', "name"), ('L', "label"), ('S', "status")] {
         filters.extend(options.values(letter).map(|value| (kind, value)));
@@ -161,7 +162,7 @@ pub(super) fn call(engine: &str, args: &[String], env: &Env) -> Result<String, S
             }
         }
     }
-    let member = member_in(name, env).ok().flatten().filter(|member| {
+    let member = find_member(name, env).ok().flatten().filter(|member| {
         let is_named = name.contains("etcd") || member.name() == name;
         matches && is_named && (all || member.server().is_some())
     });
@@ -169,14 +170,19 @@ pub(super) fn call(engine: &str, args: &[String], env: &Env) -> Result<String, S
         true => format!("{id}\n"),
         false => format!("{id:<15}{image:<15}{state:<10}{name}\n"),
     };
-    let head = (!options.has('q')).then(|| line("CONTAINER", "IMAGE", "STATE", "NAME"));
+    let header = (!options.has('q')).then(|| line("CONTAINER", "IMAGE", "STATE", "NAME"));
     let row = member.map(|member| {
         let state = member.server().map_or("Exited", |_| "Running");
-        let name = match member.machine() == env.machine() {
+        let name = match member.machine() == env.current_machine() {
             true => "etcd".to_owned(),
             false => member.name(),
         };
-        line(&id(member), &format!("etcd:{VERSION}"), state, &name)
+        line(
+            &container_id(member),
+            &format!("etcd:{VERSION}"),
+            state,
+            &name,
+        )
     });
-    Ok(head.into_iter().chain(row).collect())
+    Ok(header.into_iter().chain(row).collect())
 }

@@ -3,7 +3,7 @@
 use quorum_base::calendar::{self, DAY, SECOND, Timestamp};
 use quorum_shell::options::OptionSpec;
 
-const KNOWN: OptionSpec = OptionSpec {
+const OPTIONS: OptionSpec = OptionSpec {
     flags: "uR",
     with_value: "d",
     long: &[
@@ -15,7 +15,7 @@ const KNOWN: OptionSpec = OptionSpec {
 };
 
 /// The values of `TZ` that mean UTC.
-const UTC: [&str; 4] = ["UTC", "UTC0", "Etc/UTC", ":UTC"];
+const UTC_ZONES: [&str; 4] = ["UTC", "UTC0", "Etc/UTC", ":UTC"];
 
 const MONTHS: [&str; 12] = [
     "January",
@@ -54,13 +54,13 @@ pub(super) fn date(args: &[String], now: Timestamp, zone: Option<&str>) -> Resul
         others.extend(utc.then(|| "-u".to_owned()));
         let long = |name: &str| Some(arg.strip_prefix(name)?.trim_start_matches('='));
         match (iso.or(long("--iso-8601")), long("--rfc-3339")) {
-            (Some(precision), _) => formats.push(iso_8601(precision)?),
-            (_, Some(precision)) => formats.push(rfc_3339(precision)?),
+            (Some(precision), _) => formats.push(iso_8601_format(precision)?),
+            (_, Some(precision)) => formats.push(rfc_3339_format(precision)?),
             _ => others.push(arg.clone()),
         }
     }
-    let options = KNOWN.parse("date", &others)?;
-    if let Some(zone) = zone.filter(|zone| !UTC.contains(zone) && !options.has('u')) {
+    let options = OPTIONS.parse("date", &others)?;
+    if let Some(zone) = zone.filter(|zone| !UTC_ZONES.contains(zone) && !options.has('u')) {
         return Err(format!(
             "date: this console supports only UTC, not TZ={zone}"
         ));
@@ -73,18 +73,18 @@ pub(super) fn date(args: &[String], now: Timestamp, zone: Option<&str>) -> Resul
     }
     let at = match options.value('d') {
         None => now,
-        Some(text) => moment(text, now).ok_or_else(|| {
+        Some(text) => parse_date(text, now).ok_or_else(|| {
             format!("date: this console supports -d with @SECONDS, yesterday, tomorrow, '7 days ago' and '+1 hour', not '{text}'")
         })?,
     };
     match formats[..] {
-        [] => formatted("%a %b %e %T %Z %Y", at),
-        [format] => formatted(format, at),
+        [] => strftime("%a %b %e %T %Z %Y", at),
+        [format] => strftime(format, at),
         _ => Err("date: multiple output formats specified".to_owned()),
     }
 }
 
-fn iso_8601(precision: &str) -> Result<&'static str, String> {
+fn iso_8601_format(precision: &str) -> Result<&'static str, String> {
     let all = [
         ("date", "%F"),
         ("hours", "%FT%H%:z"),
@@ -93,11 +93,11 @@ fn iso_8601(precision: &str) -> Result<&'static str, String> {
         ("ns", "%FT%T,%N%:z"),
     ];
     let found = all.iter().find(|(name, _)| name.starts_with(precision));
-    let wrong = || format!("date: -I takes date, hours, minutes, seconds or ns, not '{precision}'");
-    found.map(|(_, format)| *format).ok_or_else(wrong)
+    let error = || format!("date: -I takes date, hours, minutes, seconds or ns, not '{precision}'");
+    found.map(|(_, format)| *format).ok_or_else(error)
 }
 
-fn rfc_3339(precision: &str) -> Result<&'static str, String> {
+fn rfc_3339_format(precision: &str) -> Result<&'static str, String> {
     match precision {
         "date" => Ok("%F"),
         "seconds" => Ok("%F %T%:z"),
@@ -107,7 +107,7 @@ fn rfc_3339(precision: &str) -> Result<&'static str, String> {
 }
 
 /// The moment that the value of `-d` means, if it is in the years 1000 to 9999.
-fn moment(text: &str, now: Timestamp) -> Option<Timestamp> {
+fn parse_date(text: &str, now: Timestamp) -> Option<Timestamp> {
     let span = |number: &str, unit: &str| {
         let unit = match unit.strip_suffix('s').unwrap_or(unit) {
             "sec" | "second" => SECOND,
@@ -132,7 +132,7 @@ fn moment(text: &str, now: Timestamp) -> Option<Timestamp> {
 }
 
 /// Replaces each `%…` of a format.
-fn formatted(format: &str, at: Timestamp) -> Result<String, String> {
+fn strftime(format: &str, at: Timestamp) -> Result<String, String> {
     let mut text = String::new();
     let mut rest = format;
     while let Some((before, after)) = rest.split_once('%') {
@@ -140,9 +140,9 @@ fn formatted(format: &str, at: Timestamp) -> Result<String, String> {
         let name = after.trim_start_matches(|c: char| c.is_ascii_digit() || "-_:^#".contains(c));
         let flags = &after[..after.len() - name.len()];
         let letter = name.chars().next();
-        let (written, next) = after.split_at(flags.len() + letter.map_or(0, char::len_utf8));
-        text += &field(flags, letter.unwrap_or('%'), at).ok_or_else(|| {
-            format!("date: this console does not support %{written}; %F, %T, %Y, %m, %d, %H, %M, %S, %s, %N and most others work")
+        let (spec, next) = after.split_at(flags.len() + letter.map_or(0, char::len_utf8));
+        text += &format_specifier(flags, letter.unwrap_or('%'), at).ok_or_else(|| {
+            format!("date: this console does not support %{spec}; %F, %T, %Y, %m, %d, %H, %M, %S, %s, %N and most others work")
         })?;
         rest = next;
     }
@@ -150,22 +150,24 @@ fn formatted(format: &str, at: Timestamp) -> Result<String, String> {
 }
 
 /// What `%` stands for with these flags and this letter.
-fn field(flags: &str, letter: char, at: Timestamp) -> Option<String> {
+fn format_specifier(flags: &str, letter: char, at: Timestamp) -> Option<String> {
     let (year, month, day) = calendar::date(at);
     let seconds = at.rem_euclid(DAY) / SECOND;
     let hour = seconds / 3_600;
     // The first day of 1970 was a Thursday.
     let weekday = (at.div_euclid(DAY) + 4).rem_euclid(7);
-    let number =
-        |number: i64, width: usize, usual: &str| match if flags.is_empty() { usual } else { flags }
-        {
-            "0" => Some(format!("{number:0width$}")),
-            "_" => Some(format!("{number:width$}")),
-            "-" => Some(number.to_string()),
-            _ => None,
-        };
+    let number = |number: i64, width: usize, default: &str| match if flags.is_empty() {
+        default
+    } else {
+        flags
+    } {
+        "0" => Some(format!("{number:0width$}")),
+        "_" => Some(format!("{number:width$}")),
+        "-" => Some(number.to_string()),
+        _ => None,
+    };
     let word = |word: &str| flags.is_empty().then(|| word.to_owned());
-    let short_for = |format: &str| word(&formatted(format, at).ok()?);
+    let alias = |format: &str| word(&strftime(format, at).ok()?);
     match letter {
         'Y' => number(year, 4, "0"),
         'C' => number(year / 100, 2, "0"),
@@ -217,12 +219,12 @@ fn field(flags: &str, letter: char, at: Timestamp) -> Option<String> {
         'n' => word("\n"),
         't' => word("\t"),
         '%' => word("%"),
-        'F' => short_for("%Y-%m-%d"),
-        'T' | 'X' => short_for("%H:%M:%S"),
-        'R' => short_for("%H:%M"),
-        'r' => short_for("%I:%M:%S %p"),
-        'D' | 'x' => short_for("%m/%d/%y"),
-        'c' => short_for("%a %b %e %T %Y"),
+        'F' => alias("%Y-%m-%d"),
+        'T' | 'X' => alias("%H:%M:%S"),
+        'R' => alias("%H:%M"),
+        'r' => alias("%I:%M:%S %p"),
+        'D' | 'x' => alias("%m/%d/%y"),
+        'c' => alias("%a %b %e %T %Y"),
         _ => None,
     }
 }

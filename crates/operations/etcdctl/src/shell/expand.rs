@@ -7,170 +7,173 @@ use quorum_shell::grammar::{CommandList, Word, WordPart, is_name, unsupported_pa
 
 /// Why words cannot be expanded.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum NotExpanded {
+pub(super) enum ExpandError {
     /// The commands of a `$(…)` have to run first, for their output.
-    Needs(CommandList),
+    NeedsSubstitution(CommandList),
     /// An error message.
-    Wrong(String),
+    Invalid(String),
     /// Why the command behind `docker exec` or the like cannot be run.
     CannotRun(String),
 }
 
-pub(super) struct Expansion<'a> {
+pub(super) struct Expander<'a> {
     pub env: &'a Env,
     /// The output of each `$(…)` that has run, in order.
-    pub printed: std::slice::Iter<'a, String>,
+    pub substitutions: std::slice::Iter<'a, String>,
 }
 
 /// A character of a word, and which special meaning it may have.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-struct Letter(char, Means);
+struct WordChar(char, Quoting);
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Means {
+enum Quoting {
     /// No special meaning: it was in quotes.
-    Itself,
+    Quoted,
     /// It may be part of a pattern for file names: it comes from a variable or `$(…)` without quotes.
-    Pattern,
+    FromExpansion,
     /// It may be part of a pattern, or of braces to expand: it was typed without quotes.
-    Typed,
+    Unquoted,
 }
 
-type Letters = Vec<Letter>;
+type Field = Vec<WordChar>;
 
-impl Expansion<'_> {
+impl Expander<'_> {
     /// Expands the words of a command. Each may become several words, or none.
-    pub fn words(&mut self, words: &[Word]) -> Result<Vec<String>, NotExpanded> {
+    pub fn expand_words(&mut self, words: &[Word]) -> Result<Vec<String>, ExpandError> {
         let mut all = Vec::new();
         // Assignments come first, or after `export`. Their values are not split into words.
         let (mut assigns, mut exports) = (true, false);
         for word in words {
-            if assigns && let Some(WordPart::Unquoted(begin)) = word.first() {
-                let name = begin.split_once('=').map(|(name, _)| name);
+            if assigns && let Some(WordPart::Unquoted(prefix)) = word.first() {
+                let name = prefix.split_once('=').map(|(name, _)| name);
                 if name.is_some_and(is_name) {
-                    all.push(self.text(word)?);
+                    all.push(self.expand_unsplit(word)?);
                     continue;
                 }
             }
             assigns = exports || assigns && word[..] == [WordPart::Unquoted("export".to_owned())];
             exports = assigns;
             let mut fields = Vec::new();
-            self.fields(word, &mut fields)?;
+            self.split_fields(word, &mut fields)?;
             for field in fields {
                 let mut each = Vec::new();
-                braces(&field, &mut each)?;
-                all.extend(each.iter().flat_map(|letters| files(letters, self.env)));
+                expand_braces(&field, &mut each)?;
+                all.extend(
+                    each.iter()
+                        .flat_map(|chars| expand_pathname(chars, self.env)),
+                );
             }
             if all.len() > MAX_WORDS {
-                return Err(too_many());
+                return Err(too_many_words());
             }
         }
         Ok(all)
     }
 
     /// Expands only variables and `$(…)`. The result stays one word.
-    pub fn text(&mut self, word: &Word) -> Result<String, NotExpanded> {
+    pub fn expand_unsplit(&mut self, word: &Word) -> Result<String, ExpandError> {
         let mut text = String::new();
-        for piece in word {
-            match piece {
+        for part in word {
+            match part {
                 WordPart::Unquoted(plain) | WordPart::Quoted(plain) => text.push_str(plain),
                 WordPart::Parameter(..) | WordPart::CommandSubstitution(..) => {
-                    text.push_str(&self.value(piece)?)
+                    text.push_str(&self.expand_part(part)?)
                 }
             }
         }
         Ok(text)
     }
 
-    fn value(&mut self, piece: &WordPart) -> Result<String, NotExpanded> {
-        Ok(match piece {
+    fn expand_part(&mut self, part: &WordPart) -> Result<String, ExpandError> {
+        Ok(match part {
             WordPart::Unquoted(text) | WordPart::Quoted(text) => text.clone(),
-            WordPart::Parameter(name, _) => match self.env.variable(name) {
+            WordPart::Parameter(name, _) => match self.env.shell_var(name) {
                 Some(value) => value.to_owned(),
                 None if name.starts_with(|c: char| c.is_ascii_digit()) => {
-                    return Err(NotExpanded::Wrong(unsupported_parameter(name)));
+                    return Err(ExpandError::Invalid(unsupported_parameter(name)));
                 }
                 None => String::new(),
             },
-            WordPart::CommandSubstitution(list, _) => match self.printed.next() {
-                Some(printed) => printed.clone(),
-                None => return Err(NotExpanded::Needs(list.clone())),
+            WordPart::CommandSubstitution(list, _) => match self.substitutions.next() {
+                Some(output) => output.clone(),
+                None => return Err(ExpandError::NeedsSubstitution(list.clone())),
             },
         })
     }
 
     /// Splits a word at blanks in the values of variables and `$(…)`, unless those are in quotes.
-    fn fields(&mut self, word: &Word, fields: &mut Vec<Letters>) -> Result<(), NotExpanded> {
-        let mut begun: Option<Letters> = None;
-        for piece in word {
-            let value = self.value(piece)?;
-            let means = match piece {
-                WordPart::Unquoted(_) => Means::Typed,
+    fn split_fields(&mut self, word: &Word, fields: &mut Vec<Field>) -> Result<(), ExpandError> {
+        let mut field: Option<Field> = None;
+        for part in word {
+            let value = self.expand_part(part)?;
+            let quoting = match part {
+                WordPart::Unquoted(_) => Quoting::Unquoted,
                 WordPart::Parameter(_, false) | WordPart::CommandSubstitution(_, false) => {
-                    Means::Pattern
+                    Quoting::FromExpansion
                 }
-                _ => Means::Itself,
+                _ => Quoting::Quoted,
             };
-            if means != Means::Pattern {
-                let begun = begun.get_or_insert_default();
-                begun.extend(value.chars().map(|c| Letter(c, means)));
+            if quoting != Quoting::FromExpansion {
+                let field = field.get_or_insert_default();
+                field.extend(value.chars().map(|c| WordChar(c, quoting)));
                 continue;
             }
             for c in value.chars() {
                 match " \t\n".contains(c) {
-                    true => fields.extend(begun.take()),
-                    false => begun.get_or_insert_default().push(Letter(c, means)),
+                    true => fields.extend(field.take()),
+                    false => field.get_or_insert_default().push(WordChar(c, quoting)),
                 }
             }
         }
-        fields.extend(begun);
+        fields.extend(field);
         Ok(())
     }
 }
 
-fn too_many() -> NotExpanded {
-    NotExpanded::Wrong(format!(
+fn too_many_words() -> ExpandError {
+    ExpandError::Invalid(format!(
         "this console allows at most {MAX_WORDS} words per command"
     ))
 }
 
 /// Brace expansion: `k{1..3}` becomes `k1`, `k2` and `k3`, and `{a,b}` becomes `a` and `b`.
-fn braces(word: &[Letter], all: &mut Vec<Letters>) -> Result<(), NotExpanded> {
-    let typed = |letter: &Letter, c: char| *letter == Letter(c, Means::Typed);
-    for (open, _) in word.iter().enumerate().filter(|(_, l)| typed(l, '{')) {
-        let (mut depth, mut cuts, mut close) = (0, vec![open], None);
+fn expand_braces(word: &[WordChar], all: &mut Vec<Field>) -> Result<(), ExpandError> {
+    let is_bare = |letter: &WordChar, c: char| *letter == WordChar(c, Quoting::Unquoted);
+    for (open, _) in word.iter().enumerate().filter(|(_, l)| is_bare(l, '{')) {
+        let (mut depth, mut splits, mut close) = (0, vec![open], None);
         for (at, letter) in word.iter().enumerate().skip(open + 1) {
             match letter {
-                l if typed(l, '{') => depth += 1,
-                l if typed(l, '}') && depth > 0 => depth -= 1,
-                l if typed(l, '}') => {
+                l if is_bare(l, '{') => depth += 1,
+                l if is_bare(l, '}') && depth > 0 => depth -= 1,
+                l if is_bare(l, '}') => {
                     close = Some(at);
                     break;
                 }
-                l if typed(l, ',') && depth == 0 => cuts.push(at),
+                l if is_bare(l, ',') && depth == 0 => splits.push(at),
                 _ => {}
             }
         }
         let Some(close) = close else { continue };
         let inside = &word[open + 1..close];
-        let choices: Vec<Letters> = match cuts.len() {
-            1 => match range(inside)? {
+        let choices: Vec<Field> = match splits.len() {
+            1 => match expand_range(inside)? {
                 Some(choices) => choices,
                 None => continue,
             },
             _ => {
-                let ends = cuts[1..].iter().chain([&close]);
-                let parts = cuts.iter().zip(ends);
+                let ends = splits[1..].iter().chain([&close]);
+                let parts = splits.iter().zip(ends);
                 parts
                     .map(|(from, to)| word[from + 1..*to].to_vec())
                     .collect()
             }
         };
         for choice in choices {
-            let whole = [&word[..open], &choice[..], &word[close + 1..]].concat();
-            braces(&whole, all)?;
+            let joined = [&word[..open], &choice[..], &word[close + 1..]].concat();
+            expand_braces(&joined, all)?;
             if all.len() > MAX_WORDS {
-                return Err(too_many());
+                return Err(too_many_words());
             }
         }
         return Ok(());
@@ -180,10 +183,10 @@ fn braces(word: &[Letter], all: &mut Vec<Letters>) -> Result<(), NotExpanded> {
 }
 
 /// The longest numbers of a range such as `{01..10}`.
-const MAX_DIGITS: usize = 100;
+const MAX_RANGE_DIGITS: usize = 100;
 
 /// The words of `{1..3}`, `{01..10..3}` or `{a..c}`; `None` if it is no such range.
-fn range(inside: &[Letter]) -> Result<Option<Vec<Letters>>, NotExpanded> {
+fn expand_range(inside: &[WordChar]) -> Result<Option<Vec<Field>>, ExpandError> {
     let text: String = inside.iter().map(|letter| letter.0).collect();
     let parts: Vec<&str> = text.split("..").collect();
     let (first, last, step) = match parts[..] {
@@ -210,86 +213,87 @@ fn range(inside: &[Letter]) -> Result<Option<Vec<Letters>>, NotExpanded> {
         true => first.len().max(last.len()),
         false => 0,
     };
-    if count > MAX_WORDS as u64 || width > MAX_DIGITS {
-        return Err(too_many());
+    if count > MAX_WORDS as u64 || width > MAX_RANGE_DIGITS {
+        return Err(too_many_words());
     }
-    let word = |place: u64| {
+    let word = |index: u64| {
         let value = match from <= to {
-            true => from.wrapping_add_unsigned(place * step),
-            false => from.wrapping_sub_unsigned(place * step),
+            true => from.wrapping_add_unsigned(index * step),
+            false => from.wrapping_sub_unsigned(index * step),
         };
         let text = match letters {
             Some(_) => char::from(value as u8).to_string(),
             None => format!("{value:0width$}"),
         };
-        text.chars().map(|c| Letter(c, Means::Itself)).collect()
+        text.chars().map(|c| WordChar(c, Quoting::Quoted)).collect()
     };
     Ok(Some((0..=count).map(word).collect()))
 }
 
 /// The files that match a pattern. If there are none, or the word is not a pattern, the word itself.
-fn files(word: &[Letter], env: &Env) -> Vec<String> {
+fn expand_pathname(word: &[WordChar], env: &Env) -> Vec<String> {
     let text: String = word.iter().map(|letter| letter.0).collect();
-    let is_pattern = |letter: &Letter| letter.1 != Means::Itself && "*?[".contains(letter.0);
+    let is_pattern = |letter: &WordChar| letter.1 != Quoting::Quoted && "*?[".contains(letter.0);
     if !word.iter().any(is_pattern) {
         return vec![text];
     }
     // Names in the home directory are matched without it.
-    let (begins, around) = match text.starts_with('/') {
+    let (prefix, base) = match text.starts_with('/') {
         true => ("/", "/".to_owned()),
         false if text.starts_with("./") => ("./", format!("{HOME}/")),
         false => ("", format!("{HOME}/")),
     };
-    let tree = env.tree();
-    let names = tree.keys().filter_map(|path| path.strip_prefix(&around));
+    let tree = env.file_tree();
+    let names = tree.keys().filter_map(|path| path.strip_prefix(&base));
     let names = names.filter(|name| {
         let name: Vec<char> = name.chars().collect();
-        matches(&word[begins.len()..], &name, true)
+        glob_matches(&word[prefix.len()..], &name, true)
     });
-    let found: Vec<String> = names.map(|name| format!("{begins}{name}")).collect();
+    let found: Vec<String> = names.map(|name| format!("{prefix}{name}")).collect();
     if found.is_empty() { vec![text] } else { found }
 }
 
-/// Whether a file name matches a pattern. `begins`: at the start of a name, or after a `/`, no wildcard matches a dot.
-fn matches(pattern: &[Letter], name: &[char], begins: bool) -> bool {
-    let Some((Letter(sign, means), rest)) = pattern.split_first() else {
+/// Whether a file name matches a pattern. `at_start`: at the start of a name, or after a `/`, no wildcard matches a dot.
+fn glob_matches(pattern: &[WordChar], name: &[char], at_start: bool) -> bool {
+    let Some((WordChar(symbol, quoting), rest)) = pattern.split_first() else {
         return name.is_empty();
     };
-    let special = *means != Means::Itself;
-    let passes = name
+    let special = *quoting != Quoting::Quoted;
+    let matchable = name
         .first()
-        .filter(|c| **c != '/' && !(begins && **c == '.'));
-    match sign {
+        .filter(|c| **c != '/' && !(at_start && **c == '.'));
+    match symbol {
         '*' if special => {
-            matches(rest, name, begins) || passes.is_some() && matches(pattern, &name[1..], false)
+            glob_matches(rest, name, at_start)
+                || matchable.is_some() && glob_matches(pattern, &name[1..], false)
         }
-        '?' if special => passes.is_some() && matches(rest, &name[1..], false),
-        '[' if special && let Some((inside, rest)) = class(rest) => {
-            passes.is_some_and(|c| inside(*c)) && matches(rest, &name[1..], false)
+        '?' if special => matchable.is_some() && glob_matches(rest, &name[1..], false),
+        '[' if special && let Some((inside, rest)) = parse_bracket_expr(rest) => {
+            matchable.is_some_and(|c| inside(*c)) && glob_matches(rest, &name[1..], false)
         }
-        c => name.first() == Some(c) && matches(rest, &name[1..], *c == '/'),
+        c => name.first() == Some(c) && glob_matches(rest, &name[1..], *c == '/'),
     }
 }
 
 /// Parses `[…]` after its first bracket: the test for a character, and the rest of the pattern.
-fn class(pattern: &[Letter]) -> Option<(impl Fn(char) -> bool + '_, &[Letter])> {
-    let not = matches!(pattern.first(), Some(Letter('!' | '^', _)));
-    let inside = &pattern[usize::from(not)..];
+fn parse_bracket_expr(pattern: &[WordChar]) -> Option<(impl Fn(char) -> bool + '_, &[WordChar])> {
+    let negated = matches!(pattern.first(), Some(WordChar('!' | '^', _)));
+    let inside = &pattern[usize::from(negated)..];
     // A `]` that comes first is an ordinary character.
     let end = inside.iter().skip(1).position(|letter| letter.0 == ']')? + 1;
     let (inside, rest) = inside.split_at(end);
-    let holds = move |c: char| {
+    let contains = move |c: char| {
         let mut at = 0;
         let mut found = false;
         while at < inside.len() {
             let last = match inside[at..] {
-                [_, Letter('-', _), last, ..] => last.0,
+                [_, WordChar('-', _), last, ..] => last.0,
                 _ => inside[at].0,
             };
             found |= (inside[at].0..=last).contains(&c);
             at += if last == inside[at].0 { 1 } else { 3 };
         }
-        found != not
+        found != negated
     };
-    Some((holds, &rest[1..]))
+    Some((contains, &rest[1..]))
 }

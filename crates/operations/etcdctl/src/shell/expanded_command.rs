@@ -1,9 +1,9 @@
 //! Commands after the expansion of their words.
 
 use super::command_kind::CommandKind;
-use super::expand::{Expansion, NotExpanded};
-use super::streams::{Streams, To};
-use super::within::within;
+use super::expand::{ExpandError, Expander};
+use super::streams::{Sink, Streams};
+use super::wrappers::strip_wrappers;
 use crate::env::Env;
 use quorum_shell::grammar::{Redirect, ShellCommand, ShellCommandKind};
 
@@ -14,34 +14,34 @@ pub(super) struct ExpandedCommand {
     /// Redirections, except that to a file.
     pub streams: Streams,
     /// The file of `> FILE`, and whether to append to it (`>>`).
-    pub file: Option<(String, bool)>,
+    pub output_file: Option<(String, bool)>,
     /// Standard input, if it is redirected or comes through a pipe.
-    pub input: Option<String>,
-    /// See [`Shell::typed`](super::Shell::typed).
-    pub typed: String,
+    pub stdin: Option<String>,
+    /// See [`Shell::command_text`](super::Shell::command_text).
+    pub text: String,
 }
 
 /// Expands the words of a command, and resolves its redirections.
-pub(super) fn expanded(
+pub(super) fn expand_command(
     command: &ShellCommand,
-    expansion: &mut Expansion<'_>,
-) -> Result<ExpandedCommand, NotExpanded> {
-    let mut given = 0;
+    expander: &mut Expander<'_>,
+) -> Result<ExpandedCommand, ExpandError> {
+    let mut word_count = 0;
     let kind = match &command.kind {
         ShellCommandKind::Simple(words) => {
-            let words = expansion.words(words)?;
-            given = words.len();
-            within(words, expansion.env).map_err(NotExpanded::CannotRun)?
+            let words = expander.expand_words(words)?;
+            word_count = words.len();
+            strip_wrappers(words, expander.env).map_err(ExpandError::CannotRun)?
         }
         ShellCommandKind::For(name, words, body) => {
-            CommandKind::For(name.clone(), expansion.words(words)?, body.clone())
+            CommandKind::For(name.clone(), expander.expand_words(words)?, body.clone())
         }
         ShellCommandKind::Subshell(list) => CommandKind::Subshell(list.clone(), None),
     };
     let typed = match &kind {
         // The values of variables say more than their names, and a `sudo` in front says nothing here.
         CommandKind::Simple(words, _)
-            if command.text.contains(['$', '`', '*', '{']) || words.len() < given =>
+            if command.text.contains(['$', '`', '*', '{']) || words.len() < word_count =>
         {
             let text = shlex::try_join(words.iter().map(String::as_str));
             text.unwrap_or_else(|_| command.text.clone())
@@ -51,57 +51,57 @@ pub(super) fn expanded(
     let mut expanded = ExpandedCommand {
         kind,
         streams: Streams::default(),
-        file: None,
-        input: None,
-        typed,
+        output_file: None,
+        stdin: None,
+        text: typed,
     };
     for redirect in &command.redirects {
-        expanded.redirect(redirect, expansion)?;
+        expanded.apply_redirect(redirect, expander)?;
     }
     Ok(expanded)
 }
 
 impl ExpandedCommand {
-    fn redirect(
+    fn apply_redirect(
         &mut self,
         redirect: &Redirect,
-        expansion: &mut Expansion<'_>,
-    ) -> Result<(), NotExpanded> {
+        expander: &mut Expander<'_>,
+    ) -> Result<(), ExpandError> {
         let Streams { out, err } = &mut self.streams;
         match redirect {
-            Redirect::HereDoc(text) => self.input = Some(expansion.text(text)?),
+            Redirect::HereDoc(text) => self.stdin = Some(expander.expand_unsplit(text)?),
             Redirect::Input(file) => {
-                let path = expansion.text(file)?;
-                self.input = Some(read(&path, expansion.env).map_err(NotExpanded::Wrong)?);
+                let path = expander.expand_unsplit(file)?;
+                self.stdin = Some(read_file(&path, expander.env).map_err(ExpandError::Invalid)?);
             }
-            Redirect::Duplicate(of, to) => {
+            Redirect::Duplicate(fd, to) => {
                 let to = if *to == 1 { *out } else { *err };
-                *if *of == 1 { out } else { err } = to;
+                *if *fd == 1 { out } else { err } = to;
             }
-            Redirect::Output(of, file, appends) => {
-                let path = expansion.text(file)?;
+            Redirect::Output(fd, file, appends) => {
+                let path = expander.expand_unsplit(file)?;
                 let to = match path.as_str() {
-                    "/dev/null" => Some(To::Nowhere),
-                    "/dev/stderr" => Some(To::Err),
-                    "/dev/stdout" => Some(To::Out),
+                    "/dev/null" => Some(Sink::DevNull),
+                    "/dev/stderr" => Some(Sink::Stderr),
+                    "/dev/stdout" => Some(Sink::Stdout),
                     _ => None,
                 };
                 if let Some(to) = to {
-                    *if *of == 2 { err } else { out } = to;
+                    *if *fd == 2 { err } else { out } = to;
                     return Ok(());
                 }
-                let obstacle = expansion.env.obstacle(&path);
-                let why = if *of == 2 {
+                let obstacle = expander.env.write_error(&path);
+                let why = if *fd == 2 {
                     "stderr can go to a file only together with stdout: > FILE 2>&1".to_owned()
-                } else if *err == To::Out {
+                } else if *err == Sink::Stdout {
                     "put > FILE before 2>&1, or stderr will not go to the file".into()
                 } else if let Some(why) = obstacle {
                     format!("{path}: {why}")
                 } else {
-                    self.file = Some((path, *appends));
+                    self.output_file = Some((path, *appends));
                     return Ok(());
                 };
-                return Err(NotExpanded::Wrong(why));
+                return Err(ExpandError::Invalid(why));
             }
         }
         Ok(())
@@ -109,12 +109,12 @@ impl ExpandedCommand {
 }
 
 /// Reads a text file.
-pub(super) fn read(path: &str, env: &Env) -> Result<String, String> {
-    match env.text(path) {
+pub(super) fn read_file(path: &str, env: &Env) -> Result<String, String> {
+    match env.read_file(path) {
         _ if path == "/dev/null" => Ok(String::new()),
         Some(text) => Ok(text),
         None if env.is_directory(path) => Err(format!("{path}: Is a directory")),
-        None if env.is_known(path) => Err(format!(
+        None if env.path_exists(path) => Err(format!(
             "this console cannot display {path}; for a snapshot, use etcdutl snapshot status"
         )),
         None => Err(format!("{path}: No such file or directory")),

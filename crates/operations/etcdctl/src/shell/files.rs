@@ -2,13 +2,13 @@
 
 use crate::env::Env;
 use crate::output::{Output, Stream};
-use crate::paths::{absolute, is_within, split};
+use crate::paths::{absolute, is_within, split_parent};
 use quorum_base::SharedSort;
 use quorum_cluster::{DataChange, DataCopy};
 use quorum_shell::options::{OptionSpec, ParsedArgs, flags_only};
 
 /// The tools, with the options that they know.
-pub(super) const TOOLS: [(&str, OptionSpec); 5] = [
+pub(super) const FILE_UTILITIES: [(&str, OptionSpec); 5] = [
     ("ls", flags_only("1a", &[("all", 'a')])),
     ("mkdir", flags_only("p", &[("parents", 'p')])),
     (
@@ -22,7 +22,7 @@ pub(super) const TOOLS: [(&str, OptionSpec); 5] = [
     ),
 ];
 
-const MISSING: &str = "No such file or directory";
+const NO_SUCH_FILE: &str = "No such file or directory";
 
 /// Runs a tool. Returns its output, its exit code, and the changes to data directories, which the caller makes.
 ///
@@ -30,13 +30,13 @@ const MISSING: &str = "No such file or directory";
 /// Why an option is refused.
 pub(super) fn run(
     program: &str,
-    known: &OptionSpec,
+    spec: &OptionSpec,
     args: &[String],
     env: &mut Env,
 ) -> Result<(Output, u8, Vec<DataChange>), String> {
-    let options = known.parse(program, args)?;
+    let options = spec.parse(program, args)?;
     let names = &options.operands[..];
-    let mut tool = Tool {
+    let mut tool = FileUtility {
         program,
         options: &options,
         env,
@@ -49,15 +49,15 @@ pub(super) fn run(
         ("mkdir", [_, ..]) => names.iter().for_each(|name| tool.make_directory(name)),
         ("rm", [_, ..]) => names.iter().for_each(|name| tool.remove(name)),
         ("cp" | "mv", [_, _, .., to]) if !tool.env.is_directory(to) => {
-            tool.complain(&format!("target '{to}': {MISSING}"));
+            tool.print_error(&format!("target '{to}': {NO_SUCH_FILE}"));
         }
         ("cp" | "mv", [from @ .., to]) if !from.is_empty() => {
-            from.iter().for_each(|from| tool.copy(from, to));
+            from.iter().for_each(|from| tool.copy_or_move(from, to));
         }
         ("cp" | "mv", _) => tool.out.error(&format!("usage: {program} FROM TO")),
         _ => tool.out.error(&format!("usage: {program} NAME …")),
     }
-    let code = match tool.out.all(Stream::Err).is_empty() {
+    let code = match tool.out.stream_text(Stream::Err).is_empty() {
         true => 0,
         false if program == "ls" => 2,
         false => 1,
@@ -66,7 +66,7 @@ pub(super) fn run(
 }
 
 /// A tool that runs.
-struct Tool<'a> {
+struct FileUtility<'a> {
     program: &'a str,
     options: &'a ParsedArgs<'a>,
     env: &'a mut Env,
@@ -75,8 +75,8 @@ struct Tool<'a> {
     changes: Vec<DataChange>,
 }
 
-impl Tool<'_> {
-    fn complain(&mut self, why: &str) {
+impl FileUtility<'_> {
+    fn print_error(&mut self, why: &str) {
         self.out.error(&format!("{}: {why}", self.program));
     }
 
@@ -87,27 +87,27 @@ impl Tool<'_> {
     }
 
     fn list(&mut self, names: &[&str]) {
-        let tree = self.env.tree();
+        let tree = self.env.file_tree();
         let (mut files, mut directories) = (Vec::new(), Vec::new());
         for name in names {
             match tree.get(&absolute(name)) {
                 Some(true) => directories.push(*name),
                 Some(false) => files.push(*name),
-                None => self.complain(&format!("cannot access '{name}': {MISSING}")),
+                None => self.print_error(&format!("cannot access '{name}': {NO_SUCH_FILE}")),
             }
         }
         files.shared_sort();
         directories.shared_sort();
         files.iter().for_each(|file| self.out.line(file));
         let all = self.options.has('a');
-        for (place, directory) in directories.iter().enumerate() {
+        for (index, directory) in directories.iter().enumerate() {
             if names.len() > 1 {
-                let gap = if place + files.len() > 0 { "\n" } else { "" };
+                let gap = if index + files.len() > 0 { "\n" } else { "" };
                 self.out.line(&format!("{gap}{directory}:"));
             }
             let path = absolute(directory);
-            let inside = tree.keys().map(|other| split(other));
-            let inside = inside.filter(|(around, name)| *around == path && !name.is_empty());
+            let inside = tree.keys().map(|other| split_parent(other));
+            let inside = inside.filter(|(parent, name)| *parent == path && !name.is_empty());
             let inside = inside.map(|(_, name)| name);
             let shown = [".", ".."].into_iter().chain(inside);
             let shown = shown.filter(|name| all || !name.starts_with('.'));
@@ -117,28 +117,28 @@ impl Tool<'_> {
 
     fn make_directory(&mut self, name: &str) {
         let parents = self.options.has('p');
-        let why = match self.env.obstacle(name.trim_end_matches('/')) {
+        let why = match self.env.write_error(name.trim_end_matches('/')) {
             _ if parents && self.env.is_directory(name) => return,
-            _ if self.env.is_known(name) => "File exists",
-            Some(why) if !parents || why != MISSING => why,
+            _ if self.env.path_exists(name) => "File exists",
+            Some(why) if !parents || why != NO_SUCH_FILE => why,
             _ => return self.env.make_directory(name),
         };
-        self.complain(&format!("cannot create directory '{name}': {why}"));
+        self.print_error(&format!("cannot create directory '{name}': {why}"));
     }
 
     fn remove(&mut self, name: &str) {
-        let why = match self.env.is_known(name) {
+        let why = match self.env.path_exists(name) {
             false if self.options.has('f') => return,
-            false => MISSING,
+            false => NO_SUCH_FILE,
             true if absolute(name) == "/" => "it is the root directory",
             true if self.env.is_directory(name) && !self.is_recursive() => "Is a directory",
             true => {
                 let path = absolute(name);
                 let emptied = path.strip_suffix("/member");
-                let emptied = emptied.filter(|data| self.env.is_in_use(data).is_some());
-                let data = self.env.data_within(emptied.unwrap_or(&path));
-                self.env.remove(name);
-                let is_kept = data.is_empty() && self.env.is_known(name);
+                let emptied = emptied.filter(|data| self.env.is_data_dir_locked(data).is_some());
+                let data = self.env.data_dirs_within(emptied.unwrap_or(&path));
+                self.env.remove_path(name);
+                let is_kept = data.is_empty() && self.env.path_exists(name);
                 self.changes
                     .extend(data.into_iter().map(DataChange::Remove));
                 match is_kept {
@@ -147,15 +147,15 @@ impl Tool<'_> {
                 }
             }
         };
-        self.complain(&format!("cannot remove '{name}': {why}"));
+        self.print_error(&format!("cannot remove '{name}': {why}"));
     }
 
     /// Copies or moves a file or a directory: into `to`, if that is a directory.
-    fn copy(&mut self, from: &str, to: &str) {
+    fn copy_or_move(&mut self, from: &str, to: &str) {
         let (mut source, mut target) = (absolute(from), absolute(to));
         // `old/.` is only what `old` contains.
         if self.env.is_directory(to) && !from.ends_with("/.") {
-            target = absolute(&format!("{target}/{}", split(&source).1));
+            target = absolute(&format!("{target}/{}", split_parent(&source).1));
         }
         // A data directory contains nothing but `member`.
         let ends = (
@@ -163,17 +163,17 @@ impl Tool<'_> {
             target.strip_suffix("/member"),
         );
         if let (Some(data), Some(copy)) = ends
-            && self.env.is_in_use(data).is_some()
+            && self.env.is_data_dir_locked(data).is_some()
         {
             (source, target) = (data.to_owned(), copy.to_owned());
         }
         let is_directory = self.env.is_directory(&source);
         let obstacle = match to.ends_with('/') && !is_directory && !self.env.is_directory(to) {
             true => Some("Not a directory"),
-            false => self.env.obstacle(&target),
+            false => self.env.write_error(&target),
         };
-        let why = if !self.env.is_known(&source) {
-            format!("cannot stat '{from}': {MISSING}")
+        let why = if !self.env.path_exists(&source) {
+            format!("cannot stat '{from}': {NO_SUCH_FILE}")
         } else if is_directory && self.program == "cp" && !self.is_recursive() {
             format!("-r not specified; omitting directory '{from}'")
         } else if is_within(&target, &source) {
@@ -184,24 +184,24 @@ impl Tool<'_> {
                 (_, true) => format!("cannot create directory '{to}': {why}"),
                 (_, false) => format!("cannot create regular file '{to}': {why}"),
             }
-        } else if self.copy_known(&source, &target) {
+        } else if self.try_copy(&source, &target) {
             return;
         } else {
             format!(
                 "this console copies only text files, snapshots and whole data directories, not '{from}'"
             )
         };
-        self.complain(&why);
+        self.print_error(&why);
     }
 
     /// Returns whether there is anything that can be copied.
-    fn copy_known(&mut self, source: &str, target: &str) -> bool {
-        let data = self.env.data_within(source);
-        let copied = self.env.copy(source, target) || !data.is_empty();
+    fn try_copy(&mut self, source: &str, target: &str) -> bool {
+        let data = self.env.data_dirs_within(source);
+        let copied = self.env.copy_path(source, target) || !data.is_empty();
         let moves = self.program == "mv";
         for from in data {
-            let place = absolute(&from)[source.len()..].to_owned();
-            let to = self.env.name_of_data(&(target.to_owned() + &place));
+            let suffix = absolute(&from)[source.len()..].to_owned();
+            let to = self.env.data_dir_name(&(target.to_owned() + &suffix));
             let copy = DataCopy {
                 from: from.clone(),
                 to,
@@ -211,7 +211,7 @@ impl Tool<'_> {
                 .extend(moves.then_some(DataChange::Remove(from)));
         }
         if copied && moves {
-            self.env.remove(source);
+            self.env.remove_path(source);
         }
         copied
     }

@@ -2,7 +2,7 @@
 
 /// A request to the caller of the shell, which keeps the jobs. They are numbered from 1; 0 is the latest.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Job {
+pub enum JobCommand {
     /// `jobs`: list them.
     List,
     /// `fg`: bring a job to the foreground.
@@ -41,7 +41,7 @@ const SIGNALS: [(JobSignal, u8, &str, &str); 7] = [
 ];
 
 /// Parses `jobs`, `fg`, `bg` and `kill`. An error says how to use the command.
-pub(super) fn read(program: &str, args: &[String]) -> Result<Job, String> {
+pub(super) fn parse(program: &str, args: &[String]) -> Result<JobCommand, String> {
     let job = |text: Option<&String>| match text.map(|text| text.trim_start_matches('%')) {
         None | Some("" | "%" | "+") => Ok(0),
         Some(number) => number
@@ -49,13 +49,13 @@ pub(super) fn read(program: &str, args: &[String]) -> Result<Job, String> {
             .map_err(|_| format!("{program}: %{number}: no such job; `jobs` lists them")),
     };
     match (program, args) {
-        ("jobs", _) => Ok(Job::List),
-        ("fg", _) => Ok(Job::Front(job(args.first())?)),
-        ("bg", _) => Ok(Job::Back(job(args.first())?)),
-        (_, [which]) if !which.starts_with('-') => {
-            Ok(Job::Signal(job(Some(which))?, JobSignal::End))
+        ("jobs", _) => Ok(JobCommand::List),
+        ("fg", _) => Ok(JobCommand::Front(job(args.first())?)),
+        ("bg", _) => Ok(JobCommand::Back(job(args.first())?)),
+        (_, [job_id]) if !job_id.starts_with('-') => {
+            Ok(JobCommand::Signal(job(Some(job_id))?, JobSignal::End))
         }
-        (_, [signal, which]) => {
+        (_, [signal, job_id]) => {
             let name = signal
                 .trim_start_matches("-s")
                 .trim_start_matches('-')
@@ -64,7 +64,7 @@ pub(super) fn read(program: &str, args: &[String]) -> Result<Job, String> {
             let found =
                 signals.find(|(_, number, known, _)| name == *known || name == number.to_string());
             match found {
-                Some((signal, ..)) => Ok(Job::Signal(job(Some(which))?, *signal)),
+                Some((signal, ..)) => Ok(JobCommand::Signal(job(Some(job_id))?, *signal)),
                 None => Err(format!(
                     "kill: {name}: use -INT, -KILL (-9), -STOP or -CONT"
                 )),
@@ -87,13 +87,13 @@ impl JobSignal {
     /// The exit code of a process that ends by this signal; `None` if the signal ends none.
     pub fn exit_code(self) -> Option<u8> {
         let found = SIGNALS.iter().find(|(signal, ..)| *signal == self);
-        let ends = found.filter(|(.., said)| !said.is_empty());
+        let ends = found.filter(|(.., label)| !label.is_empty());
         ends.map(|(_, number, ..)| 128 + number)
     }
 }
 
 /// The exit code of a process that SIGKILL has ended.
-pub const KILLED_AT_ONCE: u8 = 128 + 9;
+pub const SIGKILL_EXIT_CODE: u8 = 128 + 9;
 
 /// A job as `jobs` prints it in bash. `latest`: `fg` without a number means this one.
 pub fn job_line(number: usize, latest: bool, state: JobState, line: &str) -> String {
@@ -104,7 +104,7 @@ pub fn job_line(number: usize, latest: bool, state: JobState, line: &str) -> Str
         JobState::Ended(code) => {
             let mut signals = SIGNALS.iter();
             let signal = signals.find(|(signal, ..)| signal.exit_code() == Some(code));
-            signal.map_or(format!("Exit {code}"), |(.., said)| (*said).to_owned())
+            signal.map_or(format!("Exit {code}"), |(.., label)| (*label).to_owned())
         }
     };
     let sign = if latest { '+' } else { ' ' };
@@ -115,29 +115,29 @@ pub fn job_line(number: usize, latest: bool, state: JobState, line: &str) -> Str
 mod tests {
     use super::*;
 
-    fn words(line: &str) -> (String, Vec<String>) {
+    fn split_command(line: &str) -> (String, Vec<String>) {
         let mut words = line.split(' ').map(str::to_owned);
         (words.next().unwrap(), words.collect())
     }
 
     #[test]
-    fn signals_and_numbers() {
+    fn parses_job_commands_and_formats_job_lines() {
         for (line, job) in [
-            ("fg", Job::Front(0)),
-            ("fg %2", Job::Front(2)),
-            ("bg 1", Job::Back(1)),
-            ("kill %1", Job::Signal(1, JobSignal::End)),
-            ("kill -INT %1", Job::Signal(1, JobSignal::Interrupt)),
-            ("kill -KILL %1", Job::Signal(1, JobSignal::Kill)),
-            ("kill -SIGSTOP %3", Job::Signal(3, JobSignal::Stop)),
-            ("kill -18 %%", Job::Signal(0, JobSignal::Continue)),
+            ("fg", JobCommand::Front(0)),
+            ("fg %2", JobCommand::Front(2)),
+            ("bg 1", JobCommand::Back(1)),
+            ("kill %1", JobCommand::Signal(1, JobSignal::End)),
+            ("kill -INT %1", JobCommand::Signal(1, JobSignal::Interrupt)),
+            ("kill -KILL %1", JobCommand::Signal(1, JobSignal::Kill)),
+            ("kill -SIGSTOP %3", JobCommand::Signal(3, JobSignal::Stop)),
+            ("kill -18 %%", JobCommand::Signal(0, JobSignal::Continue)),
         ] {
-            let (program, args) = words(line);
-            assert_eq!(read(&program, &args), Ok(job), "{line}");
+            let (program, args) = split_command(line);
+            assert_eq!(parse(&program, &args), Ok(job), "{line}");
         }
         for line in ["kill", "kill -USR1 %1", "fg %x"] {
-            let (program, args) = words(line);
-            assert!(read(&program, &args).is_err(), "{line}");
+            let (program, args) = split_command(line);
+            assert!(parse(&program, &args).is_err(), "{line}");
         }
         let line = job_line(1, true, JobState::Stopped, "etcdctl watch a");
         assert_eq!(line, "[1]+  Stopped                 etcdctl watch a");

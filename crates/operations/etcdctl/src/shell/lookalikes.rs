@@ -4,27 +4,27 @@ use quorum_base::pasted::is_odd_space;
 use quorum_shell::grammar::{CommandList, ShellCommandKind, WordPart};
 
 /// A note about the first such character outside quotes. The line runs as it would in bash, to which they are letters.
-pub(super) fn note(list: &CommandList) -> Option<String> {
+pub(super) fn find_warning(list: &CommandList) -> Option<String> {
     let mut commands = list.iter().flat_map(|pipeline| &pipeline.commands);
     commands.find_map(|command| match &command.kind {
-        ShellCommandKind::Simple(words) => words.iter().find_map(|word| in_word(word)),
+        ShellCommandKind::Simple(words) => words.iter().find_map(|word| check_word(word)),
         ShellCommandKind::For(_, words, body) => {
-            let head = words.iter().find_map(|word| in_word(word));
-            head.or_else(|| note(body))
+            let head = words.iter().find_map(|word| check_word(word));
+            head.or_else(|| find_warning(body))
         }
-        ShellCommandKind::Subshell(list) => note(list),
+        ShellCommandKind::Subshell(list) => find_warning(list),
     })
 }
 
-fn in_word(word: &[WordPart]) -> Option<String> {
-    word.iter().find_map(|piece| match piece {
-        WordPart::Unquoted(text) => in_text(text),
-        WordPart::CommandSubstitution(list, _) => note(list),
+fn check_word(word: &[WordPart]) -> Option<String> {
+    word.iter().find_map(|part| match part {
+        WordPart::Unquoted(text) => check_text(text),
+        WordPart::CommandSubstitution(list, _) => find_warning(list),
         _ => None,
     })
 }
 
-fn in_text(text: &str) -> Option<String> {
+fn check_text(text: &str) -> Option<String> {
     if let Some(space) = text.chars().find(|c| is_odd_space(*c)) {
         let (shown, number) = (text.replace(is_odd_space, "␣"), u32::from(space));
         return Some(format!(
@@ -32,9 +32,9 @@ fn in_text(text: &str) -> Option<String> {
         ));
     }
     let value = text.split_once('=').map_or(text, |(_, value)| value);
-    let mut begins = [text, value].into_iter();
+    let mut candidates = [text, value].into_iter();
     if let Some(quote) =
-        begins.find_map(|text| text.chars().next().filter(|c| "“”„‘’".contains(*c)))
+        candidates.find_map(|text| text.chars().next().filter(|c| "“”„‘’".contains(*c)))
     {
         return Some(format!(
             "note: the shell does not treat {quote} in {text} as a quote; use \" or '"

@@ -1,14 +1,15 @@
 //! A small shell like bash around etcdctl: runs lines, and keeps variables and the history.
 
-mod call;
 mod command_kind;
 mod complete;
 mod containers;
 mod date;
+mod execute;
 mod expand;
 mod expanded_command;
 mod files;
 mod history;
+mod interpreter;
 mod job;
 mod kubectl;
 mod lookalikes;
@@ -17,20 +18,19 @@ mod process;
 mod programs;
 mod reaction;
 mod streams;
-mod turn;
-mod within;
+mod wrappers;
 
 pub use complete::Completion;
-pub use job::{Job, JobSignal, JobState, KILLED_AT_ONCE, job_line};
-pub use process::{Process, is_set_up, was_killed};
+pub use job::{JobCommand, JobSignal, JobState, SIGKILL_EXIT_CODE, job_line};
+pub use process::{Process, is_ready_or_ended, was_interrupted};
 pub use reaction::Reaction;
 
 use super::env::Env;
 use super::output::Output;
-use expand::Expansion;
+use expand::Expander;
+use interpreter::{Scope, ScopeStep};
 use quorum_shell::EXIT_USAGE;
 use quorum_shell::grammar::{self, CommandList, ShellCommandKind, SyntaxError};
-use turn::{Scope, Todo};
 
 /// A subset of bash: etcdctl, and the tools that people use around it.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
@@ -43,12 +43,12 @@ pub struct Shell {
     /// The commands still to run, as a stack: the line at the bottom, above it what has to end first, such as a `$(…)`.
     scopes: Vec<Scope>,
     /// Standard input, if it is known already, and whether more may follow. `None`: commands read the lines typed next.
-    given: Option<(String, bool)>,
-    typed: String,
+    stdin: Option<(String, bool)>,
+    command_text: String,
     /// Whether the latest command runs in the background (`&`).
-    behind: bool,
+    is_background: bool,
     /// The lines typed so far of a command that is not complete.
-    begun: String,
+    pending_lines: String,
 }
 
 /// What came of a line, or of its next part, and what the caller has to do.
@@ -63,16 +63,16 @@ pub enum LineResult {
     /// The command is not complete: it continues on the next line.
     More,
     /// `jobs`, `fg`, `bg` or `kill`: the caller keeps the jobs.
-    Job(Job),
+    Job(JobCommand),
 }
 
 /// How many lines the history keeps.
-const HISTORY: usize = 500;
+const MAX_HISTORY_LINES: usize = 500;
 /// The most words in a command, and so the most iterations of a loop.
 const MAX_WORDS: usize = 100_000;
 
 /// The exit code for a program that does not exist, as in bash.
-const NOT_FOUND: u8 = 127;
+const EXIT_NOT_FOUND: u8 = 127;
 
 impl Shell {
     pub fn new() -> Shell {
@@ -81,7 +81,7 @@ impl Shell {
 
     /// What remains in a new terminal: the history and the files, but no variables.
     pub fn reopened(mut self) -> Shell {
-        self.env.forget(true);
+        self.env.clear_uninherited_vars(true);
         Shell {
             env: self.env,
             history: self.history,
@@ -91,7 +91,7 @@ impl Shell {
 
     /// `> ` while a command continues on the next line, like bash's `PS2`.
     pub fn prompt(&self) -> &'static str {
-        match self.begun.is_empty() {
+        match self.pending_lines.is_empty() {
             false => "> ",
             true => "$ ",
         }
@@ -104,13 +104,13 @@ impl Shell {
 
     /// The latest command as the console lists it: expanded if it has variables, otherwise as typed, with its
     /// here-document.
-    pub fn typed(&self) -> &str {
-        &self.typed
+    pub fn command_text(&self) -> &str {
+        &self.command_text
     }
 
     /// Whether the latest command runs in the background (`&`).
-    pub fn is_behind(&self) -> bool {
-        self.behind
+    pub fn is_background(&self) -> bool {
+        self.is_background
     }
 
     /// The exit code of the last command (`$?`).
@@ -119,25 +119,25 @@ impl Shell {
     }
 
     /// Records a reaction of a command from [`LineResult::Begun`]: its files, its captured output, and its exit code.
-    pub fn ended(&mut self, reaction: &Reaction) {
-        self.keep(reaction);
+    pub fn record_reaction(&mut self, reaction: &Reaction) {
+        self.save_files(reaction);
         if let Some(text) = &reaction.captured {
-            self.capture(text);
+            self.capture_output(text);
         }
         if let Some(code) = reaction.exit {
             self.status = code;
         }
     }
 
-    /// Like [`Shell::ended`], for a command in the background: only the files count.
-    pub fn keep(&mut self, reaction: &Reaction) {
+    /// Like [`Shell::record_reaction`], for a command in the background: only the files count.
+    pub fn save_files(&mut self, reaction: &Reaction) {
         for (path, file) in &reaction.files {
-            self.env.save(path, file.clone());
+            self.env.save_snapshot(path, file.clone());
         }
     }
 
     /// Sets the exit code of the last command, for the caller that ran it.
-    pub fn exited(&mut self, code: u8) {
+    pub fn set_status(&mut self, code: u8) {
         self.status = code;
     }
 
@@ -148,9 +148,9 @@ impl Shell {
 
     /// Ctrl-C: discards what was typed and what is still to run, and restores variables that a subshell changed.
     pub fn abandon(&mut self) {
-        self.begun.clear();
+        self.pending_lines.clear();
         while let Some(scope) = self.scopes.pop() {
-            if let Some(variables) = scope.variables {
+            if let Some(variables) = scope.saved_variables {
                 self.env.variables = variables;
             }
         }
@@ -160,72 +160,76 @@ impl Shell {
     ///
     /// # Errors
     /// What else `!` stands for in bash, which this console does not do.
-    pub fn with_history(&self, line: &str) -> Result<String, String> {
-        history::expand(&self.begun, line, self.history.last().map(String::as_str))
+    pub fn expand_history(&self, line: &str) -> Result<String, String> {
+        history::expand(
+            &self.pending_lines,
+            line,
+            self.history.last().map(String::as_str),
+        )
     }
 
     /// Runs a line that was typed. Its commands read standard input from the lines typed next.
     pub fn enter(&mut self, line: &str) -> LineResult {
-        let begun = std::mem::take(&mut self.begun);
-        let text = match begun.is_empty() {
+        let pending = std::mem::take(&mut self.pending_lines);
+        let text = match pending.is_empty() {
             true => line.to_owned(),
-            false => format!("{begun}\n{line}"),
+            false => format!("{pending}\n{line}"),
         };
         let list = grammar::parse(&text);
         if list == Err(SyntaxError::Incomplete) {
-            self.begun = text;
+            self.pending_lines = text;
             return LineResult::More;
         }
-        let line = in_one_line(&text);
+        let line = join_lines(&text);
         if !line.trim().is_empty() && self.history.last() != Some(&line) {
             self.history.push(line);
-            let superfluous = self.history.len().saturating_sub(HISTORY);
-            self.history.drain(..superfluous);
+            let excess = self.history.len().saturating_sub(MAX_HISTORY_LINES);
+            self.history.drain(..excess);
         }
-        self.given = None;
-        self.take(list)
+        self.stdin = None;
+        self.run_parsed(list)
     }
 
     /// Runs a line with this standard input. `open`: more input may follow.
     pub fn enter_with_input(&mut self, line: &str, input: &str, open: bool) -> LineResult {
-        self.given = Some((input.to_owned(), open));
-        self.take(grammar::parse(line))
+        self.stdin = Some((input.to_owned(), open));
+        self.run_parsed(grammar::parse(line))
     }
 
-    fn take(&mut self, list: Result<CommandList, SyntaxError>) -> LineResult {
+    fn run_parsed(&mut self, list: Result<CommandList, SyntaxError>) -> LineResult {
         match list {
             Ok(list) => {
-                self.scopes = vec![Scope::of(&list)];
-                if let Some(note) = lookalikes::note(&list) {
-                    self.turn(Todo::Note(note));
+                self.scopes = vec![Scope::from_list(&list)];
+                if let Some(note) = lookalikes::find_warning(&list) {
+                    self.prepend_step(ScopeStep::Warning(note));
                 }
-                self.next()
+                self.run_steps()
             }
-            Err(SyntaxError::Incomplete) => self.refuse("incomplete command", EXIT_USAGE),
-            Err(SyntaxError::Invalid(why)) => self.refuse(&why, EXIT_USAGE),
+            Err(SyntaxError::Incomplete) => self.fail("incomplete command", EXIT_USAGE),
+            Err(SyntaxError::Invalid(why)) => self.fail(&why, EXIT_USAGE),
         }
     }
 
     /// Continues the line after a command has ended; `None` if nothing is left to run.
-    pub fn go_on(&mut self) -> Option<LineResult> {
-        let is_over = self.scopes.iter().all(Scope::is_over);
-        (!is_over).then(|| self.next())
+    pub fn advance(&mut self) -> Option<LineResult> {
+        let is_finished = self.scopes.iter().all(Scope::is_finished);
+        (!is_finished).then(|| self.run_steps())
     }
 
-    fn refuse(&mut self, why: &str, code: u8) -> LineResult {
+    fn fail(&mut self, why: &str, code: u8) -> LineResult {
         let mut out = Output::default();
         out.error(why);
-        self.done(out, code)
+        self.finish(out, code)
     }
 
-    fn done(&mut self, out: Output, code: u8) -> LineResult {
+    fn finish(&mut self, out: Output, code: u8) -> LineResult {
         self.status = code;
         LineResult::Done(out, code)
     }
 }
 
 /// Joins the lines of one command for the history. With quotes or a here-document it keeps its line breaks.
-fn in_one_line(text: &str) -> String {
+fn join_lines(text: &str) -> String {
     let text = text.replace("\\\n", "");
     if text.contains(['\'', '"', '<']) {
         return text;
@@ -248,20 +252,23 @@ fn in_one_line(text: &str) -> String {
 }
 
 /// Splits a command into words, with no variables set; `None` if it is not valid.
-pub(super) fn plain(line: &str) -> Option<Vec<String>> {
+pub(super) fn split_words(line: &str) -> Option<Vec<String>> {
     let list = grammar::parse(line).ok()?;
     let Some(ShellCommandKind::Simple(words)) =
         list.first().map(|pipeline| &pipeline.commands[0].kind)
     else {
         return Some(Vec::new());
     };
-    let (env, printed) = (Env::default(), [].iter());
-    let mut expansion = Expansion { env: &env, printed };
-    expansion.words(words).ok()
+    let (env, substitutions) = (Env::default(), [].iter());
+    let mut expander = Expander {
+        env: &env,
+        substitutions,
+    };
+    expander.expand_words(words).ok()
 }
 
 /// Splits `NAME=value`.
-pub(super) fn assignment(word: &str) -> Option<(&str, &str)> {
+pub(super) fn parse_assignment(word: &str) -> Option<(&str, &str)> {
     word.split_once('=')
         .filter(|(name, _)| grammar::is_name(name))
 }

@@ -1,10 +1,10 @@
 //! Passes a command's output through the filters of its pipeline, and applies the redirections.
 
 use super::command_kind::CommandKind;
-use super::expanded_command::{ExpandedCommand, read};
-use super::streams::{Streams, To};
+use super::expanded_command::{ExpandedCommand, read_file};
+use super::streams::{Sink, Streams};
 use crate::env::Env;
-use crate::etcd::Exit;
+use crate::etcd_flags::Exit;
 use crate::output::{Output, Stream};
 use quorum_shell::EXIT_USAGE;
 use quorum_shell::filter::{self, FilterProcess};
@@ -12,9 +12,9 @@ use quorum_shell::filter::{self, FilterProcess};
 /// The filters of a pipeline, and where the output of each of its commands goes.
 #[derive(Debug, Default)]
 pub(crate) struct Pipe {
-    source: Streams,
+    source_streams: Streams,
     filters: Vec<(FilterProcess, Streams)>,
-    outer: Streams,
+    outer_streams: Streams,
 }
 
 impl Pipe {
@@ -25,7 +25,7 @@ impl Pipe {
         outer: Streams,
         env: &Env,
     ) -> Result<Pipe, Exit> {
-        let read = |path: &str| read(path, env);
+        let read = |path: &str| read_file(path, env);
         let filters = commands.iter().map(|command| match &command.kind {
             CommandKind::Simple(words, _) => Ok((filter::start(words, &read)?, command.streams)),
             _ => Err((
@@ -34,15 +34,15 @@ impl Pipe {
             )),
         });
         Ok(Pipe {
-            source,
+            source_streams: source,
             filters: filters.collect::<Result<_, Exit>>()?,
-            outer,
+            outer_streams: outer,
         })
     }
 
     /// Whether output passes through unchanged.
-    pub fn is_empty(&self) -> bool {
-        let all = [self.source, self.outer];
+    pub fn is_passthrough(&self) -> bool {
+        let all = [self.source_streams, self.outer_streams];
         self.filters.is_empty() && all == [Streams::default(); 2]
     }
 
@@ -53,47 +53,47 @@ impl Pipe {
     }
 
     /// Passes on what the command prints. `exit` is its exit code if it has ended: the last filter replaces it.
-    pub fn pass(&mut self, output: Output, exit: &mut Option<u8>) -> Output {
+    pub fn filter_output(&mut self, output: Output, exit: &mut Option<u8>) -> Output {
         let mut out = Output::default();
         for (stream, text) in output.texts {
-            let to = self.source.of(stream);
+            let to = self.source_streams.sink_for(stream);
             self.feed(0, to, &text, &mut out);
         }
         if let Some(code) = exit {
-            for place in 0..self.filters.len() {
+            for index in 0..self.filters.len() {
                 let mut rest = String::new();
-                let (filter, streams) = &mut self.filters[place];
+                let (filter, streams) = &mut self.filters[index];
                 filter.close_stdin(&mut rest);
-                let (verdict, why) = filter.exit_status();
+                let (status, why) = filter.exit_status();
                 let streams = *streams;
-                self.feed(place + 1, streams.out, &rest, &mut out);
+                self.feed(index + 1, streams.out, &rest, &mut out);
                 if let Some(why) = why {
-                    self.feed(place + 1, streams.err, &(why + "\n"), &mut out);
+                    self.feed(index + 1, streams.err, &(why + "\n"), &mut out);
                 }
-                *code = verdict;
+                *code = status;
             }
         }
         out
     }
 
-    /// Passes a text on to the filter at `place`, or out of the pipeline if that is its end. Errors skip the filters.
-    fn feed(&mut self, place: usize, to: To, text: &str, out: &mut Output) {
-        let to = match (to, self.filters.get_mut(place)) {
+    /// Passes a text on to the filter at `index`, or out of the pipeline if that is its end. Errors skip the filters.
+    fn feed(&mut self, index: usize, to: Sink, text: &str, out: &mut Output) {
+        let to = match (to, self.filters.get_mut(index)) {
             _ if text.is_empty() => return,
-            (To::Out, Some((filter, streams))) => {
+            (Sink::Stdout, Some((filter, streams))) => {
                 let mut next = String::new();
                 filter.write_stdin(text, &mut next);
                 let to = streams.out;
-                return self.feed(place + 1, to, &next, out);
+                return self.feed(index + 1, to, &next, out);
             }
-            (To::Out, None) => self.outer.out,
-            (To::Err, _) => self.outer.err,
-            (To::Nowhere, _) => To::Nowhere,
+            (Sink::Stdout, None) => self.outer_streams.out,
+            (Sink::Stderr, _) => self.outer_streams.err,
+            (Sink::DevNull, _) => Sink::DevNull,
         };
         match to {
-            To::Out => out.print(Stream::Out, text),
-            To::Err => out.print(Stream::Err, text),
-            To::Nowhere => {}
+            Sink::Stdout => out.print(Stream::Out, text),
+            Sink::Stderr => out.print(Stream::Err, text),
+            Sink::DevNull => {}
         }
     }
 }

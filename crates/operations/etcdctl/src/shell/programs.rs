@@ -31,7 +31,7 @@ echo, printf, seq, sleep, env, unset, history, clear
 Ctrl-C interrupts a command. Tab completes a word.";
 
 /// Whether there is a file of this name on the path, as other programs look for it.
-pub(super) fn is_program(name: &str) -> bool {
+pub(super) fn is_on_path(name: &str) -> bool {
     let is_builtin = ["export", "unset", "jobs", "fg", "bg", "history", "help"].contains(&name);
     let others = ["true", "false", "kubeadm"];
     let shells = ["sh", "bash", "/bin/sh", "/bin/bash"];
@@ -48,19 +48,19 @@ pub(crate) fn echo(args: &[String], out: &mut Output) {
     let options = args.iter().take_while(is_option).count();
     let (options, args) = args.split_at(options);
     let mut letters = options.iter().flat_map(|word| word.chars());
-    let ends = !letters.clone().any(|c| c == 'n');
+    let newline = !letters.clone().any(|c| c == 'n');
     // The last of `-e` and `-E` counts.
     let escapes = letters.rfind(|c| "eE".contains(*c)) == Some('e');
     let mut text = args.join(" ");
     if escapes {
-        text = unescaped(&text);
+        text = unescape(&text);
     }
-    text.push_str(if ends { "\n" } else { "" });
+    text.push_str(if newline { "\n" } else { "" });
     out.print(Stream::Out, &text);
 }
 
 /// Replaces `\n`, `\t`, `\r` and `\\`. Other escape sequences stay as they are.
-fn unescaped(text: &str) -> String {
+fn unescape(text: &str) -> String {
     let mut plain = String::new();
     let mut rest = text.chars();
     while let Some(c) = rest.next() {
@@ -88,7 +88,7 @@ pub(super) fn printf(args: &[String]) -> Result<String, String> {
     let [format, values @ ..] = args else {
         return Err("usage: printf FORMAT VALUES".to_owned());
     };
-    let format = unescaped(format);
+    let format = unescape(format);
     let mut text = String::new();
     let mut values = values.iter().peekable();
     loop {
@@ -101,8 +101,8 @@ pub(super) fn printf(args: &[String]) -> Result<String, String> {
                 Some('d') => {
                     let number = values.next().map_or("0", String::as_str);
                     let parsed = number.parse::<i64>();
-                    let wrong = |_| format!("printf: {number}: invalid number");
-                    text += &parsed.map_err(wrong)?.to_string();
+                    let error = |_| format!("printf: {number}: invalid number");
+                    text += &parsed.map_err(error)?.to_string();
                 }
                 // `%%`
                 None => {
@@ -136,12 +136,12 @@ pub(super) fn seq(args: &[String]) -> Result<impl Iterator<Item = i64> + use<>, 
         _ => return Err("usage: seq [FIRST [STEP]] LAST".to_owned()),
     };
     let next = move |number: &i64| number.checked_add(step);
-    let goes_on = move |number: &i64| *number == last || (*number < last) == (step > 0);
-    Ok(std::iter::successors(Some(first), next).take_while(goes_on))
+    let in_range = move |number: &i64| *number == last || (*number < last) == (step > 0);
+    Ok(std::iter::successors(Some(first), next).take_while(in_range))
 }
 
 /// `sleep SECONDS`, also `0.5` or `2m`. Returns the time in microseconds.
-pub(super) fn sleep(args: &[String]) -> Result<u64, String> {
+pub(super) fn parse_sleep_us(args: &[String]) -> Result<u64, String> {
     let [time] = args else {
         return Err("usage: sleep SECONDS".to_owned());
     };
@@ -158,19 +158,22 @@ pub(super) fn sleep(args: &[String]) -> Result<u64, String> {
 }
 
 /// The commands that `xargs` runs: `xargs [-r] [-n NUMBER | -L LINES | -I TEXT] COMMAND`.
-pub(super) fn xargs(args: &[String], input: &str) -> Result<VecDeque<Vec<String>>, String> {
-    let (mut most, mut by_lines, mut place, mut not_empty) = (usize::MAX, false, None, false);
+pub(super) fn xargs_commands(
+    args: &[String],
+    input: &str,
+) -> Result<VecDeque<Vec<String>>, String> {
+    let (mut limit, mut by_lines, mut marker, mut skip_empty) = (usize::MAX, false, None, false);
     let mut rest = args;
     while let [option, after @ ..] = rest
         && option.starts_with('-')
     {
         rest = after;
-        let (name, own) = option.split_at(option.len().min(2));
+        let (name, attached) = option.split_at(option.len().min(2));
         if matches!(&option[..], "-r" | "--no-run-if-empty") {
-            not_empty = true;
+            skip_empty = true;
             continue;
         }
-        let mut value = || match own {
+        let mut value = || match attached {
             "" => {
                 let (value, after) = rest
                     .split_first()
@@ -178,15 +181,15 @@ pub(super) fn xargs(args: &[String], input: &str) -> Result<VecDeque<Vec<String>
                 rest = after;
                 Ok::<&str, String>(value)
             }
-            own => Ok(own),
+            attached => Ok(attached),
         };
         match name {
             "-n" | "-L" => {
                 let number = value()?.parse().ok().filter(|number| *number > 0);
-                most = number.ok_or_else(|| format!("xargs: {name} requires a number"))?;
+                limit = number.ok_or_else(|| format!("xargs: {name} requires a number"))?;
                 by_lines = name == "-L";
             }
-            "-I" => place = Some(value()?.to_owned()),
+            "-I" => marker = Some(value()?.to_owned()),
             _ => {
                 return Err(format!("xargs: this console does not support {option}"));
             }
@@ -194,18 +197,18 @@ pub(super) fn xargs(args: &[String], input: &str) -> Result<VecDeque<Vec<String>
     }
     let echo = ["echo".to_owned()];
     let command = if rest.is_empty() { &echo } else { rest };
-    if let Some(place) = place {
+    if let Some(marker) = marker {
         let lines = input
             .lines()
             .map(str::trim_start)
             .filter(|line| !line.is_empty());
-        let with = |line: &str| {
+        let build = |line: &str| {
             command
                 .iter()
-                .map(|word| word.replace(&place, line))
+                .map(|word| word.replace(&marker, line))
                 .collect()
         };
-        return Ok(lines.map(with).collect());
+        return Ok(lines.map(build).collect());
     }
     let split = |text: &str| {
         let words = shlex::split(&text.replace('#', "\\#"));
@@ -214,21 +217,21 @@ pub(super) fn xargs(args: &[String], input: &str) -> Result<VecDeque<Vec<String>
     // What is not divided: words, or lines with their words. A line that ends with a blank goes on in the next one.
     let mut parts: Vec<Vec<String>> = Vec::new();
     if by_lines {
-        let mut goes_on = false;
+        let mut continues = false;
         for line in input.lines().filter(|line| !line.trim().is_empty()) {
-            match parts.last_mut().filter(|_| goes_on) {
+            match parts.last_mut().filter(|_| continues) {
                 Some(last) => last.extend(split(line)?),
                 None => parts.push(split(line)?),
             }
-            goes_on = line.ends_with([' ', '\t']);
+            continues = line.ends_with([' ', '\t']);
         }
     } else {
         parts.extend(split(input)?.into_iter().map(|word| vec![word]));
     }
-    let with = |parts: &[Vec<String>]| [command, &parts.concat()].concat();
+    let build = |parts: &[Vec<String>]| [command, &parts.concat()].concat();
     match parts.is_empty() {
-        true if not_empty => Ok(VecDeque::new()),
-        true => Ok([with(&[])].into()),
-        false => Ok(parts.chunks(most).map(with).collect()),
+        true if skip_empty => Ok(VecDeque::new()),
+        true => Ok([build(&[])].into()),
+        false => Ok(parts.chunks(limit).map(build).collect()),
     }
 }

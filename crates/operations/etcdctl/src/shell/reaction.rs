@@ -1,7 +1,7 @@
 //! What a running command asks of its caller.
 
 use crate::output::{Output, Stream};
-use crate::saved::SavedFile;
+use crate::snapshot_file::SavedFile;
 use quorum_cluster::{
     self as cluster, Action, ActionError, DataChange, Launch, ProcessId, Program,
 };
@@ -24,7 +24,7 @@ pub struct Reaction {
     pub changes: Vec<DataChange>,
     /// A member to start, and the machine on which it runs.
     pub launch: Option<(NodeId, Box<Launch>)>,
-    /// Its output if it is in a `$(…)`, for [`Shell::ended`](super::Shell::ended).
+    /// Its output if it is in a `$(…)`, for [`Shell::record_reaction`](super::Shell::record_reaction).
     pub captured: Option<String>,
     /// It ends after this time, in microseconds.
     pub sleeps: Option<u64>,
@@ -35,25 +35,25 @@ pub struct Reaction {
 impl Reaction {
     /// Does all of this that concerns the cluster, except for the launch, and returns why something was refused.
     /// `programs`: those that the command has started. The next one gets the id `next`.
-    pub fn carry_out(
+    pub fn apply(
         &mut self,
         programs: &mut Vec<ProcessId>,
         mut next: ProcessId,
         run: impl Fn(Program) -> Action,
         mut act: impl FnMut(Action) -> Result<(), ActionError>,
     ) -> Vec<ActionError> {
-        let mut refused = Vec::new();
+        let mut errors = Vec::new();
         for program in take(&mut self.start) {
             match act(run(program)) {
                 Ok(()) => {
                     programs.push(next);
                     next.0 += 1;
                 }
-                Err(why) => refused.push(why),
+                Err(why) => errors.push(why),
             }
         }
         for change in take(&mut self.changes).into_iter().map(Box::new) {
-            refused.extend(act(Action::Data { change }).err());
+            errors.extend(act(Action::Data { change }).err());
         }
         let fed = take(&mut self.feed)
             .into_iter()
@@ -69,14 +69,15 @@ impl Reaction {
             // Fails if the program has ended meanwhile. Then there is nothing left to do.
             let _ = act(action);
         }
-        refused
+        errors
     }
 
     /// Moves standard output to `captured`, for the shell.
-    pub(super) fn for_shell(mut self) -> Reaction {
+    pub(super) fn capture_stdout(mut self) -> Reaction {
         let output = take(&mut self.output);
-        self.captured = Some(output.all(Stream::Out));
-        self.output.print(Stream::Err, &output.all(Stream::Err));
+        self.captured = Some(output.stream_text(Stream::Out));
+        self.output
+            .print(Stream::Err, &output.stream_text(Stream::Err));
         self
     }
 }

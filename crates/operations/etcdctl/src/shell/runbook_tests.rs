@@ -6,7 +6,7 @@ use quorum_cluster::{Action, World, WorldOptions};
 use quorum_raft::NodeId;
 
 /// A shell that talks to the second of three members, 65.25 seconds after they began. The third is down.
-fn shell() -> Shell {
+fn cluster_shell() -> Shell {
     let mut world = World::new(WorldOptions::with_members(3), 1).unwrap();
     world.act(Action::Crash { member: NodeId(3) }).unwrap();
     let until = world.now().after(65_250_000);
@@ -15,21 +15,21 @@ fn shell() -> Shell {
     }
     world.advance_to(until);
     let mut shell = Shell::new();
-    shell.env.talk_to(Some("127.0.0.1:22379".to_owned()));
-    shell.env.look_at(&world);
+    shell.env.set_endpoint(Some("127.0.0.1:22379".to_owned()));
+    shell.env.sync_with(&world);
     shell
 }
 
-fn prints(lines: &[(&str, &str)]) {
-    let shell = shell();
+fn assert_prints(lines: &[(&str, &str)]) {
+    let shell = cluster_shell();
     for (line, printed) in lines {
         let done = (format!("{printed}\n"), String::new(), 0);
         assert_eq!(run(&mut shell.clone(), line), done, "{line}");
     }
 }
 
-fn refuses(lines: &[(&str, &str)]) {
-    let shell = shell();
+fn assert_fails(lines: &[(&str, &str)]) {
+    let shell = cluster_shell();
     for (line, part) in lines {
         let (out, err, code) = run(&mut shell.clone(), line);
         assert!(out.is_empty() && code != 0, "{line}: {code} {out}");
@@ -38,8 +38,8 @@ fn refuses(lines: &[(&str, &str)]) {
 }
 
 #[test]
-fn date_tells_the_simulated_time() {
-    prints(&[
+fn date_prints_simulated_time() {
+    assert_prints(&[
         ("date", "Fri Nov 21 20:01:05 UTC 2025"),
         (
             "echo a-$(date +%F_%H%M%S.%3N).db",
@@ -52,7 +52,7 @@ fn date_tells_the_simulated_time() {
         ("date -d '+4 hours' '+%F %R'", "2025-11-22 00:01"),
         ("TZ=Asia/Tokyo date -u +%H", "20"),
     ]);
-    refuses(&[
+    assert_fails(&[
         ("date +%q", "%q"),
         ("date +%99N", "%99N"),
         ("date +%^ü", "%^ü"),
@@ -67,9 +67,9 @@ fn date_tells_the_simulated_time() {
 }
 
 #[test]
-fn a_line_stops_if_the_console_cannot_run_what_is_in_a_substitution() {
+fn unsupported_command_in_substitution_aborts_line() {
     let stops = "skipped the rest of the line";
-    refuses(&[
+    assert_fails(&[
         ("echo a-$(hostname).db", stops),
         ("echo `hostname`", stops),
         ("A=$(hostname); echo a$A", stops),
@@ -90,15 +90,15 @@ fn a_line_stops_if_the_console_cannot_run_what_is_in_a_substitution() {
     let mut shell = Shell::new();
     assert_eq!(run(&mut shell, "A=1\necho $(A=2; hostname) > f").2, 127);
     assert_eq!(run(&mut shell, "ls; hostname; echo $A").0, "1\n");
-    prints(&[(
+    assert_prints(&[(
         "echo $(date -v-1d +%F 2> /dev/null || date -d yesterday +%F)",
         "2025-11-20",
     )]);
 }
 
 #[test]
-fn a_container_has_only_the_variables_that_it_is_given() {
-    prints(&[
+fn container_exec_gets_only_passed_variables() {
+    assert_prints(&[
         ("export A=1; docker exec -it etcd sh -c 'echo a$A'", "a"),
         (
             "docker exec -e A=1 --env=B=2 -ie C=3 etcd /bin/sh -c 'echo $A$B$C'",
@@ -115,7 +115,7 @@ fn a_container_has_only_the_variables_that_it_is_given() {
         ("sudo crictl -r unix:///a.sock exec -it 5f2a echo -e a", "a"),
         ("echo a > f; docker compose exec -T infra1 cat f", "a"),
     ]);
-    refuses(&[
+    assert_fails(&[
         ("docker exec", "specify a container"),
         ("docker exec -e", "requires a value"),
         ("docker exec -e 1=2 etcd date", "NAME=VALUE"),
@@ -137,7 +137,7 @@ fn a_container_has_only_the_variables_that_it_is_given() {
 
 #[test]
 fn etcdctl_in_a_container_talks_to_its_member() {
-    let shell = shell();
+    let shell = cluster_shell();
     for (line, port) in [
         ("docker exec etcd etcdctl get a", ":22379"),
         ("docker exec infra1 /usr/local/bin/etcdctl get a", ":2379"),
@@ -169,7 +169,7 @@ fn etcdctl_in_a_container_talks_to_its_member() {
         let started = format!("{:?}", reaction.start);
         assert!(started.contains(port), "{line}: {started}");
     }
-    prints(&[
+    assert_prints(&[
         ("docker ps -qf name=infra3 | wc -l", "0"),
         ("docker ps -aqf name=infra3 | wc -l", "1"),
         ("crictl ps -q --name kube-apiserver | wc -l", "0"),
@@ -177,7 +177,7 @@ fn etcdctl_in_a_container_talks_to_its_member() {
 }
 
 #[test]
-fn what_only_looks_like_a_space_a_quote_or_a_dash_is_pointed_out() {
+fn lookalike_spaces_quotes_and_dashes_print_a_warning() {
     for (line, printed, note) in [
         ("echo a\u{a0}b", "a\u{a0}b\n", "a␣b is U+00A0"),
         ("echo\u{a0}a", "", "ordinary space"),
@@ -193,5 +193,5 @@ fn what_only_looks_like_a_space_a_quote_or_a_dash_is_pointed_out() {
         let (out, err, _) = run(&mut Shell::new(), line);
         assert!(out == printed && err.contains(note), "{line}: {out}{err}");
     }
-    prints(&[("echo '“a\u{a0}b”' it’s – so", "“a\u{a0}b” it’s – so")]);
+    assert_prints(&[("echo '“a\u{a0}b”' it’s – so", "“a\u{a0}b” it’s – so")]);
 }

@@ -4,29 +4,29 @@ use crate::output::Stream;
 
 /// Where a command's output or errors go: to standard output, standard error, or `/dev/null`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum To {
-    Out,
-    Err,
-    Nowhere,
+pub(super) enum Sink {
+    Stdout,
+    Stderr,
+    DevNull,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Streams {
-    pub out: To,
-    pub err: To,
+    pub out: Sink,
+    pub err: Sink,
 }
 
 impl Default for Streams {
     fn default() -> Self {
         Streams {
-            out: To::Out,
-            err: To::Err,
+            out: Sink::Stdout,
+            err: Sink::Stderr,
         }
     }
 }
 
 impl Streams {
-    pub fn of(self, stream: Stream) -> To {
+    pub fn sink_for(self, stream: Stream) -> Sink {
         match stream {
             Stream::Out => self.out,
             Stream::Err => self.err,
@@ -34,15 +34,15 @@ impl Streams {
     }
 
     /// Where they go if the command runs inside another one that has the redirections `outer`.
-    pub fn within(self, outer: Streams) -> Streams {
-        let there = |to: To| match to {
-            To::Out => outer.out,
-            To::Err => outer.err,
-            To::Nowhere => To::Nowhere,
+    pub fn nested_in(self, outer: Streams) -> Streams {
+        let resolve = |to: Sink| match to {
+            Sink::Stdout => outer.out,
+            Sink::Stderr => outer.err,
+            Sink::DevNull => Sink::DevNull,
         };
         Streams {
-            out: there(self.out),
-            err: there(self.err),
+            out: resolve(self.out),
+            err: resolve(self.err),
         }
     }
 }

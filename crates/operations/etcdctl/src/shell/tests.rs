@@ -2,14 +2,14 @@ use super::super::output::Stream;
 use super::*;
 
 #[test]
-fn a_line_goes_on_behind_a_backslash() {
+fn trailing_backslash_continues_line() {
     let mut shell = Shell::new();
     assert!(matches!(shell.enter("echo one \\"), LineResult::More));
     assert_eq!(shell.prompt(), "> ");
     let LineResult::Done(out, 0) = shell.enter("  two") else {
         panic!("it is whole");
     };
-    assert_eq!(out.all(Stream::Out), "one two\n");
+    assert_eq!(out.stream_text(Stream::Out), "one two\n");
     assert_eq!(shell.history(), ["echo one   two"]);
 }
 
@@ -17,49 +17,49 @@ fn a_line_goes_on_behind_a_backslash() {
 pub(super) fn run(shell: &mut Shell, text: &str) -> (String, String, u8) {
     let (mut out, mut err) = (String::new(), String::new());
     for line in text.split('\n') {
-        let mut entered = Some(shell.enter(line));
-        while let Some(next) = entered {
+        let mut result = Some(shell.enter(line));
+        while let Some(next) = result {
             if let LineResult::Done(printed, _) = next {
-                out += &printed.all(Stream::Out);
-                err += &printed.all(Stream::Err);
+                out += &printed.stream_text(Stream::Out);
+                err += &printed.stream_text(Stream::Err);
             }
-            entered = shell.go_on();
+            result = shell.advance();
         }
     }
     (out, err, shell.status())
 }
 
 #[cfg(not(target_arch = "wasm32"))]
-mod as_in_bash {
+mod bash_parity {
     use super::*;
     use std::fmt::Write;
     use std::path::{Path, PathBuf};
     use std::process::{Command, Stdio};
 
     /// The tables, each with a test for the tools that it was recorded with.
-    const TABLES: [(&str, &str); 3] = [
+    const GOLDEN_FILES: [(&str, &str); 3] = [
         ("shell.txt", "test $(jq --version) = jq-1.6 && type hexdump"),
         ("jq.txt", "test $(jq --version) = jq-1.6"),
         ("runbooks.txt", "true"),
     ];
 
     /// A command that succeeds with bash 5 and GNU tools. macOS has bash 3.2 and BSD tools, which print other things.
-    const IS_GNU: &str =
+    const GNU_CHECK_COMMAND: &str =
         "((BASH_VERSINFO >= 5)) && date --version | grep GNU && sed --version | grep GNU";
 
-    fn file(table: &str) -> PathBuf {
+    fn golden_path(table: &str) -> PathBuf {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../tests/etcdctl");
         folder.join(table)
     }
 
     /// The commands of the table, each with the output that it has to have.
-    fn entries(table: &str) -> Vec<(String, String)> {
+    fn parse_golden(table: &str) -> Vec<(String, String)> {
         let mut entries: Vec<(String, String)> = Vec::new();
         for line in table.lines().filter(|line| !line.starts_with('#')) {
             let more = line.strip_prefix("> ").or((line == ">").then_some(""));
             match (line.strip_prefix("$ "), more, entries.last_mut()) {
-                (Some(typed), ..) => entries.push((typed.to_owned(), String::new())),
-                (_, Some(more), Some((typed, _))) => *typed += &format!("\n{more}"),
+                (Some(command), ..) => entries.push((command.to_owned(), String::new())),
+                (_, Some(more), Some((command, _))) => *command += &format!("\n{more}"),
                 (_, _, Some((_, printed))) => *printed += &format!("{line}\n"),
                 _ => {}
             }
@@ -67,7 +67,7 @@ mod as_in_bash {
         entries
     }
 
-    fn written(mut out: String, code: &str) -> String {
+    fn format_result(mut out: String, code: &str) -> String {
         if !out.is_empty() && !out.ends_with('\n') {
             out += "\n[...]\n";
         }
@@ -78,17 +78,19 @@ mod as_in_bash {
     }
 
     #[test]
-    fn lines_print_what_the_tables_say() {
+    fn shell_output_matches_golden_files() {
         let mut report = String::new();
-        for (table, _) in TABLES {
+        for (table, _) in GOLDEN_FILES {
             let mut shell = Shell::new();
-            for (typed, expected) in entries(&std::fs::read_to_string(file(table)).unwrap()) {
-                let (out, err, code) = run(&mut shell, &typed);
-                let found = written(out, &code.to_string());
+            for (command, expected) in
+                parse_golden(&std::fs::read_to_string(golden_path(table)).unwrap())
+            {
+                let (out, err, code) = run(&mut shell, &command);
+                let found = format_result(out, &code.to_string());
                 if found != expected {
                     let _ = writeln!(
                         report,
-                        "$ {typed}\nexpected:\n{expected}found:\n{found}{err}"
+                        "$ {command}\nexpected:\n{expected}found:\n{found}{err}"
                     );
                 }
             }
@@ -97,23 +99,24 @@ mod as_in_bash {
     }
 
     #[test]
-    fn the_tables_say_what_bash_prints() {
-        for (table, tools) in TABLES {
+    fn golden_files_match_bash() {
+        for (table, tools) in GOLDEN_FILES {
             compare_with_bash(table, tools);
         }
     }
 
     /// Compares a table with what bash prints. `UPDATE_GOLDEN=1` writes that to the table, also for new `$ ` lines.
     fn compare_with_bash(table: &str, tools: &str) {
-        let mut text = std::fs::read_to_string(file(table)).unwrap();
-        let entries = entries(&text);
+        let mut text = std::fs::read_to_string(golden_path(table)).unwrap();
+        let entries = parse_golden(&text);
         let folder = std::env::temp_dir().join(format!("quorum-{table}-{}", std::process::id()));
         std::fs::create_dir_all(&folder).unwrap();
         let all = entries.iter();
         let script: String = all
-            .map(|(typed, _)| format!("{typed}\nprintf '\\001%d\\001' $?\n"))
+            .map(|(command, _)| format!("{command}\nprintf '\\001%d\\001' $?\n"))
             .collect();
-        let script = format!("{{ {IS_GNU} && {tools}; }} > /dev/null || exit 77\n{script}");
+        let script =
+            format!("{{ {GNU_CHECK_COMMAND} && {tools}; }} > /dev/null || exit 77\n{script}");
         std::fs::write(folder.join(".script"), script).unwrap();
         let path = std::env::var_os("PATH").unwrap_or_default();
         let ran = Command::new("bash")
@@ -128,31 +131,31 @@ mod as_in_bash {
         let Some(ran) = ran.ok().filter(|ran| ran.status.code() != Some(77)) else {
             return eprintln!("{table}: this machine lacks the tools to compare with");
         };
-        let said = String::from_utf8(ran.stdout).unwrap();
-        let parts: Vec<&str> = said.split('\u{1}').collect();
+        let stdout = String::from_utf8(ran.stdout).unwrap();
+        let parts: Vec<&str> = stdout.split('\u{1}').collect();
         let pairs = parts.as_chunks().0.iter();
-        let found = pairs.map(|&[output, status]| written(output.to_owned(), status));
+        let found = pairs.map(|&[output, status]| format_result(output.to_owned(), status));
         let found: Vec<String> = found.collect();
-        assert_eq!(found.len(), entries.len(), "{said}");
+        assert_eq!(found.len(), entries.len(), "{stdout}");
         if std::env::var_os("UPDATE_GOLDEN").is_some() {
             text = text
                 .lines()
                 .take_while(|line| line.starts_with('#'))
                 .map(|line| format!("{line}\n"))
                 .collect();
-            for ((typed, _), found) in entries.iter().zip(&found) {
-                let _ = write!(text, "$ {}\n{found}", typed.replace('\n', "\n> "));
+            for ((command, _), found) in entries.iter().zip(&found) {
+                let _ = write!(text, "$ {}\n{found}", command.replace('\n', "\n> "));
             }
-            return std::fs::write(file(table), text).unwrap();
+            return std::fs::write(golden_path(table), text).unwrap();
         }
-        for ((typed, expected), found) in entries.iter().zip(&found) {
-            assert_eq!(expected, found, "$ {typed}");
+        for ((command, expected), found) in entries.iter().zip(&found) {
+            assert_eq!(expected, found, "$ {command}");
         }
     }
 }
 
 #[test]
-fn what_is_not_known_is_refused_in_words() {
+fn unsupported_input_fails_with_error_message() {
     for (line, part) in [
         ("while true; do echo a; done", "not `while`"),
         ("if true; then echo a; fi", "not `if`"),
@@ -214,7 +217,7 @@ fn what_is_not_known_is_refused_in_words() {
 
 /// `sudo` is not on every machine, so this is not in the table.
 #[test]
-fn xargs_runs_what_stands_behind_a_sudo() {
+fn xargs_runs_command_after_sudo() {
     let line = "echo a b | xargs -n1 sudo -u root echo got";
     let done = ("got a\ngot b\n".to_owned(), String::new(), 0);
     assert_eq!(run(&mut Shell::new(), line), done);
@@ -222,7 +225,7 @@ fn xargs_runs_what_stands_behind_a_sudo() {
 
 /// Where it is depends on the machine, so this is not in the table.
 #[test]
-fn the_console_is_in_the_home_directory() {
+fn working_directory_and_tilde_are_home() {
     let mut shell = Shell::new();
     let line = "echo a > ~/a.txt; A=~/a.txt; cat a.txt; echo ~ $A '~' b~ ~b; ls /root /root/*.txt";
     let printed = "a\n/root /root/a.txt ~ b~ ~b\n/root/a.txt\n\n/root:\na.txt\n";
@@ -233,7 +236,7 @@ fn the_console_is_in_the_home_directory() {
 }
 
 #[test]
-fn lines_that_belong_together_are_waited_for() {
+fn incomplete_command_waits_for_more_lines() {
     for (lines, expected) in [
         (&["echo 'a", "b'"][..], "a\nb\n"),
         (&["echo $(echo a", ")"], "a\n"),
@@ -259,21 +262,24 @@ fn lines_that_belong_together_are_waited_for() {
 }
 
 #[test]
-fn jobs_are_for_whoever_runs_them() {
+fn job_commands_are_returned_to_caller() {
     let mut shell = Shell::new();
-    assert!(matches!(shell.enter("jobs"), LineResult::Job(Job::List)));
+    assert!(matches!(
+        shell.enter("jobs"),
+        LineResult::Job(JobCommand::List)
+    ));
     // The output of `echo` comes before the job.
     assert!(matches!(
         shell.enter("echo a; false || kill -9 %2"),
         LineResult::Done(_, _)
     ));
-    let killed = Job::Signal(2, JobSignal::Kill);
-    assert!(matches!(shell.go_on(), Some(LineResult::Job(job)) if job == killed));
-    assert!(shell.go_on().is_none());
+    let killed = JobCommand::Signal(2, JobSignal::Kill);
+    assert!(matches!(shell.advance(), Some(LineResult::Job(job)) if job == killed));
+    assert!(shell.advance().is_none());
 }
 
 #[test]
-fn ctrl_c_leaves_the_variables_as_they_were() {
+fn ctrl_c_in_subshell_restores_variables() {
     let mut shell = Shell::new();
     run(&mut shell, "A=1");
     assert!(matches!(
@@ -285,10 +291,10 @@ fn ctrl_c_leaves_the_variables_as_they_were() {
 }
 
 #[test]
-fn what_is_shown_of_a_command_is_what_it_came_to() {
+fn command_text_has_variables_expanded() {
     let mut shell = Shell::new();
     run(&mut shell, "A=some");
-    for (line, typed) in [
+    for (line, command) in [
         ("etcdctl get a | grep b", "etcdctl get a"),
         ("etcdctl get $A; true", "etcdctl get some"),
         ("etcdctl put a 'b c'", "etcdctl put a 'b c'"),
@@ -302,13 +308,13 @@ fn what_is_shown_of_a_command_is_what_it_came_to() {
             last = shell.enter(line);
         }
         assert!(matches!(last, LineResult::Begun(..)), "{line}");
-        assert_eq!(shell.typed(), typed);
+        assert_eq!(shell.command_text(), command);
         shell.abandon();
     }
 }
 
 #[test]
-fn another_terminal_has_the_history_and_the_files_but_no_variables() {
+fn reopened_shell_keeps_history_and_files_but_not_variables() {
     let mut shell = Shell::new();
     run(&mut shell, "export A=1\necho b > b.txt");
     let mut shell = shell.reopened();

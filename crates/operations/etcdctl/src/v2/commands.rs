@@ -1,9 +1,9 @@
 //! The commands of the version 2 API.
 
-use super::connect::{fail2, job};
+use super::connect::{fail_v2, run_client};
 use super::members::MEMBER;
 use super::users::{AUTH, ROLE, USER};
-use crate::command::{Call, Command, Step};
+use crate::command::{Call, Command, NextStep};
 use crate::flags::Flag;
 use crate::output::{Stop, exit, fail};
 use crate::printer::v2::V2Subcommand;
@@ -14,14 +14,14 @@ pub(crate) static ROOT: Command = Command::new(
     "etcdctl [global options] command [command options] [arguments...]",
     "A command line client for etcd's v2 API",
 )
-.persistent(&[
-    Flag::off("debug", "also print the requests"),
-    Flag::off("no-sync", "use the endpoints as given, without syncing"),
+.persistent_flags(&[
+    Flag::bool_off("debug", "also print the requests"),
+    Flag::bool_off("no-sync", "use the endpoints as given, without syncing"),
     Flag::text("output", "output format: simple, extended, json")
         .default("simple")
         .short('o'),
     Flag::text("discovery-srv", "domain to query for SRV records").short('D'),
-    Flag::off("insecure-discovery", "accept insecure SRV records"),
+    Flag::bool_off("insecure-discovery", "accept insecure SRV records"),
     Flag::text("peers", "deprecated; use --endpoints").short('C'),
     Flag::text("endpoint", "deprecated; use --endpoints"),
     Flag::text("endpoints", "comma-separated member endpoints"),
@@ -29,11 +29,11 @@ pub(crate) static ROOT: Command = Command::new(
     Flag::text("key-file", "client key file"),
     Flag::text("ca-file", "CA bundle for verifying server certificates"),
     Flag::text("username", "credentials, as name:password").short('u'),
-    Flag::span("timeout", "timeout for each request").default("2s"),
-    Flag::span("total-timeout", "timeout for the whole command").default("5s"),
-    Flag::off("version", "print the version").short('v'),
+    Flag::duration("timeout", "timeout for each request").default("2s"),
+    Flag::duration("total-timeout", "timeout for the whole command").default("5s"),
+    Flag::bool_off("version", "print the version").short('v'),
 ])
-.sub(&[
+.subcommands(&[
     Command::new("backup", "Back up a data directory (not simulated)").run(|_| {
         let why = "this command is not simulated";
         fail(exit::ERROR, why)
@@ -41,60 +41,60 @@ pub(crate) static ROOT: Command = Command::new(
     Command::new("cluster-health", "Check the cluster's health")
         .run(|call| {
             let subcommand = V2Subcommand::ClusterHealth(None);
-            job(call, V2ClientSubcommand::ClusterHealth, subcommand)
+            run_client(call, V2ClientSubcommand::ClusterHealth, subcommand)
         })
-        .flags(&[Flag::off("forever", "repeat every 10 seconds").short('f')]),
+        .flags(&[Flag::bool_off("forever", "repeat every 10 seconds").short('f')]),
     Command::new("mk <key> <value>", "Create a new key")
         .run(|call| {
-            let mut request = with_value(call)?;
-            if call.on("in-order") {
+            let mut request = put_request(call)?;
+            if call.flag_on("in-order") {
                 request.method = V2Method::Post;
             } else {
                 request.prev_exist = Some(false);
             }
-            write(call, request, V2Subcommand::Key)
+            run_write(call, request, V2Subcommand::Set)
         })
         .flags(&[
-            Flag::off("in-order", "create an in-order key in the directory"),
+            Flag::bool_off("in-order", "create an in-order key in the directory"),
             TTL,
         ]),
     Command::new("mkdir <key>", "Create a new directory")
-        .run(|call| directory(call, Some(false)))
+        .run(|call| put_dir(call, Some(false)))
         .flags(&[TTL]),
     Command::new("rm <key>", "Remove a key or directory")
-        .run(|call| remove(call, call.on("dir")))
+        .run(|call| run_remove(call, call.flag_on("dir")))
         .flags(&[
-            Flag::off("dir", "also remove an empty directory"),
+            Flag::bool_off("dir", "also remove an empty directory"),
             RECURSIVE,
             Flag::text("with-value", "only if it has this value"),
             Flag::int("with-index", "only if it was last modified at this index"),
         ]),
     Command::new("rmdir <key>", "Remove a key or an empty directory")
-        .run(|call| remove(call, true)),
+        .run(|call| run_remove(call, true)),
     Command::new("get <key>", "Read a key")
         .run(|call| {
-            let path = key(call)?;
-            read(call, path, V2Subcommand::Get)
+            let path = key_arg(call)?;
+            run_get(call, path, V2Subcommand::Get)
         })
         .flags(&[SORT, QUORUM]),
     Command::new("ls [key]", "List a directory")
         .run(|call| {
             let path = call.args().first().map_or("/", |key| key).to_owned();
-            let slash = call.on("p");
-            read(call, path, V2Subcommand::List { slash })
+            let dir_slash = call.flag_on("p");
+            run_get(call, path, V2Subcommand::List { dir_slash })
         })
         .flags(&[
             SORT,
             RECURSIVE,
-            Flag::off("p", "append a slash to directory names"),
+            Flag::bool_off("p", "append a slash to directory names"),
             QUORUM,
         ]),
     Command::new("set <key> <value>", "Set a key to a value")
         .run(|call| {
-            let mut request = with_value(call)?;
-            request.prev_value = call.text("swap-with-value").to_owned();
-            request.prev_index = call.int("swap-with-index").unsigned_abs();
-            write(call, request, V2Subcommand::Key)
+            let mut request = put_request(call)?;
+            request.prev_value = call.flag_text("swap-with-value").to_owned();
+            request.prev_index = call.flag_int("swap-with-index").unsigned_abs();
+            run_write(call, request, V2Subcommand::Set)
         })
         .flags(&[
             TTL,
@@ -105,27 +105,27 @@ pub(crate) static ROOT: Command = Command::new(
             ),
         ]),
     Command::new("setdir <key>", "Create a directory or change its TTL")
-        .run(|call| directory(call, None))
+        .run(|call| put_dir(call, None))
         .flags(&[TTL]),
     Command::new("update <key> <value>", "Update an existing key")
         .run(|call| {
-            let mut request = with_value(call)?;
+            let mut request = put_request(call)?;
             request.prev_exist = Some(true);
-            write(call, request, V2Subcommand::Key)
+            run_write(call, request, V2Subcommand::Set)
         })
         .flags(&[TTL]),
     Command::new("updatedir <key>", "Change a directory's TTL")
-        .run(|call| directory(call, Some(true)))
+        .run(|call| put_dir(call, Some(true)))
         .flags(&[TTL]),
     Command::new("watch <key>", "Wait for the next change to a key")
         .run(|call| {
-            let key = key(call)?;
-            let (recursive, forever) = (call.on("recursive"), call.on("forever"));
-            watch(call, key, V2Subcommand::Watch { recursive, forever })
+            let key = key_arg(call)?;
+            let (recursive, forever) = (call.flag_on("recursive"), call.flag_on("forever"));
+            run_watch(call, key, V2Subcommand::Watch { recursive, forever })
         })
         .flags(&[
-            Flag::off("forever", "keep watching until interrupted").short('f'),
-            AFTER,
+            Flag::bool_off("forever", "keep watching until interrupted").short('f'),
+            AFTER_INDEX,
             RECURSIVE,
         ]),
     Command::new(
@@ -133,7 +133,7 @@ pub(crate) static ROOT: Command = Command::new(
         "Run a command whenever a key changes",
     )
     .run(exec_watch)
-    .flags(&[AFTER, RECURSIVE]),
+    .flags(&[AFTER_INDEX, RECURSIVE]),
     MEMBER,
     USER,
     ROLE,
@@ -141,26 +141,26 @@ pub(crate) static ROOT: Command = Command::new(
 ]);
 
 const TTL: Flag = Flag::int("ttl", "time to live, in seconds");
-const SORT: Flag = Flag::off("sort", "sort by name");
-const QUORUM: Flag = Flag::off("quorum", "use a linearizable (quorum) read").short('q');
-const RECURSIVE: Flag = Flag::off("recursive", "include all child keys").short('r');
-const AFTER: Flag = Flag::int("after-index", "begin after this index");
+const SORT: Flag = Flag::bool_off("sort", "sort by name");
+const QUORUM: Flag = Flag::bool_off("quorum", "use a linearizable (quorum) read").short('q');
+const RECURSIVE: Flag = Flag::bool_off("recursive", "include all child keys").short('r');
+const AFTER_INDEX: Flag = Flag::int("after-index", "begin after this index");
 
 /// Removes a key, or with `dir` also an empty directory.
-fn remove(call: &mut Call, dir: bool) -> Result<Step, Stop> {
+fn run_remove(call: &mut Call, dir: bool) -> Result<NextStep, Stop> {
     let request = V2Request {
         method: V2Method::Delete,
-        path: key(call)?,
-        recursive: call.on("recursive"),
+        path: key_arg(call)?,
+        recursive: call.flag_on("recursive"),
         dir,
-        prev_value: call.text("with-value").to_owned(),
-        prev_index: call.int("with-index").unsigned_abs(),
+        prev_value: call.flag_text("with-value").to_owned(),
+        prev_index: call.flag_int("with-index").unsigned_abs(),
         ..V2Request::default()
     };
-    write(call, request, V2Subcommand::Removed)
+    run_write(call, request, V2Subcommand::Remove)
 }
 
-fn exec_watch(call: &mut Call) -> Result<Step, Stop> {
+fn exec_watch(call: &mut Call) -> Result<NextStep, Stop> {
     let (key, command) = match call.args() {
         [] | [_] => (None, &[][..]),
         [key, rest @ ..] if rest.iter().any(|word| word == "--") => (Some(key), &rest[1..]),
@@ -168,26 +168,26 @@ fn exec_watch(call: &mut Call) -> Result<Step, Stop> {
         [command @ .., key] => (Some(key), command),
     };
     let Some(key) = key.filter(|_| !command.is_empty()).cloned() else {
-        return fail2(exit::BAD_ARGS, "key and command to exec required");
+        return fail_v2(exit::BAD_ARGS, "key and command to exec required");
     };
     let subcommand = V2Subcommand::ExecWatch(command.to_vec());
-    watch(call, key, subcommand)
+    run_watch(call, key, subcommand)
 }
 
-fn key(call: &Call) -> Result<String, Stop> {
+fn key_arg(call: &Call) -> Result<String, Stop> {
     match call.args().first() {
         Some(key) => Ok(key.clone()),
-        None => fail2(exit::BAD_ARGS, "key required"),
+        None => fail_v2(exit::BAD_ARGS, "key required"),
     }
 }
 
 /// A request that sets the key to the second argument, or else to standard input.
-fn with_value(call: &mut Call) -> Result<V2Request, Stop> {
-    let path = key(call)?;
+fn put_request(call: &mut Call) -> Result<V2Request, Stop> {
+    let path = key_arg(call)?;
     let value = match call.args().get(1) {
         Some(value) => value.clone(),
-        None => match call.input.rest()? {
-            "" => return fail2(exit::BAD_ARGS, "value required"),
+        None => match call.stdin.read_to_end()? {
+            "" => return fail_v2(exit::BAD_ARGS, "value required"),
             value => value.to_owned(),
         },
     };
@@ -195,57 +195,61 @@ fn with_value(call: &mut Call) -> Result<V2Request, Stop> {
         method: V2Method::Put,
         path,
         value,
-        expiration: ttl(call),
+        expiration: ttl_micros(call),
         ..V2Request::default()
     })
 }
 
 /// `--ttl` in microseconds. The member calculates the time of expiration from it.
-fn ttl(call: &Call) -> u64 {
-    let seconds = u64::try_from(call.int("ttl")).unwrap_or(0);
+fn ttl_micros(call: &Call) -> u64 {
+    let seconds = u64::try_from(call.flag_int("ttl")).unwrap_or(0);
     seconds.saturating_mul(1_000_000)
 }
 
-fn directory(call: &mut Call, prev_exist: Option<bool>) -> Result<Step, Stop> {
+fn put_dir(call: &mut Call, prev_exist: Option<bool>) -> Result<NextStep, Stop> {
     let request = V2Request {
         method: V2Method::Put,
-        path: key(call)?,
+        path: key_arg(call)?,
         dir: true,
         prev_exist,
-        expiration: ttl(call),
+        expiration: ttl_micros(call),
         ..V2Request::default()
     };
-    write(call, request, V2Subcommand::Directory)
+    run_write(call, request, V2Subcommand::SetDir)
 }
 
-fn write(call: &mut Call, request: V2Request, subcommand: V2Subcommand) -> Result<Step, Stop> {
+fn run_write(
+    call: &mut Call,
+    request: V2Request,
+    subcommand: V2Subcommand,
+) -> Result<NextStep, Stop> {
     let request = cluster::Call::Store(Request::V2(request));
-    job(call, V2ClientSubcommand::Call(request), subcommand)
+    run_client(call, V2ClientSubcommand::Call(request), subcommand)
 }
 
-fn read(call: &mut Call, path: String, subcommand: V2Subcommand) -> Result<Step, Stop> {
+fn run_get(call: &mut Call, path: String, subcommand: V2Subcommand) -> Result<NextStep, Stop> {
     let request = V2Request {
         path,
-        sorted: call.on("sort"),
-        recursive: call.on("recursive"),
+        sorted: call.flag_on("sort"),
+        recursive: call.flag_on("recursive"),
         ..V2Request::default()
     };
-    let request = if call.on("quorum") {
+    let request = if call.flag_on("quorum") {
         cluster::Call::Store(Request::V2(request))
     } else {
         cluster::Call::V2Get(request)
     };
-    job(call, V2ClientSubcommand::Call(request), subcommand)
+    run_client(call, V2ClientSubcommand::Call(request), subcommand)
 }
 
-fn watch(call: &mut Call, key: String, subcommand: V2Subcommand) -> Result<Step, Stop> {
-    let after = call.int("after-index").unsigned_abs();
+fn run_watch(call: &mut Call, key: String, subcommand: V2Subcommand) -> Result<NextStep, Stop> {
+    let after = call.flag_int("after-index").unsigned_abs();
     let wait = V2Wait {
         key,
-        recursive: call.on("recursive"),
+        recursive: call.flag_on("recursive"),
         index: (after > 0).then_some(after + 1),
     };
     // Watches forever even without `--forever`: the printer ends the command at the first change that
     // is not one of a directory.
-    job(call, V2ClientSubcommand::WatchForever(wait), subcommand)
+    run_client(call, V2ClientSubcommand::WatchForever(wait), subcommand)
 }

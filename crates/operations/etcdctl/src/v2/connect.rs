@@ -1,7 +1,7 @@
 //! Errors of the version 2 API, and how its commands become programs.
 
 use super::curl;
-use crate::command::{Call, Step};
+use crate::command::{Call, NextStep};
 use crate::go;
 use crate::output::{Stop, exit, fail};
 use crate::printer::v2::{V2Printer, V2Subcommand};
@@ -9,17 +9,17 @@ use crate::printer::{Printer, Subcommand};
 use quorum_cluster::{ClientSubcommand, Login, Program, V2ClientSubcommand};
 
 /// An error as the version 2 API prints it: with two spaces after `Error:`.
-pub(super) fn fail2<T>(code: u8, message: &str) -> Result<T, Stop> {
+pub(super) fn fail_v2<T>(code: u8, message: &str) -> Result<T, Stop> {
     fail(code, format!(" {message}"))
 }
 
 /// Prints an error message without `Error:`, and fails.
-pub(super) fn say(call: &mut Call, message: &str) -> Result<Step, Stop> {
+pub(super) fn fail_with(call: &mut Call, message: &str) -> Result<NextStep, Stop> {
     call.out.error(message);
     Err(Stop::Exit(exit::ERROR))
 }
 
-fn endpoints(call: &mut Call) -> Result<Vec<String>, Stop> {
+fn resolve_endpoints(call: &mut Call) -> Result<Vec<String>, Stop> {
     let mut all = String::new();
     for (flag, variable) in [
         ("endpoints", "ETCDCTL_ENDPOINTS"),
@@ -27,25 +27,25 @@ fn endpoints(call: &mut Call) -> Result<Vec<String>, Stop> {
         ("peers", "ETCDCTL_PEERS"),
     ] {
         if all.is_empty() {
-            all = call.text(flag).to_owned();
+            all = call.flag_text(flag).to_owned();
         }
         if all.is_empty() {
-            all = call.env.get(variable).unwrap_or_default().to_owned();
+            all = call.env.getenv(variable).unwrap_or_default().to_owned();
         }
     }
     if all.is_empty() {
-        let endpoint = call.env.endpoint().unwrap_or("127.0.0.1:2379");
+        let endpoint = call.env.default_endpoint().unwrap_or("127.0.0.1:2379");
         all = format!("http://{endpoint},http://127.0.0.1:4001");
     }
     let mut endpoints = Vec::new();
     for endpoint in all.split(',') {
         let before = endpoint.split('/').next().unwrap_or_default();
         let scheme = before.split_once(':').map(|(scheme, _)| scheme);
-        let starts_well = before.starts_with(|c: char| c.is_ascii_alphabetic());
-        if scheme.is_some() && !starts_well {
+        let starts_with_letter = before.starts_with(|c: char| c.is_ascii_alphabetic());
+        if scheme.is_some() && !starts_with_letter {
             let quoted = go::quote(endpoint.as_bytes());
             let why = format!("parse {quoted}: first path segment in URL cannot contain colon");
-            say(call, &why)?;
+            fail_with(call, &why)?;
         }
         endpoints.push(match scheme {
             Some(_) => endpoint.to_owned(),
@@ -56,37 +56,37 @@ fn endpoints(call: &mut Call) -> Result<Vec<String>, Stop> {
 }
 
 /// Asks the cluster, and prints the answer as `subcommand` says.
-pub(super) fn job(
+pub(super) fn run_client(
     call: &mut Call,
     job: V2ClientSubcommand,
     subcommand: V2Subcommand,
-) -> Result<Step, Stop> {
-    let endpoints = endpoints(call)?;
-    let user = call.text("username").split_once(':');
+) -> Result<NextStep, Stop> {
+    let endpoints = resolve_endpoints(call)?;
+    let user = call.flag_text("username").split_once(':');
     let user = user.map(|(name, password)| Login {
         name: name.to_owned(),
         password: password.to_owned(),
     });
-    let request = call.on("debug").then(|| curl::request(&job));
-    if request.is_some() {
-        curl::before_sync(&mut call.out, &endpoints);
+    let debug_request = call.flag_on("debug").then(|| curl::http_request(&job));
+    if debug_request.is_some() {
+        curl::print_before_sync(&mut call.out, &endpoints);
     }
-    let want_tls = endpoints.iter().filter(|end| call.env.wants_tls_at(end));
+    let tls_only = endpoints.iter().filter(|end| call.env.requires_tls_at(end));
     let printer = V2Printer {
         subcommand,
-        request,
-        output: call.text("output").to_owned(),
-        want_tls: want_tls.cloned().collect(),
-        commands: Vec::new(),
+        debug_request,
+        output_format: call.flag_text("output").to_owned(),
+        tls_only_endpoints: tls_only.cloned().collect(),
+        pending_spawns: Vec::new(),
     };
     let program = Program {
         user,
-        command_timeout_us: call.span("total-timeout"),
+        command_timeout_us: call.flag_micros("total-timeout"),
         ..Program::new(endpoints, ClientSubcommand::V2(job))
     };
     let printer = Printer {
         subcommand: Subcommand::V2(printer),
         ..Printer::default()
     };
-    Ok(Step::Run(program.into(), printer.into()))
+    Ok(NextStep::RunClient(program.into(), printer.into()))
 }

@@ -1,7 +1,7 @@
 //! What `--debug` of version 2 prints: the endpoints, and each request as a command for `curl`.
 
 use crate::go;
-use crate::json::written;
+use crate::json::to_go_json;
 use crate::output::Output;
 use crate::paths::absolute;
 use crate::printer::v2::HttpRequest;
@@ -12,36 +12,38 @@ use serde_json::json;
 use std::slice::from_ref;
 
 /// Prints the endpoints, and the request for the list of members.
-pub(super) fn before_sync(out: &mut Output, endpoints: &[String]) {
+pub(super) fn print_before_sync(out: &mut Output, endpoints: &[String]) {
     let all = endpoints.join(",");
     out.error(&format!("start to sync cluster using endpoints({all})"));
     if let Some(first) = endpoints.first() {
-        print(out, first, &("GET", "/v2/members".to_owned()));
+        print_curl(out, first, &("GET", "/v2/members".to_owned()));
     }
 }
 
 /// Prints the URLs of the members, and the request to the first of them.
-pub(super) fn after_sync(out: &mut Output, members: &[MemberInfo], request: &HttpRequest) {
+pub(super) fn print_after_sync(out: &mut Output, members: &[MemberInfo], request: &HttpRequest) {
     let urls = members.iter().flat_map(|member| &member.client_urls);
     let urls: Vec<&str> = urls.map(String::as_str).collect();
     out.error(&format!("got endpoints({}) after sync", urls.join(",")));
     out.error(&format!("Cluster-Endpoints: {}", urls.join(", ")));
     if let Some(first) = urls.first() {
-        print(out, first, request);
+        print_curl(out, first, request);
     }
 }
 
-fn print(out: &mut Output, endpoint: &str, (method, rest): &HttpRequest) {
+fn print_curl(out: &mut Output, endpoint: &str, (method, rest): &HttpRequest) {
     out.error(&format!("cURL Command: curl -X {method} {endpoint}{rest}"));
 }
 
 /// The first request of a job after the one for the list of members.
-pub(super) fn request(job: &V2ClientSubcommand) -> HttpRequest {
+pub(super) fn http_request(job: &V2ClientSubcommand) -> HttpRequest {
     let get = |path: &str| ("GET", path.to_owned());
-    let peers = |urls: &[String]| body(&written(&json!({ "peerURLs": urls })));
+    let peers = |urls: &[String]| data_option(&to_go_json(&json!({ "peerURLs": urls })));
     match job {
-        V2ClientSubcommand::Call(cluster::Call::V2Get(request)) => keys(request, false),
-        V2ClientSubcommand::Call(cluster::Call::Store(Request::V2(request))) => keys(request, true),
+        V2ClientSubcommand::Call(cluster::Call::V2Get(request)) => keys_request(request, false),
+        V2ClientSubcommand::Call(cluster::Call::Store(Request::V2(request))) => {
+            keys_request(request, true)
+        }
         V2ClientSubcommand::Watch(wait) | V2ClientSubcommand::WatchForever(wait) => {
             let (path, index) = (key_path(&wait.key), wait.index.unwrap_or(0));
             let recursive = wait.recursive;
@@ -63,8 +65,8 @@ pub(super) fn request(job: &V2ClientSubcommand) -> HttpRequest {
     }
 }
 
-/// A request for keys. `logged`: it goes through the raft log.
-fn keys(request: &V2Request, logged: bool) -> HttpRequest {
+/// A request for keys. `quorum`: it goes through the raft log.
+fn keys_request(request: &V2Request, quorum: bool) -> HttpRequest {
     let method = match request.method {
         V2Method::Get => "GET",
         V2Method::Delete => "DELETE",
@@ -84,12 +86,15 @@ fn keys(request: &V2Request, logged: bool) -> HttpRequest {
     let index = Some(request.prev_index).filter(|index| *index > 0);
     let recursive = Some(request.recursive).filter(|is| gets || deletes && *is);
     // Go sorts the parameters by name.
-    let query = joined([
+    let query = join_params([
         ("dir", dir.then(|| "true".to_owned())),
         ("prevExist", exists),
         ("prevIndex", index.map(|index| index.to_string())),
-        ("prevValue", (!value.is_empty()).then(|| escaped(value))),
-        ("quorum", gets.then(|| logged.to_string())),
+        (
+            "prevValue",
+            (!value.is_empty()).then(|| query_escape(value)),
+        ),
+        ("quorum", gets.then(|| quorum.to_string())),
         (
             "recursive",
             recursive.map(|recursive| recursive.to_string()),
@@ -97,22 +102,29 @@ fn keys(request: &V2Request, logged: bool) -> HttpRequest {
         ("sorted", gets.then(|| request.sorted.to_string())),
     ]);
     let seconds = request.expiration / 1_000_000;
-    let form = joined([
+    let form = join_params([
         ("ttl", (request.expiration > 0).then(|| seconds.to_string())),
-        ("value", (!request.dir).then(|| escaped(&request.value))),
+        (
+            "value",
+            (!request.dir).then(|| query_escape(&request.value)),
+        ),
     ]);
     let path = key_path(&request.path);
-    let mark = if query.is_empty() { "" } else { "?" };
-    let body = if writes { body(&form) } else { String::new() };
-    (method, format!("{path}{mark}{query}{body}"))
+    let separator = if query.is_empty() { "" } else { "?" };
+    let body = if writes {
+        data_option(&form)
+    } else {
+        String::new()
+    };
+    (method, format!("{path}{separator}{query}{body}"))
 }
 
-fn body(text: &str) -> String {
+fn data_option(text: &str) -> String {
     format!(" -d {}", go::quote(text.as_bytes()))
 }
 
 /// Joins those parameters that have a value.
-fn joined<const N: usize>(pairs: [(&str, Option<String>); N]) -> String {
+fn join_params<const N: usize>(pairs: [(&str, Option<String>); N]) -> String {
     let given = pairs
         .into_iter()
         .filter_map(|(name, value)| Some(format!("{name}={}", value?)));
@@ -121,11 +133,11 @@ fn joined<const N: usize>(pairs: [(&str, Option<String>); N]) -> String {
 
 fn key_path(key: &str) -> String {
     let slash = if key.starts_with('/') { "" } else { "/" };
-    canonical(&format!("/v2/keys{slash}{key}"))
+    canonical_path(&format!("/v2/keys{slash}{key}"))
 }
 
 /// A path without `.`, `..` and repeated slashes. It begins with a slash, and keeps one at its end.
-pub(super) fn canonical(path: &str) -> String {
+pub(super) fn canonical_path(path: &str) -> String {
     let plain = absolute(&format!("/{path}"));
     let slash = if path.ends_with('/') && plain != "/" {
         "/"
@@ -136,14 +148,14 @@ pub(super) fn canonical(path: &str) -> String {
 }
 
 /// What Go escapes in a URL.
-const SPECIAL: AsciiSet = NON_ALPHANUMERIC
+const URL_ESCAPE_SET: AsciiSet = NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'_')
     .remove(b'.')
     .remove(b'~');
 
 /// Escapes a text for a URL.
-fn escaped(text: &str) -> String {
-    let escaped = utf8_percent_encode(text, &SPECIAL).to_string();
+fn query_escape(text: &str) -> String {
+    let escaped = utf8_percent_encode(text, &URL_ESCAPE_SET).to_string();
     escaped.replace("%20", "+")
 }

@@ -1,14 +1,14 @@
 //! Prints the results of commands of the version 2 API.
 
-use super::connect::fail2;
+use super::connect::fail_v2;
 use super::curl;
-use super::print::{failure_text, list, node_json, value};
+use super::print::{failure_text, node_json, node_value, print_nodes};
 use crate::events::error_text;
-use crate::json::written;
+use crate::formatting::format_join_env;
+use crate::json::to_go_json;
 use crate::output::{Output, Stop, Stream, exit};
-use crate::printer::Spawn;
-use crate::printer::v2::{Checked, V2Printer, V2Subcommand};
-use crate::show::join_settings;
+use crate::printer::ChildCommand;
+use crate::printer::v2::{HealthProgress, V2Printer, V2Subcommand};
 use quorum_base::SharedSort;
 use quorum_cluster::{
     CallResponseBody, ClientError, MemberInfo, ProgramError, ProgramEvent, ProgramExit, V2Failure,
@@ -17,35 +17,35 @@ use quorum_kv::{ResponseBody, V2Action, V2Event, V2Response};
 use serde_json::json;
 
 /// Where etcd explains how to remove a member.
-const REMOVING: &str = "https://github.com/etcd-io/etcd/blob/main/Documentation/runtime-configuration.md#remove-a-member";
+const REMOVE_MEMBER_DOCS_URL: &str = "https://github.com/etcd-io/etcd/blob/main/Documentation/runtime-configuration.md#remove-a-member";
 
 /// The exit code if the server refuses a request.
-const SERVER_ERROR: u8 = 4;
+const EXIT_SERVER_ERROR: u8 = 4;
 /// The exit code of `cluster-health` if a member is not healthy.
-const NOT_HEALTHY: u8 = 5;
+const EXIT_UNHEALTHY: u8 = 5;
 
 impl V2Printer {
     /// Prints what an event means for the command.
     ///
     /// # Errors
     /// The end of the command with its exit code, also if it was successful.
-    pub fn see(&mut self, event: &ProgramEvent, out: &mut Output) -> Result<(), Stop> {
+    pub fn handle_event(&mut self, event: &ProgramEvent, out: &mut Output) -> Result<(), Stop> {
         match event {
             ProgramEvent::Answered { answer, .. } => match &answer.body {
                 CallResponseBody::Store(response) => {
                     if let ResponseBody::V2(response) = &response.body {
-                        return self.key_answer(response, out);
+                        return self.on_key_response(response, out);
                     }
                 }
-                CallResponseBody::V2(response) => return self.key_answer(response, out),
+                CallResponseBody::V2(response) => return self.on_key_response(response, out),
                 CallResponseBody::Members { member, members } => {
-                    if let Some(request) = self.request.take() {
-                        curl::after_sync(out, members, &request);
+                    if let Some(request) = self.debug_request.take() {
+                        curl::print_after_sync(out, members, &request);
                     }
-                    return self.members(member.as_deref(), members, out);
+                    return self.on_members(member.as_deref(), members, out);
                 }
-                CallResponseBody::Leader(leader) => self.list_members(leader.as_deref(), out),
-                CallResponseBody::Health(healthy) => self.checked(Ok(*healthy), out),
+                CallResponseBody::Leader(leader) => self.print_members(leader.as_deref(), out),
+                CallResponseBody::Health(healthy) => self.on_health_result(Ok(*healthy), out),
                 _ => {}
             },
             ProgramEvent::Failed { endpoint, error } => {
@@ -54,10 +54,10 @@ impl V2Printer {
                     ProgramError::Call(error) => error.to_string(),
                     _ => String::new(),
                 };
-                self.checked(Err(format!("Get \"{endpoint}/health\": {why}")), out);
+                self.on_health_result(Err(format!("Get \"{endpoint}/health\": {why}")), out);
             }
             ProgramEvent::Ended(end) => {
-                self.ended(end, out)?;
+                self.on_exit(end, out)?;
                 return Err(Stop::Exit(0));
             }
             _ => {}
@@ -68,39 +68,41 @@ impl V2Printer {
     fn failure_text(&self, endpoint: &str, failure: V2Failure) -> String {
         match failure {
             // The process ends such a connection without a word.
-            V2Failure::Refused if self.want_tls.iter().any(|url| url == endpoint) => "EOF".into(),
+            V2Failure::Refused if self.tls_only_endpoints.iter().any(|url| url == endpoint) => {
+                "EOF".into()
+            }
             failure => failure_text(endpoint, failure),
         }
     }
 
-    fn key_answer(&mut self, response: &V2Response, out: &mut Output) -> Result<(), Stop> {
+    fn on_key_response(&mut self, response: &V2Response, out: &mut Output) -> Result<(), Stop> {
         let event = match response {
             V2Response::Event(event) => event,
             // Errors are always printed as text, whatever `--output` says.
-            V2Response::Error(error) => return fail2(SERVER_ERROR, &error.to_string()),
+            V2Response::Error(error) => return fail_v2(EXIT_SERVER_ERROR, &error.to_string()),
             V2Response::Synced => return Ok(()),
         };
         let node = &event.node;
-        let simple = self.output == "simple";
+        let simple = self.output_format == "simple";
         match &self.subcommand {
             V2Subcommand::Get if node.dir => {
                 out.error(&format!("{}: is a directory", node.key));
                 return Err(Stop::Exit(exit::ERROR));
             }
-            V2Subcommand::List { slash } if simple => {
+            V2Subcommand::List { dir_slash } if simple => {
                 if !node.dir {
                     out.line(&node.key);
                 }
-                list(&node.nodes, *slash, out);
+                print_nodes(&node.nodes, *dir_slash, out);
             }
-            V2Subcommand::Removed if node.dir && simple => {}
-            V2Subcommand::Directory if simple => {}
+            V2Subcommand::Remove if node.dir && simple => {}
+            V2Subcommand::SetDir if simple => {}
             V2Subcommand::Watch { .. } if node.dir => {}
             V2Subcommand::Watch { recursive, forever } => {
                 if *recursive {
                     out.line(&format!("[{}] {}", event.action.name(), node.key));
                 }
-                self.print(event, out);
+                self.print_key(event, out);
                 if !forever {
                     return Err(Stop::Exit(0));
                 }
@@ -108,29 +110,29 @@ impl V2Printer {
             V2Subcommand::ExecWatch(_) if node.dir => {
                 out.error(&format!("Ignored dir {} change", node.key));
             }
-            V2Subcommand::ExecWatch(command) => self.commands.push(Spawn {
-                words: command.clone(),
+            V2Subcommand::ExecWatch(command) => self.pending_spawns.push(ChildCommand {
+                argv: command.clone(),
                 env: vec![
                     ("ETCD_WATCH_ACTION", event.action.name().into()),
                     ("ETCD_WATCH_MODIFIED_INDEX", node.modified_index.to_string()),
                     ("ETCD_WATCH_KEY", node.key.clone()),
-                    ("ETCD_WATCH_VALUE", value(node).to_owned()),
+                    ("ETCD_WATCH_VALUE", node_value(node).to_owned()),
                 ],
             }),
-            _ => self.print(event, out),
+            _ => self.print_key(event, out),
         }
         Ok(())
     }
 
     /// Prints a key in the format of `--output`.
-    fn print(&self, event: &V2Event, out: &mut Output) {
+    fn print_key(&self, event: &V2Event, out: &mut Output) {
         let deleted = event.action == V2Action::Delete;
         let node = &event.node;
         let before = event.prev_node.as_ref();
-        let value_before = format!("PrevNode.Value: {}", before.map_or("", value));
-        match self.output.as_str() {
+        let value_before = format!("PrevNode.Value: {}", before.map_or("", node_value));
+        match self.output_format.as_str() {
             "simple" if deleted => out.line(&value_before),
-            "simple" => out.line(value(node)),
+            "simple" => out.line(node_value(node)),
             "extended" => {
                 out.line(&format!("Key: {}", node.key));
                 out.line(&format!("Created-Index: {}", node.created_index));
@@ -142,10 +144,10 @@ impl V2Printer {
                 out.line(&format!("Index: {}", event.etcd_index));
                 if !deleted {
                     out.line("");
-                    out.line(value(node));
+                    out.line(node_value(node));
                 }
             }
-            "json" => out.line(&written(&json!({
+            "json" => out.line(&to_go_json(&json!({
                 "action": event.action.name(),
                 "node": node_json(node),
                 "prevNode": before.map(node_json),
@@ -154,14 +156,14 @@ impl V2Printer {
         }
     }
 
-    fn members(
+    fn on_members(
         &mut self,
         member: Option<&MemberInfo>,
         members: &[MemberInfo],
         out: &mut Output,
     ) -> Result<(), Stop> {
         match &mut self.subcommand {
-            V2Subcommand::Members(list) => *list = Some(members.to_vec()),
+            V2Subcommand::MemberList(list) => *list = Some(members.to_vec()),
             V2Subcommand::MemberAdd {
                 members: before @ None,
                 ..
@@ -183,31 +185,31 @@ impl V2Printer {
                 out.line(&format!(
                     "Added member named {name} with ID {id:x} to cluster\n"
                 ));
-                out.print(Stream::Out, &join_settings(name, id, all));
+                out.print(Stream::Out, &format_join_env(name, id, all));
                 out.line("ETCD_INITIAL_CLUSTER_STATE=\"existing\"");
             }
-            V2Subcommand::MemberRemove { typed, known } if known.is_none() => {
-                for member in members.iter().filter(|member| member.name == *typed) {
+            V2Subcommand::MemberRemove { id_arg, exists } if exists.is_none() => {
+                for member in members.iter().filter(|member| member.name == *id_arg) {
                     out.error(&format!(
-                        "Found a member named {typed}; if this is correct, please use its ID, eg:\n\tetcdctl member remove {:x}\n\
-                         For more details, read the documentation at {REMOVING}\n",
+                        "Found a member named {id_arg}; if this is correct, please use its ID, eg:\n\tetcdctl member remove {:x}\n\
+                         For more details, read the documentation at {REMOVE_MEMBER_DOCS_URL}\n",
                         member.id
                     ));
                 }
                 let mut ids = members.iter().map(|member| format!("{:x}", member.id));
-                let found = ids.any(|id| id == *typed);
-                *known = Some(found);
+                let found = ids.any(|id| id == *id_arg);
+                *exists = Some(found);
                 if !found {
                     let why = "Couldn't find a member in the cluster with an ID of";
-                    out.error(&format!("{why} {typed}."));
+                    out.error(&format!("{why} {id_arg}."));
                     return Err(Stop::Exit(exit::ERROR));
                 }
             }
-            V2Subcommand::ClusterHealth(checked) => {
-                *checked = Some(Checked {
+            V2Subcommand::ClusterHealth(progress) => {
+                *progress = Some(HealthProgress {
                     members: members.to_vec(),
-                    next: 0,
-                    healthy: 0,
+                    next_index: 0,
+                    healthy_count: 0,
                 });
             }
             _ => {}
@@ -216,8 +218,8 @@ impl V2Printer {
     }
 
     /// Prints what `member list` has found out.
-    fn list_members(&self, leader: Option<&MemberInfo>, out: &mut Output) {
-        let V2Subcommand::Members(Some(members)) = &self.subcommand else {
+    fn print_members(&self, leader: Option<&MemberInfo>, out: &mut Output) {
+        let V2Subcommand::MemberList(Some(members)) = &self.subcommand else {
             return;
         };
         for member in members {
@@ -227,28 +229,28 @@ impl V2Printer {
                 continue;
             }
             let (name, clients) = (&member.name, member.client_urls.join(","));
-            let leads = leader.is_some_and(|leader| leader.id == id);
+            let is_leader = leader.is_some_and(|leader| leader.id == id);
             out.line(&format!(
-                "{id:x}: name={name} peerURLs={peers} clientURLs={clients} isLeader={leads}"
+                "{id:x}: name={name} peerURLs={peers} clientURLs={clients} isLeader={is_leader}"
             ));
         }
     }
 
     /// Prints what `cluster-health` has found out about the next member.
-    fn checked(&mut self, result: Result<bool, String>, out: &mut Output) {
-        let V2Subcommand::ClusterHealth(Some(checked)) = &mut self.subcommand else {
+    fn on_health_result(&mut self, result: Result<bool, String>, out: &mut Output) {
+        let V2Subcommand::ClusterHealth(Some(progress)) = &mut self.subcommand else {
             return;
         };
-        skip_unstarted(checked, out);
-        let Some(member) = checked.members.get(checked.next) else {
+        skip_unstarted(progress, out);
+        let Some(member) = progress.members.get(progress.next_index) else {
             return;
         };
         let (id, urls) = (member.id, &member.client_urls);
         let url = urls.first().map_or("", |url| url);
-        checked.next += 1;
+        progress.next_index += 1;
         out.line(&match result {
             Ok(true) => {
-                checked.healthy += 1;
+                progress.healthy_count += 1;
                 format!("member {id:x} is healthy: got healthy result from {url}")
             }
             Ok(false) => format!("member {id:x} is unhealthy: got unhealthy result from {url}"),
@@ -260,36 +262,36 @@ impl V2Printer {
         });
     }
 
-    fn ended(&mut self, end: &ProgramExit, out: &mut Output) -> Result<(), Stop> {
+    fn on_exit(&mut self, end: &ProgramExit, out: &mut Output) -> Result<(), Stop> {
         match (end, &mut self.subcommand) {
-            (ProgramExit::Failed(error), _) => return self.gave_up(error, out),
+            (ProgramExit::Failed(error), _) => return self.fail_command(error, out),
             (ProgramExit::Interrupted, V2Subcommand::Watch { .. } | V2Subcommand::ExecWatch(_)) => {
             }
             (ProgramExit::Interrupted, _) => return Err(Stop::Exit(exit::KILLED)),
-            (ProgramExit::Done, V2Subcommand::ClusterHealth(Some(checked))) => {
-                skip_unstarted(checked, out);
-                let all = checked.members.len();
-                out.line(match checked.healthy {
+            (ProgramExit::Done, V2Subcommand::ClusterHealth(Some(progress))) => {
+                skip_unstarted(progress, out);
+                let all = progress.members.len();
+                out.line(match progress.healthy_count {
                     healthy if healthy == all => "cluster is healthy",
                     0 => "cluster is unavailable",
                     _ => "cluster is degraded",
                 });
-                if checked.healthy != all {
-                    return Err(Stop::Exit(NOT_HEALTHY));
+                if progress.healthy_count != all {
+                    return Err(Stop::Exit(EXIT_UNHEALTHY));
                 }
             }
-            (ProgramExit::Done, V2Subcommand::MemberRemove { typed, .. }) => {
-                out.line(&format!("Removed member {typed} from cluster"));
+            (ProgramExit::Done, V2Subcommand::MemberRemove { id_arg, .. }) => {
+                out.line(&format!("Removed member {id_arg} from cluster"));
             }
-            (ProgramExit::Done, V2Subcommand::MemberUpdate { typed }) => {
-                out.line(&format!("Updated member with ID {typed} in cluster"));
+            (ProgramExit::Done, V2Subcommand::MemberUpdate { id_arg }) => {
+                out.line(&format!("Updated member with ID {id_arg} in cluster"));
             }
             (ProgramExit::Done, _) => {}
         }
         Ok(())
     }
 
-    fn gave_up(&self, error: &ProgramError, out: &mut Output) -> Result<(), Stop> {
+    fn fail_command(&self, error: &ProgramError, out: &mut Output) -> Result<(), Stop> {
         let mut detail = String::new();
         let mut refused_at_sync = false;
         let text = match error {
@@ -308,8 +310,8 @@ impl V2Printer {
             ProgramError::Call(ClientError::MemberNotFound) => "membership: ID not found".into(),
             other => error_text(other),
         };
-        let mut code = SERVER_ERROR;
-        let said = match &self.subcommand {
+        let mut code = EXIT_SERVER_ERROR;
+        let message = match &self.subcommand {
             V2Subcommand::ClusterHealth(None) => {
                 out.line("cluster may be unhealthy: failed to list members");
                 None
@@ -318,20 +320,20 @@ impl V2Printer {
                 code = exit::BAD_CONNECTION;
                 None
             }
-            V2Subcommand::Members(Some(_)) => Some(format!("Failed to get leader:  {text}")),
-            V2Subcommand::MemberRemove { known: None, .. } => Some(format!(
+            V2Subcommand::MemberList(Some(_)) => Some(format!("Failed to get leader:  {text}")),
+            V2Subcommand::MemberRemove { exists: None, .. } => Some(format!(
                 "Error while verifying ID against known members: {text}"
             )),
-            V2Subcommand::MemberRemove { typed, .. } => Some(format!(
-                "Received an error trying to remove member {typed}: {text}"
+            V2Subcommand::MemberRemove { id_arg, .. } => Some(format!(
+                "Received an error trying to remove member {id_arg}: {text}"
             )),
-            V2Subcommand::Members(None)
+            V2Subcommand::MemberList(None)
             | V2Subcommand::MemberAdd { .. }
             | V2Subcommand::MemberUpdate { .. } => Some(text.clone()),
             _ => None,
         };
-        if let Some(said) = said {
-            out.error(&said);
+        if let Some(message) = message {
+            out.error(&message);
             return Err(Stop::Exit(exit::ERROR));
         }
         out.error(&format!("Error:  {text}"));
@@ -342,14 +344,14 @@ impl V2Printer {
     }
 }
 
-fn skip_unstarted(checked: &mut Checked, out: &mut Output) {
-    while let Some(member) = checked.members.get(checked.next)
+fn skip_unstarted(progress: &mut HealthProgress, out: &mut Output) {
+    while let Some(member) = progress.members.get(progress.next_index)
         && member.client_urls.is_empty()
     {
         let id = member.id;
         out.line(&format!(
             "member {id:x} is unreachable: no available published client urls"
         ));
-        checked.next += 1;
+        progress.next_index += 1;
     }
 }

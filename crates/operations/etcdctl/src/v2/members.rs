@@ -1,74 +1,75 @@
 //! `member …` of the version 2 API.
 
-use super::connect::{job, say};
-use crate::command::{Call, Command, Step};
+use super::connect::{fail_with, run_client};
+use crate::command::{Call, Command, NextStep};
 use crate::go;
 use crate::output::Stop;
 use crate::printer::v2::V2Subcommand;
 use quorum_cluster::{MemberUrls, V2ClientSubcommand, check_url};
 
-pub(super) const MEMBER: Command = Command::new("member", "Manage cluster membership").sub(&[
-    Command::new("list", "List the members").run(|call| match call.args() {
-        [] => job(
-            call,
-            V2ClientSubcommand::Members,
-            V2Subcommand::Members(None),
-        ),
-        _ => say(call, "No arguments accepted"),
-    }),
-    Command::new(
-        "add <name> <peerURL>",
-        "Add a member (start its process afterwards)",
-    )
-    .run(add),
-    Command::new("remove <memberID>", "Remove a member").run(remove),
-    Command::new(
-        "update <memberID> <peerURLs>",
-        "Update a member's peer URLs",
-    )
-    .run(update),
-]);
+pub(super) const MEMBER: Command =
+    Command::new("member", "Manage cluster membership").subcommands(&[
+        Command::new("list", "List the members").run(|call| match call.args() {
+            [] => run_client(
+                call,
+                V2ClientSubcommand::Members,
+                V2Subcommand::MemberList(None),
+            ),
+            _ => fail_with(call, "No arguments accepted"),
+        }),
+        Command::new(
+            "add <name> <peerURL>",
+            "Add a member (start its process afterwards)",
+        )
+        .run(add),
+        Command::new("remove <memberID>", "Remove a member").run(remove),
+        Command::new(
+            "update <memberID> <peerURLs>",
+            "Update a member's peer URLs",
+        )
+        .run(update),
+    ]);
 
-fn add(call: &mut Call) -> Result<Step, Stop> {
+fn add(call: &mut Call) -> Result<NextStep, Stop> {
     match call.args() {
-        [_, url] if check_url(url.trim()).is_err() => say(call, BAD_REQUEST),
+        [_, url] if check_url(url.trim()).is_err() => fail_with(call, ERR_BAD_REQUEST),
         [name, url] => {
             let (name, members) = (name.clone(), None);
             let add = V2ClientSubcommand::MemberAdd(url.clone());
-            job(call, add, V2Subcommand::MemberAdd { name, members })
+            run_client(call, add, V2Subcommand::MemberAdd { name, members })
         }
-        _ => say(call, "Provide a name and a single member peerURL"),
+        _ => fail_with(call, "Provide a name and a single member peerURL"),
     }
 }
 
-fn remove(call: &mut Call) -> Result<Step, Stop> {
-    let [typed] = call.args() else {
-        return say(call, "Provide a single member ID");
+fn remove(call: &mut Call) -> Result<NextStep, Stop> {
+    let [id_arg] = call.args() else {
+        return fail_with(call, "Provide a single member ID");
     };
-    let (typed, known) = (typed.clone(), None);
-    let remove = V2ClientSubcommand::MemberRemove(member_id(&typed));
-    job(call, remove, V2Subcommand::MemberRemove { typed, known })
+    let (id_arg, exists) = (id_arg.clone(), None);
+    let remove = V2ClientSubcommand::MemberRemove(parse_member_id(&id_arg));
+    run_client(call, remove, V2Subcommand::MemberRemove { id_arg, exists })
 }
 
-fn update(call: &mut Call) -> Result<Step, Stop> {
-    let [typed, urls] = call.args() else {
+fn update(call: &mut Call) -> Result<NextStep, Stop> {
+    let [id_arg, urls] = call.args() else {
         let why = "Provide an ID and a list of comma separated peerURL (0xabcd http://example.com,http://example1.com)";
-        return say(call, why);
+        return fail_with(call, why);
     };
     let peer_urls: Vec<String> = urls.split(',').map(str::to_owned).collect();
     if peer_urls.iter().any(|url| check_url(url.trim()).is_err()) {
-        return say(call, BAD_REQUEST);
+        return fail_with(call, ERR_BAD_REQUEST);
     }
-    let (typed, id) = (typed.clone(), member_id(typed));
+    let (id_arg, id) = (id_arg.clone(), parse_member_id(id_arg));
     let update = V2ClientSubcommand::MemberUpdate(MemberUrls { id, peer_urls });
-    job(call, update, V2Subcommand::MemberUpdate { typed })
+    run_client(call, update, V2Subcommand::MemberUpdate { id_arg })
 }
 
 /// What etcdctl prints if a member refuses the URLs.
-const BAD_REQUEST: &str = "unexpected status code 400";
+const ERR_BAD_REQUEST: &str = "unexpected status code 400";
 
 /// A member's id, in hexadecimal. If it is not valid: 0, which no member has.
-fn member_id(typed: &str) -> u64 {
-    let id = go::parse_uint(typed, 16).unwrap_or_default();
-    if format!("{id:x}") == typed { id } else { 0 }
+fn parse_member_id(id_arg: &str) -> u64 {
+    let id = go::parse_uint(id_arg, 16).unwrap_or_default();
+    if format!("{id:x}") == id_arg { id } else { 0 }
 }

@@ -11,4 +11,4 @@ mod urfave;
 mod users;
 
 pub(super) use commands::ROOT;
-pub(super) use urfave::call;
+pub(super) use urfave::execute;

@@ -8,15 +8,15 @@ use quorum_kv::V2Node;
 use serde_json::{Value, json};
 
 /// Prints keys and directories with everything below them. `slash`: directories end with a slash.
-pub(super) fn list(nodes: &[V2Node], slash: bool, out: &mut Output) {
+pub(super) fn print_nodes(nodes: &[V2Node], slash: bool, out: &mut Output) {
     for node in nodes {
         let slash_after = if node.dir && slash { "/" } else { "" };
         out.line(&format!("{}{slash_after}", node.key));
-        list(&node.nodes, slash, out);
+        print_nodes(&node.nodes, slash, out);
     }
 }
 
-pub(super) fn value(node: &V2Node) -> &str {
+pub(super) fn node_value(node: &V2Node) -> &str {
     node.value.as_deref().unwrap_or_default()
 }
 
@@ -25,11 +25,11 @@ pub(super) fn node_json(node: &V2Node) -> Value {
     let mut json = json!({
         "key": node.key,
         "dir": node.dir,
-        "value": value(node),
+        "value": node_value(node),
         "nodes": Some(nodes).filter(|nodes| !nodes.is_empty()),
         "createdIndex": node.created_index,
         "modifiedIndex": node.modified_index,
-        "expiration": (node.expiration > 0).then(|| time(node.expiration)),
+        "expiration": (node.expiration > 0).then(|| format_timestamp(node.expiration)),
         "ttl": node.ttl,
     });
     if let Value::Object(fields) = &mut json {
@@ -40,7 +40,7 @@ pub(super) fn node_json(node: &V2Node) -> Value {
 }
 
 /// Formats microseconds since 1970 as Go does: without zeros at the end.
-fn time(us: u64) -> String {
+fn format_timestamp(us: u64) -> String {
     let text = rfc_3339(us as i64);
     let text = text.trim_end_matches('Z').trim_end_matches('0');
     format!("{}Z", text.trim_end_matches('.'))
@@ -64,13 +64,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times_are_written_as_go_does() {
+    fn timestamp_format_matches_go() {
         for (us, text) in [
             (0, "1970-01-01T00:00:00Z"),
             (951_827_696_500_000, "2000-02-29T12:34:56.5Z"),
             (1_726_056_672_000_001, "2024-09-11T12:11:12.000001Z"),
         ] {
-            assert_eq!(time(us), text);
+            assert_eq!(format_timestamp(us), text);
         }
     }
 }

@@ -2,71 +2,75 @@
 //! that etcdctl uses for the version 2 API.
 
 use super::commands::ROOT;
-use crate::command::{Call, Input, Step, flags_of};
+use crate::command::{Call, NextStep, Stdin, all_flags};
 use crate::env::Env;
-use crate::flags::{Flag, HELP, Values};
+use crate::flags::{Flag, HELP, ParsedArgs};
 use crate::help;
 use crate::output::{Output, Stop, Stream, exit};
 use crate::version::VERSION;
 
 /// The exit code if somebody asks for help about an unknown command.
-const NO_TOPIC: u8 = 3;
+const EXIT_NO_HELP_TOPIC: u8 = 3;
 
 /// Runs the command that `words` name. The first word is the name of the program.
-pub(crate) fn call(words: &[String], env: &Env, input: Input<'_>) -> (Output, Result<Step, Stop>) {
+pub(crate) fn execute(
+    words: &[String],
+    env: &Env,
+    input: Stdin<'_>,
+) -> (Output, Result<NextStep, Stop>) {
     let mut call = Call::new(vec![&ROOT], words, env, input);
-    let result = start(&mut call, &words[1..]);
+    let result = parse_and_run(&mut call, &words[1..]);
     (call.out, result)
 }
 
-fn start(call: &mut Call, words: &[String]) -> Result<Step, Stop> {
-    match Values::parse_go(words, &call.flags) {
-        Ok(values) => call.values = values,
-        Err(why) => return misused(call, "Incorrect Usage. ", &why),
+fn parse_and_run(call: &mut Call, words: &[String]) -> Result<NextStep, Stop> {
+    match ParsedArgs::parse_go_style(words, &call.flags) {
+        Ok(values) => call.parsed = values,
+        Err(why) => return fail_with_usage(call, "Incorrect Usage. ", &why),
     }
-    if call.on("help") {
-        return usage(call);
+    if call.flag_on("help") {
+        return print_usage(call);
     }
-    if call.on("version") {
+    if call.flag_on("version") {
         call.out.line(&format!("etcdctl version: {VERSION}"));
         call.out.line("API version: 2");
-        return Ok(Step::Done);
+        return Ok(NextStep::Done);
     }
     loop {
-        let mut rest = std::mem::take(&mut call.values.args);
-        let here = call.command();
-        let named = |name: &String| here.sub.iter().find(|sub| sub.name() == *name);
+        let mut rest = std::mem::take(&mut call.parsed.args);
+        let parent = call.command();
+        let find_sub = |name: &String| parent.subcommands.iter().find(|sub| sub.name() == *name);
         let Some(name) = rest.first() else {
-            return usage(call);
+            return print_usage(call);
         };
-        let Some(command) = named(name) else {
+        let Some(command) = find_sub(name) else {
             // Every command has a subcommand `help`. An unknown subcommand counts as a help topic,
             // too.
             let is_help = name == "help" || name == "h";
             let Some(topic) = rest.get(usize::from(is_help)) else {
-                return usage(call);
+                return print_usage(call);
             };
-            let Some(command) = named(topic) else {
+            let Some(command) = find_sub(topic) else {
                 call.out.error(&format!("No help topic for '{topic}'"));
-                return Err(Stop::Exit(NO_TOPIC));
+                return Err(Stop::Exit(EXIT_NO_HELP_TOPIC));
             };
             call.path.push(command);
-            return usage(call);
+            return print_usage(call);
         };
         rest.remove(0);
         call.path.push(command);
-        call.flags = flags_of(&call.path);
-        let own: Vec<&Flag> = command.flags.iter().chain([&HELP]).collect();
-        let (words, title) = match command.sub {
-            [] => (reordered(&own, &rest), "Incorrect Usage: "),
+        call.flags = all_flags(&call.path);
+        let local_flags: Vec<&Flag> = command.flags.iter().chain([&HELP]).collect();
+        let (words, title) = match command.subcommands {
+            [] => (move_flags_first(&local_flags, &rest), "Incorrect Usage: "),
             _ => (rest, "Incorrect Usage. "),
         };
-        match Values::parse_go(&words, &own) {
-            Ok(values) => call.values.extend(values),
-            Err(why) => return misused(call, title, &why),
+        match ParsedArgs::parse_go_style(&words, &local_flags) {
+            Ok(values) => call.parsed.extend(values),
+            Err(why) => return fail_with_usage(call, title, &why),
         }
-        if call.on("help") {
-            return usage(call);
+        if call.flag_on("help") {
+            return print_usage(call);
         }
         if let Some(run) = command.run {
             return run(call);
@@ -74,13 +78,13 @@ fn start(call: &mut Call, words: &[String]) -> Result<Step, Stop> {
     }
 }
 
-fn usage(call: &mut Call) -> Result<Step, Stop> {
+fn print_usage(call: &mut Call) -> Result<NextStep, Stop> {
     let usage = help::usage(&call.path);
     call.out.print(Stream::Out, &usage);
-    Ok(Step::Done)
+    Ok(NextStep::Done)
 }
 
-fn misused(call: &mut Call, title: &str, why: &str) -> Result<Step, Stop> {
+fn fail_with_usage(call: &mut Call, title: &str, why: &str) -> Result<NextStep, Stop> {
     call.out.line(&format!("{title}{why}\n"));
     let usage = help::usage(&call.path);
     call.out.print(Stream::Out, &usage);
@@ -90,14 +94,14 @@ fn misused(call: &mut Call, title: &str, why: &str) -> Result<Step, Stop> {
 
 /// Moves the flags of a command before its arguments, as urfave/cli does. The word after a flag
 /// moves with it, unless it begins with a dash.
-fn reordered(flags: &[&'static Flag], words: &[String]) -> Vec<String> {
+fn move_flags_first(flags: &[&'static Flag], words: &[String]) -> Vec<String> {
     let is_flag = |word: &str| {
         let name = word.strip_prefix("--").or(word.strip_prefix('-'));
         let Some(name) = name.filter(|name| !name.is_empty()) else {
             return false;
         };
         let name = name.split('=').next().unwrap_or(name);
-        flags.iter().any(|flag| flag.is_called(name))
+        flags.iter().any(|flag| flag.has_name(name))
     };
     let (mut first, mut last) = (Vec::new(), Vec::new());
     let mut may_be_value = false;

@@ -2,98 +2,100 @@
 //! version 3, and the simulated members have none. Wrong arguments are refused as in etcdctl,
 //! everything else with a message that says so.
 
-use super::connect::say;
-use crate::command::{Call, Command, CommandFunction, Step};
+use super::connect::fail_with;
+use crate::command::{Call, Command, CommandFunction, NextStep};
 use crate::flags::Flag;
 use crate::output::Stop;
 
-pub(super) const USER: Command = Command::new("user", "Manage users (not simulated)").sub(&[
-    refused("add <user>", with_user),
-    refused("get <user>", with_user),
-    refused("list", without_arguments),
-    refused("remove <user>", with_user),
-    refused("grant <user>", with_roles).flags(ROLES),
-    refused("revoke <user>", with_roles).flags(ROLES),
-    refused("passwd <user>", with_user),
-]);
-
-const ROLES: &[Flag] = &[Flag::text("roles", "a role (repeatable)")];
-
-pub(super) const ROLE: Command = Command::new("role", "Manage roles (not simulated)").sub(&[
-    refused("add <role>", with_role),
-    refused("get <role>", with_role),
-    refused("list", without_arguments),
-    refused("remove <role>", with_role),
-    refused("grant <role>", with_permission).flags(PERMISSION),
-    refused("revoke <role>", with_permission).flags(PERMISSION),
-]);
-
-const PERMISSION: &[Flag] = &[
-    Flag::text("path", "a key path, or a prefix followed by *"),
-    Flag::off("read", "read-only access"),
-    Flag::off("write", "write-only access"),
-    Flag::off("readwrite", "read and write access"),
-    Flag::off("rw", "read and write access"),
-];
-
-pub(super) const AUTH: Command =
-    Command::new("auth", "Manage authentication (not simulated)").sub(&[
-        refused("enable", without_arguments),
-        refused("disable", without_arguments),
+pub(super) const USER: Command =
+    Command::new("user", "Manage users (not simulated)").subcommands(&[
+        stub_command("add <user>", require_user),
+        stub_command("get <user>", require_user),
+        stub_command("list", require_no_args),
+        stub_command("remove <user>", require_user),
+        stub_command("grant <user>", require_roles_flag).flags(ROLES_FLAGS),
+        stub_command("revoke <user>", require_roles_flag).flags(ROLES_FLAGS),
+        stub_command("passwd <user>", require_user),
     ]);
 
-const fn refused(usage: &'static str, run: CommandFunction) -> Command {
+const ROLES_FLAGS: &[Flag] = &[Flag::text("roles", "a role (repeatable)")];
+
+pub(super) const ROLE: Command =
+    Command::new("role", "Manage roles (not simulated)").subcommands(&[
+        stub_command("add <role>", require_role),
+        stub_command("get <role>", require_role),
+        stub_command("list", require_no_args),
+        stub_command("remove <role>", require_role),
+        stub_command("grant <role>", require_permission).flags(PERMISSION_FLAGS),
+        stub_command("revoke <role>", require_permission).flags(PERMISSION_FLAGS),
+    ]);
+
+const PERMISSION_FLAGS: &[Flag] = &[
+    Flag::text("path", "a key path, or a prefix followed by *"),
+    Flag::bool_off("read", "read-only access"),
+    Flag::bool_off("write", "write-only access"),
+    Flag::bool_off("readwrite", "read and write access"),
+    Flag::bool_off("rw", "read and write access"),
+];
+
+pub(super) const AUTH: Command = Command::new("auth", "Manage authentication (not simulated)")
+    .subcommands(&[
+        stub_command("enable", require_no_args),
+        stub_command("disable", require_no_args),
+    ]);
+
+const fn stub_command(usage: &'static str, run: CommandFunction) -> Command {
     Command::new(usage, "not simulated").run(run)
 }
 
-fn without_arguments(call: &mut Call) -> Result<Step, Stop> {
+fn require_no_args(call: &mut Call) -> Result<NextStep, Stop> {
     match call.args() {
-        [] => not_here(call),
-        _ => say(call, "No arguments accepted"),
+        [] => fail_not_simulated(call),
+        _ => fail_with(call, "No arguments accepted"),
     }
 }
 
-fn with_user(call: &mut Call) -> Result<Step, Stop> {
+fn require_user(call: &mut Call) -> Result<NextStep, Stop> {
     match call.args() {
-        [_] => not_here(call),
-        _ => say(call, "Please provide a username"),
+        [_] => fail_not_simulated(call),
+        _ => fail_with(call, "Please provide a username"),
     }
 }
 
-fn with_roles(call: &mut Call) -> Result<Step, Stop> {
-    match call.values.given("roles") {
-        true => with_user(call),
-        false => say(call, "No roles specified; please use `--roles`"),
+fn require_roles_flag(call: &mut Call) -> Result<NextStep, Stop> {
+    match call.parsed.has_flag("roles") {
+        true => require_user(call),
+        false => fail_with(call, "No roles specified; please use `--roles`"),
     }
 }
 
-fn with_role(call: &mut Call) -> Result<Step, Stop> {
+fn require_role(call: &mut Call) -> Result<NextStep, Stop> {
     match call.args() {
-        [_] => not_here(call),
-        _ => say(call, "Please provide a role name"),
+        [_] => fail_not_simulated(call),
+        _ => fail_with(call, "Please provide a role name"),
     }
 }
 
-fn with_permission(call: &mut Call) -> Result<Step, Stop> {
-    let path = call.text("path").to_owned();
+fn require_permission(call: &mut Call) -> Result<NextStep, Stop> {
+    let path = call.flag_text("path").to_owned();
     if path.is_empty() {
-        return say(call, "No path specified; please use `--path`");
+        return fail_with(call, "No path specified; please use `--path`");
     }
-    let canonical = super::curl::canonical(&path);
+    let canonical = super::curl::canonical_path(&path);
     if canonical != path {
         let message = format!("Not canonical path; please use `--path={canonical}`");
-        return say(call, &message);
+        return fail_with(call, &message);
     }
-    let both = call.on("readwrite") || call.on("rw");
-    let kinds = [call.on("read"), call.on("write"), both];
+    let both = call.flag_on("readwrite") || call.flag_on("rw");
+    let kinds = [call.flag_on("read"), call.flag_on("write"), both];
     if kinds.iter().filter(|kind| **kind).count() != 1 {
         let message = "Please specify exactly one of --read, --write or --readwrite";
-        return say(call, message);
+        return fail_with(call, message);
     }
-    with_role(call)
+    require_role(call)
 }
 
-fn not_here(call: &mut Call) -> Result<Step, Stop> {
+fn fail_not_simulated(call: &mut Call) -> Result<NextStep, Stop> {
     let why = "only v3 authentication is simulated; unset ETCDCTL_API=2";
-    say(call, why)
+    fail_with(call, why)
 }

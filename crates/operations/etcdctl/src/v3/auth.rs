@@ -1,7 +1,7 @@
 //! `auth …`, `user …`, `role …`.
 
-use super::connect::{ask, connect, exactly, range, store, timed};
-use crate::command::{Call, Command, Step};
+use super::connect::{connect, exact_args, key_range, kv_call, prompt_password, run_timed};
+use crate::command::{Call, Command, NextStep};
 use crate::flags::Flag;
 use crate::output::{Stop, exit, fail};
 use crate::printer::Subcommand;
@@ -12,49 +12,57 @@ use quorum_kv::{
 };
 
 pub(crate) const AUTH: Command = Command::new("auth <enable or disable>", "Manage authentication")
-    .sub(&[
+    .subcommands(&[
         Command::new("enable", "Enable authentication").run(|call| {
-            exactly::<0>(call, "auth enable command does not accept any arguments")?;
-            let subcommand = Subcommand::Said("Authentication Enabled".into());
-            timed(call, ClientSubcommand::AuthEnable, subcommand)
+            exact_args::<0>(call, "auth enable command does not accept any arguments")?;
+            let subcommand = Subcommand::FixedMessage("Authentication Enabled".into());
+            run_timed(call, ClientSubcommand::AuthEnable, subcommand)
         }),
         Command::new("disable", "Disable authentication").run(|call| {
-            exactly::<0>(call, "auth disable command does not accept any arguments")?;
-            let subcommand = Subcommand::Said("Authentication Disabled".into());
-            timed(call, store(Request::Auth(AuthRequest::Disable)), subcommand)
+            exact_args::<0>(call, "auth disable command does not accept any arguments")?;
+            let subcommand = Subcommand::FixedMessage("Authentication Disabled".into());
+            run_timed(
+                call,
+                kv_call(Request::Auth(AuthRequest::Disable)),
+                subcommand,
+            )
         }),
         Command::new("status", "Print the authentication status").run(|call| {
-            exactly::<0>(call, "auth status command does not accept any arguments")?;
-            let job = store(Request::Auth(AuthRequest::Status));
-            timed(call, job, Subcommand::Plain)
+            exact_args::<0>(call, "auth status command does not accept any arguments")?;
+            let job = kv_call(Request::Auth(AuthRequest::Status));
+            run_timed(call, job, Subcommand::Stateless)
         }),
     ]);
 
-const INTERACTIVE: Flag = Flag::on(
+const INTERACTIVE: Flag = Flag::bool_on(
     "interactive",
     "prompt for the password; if false, read it from stdin",
 );
 
-pub(crate) const USER: Command = Command::new("user <subcommand>", "Manage users").sub(&[
+pub(crate) const USER: Command = Command::new("user <subcommand>", "Manage users").subcommands(&[
     Command::new("add <user name or user:password> [options]", "Add a user")
         .run(add_user)
         .flags(&[
             INTERACTIVE,
             Flag::text("new-user-password", "the password"),
-            Flag::off("no-password", "create the user without a password"),
+            Flag::bool_off("no-password", "create the user without a password"),
         ]),
     Command::new("delete <user name>", "Delete a user").run(|call| {
-        let complaint = "user delete command requires user name as its argument";
-        let [name] = exactly(call, complaint)?;
-        let said = format!("User {name} deleted");
-        request(call, AuthRequest::UserDelete(name), Subcommand::Auth(said))
+        let error = "user delete command requires user name as its argument";
+        let [name] = exact_args(call, error)?;
+        let text = format!("User {name} deleted");
+        send_auth(
+            call,
+            AuthRequest::UserDelete(name),
+            Subcommand::AuthChange(text),
+        )
     }),
     Command::new("get <user name> [options]", "Print a user's roles")
         .run(get_user)
-        .flags(&[Flag::off("detail", "show the roles' permissions")]),
+        .flags(&[Flag::bool_off("detail", "show the roles' permissions")]),
     Command::new("list", "List all users").run(|call| {
-        exactly::<0>(call, "user list command requires no arguments")?;
-        request(call, AuthRequest::UserList, Subcommand::UserList)
+        exact_args::<0>(call, "user list command requires no arguments")?;
+        send_auth(call, AuthRequest::UserList, Subcommand::UserList)
     }),
     Command::new("passwd <user name> [options]", "Change a user's password")
         .run(change_password)
@@ -64,29 +72,29 @@ pub(crate) const USER: Command = Command::new("user <subcommand>", "Manage users
         "Grant a role to a user",
     )
     .run(|call| {
-        let complaint = "user grant command requires user name and role name as its argument";
-        let [user, role] = exactly(call, complaint)?;
-        let said = format!("Role {role} is granted to user {user}");
+        let error = "user grant command requires user name and role name as its argument";
+        let [user, role] = exact_args(call, error)?;
+        let text = format!("Role {role} is granted to user {user}");
         let grant = AuthRequest::UserGrantRole(UserRole { user, role });
-        request(call, grant, Subcommand::Auth(said))
+        send_auth(call, grant, Subcommand::AuthChange(text))
     }),
     Command::new(
         "revoke-role <user name> <role name>",
         "Revoke a role from a user",
     )
     .run(|call| {
-        let complaint = "user revoke-role requires user name and role name as its argument";
-        let [user, role] = exactly(call, complaint)?;
-        let said = format!("Role {role} is revoked from user {user}");
+        let error = "user revoke-role requires user name and role name as its argument";
+        let [user, role] = exact_args(call, error)?;
+        let text = format!("Role {role} is revoked from user {user}");
         let revoke = AuthRequest::UserRevokeRole(UserRole { user, role });
-        request(call, revoke, Subcommand::Auth(said))
+        send_auth(call, revoke, Subcommand::AuthChange(text))
     }),
 ]);
 
-fn add_user(call: &mut Call) -> Result<Step, Stop> {
-    let [arg] = exactly(call, "user add command requires user name as its argument")?;
-    let given = call.text("new-user-password").to_owned();
-    let (name, password) = if call.on("no-password") {
+fn add_user(call: &mut Call) -> Result<NextStep, Stop> {
+    let [arg] = exact_args(call, "user add command requires user name as its argument")?;
+    let given = call.flag_text("new-user-password").to_owned();
+    let (name, password) = if call.flag_on("no-password") {
         (arg, None)
     } else if !given.is_empty() {
         (arg, Some(given))
@@ -100,16 +108,16 @@ fn add_user(call: &mut Call) -> Result<Step, Stop> {
         (arg, Some(password))
     };
     let password = password.map(|password| password_digest(&password));
-    let said = format!("User {name} created");
+    let text = format!("User {name} created");
     let add = AuthRequest::UserAdd(UserAddRequest { name, password });
-    request(call, add, Subcommand::Auth(said))
+    send_auth(call, add, Subcommand::AuthChange(text))
 }
 
-fn get_user(call: &mut Call) -> Result<Step, Stop> {
-    let [name] = exactly(call, "user get command requires user name as its argument")?;
-    if !call.on("detail") {
+fn get_user(call: &mut Call) -> Result<NextStep, Stop> {
+    let [name] = exact_args(call, "user get command requires user name as its argument")?;
+    if !call.flag_on("detail") {
         let subcommand = Subcommand::UserGet(name.clone());
-        return request(call, AuthRequest::UserGet(name), subcommand);
+        return send_auth(call, AuthRequest::UserGet(name), subcommand);
     }
     let subcommand = Subcommand::UserDetail {
         name: name.clone(),
@@ -118,39 +126,51 @@ fn get_user(call: &mut Call) -> Result<Step, Stop> {
     connect(call)?.run(0, ClientSubcommand::UserDetail(name), subcommand)
 }
 
-fn change_password(call: &mut Call) -> Result<Step, Stop> {
-    let complaint = "user passwd command requires user name as its argument";
-    let [name] = exactly(call, complaint)?;
+fn change_password(call: &mut Call) -> Result<NextStep, Stop> {
+    let error = "user passwd command requires user name as its argument";
+    let [name] = exact_args(call, error)?;
     let password = password_digest(&read_password(call, &name)?);
     let change = AuthRequest::UserChangePassword(Credentials { name, password });
-    request(call, change, Subcommand::Auth("Password updated".into()))
+    send_auth(
+        call,
+        change,
+        Subcommand::AuthChange("Password updated".into()),
+    )
 }
 
 const RANGE_FLAGS: &[Flag] = &[
-    Flag::off("prefix", "all keys with this prefix"),
-    Flag::off("from-key", "all keys from this key onwards"),
+    Flag::bool_off("prefix", "all keys with this prefix"),
+    Flag::bool_off("from-key", "all keys from this key onwards"),
 ];
 
-pub(crate) const ROLE: Command = Command::new("role <subcommand>", "Manage roles").sub(&[
+pub(crate) const ROLE: Command = Command::new("role <subcommand>", "Manage roles").subcommands(&[
     Command::new("add <role name>", "Add a role").run(|call| {
-        let [role] = exactly(call, "role add command requires role name as its argument")?;
-        let said = format!("Role {role} created");
-        request(call, AuthRequest::RoleAdd(role), Subcommand::Auth(said))
+        let [role] = exact_args(call, "role add command requires role name as its argument")?;
+        let text = format!("Role {role} created");
+        send_auth(
+            call,
+            AuthRequest::RoleAdd(role),
+            Subcommand::AuthChange(text),
+        )
     }),
     Command::new("delete <role name>", "Delete a role").run(|call| {
-        let complaint = "role delete command requires role name as its argument";
-        let [role] = exactly(call, complaint)?;
-        let said = format!("Role {role} deleted");
-        request(call, AuthRequest::RoleDelete(role), Subcommand::Auth(said))
+        let error = "role delete command requires role name as its argument";
+        let [role] = exact_args(call, error)?;
+        let text = format!("Role {role} deleted");
+        send_auth(
+            call,
+            AuthRequest::RoleDelete(role),
+            Subcommand::AuthChange(text),
+        )
     }),
     Command::new("get <role name>", "Print a role's permissions").run(|call| {
-        let [role] = exactly(call, "role get command requires role name as its argument")?;
+        let [role] = exact_args(call, "role get command requires role name as its argument")?;
         let subcommand = Subcommand::RoleGet(role.clone());
-        request(call, AuthRequest::RoleGet(role), subcommand)
+        send_auth(call, AuthRequest::RoleGet(role), subcommand)
     }),
     Command::new("list", "List all roles").run(|call| {
-        exactly::<0>(call, "role list command requires no arguments")?;
-        request(call, AuthRequest::RoleList, Subcommand::RoleList)
+        exact_args::<0>(call, "role list command requires no arguments")?;
+        send_auth(call, AuthRequest::RoleList, Subcommand::RoleList)
     }),
     Command::new(
         "grant-permission [options] <role name> <read, write or readwrite> <key> [endkey]",
@@ -166,12 +186,12 @@ pub(crate) const ROLE: Command = Command::new("role <subcommand>", "Manage roles
     .flags(RANGE_FLAGS),
 ]);
 
-fn grant_permission(call: &mut Call) -> Result<Step, Stop> {
+fn grant_permission(call: &mut Call) -> Result<NextStep, Stop> {
     let [role, kind, keys @ ..] = call.args() else {
-        return fail(exit::BAD_ARGS, GRANT_NEEDS);
+        return fail(exit::BAD_ARGS, ERR_GRANT_ARGS);
     };
     if keys.is_empty() {
-        return fail(exit::BAD_ARGS, GRANT_NEEDS);
+        return fail(exit::BAD_ARGS, ERR_GRANT_ARGS);
     }
     let kind = match kind.to_ascii_lowercase().as_str() {
         "read" => PermissionType::Read,
@@ -179,56 +199,60 @@ fn grant_permission(call: &mut Call) -> Result<Step, Stop> {
         "readwrite" => PermissionType::ReadWrite,
         _ => return fail(exit::BAD_ARGS, format!("invalid permission type: {kind}")),
     };
-    let permission = permission(call, kind, keys)?;
+    let permission = parse_permission(call, kind, keys)?;
     let role = role.clone();
-    let said = format!("Role {role} updated");
+    let text = format!("Role {role} updated");
     let grant = AuthRequest::RoleGrantPermission(RolePermission { role, permission });
-    request(call, grant, Subcommand::Auth(said))
+    send_auth(call, grant, Subcommand::AuthChange(text))
 }
 
-const GRANT_NEEDS: &str =
+const ERR_GRANT_ARGS: &str =
     "role grant command requires role name, permission type, and key [endkey] as its argument";
 
-fn revoke_permission(call: &mut Call) -> Result<Step, Stop> {
+fn revoke_permission(call: &mut Call) -> Result<NextStep, Stop> {
     let [role, keys @ ..] = call.args() else {
-        return fail(exit::BAD_ARGS, REVOKE_NEEDS);
+        return fail(exit::BAD_ARGS, ERR_REVOKE_ARGS);
     };
-    let Some(typed) = keys.first() else {
-        return fail(exit::BAD_ARGS, REVOKE_NEEDS);
+    let Some(key) = keys.first() else {
+        return fail(exit::BAD_ARGS, ERR_REVOKE_ARGS);
     };
-    let permission = permission(call, PermissionType::Read, keys)?;
+    let permission = parse_permission(call, PermissionType::Read, keys)?;
     let end = String::from_utf8_lossy(&permission.range_end);
-    let what = match &permission.range_end[..] {
-        [] => format!("key {typed}"),
-        [0] => format!("range [{typed}, <open ended>"),
-        _ => format!("range [{typed}, {end})"),
+    let target = match &permission.range_end[..] {
+        [] => format!("key {key}"),
+        [0] => format!("range [{key}, <open ended>"),
+        _ => format!("range [{key}, {end})"),
     };
-    let said = format!("Permission of {what} is revoked from role {role}");
+    let text = format!("Permission of {target} is revoked from role {role}");
     let role = role.clone();
     let revoke = AuthRequest::RoleRevokePermission(RolePermission { role, permission });
-    request(call, revoke, Subcommand::Auth(said))
+    send_auth(call, revoke, Subcommand::AuthChange(text))
 }
 
-const REVOKE_NEEDS: &str =
+const ERR_REVOKE_ARGS: &str =
     "role revoke-permission command requires role name and key [endkey] as its argument";
 
 /// The permission for a key, or for a range of keys.
-fn permission(call: &Call, kind: PermissionType, keys: &[String]) -> Result<Permission, Stop> {
+fn parse_permission(
+    call: &Call,
+    kind: PermissionType,
+    keys: &[String],
+) -> Result<Permission, Stop> {
     let (key, end) = (&keys[0][..], keys.get(1));
-    let (prefix, from_key) = (call.on("prefix"), call.on("from-key"));
+    let (prefix, from_key) = (call.flag_on("prefix"), call.flag_on("from-key"));
     let (key, range_end) = match end {
         _ if prefix && from_key && (key.is_empty() || end.is_none()) => {
             let why = "--from-key and --prefix flags are mutually exclusive";
             return fail(exit::BAD_ARGS, why);
         }
         // The first key that there can be.
-        _ if key.is_empty() && !prefix && !from_key => range(call, "\0", None),
+        _ if key.is_empty() && !prefix && !from_key => key_range(call, "\0", None),
         Some(_) if !key.is_empty() && (prefix || from_key) => {
             let flag = if prefix { "prefix" } else { "from-key" };
             let why = format!("unexpected endkey argument with --{flag} flag");
             return fail(exit::BAD_ARGS, why);
         }
-        end => range(call, key, end),
+        end => key_range(call, key, end),
     };
     Ok(Permission {
         kind,
@@ -239,24 +263,28 @@ fn permission(call: &Call, kind: PermissionType, keys: &[String]) -> Result<Perm
 
 /// Asks for a new password twice, or with `--interactive=false` reads it from standard input.
 fn read_password(call: &mut Call, name: &str) -> Result<String, Stop> {
-    if !call.on("interactive") {
-        let line = call.input.line()?.unwrap_or_default();
+    if !call.flag_on("interactive") {
+        let line = call.stdin.read_line()?.unwrap_or_default();
         let password = line.split_whitespace().next().unwrap_or_default();
         return Ok(password.to_owned());
     }
-    let first = ask(call, &format!("Password of {name}: "))?;
+    let first = prompt_password(call, &format!("Password of {name}: "))?;
     if first.is_empty() {
         return fail(exit::BAD_ARGS, "empty password");
     }
     let prompt = format!("Type password of {name} again for confirmation: ");
-    match first == ask(call, &prompt)? {
+    match first == prompt_password(call, &prompt)? {
         true => Ok(first),
         false => fail(exit::BAD_ARGS, "given passwords are different"),
     }
 }
 
 /// Sends a request about users or roles, without a time limit.
-fn request(call: &mut Call, request: AuthRequest, subcommand: Subcommand) -> Result<Step, Stop> {
+fn send_auth(
+    call: &mut Call,
+    request: AuthRequest,
+    subcommand: Subcommand,
+) -> Result<NextStep, Stop> {
     let job = ClientSubcommand::Patient(cluster::Call::Store(Request::Auth(request)));
     connect(call)?.run(0, job, subcommand)
 }

@@ -12,8 +12,8 @@ pub(super) fn parse(line: &str) -> Result<Compare, Stop> {
     let Some((target, rest)) = line.split_once('(') else {
         return malformed("");
     };
-    let (key, operator, value, whole) = scan(rest);
-    if !whole {
+    let (key, operator, value, is_complete) = scan_parts(rest);
+    if !is_complete {
         let (key, value) = (go::quote(key.as_bytes()), go::quote(value.as_bytes()));
         return malformed(&format!("; got {target}({key}) {operator} {value}"));
     }
@@ -53,7 +53,7 @@ pub(super) fn parse(line: &str) -> Result<Compare, Stop> {
 
 /// Reads `"key") operator "value"` like Go's `Sscanf`. Returns what it could read, and whether that
 /// was everything.
-fn scan(text: &str) -> (String, String, String, bool) {
+fn scan_parts(text: &str) -> (String, String, String, bool) {
     let (mut key, mut operator, mut value) = Default::default();
     let mut read = || -> Option<()> {
         let (found, rest) = go::unquote(text.trim_start())?;
@@ -71,15 +71,15 @@ fn scan(text: &str) -> (String, String, String, bool) {
         value = go::unquote(rest[end..].trim_start())?.0;
         Some(())
     };
-    let whole = read().is_some();
-    (key, operator, value, whole)
+    let is_complete = read().is_some();
+    (key, operator, value, is_complete)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn error(line: &str) -> (u8, String) {
+    fn parse_error(line: &str) -> (u8, String) {
         match parse(line) {
             Err(Stop::Fail(code, message)) => (code, message),
             other => panic!("{line}: {other:?}"),
@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn comparisons_are_read() {
+    fn parses_comparisons() {
         let mut compare = Compare {
             key: "k".into(),
             result: CompareResult::Greater,
@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn errors_are_etcdctls() {
+    fn error_messages_match_etcdctl() {
         for (line, code, message) in [
             ("garbage", 3, "malformed comparison: garbage"),
             (
@@ -141,9 +141,9 @@ mod tests {
                 r#"invalid txn compare request: mod("k") = "abc""#,
             ),
         ] {
-            assert_eq!(error(line), (code, message.to_owned()));
+            assert_eq!(parse_error(line), (code, message.to_owned()));
         }
-        assert_eq!(error(r#"mod("k") >= "1""#).0, 2);
-        assert_eq!(error(r#"lease("k") = "1""#).0, 2);
+        assert_eq!(parse_error(r#"mod("k") >= "1""#).0, 2);
+        assert_eq!(parse_error(r#"lease("k") = "1""#).0, 2);
     }
 }

@@ -1,22 +1,22 @@
 //! `endpoint …` and `defrag`: they send the same request to each member.
 
-use super::connect::{Client, connect, endpoints, flags_from_environment, user};
-use crate::certificates::Trust;
-use crate::command::{Call, Command, Step};
+use super::connect::{Client, connect, endpoints, read_login, set_flags_from_env};
+use crate::certificates::TlsConfig;
+use crate::command::{Call, Command, NextStep};
+use crate::etcdutl;
 use crate::flags::Flag;
+use crate::formatting;
 use crate::output::{Stop, exit, fail};
 use crate::printer::Subcommand;
-use crate::show;
-use crate::utl;
 use quorum_cluster::{self as cluster, ClientSubcommand};
 
 pub(crate) const ENDPOINT: Command = Command::new("endpoint <subcommand>", "Inspect endpoints")
-    .persistent(&[CLUSTER])
-    .sub(&[
-        Command::new("health", "Check the health of each endpoint").run(health),
+    .persistent_flags(&[CLUSTER_FLAG])
+    .subcommands(&[
+        Command::new("health", "Check the health of each endpoint").run(check_health),
         Command::new("status", "Print the status of each endpoint").run(|call| {
             let (rows, failed) = (Vec::new(), false);
-            each(
+            run_on_endpoints(
                 call,
                 cluster::Call::Status,
                 Subcommand::Status { rows, failed },
@@ -25,27 +25,27 @@ pub(crate) const ENDPOINT: Command = Command::new("endpoint <subcommand>", "Insp
         Command::new("hashkv", "Print a hash of all keys and their history")
             .run(|call| {
                 let (rows, error) = (Vec::new(), None);
-                let request = cluster::Call::HashKv(call.int("rev"));
-                each(call, request, Subcommand::HashKv { rows, error })
+                let request = cluster::Call::HashKv(call.flag_int("rev"));
+                run_on_endpoints(call, request, Subcommand::HashKv { rows, error })
             })
             .flags(&[Flag::int("rev", "only up to this revision")]),
     ]);
 
-const CLUSTER: Flag = Flag::off("cluster", "query all members of the cluster");
+const CLUSTER_FLAG: Flag = Flag::bool_off("cluster", "query all members of the cluster");
 
-fn health(call: &mut Call) -> Result<Step, Stop> {
-    flags_from_environment(call)?;
-    let format = call.format()?;
-    let user = user(call)?;
-    let cluster = call.on("cluster");
+fn check_health(call: &mut Call) -> Result<NextStep, Stop> {
+    set_flags_from_env(call)?;
+    let format = call.output_format()?;
+    let user = read_login(call)?;
+    let cluster = call.flag_on("cluster");
     let endpoints = endpoints(call);
-    let trust = Trust::read(call)?;
+    let tls = TlsConfig::from_flags(call)?;
     if cluster && endpoints.is_empty() {
         return fail(exit::ERROR, "etcdclient: no available endpoints");
     }
     if endpoints.is_empty() {
-        show::health(format, &[], &mut call.out)?;
-        return Ok(Step::Done);
+        formatting::print_health(format, &[], &mut call.out)?;
+        return Ok(NextStep::Done);
     }
     let subcommand = Subcommand::Health {
         endpoints: endpoints.clone(),
@@ -55,42 +55,46 @@ fn health(call: &mut Call) -> Result<Step, Stop> {
         endpoints,
         user,
         format,
-        hex: call.on("hex"),
-        trust,
+        hex: call.flag_on("hex"),
+        tls,
     };
     let job = if cluster {
         ClientSubcommand::HealthOfMembers
     } else {
         ClientSubcommand::Health
     };
-    client.run(call.span("command-timeout"), job, subcommand)
+    client.run(call.flag_micros("command-timeout"), job, subcommand)
 }
 
 pub(crate) const DEFRAG: Command =
     Command::new("defrag", "Defragment members to reclaim unused space")
         .run(|call| {
-            if call.text("data-dir").is_empty() {
+            if call.flag_text("data-dir").is_empty() {
                 let subcommand = Subcommand::Defrag { failed: false };
-                return each(call, cluster::Call::Defragment, subcommand);
+                return run_on_endpoints(call, cluster::Call::Defragment, subcommand);
             }
             call.out.error(
         "Use `etcdutl defrag` instead. The --data-dir is going to be decomissioned in v3.6.\n",
     );
-            utl::defragment(call)
+            etcdutl::defragment(call)
         })
-        .persistent(&[CLUSTER])
+        .persistent_flags(&[CLUSTER_FLAG])
         .flags(&[Flag::text(
             "data-dir",
             "defragment a stopped member's data directory",
         )]);
 
 /// Asks each endpoint in turn, or with `--cluster` each member.
-fn each(call: &mut Call, request: cluster::Call, subcommand: Subcommand) -> Result<Step, Stop> {
+fn run_on_endpoints(
+    call: &mut Call,
+    request: cluster::Call,
+    subcommand: Subcommand,
+) -> Result<NextStep, Stop> {
     let client = connect(call)?;
-    let job = if call.on("cluster") {
+    let job = if call.flag_on("cluster") {
         ClientSubcommand::EachMember(request)
     } else {
         ClientSubcommand::Each(request)
     };
-    client.run(call.span("command-timeout"), job, subcommand)
+    client.run(call.flag_micros("command-timeout"), job, subcommand)
 }

@@ -1,7 +1,7 @@
 //! `get`, `put`, `del`, `compaction`.
 
-use super::connect::{connect, exactly, range, store, timed};
-use crate::command::{Call, Command, Step};
+use super::connect::{connect, exact_args, key_range, kv_call, run_timed};
+use crate::command::{Call, Command, NextStep};
 use crate::flags::Flag;
 use crate::go;
 use crate::output::{Format, Stop, exit, fail};
@@ -26,21 +26,21 @@ pub(crate) const GET: Command = Command::new(
     Flag::text("order", "sort order: ASCEND or DESCEND"),
     Flag::text("sort-by", "sort by CREATE, KEY, MODIFY, VALUE or VERSION"),
     Flag::int("limit", "maximum number of results"),
-    Flag::off("prefix", "all keys with this prefix"),
-    Flag::off("from-key", "all keys from this key onwards"),
+    Flag::bool_off("prefix", "all keys with this prefix"),
+    Flag::bool_off("from-key", "all keys from this key onwards"),
     Flag::int("rev", "read as of this revision"),
-    Flag::off("keys-only", "print only the keys"),
-    Flag::off("count-only", "print only the count"),
-    Flag::off("print-value-only", "print only the values (simple output)"),
+    Flag::bool_off("keys-only", "print only the keys"),
+    Flag::bool_off("count-only", "print only the count"),
+    Flag::bool_off("print-value-only", "print only the values (simple output)"),
 ]);
 
-fn get(call: &mut Call) -> Result<Step, Stop> {
+fn get(call: &mut Call) -> Result<NextStep, Stop> {
     let request = range_request(call)?;
-    let limit = call.span("command-timeout");
+    let timeout = call.flag_micros("command-timeout");
     let client = connect(call)?;
-    let value_only = call.on("print-value-only");
+    let value_only = call.flag_on("print-value-only");
     // etcdctl only complains about these combinations after it has received the answer.
-    let complaint = if call.on("count-only") && client.format != Format::Fields {
+    let usage_error = if call.flag_on("count-only") && client.format != Format::Fields {
         Some("--count-only is only for `--write-out=fields`")
     } else if value_only && client.format != Format::Simple {
         Some("print-value-only is only for `--write-out=simple`")
@@ -49,9 +49,9 @@ fn get(call: &mut Call) -> Result<Step, Stop> {
     };
     let subcommand = Subcommand::Get {
         value_only,
-        complaint,
+        usage_error,
     };
-    client.run(limit, store(Request::Range(request)), subcommand)
+    client.run(timeout, kv_call(Request::Range(request)), subcommand)
 }
 
 pub(crate) const PUT: Command = Command::new(
@@ -60,13 +60,13 @@ pub(crate) const PUT: Command = Command::new(
 )
 .run(|call| {
     let request = Request::Put(put_request(call)?);
-    timed(call, store(request), Subcommand::Plain)
+    run_timed(call, kv_call(request), Subcommand::Stateless)
 })
 .flags(&[
     Flag::text("lease", "the lease to attach the key to, in hexadecimal").default("0"),
-    Flag::off("prev-kv", "print the previous key and value"),
-    Flag::off("ignore-value", "keep the current value"),
-    Flag::off("ignore-lease", "keep the current lease"),
+    Flag::bool_off("prev-kv", "print the previous key and value"),
+    Flag::bool_off("ignore-value", "keep the current value"),
+    Flag::bool_off("ignore-lease", "keep the current lease"),
 ]);
 
 pub(crate) const DEL: Command = Command::new(
@@ -75,13 +75,13 @@ pub(crate) const DEL: Command = Command::new(
 )
 .run(|call| {
     let request = Request::DeleteRange(delete_request(call)?);
-    timed(call, store(request), Subcommand::Plain)
+    run_timed(call, kv_call(request), Subcommand::Stateless)
 })
 .flags(&[
-    Flag::off("prefix", "all keys with this prefix"),
-    Flag::off("prev-kv", "print the deleted keys and values"),
-    Flag::off("from-key", "all keys from this key onwards"),
-    Flag::off("range", "delete a range without a warning"),
+    Flag::bool_off("prefix", "all keys with this prefix"),
+    Flag::bool_off("prev-kv", "print the deleted keys and values"),
+    Flag::bool_off("from-key", "all keys from this key onwards"),
+    Flag::bool_off("range", "delete a range without a warning"),
 ]);
 
 pub(crate) const COMPACTION: Command = Command::new(
@@ -89,15 +89,15 @@ pub(crate) const COMPACTION: Command = Command::new(
     "Discard the history before a revision",
 )
 .run(|call| {
-    let [text] = exactly(call, "compaction command needs 1 argument")?;
+    let [text] = exact_args(call, "compaction command needs 1 argument")?;
     let revision = go::parse_int(&text, 10).or_else(|why| fail(exit::ERROR, why))?;
-    let physical = call.on("physical");
+    let physical = call.flag_on("physical");
     let client = connect(call)?;
     let request = Request::Compaction(CompactionRequest { revision, physical });
-    let limit = call.span("command-timeout");
-    client.run(limit, store(request), Subcommand::Compaction(revision))
+    let timeout = call.flag_micros("command-timeout");
+    client.run(timeout, kv_call(request), Subcommand::Compaction(revision))
 })
-.flags(&[Flag::off(
+.flags(&[Flag::bool_off(
     "physical",
     "wait until old revisions are physically removed",
 )]);
@@ -109,9 +109,9 @@ pub(super) fn range_request(call: &mut Call) -> Result<RangeRequest, Stop> {
         let message = "get command needs one argument as key and an optional argument as range_end";
         return fail(exit::BAD_ARGS, message);
     };
-    exclusive(call, "prefix", "from-key")?;
-    exclusive(call, "keys-only", "count-only")?;
-    let serializable = match call.text("consistency") {
+    check_exclusive(call, "prefix", "from-key")?;
+    check_exclusive(call, "keys-only", "count-only")?;
+    let serializable = match call.flag_text("consistency") {
         "s" => true,
         "l" => false,
         other => {
@@ -120,7 +120,7 @@ pub(super) fn range_request(call: &mut Call) -> Result<RangeRequest, Stop> {
         }
     };
     let (key, range_end) = checked_range(call, key, args.get(1))?;
-    let (order, target) = (call.text("order"), call.text("sort-by"));
+    let (order, target) = (call.flag_text("order"), call.flag_text("sort-by"));
     let mut sort_order = match order.to_ascii_uppercase().as_str() {
         "" => SortOrder::None,
         "ASCEND" => SortOrder::Ascend,
@@ -142,24 +142,24 @@ pub(super) fn range_request(call: &mut Call) -> Result<RangeRequest, Stop> {
     Ok(RangeRequest {
         key,
         range_end,
-        limit: call.int("limit"),
-        revision: call.int("rev").max(0),
+        limit: call.flag_int("limit"),
+        revision: call.flag_int("rev").max(0),
         sort_order,
         sort_target,
         serializable,
-        keys_only: call.on("keys-only"),
-        count_only: call.on("count-only"),
+        keys_only: call.flag_on("keys-only"),
+        count_only: call.flag_on("count-only"),
         ..RangeRequest::default()
     })
 }
 
 pub(super) fn put_request(call: &mut Call) -> Result<PutRequest, Stop> {
-    const NEEDS: &str = "put command needs 1 argument and input from stdin or 2 arguments";
+    const ERR_PUT_ARGS: &str = "put command needs 1 argument and input from stdin or 2 arguments";
     let args = call.args();
     let Some(key) = args.first().cloned() else {
-        return fail(exit::BAD_ARGS, NEEDS);
+        return fail(exit::BAD_ARGS, ERR_PUT_ARGS);
     };
-    let ignore_value = call.on("ignore-value");
+    let ignore_value = call.flag_on("ignore-value");
     if ignore_value && args.len() > 1 {
         let message = "put command needs only 1 argument when 'ignore-value' is set";
         return fail(exit::BAD_ARGS, message);
@@ -167,12 +167,12 @@ pub(super) fn put_request(call: &mut Call) -> Result<PutRequest, Stop> {
     let value = match args.get(1) {
         _ if ignore_value => String::new(),
         Some(value) => value.clone(),
-        None => match call.input.rest()? {
-            "" => return fail(exit::BAD_ARGS, NEEDS),
+        None => match call.stdin.read_to_end()? {
+            "" => return fail(exit::BAD_ARGS, ERR_PUT_ARGS),
             value => value.to_owned(),
         },
     };
-    let lease = go::parse_int(call.text("lease"), 16).or_else(|why| {
+    let lease = go::parse_int(call.flag_text("lease"), 16).or_else(|why| {
         let message = format!("bad lease ID ({why}), expecting ID in Hex");
         fail(exit::BAD_ARGS, message)
     })?;
@@ -180,9 +180,9 @@ pub(super) fn put_request(call: &mut Call) -> Result<PutRequest, Stop> {
         key: key.into(),
         value: value.into(),
         lease: LeaseId(lease),
-        prev_kv: call.on("prev-kv"),
+        prev_kv: call.flag_on("prev-kv"),
         ignore_value,
-        ignore_lease: call.on("ignore-lease"),
+        ignore_lease: call.flag_on("ignore-lease"),
     })
 }
 
@@ -192,9 +192,9 @@ pub(super) fn delete_request(call: &mut Call) -> Result<DeleteRangeRequest, Stop
         let message = "del command needs one argument as key and an optional argument as range_end";
         return fail(exit::BAD_ARGS, message);
     };
-    exclusive(call, "prefix", "from-key")?;
+    check_exclusive(call, "prefix", "from-key")?;
     let (key, range_end) = checked_range(call, key, args.get(1))?;
-    if args.len() > 1 && !call.on("range") {
+    if args.len() > 1 && !call.flag_on("range") {
         call.out.error(
             "In etcd v3.6, the operation will be suspended for a few seconds to provide the user \
              time to verify range.",
@@ -203,25 +203,25 @@ pub(super) fn delete_request(call: &mut Call) -> Result<DeleteRangeRequest, Stop
     Ok(DeleteRangeRequest {
         key,
         range_end,
-        prev_kv: call.on("prev-kv"),
+        prev_kv: call.flag_on("prev-kv"),
     })
 }
 
 /// Fails if both flags are on.
-fn exclusive(call: &Call, one: &str, other: &str) -> Result<(), Stop> {
-    if !(call.on(one) && call.on(other)) {
+fn check_exclusive(call: &Call, first: &str, second: &str) -> Result<(), Stop> {
+    if !(call.flag_on(first) && call.flag_on(second)) {
         return Ok(());
     }
-    let why = format!("`--{one}` and `--{other}` cannot be set at the same time, choose one");
+    let why = format!("`--{first}` and `--{second}` cannot be set at the same time, choose one");
     fail(exit::BAD_ARGS, why)
 }
 
-/// A [`range`], for which one argument is enough if there is a flag.
+/// A [`key_range`], for which one argument is enough if there is a flag.
 fn checked_range(call: &Call, key: &str, end: Option<&String>) -> Result<(Bytes, Bytes), Stop> {
-    if end.is_some() && (call.on("prefix") || call.on("from-key")) {
+    if end.is_some() && (call.flag_on("prefix") || call.flag_on("from-key")) {
         let why =
             "too many arguments, only accept one argument when `--prefix` or `--from-key` is set";
         return fail(exit::BAD_ARGS, why);
     }
-    Ok(range(call, key, end))
+    Ok(key_range(call, key, end))
 }

@@ -17,4 +17,4 @@ mod txn;
 mod watch;
 
 pub(super) use root::ROOT;
-pub(super) use watch::watch_line;
+pub(super) use watch::parse_watch_line;

@@ -1,17 +1,17 @@
 //! The root command `etcdctl`, and commands that do not talk to the cluster.
 
-use super::connect::{GLOBAL, exactly};
+use super::connect::{GLOBAL_FLAGS, exact_args};
 use super::{auth, cluster, endpoint, keys, lease, snapshot, txn, watch};
-use crate::cobra::{find, known};
-use crate::command::{Call, Command, Step};
+use crate::cobra::{check_known_command, find_command};
+use crate::command::{Call, Command, NextStep};
 use crate::flags::Flag;
 use crate::help;
 use crate::output::{Stop, Stream, exit, fail};
 use crate::version::VERSION;
 
 pub(crate) static ROOT: Command = Command::new("etcdctl", "A command line client for etcd")
-    .persistent(GLOBAL)
-    .sub(&[
+    .persistent_flags(GLOBAL_FLAGS)
+    .subcommands(&[
         keys::GET,
         keys::PUT,
         keys::DEL,
@@ -25,7 +25,7 @@ pub(crate) static ROOT: Command = Command::new("etcdctl", "A command line client
         Command::new("version", "Print the etcdctl version").run(|call| {
             call.out.line(&format!("etcdctl version: {VERSION}"));
             call.out.line("API version: 3.5");
-            Ok(Step::Done)
+            Ok(NextStep::Done)
         }),
         lease::LEASE,
         cluster::MEMBER,
@@ -37,20 +37,20 @@ pub(crate) static ROOT: Command = Command::new("etcdctl", "A command line client
         auth::USER,
         auth::ROLE,
         CHECK,
-        Command::new("help [command]", "Show help for a command").run(explain),
+        Command::new("help [command]", "Show help for a command").run(run_help),
     ]);
 
-fn explain(call: &mut Call) -> Result<Step, Stop> {
-    let args = &call.values.args;
-    let (mut path, rest) = find(&ROOT, args);
-    if known(&path, &rest).is_err() {
+fn run_help(call: &mut Call) -> Result<NextStep, Stop> {
+    let args = &call.parsed.args;
+    let (mut path, rest) = find_command(&ROOT, args);
+    if check_known_command(&path, &rest).is_err() {
         let words: Vec<String> = args.iter().map(|word| format!("`{word}`")).collect();
         let message = format!("Unknown help topic [{}]", words.join(" "));
         call.out.error(&message);
         path = vec![&ROOT];
     }
     call.out.print(Stream::Out, &help::usage(&path));
-    Ok(Step::Done)
+    Ok(NextStep::Done)
 }
 
 const MAKE_MIRROR: Command = Command::new(
@@ -58,11 +58,11 @@ const MAKE_MIRROR: Command = Command::new(
     "Mirror changes to another cluster",
 )
 .run(|call| {
-    let [_] = exactly(call, "make-mirror takes one destination argument")?;
-    if call.on("no-dest-prefix") && !call.text("dest-prefix").is_empty() {
-        let both =
+    let [_] = exact_args(call, "make-mirror takes one destination argument")?;
+    if call.flag_on("no-dest-prefix") && !call.flag_text("dest-prefix").is_empty() {
+        let conflict =
             "`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one";
-        return fail(exit::BAD_ARGS, both);
+        return fail(exit::BAD_ARGS, conflict);
     }
     let why = "only one cluster is simulated, so there is no destination";
     fail(exit::ERROR, why)
@@ -70,11 +70,11 @@ const MAKE_MIRROR: Command = Command::new(
 .flags(&[
     Flag::text("prefix", "key prefix to mirror"),
     Flag::text("dest-prefix", "key prefix at the destination"),
-    Flag::off("no-dest-prefix", "drop the prefix at the destination"),
+    Flag::bool_off("no-dest-prefix", "drop the prefix at the destination"),
     Flag::text("dest-cert", "client certificate for the destination"),
     Flag::text("dest-key", "client key for the destination"),
     Flag::text("dest-cacert", "CA bundle for the destination"),
-    Flag::on(
+    Flag::bool_on(
         "dest-insecure-transport",
         "connect to the destination without TLS",
     ),
@@ -82,24 +82,24 @@ const MAKE_MIRROR: Command = Command::new(
     Flag::text("dest-password", "password for the destination"),
 ]);
 
-const CHECK: Command = Command::new("check <subcommand>", "Benchmark a cluster").sub(&[
+const CHECK: Command = Command::new("check <subcommand>", "Benchmark a cluster").subcommands(&[
     Command::new("perf [options]", "Measure write performance")
-        .run(check)
+        .run(run_check)
         .flags(CHECK_FLAGS),
     Command::new("datascale [options]", "Measure memory usage")
-        .run(check)
+        .run(run_check)
         .flags(CHECK_FLAGS),
 ]);
 
 const CHECK_FLAGS: &[Flag] = &[
     Flag::text("load", "workload size: s, m, l or xl").default("s"),
     Flag::text("prefix", "prefix for the test keys"),
-    Flag::off("auto-compact", "compact when done"),
-    Flag::off("auto-defrag", "defragment when done"),
+    Flag::bool_off("auto-compact", "compact when done"),
+    Flag::bool_off("auto-defrag", "defragment when done"),
 ];
 
-fn check(call: &mut Call) -> Result<Step, Stop> {
-    let load = call.text("load");
+fn run_check(call: &mut Call) -> Result<NextStep, Stop> {
+    let load = call.flag_text("load");
     if !["s", "small", "m", "medium", "l", "large", "xl", "xLarge"].contains(&load) {
         return fail(exit::BAD_FEATURE, format!("unknown load option {load}"));
     }

@@ -1,11 +1,11 @@
 //! `txn`: comparisons and requests from standard input.
 
 use super::compare;
-use super::connect::{connect, exactly};
+use super::connect::{connect, exact_args};
 use super::keys::{DEL, GET, PUT, delete_request, put_request, range_request};
 use crate::cobra;
-use crate::command::{Call, Command, Input, Step};
-use crate::flags::{Flag, Values};
+use crate::command::{Call, Command, NextStep, Stdin};
+use crate::flags::{Flag, ParsedArgs};
 use crate::go;
 use crate::help;
 use crate::output::{Stop, Stream, exit, fail};
@@ -18,40 +18,44 @@ pub(crate) const TXN: Command = Command::new(
     "Run a transaction: compare, then apply requests atomically",
 )
 .run(txn)
-.flags(&[Flag::off("interactive", "prompt for each part").short('i')]);
+.flags(&[Flag::bool_off("interactive", "prompt for each part").short('i')]);
 
 /// The commands that a transaction may contain.
-static REQUESTS: Command = Command::new("", "").sub(&[PUT, GET, DEL]);
+static TXN_COMMANDS: Command = Command::new("", "").subcommands(&[PUT, GET, DEL]);
 
-fn txn(call: &mut Call) -> Result<Step, Stop> {
-    exactly::<0>(call, "txn command does not accept argument")?;
+fn txn(call: &mut Call) -> Result<NextStep, Stop> {
+    exact_args::<0>(call, "txn command does not accept argument")?;
     let client = connect(call)?;
     let mut request = TxnRequest::default();
     prompt(call, "compares:");
-    while let Some(line) = line(call)? {
+    while let Some(line) = read_line(call)? {
         request.compare.push(compare::parse(line)?);
     }
     prompt(call, "success requests (get, put, del):");
-    while let Some(line) = line(call)? {
-        request.success.push(operation(call, line)?);
+    while let Some(line) = read_line(call)? {
+        request.success.push(parse_op(call, line)?);
     }
     prompt(call, "failure requests (get, put, del):");
-    while let Some(line) = line(call)? {
-        request.failure.push(operation(call, line)?);
+    while let Some(line) = read_line(call)? {
+        request.failure.push(parse_op(call, line)?);
     }
     let job = ClientSubcommand::Patient(cluster::Call::Store(Request::Txn(request)));
-    client.run(call.span("command-timeout"), job, Subcommand::Plain)
+    client.run(
+        call.flag_micros("command-timeout"),
+        job,
+        Subcommand::Stateless,
+    )
 }
 
 fn prompt(call: &mut Call, text: &str) {
-    if call.on("interactive") {
+    if call.flag_on("interactive") {
         call.out.line(text);
     }
 }
 
 /// The next line; `None` for an empty one, which ends a part.
-fn line<'a>(call: &mut Call<'a>) -> Result<Option<&'a str>, Stop> {
-    match call.input.line()? {
+fn read_line<'a>(call: &mut Call<'a>) -> Result<Option<&'a str>, Stop> {
+    match call.stdin.read_line()? {
         Some(line) if line.ends_with('\n') => {
             let line = line.trim();
             Ok((!line.is_empty()).then_some(line))
@@ -61,21 +65,21 @@ fn line<'a>(call: &mut Call<'a>) -> Result<Option<&'a str>, Stop> {
 }
 
 /// Reads a request such as `put key value`.
-fn operation(call: &mut Call, line: &str) -> Result<RequestOp, Stop> {
-    let words = words(line)?;
+fn parse_op(call: &mut Call, line: &str) -> Result<RequestOp, Stop> {
+    let words = split_words(line)?;
     if words.len() < 2 {
         let why = format!("invalid txn compare request: {line}");
         return fail(exit::INVALID_INPUT, why);
     }
     let invalid = || fail(exit::INVALID_INPUT, format!("invalid txn request: {line}"));
-    let (path, rest) = cobra::find(&REQUESTS, &words);
+    let (path, rest) = cobra::find_command(&TXN_COMMANDS, &words);
     let [_, command] = path[..] else {
         return invalid();
     };
     // Standard input belongs to the transaction, so `put` cannot read its value from it.
-    let mut inner = Call::new(path, call.words, call.env, Input::default());
-    match Values::parse(&rest, &inner.flags) {
-        Ok(values) if !values.given("help") => inner.values = values,
+    let mut inner = Call::new(path, call.argv, call.env, Stdin::default());
+    match ParsedArgs::parse(&rest, &inner.flags) {
+        Ok(values) if !values.has_flag("help") => inner.parsed = values,
         _ => {
             // Only here cobra itself prints the usage, and to standard error.
             call.out.print(Stream::Err, &help::short_usage(command));
@@ -98,13 +102,13 @@ fn operation(call: &mut Call, line: &str) -> Result<RequestOp, Stop> {
 /// word instead of the index of the text's last byte. So `put k 'v'` stores `v`, but
 /// `put k 'value'` stores `v`, too. If the text is shorter than that, etcdctl crashes (exit code
 /// 2).
-pub(super) fn words(line: &str) -> Result<Vec<String>, Stop> {
+pub(super) fn split_words(line: &str) -> Result<Vec<String>, Stop> {
     let is_space = |c: char| matches!(c, ' ' | '\t' | '\n' | '\r' | '\x0c');
     let mut found = Vec::new();
     let mut rest = line;
     while let Some(c) = rest.chars().next() {
         let end = match c {
-            '"' => quoted(rest),
+            '"' => quoted_len(rest),
             '\'' => rest[1..].find('\'').map(|at| at + 2),
             c if is_space(c) => None,
             _ => rest.find(is_space).or(Some(rest.len())),
@@ -136,7 +140,7 @@ pub(super) fn words(line: &str) -> Result<Vec<String>, Stop> {
 }
 
 /// Where a text in double quotes ends.
-fn quoted(text: &str) -> Option<usize> {
+fn quoted_len(text: &str) -> Option<usize> {
     let mut escaped = false;
     for (at, c) in text.char_indices().skip(1) {
         match c {
@@ -154,7 +158,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lines_are_split_as_etcdctl_does() {
+    fn word_splitting_matches_etcdctl() {
         for (line, expected) in [
             ("put a  b", &["put", "a", "b"][..]),
             (r#"put a "b \"c\"\n""#, &["put", "a", "b \"c\"\n"]),
@@ -166,10 +170,10 @@ mod tests {
             ("put \"\" ''", &["put", "", "'"]),
             ("", &[]),
         ] {
-            assert_eq!(words(line).unwrap(), expected, "{line}");
+            assert_eq!(split_words(line).unwrap(), expected, "{line}");
         }
-        assert!(words(r#"put "\z""#).is_err());
-        assert!(words("put a '' --prev-kv --lease 1").is_err());
-        assert!(words("'a'").is_err());
+        assert!(split_words(r#"put "\z""#).is_err());
+        assert!(split_words("put a '' --prev-kv --lease 1").is_err());
+        assert!(split_words("'a'").is_err());
     }
 }

@@ -1,10 +1,10 @@
 //! `watch`.
 
-use super::connect::{connect, range};
-use super::txn::words;
-use crate::command::{self, Call, Command, Step};
+use super::connect::{connect, key_range};
+use super::txn::split_words;
+use crate::command::{self, Call, Command, NextStep};
 use crate::env::Env;
-use crate::flags::{Flag, Values};
+use crate::flags::{Flag, ParsedArgs};
 use crate::go;
 use crate::output::{Output, Stop, exit, fail};
 use crate::printer::Subcommand;
@@ -16,37 +16,37 @@ pub(crate) const WATCH: Command = Command::new(
 )
 .run(watch)
 .flags(&[
-    Flag::off("interactive", "read watch commands from stdin").short('i'),
-    Flag::off("prefix", "all keys with this prefix"),
+    Flag::bool_off("interactive", "read watch commands from stdin").short('i'),
+    Flag::bool_off("prefix", "all keys with this prefix"),
     Flag::int("rev", "start from this revision"),
-    Flag::off("prev-kv", "also print the previous key and value"),
-    Flag::off("progress-notify", "print periodic progress notifications"),
+    Flag::bool_off("prev-kv", "also print the previous key and value"),
+    Flag::bool_off("progress-notify", "print periodic progress notifications"),
 ]);
 
-fn watch(call: &mut Call) -> Result<Step, Stop> {
-    let (key, end) = from_environment(call.env);
+fn watch(call: &mut Call) -> Result<NextStep, Stop> {
+    let (key, end) = key_range_from_env(call.env);
     if key.is_empty() && !end.is_empty() {
         let end = go::quote(end.as_bytes());
         let message = format!("ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END={end}");
         return fail(exit::BAD_ARGS, message);
     }
-    if call.on("interactive") {
-        return interactive(call);
+    if call.flag_on("interactive") {
+        return run_interactive(call);
     }
-    let raw = match call.words.iter().position(|word| word == "watch") {
-        Some(at) => &call.words[at + 1..],
-        None => call.words,
+    let raw = match call.argv.iter().position(|word| word == "watch") {
+        Some(at) => &call.argv[at + 1..],
+        None => call.argv,
     };
-    let command = command_of(raw)?;
+    let command = exec_args(raw)?;
     if raw.is_empty() && key.is_empty() {
-        return fail(exit::BAD_ARGS, BAD_NUMBER);
+        return fail(exit::BAD_ARGS, ERR_ARG_COUNT);
     }
     if !key.is_empty() && call.args().len() > command.len() {
-        return fail(exit::BAD_ARGS, CONFLICT);
+        return fail(exit::BAD_ARGS, ERR_ENV_CONFLICT);
     }
-    let keys = watched(call, command);
+    let keys = watched_keys(call, command);
     let client = connect(call)?;
-    let request = request(call, &keys).or_else(|why| fail(exit::BAD_ARGS, why))?;
+    let request = watch_request(call, &keys).or_else(|why| fail(exit::BAD_ARGS, why))?;
     let subcommand = Subcommand::Watch {
         commands: vec![command.to_vec()],
         interactive: false,
@@ -54,21 +54,21 @@ fn watch(call: &mut Call) -> Result<Step, Stop> {
     client.run(0, ClientSubcommand::Watch(vec![request]), subcommand)
 }
 
-fn interactive(call: &mut Call) -> Result<Step, Stop> {
+fn run_interactive(call: &mut Call) -> Result<NextStep, Stop> {
     let client = connect(call)?;
-    let (mut watches, mut commands, mut feed) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut watches, mut commands, mut inputs) = (Vec::new(), Vec::new(), Vec::new());
     // The program starts with the watches that are there. It receives what is typed later as input.
-    while let Ok(line) = call.input.line() {
+    while let Ok(line) = call.stdin.read_line() {
         let Some(line) = line else {
             let message = "error reading watch request line: EOF";
             return fail(exit::INVALID_INPUT, message);
         };
-        match watch_line(line.trim_end_matches('\n'), call.env, &mut call.out)? {
+        match parse_watch_line(line.trim_end_matches('\n'), call.env, &mut call.out)? {
             Some((Input::Watch(request), command)) => {
                 watches.push(request);
                 commands.push(command);
             }
-            Some((other, _)) => feed.push(other),
+            Some((other, _)) => inputs.push(other),
             None => {}
         }
     }
@@ -77,26 +77,26 @@ fn interactive(call: &mut Call) -> Result<Step, Stop> {
         interactive: true,
     };
     let mut step = client.run(0, ClientSubcommand::Watch(watches), subcommand)?;
-    if let Step::Run(_, printer) = &mut step {
-        printer.feed = feed;
+    if let NextStep::RunClient(_, printer) = &mut step {
+        printer.initial_inputs = inputs;
     }
     Ok(step)
 }
 
-const BAD_NUMBER: &str = "bad number of arguments";
-const CONFLICT: &str = "bad number of arguments (found conflicting environment key)";
-const NO_COMMAND: &str = "bad number of arguments (found separator --, but no commands)";
+const ERR_ARG_COUNT: &str = "bad number of arguments";
+const ERR_ENV_CONFLICT: &str = "bad number of arguments (found conflicting environment key)";
+const ERR_NO_COMMAND: &str = "bad number of arguments (found separator --, but no commands)";
 
 /// The key and the end of the range to watch, from environment variables.
-fn from_environment(env: &Env) -> (&str, &str) {
-    let get = |name| env.get(name).unwrap_or_default();
+fn key_range_from_env(env: &Env) -> (&str, &str) {
+    let get = |name| env.getenv(name).unwrap_or_default();
     (get("ETCDCTL_WATCH_KEY"), get("ETCDCTL_WATCH_RANGE_END"))
 }
 
 /// The command after `--`, to run at each event; empty without a `--`. `raw` are all words after `watch`.
-fn command_of(raw: &[String]) -> Result<&[String], Stop> {
+fn exec_args(raw: &[String]) -> Result<&[String], Stop> {
     match raw.iter().position(|word| word == "--") {
-        Some(at) if at + 1 == raw.len() => fail(exit::BAD_ARGS, NO_COMMAND),
+        Some(at) if at + 1 == raw.len() => fail(exit::BAD_ARGS, ERR_NO_COMMAND),
         Some(at) => Ok(&raw[at + 1..]),
         None => Ok(&[]),
     }
@@ -106,8 +106,8 @@ fn command_of(raw: &[String]) -> Result<&[String], Stop> {
 ///
 /// etcdctl searches for the first word of the command from the end of the line. So if the command
 /// contains this word again, the words before it count as keys.
-fn watched(call: &Call, command: &[String]) -> Vec<String> {
-    let (key, end) = from_environment(call.env);
+fn watched_keys(call: &Call, command: &[String]) -> Vec<String> {
+    let (key, end) = key_range_from_env(call.env);
     let given = [key, end].map(str::to_owned).into_iter();
     let mut watched: Vec<String> = given.take_while(|key| !key.is_empty()).collect();
     watched.extend_from_slice(call.args());
@@ -118,34 +118,34 @@ fn watched(call: &Call, command: &[String]) -> Vec<String> {
     watched
 }
 
-fn request(call: &Call, args: &[String]) -> Result<WatchRequest, &'static str> {
+fn watch_request(call: &Call, args: &[String]) -> Result<WatchRequest, &'static str> {
     let Some(key) = args.first() else {
-        return Err(BAD_NUMBER);
+        return Err(ERR_ARG_COUNT);
     };
     let end = args.get(1).filter(|_| args.len() == 2);
-    if end.is_some() && call.on("prefix") {
+    if end.is_some() && call.flag_on("prefix") {
         return Err("`range_end` and `--prefix` are mutually exclusive");
     }
-    let (key, range_end) = range(call, key, end);
+    let (key, range_end) = key_range(call, key, end);
     Ok(WatchRequest {
         key,
         range_end,
-        start_revision: call.int("rev"),
-        prev_kv: call.on("prev-kv"),
-        progress_notify: call.on("progress-notify"),
+        start_revision: call.flag_int("rev"),
+        prev_kv: call.flag_on("prev-kv"),
+        progress_notify: call.flag_on("progress-notify"),
         ..WatchRequest::default()
     })
 }
 
 /// Reads a line of `watch -i`. Returns an input for the program and the command to run at each
 /// event, or `None` if it has only printed an error.
-pub(crate) fn watch_line(
+pub(crate) fn parse_watch_line(
     line: &str,
     env: &Env,
     out: &mut Output,
 ) -> Result<Option<(Input, Vec<String>)>, Stop> {
-    let words = words(line)?;
-    let (key, _) = from_environment(env);
+    let words = split_words(line)?;
+    let (key, _) = key_range_from_env(env);
     match words.first().map(String::as_str) {
         None => out.error(&format!(
             "Invalid command: {line} (watch and progress supported)"
@@ -157,17 +157,19 @@ pub(crate) fn watch_line(
             ));
         }
         Some("watch") => {
-            let mut call = Call::new(vec![&WATCH], &words, env, command::Input::default());
+            let mut call = Call::new(vec![&WATCH], &words, env, command::Stdin::default());
             let raw = &words[1..];
-            let command = command_of(raw)?;
-            let values = Values::parse(raw, &call.flags);
-            call.values = values.or_else(|why| fail(exit::BAD_ARGS, why))?;
+            let command = exec_args(raw)?;
+            let values = ParsedArgs::parse(raw, &call.flags);
+            call.parsed = values.or_else(|why| fail(exit::BAD_ARGS, why))?;
             match (call.args().is_empty(), key.is_empty()) {
-                (true, true) if command.is_empty() => return fail(exit::BAD_ARGS, BAD_NUMBER),
-                (false, false) if command.is_empty() => return fail(exit::BAD_ARGS, CONFLICT),
+                (true, true) if command.is_empty() => return fail(exit::BAD_ARGS, ERR_ARG_COUNT),
+                (false, false) if command.is_empty() => {
+                    return fail(exit::BAD_ARGS, ERR_ENV_CONFLICT);
+                }
                 _ => {}
             }
-            match request(&call, &watched(&call, command)) {
+            match watch_request(&call, &watched_keys(&call, command)) {
                 Ok(request) => return Ok(Some((Input::Watch(request), command.to_vec()))),
                 Err(why) => out.error(&format!("Invalid command {line} ({why})")),
             }

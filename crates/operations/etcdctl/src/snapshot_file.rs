@@ -21,20 +21,20 @@ pub struct SavedFile {
 }
 
 impl SavedFile {
-    /// `for_members`: the number of records for the members of the cluster.
-    pub(crate) fn new(content: Bytes, for_members: u64, hashed: bool) -> SavedFile {
+    /// `member_records`: the number of records for the members of the cluster.
+    pub(crate) fn new(content: Bytes, member_records: u64, hashed: bool) -> SavedFile {
         let store = Store::restore(&content)
             .unwrap_or_default()
             .into_restored_from_backup(0);
         let revision = store.revision().0;
-        let kept = store.latest_versions().map(|it| it.mod_revision.0).max();
+        let latest = store.latest_versions().map(|kv| kv.mod_revision.0).max();
         // etcd takes the revision of the last key, so a store without keys has none. A revision that
         // was raised (`--bump-revision`) has a record of its own.
-        let raised = kept.is_some_and(|kept| kept < revision);
+        let is_bumped = latest.is_some_and(|latest| latest < revision);
         SavedFile {
             hash: crc::Crc::<u32>::new(&crc::CRC_32_ISCSI).checksum(&store.save()),
             revision: if revision == 1 { 0 } else { revision },
-            keys: store.db_record_count() + for_members + u64::from(raised),
+            keys: store.db_record_count() + member_records + u64::from(is_bumped),
             size: store.size_in_use(),
             content,
             hashed,

@@ -12,55 +12,55 @@ mod leases;
 mod members;
 mod watches;
 
-pub(super) use endpoints::{hash, health, saved, status};
-pub(super) use members::join_settings;
-pub(super) use watches::spawns;
+pub(super) use endpoints::{print_hash_kv, print_health, print_snapshot_status, print_status};
+pub(super) use members::format_join_env;
+pub(super) use watches::commands_for_events;
 
 use super::output::{Format, Output, Stop, Stream, exit, fail};
 use super::printer::Printer;
 use super::version::VERSION;
-use super::writer::Writer;
+use super::writer::ResponseWriter;
 
-/// Prints an answer: `said` in the simple format, otherwise what `fill` writes.
+/// Prints an answer: `text` in the simple format, otherwise what `fill` writes.
 fn print(
     format: Format,
     out: &mut Output,
-    said: &str,
-    fill: impl FnOnce(&mut Writer),
+    text: &str,
+    fill: impl FnOnce(&mut ResponseWriter),
 ) -> Result<(), Stop> {
     match format {
-        Format::Simple => out.print(Stream::Out, said),
+        Format::Simple => out.print(Stream::Out, text),
         Format::Json | Format::Fields => {
-            let mut writer = Writer::default();
+            let mut writer = ResponseWriter::default();
             fill(&mut writer);
             out.print(Stream::Out, &writer.finish(format));
         }
-        Format::Table | Format::Protobuf => return unsupported(format),
+        Format::Table | Format::Protobuf => return fail_unsupported(format),
     }
     Ok(())
 }
 
 impl Printer {
-    /// Prints an answer: `said` in the simple format, otherwise what `fill` writes.
-    fn print(&mut self, said: &str, fill: impl FnOnce(&mut Writer)) -> Result<(), Stop> {
-        print(self.format, &mut self.out, said, fill)
+    /// Prints an answer: `text` in the simple format, otherwise what `fill` writes.
+    fn print(&mut self, text: &str, fill: impl FnOnce(&mut ResponseWriter)) -> Result<(), Stop> {
+        print(self.format, &mut self.out, text, fill)
     }
 
     /// Refuses fields, for answers that etcdctl only prints in the simple format and as JSON.
-    fn not_fields(&self) -> Result<(), Stop> {
+    fn reject_fields_format(&self) -> Result<(), Stop> {
         match self.format {
-            Format::Fields => unsupported(Format::Fields),
+            Format::Fields => fail_unsupported(Format::Fields),
             _ => Ok(()),
         }
     }
 }
 
-fn unsupported(format: Format) -> Result<(), Stop> {
+fn fail_unsupported(format: Format) -> Result<(), Stop> {
     let why = format!("{} not supported as output format", format.name());
     fail(exit::BAD_FEATURE, why)
 }
 
-fn crash(what: &str) -> Result<(), Stop> {
-    let why = format!("etcdctl {VERSION} cannot print {what} in this format");
+fn simulate_panic(subject: &str) -> Result<(), Stop> {
+    let why = format!("etcdctl {VERSION} cannot print {subject} in this format");
     fail(2, why)
 }

@@ -4,129 +4,133 @@ use super::command_kind::CommandKind;
 use super::containers::{self, ENGINES};
 use super::date::date;
 use super::expanded_command::ExpandedCommand;
-use super::files::{self, TOOLS};
+use super::files::{self, FILE_UTILITIES};
+use super::interpreter::{Scope, ScopeStep};
 use super::pipe::Pipe;
 use super::process::Process;
 use super::programs::{self, HELP, PROGRAMS, echo};
 use super::reaction::Reaction;
-use super::turn::{Scope, Todo};
-use super::{LineResult, MAX_WORDS, NOT_FOUND, Shell, assignment, job};
+use super::{EXIT_NOT_FOUND, LineResult, MAX_WORDS, Shell, job, parse_assignment};
 use crate::certificates;
 use crate::env::Env;
-use crate::etcd::{self, Exit, Typed};
+use crate::etcd_flags::{self, EtcdCommand, Exit};
 use crate::output::{Output, Stream};
 use crate::v3;
 use quorum_cluster::DataChange;
 
 impl Shell {
     /// Starts a command, whose output goes through `filters` as it comes.
-    pub(super) fn start(
+    pub(super) fn start_command(
         &mut self,
         mut first: ExpandedCommand,
         mut filters: Vec<ExpandedCommand>,
     ) -> Option<LineResult> {
-        let (streams, outer) = (first.streams, self.streams());
-        let input = first.input.take();
+        let (streams, outer) = (first.streams, self.effective_streams());
+        let input = first.stdin.take();
         if first.kind.is_compound() && input.is_some() {
             // The first of its commands that reads standard input gets all of it.
-            self.given = input.clone().map(|input| (input, false));
+            self.stdin = input.clone().map(|input| (input, false));
         }
-        let filters_itself = first.kind.is_filter();
-        let (words, alone) = match first.kind {
-            CommandKind::Simple(words, alone) => (words, alone),
+        let is_filter = first.kind.is_filter();
+        let (words, clean_env) = match first.kind {
+            CommandKind::Simple(words, clean_env) => (words, clean_env),
             CommandKind::For(name, values, body) => {
-                let todo = [Todo::ForRest(name, values.into(), body)].into();
-                return self.before(Scope {
-                    todo,
+                let todo = [ScopeStep::ForLoop(name, values.into(), body)].into();
+                return self.push_scope(Scope {
+                    steps: todo,
                     streams,
                     ..Scope::default()
                 });
             }
-            CommandKind::Subshell(list, known) => {
+            CommandKind::Subshell(list, child) => {
                 let variables = Some(self.env.variables.clone());
-                if let Some(known) = known {
-                    self.env.forget(known.alone);
-                    for (name, value) in known.assigned.iter().filter_map(|word| assignment(word)) {
+                if let Some(child) = child {
+                    self.env.clear_uninherited_vars(child.clean_env);
+                    for (name, value) in child
+                        .assignments
+                        .iter()
+                        .filter_map(|word| parse_assignment(word))
+                    {
                         self.env.export(name, value);
                     }
-                    for (place, value) in known.args.iter().enumerate() {
-                        self.env.assign(&place.to_string(), value);
+                    for (index, value) in child.args.iter().enumerate() {
+                        self.env.assign(&index.to_string(), value);
                     }
                 }
-                return self.before(Scope {
+                return self.push_scope(Scope {
                     streams,
-                    variables,
-                    ..Scope::of(&list)
+                    saved_variables: variables,
+                    ..Scope::from_list(&list)
                 });
             }
         };
-        let (input, open) = match (input, &mut self.given) {
+        let (input, open) = match (input, &mut self.stdin) {
             (Some(input), _) => (input, false),
             (None, Some(given)) => std::mem::take(given),
-            (None, None) => (String::new(), !self.is_read()),
+            (None, None) => (String::new(), !self.is_capturing()),
         };
-        self.typed = std::mem::take(&mut first.typed);
+        self.command_text = std::mem::take(&mut first.text);
         if words.first().is_some_and(|name| name == "xargs") {
-            return match programs::xargs(&words[1..], &input) {
-                Ok(commands) => self.before(Scope {
-                    todo: [Todo::XargsRest(commands, None)].into(),
+            return match programs::xargs_commands(&words[1..], &input) {
+                Ok(commands) => self.push_scope(Scope {
+                    steps: [ScopeStep::Xargs(commands, None)].into(),
                     streams,
                     ..Scope::default()
                 }),
-                Err(why) => Some(self.cannot_run(&why, 1)),
+                Err(why) => Some(self.fail_unsupported(&why, 1)),
             };
         }
-        if filters_itself {
-            let kind = CommandKind::Simple(words.clone(), alone);
+        if is_filter {
+            let kind = CommandKind::Simple(words.clone(), clean_env);
             filters.insert(0, ExpandedCommand { kind, ..first });
         }
-        let source = if filters_itself {
+        let source = if is_filter {
             Default::default()
         } else {
             streams
         };
         let mut pipe = match Pipe::new(source, &filters, outer, &self.env) {
             Ok(pipe) => pipe,
-            Err((code, why)) => return Some(self.cannot_run(&why, code)),
+            Err((code, why)) => return Some(self.fail_unsupported(&why, code)),
         };
-        if filters_itself && open && pipe.awaits_input() {
+        if is_filter && open && pipe.awaits_input() {
             let why = format!("{} needs a file or piped input", words[0]);
-            return Some(self.refuse(&why, 1));
+            return Some(self.fail(&why, 1));
         }
-        let entered = match filters_itself {
+        let result = match is_filter {
             true => {
                 let mut output = Output::default();
                 output.print(Stream::Out, &input);
                 LineResult::Done(output, 0)
             }
-            false => match self.call(words, alone, &input, open) {
-                Ok(entered) => entered,
-                Err((code, why)) => self.cannot_run(&why, code),
+            false => match self.run_simple_command(words, clean_env, &input, open) {
+                Ok(result) => result,
+                Err((code, why)) => self.fail_unsupported(&why, code),
             },
         };
-        Some(match entered {
-            LineResult::Done(output, code) if !pipe.is_empty() => {
+        Some(match result {
+            LineResult::Done(output, code) if !pipe.is_passthrough() => {
                 let mut exit = Some(code);
-                let output = pipe.pass(output, &mut exit);
-                self.done(output, exit.unwrap_or(code))
+                let output = pipe.filter_output(output, &mut exit);
+                self.finish(output, exit.unwrap_or(code))
             }
-            LineResult::Begun(mut process, reaction) if !pipe.is_empty() => {
+            LineResult::Begun(mut process, reaction) if !pipe.is_passthrough() => {
                 let reaction = process.pipe_into(pipe, reaction);
                 LineResult::Begun(process, reaction)
             }
-            entered => entered,
+            result => result,
         })
     }
 
     /// What a program sees: the variables, unless `sudo` or `kubectl` hide them, and those `assigned` before its name.
-    fn inherited<'a>(
+    fn child_env<'a>(
         &self,
-        alone: bool,
+        clean_env: bool,
         assigned: impl Iterator<Item = (&'a str, &'a str)>,
     ) -> Env {
         let mut env = self.env.clone();
-        if alone {
-            env.forget(true);
+        if clean_env {
+            env.clear_uninherited_vars(true);
         }
         for (name, value) in assigned {
             env.export(name, value);
@@ -138,56 +142,61 @@ impl Shell {
     ///
     /// # Errors
     /// The exit code and the error message, if there is nothing else to print.
-    fn call(
+    fn run_simple_command(
         &mut self,
         words: Vec<String>,
-        alone: bool,
+        clean_env: bool,
         input: &str,
         open: bool,
     ) -> Result<LineResult, Exit> {
         let failed = |why: String| (1, why);
-        let leading = words.iter().map_while(|word| assignment(word)).count();
+        let leading = words
+            .iter()
+            .map_while(|word| parse_assignment(word))
+            .count();
         let (assigned, words) = words.split_at(leading);
-        let assigned = assigned.iter().filter_map(|word| assignment(word));
+        let assigned = assigned.iter().filter_map(|word| parse_assignment(word));
         let [program, args @ ..] = words else {
             for (name, value) in assigned {
                 self.env.assign(name, value);
             }
-            return Ok(self.done(Output::default(), self.status));
+            return Ok(self.finish(Output::default(), self.status));
         };
-        if let Some((tool, known)) = TOOLS.iter().find(|(tool, _)| tool == program) {
+        if let Some((tool, spec)) = FILE_UTILITIES.iter().find(|(tool, _)| tool == program) {
             let (output, code, changes) =
-                files::run(tool, known, args, &mut self.env).map_err(failed)?;
-            return Ok(self.changed(output, code, changes));
+                files::run(tool, spec, args, &mut self.env).map_err(failed)?;
+            return Ok(self.finish_with_changes(output, code, changes));
         }
         let mut out = Output::default();
         match program.as_str() {
             "etcdctl" | "etcdutl" | "kubectl" => {
-                let env = self.inherited(alone, assigned);
+                let env = self.child_env(clean_env, assigned);
                 let (process, reaction) = Process::start(words.to_vec(), env, input, open);
                 return Ok(match reaction.exit {
                     Some(code) if reaction.changes.is_empty() => {
-                        self.ended(&reaction);
+                        self.record_reaction(&reaction);
                         LineResult::Done(reaction.output, code)
                     }
                     _ => LineResult::Begun(Box::new(process), reaction),
                 });
             }
-            "etcd" => match etcd::typed(args, &self.inherited(alone, assigned))? {
-                Typed::Starts(machine, launch, idle) => {
-                    if !idle.is_empty() {
-                        let idle = idle.join(", --");
-                        out.error(&format!("ignored by the simulator: --{idle}"));
+            "etcd" => {
+                match etcd_flags::parse_command(args, &self.child_env(clean_env, assigned))? {
+                    EtcdCommand::Start(machine, launch, ignored) => {
+                        if !ignored.is_empty() {
+                            let ignored = ignored.join(", --");
+                            out.error(&format!("ignored by the simulator: --{ignored}"));
+                        }
+                        let reaction = Reaction {
+                            output: out,
+                            launch: Some((machine, launch)),
+                            ..Reaction::default()
+                        };
+                        return Ok(exit_after_reaction(reaction, 0));
                     }
-                    let reaction = Reaction {
-                        output: out,
-                        launch: Some((machine, launch)),
-                        ..Reaction::default()
-                    };
-                    return Ok(ended(reaction, 0));
+                    EtcdCommand::Print(text) => out.line(&text),
                 }
-                Typed::Says(text) => out.line(&text),
-            },
+            }
             "tee" => {
                 let appends = args.first().is_some_and(|option| option == "-a");
                 let mut code = 0;
@@ -196,41 +205,42 @@ impl Shell {
                     if path.starts_with('-') {
                         return Err((1, format!("tee: this console does not support {path}")));
                     }
-                    match self.env.obstacle(path) {
+                    match self.env.write_error(path) {
                         _ if path == "/dev/null" => {}
-                        None => self.env.write(path, input, appends),
+                        None => self.env.write_file(path, input, appends),
                         Some(why) => {
                             out.error(&format!("tee: {path}: {why}"));
                             code = 1;
                         }
                     }
                 }
-                return Ok(self.done(out, code));
+                return Ok(self.finish(out, code));
             }
             "kubeadm" => {
-                let changes = certificates::kubeadm(args, &self.env, &mut out).map_err(failed)?;
-                return Ok(self.changed(out, 0, changes));
+                let changes =
+                    certificates::run_kubeadm(args, &self.env, &mut out).map_err(failed)?;
+                return Ok(self.finish_with_changes(out, 0, changes));
             }
             "sleep" => {
                 let reaction = Reaction {
-                    sleeps: Some(programs::sleep(args).map_err(failed)?),
+                    sleeps: Some(programs::parse_sleep_us(args).map_err(failed)?),
                     ..Reaction::default()
                 };
                 // It ends when the caller says that the time is over.
                 return Ok(LineResult::Begun(Box::default(), reaction));
             }
             "jobs" | "fg" | "bg" | "kill" => {
-                let job = job::read(program, args).map_err(failed)?;
+                let job = job::parse(program, args).map_err(failed)?;
                 return Ok(LineResult::Job(job));
             }
             "date" => {
-                let env = self.inherited(alone, assigned);
+                let env = self.child_env(clean_env, assigned);
                 let why = "date: not available in a command started by another command";
                 let now = env.time_of_day().ok_or_else(|| failed(why.to_owned()))?;
-                out.line(&date(args, now, env.get("TZ")).map_err(failed)?);
+                out.line(&date(args, now, env.getenv("TZ")).map_err(failed)?);
             }
             engine if ENGINES.contains(&engine) => {
-                let listed = containers::call(engine, args, &self.env).map_err(failed)?;
+                let listed = containers::run_ps(engine, args, &self.env).map_err(failed)?;
                 out.print(Stream::Out, &listed);
             }
             "echo" => echo(args, &mut out),
@@ -241,22 +251,22 @@ impl Shell {
             }
             "export" => self.export(args, &mut out),
             "env" => {
-                for (name, value) in self.env.exported() {
+                for (name, value) in self.env.exported_vars() {
                     out.line(&format!("{name}={value}"));
                 }
             }
             "unset" => args.iter().for_each(|name| self.env.unset(name)),
             "clear" => return Ok(LineResult::Clear),
             "history" => {
-                for (at, line) in self.history.iter().enumerate() {
-                    out.line(&format!("{:5}  {line}", at + 1));
+                for (index, line) in self.history.iter().enumerate() {
+                    out.line(&format!("{:5}  {line}", index + 1));
                 }
             }
             "true" | ":" => {}
-            "false" => return Ok(self.done(out, 1)),
+            "false" => return Ok(self.finish(out, 1)),
             "help" => out.line(HELP),
             other => {
-                let mut commands = v3::ROOT.sub.iter();
+                let mut commands = v3::ROOT.subcommands.iter();
                 let advice = match commands.any(|command| command.name() == other) {
                     true => format!("Did you mean: etcdctl {other}"),
                     false if other == "$" => "Leave out the $ prompt".to_owned(),
@@ -266,37 +276,42 @@ impl Shell {
                     false => format!("Available commands: {}", PROGRAMS.join(", ")),
                 };
                 let why = format!("{other}: command not found. {advice}");
-                return Err((NOT_FOUND, why));
+                return Err((EXIT_NOT_FOUND, why));
             }
         }
-        Ok(self.done(out, 0))
+        Ok(self.finish(out, 0))
     }
 
     /// A command has ended that changes data directories or certificates, if there are changes.
-    fn changed(&mut self, output: Output, code: u8, changes: Vec<DataChange>) -> LineResult {
+    fn finish_with_changes(
+        &mut self,
+        output: Output,
+        code: u8,
+        changes: Vec<DataChange>,
+    ) -> LineResult {
         if changes.is_empty() {
-            return self.done(output, code);
+            return self.finish(output, code);
         }
         let reaction = Reaction {
             output,
             changes,
             ..Reaction::default()
         };
-        ended(reaction, code)
+        exit_after_reaction(reaction, code)
     }
 
     fn export(&mut self, args: &[String], out: &mut Output) {
         if args.is_empty() {
-            for (name, value) in self.env.exported() {
+            for (name, value) in self.env.exported_vars() {
                 let value = value.replace('\'', "'\\''");
                 out.line(&format!("export {name}='{value}'"));
             }
         }
         for arg in args {
-            match assignment(arg) {
+            match parse_assignment(arg) {
                 Some((name, value)) => self.env.export(name, value),
                 None => {
-                    let value = self.env.variable(arg).unwrap_or_default().to_owned();
+                    let value = self.env.shell_var(arg).unwrap_or_default().to_owned();
                     self.env.export(arg, &value);
                 }
             }
@@ -305,7 +320,7 @@ impl Shell {
 }
 
 /// A command that ends as soon as the caller has carried out its reaction.
-fn ended(reaction: Reaction, code: u8) -> LineResult {
+fn exit_after_reaction(reaction: Reaction, code: u8) -> LineResult {
     let exit = Some(code);
     LineResult::Begun(
         Box::new(Process::ended(code)),

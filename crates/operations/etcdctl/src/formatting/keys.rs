@@ -2,14 +2,14 @@
 
 use crate::output::Stop;
 use crate::printer::{Printer, Subcommand};
-use crate::writer::Writer;
+use crate::writer::ResponseWriter;
 use quorum_cluster::Header;
 use quorum_kv::{KeyValue, ResponseBody, TxnResponse};
 use std::slice::from_ref;
 
 impl Printer {
     /// A key and its value in the simple format.
-    pub(super) fn pair(&self, kv: &KeyValue) -> String {
+    pub(super) fn format_kv(&self, kv: &KeyValue) -> String {
         let text = |bytes: &[u8]| match self.hex {
             true => bytes.iter().map(|byte| format!("\\x{byte:02x}")).collect(),
             false => String::from_utf8_lossy(bytes).into_owned(),
@@ -24,15 +24,15 @@ impl Printer {
     }
 
     /// Prints what `get`, `put` or `del` is answered.
-    pub fn keys(&mut self, header: &Header, body: &ResponseBody) -> Result<(), Stop> {
-        let said = self.text(body);
-        self.print(&said, |writer| {
+    pub fn print_keys(&mut self, header: &Header, body: &ResponseBody) -> Result<(), Stop> {
+        let text = self.format_simple(body);
+        self.print(&text, |writer| {
             writer.header(header);
-            write(writer, body);
+            write_body(writer, body);
         })
     }
 
-    fn text(&self, body: &ResponseBody) -> String {
+    fn format_simple(&self, body: &ResponseBody) -> String {
         let (first, kvs) = match body {
             ResponseBody::Range(range) => (String::new(), &range.kvs[..]),
             ResponseBody::Put(prev) => {
@@ -43,20 +43,21 @@ impl Printer {
             }
             _ => Default::default(),
         };
-        kvs.iter().fold(first, |text, kv| text + &self.pair(kv))
+        kvs.iter()
+            .fold(first, |text, kv| text + &self.format_kv(kv))
     }
 
-    pub fn txn(&mut self, header: &Header, txn: &TxnResponse) -> Result<(), Stop> {
-        let mut said = if txn.succeeded {
+    pub fn print_txn(&mut self, header: &Header, txn: &TxnResponse) -> Result<(), Stop> {
+        let mut text = if txn.succeeded {
             "SUCCESS\n"
         } else {
             "FAILURE\n"
         }
         .to_owned();
         for response in &txn.responses {
-            said += &format!("\n{}", self.text(&response.body));
+            text += &format!("\n{}", self.format_simple(&response.body));
         }
-        self.print(&said, |writer| {
+        self.print(&text, |writer| {
             writer.header(header);
             writer.field("succeeded", "Succeeded", txn.succeeded);
             writer.list("responses", &txn.responses, |writer, response| {
@@ -74,7 +75,7 @@ impl Printer {
                 writer.object("Response", |writer| {
                     writer.object(name, |writer| {
                         writer.header(&header);
-                        write(writer, &response.body);
+                        write_body(writer, &response.body);
                     });
                 });
             });
@@ -82,7 +83,7 @@ impl Printer {
     }
 }
 
-fn write(writer: &mut Writer, body: &ResponseBody) {
+fn write_body(writer: &mut ResponseWriter, body: &ResponseBody) {
     match body {
         ResponseBody::Range(range) => {
             writer.list("kvs", &range.kvs, |writer, kv| writer.key_value("", kv));

@@ -8,15 +8,15 @@ use quorum_kv::{AuthStatus, Permission, PermissionType, prefix_end};
 
 impl Printer {
     /// Prints that leases, users or roles were changed: a sentence, or the header as JSON or fields.
-    pub fn done(&mut self, header: &Header, said: &str) -> Result<(), Stop> {
-        self.print(&format!("{said}\n"), |writer| writer.header(header))
+    pub fn print_success(&mut self, header: &Header, text: &str) -> Result<(), Stop> {
+        self.print(&format!("{text}\n"), |writer| writer.header(header))
     }
 
-    pub fn auth_status(&mut self, header: &Header, status: &AuthStatus) -> Result<(), Stop> {
-        self.not_fields()?;
+    pub fn print_auth_status(&mut self, header: &Header, status: &AuthStatus) -> Result<(), Stop> {
+        self.reject_fields_format()?;
         let (enabled, revision) = (status.enabled, status.revision);
-        let said = format!("Authentication Status: {enabled}\nAuthRevision: {revision}\n");
-        self.print(&said, |writer| {
+        let text = format!("Authentication Status: {enabled}\nAuthRevision: {revision}\n");
+        self.print(&text, |writer| {
             writer.header(header);
             writer.field("enabled", "", enabled);
             writer.field("authRevision", "", revision);
@@ -24,9 +24,9 @@ impl Printer {
     }
 
     /// The roles of a user, all users, or all roles.
-    pub fn names(&mut self, header: &Header, names: &[String]) -> Result<(), Stop> {
+    pub fn print_names(&mut self, header: &Header, names: &[String]) -> Result<(), Stop> {
         let lines = || names.iter().map(|name| format!("{name}\n")).collect();
-        let (kind, said) = match &self.subcommand {
+        let (kind, text) = match &self.subcommand {
             Subcommand::UserGet(user) => {
                 let roles: String = names.iter().map(|name| format!(" {name}")).collect();
                 ("roles", format!("User: {user}\nRoles:{roles}\n"))
@@ -35,9 +35,9 @@ impl Printer {
             _ => ("roles", lines()),
         };
         if !matches!(self.subcommand, Subcommand::RoleList) {
-            self.not_fields()?;
+            self.reject_fields_format()?;
         }
-        self.print(&said, |writer| {
+        self.print(&text, |writer| {
             writer.header(header);
             writer.field(kind, "", names);
             let quoted = names.iter().map(|name| go::quote(name.as_bytes()));
@@ -46,20 +46,21 @@ impl Printer {
         })
     }
 
-    pub fn role(
+    pub fn print_role(
         &mut self,
         header: &Header,
         role: &str,
         permissions: &[Permission],
     ) -> Result<(), Stop> {
-        let allowed = |not: PermissionType| -> String {
-            let all = permissions.iter().filter(|it| it.kind != not);
-            all.map(|it| format!("\t{}\n", range_text(it))).collect()
+        let allowed = |excluded: PermissionType| -> String {
+            let all = permissions.iter().filter(|perm| perm.kind != excluded);
+            all.map(|perm| format!("\t{}\n", format_key_range(perm)))
+                .collect()
         };
         let (read, write) = (PermissionType::Read, PermissionType::Write);
         let (readable, writable) = (allowed(write), allowed(read));
-        let said = format!("Role {role}\nKV Read:\n{readable}KV Write:\n{writable}");
-        self.print(&said, |writer| {
+        let text = format!("Role {role}\nKV Read:\n{readable}KV Write:\n{writable}");
+        self.print(&text, |writer| {
             writer.header(header);
             writer.list("perm", permissions, |writer, permission| {
                 writer.field("permType", "", permission.kind as i64);
@@ -72,7 +73,7 @@ impl Printer {
     }
 }
 
-fn range_text(permission: &Permission) -> String {
+fn format_key_range(permission: &Permission) -> String {
     let key = String::from_utf8_lossy(&permission.key);
     let end = String::from_utf8_lossy(&permission.range_end);
     let mut text = match &permission.range_end[..] {

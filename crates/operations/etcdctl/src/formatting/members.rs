@@ -1,50 +1,50 @@
 //! Answers about members and alarms.
 
-use super::crash;
+use super::simulate_panic;
 use crate::go;
-use crate::json::written;
+use crate::json::to_go_json;
 use crate::output::{Format, Stop, Stream};
 use crate::printer::{Printer, Subcommand};
 use crate::table;
-use crate::writer::Writer;
+use crate::writer::ResponseWriter;
 use quorum_cluster::{Header, MemberInfo};
 use quorum_kv::{AlarmMember, AlarmType};
 use serde_json::{Value, json};
 
 impl Printer {
-    pub fn members(
+    pub fn print_members(
         &mut self,
         header: &Header,
         member: Option<&MemberInfo>,
         members: &[MemberInfo],
     ) -> Result<(), Stop> {
         let cluster = header.cluster_id;
-        let said = match (&self.subcommand, member) {
-            (Subcommand::MemberList, _) => return self.member_list(header, members),
+        let text = match (&self.subcommand, member) {
+            (Subcommand::MemberList, _) => return self.print_member_list(header, members),
             // In old runs, `member add` also asks for the list of members, to wait until it is up
             // to date. That list is not printed.
             (Subcommand::MemberAdd { .. }, None) => return Ok(()),
             (Subcommand::MemberAdd { name, urls }, Some(member)) => {
                 // With these settings the new member can join the cluster.
-                let settings = join_settings(name, member.id, members);
+                let settings = format_join_env(name, member.id, members);
                 let urls = go::quote(urls.as_bytes());
                 format!(
                     "Member {:16x} added to cluster {cluster:16x}\n\n{settings}ETCD_INITIAL_ADVERTISE_PEER_URLS={urls}\nETCD_INITIAL_CLUSTER_STATE=\"existing\"\n",
                     member.id
                 )
             }
-            (Subcommand::MemberChange { done, .. }, _)
-                if *done == "promoted in" && self.format != Format::Simple =>
+            (Subcommand::MemberChange { verb, .. }, _)
+                if *verb == "promoted in" && self.format != Format::Simple =>
             {
-                return crash("a promotion");
+                return simulate_panic("a promotion");
             }
-            (Subcommand::MemberChange { id, done }, _) => {
-                format!("Member {id:16x} {done} cluster {cluster:16x}\n")
+            (Subcommand::MemberChange { id, verb }, _) => {
+                format!("Member {id:16x} {verb} cluster {cluster:16x}\n")
             }
             _ => String::new(),
         };
-        self.not_fields()?;
-        self.print(&said, |writer| {
+        self.reject_fields_format()?;
+        self.print(&text, |writer| {
             writer.header(header);
             if let Some(member) = member {
                 writer.object("member", |writer| write_member(writer, member));
@@ -53,9 +53,9 @@ impl Printer {
         })
     }
 
-    fn member_list(&mut self, header: &Header, members: &[MemberInfo]) -> Result<(), Stop> {
+    fn print_member_list(&mut self, header: &Header, members: &[MemberInfo]) -> Result<(), Stop> {
         if self.format == Format::Json && self.hex {
-            self.out.line(&hex_member_list(header, members));
+            self.out.line(&hex_member_list_json(header, members));
             return Ok(());
         }
         let cells = |member: &MemberInfo| {
@@ -83,39 +83,44 @@ impl Printer {
                 "Client Addrs",
                 "Is Learner",
             ];
-            self.out.print(Stream::Out, &table::draw(&HEADING, &rows));
+            self.out.print(Stream::Out, &table::render(&HEADING, &rows));
             return Ok(());
         }
-        let said: String = rows.iter().map(|row| row.join(", ") + "\n").collect();
-        self.print(&said, |writer| {
+        let text: String = rows.iter().map(|row| row.join(", ") + "\n").collect();
+        self.print(&text, |writer| {
             writer.header(header);
             writer.list("members", members, write_member);
         })
     }
 
-    pub fn moved(&mut self, from: u64, to: u64) -> Result<(), Stop> {
-        self.not_fields()?;
+    pub fn print_move_leader(&mut self, from: u64, to: u64) -> Result<(), Stop> {
+        self.reject_fields_format()?;
         let target = match self.subcommand {
             Subcommand::MoveLeader { target, .. } => target,
             _ => to,
         };
-        let said = format!("Leadership transferred from {from:x} to {target:x}\n");
-        self.print(&said, |_| {})
+        let text = format!("Leadership transferred from {from:x} to {target:x}\n");
+        self.print(&text, |_| {})
     }
 
     /// Prints alarms. If they were disarmed there is no header.
-    pub fn alarms(&mut self, header: Option<&Header>, alarms: &[AlarmMember]) -> Result<(), Stop> {
+    pub fn print_alarms(
+        &mut self,
+        header: Option<&Header>,
+        alarms: &[AlarmMember],
+    ) -> Result<(), Stop> {
         if header.is_none() && self.format == Format::Fields {
-            return crash("disarmed alarms");
+            return simulate_panic("disarmed alarms");
         }
         let name = |alarm: &AlarmMember| match alarm.alarm {
             AlarmType::None => "NONE",
             AlarmType::NoSpace => "NOSPACE",
             AlarmType::Corrupt => "CORRUPT",
         };
-        let line = |it: &AlarmMember| format!("memberID:{} alarm:{} \n", it.member, name(it));
-        let said: String = alarms.iter().map(line).collect();
-        self.print(&said, |writer| {
+        let line =
+            |alarm: &AlarmMember| format!("memberID:{} alarm:{} \n", alarm.member, name(alarm));
+        let text: String = alarms.iter().map(line).collect();
+        self.print(&text, |writer| {
             if let Some(header) = header {
                 writer.header(header);
             }
@@ -129,7 +134,7 @@ impl Printer {
 }
 
 /// `ETCD_NAME` and `ETCD_INITIAL_CLUSTER` for a new member, in two lines.
-pub(crate) fn join_settings(name: &str, id: u64, members: &[MemberInfo]) -> String {
+pub(crate) fn format_join_env(name: &str, id: u64, members: &[MemberInfo]) -> String {
     let mut all = Vec::new();
     for member in members {
         let name = if member.id == id { name } else { &member.name };
@@ -140,7 +145,7 @@ pub(crate) fn join_settings(name: &str, id: u64, members: &[MemberInfo]) -> Stri
     format!("ETCD_NAME={name}\nETCD_INITIAL_CLUSTER={all}\n")
 }
 
-fn write_member(writer: &mut Writer, member: &MemberInfo) {
+fn write_member(writer: &mut ResponseWriter, member: &MemberInfo) {
     writer.field("ID", "ID", member.id);
     writer.field("name", "Name", &member.name[..]);
     writer.field("peerURLs", "", &member.peer_urls[..]);
@@ -157,7 +162,7 @@ fn write_member(writer: &mut Writer, member: &MemberInfo) {
 
 /// The list of members with hexadecimal ids. etcdctl has separate code for it, hence the different
 /// names of the fields.
-fn hex_member_list(header: &Header, members: &[MemberInfo]) -> String {
+fn hex_member_list_json(header: &Header, members: &[MemberInfo]) -> String {
     let hex = |id: u64| format!("{id:x}");
     let urls = |urls: &[String]| match urls {
         [] => Value::Null,
@@ -171,7 +176,7 @@ fn hex_member_list(header: &Header, members: &[MemberInfo]) -> String {
             "clientURLS": urls(&member.client_urls),
         })
     };
-    written(&json!({
+    to_go_json(&json!({
         "header": {
             "cluster_id": hex(header.cluster_id),
             "member_id": hex(header.member_id),

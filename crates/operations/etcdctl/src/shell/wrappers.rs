@@ -1,64 +1,75 @@
 //! Finds the command behind `sudo`, `env`, `sh -c`, `docker exec` and `kubectl exec`.
 
-use super::assignment;
 use super::command_kind::{ChildEnvironment, CommandKind};
-use super::containers::{self, ENGINES, after_exec};
-use super::programs::is_program;
+use super::containers::{self, ENGINES, exec_args};
+use super::parse_assignment;
+use super::programs::is_on_path;
 use crate::env::Env;
 use quorum_shell::filter::FILTERS;
 use quorum_shell::grammar::{SyntaxError, parse};
 
 /// Options of `sudo` that have a value.
-const VALUED: [&str; 6] = ["-u", "-g", "-h", "-p", "-C", "-D"];
+const SUDO_VALUE_OPTIONS: [&str; 6] = ["-u", "-g", "-h", "-p", "-C", "-D"];
 
 /// The directories in which runbooks name programs.
-const PATH: [&str; 3] = ["/usr/local/bin/", "/usr/bin/", "/bin/"];
+const PATH_DIRS: [&str; 3] = ["/usr/local/bin/", "/usr/bin/", "/bin/"];
 
 /// Removes what only says where a command runs, as in runbooks: `sudo`, `env`, `sh -c`, `docker exec`, and
 /// `kubectl exec … --` in a cluster that kubeadm has set up. Neither `sudo` (without `-E`) nor a container passes on the
 /// variables of the shell.
-pub(super) fn within(mut words: Vec<String>, env: &Env) -> Result<CommandKind, String> {
-    let mut alone = false;
+pub(super) fn strip_wrappers(mut words: Vec<String>, env: &Env) -> Result<CommandKind, String> {
+    let mut clean_env = false;
     loop {
-        let leading = words.iter().map_while(|word| assignment(word)).count();
+        let leading = words
+            .iter()
+            .map_while(|word| parse_assignment(word))
+            .count();
         let rest = &words[leading..];
         let Some(program) = rest.first() else {
-            return Ok(CommandKind::Simple(words, alone));
+            return Ok(CommandKind::Simple(words, clean_env));
         };
-        let mut names = PATH.iter().filter_map(|path| program.strip_prefix(path));
-        if let Some(name) = names.find(|name| is_program(name) || *name == "sudo") {
+        let mut names = PATH_DIRS
+            .iter()
+            .filter_map(|path| program.strip_prefix(path));
+        if let Some(name) = names.find(|name| is_on_path(name) || *name == "sudo") {
             words[leading] = name.to_owned();
             continue;
         }
-        let (inner, keeps) = match program.as_str() {
+        let (inner, keeps_env) = match program.as_str() {
             engine
                 if ENGINES.contains(&engine)
-                    && let Some(args) = after_exec(&rest[1..]) =>
+                    && let Some(args) = exec_args(&rest[1..]) =>
             {
-                let outside = |name: &str| {
-                    let mut assigned = words[..leading].iter().filter_map(|word| assignment(word));
+                let host_var = |name: &str| {
+                    let mut assigned = words[..leading]
+                        .iter()
+                        .filter_map(|word| parse_assignment(word));
                     let assigned = assigned.rfind(|(other, _)| *other == name);
-                    let exported = env.get(name).filter(|_| !alone);
+                    let exported = env.getenv(name).filter(|_| !clean_env);
                     assigned
                         .map(|(_, value)| value)
                         .or(exported)
                         .map(str::to_owned)
                 };
-                words = containers::exec(engine, args, env, outside)?;
-                alone = true;
+                words = containers::parse_exec(engine, args, env, host_var)?;
+                clean_env = true;
                 continue;
             }
             // No variable changes what a filter does here.
             filter if leading > 0 && FILTERS.contains(&filter) => {
-                return Ok(CommandKind::Simple(rest.to_vec(), alone));
+                return Ok(CommandKind::Simple(rest.to_vec(), clean_env));
             }
             "sudo" => {
-                let (mut inner, mut keeps) = (1, false);
+                let (mut inner, mut keeps_env) = (1, false);
                 while let Some(option) = rest.get(inner).filter(|word| word.starts_with('-')) {
-                    keeps |= option.contains('E') || option == "--preserve-env";
-                    inner += if VALUED.contains(&&option[..]) { 2 } else { 1 };
+                    keeps_env |= option.contains('E') || option == "--preserve-env";
+                    inner += if SUDO_VALUE_OPTIONS.contains(&&option[..]) {
+                        2
+                    } else {
+                        1
+                    };
                 }
-                (inner.min(rest.len()), keeps)
+                (inner.min(rest.len()), keeps_env)
             }
             "env" if rest.len() > 1 => (1, true),
             "sh" | "bash"
@@ -68,22 +79,22 @@ pub(super) fn within(mut words: Vec<String>, env: &Env) -> Result<CommandKind, S
                     SyntaxError::Incomplete => format!("{program} -c: incomplete command"),
                     SyntaxError::Invalid(why) => format!("{program} -c: {why}"),
                 })?;
-                let known = ChildEnvironment {
-                    alone,
-                    assigned: words[..leading].to_vec(),
+                let child = ChildEnvironment {
+                    clean_env,
+                    assignments: words[..leading].to_vec(),
                     args: rest[3..].to_vec(),
                 };
-                return Ok(CommandKind::Subshell(list, Some(known)));
+                return Ok(CommandKind::Subshell(list, Some(child)));
             }
             "kubectl" if env.is_control_plane() && rest.iter().any(|word| word == "exec") => {
                 let dashes = rest.iter().position(|word| word == "--");
                 let dashes = dashes.ok_or("kubectl exec: put the command after --, as in kubectl exec etcd-controlplane -- etcdctl …")?;
                 (dashes + 1, false)
             }
-            _ => return Ok(CommandKind::Simple(words, alone)),
+            _ => return Ok(CommandKind::Simple(words, clean_env)),
         };
-        alone |= !keeps;
-        let from = if keeps { leading } else { 0 };
+        clean_env |= !keeps_env;
+        let from = if keeps_env { leading } else { 0 };
         words.drain(from..leading + inner);
     }
 }

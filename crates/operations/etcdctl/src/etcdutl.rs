@@ -1,23 +1,23 @@
 //! `etcdutl`: works on snapshots, and on the files of a member that is not running.
 
-use super::command::{Call, Command, Step};
+use super::command::{Call, Command, NextStep};
 use super::flags::{Flag, WRITE_OUT};
+use super::formatting::print_snapshot_status;
 use super::output::{Stop, exit, fail};
 use super::restore::{RESTORE_FLAGS, restore};
-use super::show::saved;
 use super::version::VERSION;
 
 pub(crate) static ROOT: Command =
     Command::new("etcdutl", "An administrative command line tool for etcd")
-        .persistent(&[WRITE_OUT])
-        .sub(&[
+        .persistent_flags(&[WRITE_OUT])
+        .subcommands(&[
             Command::new("defrag", "Defragment a database to reclaim unused space")
                 .run(|call| {
                     require_data_dir(call)?;
                     defragment(call)
                 })
                 .flags(&[Flag::text("data-dir", "the data directory")]),
-            Command::new("snapshot <subcommand>", "Manage snapshot files").sub(&[
+            Command::new("snapshot <subcommand>", "Manage snapshot files").subcommands(&[
                 Command::new("save <filename>", "Use etcdctl snapshot save").run(|call| {
                     call.out.error(
                 "Command \"save\" is deprecated, Use `etcdctl snapshot save` to download snapshot",
@@ -34,27 +34,28 @@ pub(crate) static ROOT: Command =
                     restore(call)
                 })
                 .flags(RESTORE_FLAGS),
-                Command::new("status <filename>", "Print a snapshot file's status").run(status),
+                Command::new("status <filename>", "Print a snapshot file's status")
+                    .run(snapshot_status),
             ]),
             Command::new("version", "Print the etcdutl version").run(|call| {
                 call.out.line(&format!("etcdutl version: {VERSION}"));
                 call.out.line("API version: 3.5");
-                Ok(Step::Done)
+                Ok(NextStep::Done)
             }),
         ]);
 
 /// Defragments the database in the data directory of `--data-dir`, also for `etcdctl defrag`.
-pub(crate) fn defragment(call: &mut Call) -> Result<Step, Stop> {
-    let directory = call.text("data-dir").trim_end_matches('/').to_owned();
-    match call.env.is_in_use(&directory) {
+pub(crate) fn defragment(call: &mut Call) -> Result<NextStep, Stop> {
+    let directory = call.flag_text("data-dir").trim_end_matches('/').to_owned();
+    match call.env.is_data_dir_locked(&directory) {
         Some(true) => {
             let database = format!("{directory}/member/snap/db");
             call.out.error(&format!(
                 "waiting for etcd to close and release its lock on {database:?}. To defrag a running etcd instance, omit --data-dir."
             ));
-            Err(Stop::Wait)
+            Err(Stop::Hang)
         }
-        Some(false) => Ok(Step::Done),
+        Some(false) => Ok(NextStep::Done),
         None => fail(
             exit::ERROR,
             format!(
@@ -65,28 +66,28 @@ pub(crate) fn defragment(call: &mut Call) -> Result<Step, Stop> {
 }
 
 /// `snapshot status` of both etcdctl and etcdutl.
-pub(super) fn status(call: &mut Call) -> Result<Step, Stop> {
+pub(super) fn snapshot_status(call: &mut Call) -> Result<NextStep, Stop> {
     let [path] = call.args() else {
         let why = "snapshot status requires exactly one argument";
         return fail(exit::BAD_ARGS, why);
     };
     let path = path.clone();
-    let format = call.format()?;
-    if call.env.is_locked(&path) {
+    let format = call.output_format()?;
+    if call.env.is_db_locked(&path) {
         // The tool waits until the process has released its lock on the database.
-        return Err(Stop::Wait);
+        return Err(Stop::Hang);
     }
-    let Some(file) = call.env.file(&path) else {
+    let Some(file) = call.env.snapshot_file(&path) else {
         let why = format!("stat {path}: no such file or directory");
         return fail(exit::ERROR, why);
     };
-    saved(format, &file, &mut call.out)?;
-    Ok(Step::Done)
+    print_snapshot_status(format, &file, &mut call.out)?;
+    Ok(NextStep::Done)
 }
 
 /// cobra checks required flags before it runs the command.
 fn require_data_dir(call: &Call) -> Result<(), Stop> {
-    match call.values.given("data-dir") {
+    match call.parsed.has_flag("data-dir") {
         true => Ok(()),
         false => Err(Stop::Usage("required flag(s) \"data-dir\" not set".into())),
     }

@@ -1,9 +1,9 @@
 //! Reads the command-line flags of `etcd`.
 
 use super::env::Env;
-use super::flags::{Kind, read_go};
+use super::flags::{FlagKind, parse_go_flags};
 use super::go;
-use super::version::{BUILD, VERSION};
+use super::version::{BUILD_INFO, VERSION};
 use quorum_cluster::{Launch, check_url, default_data_dir, machine_listening_at};
 use quorum_raft::NodeId;
 use std::net::IpAddr;
@@ -15,9 +15,9 @@ const MAX_ELECTION_MS: u64 = 50_000;
 pub type Exit = (u8, String);
 
 /// Flags of etcd 3.5.16 that have no effect in the simulation.
-const IDLE: [(Kind, &[&str]); 4] = [
+const IGNORED_FLAGS: [(FlagKind, &[&str]); 4] = [
     (
-        Kind::Bool,
+        FlagKind::Bool,
         &[
             "auto-tls",
             "client-cert-auth",
@@ -44,7 +44,7 @@ const IDLE: [(Kind, &[&str]); 4] = [
         ],
     ),
     (
-        Kind::Text,
+        FlagKind::Text,
         &[
             "auth-token",
             "auto-compaction-mode",
@@ -86,7 +86,7 @@ const IDLE: [(Kind, &[&str]); 4] = [
         ],
     ),
     (
-        Kind::Uint,
+        FlagKind::Uint,
         &[
             "auth-token-ttl",
             "backend-batch-limit",
@@ -109,7 +109,7 @@ const IDLE: [(Kind, &[&str]); 4] = [
         ],
     ),
     (
-        Kind::Span,
+        FlagKind::Duration,
         &[
             "backend-batch-interval",
             "experimental-compact-hash-check-time",
@@ -129,7 +129,7 @@ const IDLE: [(Kind, &[&str]); 4] = [
 
 /// Flags that would start etcd in a way that the simulation does not support. Only their default
 /// values are accepted.
-const ELSEWHERE: [(&str, &str); 7] = [
+const UNSUPPORTED_FLAGS: [(&str, &str); 7] = [
     ("config-file", ""),
     ("discovery", ""),
     ("discovery-proxy", ""),
@@ -141,10 +141,10 @@ const ELSEWHERE: [(&str, &str); 7] = [
 
 /// Parts of the names of flags that need no warning that they have no effect: a healthy etcd
 /// behaves the same with and without them.
-const SILENT: [&str; 5] = ["enable-v2", "log", "cert", "key-file", "trusted-ca-file"];
+const SILENTLY_IGNORED: [&str; 5] = ["enable-v2", "log", "cert", "key-file", "trusted-ca-file"];
 
 /// The flags with addresses at which etcd listens, in the order in which it checks them.
-const BOUND: [&str; 4] = [
+const LISTEN_FLAGS: [&str; 4] = [
     "listen-peer-urls",
     "listen-client-urls",
     "listen-client-http-urls",
@@ -152,41 +152,43 @@ const BOUND: [&str; 4] = [
 ];
 
 /// What a typed `etcd` command does.
-pub(super) enum Typed {
+pub(super) enum EtcdCommand {
     /// Starts a member on this machine. The last field names the flags that have no effect here.
-    Starts(NodeId, Box<Launch>, Vec<String>),
+    Start(NodeId, Box<Launch>, Vec<String>),
     /// Only prints this: the version or the help.
-    Says(String),
+    Print(String),
 }
 
 /// Adds the flags that variables set (`ETCD_NAME` is `--name`), before those that were typed, which win.
-fn with_variables(typed: &[String], env: &Env) -> Vec<String> {
-    let flags = env.exported().filter_map(|(name, value)| {
+fn with_env_flags(args: &[String], env: &Env) -> Vec<String> {
+    let flags = env.exported_vars().filter_map(|(name, value)| {
         let flag = name.strip_prefix("ETCD_")?.to_lowercase().replace('_', "-");
-        (kind(&flag).is_some() && !value.is_empty()).then(|| format!("--{flag}={value}"))
+        (flag_kind(&flag).is_some() && !value.is_empty()).then(|| format!("--{flag}={value}"))
     });
-    flags.chain(typed.iter().cloned()).collect()
+    flags.chain(args.iter().cloned()).collect()
 }
 
 /// Reads the arguments and the variables of a typed `etcd` command, and finds the machine on which the member runs.
 ///
 /// # Errors
 /// etcd's exit code and error message, or why it cannot run here.
-pub(super) fn typed(words: &[String], env: &Env) -> Result<Typed, Exit> {
-    let words = &with_variables(words, env)[..];
-    let asks = |flag: &str| {
-        let mut flags = words.iter().filter_map(|word| word.strip_prefix('-'));
+pub(super) fn parse_command(args: &[String], env: &Env) -> Result<EtcdCommand, Exit> {
+    let args = &with_env_flags(args, env)[..];
+    let has_flag = |flag: &str| {
+        let mut flags = args.iter().filter_map(|word| word.strip_prefix('-'));
         flags.any(|word| word.trim_start_matches('-') == flag)
     };
-    if asks("version") {
-        return Ok(Typed::Says(format!("etcd Version: {VERSION}\n{BUILD}")));
+    if has_flag("version") {
+        return Ok(EtcdCommand::Print(format!(
+            "etcd Version: {VERSION}\n{BUILD_INFO}"
+        )));
     }
-    if asks("help") || asks("h") {
-        return Ok(Typed::Says(HELP.to_owned()));
+    if has_flag("help") || has_flag("h") {
+        return Ok(EtcdCommand::Print(HELP.to_owned()));
     }
-    let mut launch = read_flags(Launch::default_flags(), words)?;
+    let mut launch = read_flags(Launch::default_flags(), args)?;
     let mut given = Vec::new();
-    let _ = read_go(words, kind, |name, value| {
+    let _ = parse_go_flags(args, flag_kind, |name, value| {
         given.push((name.to_owned(), value.to_owned()));
         Ok(())
     });
@@ -201,18 +203,18 @@ pub(super) fn typed(words: &[String], env: &Env) -> Result<Typed, Exit> {
     if launch.data_dir.is_empty() {
         launch.data_dir = default_data_dir(&launch.name);
     }
-    launch.data_dir = env.name_of_data(&launch.data_dir);
+    launch.data_dir = env.data_dir_name(&launch.data_dir);
     if launch.initial_cluster.is_empty() {
         let urls = launch.peer_urls.iter();
         let members = urls.map(|url| format!("{}={url}", launch.name));
         launch.initial_cluster = members.collect::<Vec<_>>().join(",");
     }
-    let own = "initial-advertise-peer-urls";
-    let addresses = [own, "listen-peer-urls", "listen-client-urls"];
+    let advertise = "initial-advertise-peer-urls";
+    let addresses = [advertise, "listen-peer-urls", "listen-client-urls"];
     let address = addresses.into_iter().find_map(value);
     if let Some(url) = value("listen-peer-urls")
-        && value(own).is_none()
-        && env.is_in_use(&launch.data_dir).is_some()
+        && value(advertise).is_none()
+        && env.is_data_dir_locked(&launch.data_dir).is_some()
     {
         // The data say which addresses the member has, as after a restore.
         launch.peer_urls = url.split(',').map(|url| url.trim().to_owned()).collect();
@@ -227,10 +229,14 @@ pub(super) fn typed(words: &[String], env: &Env) -> Result<Typed, Exit> {
         );
         return Err((1, why));
     };
-    let matters = |flag: &String| !SILENT.iter().any(|silent| flag.contains(silent));
+    let matters = |flag: &String| !SILENTLY_IGNORED.iter().any(|silent| flag.contains(silent));
     let given = given.into_iter().map(|(flag, _)| flag).filter(matters);
-    let idle = given.filter(|flag| idle(flag).is_some());
-    Ok(Typed::Starts(machine, Box::new(launch), idle.collect()))
+    let ignored = given.filter(|flag| ignored_flag_kind(flag).is_some());
+    Ok(EtcdCommand::Start(
+        machine,
+        Box::new(launch),
+        ignored.collect(),
+    ))
 }
 
 /// What `etcd --help` prints.
@@ -242,16 +248,19 @@ Starts a member on the machine that matches --initial-advertise-peer-urls, or el
 --pre-vote, --force-new-cluster";
 
 /// What value a flag has; `None` if etcd has no such flag.
-fn kind(name: &str) -> Option<Kind> {
+fn flag_kind(name: &str) -> Option<FlagKind> {
     match name {
-        "force-new-cluster" | "pre-vote" => Some(Kind::Bool),
-        name => idle(name).or_else(|| set(&mut Launch::default(), name, "").map(|_| Kind::Text)),
+        "force-new-cluster" | "pre-vote" => Some(FlagKind::Bool),
+        name => ignored_flag_kind(name)
+            .or_else(|| set_flag(&mut Launch::default(), name, "").map(|_| FlagKind::Text)),
     }
 }
 
-/// What value a flag in [`IDLE`] has.
-fn idle(name: &str) -> Option<Kind> {
-    let found = IDLE.iter().find(|(_, names)| names.contains(&name));
+/// What value a flag in [`IGNORED_FLAGS`] has.
+fn ignored_flag_kind(name: &str) -> Option<FlagKind> {
+    let found = IGNORED_FLAGS
+        .iter()
+        .find(|(_, names)| names.contains(&name));
     found.map(|(kind, _)| *kind)
 }
 
@@ -260,39 +269,39 @@ fn idle(name: &str) -> Option<Kind> {
 /// # Errors
 /// etcd's exit code and error message for a flag or value that it does not accept.
 pub fn read_flags(mut launch: Launch, words: &[String]) -> Result<Launch, Exit> {
-    let mut bound = BOUND.map(|_| String::new());
-    let args = read_go(words, kind, |name, value| {
-        if let Some(place) = BOUND.iter().position(|flag| *flag == name) {
-            value.clone_into(&mut bound[place]);
+    let mut listen_urls = LISTEN_FLAGS.map(|_| String::new());
+    let args = parse_go_flags(words, flag_kind, |name, value| {
+        if let Some(index) = LISTEN_FLAGS.iter().position(|flag| *flag == name) {
+            value.clone_into(&mut listen_urls[index]);
         }
-        set(&mut launch, name, value).unwrap_or(Ok(()))
+        set_flag(&mut launch, name, value).unwrap_or(Ok(()))
     });
     let verified = match args.map_err(|why| (2, why))?.first() {
         Some(word) => Err(format!("'{word}' is not a valid flag")),
-        None => (bound.iter().flat_map(|urls| urls.split(',')))
-            .try_for_each(|url| check_bound(url.trim()))
-            .and_then(|()| verify(&launch)),
+        None => (listen_urls.iter().flat_map(|urls| urls.split(',')))
+            .try_for_each(|url| check_bind_url(url.trim()))
+            .and_then(|()| validate_timeouts(&launch)),
     };
     verified.map_err(|why| (1, format!("failed to verify flags: {why}")))?;
     Ok(launch)
 }
 
 /// Sets a flag; `None` if etcd has no flag with this name.
-fn set(launch: &mut Launch, name: &str, value: &str) -> Option<Result<(), String>> {
+fn set_flag(launch: &mut Launch, name: &str, value: &str) -> Option<Result<(), String>> {
     // The value of a switch has been checked.
     let on = go::parse_bool(value).unwrap_or_default();
-    let number = |place: &mut u64| -> Result<(), String> {
-        *place = value.parse().map_err(|_| "parse error")?;
+    let number = |field: &mut u64| -> Result<(), String> {
+        *field = value.parse().map_err(|_| "parse error")?;
         Ok(())
     };
-    let text = |place: &mut String, value: &str| {
-        value.clone_into(place);
+    let text = |field: &mut String, value: &str| {
+        value.clone_into(field);
         Ok(())
     };
-    let urls = |place: &mut Vec<String>| {
+    let urls = |field: &mut Vec<String>| {
         let urls: Vec<String> = value.split(',').map(|url| url.trim().to_owned()).collect();
         urls.iter().try_for_each(|url| check_url(url))?;
-        *place = urls;
+        *field = urls;
         Ok(())
     };
     let mut ignored = Vec::new();
@@ -324,16 +333,16 @@ fn set(launch: &mut Launch, name: &str, value: &str) -> Option<Result<(), String
         "election-timeout" => number(&mut launch.settings.election_ms),
         "snapshot-count" => number(&mut launch.settings.snapshot_count),
         "quota-backend-bytes" => number(&mut launch.settings.quota_bytes),
-        name => match ELSEWHERE.iter().find(|(flag, _)| *flag == name) {
-            Some((_, usual)) if value == *usual => Ok(()),
+        name => match UNSUPPORTED_FLAGS.iter().find(|(flag, _)| *flag == name) {
+            Some((_, default)) if value == *default => Ok(()),
             Some(_) => Err("not supported in this console; list the members with --initial-cluster and use flags for other settings".to_owned()),
-            None => return idle(name).map(|_| Ok(())),
+            None => return ignored_flag_kind(name).map(|_| Ok(())),
         },
     })
 }
 
 /// Etcd listens only at IP addresses and at `localhost`, and looks up no other name (`checkBindURLs`).
-fn check_bound(url: &str) -> Result<(), String> {
+fn check_bind_url(url: &str) -> Result<(), String> {
     let address = url.strip_prefix("http://").or(url.strip_prefix("https://"));
     let Some((host, _)) = address.and_then(|address| address.rsplit_once(':')) else {
         return Ok(());
@@ -346,11 +355,11 @@ fn check_bound(url: &str) -> Result<(), String> {
 }
 
 /// The checks that etcd makes once all flags are read (`Config.Validate`).
-fn verify(launch: &Launch) -> Result<(), String> {
+fn validate_timeouts(launch: &Launch) -> Result<(), String> {
     let settings = &launch.settings;
-    let of = |value: u64, usual: u64| if value > 0 { value } else { usual };
-    let heartbeat = of(settings.heartbeat_ms, 100);
-    let election = of(settings.election_ms, 1_000);
+    let or_default = |value: u64, default: u64| if value > 0 { value } else { default };
+    let heartbeat = or_default(settings.heartbeat_ms, 100);
+    let election = or_default(settings.election_ms, 1_000);
     if 5 * heartbeat > election {
         return Err(format!(
             "--election-timeout[{election}ms] should be at least as 5 times as --heartbeat-interval[{heartbeat}ms]"
@@ -368,14 +377,14 @@ fn verify(launch: &Launch) -> Result<(), String> {
 mod tests {
     use super::*;
 
-    fn read(line: &str) -> Result<Launch, Exit> {
+    fn parse(line: &str) -> Result<Launch, Exit> {
         let words: Vec<String> = line.split_whitespace().map(str::to_owned).collect();
         read_flags(Launch::default(), &words)
     }
 
     #[test]
-    fn flags_are_read_as_go_does() {
-        let launch = read("--listen-peer-urls http://127.0.0.1:2380 --client-cert-auth --logger zap --name infra1 -data-dir=/var/lib/etcd/ --force-new-cluster --initial-cluster-state=existing --snapshot-count 5").unwrap();
+    fn flag_parsing_matches_go() {
+        let launch = parse("--listen-peer-urls http://127.0.0.1:2380 --client-cert-auth --logger zap --name infra1 -data-dir=/var/lib/etcd/ --force-new-cluster --initial-cluster-state=existing --snapshot-count 5").unwrap();
         assert_eq!(
             (&launch.name[..], &launch.data_dir[..]),
             ("infra1", "/var/lib/etcd")
@@ -420,14 +429,14 @@ mod tests {
                 "failed to verify flags: --election-timeout[1000ms] should be at least as 5 times as --heartbeat-interval[500ms]",
             ),
         ] {
-            assert_eq!(read(line), Err((code, why.to_owned())), "{line}");
+            assert_eq!(parse(line), Err((code, why.to_owned())), "{line}");
         }
     }
 
     #[test]
-    fn etcd_listens_at_no_name_but_localhost() {
+    fn listen_urls_reject_hostnames_except_localhost() {
         for flag in ["peer", "client", "client-http", "metrics"] {
-            let listen = |urls: &str| read(&format!("--listen-{flag}-urls {urls}")).map(|_| ());
+            let listen = |urls: &str| parse(&format!("--listen-{flag}-urls {urls}")).map(|_| ());
             for url in ["http://infra1:2380", "https://:2380"] {
                 let why = format!("failed to verify flags: expected IP in URL for binding ({url})");
                 assert_eq!(
@@ -438,13 +447,13 @@ mod tests {
             let fine = "http://localhost:1,https://0.0.0.0:2,http://[::1]:3,unix://infra1:4";
             assert_eq!(listen(fine), Ok(()), "{flag}");
         }
-        assert!(read("--initial-advertise-peer-urls http://infra1:2380").is_ok());
+        assert!(parse("--initial-advertise-peer-urls http://infra1:2380").is_ok());
         let twice = "--listen-peer-urls http://infra1:2380 --listen-peer-urls http://0.0.0.0:2380";
-        assert!(read(twice).is_ok(), "the last one counts");
+        assert!(parse(twice).is_ok(), "the last one counts");
     }
 
     #[test]
-    fn kubeadms_own_flags_are_taken_and_those_without_effect_are_named() {
+    fn accepts_kubeadm_flags_and_reports_ignored_ones() {
         let words = "--advertise-client-urls=http://127.0.0.1:2379 --cert-file=/etc/kubernetes/pki/etcd/server.crt --client-cert-auth=true \
             --data-dir=/var/lib/etcd --experimental-initial-corrupt-check=true --experimental-watch-progress-notify-interval=5s \
             --initial-advertise-peer-urls=http://127.0.0.1:2380 --initial-cluster=controlplane=http://127.0.0.1:2380 \
@@ -454,19 +463,24 @@ mod tests {
             --peer-trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt --snapshot-count=10000 --trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt \
             --auto-compaction-retention=8 --wal-dir= --max-request-bytes 1572864";
         let words: Vec<String> = words.split_whitespace().map(str::to_owned).collect();
-        let Ok(Typed::Starts(machine, launch, idle)) = typed(&words, &Env::default()) else {
+        let Ok(EtcdCommand::Start(machine, launch, ignored)) =
+            parse_command(&words, &Env::default())
+        else {
             panic!("kubeadm starts etcd like this");
         };
         assert_eq!((machine, &launch.name[..]), (NodeId(1), "controlplane"));
-        assert!(idle.contains(&"listen-metrics-urls".to_owned()), "{idle:?}");
-        assert!(!idle.contains(&"cert-file".to_owned()), "{idle:?}");
+        assert!(
+            ignored.contains(&"listen-metrics-urls".to_owned()),
+            "{ignored:?}"
+        );
+        assert!(!ignored.contains(&"cert-file".to_owned()), "{ignored:?}");
         let listens = ["--listen-client-urls=http://127.0.0.1:2379".to_owned()];
-        let refused = typed(&listens, &Env::default()).err().unwrap();
+        let refused = parse_command(&listens, &Env::default()).err().unwrap();
         assert!(refused.1.contains("--advertise-client-urls is required"));
         assert!(matches!(
-            typed(&["--version".to_owned()], &Env::default()),
-            Ok(Typed::Says(_))
+            parse_command(&["--version".to_owned()], &Env::default()),
+            Ok(EtcdCommand::Print(_))
         ));
-        assert!(typed(&["--discovery=https://x".to_owned()], &Env::default()).is_err());
+        assert!(parse_command(&["--discovery=https://x".to_owned()], &Env::default()).is_err());
     }
 }

@@ -1,19 +1,23 @@
 //! Answers of endpoints, and `snapshot status`.
 
-use super::{print, unsupported};
+use super::{fail_unsupported, print};
 use crate::go;
-use crate::json::written;
+use crate::json::to_go_json;
 use crate::output::{Format, Output, Stop, Stream};
-use crate::printer::Health;
-use crate::saved::SavedFile;
+use crate::printer::HealthRow;
+use crate::snapshot_file::SavedFile;
 use crate::table;
 use crate::version::VERSION;
-use crate::writer::Writer;
+use crate::writer::ResponseWriter;
 use quorum_cluster::{Header, Status};
 
-pub(crate) fn health(format: Format, all: &[Health], out: &mut Output) -> Result<(), Stop> {
+pub(crate) fn print_health(
+    format: Format,
+    all: &[HealthRow],
+    out: &mut Output,
+) -> Result<(), Stop> {
     if format == Format::Simple {
-        for Health {
+        for HealthRow {
             endpoint,
             took,
             error,
@@ -30,16 +34,16 @@ pub(crate) fn health(format: Format, all: &[Health], out: &mut Output) -> Result
         }
         return Ok(());
     }
-    let cells = |row: &Health| {
+    let cells = |row: &HealthRow| {
         let health = row.error.is_empty().to_string();
         let (endpoint, took) = (row.endpoint.clone(), row.took.clone());
         vec![endpoint, health, took, row.error.clone()]
     };
     let heading = ["endpoint", "health", "took", "error"];
-    rows(format, out, all, &heading, cells, |writer, row| {
-        writer.always("endpoint", "Endpoint", &row.endpoint[..]);
-        writer.always("health", "Health", row.error.is_empty());
-        writer.always("took", "", &row.took[..]);
+    print_rows(format, out, all, &heading, cells, |writer, row| {
+        writer.force_field("endpoint", "Endpoint", &row.endpoint[..]);
+        writer.force_field("health", "Health", row.error.is_empty());
+        writer.force_field("took", "", &row.took[..]);
         writer.field("error", "", &row.error[..]);
         writer.line(&format!("\"Took\" : {}", row.took));
         writer.line(&format!("\"Error\" : {}\n", row.error));
@@ -47,16 +51,16 @@ pub(crate) fn health(format: Format, all: &[Health], out: &mut Output) -> Result
 }
 
 /// Prints one row for each endpoint, in the format of `--write-out`.
-fn rows<T>(
+fn print_rows<T>(
     format: Format,
     out: &mut Output,
     rows: &[T],
     heading: &[&str],
     cells: impl Fn(&T) -> Vec<String>,
-    fill: impl Fn(&mut Writer, &T),
+    fill: impl Fn(&mut ResponseWriter, &T),
 ) -> Result<(), Stop> {
     let write = |row| {
-        let mut writer = Writer::default();
+        let mut writer = ResponseWriter::default();
         fill(&mut writer, row);
         writer
     };
@@ -64,21 +68,21 @@ fn rows<T>(
         Format::Simple => rows.iter().for_each(|row| out.line(&cells(row).join(", "))),
         Format::Table => {
             let rows: Vec<Vec<String>> = rows.iter().map(cells).collect();
-            out.print(Stream::Out, &table::draw(heading, &rows));
+            out.print(Stream::Out, &table::render(heading, &rows));
         }
         Format::Json => {
             let all: Vec<_> = rows.iter().map(|row| write(row).json).collect();
-            out.line(&written(&all.into()));
+            out.line(&to_go_json(&all.into()));
         }
         Format::Fields => rows
             .iter()
-            .for_each(|row| out.print(Stream::Out, &write(row).text)),
-        Format::Protobuf => return unsupported(format),
+            .for_each(|row| out.print(Stream::Out, &write(row).fields_text)),
+        Format::Protobuf => return fail_unsupported(format),
     }
     Ok(())
 }
 
-pub(crate) fn status(
+pub(crate) fn print_status(
     format: Format,
     all: &[(String, Header, Box<Status>)],
     out: &mut Output,
@@ -100,7 +104,7 @@ pub(crate) fn status(
             endpoint.clone(),
             format!("{:x}", header.member_id),
             VERSION.to_owned(),
-            go::bytes(status.db_size),
+            go::format_bytes(status.db_size),
             (status.leader == header.member_id).to_string(),
             status.is_learner.to_string(),
             status.raft_term.to_string(),
@@ -109,7 +113,7 @@ pub(crate) fn status(
             status.errors.join(", "),
         ]
     };
-    rows(
+    print_rows(
         format,
         out,
         all,
@@ -138,7 +142,7 @@ pub(crate) fn status(
     )
 }
 
-pub(crate) fn hash(
+pub(crate) fn print_hash_kv(
     format: Format,
     all: &[(String, Header, u32, i64)],
     out: &mut Output,
@@ -147,7 +151,7 @@ pub(crate) fn hash(
         vec![endpoint.clone(), hash.to_string()]
     };
     let heading = ["endpoint", "hash"];
-    rows(
+    print_rows(
         format,
         out,
         all,
@@ -167,22 +171,26 @@ pub(crate) fn hash(
 }
 
 /// `snapshot status`.
-pub(crate) fn saved(format: Format, file: &SavedFile, out: &mut Output) -> Result<(), Stop> {
+pub(crate) fn print_snapshot_status(
+    format: Format,
+    file: &SavedFile,
+    out: &mut Output,
+) -> Result<(), Stop> {
     let cells = vec![
         format!("{:x}", file.hash),
         file.revision.to_string(),
         file.keys.to_string(),
-        go::bytes(file.size),
+        go::format_bytes(file.size),
     ];
     if format == Format::Table {
         let heading = ["hash", "revision", "total keys", "total size"];
-        out.print(Stream::Out, &table::draw(&heading, &[cells]));
+        out.print(Stream::Out, &table::render(&heading, &[cells]));
         return Ok(());
     }
     print(format, out, &(cells.join(", ") + "\n"), |writer| {
-        writer.always("hash", "Hash", file.hash);
-        writer.always("revision", "Revision", file.revision);
-        writer.always("totalKey", "Keys", file.keys);
-        writer.always("totalSize", "Size", file.size);
+        writer.force_field("hash", "Hash", file.hash);
+        writer.force_field("revision", "Revision", file.revision);
+        writer.force_field("totalKey", "Keys", file.keys);
+        writer.force_field("totalSize", "Size", file.size);
     })
 }

@@ -3,14 +3,14 @@
 use quorum_cluster::kubernetes::{Kubectl, MAX_PODS, Resource};
 
 /// What follows every error about something that real kubectl may know.
-const KNOWN: &str = "supported commands: get pods, get nodes, get deployments (each with -o wide), scale deployment shop --replicas=N, delete pod NAME";
+const SUPPORTED_COMMANDS_HINT: &str = "supported commands: get pods, get nodes, get deployments (each with -o wide), scale deployment shop --replicas=N, delete pod NAME";
 
 /// A command, and how its answer is printed.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct Line {
+pub(crate) struct KubectlArgs {
     pub command: Kubectl,
     /// The one object that `get` shows.
-    pub name: Option<String>,
+    pub object_name: Option<String>,
     /// `-o wide`
     pub wide: bool,
 }
@@ -20,15 +20,15 @@ pub(crate) struct Line {
 /// # Errors
 /// What is wrong with them, or not known here.
 pub fn read_kubectl(args: &[String]) -> Result<Kubectl, String> {
-    Line::read(args).map(|line| line.command)
+    KubectlArgs::parse(args).map(|line| line.command)
 }
 
-fn unknown(what: &str) -> String {
-    format!("Quorum does not simulate {what}; {KNOWN}")
+fn unsupported_error(feature: &str) -> String {
+    format!("Quorum does not simulate {feature}; {SUPPORTED_COMMANDS_HINT}")
 }
 
-impl Line {
-    pub fn read(args: &[String]) -> Result<Line, String> {
+impl KubectlArgs {
+    pub fn parse(args: &[String]) -> Result<KubectlArgs, String> {
         let (mut words, mut wide, mut replicas) = (Vec::new(), false, None);
         let mut args = args.iter().map(String::as_str);
         while let Some(arg) = args.next() {
@@ -37,53 +37,56 @@ impl Line {
                 words.extend(arg.splitn(2, '/'));
                 continue;
             }
-            let (flag, own) = match arg.split_once('=') {
+            let (flag, inline) = match arg.split_once('=') {
                 Some((flag, value)) => (flag, Some(value)),
                 None if arg == "-owide" => ("-o", Some("wide")),
                 None => (arg, None),
             };
             let mut value = || {
-                let value = own.or_else(|| args.next());
+                let value = inline.or_else(|| args.next());
                 value.ok_or_else(|| format!("flag needs an argument: {flag}"))
             };
             match flag {
                 "-o" | "--output" => match value()? {
                     "wide" => wide = true,
-                    format => return Err(unknown(&format!("the format {format}"))),
+                    format => return Err(unsupported_error(&format!("the format {format}"))),
                 },
                 "-n" | "--namespace" => match value()? {
                     "default" => {}
-                    name => return Err(unknown(&format!("the namespace {name}"))),
+                    name => return Err(unsupported_error(&format!("the namespace {name}"))),
                 },
                 "--replicas" => replicas = Some(value()?),
-                _ => return Err(unknown(&format!("the flag {flag}"))),
+                _ => return Err(unsupported_error(&format!("the flag {flag}"))),
             }
         }
         let mut name = None;
-        let command = match (&words[..], words.get(1).and_then(|word| resource(word))) {
+        let command = match (
+            &words[..],
+            words.get(1).and_then(|word| parse_resource(word)),
+        ) {
             (["get", _, named @ ..], Some(resource)) if named.len() < 2 => {
                 name = named.first().map(|name| (*name).to_owned());
                 Kubectl::Get(resource)
             }
-            (["scale", _, "shop"], Some(Resource::Deployments)) => scale(replicas.take())?,
+            (["scale", _, "shop"], Some(Resource::Deployments)) => parse_scale(replicas.take())?,
             (["scale", _, other], Some(Resource::Deployments)) => {
                 return Err(format!("the only Deployment is shop, not {other}"));
             }
             (["delete", _, pod], Some(Resource::Pods)) => Kubectl::DeletePod((*pod).to_owned()),
-            _ => return Err(unknown(&format!("`kubectl {}`", words.join(" ")))),
+            _ => return Err(unsupported_error(&format!("`kubectl {}`", words.join(" ")))),
         };
         match replicas {
             Some(_) => Err("unknown flag: --replicas".to_owned()),
-            None => Ok(Line {
+            None => Ok(KubectlArgs {
                 command,
-                name,
+                object_name: name,
                 wide,
             }),
         }
     }
 }
 
-fn resource(word: &str) -> Option<Resource> {
+fn parse_resource(word: &str) -> Option<Resource> {
     Some(match word {
         "pods" | "pod" | "po" => Resource::Pods,
         "nodes" | "node" | "no" => Resource::Nodes,
@@ -92,9 +95,9 @@ fn resource(word: &str) -> Option<Resource> {
     })
 }
 
-fn scale(replicas: Option<&str>) -> Result<Kubectl, String> {
+fn parse_scale(replicas: Option<&str>) -> Result<Kubectl, String> {
     let replicas = replicas.ok_or(r#"required flag(s) "replicas" not set"#)?;
     let pods = replicas.parse().ok().filter(|pods| *pods <= MAX_PODS);
-    let wrong = || format!("--replicas must be 0 to {MAX_PODS} in this demo, not {replicas}");
-    pods.map(Kubectl::Scale).ok_or_else(wrong)
+    let invalid = || format!("--replicas must be 0 to {MAX_PODS} in this demo, not {replicas}");
+    pods.map(Kubectl::Scale).ok_or_else(invalid)
 }

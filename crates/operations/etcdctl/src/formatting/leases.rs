@@ -1,0 +1,74 @@
+//! Answers about leases.
+
+use crate::output::Stop;
+use crate::printer::{Printer, Subcommand};
+use base64ct::{Base64, Encoding};
+use bytes::Bytes;
+use quorum_cluster::Header;
+use quorum_kv::{Lease, LeaseId};
+use serde_json::json;
+
+impl Printer {
+    pub fn print_lease_grant(&mut self, header: &Header, lease: &Lease) -> Result<(), Stop> {
+        let text = format!("lease {} granted with TTL({}s)\n", lease.id, lease.ttl);
+        self.print(&text, |writer| {
+            writer.header_fields(header);
+            writer.force_field("ID", "ID", lease.id.0);
+            writer.force_field("TTL", "TTL", lease.ttl);
+            writer.force_field("Error", "", "");
+        })
+    }
+
+    pub fn print_keep_alive(&mut self, header: &Header, id: LeaseId, ttl: i64) -> Result<(), Stop> {
+        let text = format!("lease {id} keepalived with TTL({ttl})\n");
+        self.print(&text, |writer| {
+            writer.header_fields(header);
+            writer.force_field("ID", "ID", id.0);
+            writer.force_field("TTL", "TTL", ttl);
+        })
+    }
+
+    pub fn print_ttl(
+        &mut self,
+        header: &Header,
+        id: LeaseId,
+        ttl: i64,
+        granted: i64,
+        keys: &[Bytes],
+    ) -> Result<(), Stop> {
+        let attached = match self.subcommand {
+            Subcommand::LeaseQuery { show_keys: true } => {
+                let keys = keys.iter().map(|key| String::from_utf8_lossy(key));
+                let keys = keys.collect::<Vec<_>>().join(" ");
+                format!(", attached keys([{keys}])")
+            }
+            _ => String::new(),
+        };
+        let text = match (granted, ttl) {
+            (0, -1) => format!("lease {id} already expired\n"),
+            _ => format!("lease {id} granted with TTL({granted}s), remaining({ttl}s){attached}\n"),
+        };
+        self.print(&text, |writer| {
+            writer.header_fields(header);
+            writer.force_field("id", "ID", id.0);
+            writer.force_field("ttl", "TTL", ttl);
+            writer.force_field("granted-ttl", "GrantedTTL", granted);
+            keys.iter().for_each(|key| writer.bytes("", "Key", key));
+            let keys = keys.iter().map(|key| Base64::encode_string(key));
+            let keys: Vec<String> = keys.collect();
+            writer.force_field("keys", "", Some(keys).filter(|keys| !keys.is_empty()));
+        })
+    }
+
+    pub fn print_leases(&mut self, header: &Header, ids: &[LeaseId]) -> Result<(), Stop> {
+        let lines: String = ids.iter().map(|id| format!("{id}\n")).collect();
+        let text = format!("found {} leases\n{lines}", ids.len());
+        self.print(&text, |writer| {
+            writer.header_fields(header);
+            writer.force_field("leases", "", json!([]));
+            writer.list("leases", ids, |writer, id| {
+                writer.force_field("id", "ID", id.0)
+            });
+        })
+    }
+}
