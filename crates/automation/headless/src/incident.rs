@@ -3,7 +3,8 @@
 use super::{STANDARD_INPUT, Status};
 use clap::ValueEnum;
 use quorum_incident::{
-    Incident, MOST_BYTES, MOST_FILES, Reader, Refusal, gist, report, sentences, ticket,
+    Incident, MAX_FILES, MAX_TOTAL_BYTES, ReadError, Reader, json_report, sentences,
+    summarize_line, ticket,
 };
 use std::fs::File;
 use std::io::{self, Read, Write};
@@ -58,7 +59,7 @@ pub(super) fn run(
     reader.now = now.ok().and_then(|now| i64::try_from(now.as_micros()).ok());
     let incident = reader.finish();
     if options.json {
-        writeln!(out, "{:#}", report(&incident))?;
+        writeln!(out, "{:#}", json_report(&incident))?;
     } else {
         match options.report {
             Some(Form::Markdown) => write!(out, "{}", ticket::markdown(&incident))?,
@@ -82,38 +83,38 @@ fn read(reader: &mut Reader, path: &PathBuf, input: &mut impl Read) -> Result<()
     } else {
         Box::new(File::open(path).map_err(unreadable)?)
     };
-    reader.begin(&name).map_err(refused)?;
+    reader.begin_file(&name).map_err(refused)?;
     let mut bytes = vec![0; STEP];
     loop {
         match file.read(&mut bytes).map_err(unreadable)? {
-            0 => return reader.end().map_err(refused),
+            0 => return reader.end_file().map_err(refused),
             count => reader.feed(&bytes[..count]).map_err(refused)?,
         }
     }
 }
 
-fn refused(refusal: Refusal) -> String {
+fn refused(refusal: ReadError) -> String {
     match refusal {
-        Refusal::TooMuch => format!(
-            "the input exceeds the limit of {} MB or {MOST_FILES} files; include only logs from around the incident",
-            MOST_BYTES >> 20
+        ReadError::TooMuch => format!(
+            "the input exceeds the limit of {} MB or {MAX_FILES} files; include only logs from around the incident",
+            MAX_TOTAL_BYTES >> 20
         ),
-        Refusal::Damaged(name) => format!("{name} is a corrupt gzip file"),
+        ReadError::Damaged(name) => format!("{name} is a corrupt gzip file"),
     }
 }
 
 /// The sentences, the worst first, each with the lines on which it rests.
 fn tell(incident: &Incident, out: &mut impl Write) -> io::Result<()> {
-    let answer = sentences::answer(incident);
+    let answer = sentences::summarize(incident);
     if !incident.is_empty() {
         writeln!(out, "{}\n\n{}", answer.seen, answer.writes)?;
     }
     if !incident.is_empty() && !answer.quiet.is_empty() {
         writeln!(out, "\n{}", answer.quiet)?;
     }
-    for group in sentences::groups(incident) {
+    for group in sentences::group_findings(incident) {
         let (finding, told) = (&incident.findings[group.findings[0]], group.told);
-        writeln!(out, "\n{}", told.whole())?;
+        writeln!(out, "\n{}", told.full_text())?;
         if !told.next.is_empty() {
             writeln!(out, "  {}", told.next)?;
         }
@@ -131,13 +132,13 @@ fn tell(incident: &Incident, out: &mut impl Write) -> io::Result<()> {
     if !answer.unknown.is_empty() {
         writeln!(out, "\n{}:", answer.unknown)?;
     }
-    for (line, times) in incident.unknown() {
+    for (line, times) in incident.unrecognized_lines() {
         let whole = incident.quote(line).unwrap_or_default();
-        let words = gist(whole).map_or_else(|| whole.to_owned(), |gist| gist.words);
+        let words = summarize_line(whole).map_or_else(|| whole.to_owned(), |gist| gist.words);
         let (file, number) = (incident.file(line), line.number);
         writeln!(out, "  {times}× {words} ({file}:{number})")?;
     }
-    let remarks = sentences::remarks(incident);
+    let remarks = sentences::log_caveats(incident);
     if !remarks.is_empty() {
         writeln!(out)?;
     }

@@ -22,7 +22,7 @@ pub use sequence::sequence;
 
 use quorum_base::SharedSort;
 use quorum_incident::stamp::{SECOND, Timestamp};
-use quorum_incident::{Incident, Standing, What};
+use quorum_incident::{FindingKind, Incident, MemberState};
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{
@@ -112,7 +112,7 @@ impl DrawnIncident {
                 let from = place(stretch.from);
                 let next = stretches.get(number + 1);
                 let to = next.map_or(width, |next| place(next.from));
-                let is_known = stretch.standing != Standing::Unknown;
+                let is_known = stretch.standing != MemberState::Unknown;
                 if stretch.is_concluded && is_known && from < to {
                     concluded.push((member(lane), from, to));
                 }
@@ -134,7 +134,7 @@ impl DrawnIncident {
             let mut was_down = false;
             for (at, stretch) in stretches.iter().enumerate() {
                 let from = self.position(stretch.from);
-                let is_down = stretch.standing == Standing::Down;
+                let is_down = stretch.standing == MemberState::Down;
                 let change = match (was_down, is_down) {
                     (false, true) => Some(MarkerKind::Crashed(member)),
                     (true, false) => Some(MarkerKind::Restarted(member)),
@@ -142,7 +142,7 @@ impl DrawnIncident {
                 };
                 marks.extend(change.map(|what| Marker { at: from, what }));
                 was_down = is_down;
-                if stretch.standing == Standing::Unknown {
+                if stretch.standing == MemberState::Unknown {
                     let to = stretches.get(at + 1).map(|next| self.position(next.from));
                     absences.push(RemovalInterval { member, from, to });
                 }
@@ -166,7 +166,7 @@ impl DrawnIncident {
         let cuts = incident
             .findings
             .iter()
-            .filter(|finding| matches!(finding.what, What::CutOff { .. }));
+            .filter(|finding| matches!(finding.what, FindingKind::CutOff { .. }));
         let mut cuts: Vec<PartitionInterval> = cuts
             .map(|cut| PartitionInterval {
                 from: self.position(cut.from),
@@ -193,12 +193,12 @@ fn position(time: SimTime) -> Position {
     Position { step: time.0, time }
 }
 
-fn standing_of(standing: Standing) -> quorum_timeline::MemberStatus {
+fn standing_of(standing: MemberState) -> quorum_timeline::MemberStatus {
     match standing {
-        Standing::Unknown | Standing::Follower => quorum_timeline::MemberStatus::Follower,
-        Standing::Candidate => quorum_timeline::MemberStatus::Candidate,
-        Standing::Leader => quorum_timeline::MemberStatus::Leader,
-        Standing::Paused => quorum_timeline::MemberStatus::Paused,
-        Standing::Down => quorum_timeline::MemberStatus::Crashed,
+        MemberState::Unknown | MemberState::Follower => quorum_timeline::MemberStatus::Follower,
+        MemberState::Candidate => quorum_timeline::MemberStatus::Candidate,
+        MemberState::Leader => quorum_timeline::MemberStatus::Leader,
+        MemberState::Paused => quorum_timeline::MemberStatus::Paused,
+        MemberState::Down => quorum_timeline::MemberStatus::Crashed,
     }
 }

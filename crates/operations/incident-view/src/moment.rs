@@ -6,7 +6,7 @@ use super::{DrawnIncident, member};
 use quorum_base::SharedSort;
 use quorum_cluster::Address;
 use quorum_incident::stamp::{self, Timestamp};
-use quorum_incident::{Standing, Stretch, What, sentences};
+use quorum_incident::{FindingKind, MemberState, StateInterval, sentences};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::{FlightId, SimTime};
 use quorum_view::internal::flight_view;
@@ -78,7 +78,7 @@ pub fn frame(drawn: &DrawnIncident, now: SimTime) -> Frame {
     }
 }
 
-fn stretch(drawn: &DrawnIncident, place: usize, at: Timestamp) -> Option<&Stretch> {
+fn stretch(drawn: &DrawnIncident, place: usize, at: Timestamp) -> Option<&StateInterval> {
     let stretches = &drawn.incident.lanes[place];
     let after = stretches.partition_point(|stretch| stretch.from <= at);
     stretches[..after].last()
@@ -88,26 +88,26 @@ fn member_view(drawn: &DrawnIncident, place: usize, name: String, at: Timestamp)
     let stretch = stretch(drawn, place, at).copied();
     let standing = match stretch {
         // A log may begin in the middle of a term. Until a line names it, nobody knows whether the member follows.
-        Some(stretch) if (stretch.standing, stretch.term) != (Standing::Follower, 0) => {
+        Some(stretch) if (stretch.standing, stretch.term) != (MemberState::Follower, 0) => {
             stretch.standing
         }
-        _ => Standing::Unknown,
+        _ => MemberState::Unknown,
     };
     let concluded = stretch.is_none_or(|stretch| stretch.is_concluded);
     let role = match standing {
-        Standing::Unknown | Standing::Follower | Standing::Paused => RoleView::Follower,
-        Standing::Candidate => RoleView::Candidate,
-        Standing::Leader => RoleView::Leader,
-        Standing::Down => RoleView::Crashed,
+        MemberState::Unknown | MemberState::Follower | MemberState::Paused => RoleView::Follower,
+        MemberState::Candidate => RoleView::Candidate,
+        MemberState::Leader => RoleView::Leader,
+        MemberState::Down => RoleView::Crashed,
     };
     let note = match (standing, concluded) {
-        (Standing::Unknown, _) => tr!("incident.note-unknown"),
-        (Standing::Paused, _) => tr!("incident.note-paused"),
-        (Standing::Down, true) => tr!("incident.note-ended"),
-        (Standing::Down, false) => tr!("incident.note-stopped"),
-        (Standing::Leader, false) => tr!("role.leader"),
-        (Standing::Follower, false) => tr!("role.follower"),
-        (Standing::Candidate, false) => tr!("role.candidate"),
+        (MemberState::Unknown, _) => tr!("incident.note-unknown"),
+        (MemberState::Paused, _) => tr!("incident.note-paused"),
+        (MemberState::Down, true) => tr!("incident.note-ended"),
+        (MemberState::Down, false) => tr!("incident.note-stopped"),
+        (MemberState::Leader, false) => tr!("role.leader"),
+        (MemberState::Follower, false) => tr!("role.follower"),
+        (MemberState::Candidate, false) => tr!("role.candidate"),
         (_, true) => tr!("incident.note-others"),
     };
     let one = &drawn.incident.members[place];
@@ -123,7 +123,7 @@ fn member_view(drawn: &DrawnIncident, place: usize, name: String, at: Timestamp)
         },
         note,
         machine: MachineView {
-            paused: standing == Standing::Paused,
+            paused: standing == MemberState::Paused,
             ..MachineView::default()
         },
         ..MemberView::default()
@@ -160,11 +160,11 @@ fn ballots(drawn: &DrawnIncident, candidate: usize, at: Timestamp) -> Vec<(NodeI
 /// The links that are cut, in both directions.
 fn cut(drawn: &DrawnIncident, at: Timestamp) -> BTreeSet<(NodeId, NodeId)> {
     let findings = drawn.incident.findings.iter();
-    let cuts = findings.filter(|finding| matches!(finding.what, What::CutOff { .. }));
+    let cuts = findings.filter(|finding| matches!(finding.what, FindingKind::CutOff { .. }));
     let mut links = BTreeSet::new();
     for cut in cuts.filter(|cut| cut.from <= at && cut.until.is_none_or(|until| at < until)) {
         for one in cut.members.iter().copied().map(member) {
-            let others = cut.what.others().into_iter().map(member);
+            let others = cut.what.other_members().into_iter().map(member);
             links.extend(others.flat_map(|other| [(one, other), (other, one)]));
         }
     }
@@ -253,16 +253,17 @@ fn sentence(drawn: &DrawnIncident, at: Timestamp) -> String {
             told_at(reign.from, what)
         });
     let asks = incident.lanes.iter().enumerate().filter_map(|(place, _)| {
-        let stretch =
-            stretch(drawn, place, at).filter(|stretch| stretch.standing == Standing::Candidate)?;
+        let stretch = stretch(drawn, place, at)
+            .filter(|stretch| stretch.standing == MemberState::Candidate)?;
         Some(told_at(
             stretch.from,
             tr!("incident.campaigns", who = name(place)),
         ))
     });
-    let told = sentences::findings(incident);
+    let told = sentences::describe_findings(incident);
     let begun = incident.findings.iter().zip(told);
-    let begun = begun.filter(|(finding, _)| finding.from <= at && finding.what != What::Began);
+    let begun =
+        begun.filter(|(finding, _)| finding.from <= at && finding.what != FindingKind::Began);
     let begun = begun.map(|(finding, told)| (finding.from, told.what));
     let last = elected
         .chain(asks)

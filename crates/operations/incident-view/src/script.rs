@@ -6,7 +6,7 @@ use super::{DrawnIncident, member};
 use quorum_base::SharedSort;
 use quorum_cluster::{Action, ClientId, Workload};
 use quorum_incident::stamp::{SECOND, Timestamp};
-use quorum_incident::{Finding, Incident, What, sentences::duration};
+use quorum_incident::{Finding, FindingKind, Incident, sentences::format_duration};
 use quorum_script::{Runner, Script};
 use quorum_timeline::{MarkerKind, Position, Session};
 use quorum_view::wording::names;
@@ -35,7 +35,7 @@ fn repeated(incident: &Incident) -> Vec<&Finding> {
 
 /// Whether a member with a higher term threw the leader out, which it can only without pre-vote.
 fn is_pushed_out(finding: &Finding) -> bool {
-    finding.what == What::LeaderLost && finding.members.len() > 1
+    finding.what == FindingKind::LeaderLost && finding.members.len() > 1
 }
 
 /// The script for the worst finding, and those around it, that a simulated cluster can repeat. `None` if there is none,
@@ -45,7 +45,9 @@ pub fn script(drawn: &DrawnIncident) -> Option<String> {
     let near = repeated(incident);
     let first = near.first()?.from;
     // Who was added later has the next number.
-    let added = near.iter().filter(|finding| finding.what == What::Added);
+    let added = near
+        .iter()
+        .filter(|finding| finding.what == FindingKind::Added);
     let members = incident.members.len().max(incident.voters) - added.count();
     if members > MOST_MEMBERS {
         return None;
@@ -113,24 +115,29 @@ fn deed(finding: &Finding, members: usize) -> Option<String> {
         .until
         .map_or_else(String::new, |until| format!(" for {}ms", lasted(until)));
     Some(match &finding.what {
-        What::Killed | What::Gone(_) | What::Failed { .. } | What::Stopped { .. } => {
+        FindingKind::Killed
+        | FindingKind::Gone(_)
+        | FindingKind::Failed { .. }
+        | FindingKind::Stopped { .. } => {
             format!("crash {who}{lasts}")
         }
-        What::Paused => format!("pause {who}{lasts}"),
-        What::CutOff { others, .. } => format!("cut {who} <-> {}{lasts}", all(others)),
-        What::SlowDisk { longest, .. } => format!("disk sync {}ms {who}{lasts}", longest / 1_000),
+        FindingKind::Paused => format!("pause {who}{lasts}"),
+        FindingKind::CutOff { others, .. } => format!("cut {who} <-> {}{lasts}", all(others)),
+        FindingKind::SlowDisk { longest, .. } => {
+            format!("disk sync {}ms {who}{lasts}", longest / 1_000)
+        }
         // A follower's disk: a request waits for about two writes there.
-        What::SlowRequests { longest, .. } if *longest > SECOND => {
+        FindingKind::SlowRequests { longest, .. } if *longest > SECOND => {
             format!("disk sync {}ms {who}{lasts}", longest / 2_000)
         }
-        What::Removed => format!("remove {who} via leader"),
-        What::Added if finding.members == [members - 1] => {
+        FindingKind::Removed => format!("remove {who} via leader"),
+        FindingKind::Added if finding.members == [members - 1] => {
             format!("add {who} via leader\njoin {who}")
         }
-        What::Starved { longest } if *longest > 0 => {
+        FindingKind::Starved { longest } if *longest > 0 => {
             format!("pause {who} for {}ms", longest / 1_000)
         }
-        What::Moved { to } => format!("move-leader {}", simulated(*to)),
+        FindingKind::Moved { to } => format!("move-leader {}", simulated(*to)),
         _ => return None,
     })
 }
@@ -170,8 +177,8 @@ fn differences(
     let near = repeated(incident);
     // These come of the rest.
     let is_own = |finding: &&Finding| {
-        let follows = finding.what == What::NoMajority || is_pushed_out(finding);
-        finding.what != What::Began && !follows
+        let follows = finding.what == FindingKind::NoMajority || is_pushed_out(finding);
+        finding.what != FindingKind::Began && !follows
     };
     let all = incident.findings.iter().filter(is_own).count();
     let mut said = vec![match all - near.len() {
@@ -185,21 +192,24 @@ fn differences(
     }];
     let is_long = |one: &&Finding| one.until.unwrap_or(incident.span.1) - one.from > LONGEST;
     if near.iter().any(is_long) {
-        said.push(tr!("incident.played-shorter", most = duration(LONGEST)));
+        said.push(tr!(
+            "incident.played-shorter",
+            most = format_duration(LONGEST)
+        ));
     }
     let outages = session.summary().outages().iter();
     let outages = outages.filter(|outage| outage.from.time > begins.time);
     let here: u64 = outages
         .map(|outage| outage.duration_us(session.now()))
         .sum();
-    let (here, there) = (here as i64, incident.outages().least());
+    let (here, there) = (here as i64, incident.outages().min_downtime_us());
     if here.max(there) > SECOND / 10 {
         said.push(match there {
-            0 => tr!("incident.played-only-here", here = duration(here)),
+            0 => tr!("incident.played-only-here", here = format_duration(here)),
             _ => tr!(
                 "incident.played-writes",
-                here = duration(here),
-                there = duration(there)
+                here = format_duration(here),
+                there = format_duration(there)
             ),
         });
     }

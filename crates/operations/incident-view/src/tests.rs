@@ -1,6 +1,6 @@
 use super::*;
 use quorum_cluster::Address;
-use quorum_incident::{Member, Reader, Stretch};
+use quorum_incident::{IncidentMember, Reader, StateInterval};
 use quorum_script::{Runner, Script, Verdict};
 use quorum_view::RoleView;
 use quorum_view::Scene;
@@ -63,10 +63,10 @@ fn drawn() -> DrawnIncident {
 fn read(logs: &[(&str, &[(u32, &str)])]) -> DrawnIncident {
     let mut reader = Reader::default();
     for (name, lines) in logs {
-        reader.begin(name).unwrap();
+        reader.begin_file(name).unwrap();
         let text: String = lines.iter().map(|(ms, words)| line(*ms, words)).collect();
         reader.feed(text.as_bytes()).unwrap();
-        reader.end().unwrap();
+        reader.end_file().unwrap();
     }
     DrawnIncident::new(reader.finish())
 }
@@ -198,9 +198,9 @@ fn recorded(name: &str) -> DrawnIncident {
     for member in 1..=3 {
         let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../incident/tests/incidents");
         let bytes = std::fs::read(format!("{folder}/{name}/infra{member}.log.gz")).unwrap();
-        reader.begin("log").unwrap();
+        reader.begin_file("log").unwrap();
         reader.feed(&bytes).unwrap();
-        reader.end().unwrap();
+        reader.end_file().unwrap();
     }
     DrawnIncident::new(reader.finish())
 }
@@ -282,18 +282,18 @@ fn nothing_at_all_can_be_drawn() {
 
 #[test]
 fn nobody_is_said_to_have_crashed_whose_log_says_no_such_thing() {
-    let stretch = |from, standing| Stretch {
+    let stretch = |from, standing| StateInterval {
         from,
         term: 2,
         standing,
         is_concluded: false,
     };
     let lane = vec![
-        stretch(0, Standing::Follower),
-        stretch(SECOND, Standing::Down),
+        stretch(0, MemberState::Follower),
+        stretch(SECOND, MemberState::Down),
     ];
     let incident = Incident {
-        members: vec![Member::default()],
+        members: vec![IncidentMember::default()],
         lanes: vec![lane],
         span: (0, 2 * SECOND),
         ..Incident::default()
@@ -313,9 +313,9 @@ fn a_scene_does_not_inherit_member_names_from_the_previous_one() {
     let mut launch = Box::new(Launch::for_machine(machine, run.world().options()));
     launch.name = "blue".to_owned();
     run.act(Action::Launch { machine, launch }).unwrap();
-    let member = Member {
+    let member = IncidentMember {
         name: "etcd-0".to_owned(),
-        ..Member::default()
+        ..IncidentMember::default()
     };
     let incident = Incident {
         members: vec![member],

@@ -2,79 +2,84 @@
 //! and reading them here is quicker than asking the browser for the file.
 
 /// The size of a block before compression, in bytes. To read one line its whole block is decompressed.
-const BLOCK: usize = 1 << 16;
+const BLOCK_BYTES: usize = 1 << 16;
 
 /// Consecutive lines of a file.
 #[derive(Clone, Debug, Default)]
 struct Block {
     /// The number of the first line, from 1.
-    first: u32,
+    first_line: u32,
     /// The lines, compressed with LZ4, each with a line break at its end.
-    packed: Vec<u8>,
+    compressed: Vec<u8>,
 }
 
 /// All lines of one file. The last ones are not compressed yet.
 #[derive(Clone, Debug, Default)]
-pub struct Archive {
+pub struct LineArchive {
     blocks: Vec<Block>,
-    open: String,
+    pending: String,
     /// The number of the first line in `open`.
-    first: u32,
-    lines: u32,
+    first_pending_line: u32,
+    line_count: u32,
 }
 
-impl Archive {
+impl LineArchive {
     pub fn add(&mut self, line: &str) {
-        if self.open.is_empty() {
-            self.first = self.lines + 1;
+        if self.pending.is_empty() {
+            self.first_pending_line = self.line_count + 1;
         }
-        self.lines += 1;
-        self.open.push_str(line);
-        self.open.push('\n');
-        if self.open.len() >= BLOCK {
-            self.close();
+        self.line_count += 1;
+        self.pending.push_str(line);
+        self.pending.push('\n');
+        if self.pending.len() >= BLOCK_BYTES {
+            self.flush_block();
         }
     }
 
-    fn close(&mut self) {
-        let packed = lz4_flex::compress_prepend_size(self.open.as_bytes());
+    fn flush_block(&mut self) {
+        let compressed = lz4_flex::compress_prepend_size(self.pending.as_bytes());
         self.blocks.push(Block {
-            first: self.first,
-            packed,
+            first_line: self.first_pending_line,
+            compressed,
         });
-        self.open.clear();
+        self.pending.clear();
     }
 
     pub fn lines(&self) -> u32 {
-        self.lines
+        self.line_count
     }
 
     /// Decompresses the block with this line. Also returns the number of the first line in it.
-    fn unpack(&self, number: u32) -> (u32, String) {
-        if !self.open.is_empty() && number >= self.first {
-            return (self.first, self.open.clone());
+    fn decompress_block(&self, number: u32) -> (u32, String) {
+        if !self.pending.is_empty() && number >= self.first_pending_line {
+            return (self.first_pending_line, self.pending.clone());
         }
-        let after = self.blocks.partition_point(|block| block.first <= number);
+        let after = self
+            .blocks
+            .partition_point(|block| block.first_line <= number);
         let Some(block) = self.blocks[..after].last() else {
             return (number, String::new());
         };
-        let text = lz4_flex::decompress_size_prepended(&block.packed).unwrap_or_default();
-        (block.first, String::from_utf8(text).unwrap_or_default())
+        let text = lz4_flex::decompress_size_prepended(&block.compressed).unwrap_or_default();
+        (
+            block.first_line,
+            String::from_utf8(text).unwrap_or_default(),
+        )
     }
 
     /// Returns up to `count` lines, beginning with line number `from`.
     pub fn read(&self, from: u32, count: u32) -> Vec<String> {
         let from = from.max(1);
-        let picked = self.pick(from..from.saturating_add(count));
+        let picked = self.read_numbered(from..from.saturating_add(count));
         picked.into_iter().map(|(_, line)| line).collect()
     }
 
     /// Returns the lines with these numbers, which must be in ascending order.
-    pub fn pick(&self, numbers: impl IntoIterator<Item = u32>) -> Vec<(u32, String)> {
+    pub fn read_numbered(&self, numbers: impl IntoIterator<Item = u32>) -> Vec<(u32, String)> {
         let mut picked = Vec::new();
         let mut numbers = numbers.into_iter().peekable();
         while let Some(number) = numbers.peek().copied() {
-            let (first, text) = self.unpack(number);
+            let (first, text) = self.decompress_block(number);
             let lines: Vec<&str> = text.lines().collect();
             let line = |number: u32| lines.get((number - first) as usize);
             if line(number).is_none() {
@@ -93,8 +98,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_line_can_be_read_again() {
-        let mut archive = Archive::default();
+    fn lines_round_trip_across_blocks() {
+        let mut archive = LineArchive::default();
         let line = |n: u32| format!("{n} {}", "x".repeat((n % 97) as usize));
         for n in 1..=20_000 {
             archive.add(&line(n));
@@ -106,8 +111,11 @@ mod tests {
         }
         let some = [1, 2, 700, 9_000, 9_001, 20_000];
         let picked: Vec<(u32, String)> = some.map(|n| (n, line(n))).into();
-        assert_eq!(archive.pick(some.into_iter().chain([20_001])), picked);
+        assert_eq!(
+            archive.read_numbered(some.into_iter().chain([20_001])),
+            picked
+        );
         assert!(archive.read(20_001, 5).is_empty());
-        assert!(Archive::default().read(1, 5).is_empty());
+        assert!(LineArchive::default().read(1, 5).is_empty());
     }
 }

@@ -1,30 +1,30 @@
 //! A finding: one thing that happened, to which members, when, and the lines that show it.
 
-use super::said::{Record, Trouble};
+use super::episodes::Episode;
+use super::log_event::{PeerError, Record};
 use super::stamp::{SECOND, Timestamp};
-use super::witness::Testimony;
 use quorum_base::SharedSort;
 use serde::{Deserialize, Serialize};
 
 /// A line of a log that a finding is based on.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
-pub struct Line {
+pub struct LineRef {
     /// The index of the file in `Incident::files`.
     pub file: u16,
     /// Its number in the file, from 1.
     pub number: u32,
 }
 
-impl From<&Record> for Line {
-    fn from(record: &Record) -> Line {
-        let (file, number) = (record.file, record.line);
-        Line { file, number }
+impl From<&Record> for LineRef {
+    fn from(record: &Record) -> LineRef {
+        let (file, number) = (record.file, record.line_number);
+        LineRef { file, number }
     }
 }
 
 /// What happened.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-pub enum What {
+pub enum FindingKind {
     /// The data of the members differ (alarm `CORRUPT`). Nobody is named if etcd does not know whose are wrong.
     Corrupt,
     /// So few members were running and connected that they were no majority.
@@ -41,7 +41,7 @@ pub enum What {
         times: u32,
     },
     /// A process ended whose log of that time is missing, as the others saw it.
-    Gone(Trouble),
+    Gone(PeerError),
     /// A process did nothing for a while, and then went on.
     Paused,
     /// Members could not reach others over the network.
@@ -82,7 +82,7 @@ pub enum What {
         /// The members that could not reach it.
         by: Vec<usize>,
         /// The reason, as far as their errors show it.
-        why: Trouble,
+        why: PeerError,
     },
     /// A process was told to stop, and did.
     Stopped {
@@ -118,75 +118,80 @@ pub enum What {
     Began,
 }
 
-impl What {
+impl FindingKind {
     /// Its name for programs that read the JSON report; how bad it is; whether its members are missing from the cluster
     /// as long as it lasts; and whether a line says it directly, or it is concluded from several lines.
-    fn kind(&self) -> (&'static str, u8, bool, bool) {
-        const OUT: bool = true;
-        const IN: bool = false;
+    fn properties(&self) -> (&'static str, u8, bool, bool) {
+        const UNAVAILABLE: bool = true;
+        const AVAILABLE: bool = false;
         const LOGGED: bool = true;
-        const CONCLUDED: bool = false;
+        const INFERRED: bool = false;
         match self {
-            What::Corrupt => ("corrupt", 9, IN, LOGGED),
-            What::NoMajority => ("no majority", 8, IN, CONCLUDED),
-            What::NoSpace => ("no space", 7, IN, LOGGED),
-            What::Failed { .. } => ("failed", 5, OUT, LOGGED),
-            What::Foreign => ("other cluster", 5, IN, LOGGED),
-            What::Certificate { .. } => ("certificate", 5, IN, LOGGED),
-            What::Killed => ("killed", 4, OUT, CONCLUDED),
-            What::Gone(_) => ("gone", 4, OUT, CONCLUDED),
-            What::Paused => ("paused", 4, OUT, CONCLUDED),
-            What::CutOff { .. } => ("cut off", 4, OUT, CONCLUDED),
-            What::LeaderLost => ("leader lost", 4, IN, CONCLUDED),
-            What::LostContact => ("lost contact", 3, IN, CONCLUDED),
-            What::SlowDisk { sure, .. } => ("slow disk", 3, IN, *sure),
-            What::Starved { .. } => ("starved", 3, IN, CONCLUDED),
-            What::Unreachable { .. } => ("unreachable", 3, IN, LOGGED),
-            What::Stopped { .. } => ("stopped", 2, OUT, LOGGED),
-            What::Moved { .. } => ("moved the lead", 2, IN, LOGGED),
-            What::Removed => ("removed", 2, OUT, LOGGED),
-            What::Added => ("added", 2, IN, LOGGED),
-            What::Defragmented { .. } => ("defragmented", 2, IN, LOGGED),
-            What::SlowRequests { .. } => ("slow requests", 1, IN, LOGGED),
-            What::ClockWrong { .. } => ("clock wrong", 1, IN, LOGGED),
-            What::Began => ("began", 0, IN, LOGGED),
+            FindingKind::Corrupt => ("corrupt", 9, AVAILABLE, LOGGED),
+            FindingKind::NoMajority => ("no majority", 8, AVAILABLE, INFERRED),
+            FindingKind::NoSpace => ("no space", 7, AVAILABLE, LOGGED),
+            FindingKind::Failed { .. } => ("failed", 5, UNAVAILABLE, LOGGED),
+            FindingKind::Foreign => ("other cluster", 5, AVAILABLE, LOGGED),
+            FindingKind::Certificate { .. } => ("certificate", 5, AVAILABLE, LOGGED),
+            FindingKind::Killed => ("killed", 4, UNAVAILABLE, INFERRED),
+            FindingKind::Gone(_) => ("gone", 4, UNAVAILABLE, INFERRED),
+            FindingKind::Paused => ("paused", 4, UNAVAILABLE, INFERRED),
+            FindingKind::CutOff { .. } => ("cut off", 4, UNAVAILABLE, INFERRED),
+            FindingKind::LeaderLost => ("leader lost", 4, AVAILABLE, INFERRED),
+            FindingKind::LostContact => ("lost contact", 3, AVAILABLE, INFERRED),
+            FindingKind::SlowDisk { sure, .. } => ("slow disk", 3, AVAILABLE, *sure),
+            FindingKind::Starved { .. } => ("starved", 3, AVAILABLE, INFERRED),
+            FindingKind::Unreachable { .. } => ("unreachable", 3, AVAILABLE, LOGGED),
+            FindingKind::Stopped { .. } => ("stopped", 2, UNAVAILABLE, LOGGED),
+            FindingKind::Moved { .. } => ("moved the lead", 2, AVAILABLE, LOGGED),
+            FindingKind::Removed => ("removed", 2, UNAVAILABLE, LOGGED),
+            FindingKind::Added => ("added", 2, AVAILABLE, LOGGED),
+            FindingKind::Defragmented { .. } => ("defragmented", 2, AVAILABLE, LOGGED),
+            FindingKind::SlowRequests { .. } => ("slow requests", 1, AVAILABLE, LOGGED),
+            FindingKind::ClockWrong { .. } => ("clock wrong", 1, AVAILABLE, LOGGED),
+            FindingKind::Began => ("began", 0, AVAILABLE, LOGGED),
         }
     }
 
     /// A short name for programs that read the JSON report.
     pub fn name(&self) -> &'static str {
-        self.kind().0
+        self.properties().0
     }
 
     /// Whether the members that it happened to are missing from the cluster as long as it lasts.
-    pub fn takes_out(&self) -> bool {
-        self.kind().2
+    pub fn makes_unavailable(&self) -> bool {
+        self.properties().2
     }
 
     /// Whether its members take part, but hold up the others.
     pub(crate) fn is_slow(&self) -> bool {
-        matches!(self, What::SlowDisk { .. } | What::Starved { .. })
+        matches!(
+            self,
+            FindingKind::SlowDisk { .. } | FindingKind::Starved { .. }
+        )
     }
 
     /// Whether a line says it directly. Otherwise it is concluded from several lines.
     pub fn is_logged(&self) -> bool {
-        self.kind().3
+        self.properties().3
     }
 
     /// The members that it mentions besides [`Finding::members`].
-    pub fn others(&self) -> Vec<usize> {
+    pub fn other_members(&self) -> Vec<usize> {
         match self {
-            What::CutOff { others, .. } | What::Unreachable { by: others, .. } => others.clone(),
-            What::Moved { to } => vec![*to],
+            FindingKind::CutOff { others, .. } | FindingKind::Unreachable { by: others, .. } => {
+                others.clone()
+            }
+            FindingKind::Moved { to } => vec![*to],
             _ => Vec::new(),
         }
     }
 
     /// The texts that it quotes from the logs.
-    pub fn texts(&mut self) -> Vec<&mut String> {
+    pub fn quoted_texts_mut(&mut self) -> Vec<&mut String> {
         match self {
-            What::Failed { words, .. } => vec![words],
-            What::Certificate { address, why } => vec![address, why],
+            FindingKind::Failed { words, .. } => vec![words],
+            FindingKind::Certificate { address, why } => vec![address, why],
             _ => Vec::new(),
         }
     }
@@ -194,28 +199,28 @@ impl What {
 
 /// A change of leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Change {
+pub struct LeaderChange {
     /// The previous leader.
     pub before: usize,
     /// The new leader; `None` if nobody was elected before the logs end.
     pub next: Option<usize>,
     /// When it was elected, or when the logs end.
     pub at: Timestamp,
-    /// How long there was no leader before that, in microseconds, or [`Change::UNKNOWN`].
+    /// How long there was no leader before that, in microseconds, or [`LeaderChange::UNKNOWN_GAP`].
     pub without: i64,
     /// Whether the previous leader handed over.
     pub in_order: bool,
 }
 
-impl Change {
+impl LeaderChange {
     /// Stands for a time without a leader that nobody knows: no line tells when the old one was lost, or when the new
     /// one was elected.
-    pub const UNKNOWN: i64 = -1;
+    pub const UNKNOWN_GAP: i64 = -1;
 }
 
 /// A member was so far behind that it received a snapshot of the whole store.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct CaughtUp {
+pub struct SnapshotCatchUp {
     /// The member that sent it, if it is known.
     pub from: Option<usize>,
     /// How many log entries it had missed.
@@ -225,7 +230,7 @@ pub struct CaughtUp {
 /// One thing that happened.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Finding {
-    pub what: What,
+    pub what: FindingKind,
     /// The members that it happened to, as indices into `Incident::members`.
     pub members: Vec<usize>,
     /// When it began. If that is not known exactly, the earliest possible time.
@@ -238,15 +243,15 @@ pub struct Finding {
     /// end, if `until` is their end.
     pub until_earliest: Option<Timestamp>,
     /// The change of leader that it caused.
-    pub change: Option<Change>,
+    pub change: Option<LeaderChange>,
     /// The snapshot that the member needed afterwards.
-    pub caught_up: Option<CaughtUp>,
+    pub caught_up: Option<SnapshotCatchUp>,
     /// The lines that show it.
-    pub lines: Vec<Line>,
+    pub lines: Vec<LineRef>,
 }
 
 impl Finding {
-    pub fn new(what: What, members: Vec<usize>, from: Timestamp) -> Finding {
+    pub fn new(what: FindingKind, members: Vec<usize>, from: Timestamp) -> Finding {
         Finding {
             what,
             members,
@@ -261,44 +266,52 @@ impl Finding {
     }
 
     /// A finding that lasts as long as its witnesses say, and rests on their first and last lines.
-    pub(crate) fn told(what: What, members: Vec<usize>, told: &Testimony<'_>) -> Finding {
-        let ((until, earliest), lines) = (told.until(), &told.lines);
+    pub(crate) fn from_episode(
+        what: FindingKind,
+        members: Vec<usize>,
+        episode: &Episode<'_>,
+    ) -> Finding {
+        let ((until, earliest), lines) = (episode.end_bounds(), &episode.lines);
         let lines = lines.iter().take(2).chain(lines.last()).copied();
-        let finding = Finding::new(what, members, told.from).ends(until, earliest);
-        finding.because(lines).because(told.end)
+        let finding = Finding::new(what, members, episode.from).with_end(until, earliest);
+        finding.with_lines(lines).with_lines(episode.end_line)
     }
 
-    pub(crate) fn ends(mut self, until: Option<Timestamp>, earliest: Option<Timestamp>) -> Finding {
+    pub(crate) fn with_end(
+        mut self,
+        until: Option<Timestamp>,
+        earliest: Option<Timestamp>,
+    ) -> Finding {
         (self.until, self.until_earliest) = (until, earliest);
         self
     }
 
     /// Adds the members and the lines of another finding.
-    pub(crate) fn join(&mut self, other: Finding) {
+    pub(crate) fn merge(&mut self, other: Finding) {
         self.members.extend(other.members);
         self.members.shared_sort();
         self.lines.extend(other.lines);
     }
 
     /// Until when it lasted for certain; `None` if it still went on when the logs end.
-    pub(crate) fn sure_until(&self) -> Option<Timestamp> {
+    pub(crate) fn earliest_end(&self) -> Option<Timestamp> {
         self.until_earliest.or(self.until)
     }
 
     /// Whether no line tells when it began.
-    pub(crate) fn is_unsure(&self) -> bool {
+    pub(crate) fn has_vague_start(&self) -> bool {
         self.from_latest - self.from > SECOND
     }
 
     /// Whether the lines tell only that a leader was lost, but neither when nor why.
-    pub(crate) fn is_seen_late(&self) -> bool {
+    pub(crate) fn is_bare_leader_loss(&self) -> bool {
         let is_plain =
-            self.what == What::LeaderLost && self.until.is_none() && self.members.len() == 1;
+            self.what == FindingKind::LeaderLost && self.until.is_none() && self.members.len() == 1;
         is_plain && self.change.is_some_and(|change| change.without <= 0)
     }
 
     /// Whether it happened to this member, at any moment between these.
-    pub(crate) fn hits(&self, member: usize, from: Timestamp, until: Timestamp) -> bool {
+    pub(crate) fn affects(&self, member: usize, from: Timestamp, until: Timestamp) -> bool {
         self.overlaps(from, until) && self.members.contains(&member)
     }
 
@@ -310,7 +323,7 @@ impl Finding {
     }
 
     /// Adds lines that show it.
-    pub fn because<L: Into<Line>>(mut self, lines: impl IntoIterator<Item = L>) -> Finding {
+    pub fn with_lines<L: Into<LineRef>>(mut self, lines: impl IntoIterator<Item = L>) -> Finding {
         for line in lines {
             let line = line.into();
             if !self.lines.contains(&line) {
@@ -328,7 +341,7 @@ impl Finding {
     /// The sort key of reports: the worst first, then the longest time without a leader, then by time.
     pub fn rank(&self) -> (std::cmp::Reverse<(u8, i64)>, Timestamp) {
         let unplanned = self.change.filter(|change| !change.in_order);
-        let weight = self.what.kind().1 + u8::from(unplanned.is_some());
+        let weight = self.what.properties().1 + u8::from(unplanned.is_some());
         let without = unplanned.map_or(0, |change| change.without);
         (std::cmp::Reverse((weight, without)), self.from)
     }

@@ -5,7 +5,7 @@
 //! # From lines to facts
 //! [`Reader`] takes log files piece by piece, in whatever form people have them, and finds the lines of etcd in them:
 //! `lines` splits bytes into lines, `wrapper` removes what other programs have added around them, `form` knows the
-//! format of each version, and `words` and `raft_words` know what the messages mean (`said::Said`).
+//! format of each version, and `words` and `raft_messages` know what the messages mean (`log_event::Said`).
 //!
 //! [`Reader::finish`] combines them: `owners` finds out which member wrote which lines, `members` which members there
 //! are and what their names are, and `clocks` how far their clocks are apart. `lives` finds the processes of each
@@ -15,7 +15,7 @@
 //!
 //! # What is logged, and what is concluded
 //! Etcd logs each vote, but not why a member asked for it, and a process that is killed logs nothing at all. So much
-//! has to be concluded, and [`What::is_logged`] tells the two apart. If the lines do not show a cause, none is named.
+//! has to be concluded, and [`FindingKind::is_logged`] tells the two apart. If the lines do not show a cause, none is named.
 //!
 //! # Who can know it
 //! A member knows only what it sent, what it heard, and when. So a member that nobody reaches may still run, and a member
@@ -23,51 +23,53 @@
 //! around it are there.
 //!
 //! # Nothing is denied, and nothing panics
-//! A log can contain anything. A warning or an error that is not understood is quoted: see [`Incident::unknown`].
+//! A log can contain anything. A warning or an error that is not understood is quoted: see [`Incident::unrecognized_lines`].
 
 mod archive;
-mod clocks;
-mod conclude;
+mod attribution;
+mod clock_skew;
+mod deprecated;
+mod diagnose;
+mod envelope;
+mod episodes;
+mod etcd_messages;
 mod evidence;
-mod export;
-mod fields;
+mod fatal_errors;
 mod finding;
-mod form;
-mod kept;
-mod last_words;
+mod journald;
+mod json_fields;
 mod leaders;
-mod lines;
-mod lives;
+mod line_splitter;
+mod log_event;
+mod log_format;
 mod mask;
 mod members;
-mod outline;
-mod owners;
+mod outages;
+mod persistence;
+mod processes;
 mod quote;
-mod raft_words;
+mod raft_messages;
 mod reader;
 mod report;
-mod said;
 pub mod sentences;
 pub mod stamp;
+mod state_timeline;
 pub mod ticket;
-mod witness;
-mod words;
-mod wrapper;
-mod writes;
 
-pub use finding::{CaughtUp, Change, Finding, Line, What};
-pub use kept::LONGEST_LINK;
+pub use deprecated::*;
+pub use finding::{Finding, FindingKind, LeaderChange, LineRef, SnapshotCatchUp};
+pub use log_event::PeerError;
 pub use mask::{Mask, mask};
-pub use members::Member;
-pub use outline::{Standing, Stretch, Vote};
-pub use quote::{Gist, gist};
-pub use reader::{File, MOST_BYTES, MOST_FILES, Reader, Refusal};
-pub use report::report;
-pub use said::Trouble;
-pub use writes::Outages;
+pub use members::IncidentMember;
+pub use outages::Outages;
+pub use persistence::MAX_LINK_CHARS;
+pub use quote::{LineSummary, summarize_line};
+pub use reader::{File, MAX_FILES, MAX_TOTAL_BYTES, ReadError, Reader};
+pub use report::json_report;
+pub use state_timeline::{MemberState, StateInterval, Vote};
 
+use log_event::Symptom;
 use quorum_base::SharedSort;
-use said::Topic;
 use serde::{Deserialize, Serialize};
 use stamp::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
@@ -89,13 +91,13 @@ pub struct Reign {
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Incident {
     /// Sorted by name.
-    pub members: Vec<Member>,
+    pub members: Vec<IncidentMember>,
     /// The worst first.
     pub findings: Vec<Finding>,
     /// Who was leader, in order of time.
     pub reigns: Vec<Reign>,
     /// The states of each member over time, in the order of `members`.
-    pub lanes: Vec<Vec<Stretch>>,
+    pub lanes: Vec<Vec<StateInterval>>,
     /// The votes of all elections, in the order in which they were sent.
     pub votes: Vec<Vote>,
     /// The times of the first and the last line.
@@ -108,32 +110,32 @@ pub struct Incident {
     pub voters: usize,
     /// The names of the files, and whether each has lines of a member.
     pub files: Vec<(String, bool)>,
-    /// The text of the lines that findings are based on, by `file:line`. A line that is not understood has a second key,
+    /// The text of the lines that findings are based on, by `file:line_number`. A line that is not understood has a second key,
     /// `file:line×times`, with an empty text.
     pub quotes: BTreeMap<String, String>,
 }
 
 impl Incident {
     /// The text of a line that a finding is based on.
-    pub fn quote(&self, line: Line) -> Option<&str> {
-        self.quotes.get(&place(line)).map(String::as_str)
+    pub fn quote(&self, line: LineRef) -> Option<&str> {
+        self.quotes.get(&quote_key(line)).map(String::as_str)
     }
 
     /// The warnings and errors that are not understood: the first line of each kind, and how many there are of it.
-    pub fn unknown(&self) -> Vec<(Line, u32)> {
-        let all = self.quotes.keys().filter_map(|key| {
+    pub fn unrecognized_lines(&self) -> Vec<(LineRef, u32)> {
+        let lines = self.quotes.keys().filter_map(|key| {
             let (line, times) = key.split_once('×')?;
             let (file, number) = line.split_once(':')?;
             let (file, number) = (file.parse().ok()?, number.parse().ok()?);
-            Some((Line { file, number }, times.parse().ok()?))
+            Some((LineRef { file, number }, times.parse().ok()?))
         });
-        let mut all: Vec<(Line, u32)> = all.collect();
-        all.shared_sort();
-        all
+        let mut lines: Vec<(LineRef, u32)> = lines.collect();
+        lines.shared_sort();
+        lines
     }
 
     /// The name of the file that a line is in.
-    pub fn file(&self, line: Line) -> &str {
+    pub fn file(&self, line: LineRef) -> &str {
         self.files
             .get(usize::from(line.file))
             .map_or("", |(name, _)| name)
@@ -146,48 +148,52 @@ impl Incident {
 }
 
 /// The key of a line in `quotes`. It is a text because JSON objects have texts as keys.
-fn place(line: Line) -> String {
+fn quote_key(line: LineRef) -> String {
     format!("{}:{}", line.file, line.number)
 }
 
 impl Reader {
     /// Draws the conclusions, after everything was read.
     pub fn finish(&mut self) -> Incident {
-        let mut writers = members::gather(self);
-        clocks::align(&mut writers);
-        let evidence = evidence::Evidence::new(&writers, self);
-        let findings = conclude::conclude(&evidence);
+        let mut logs = members::collect_logs(self);
+        clock_skew::align_clocks(&mut logs);
+        let evidence = evidence::Evidence::new(&logs, self);
+        let findings = diagnose::collect_findings(&evidence);
         let mut used = vec![false; self.files.len()];
-        for record in writers.iter().flat_map(|writer| &writer.records) {
+        for record in logs.iter().flat_map(|log| &log.records) {
             used[usize::from(record.file)] = true;
         }
         let files = self.files.iter().map(|file| file.name.clone()).zip(used);
-        let reigns = evidence.leaderships.iter().map(|one| Reign {
-            leader: one.leader,
-            term: one.term,
-            from: one.from,
-            elected: one.elected,
+        let reigns = evidence.leaderships.iter().map(|led| Reign {
+            leader: led.leader,
+            term: led.term,
+            from: led.from,
+            elected: led.was_elected,
         });
         Incident {
-            lanes: outline::lanes(&evidence, &findings),
-            votes: outline::votes(&evidence),
+            lanes: state_timeline::build_lanes(&evidence, &findings),
+            votes: state_timeline::collect_votes(&evidence),
             reigns: reigns.collect(),
             span: (evidence.from, evidence.to),
-            election: (evidence.election, self.notes.election > 0),
-            heartbeat: match self.notes.heartbeat {
-                0 => evidence.election / 10,
+            election: (evidence.election_us, self.metadata.election_us > 0),
+            heartbeat: match self.metadata.heartbeat_us {
+                0 => evidence.election_us / 10,
                 us => us,
             },
-            voters: evidence.most_voters(),
+            voters: evidence.max_voters(),
             files: files.collect(),
-            quotes: self.quotes(&findings, &unknown(&evidence, &findings)),
-            members: writers.iter().map(|writer| writer.member.clone()).collect(),
+            quotes: self.collect_quotes(&findings, &unrecognized_warnings(&evidence, &findings)),
+            members: logs.iter().map(|log| log.member.clone()).collect(),
             findings,
         }
     }
 
     /// The text of the lines that findings are based on, and of those that are not understood.
-    fn quotes(&self, findings: &[Finding], unknown: &[(Line, usize)]) -> BTreeMap<String, String> {
+    fn collect_quotes(
+        &self,
+        findings: &[Finding],
+        unknown: &[(LineRef, usize)],
+    ) -> BTreeMap<String, String> {
         let mut quoted = vec![BTreeSet::new(); self.files.len()];
         let lines = findings.iter().flat_map(|finding| &finding.lines);
         for line in lines.chain(unknown.iter().map(|(line, _)| line)) {
@@ -195,11 +201,11 @@ impl Reader {
         }
         let mut quotes = BTreeMap::new();
         for (file, (of, numbers)) in (0_u16..).zip(self.files.iter().zip(quoted)) {
-            let lines = of.archive.pick(numbers).into_iter();
-            quotes.extend(lines.map(|(number, text)| (place(Line { file, number }), text)));
+            let lines = of.archive.read_numbered(numbers).into_iter();
+            quotes.extend(lines.map(|(number, text)| (quote_key(LineRef { file, number }), text)));
         }
         for (line, times) in unknown {
-            quotes.insert(format!("{}×{times}", place(*line)), String::new());
+            quotes.insert(format!("{}×{times}", quote_key(*line)), String::new());
         }
         quotes
     }
@@ -207,20 +213,24 @@ impl Reader {
 
 /// The first line of each kind of warning that is not understood, and how many there are of it. The last kind that is
 /// quoted counts the further ones, too.
-fn unknown(evidence: &evidence::Evidence<'_>, findings: &[Finding]) -> Vec<(Line, usize)> {
-    const MOST_KINDS: usize = 20;
-    let mut all: Vec<(Line, usize)> = Vec::new();
-    let mut kinds = evidence.agreed(|topic| matches!(topic, Topic::Unknown(_)));
-    kinds.shared_sort_by_key(|kind| (kind.from, kind.lines[0].line));
+fn unrecognized_warnings(
+    evidence: &evidence::Evidence<'_>,
+    findings: &[Finding],
+) -> Vec<(LineRef, usize)> {
+    const MAX_KINDS: usize = 20;
+    let mut lines: Vec<(LineRef, usize)> = Vec::new();
+    let mut kinds = evidence.merged_episodes(|symptom| matches!(symptom, Symptom::Unknown(_)));
+    kinds.shared_sort_by_key(|kind| (kind.from, kind.lines[0].line_number));
     for kind in kinds {
-        let (line, times) = (Line::from(kind.lines[0]), kind.lines.len());
-        let is_reason =
-            |one: &Finding| matches!(one.what, What::Failed { .. }) && one.lines[0] == line;
-        match all.get_mut(MOST_KINDS - 1) {
+        let (line, times) = (LineRef::from(kind.lines[0]), kind.lines.len());
+        let is_reason = |other: &Finding| {
+            matches!(other.what, FindingKind::Failed { .. }) && other.lines[0] == line
+        };
+        match lines.get_mut(MAX_KINDS - 1) {
             _ if findings.iter().any(is_reason) => {}
             Some((_, last)) => *last += times,
-            None => all.push((line, times)),
+            None => lines.push((line, times)),
         }
     }
-    all
+    lines
 }

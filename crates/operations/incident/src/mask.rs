@@ -11,68 +11,77 @@ use std::sync::LazyLock;
 pub fn mask(incident: &Incident) -> Incident {
     let mask = Mask::new(incident);
     let mut masked = incident.clone();
-    for (place, member) in masked.members.iter_mut().enumerate() {
-        member.name = name(place);
+    for (index, member) in masked.members.iter_mut().enumerate() {
+        member.name = fake_name(index);
         for url in &mut member.addresses {
-            *url = format!("http://{}:2380", address(place));
+            *url = format!("http://{}:2380", fake_address(index));
         }
     }
-    for (place, (file, _)) in masked.files.iter_mut().enumerate() {
-        *file = format!("log-{}", place + 1);
+    for (index, (file, _)) in masked.files.iter_mut().enumerate() {
+        *file = format!("log-{}", index + 1);
     }
     for line in masked.quotes.values_mut() {
         *line = mask.line(line);
     }
-    for text in masked.findings.iter_mut().flat_map(|one| one.what.texts()) {
+    for text in masked
+        .findings
+        .iter_mut()
+        .flat_map(|f| f.what.quoted_texts_mut())
+    {
         *text = mask.line(text);
     }
     masked
 }
 
-fn name(place: usize) -> String {
-    format!("infra{}", place + 1)
+fn fake_name(index: usize) -> String {
+    format!("infra{}", index + 1)
 }
 
 /// An address that is reserved for examples (RFC 5737).
-fn address(place: usize) -> String {
-    format!("192.0.2.{}", place + 1)
+fn fake_address(index: usize) -> String {
+    format!("192.0.2.{}", index + 1)
 }
 
 /// The names and addresses to replace, and their replacements.
 #[derive(Debug, Default)]
 pub struct Mask {
     /// The longest first, because one name may be the beginning of another.
-    known: Vec<(String, String)>,
+    replacements: Vec<(String, String)>,
 }
 
 impl Mask {
     pub fn new(incident: &Incident) -> Mask {
         let mut known = Vec::new();
-        for (place, member) in incident.members.iter().enumerate() {
-            known.push((member.name.clone(), name(place)));
+        for (index, member) in incident.members.iter().enumerate() {
+            known.push((member.name.clone(), fake_name(index)));
             for url in &member.addresses {
-                known.push((host(url).to_owned(), address(place)));
+                known.push((url_host(url).to_owned(), fake_address(index)));
             }
         }
         known.retain(|(from, _)| from.len() > 1);
         known.shared_sort_by_key(|(from, _)| std::cmp::Reverse(from.len()));
         known.dedup();
-        Mask { known }
+        Mask {
+            replacements: known,
+        }
     }
 
     /// Masks a line of a log, or a part of one.
     pub fn line(&self, line: &str) -> String {
-        let is_known = self.known.iter().any(|(from, _)| line.contains(&from[..]));
+        let is_known = self
+            .replacements
+            .iter()
+            .any(|(from, _)| line.contains(&from[..]));
         let text: Cow<'_, str> = match is_known {
-            true => self.replaced(line).into(),
+            true => self.replace_known(line).into(),
             false => line.into(),
         };
-        without_keys(&without_addresses(&text))
+        mask_keys(&mask_addresses(&text))
     }
 
     /// Replaces the known names and addresses in one pass from the left, so that nothing is replaced in the
     /// replacements.
-    fn replaced(&self, text: &str) -> String {
+    fn replace_known(&self, text: &str) -> String {
         let mut masked = String::with_capacity(text.len());
         let mut rest = text;
         while let Some(first) = rest.chars().next() {
@@ -80,7 +89,7 @@ impl Mask {
                 .chars()
                 .next_back()
                 .is_some_and(char::is_alphanumeric);
-            let found = self.known.iter().find(|(from, _)| {
+            let found = self.replacements.iter().find(|(from, _)| {
                 let after = rest.strip_prefix(&from[..]).map(|rest| rest.chars().next());
                 !is_inside && after.is_some_and(|next| !next.is_some_and(char::is_alphanumeric))
             });
@@ -99,7 +108,7 @@ impl Mask {
     }
 }
 
-fn host(url: &str) -> &str {
+fn url_host(url: &str) -> &str {
     let rest = url.split_once("://").map_or(url, |(_, rest)| rest);
     match rest.strip_prefix('[') {
         Some(rest) => rest.split(']').next().unwrap_or(rest),
@@ -108,9 +117,9 @@ fn host(url: &str) -> &str {
 }
 
 /// Replaces the addresses of machines that are not members, such as clients.
-fn without_addresses(text: &str) -> Cow<'_, str> {
-    static WORDS: LazyLock<Regex> = LazyLock::new(|| regex("[0-9A-Fa-f.:]+"));
-    WORDS.replace_all(text, |word: &Captures<'_>| {
+fn mask_addresses(text: &str) -> Cow<'_, str> {
+    static ADDRESS_REGEX: LazyLock<Regex> = LazyLock::new(|| regex("[0-9A-Fa-f.:]+"));
+    ADDRESS_REGEX.replace_all(text, |word: &Captures<'_>| {
         let word = &word[0];
         let (machine, port) = match word.matches(':').count() {
             1 => word.split_once(':').unwrap_or((word, "")),
@@ -129,14 +138,14 @@ fn without_addresses(text: &str) -> Cow<'_, str> {
 }
 
 /// Replaces the keys of requests: etcd writes them as `key:"…"`, and in traces as `{key:…; `.
-fn without_keys(text: &str) -> String {
-    static KEYS: LazyLock<Regex> = LazyLock::new(|| {
+fn mask_keys(text: &str) -> String {
+    static KEY_REGEX: LazyLock<Regex> = LazyLock::new(|| {
         let escaped = r#"((?:key|range_end):\\")(?:[^\\]|\\[^"])*"#;
         let quoted = r#"((?:key|range_end):")[^"]*"#;
         let traced = r"(\{key:|range_begin:)[^;}]*";
         regex(&[escaped, quoted, traced].join("|"))
     });
-    KEYS.replace_all(text, "$1$2$3…").into_owned()
+    KEY_REGEX.replace_all(text, "$1$2$3…").into_owned()
 }
 
 fn regex(pattern: &str) -> Regex {
@@ -146,14 +155,14 @@ fn regex(pattern: &str) -> Regex {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Member;
+    use crate::IncidentMember;
 
     #[test]
     fn names_addresses_and_keys_are_replaced() {
-        let member = |name: &str, url: &str| Member {
+        let member = |name: &str, url: &str| IncidentMember {
             name: name.to_owned(),
             addresses: vec![url.to_owned()],
-            ..Member::default()
+            ..IncidentMember::default()
         };
         let incident = Incident {
             members: vec![

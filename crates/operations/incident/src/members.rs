@@ -1,11 +1,11 @@
 //! Finds the members of the cluster: their ids, names and addresses, as far as any line has them, and the lines that
 //! each of them wrote.
 
-use super::form::Level;
-use super::owners::{self, Part};
-use super::raft_words::voters;
-use super::reader::{File, Reader, Stream};
-use super::said::{Founders, Notes, Record, Said};
+use super::attribution::{self, LogSegment};
+use super::log_event::{InitialCluster, LogEvent, LogMetadata, Record};
+use super::log_format::Level;
+use super::raft_messages::parse_voters;
+use super::reader::{File, LogStream, Reader};
 use super::stamp::{self, SECOND, Timestamp};
 use quorum_base::calendar::DAY;
 use quorum_base::{CollectByInsert, SharedSort};
@@ -14,7 +14,7 @@ use sha1::{Digest, Sha1};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Member {
+pub struct IncidentMember {
     /// In hexadecimal, as etcd writes it.
     pub id: String,
     /// If no line has the name: that of its container or its log file, or the beginning of its id.
@@ -29,107 +29,108 @@ pub struct Member {
     pub clock_unsure_us: i64,
 }
 
-impl Member {
+impl IncidentMember {
     /// Whether a line names its id. Otherwise that is invented: real ones are hashes, and none is that small.
-    pub(crate) fn has_id(&self) -> bool {
+    pub(crate) fn has_real_id(&self) -> bool {
         self.id.len() > 8
     }
 }
 
 /// A member with its lines.
 #[derive(Clone, Debug, Default)]
-pub struct Writer {
-    pub member: Member,
+pub struct MemberLog {
+    pub member: IncidentMember,
     pub id: u64,
-    /// Its lines in order of time: by its own clock, until `clocks::align` corrects them.
+    /// Its lines in order of time: by its own clock, until `clocks::align_clocks` corrects them.
     pub records: Vec<Record>,
 }
 
 /// The id of a member that was there when the cluster was created. Etcd computes it from the peer URLs and the cluster
 /// token.
-pub fn id_of(urls: &[&str], token: &str) -> u64 {
+pub fn compute_id(urls: &[&str], token: &str) -> u64 {
     let mut urls = urls.to_vec();
     urls.shared_sort();
     let mut hash = Sha1::new();
     urls.iter().for_each(|url| hash.update(url));
     hash.update(token);
     let hash: [u8; 20] = hash.finalize().into();
-    u64::from_be_bytes(std::array::from_fn(|place| hash[place]))
+    u64::from_be_bytes(std::array::from_fn(|i| hash[i]))
 }
 
 /// Finds out which members there are, and who wrote which lines.
-pub fn gather(reader: &mut Reader) -> Vec<Writer> {
+pub fn collect_logs(reader: &mut Reader) -> Vec<MemberLog> {
     // The streams stay, so that more files can be added.
     let mut streams = reader.streams.clone();
-    complete_times(&mut streams, reader.now);
-    let notes = &reader.notes;
-    let mut parts: Vec<Part> = Vec::new();
+    fill_missing_times(&mut streams, reader.now);
+    let metadata = &reader.metadata;
+    let mut parts: Vec<LogSegment> = Vec::new();
     for stream in streams {
-        parts.extend(owners::parts(stream, notes));
+        parts.extend(attribution::split_by_member(stream, metadata));
     }
     // Other programs write lines that look the same.
     let is_etcd = |record: &Record| {
-        !matches!(record.said, Said::Runs | Said::Fails(_)) && !record.said.is_unknown()
+        !matches!(record.event, LogEvent::Runs | LogEvent::Fails(_))
+            && !record.event.is_unrecognized()
     };
-    parts.retain(|part| part.owner != 0 || part.is_etcd || part.records.iter().any(is_etcd));
-    let mut names = Names::default();
-    names.read(&parts, notes);
+    parts.retain(|part| part.member_id != 0 || part.is_etcd || part.records.iter().any(is_etcd));
+    let mut names = MemberDirectory::default();
+    names.scan_records(&parts, metadata);
     // Rotated files are sorted by time, whatever their names are.
     parts.shared_sort_by_key(|part| part.records.first().map(|record| record.at));
-    names.claim(&mut parts, notes, &reader.files);
-    let mut writers: BTreeMap<u64, Writer> = BTreeMap::new();
+    names.assign_owners(&mut parts, metadata, &reader.files);
+    let mut logs: BTreeMap<u64, MemberLog> = BTreeMap::new();
     for id in &names.ids {
-        writers.entry(*id).or_default();
+        logs.entry(*id).or_default();
     }
     for part in parts {
-        let writer = writers.entry(part.owner).or_default();
-        writer.member.has_log = true;
-        writer.add(part.records);
+        let log = logs.entry(part.member_id).or_default();
+        log.member.has_log = true;
+        log.merge_records(part.records);
     }
-    let mut all: Vec<Writer> = writers
+    let mut sorted: Vec<MemberLog> = logs
         .into_iter()
-        .map(|(id, writer)| names.finish(id, writer))
+        .map(|(id, log)| names.fill_identity(id, log))
         .collect();
-    all.shared_sort_by_key(|writer| natural(&writer.member.name));
-    join(all)
+    sorted.shared_sort_by_key(|log| natural_sort_key(&log.member.name));
+    merge_readded(sorted)
 }
 
 /// Joins members with the same name and address. A member that was removed and added again, or that started with
 /// another data directory, has a new id.
-fn join(all: Vec<Writer>) -> Vec<Writer> {
-    let mut joined: Vec<Writer> = Vec::new();
+fn merge_readded(logs: Vec<MemberLog>) -> Vec<MemberLog> {
+    let mut joined: Vec<MemberLog> = Vec::new();
     let mut ids: BTreeMap<u64, u64> = BTreeMap::new();
-    for writer in all {
+    for log in logs {
         let same = joined.iter_mut().find(|other| {
-            let urls = (&other.member.addresses, &writer.member.addresses);
-            other.member.name == writer.member.name && urls.0.iter().any(|url| urls.1.contains(url))
+            let urls = (&other.member.addresses, &log.member.addresses);
+            other.member.name == log.member.name && urls.0.iter().any(|url| urls.1.contains(url))
         });
         let Some(same) = same else {
-            joined.push(writer);
+            joined.push(log);
             continue;
         };
         // The id under which it wrote most lines is kept.
-        let (kept, given_up) = match writer.records.len() > same.records.len() {
-            true => (writer.id, same.id),
-            false => (same.id, writer.id),
+        let (kept, dropped) = match log.records.len() > same.records.len() {
+            true => (log.id, same.id),
+            false => (same.id, log.id),
         };
         (same.id, same.member.id) = (kept, format!("{kept:x}"));
-        same.member.has_log |= writer.member.has_log;
-        same.add(writer.records);
-        ids.insert(given_up, kept);
+        same.member.has_log |= log.member.has_log;
+        same.merge_records(log.records);
+        ids.insert(dropped, kept);
     }
-    let records = joined.iter_mut().flat_map(|writer| &mut writer.records);
-    for id in records.flat_map(|record| record.said.ids()) {
+    let records = joined.iter_mut().flat_map(|log| &mut log.records);
+    for id in records.flat_map(|record| record.event.member_ids_mut()) {
         *id = ids.get(id).copied().unwrap_or(*id);
     }
     joined
 }
 
 /// A sort key for names with numbers, so that 2 comes before 10.
-fn natural(name: &str) -> Vec<(Vec<u8>, u64)> {
+fn natural_sort_key(name: &str) -> Vec<(Vec<u8>, u64)> {
     let is_digit = u8::is_ascii_digit;
     let name = name.as_bytes();
-    let runs = name.chunk_by(|one, next| is_digit(one) == is_digit(next));
+    let runs = name.chunk_by(|last, next| is_digit(last) == is_digit(next));
     let number = |run| str::from_utf8(run).ok()?.parse().ok();
     let keys = runs.map(|run| match number(run) {
         Some(number) => (Vec::new(), number),
@@ -140,7 +141,7 @@ fn natural(name: &str) -> Vec<(Vec<u8>, u64)> {
 
 /// What the writer of some lines may be called, the best first: like its label, its file, or a folder of that. The kubelet
 /// calls all files `0.log`, and their folders `NAMESPACE_POD_ID/etcd`.
-fn labels<'a>(files: &'a [File], part: &'a Part) -> Vec<&'a str> {
+fn name_candidates<'a>(files: &'a [File], part: &'a LogSegment) -> Vec<&'a str> {
     let file = part.records.first().map(|record| usize::from(record.file));
     let path = file
         .map_or("", |file| &files[file].name)
@@ -157,8 +158,8 @@ fn labels<'a>(files: &'a [File], part: &'a Part) -> Vec<&'a str> {
 
 /// Completes the times of lines. Those of syslog have no year: they get that of another line, if there is one, or else the
 /// latest possible one. The first lines may have no time at all, and get that of the next line.
-fn complete_times(streams: &mut [Stream], now: Option<Timestamp>) {
-    let has_year = |at: &Timestamp| stamp::year(*at) > stamp::NO_YEAR;
+fn fill_missing_times(streams: &mut [LogStream], now: Option<Timestamp>) {
+    let has_year = |at: &Timestamp| stamp::year(*at) > stamp::PLACEHOLDER_YEAR;
     let records = streams.iter().flat_map(|stream| &stream.records);
     let known = records.map(|record| record.at).find(has_year);
     // The clock of the log may be in another time zone.
@@ -174,13 +175,15 @@ fn complete_times(streams: &mut [Stream], now: Option<Timestamp>) {
             record.at = match record.at {
                 0 => next.unwrap_or(0),
                 at if has_year(&at) => at,
-                at => limit.map_or(at, |limit| stamp::before(at, limit)) + stream.zone,
+                at => {
+                    limit.map_or(at, |limit| stamp::infer_year(at, limit)) + stream.zone_offset_us
+                }
             };
             next = Some(record.at).filter(|at| *at != 0);
         }
         // Some lines have whole seconds, between others that are more exact.
-        for place in 1..stream.records.len() {
-            let (before, record) = (stream.records[place - 1].at, &mut stream.records[place]);
+        for index in 1..stream.records.len() {
+            let (before, record) = (stream.records[index - 1].at, &mut stream.records[index]);
             if record.at == before - before % SECOND {
                 record.at = before;
             }
@@ -188,26 +191,27 @@ fn complete_times(streams: &mut [Stream], now: Option<Timestamp>) {
     }
 }
 
-impl Writer {
+impl MemberLog {
     /// Whether its log has more than warnings. Otherwise a missing line proves nothing.
-    pub fn has_all_lines(&self) -> bool {
+    pub fn has_info_lines(&self) -> bool {
         self.records.iter().any(|line| line.level <= Level::Info)
     }
 
     /// Its lines between two moments, both included.
-    pub fn between(&self, from: Timestamp, to: Timestamp) -> &[Record] {
+    pub fn lines_between(&self, from: Timestamp, to: Timestamp) -> &[Record] {
         let first = self.records.partition_point(|record| record.at < from);
         let after = self.records.partition_point(|record| record.at <= to);
         &self.records[first..after.max(first)]
     }
 
     /// Adds lines from another file. Those that are there already are copies, and are ignored. A file may be out of order.
-    fn add(&mut self, mut records: Vec<Record>) {
+    fn merge_records(&mut self, mut records: Vec<Record>) {
         let first = records.iter().map(|line| line.at).min().unwrap_or(0);
-        let known = self.between(first, Timestamp::MAX).iter();
-        let known: BTreeSet<(Timestamp, u32)> =
-            known.map(|line| (line.at, line.print)).collect_by_insert();
-        records.retain(|line| !known.contains(&(line.at, line.print)));
+        let known = self.lines_between(first, Timestamp::MAX).iter();
+        let known: BTreeSet<(Timestamp, u32)> = known
+            .map(|line| (line.at, line.text_hash))
+            .collect_by_insert();
+        records.retain(|line| !known.contains(&(line.at, line.text_hash)));
         self.records.extend(records);
         self.records.sort_by_key(|line| line.at);
     }
@@ -215,48 +219,52 @@ impl Writer {
 
 /// What the lines say about the members.
 #[derive(Debug, Default)]
-struct Names {
+struct MemberDirectory {
     ids: BTreeSet<u64>,
     names: BTreeMap<u64, String>,
     urls: BTreeMap<u64, Vec<String>>,
 }
 
-impl Names {
-    fn read(&mut self, parts: &[Part], notes: &Notes) {
-        self.ids.extend(parts.iter().map(|part| part.owner));
+impl MemberDirectory {
+    fn scan_records(&mut self, parts: &[LogSegment], metadata: &LogMetadata) {
+        self.ids.extend(parts.iter().map(|part| part.member_id));
         self.ids.remove(&0);
         for mut record in parts.iter().flat_map(|part| &part.records).copied() {
-            self.ids.extend(record.said.ids().map(|id| *id));
-            match record.said {
-                Said::Named { id, name } => {
-                    self.names.insert(id, notes.texts.get(name).to_owned());
+            self.ids.extend(record.event.member_ids_mut().map(|id| *id));
+            match record.event {
+                LogEvent::Named { id, name } => {
+                    self.names.insert(id, metadata.texts.get(name).to_owned());
                 }
-                Said::Lives { id, urls, .. } => {
-                    let urls = notes.texts.get(urls).split(['[', ']', '"', ',', ' ']);
+                LogEvent::Lives { id, urls, .. } => {
+                    let urls = metadata.texts.get(urls).split(['[', ']', '"', ',', ' ']);
                     let urls = urls.filter(|url| !url.is_empty()).map(str::to_owned);
                     self.urls.insert(id, urls.collect());
                 }
-                Said::Voters(list) => self.ids.extend(voters(notes.texts.get(list))),
+                LogEvent::Voters(list) => self.ids.extend(parse_voters(metadata.texts.get(list))),
                 _ => {}
             }
         }
-        for founders in notes.founders.iter().chain([&notes.old_founders]) {
-            self.found(founders);
+        for cluster in metadata
+            .initial_clusters
+            .iter()
+            .chain([&metadata.legacy_initial_cluster])
+        {
+            self.add_initial_cluster(cluster);
         }
     }
 
     /// Reads the members with which a cluster was created, by name and URL: their ids can be computed.
-    fn found(&mut self, founders: &Founders) {
+    fn add_initial_cluster(&mut self, cluster: &InitialCluster) {
         let mut members: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
-        for member in founders.members.split(',') {
+        for member in cluster.members.split(',') {
             if let Some((name, url)) = member.split_once('=') {
                 members.entry(name).or_default().push(url);
             }
         }
         // The second one is etcd's default.
-        let tokens = [&founders.token[..], "etcd-cluster"];
+        let tokens = [&cluster.token[..], "etcd-cluster"];
         for (name, urls) in members {
-            let computed = tokens.iter().map(|token| id_of(&urls, token));
+            let computed = tokens.iter().map(|token| compute_id(&urls, token));
             let known = computed.into_iter().find(|id| self.ids.contains(id));
             let same = |(_, others): &(&u64, &Vec<String>)| {
                 others.iter().any(|url| urls.contains(&&url[..]))
@@ -273,18 +281,18 @@ impl Names {
 
     /// Names the writers that no line names: by their settings, or by a label that no other member has. Lines without an id
     /// belong to the member with their name.
-    fn claim(&mut self, parts: &mut [Part], notes: &Notes, files: &[File]) {
+    fn assign_owners(&mut self, parts: &mut [LogSegment], metadata: &LogMetadata, files: &[File]) {
         let mut owners: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
-        for part in parts.iter().filter(|part| part.owner != 0) {
-            for label in labels(files, part) {
-                owners.entry(label).or_default().insert(part.owner);
+        for part in parts.iter().filter(|part| part.member_id != 0) {
+            for label in name_candidates(files, part) {
+                owners.entry(label).or_default().insert(part.member_id);
             }
         }
         let is_own = |label: &&str| owners.get(label).is_none_or(|owners| owners.len() == 1);
         let (mut ids, mut weak): (Vec<u64>, BTreeMap<u64, &str>) = Default::default();
         for (part, invented) in parts.iter().zip(1..) {
-            let label = labels(files, part).into_iter().find(is_own);
-            let name = part.configured_name(notes);
+            let label = name_candidates(files, part).into_iter().find(is_own);
+            let name = part.configured_name(metadata);
             let mut names = self.names.iter().map(|(id, name)| (*id, &name[..]));
             let named = names.find(|(_, known)| Some(*known) == name.or(label));
             let labelled = weak.iter().find(|(_, known)| Some(**known) == label);
@@ -292,7 +300,7 @@ impl Names {
             let known = named
                 .map(|(id, _)| id)
                 .or(owner.or(labelled.map(|(id, _)| id)).copied());
-            let id = Some(part.owner)
+            let id = Some(part.member_id)
                 .filter(|id| *id != 0)
                 .or(known)
                 .unwrap_or(invented);
@@ -310,22 +318,22 @@ impl Names {
             self.names.entry(id).or_insert(label.to_owned());
         }
         self.ids.extend(&ids);
-        (parts.iter_mut().zip(ids)).for_each(|(part, id)| part.owner = id);
+        (parts.iter_mut().zip(ids)).for_each(|(part, id)| part.member_id = id);
     }
 
-    fn finish(&self, id: u64, mut writer: Writer) -> Writer {
+    fn fill_identity(&self, id: u64, mut log: MemberLog) -> MemberLog {
         let urls = self.urls.get(&id).cloned().unwrap_or_default();
         let hex = format!("{id:x}");
-        writer.member.name = match self.names.get(&id).filter(|name| !name.is_empty()) {
+        log.member.name = match self.names.get(&id).filter(|name| !name.is_empty()) {
             Some(name) => name.clone(),
             None if id == 1 => "unnamed".to_owned(),
             None if hex.len() < 8 => format!("unnamed {id}"),
             None => hex[..8].to_owned(),
         };
-        writer.id = id;
-        writer.member.id = hex;
-        writer.member.addresses = urls;
-        writer
+        log.id = id;
+        log.member.id = hex;
+        log.member.addresses = urls;
+        log
     }
 }
 
@@ -336,19 +344,19 @@ mod tests {
     #[test]
     fn ids_are_computed_as_etcd_does() {
         assert_eq!(
-            id_of(&["http://10.0.0.8:2379"], ""),
+            compute_id(&["http://10.0.0.8:2379"], ""),
             14_544_069_596_553_697_298
         );
         assert_eq!(
-            id_of(&["http://10.0.0.2:2379", "http://10.0.0.1:2379"], ""),
+            compute_id(&["http://10.0.0.2:2379", "http://10.0.0.1:2379"], ""),
             16_552_244_735_972_308_939
         );
     }
 
     #[test]
-    fn names_are_in_the_order_that_people_expect() {
+    fn names_sort_naturally() {
         let mut names = ["etcd-10", "etcd-9", "b", "etcd-1", "a2"];
-        names.sort_by_key(|name| natural(name));
+        names.sort_by_key(|name| natural_sort_key(name));
         assert_eq!(names, ["a2", "b", "etcd-1", "etcd-9", "etcd-10"]);
     }
 }

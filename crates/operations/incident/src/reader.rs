@@ -1,27 +1,27 @@
 //! Reads files piece by piece, in any order, and keeps the lines that have a meaning.
 
-use super::archive::Archive;
-use super::export::Entry;
-use super::fields::Fields;
-use super::form::{self, Level, Message};
-use super::lines::Lines;
-use super::said::{Notes, Record, Said};
+use super::archive::LineArchive;
+use super::envelope::{self, UnwrappedLine};
+use super::journald::JournalEntry;
+use super::json_fields::Fields;
+use super::line_splitter::LineSplitter;
+use super::log_event::{LogEvent, LogMetadata, Record};
+use super::log_format::{self, Level, LogMessage};
 use super::stamp::{self, SECOND, Stamp, Timestamp};
-use super::wrapper::{self, Unwrapped};
-use super::{raft_words, words};
+use super::{etcd_messages, raft_messages};
 use quorum_base::calendar::DAY;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 /// The most text that is read, in bytes. Three healthy members write less in a month.
-pub const MOST_BYTES: u64 = 256 << 20;
-pub const MOST_FILES: usize = 500;
+pub const MAX_TOTAL_BYTES: u64 = 256 << 20;
+pub const MAX_FILES: usize = 500;
 /// Lines without a meaning only show that the process runs. One in this time, in microseconds, is enough for that.
-const SIGN_OF_LIFE: i64 = 250_000;
+const ALIVE_SAMPLE_INTERVAL_US: i64 = 250_000;
 
 /// Why reading has stopped.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Refusal {
-    /// There is more than [`MOST_BYTES`] or [`MOST_FILES`].
+pub enum ReadError {
+    /// There is more than [`MAX_TOTAL_BYTES`] or [`MAX_FILES`].
     TooMuch,
     /// The file with this name is compressed and damaged.
     Damaged(String),
@@ -30,13 +30,13 @@ pub enum Refusal {
 #[derive(Clone, Debug, Default)]
 pub struct File {
     pub name: String,
-    pub archive: Archive,
+    pub archive: LineArchive,
 }
 
 /// The lines in one place, where one process after the other may have written: a file, or those lines of a file that
 /// have the same label.
 #[derive(Clone, Debug, Default)]
-pub struct Stream {
+pub struct LogStream {
     /// The index of the file in `Reader::files`.
     pub file: u16,
     /// The name of the pod, host or container in front of the lines, or the file name in a header of `tail`.
@@ -44,34 +44,34 @@ pub struct Stream {
     /// The lines with a meaning, in the order of the file.
     pub records: Vec<Record>,
     /// How far the times of syslog are behind those of etcd in the same lines, in microseconds: they have no time zone.
-    pub zone: i64,
+    pub zone_offset_us: i64,
     /// Whether a line shows that etcd has written this, and not another program that writes similar lines.
     pub is_etcd: bool,
     /// The time of the last line.
-    last: Timestamp,
+    last_time: Timestamp,
     /// How often the time went back, and how often forward.
-    steps: (u32, u32),
+    time_step_counts: (u32, u32),
     /// The beginning of a line that goes on in the next one.
-    parts: String,
+    partial_line: String,
 }
 
-impl Stream {
+impl LogStream {
     /// Whether the newest lines come first, as in some exports.
     pub fn is_reversed(&self) -> bool {
-        self.steps.0 > self.steps.1
+        self.time_step_counts.0 > self.time_step_counts.1
     }
 }
 
 /// A line as etcd wrote it, without what was around it.
 #[derive(Clone, Debug, Default)]
-struct Whole {
+struct AssembledLine {
     text: String,
     /// The time that another program has added.
     stamp: Option<Stamp>,
     /// The number of the line in its file; of the first one, if it was in pieces.
-    number: u32,
+    line_number: u32,
     /// Whether the name of the program that stood before it is etcd's.
-    is_tagged: bool,
+    has_etcd_tag: bool,
 }
 
 /// Reads log files, and finally draws the conclusions.
@@ -79,58 +79,58 @@ struct Whole {
 pub struct Reader {
     pub files: Vec<File>,
     /// The lines with a meaning, by file and label.
-    pub(crate) streams: Vec<Stream>,
+    pub(crate) streams: Vec<LogStream>,
     /// Texts and settings that the lines refer to.
-    pub(crate) notes: Notes,
+    pub(crate) metadata: LogMetadata,
     /// The present moment. Syslog writes no year, so its times are the latest ones before it.
     pub now: Option<Timestamp>,
-    bytes: u64,
-    lines: Lines,
+    bytes_read: u64,
+    splitter: LineSplitter,
     /// The file name in the last header of `tail`, which writes one in front of each file.
-    section: Option<String>,
+    tail_header: Option<String>,
     /// A line that was cut, as a terminal or `jq` does it, and its stream. The next ones may be the rest of it.
-    cut: Option<(usize, Whole)>,
+    truncated: Option<(usize, AssembledLine)>,
     /// The entry of a journal that is being read.
-    entry: Entry,
+    journal_entry: JournalEntry,
 }
 
 impl Reader {
     /// Begins the next file.
     ///
     /// # Errors
-    /// There are more than [`MOST_FILES`].
-    pub fn begin(&mut self, name: &str) -> Result<(), Refusal> {
-        if self.files.len() >= MOST_FILES {
-            return Err(Refusal::TooMuch);
+    /// There are more than [`MAX_FILES`].
+    pub fn begin_file(&mut self, name: &str) -> Result<(), ReadError> {
+        if self.files.len() >= MAX_FILES {
+            return Err(ReadError::TooMuch);
         }
         self.files.push(File {
             name: name.to_owned(),
             ..File::default()
         });
-        (self.lines, self.section) = (Lines::default(), None);
+        (self.splitter, self.tail_header) = (LineSplitter::default(), None);
         Ok(())
     }
 
     /// Forgets all files but the first ones, such as those that somebody did not want to add after all.
-    pub fn keep_first(&mut self, files: usize) {
+    pub fn truncate_files(&mut self, files: usize) {
         self.files.truncate(files);
         self.streams
             .retain(|stream| usize::from(stream.file) < files);
-        (self.lines, self.section, self.cut) = (Lines::default(), None, None);
-        self.entry = Entry::default();
+        (self.splitter, self.tail_header, self.truncated) = (LineSplitter::default(), None, None);
+        self.journal_entry = JournalEntry::default();
     }
 
     /// Reads the next bytes of the file.
     ///
     /// # Errors
-    /// A damaged file, or more text than [`MOST_BYTES`].
-    pub fn feed(&mut self, bytes: &[u8]) -> Result<(), Refusal> {
-        let mut lines = std::mem::take(&mut self.lines);
-        let read = lines.feed(bytes, &mut |line| self.line(line));
-        self.lines = lines;
-        self.bytes += read.map_err(|_| self.damaged())? as u64;
-        match self.bytes > MOST_BYTES {
-            true => Err(Refusal::TooMuch),
+    /// A damaged file, or more text than [`MAX_TOTAL_BYTES`].
+    pub fn feed(&mut self, bytes: &[u8]) -> Result<(), ReadError> {
+        let mut lines = std::mem::take(&mut self.splitter);
+        let read = lines.feed(bytes, &mut |line| self.handle_line(line));
+        self.splitter = lines;
+        self.bytes_read += read.map_err(|_| self.damaged_error())? as u64;
+        match self.bytes_read > MAX_TOTAL_BYTES {
+            true => Err(ReadError::TooMuch),
             false => Ok(()),
         }
     }
@@ -139,40 +139,40 @@ impl Reader {
     ///
     /// # Errors
     /// A damaged file.
-    pub fn end(&mut self) -> Result<(), Refusal> {
-        let lines = std::mem::take(&mut self.lines);
-        let ended = lines.end(&mut |line| self.line(line));
-        self.end_entry();
-        self.end_cut();
+    pub fn end_file(&mut self) -> Result<(), ReadError> {
+        let lines = std::mem::take(&mut self.splitter);
+        let ended = lines.finish(&mut |line| self.handle_line(line));
+        self.flush_journal_entry();
+        self.flush_truncated();
         let file = self.files.len().saturating_sub(1) as u16;
-        for place in 0..self.streams.len() {
-            if self.streams[place].file == file && !self.streams[place].parts.is_empty() {
-                let text = std::mem::take(&mut self.streams[place].parts);
+        for index in 0..self.streams.len() {
+            if self.streams[index].file == file && !self.streams[index].partial_line.is_empty() {
+                let text = std::mem::take(&mut self.streams[index].partial_line);
                 let number = self.files[usize::from(file)].archive.lines();
-                let whole = Whole {
+                let line = AssembledLine {
                     text,
-                    number,
-                    ..Whole::default()
+                    line_number: number,
+                    ..AssembledLine::default()
                 };
-                self.messages(place, &whole);
+                self.parse_messages(index, &line);
             }
         }
-        ended.map_err(|_| self.damaged())
+        ended.map_err(|_| self.damaged_error())
     }
 
     /// How many entries a second the cluster wrote, on average, if the lines tell.
     pub fn writes_per_second(&self) -> Option<u64> {
-        let [(from, before), (to, after)] = self.notes.lengths?;
+        let [(from, before), (to, after)] = self.metadata.log_length_range?;
         let seconds = (to - from) / SECOND;
         (seconds >= 5).then(|| (after - before) / seconds.unsigned_abs())
     }
 
-    fn damaged(&self) -> Refusal {
+    fn damaged_error(&self) -> ReadError {
         let file = self.files.last();
-        Refusal::Damaged(file.map_or_else(String::new, |file| file.name.clone()))
+        ReadError::Damaged(file.map_or_else(String::new, |file| file.name.clone()))
     }
 
-    fn line(&mut self, line: &str) {
+    fn handle_line(&mut self, line: &str) {
         let Some(file) = self.files.last_mut() else {
             return;
         };
@@ -182,92 +182,93 @@ impl Reader {
             .strip_prefix("==> ")
             .and_then(|rest| rest.strip_suffix(" <=="))
         {
-            self.section = Some(name.to_owned());
+            self.tail_header = Some(name.to_owned());
             return;
         }
-        if self.entry.take(line, number) {
+        if self.journal_entry.parse_field(line, number) {
             return;
         }
-        self.end_entry();
-        if wrapper::is_reboot(line) {
-            return self.rebooted(line, number);
+        self.flush_journal_entry();
+        if envelope::is_reboot(line) {
+            return self.record_reboot(line, number);
         }
-        if self.goes_on(line) {
+        if self.try_join_truncated(line) {
             return;
         }
-        self.unwrapped(wrapper::unwrap(line), number);
+        self.handle_unwrapped(envelope::unwrap_line(line), number);
     }
 
-    fn unwrapped(&mut self, found: Unwrapped<'_>, number: u32) {
-        let place = self.stream(found.label.as_deref());
-        let mut text = std::mem::take(&mut self.streams[place].parts);
-        text.push_str(&found.core);
-        if found.goes_on {
-            self.streams[place].parts = text;
+    fn handle_unwrapped(&mut self, found: UnwrappedLine<'_>, number: u32) {
+        let index = self.stream_index(found.label.as_deref());
+        let mut text = std::mem::take(&mut self.streams[index].partial_line);
+        text.push_str(&found.payload);
+        if found.is_partial {
+            self.streams[index].partial_line = text;
             return;
         }
-        let whole = Whole {
+        let line = AssembledLine {
             text,
             stamp: found.stamp,
-            number,
-            is_tagged: found.is_tagged,
+            line_number: number,
+            has_etcd_tag: found.has_etcd_tag,
         };
-        match is_cut(&whole.text) {
-            true => self.cut = Some((place, whole)),
-            false => self.messages(place, &whole),
+        match is_truncated_json(&line.text) {
+            true => self.truncated = Some((index, line)),
+            false => self.parse_messages(index, &line),
         }
     }
 
     /// Adds a line to the one before, if that was cut and this is the rest of it.
-    fn goes_on(&mut self, line: &str) -> bool {
+    fn try_join_truncated(&mut self, line: &str) -> bool {
         /// No line of etcd is longer, in bytes.
-        const LONGEST: usize = 1 << 16;
-        let Some((_, whole)) = &mut self.cut else {
+        const MAX_LINE_BYTES: usize = 1 << 16;
+        let Some((_, partial)) = &mut self.truncated else {
             return false;
         };
-        let piece = wrapper::piece(line);
-        let is_rest = !wrapper::begins(&piece) && whole.text.len() + piece.len() < LONGEST;
+        let piece = envelope::strip_decoration(line);
+        let is_rest =
+            !envelope::starts_new_line(&piece) && partial.text.len() + piece.len() < MAX_LINE_BYTES;
         if is_rest {
-            whole.text.push_str(&piece);
+            partial.text.push_str(&piece);
         }
-        if !is_rest || !is_cut(&whole.text) {
-            self.end_cut();
+        if !is_rest || !is_truncated_json(&partial.text) {
+            self.flush_truncated();
         }
         is_rest
     }
 
-    fn end_cut(&mut self) {
-        if let Some((place, whole)) = self.cut.take() {
-            self.messages(place, &whole);
+    fn flush_truncated(&mut self) {
+        if let Some((index, line)) = self.truncated.take() {
+            self.parse_messages(index, &line);
         }
     }
 
-    fn end_entry(&mut self) {
-        let entry = std::mem::take(&mut self.entry);
+    fn flush_journal_entry(&mut self) {
+        let entry = std::mem::take(&mut self.journal_entry);
         let Some((number, message)) = entry.message else {
             return;
         };
-        let found = wrapper::unwrap(&message);
-        let found = Unwrapped {
+        let found = envelope::unwrap_line(&message);
+        let found = UnwrappedLine {
             label: entry.host.or(found.label),
             stamp: entry.stamp.or(found.stamp),
-            is_tagged: found.is_tagged || entry.program == "etcd",
-            core: found.core.into_owned().into(),
+            has_etcd_tag: found.has_etcd_tag || entry.program == "etcd",
+            payload: found.payload.into_owned().into(),
             ..found
         };
-        self.unwrapped(found, number);
+        self.handle_unwrapped(found, number);
     }
 
     /// Notes that the machine was rebooted, for all that its journal has in this file.
-    fn rebooted(&mut self, line: &str, number: u32) {
+    fn record_reboot(&mut self, line: &str, number: u32) {
         let file = (self.files.len() - 1) as u16;
-        let said = Said::Rebooted(self.notes.texts.keep(line));
+        let event = LogEvent::Rebooted(self.metadata.texts.intern(line));
         for stream in &mut self.streams {
             if let Some(last) = stream.records.last().filter(|_| stream.file == file) {
                 let record = Record {
-                    line: number,
-                    own: 0,
-                    said,
+                    line_number: number,
+                    author_id: 0,
+                    event,
                     ..*last
                 };
                 stream.records.push(record);
@@ -276,89 +277,101 @@ impl Reader {
     }
 
     /// The index of the stream for lines with this label in the current file.
-    fn stream(&mut self, label: Option<&str>) -> usize {
+    fn stream_index(&mut self, label: Option<&str>) -> usize {
         let file = (self.files.len() - 1) as u16;
-        let label = label.or(self.section.as_deref());
+        let label = label.or(self.tail_header.as_deref());
         let mut known = self.streams.iter().enumerate().rev();
         let known =
             known.find(|(_, stream)| stream.file == file && stream.label.as_deref() == label);
-        if let Some((place, _)) = known {
-            return place;
+        if let Some((index, _)) = known {
+            return index;
         }
         // With more labels than this, the words in front of the lines are no names.
-        const MOST_LABELS: usize = 64;
+        const MAX_LABELS: usize = 64;
         let of_file = self.streams.iter().filter(|stream| stream.file == file);
-        if of_file.count() >= MOST_LABELS {
+        if of_file.count() >= MAX_LABELS {
             return self.streams.len() - 1;
         }
-        self.streams.push(Stream {
+        self.streams.push(LogStream {
             file,
             label: label.map(str::to_owned),
-            ..Stream::default()
+            ..LogStream::default()
         });
         self.streams.len() - 1
     }
 
     /// Reads the messages in a line: mostly one, but two if a line break was lost.
-    fn messages(&mut self, place: usize, whole: &Whole) {
-        let mut rest = &whole.text[..];
-        while let Some(message) = form::read(rest, whole.is_tagged) {
-            self.take(place, rest, &message, whole);
-            rest = message.fields.map_or("", Fields::after).trim_start();
+    fn parse_messages(&mut self, index: usize, line: &AssembledLine) {
+        let mut rest = &line.text[..];
+        while let Some(message) = log_format::parse_line(rest, line.has_etcd_tag) {
+            self.record_message(index, rest, &message, line);
+            rest = message
+                .fields
+                .map_or("", Fields::trailing_text)
+                .trim_start();
             if !rest.starts_with('{') {
                 break;
             }
         }
     }
 
-    fn take(&mut self, place: usize, text: &str, message: &Message<'_>, whole: &Whole) {
-        let (stream, outer) = (&mut self.streams[place], whole.stamp);
-        let (own, said) = words::read(message, &mut self.notes);
-        if (said, own, message.level) == (Said::Runs, 0, Level::Unknown) && !message.is_named {
+    fn record_message(
+        &mut self,
+        index: usize,
+        text: &str,
+        message: &LogMessage<'_>,
+        line: &AssembledLine,
+    ) {
+        let (stream, outer) = (&mut self.streams[index], line.stamp);
+        let (author, event) = etcd_messages::parse_message(message, &mut self.metadata);
+        if (event, author, message.level) == (LogEvent::Runs, 0, Level::Unknown)
+            && !message.has_etcd_tag
+        {
             return;
         }
-        stream.is_etcd |= !stream.is_etcd && message.is_etcds();
+        stream.is_etcd |= !stream.is_etcd && message.is_from_etcd();
         // A time with a time zone is preferred, whether etcd wrote it or another program.
         let inner = message
             .stamp
-            .filter(|own| own.has_zone || !outer.is_some_and(|outer| outer.has_zone));
-        let at = inner.or(outer).map_or(stream.last, |stamp| stamp.at);
+            .filter(|author| author.has_zone || !outer.is_some_and(|outer| outer.has_zone));
+        let at = inner.or(outer).map_or(stream.last_time, |stamp| stamp.at);
         if let Some(outer) = outer.filter(|outer| inner.is_some() && !outer.has_year) {
-            stream.zone = stamp::zone(at - stamp::before(outer.at, at + DAY));
+            stream.zone_offset_us =
+                stamp::round_to_zone_offset(at - stamp::infer_year(outer.at, at + DAY));
         }
         // A time without a year is no step from one that has it.
-        if (at - stream.last).abs() < 300 * DAY {
-            stream.steps.0 += u32::from(at < stream.last);
-            stream.steps.1 += u32::from(at > stream.last);
+        if (at - stream.last_time).abs() < 300 * DAY {
+            stream.time_step_counts.0 += u32::from(at < stream.last_time);
+            stream.time_step_counts.1 += u32::from(at > stream.last_time);
         }
-        stream.last = at;
-        if matches!(said, Said::Asks(_) | Said::Answers(..))
-            && let Some(entries) = raft_words::number(&message.words, "index: ")
+        stream.last_time = at;
+        if matches!(event, LogEvent::Asks(_) | LogEvent::Answers(..))
+            && let Some(entries) = raft_messages::number_after(&message.text, "index: ")
         {
-            self.notes.see_length(at, entries);
+            self.metadata.record_log_length(at, entries);
         }
         // The last line of a process is kept in any case.
         if let [.., before, last] = &stream.records[..]
-            && (said, last.said) == (Said::Runs, Said::Runs)
-            && (at - before.at).abs() < SIGN_OF_LIFE
+            && (event, last.event) == (LogEvent::Runs, LogEvent::Runs)
+            && (at - before.at).abs() < ALIVE_SAMPLE_INTERVAL_US
         {
             stream.records.pop();
         }
-        let mut print = DefaultHasher::new();
-        text.hash(&mut print);
+        let mut hasher = DefaultHasher::new();
+        text.hash(&mut hasher);
         stream.records.push(Record {
             at,
-            line: whole.number,
+            line_number: line.line_number,
             file: stream.file,
-            print: print.finish() as u32,
-            own,
+            text_hash: hasher.finish() as u32,
+            author_id: author,
             level: message.level,
-            said,
+            event,
         });
     }
 }
 
 /// Whether this is the beginning of a JSON object that goes on in the next line.
-fn is_cut(text: &str) -> bool {
-    text.starts_with('{') && !text.ends_with('}') && Fields::of(text).is_cut()
+fn is_truncated_json(text: &str) -> bool {
+    text.starts_with('{') && !text.ends_with('}') && Fields::new(text).is_truncated()
 }

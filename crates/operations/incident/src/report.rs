@@ -1,19 +1,19 @@
 //! The findings as JSON, for programs: with names instead of indices, and times as in RFC 3339.
 
-use super::finding::{Change, Finding, Line, What};
+use super::finding::{Finding, FindingKind, LeaderChange, LineRef};
 use super::sentences;
 use super::stamp::{Timestamp, rfc_3339};
-use super::{Incident, Standing};
+use super::{Incident, MemberState};
 use serde_json::{Value, json};
 
-pub fn report(incident: &Incident) -> Value {
-    let name = |member| name(incident, member);
-    let told = sentences::findings(incident);
-    let findings = incident.findings.iter().zip(told).map(|(finding, told)| {
-        let mut value = finding_of(incident, finding);
-        value["sentence"] = told.whole().into();
-        if !told.next.is_empty() {
-            value["look_next"] = told.next.into();
+pub fn json_report(incident: &Incident) -> Value {
+    let name = |member| member_name(incident, member);
+    let text = sentences::describe_findings(incident);
+    let findings = incident.findings.iter().zip(text).map(|(finding, text)| {
+        let mut value = finding_json(incident, finding);
+        value["sentence"] = text.full_text().into();
+        if !text.next.is_empty() {
+            value["look_next"] = text.next.into();
         }
         value
     });
@@ -25,32 +25,35 @@ pub fn report(incident: &Incident) -> Value {
         .iter()
         .map(|(name, used)| json!({ "name": name, "of_etcd": used }));
     let lanes = incident.lanes.iter().enumerate().map(|(member, lane)| {
-        let stretches = lane.iter().map(|stretch| {
+        let states = lane.iter().map(|state| {
             json!({
-                "from": rfc_3339(stretch.from),
-                "term": stretch.term,
-                "stands": standing(stretch.standing),
-                "concluded": stretch.is_concluded,
+                "from": rfc_3339(state.from),
+                "term": state.term,
+                "stands": state_name(state.standing),
+                "concluded": state.is_concluded,
             })
         });
-        json!({ "member": name(member), "stretches": stretches.collect::<Vec<_>>() })
+        json!({ "member": name(member), "stretches": states.collect::<Vec<_>>() })
     });
-    let (outages, answer) = (incident.outages(), sentences::answer(incident));
-    let times = |all: &[(Timestamp, Timestamp)]| -> Vec<Value> {
-        let one = |(from, to): &(Timestamp, Timestamp)| json!({ "from": rfc_3339(*from), "to": rfc_3339(*to) });
-        all.iter().map(one).collect()
+    let (outages, summary) = (incident.outages(), sentences::summarize(incident));
+    let times = |spans: &[(Timestamp, Timestamp)]| -> Vec<Value> {
+        let to_json = |(from, to): &(Timestamp, Timestamp)| json!({ "from": rfc_3339(*from), "to": rfc_3339(*to) });
+        spans.iter().map(to_json).collect()
     };
-    let unknown = incident.unknown().into_iter().map(|(line, times)| {
-        let mut value = line_of(incident, line);
-        value["times"] = times.into();
-        value
-    });
+    let unknown = incident
+        .unrecognized_lines()
+        .into_iter()
+        .map(|(line, times)| {
+            let mut value = line_json(incident, line);
+            value["times"] = times.into();
+            value
+        });
     json!({
-        "seen": answer.seen,
+        "seen": summary.seen,
         "writes": {
-            "sentence": answer.writes,
-            "none_at_least_ms": outages.least() / 1_000,
-            "none_at_most_ms": outages.most().filter(|_| !outages.possible.is_empty()).map(|us| us / 1_000),
+            "sentence": summary.writes,
+            "none_at_least_ms": outages.min_downtime_us() / 1_000,
+            "none_at_most_ms": outages.max_downtime_us().filter(|_| !outages.possible.is_empty()).map(|us| us / 1_000),
             "certain": times(&outages.certain),
             "possible": times(&outages.possible),
         },
@@ -63,52 +66,52 @@ pub fn report(incident: &Incident) -> Value {
         "findings": findings.collect::<Vec<_>>(),
         "leaders": leaders.collect::<Vec<_>>(),
         "standings": lanes.collect::<Vec<_>>(),
-        "remarks": sentences::remarks(incident),
+        "remarks": sentences::log_caveats(incident),
         "files": files.collect::<Vec<_>>(),
     })
 }
 
-fn line_of(incident: &Incident, line: Line) -> Value {
+fn line_json(incident: &Incident, line: LineRef) -> Value {
     json!({ "file": incident.file(line), "line": line.number, "text": incident.quote(line) })
 }
 
-fn name(incident: &Incident, member: usize) -> Option<&str> {
+fn member_name(incident: &Incident, member: usize) -> Option<&str> {
     Some(&incident.members.get(member)?.name)
 }
 
-fn standing(standing: Standing) -> &'static str {
+fn state_name(standing: MemberState) -> &'static str {
     match standing {
-        Standing::Unknown => "unknown",
-        Standing::Follower => "follower",
-        Standing::Candidate => "candidate",
-        Standing::Leader => "leader",
-        Standing::Paused => "paused",
-        Standing::Down => "down",
+        MemberState::Unknown => "unknown",
+        MemberState::Follower => "follower",
+        MemberState::Candidate => "candidate",
+        MemberState::Leader => "leader",
+        MemberState::Paused => "paused",
+        MemberState::Down => "down",
     }
 }
 
 /// From when on it is certain.
-fn certain(finding: &Finding) -> Timestamp {
+fn certain_since(finding: &Finding) -> Timestamp {
     match finding.what {
         // It was there already when the lines begin.
-        What::CutOff { .. } => finding.from,
+        FindingKind::CutOff { .. } => finding.from,
         _ => finding.from_latest,
     }
 }
 
-fn finding_of(incident: &Incident, finding: &Finding) -> Value {
-    let name = |member| name(incident, member);
+fn finding_json(incident: &Incident, finding: &Finding) -> Value {
+    let name = |member| member_name(incident, member);
     let names = |members: &[usize]| {
         members
             .iter()
             .map(|member| name(*member))
             .collect::<Vec<_>>()
     };
-    let lines = finding.lines.iter().map(|line| line_of(incident, *line));
+    let lines = finding.lines.iter().map(|line| line_json(incident, *line));
     let mut value = json!({
         "what": finding.what.name(),
         "members": names(&finding.members),
-        "at": rfc_3339(certain(finding)),
+        "at": rfc_3339(certain_since(finding)),
         "until": finding.until.map(rfc_3339),
         "concluded": !finding.what.is_logged(),
         "lines": lines.collect::<Vec<_>>(),
@@ -125,7 +128,7 @@ fn finding_of(incident: &Incident, finding: &Finding) -> Value {
         value["lead"] = json!({
             "before": name(change.before),
             "next": change.next.map(name),
-            "without_leader_ms": (change.without != Change::UNKNOWN).then_some(change.without / 1_000),
+            "without_leader_ms": (change.without != LeaderChange::UNKNOWN_GAP).then_some(change.without / 1_000),
             "in_order": change.in_order,
         });
     }
@@ -133,24 +136,26 @@ fn finding_of(incident: &Incident, finding: &Finding) -> Value {
         value["missed_entries"] = caught_up.entries.into();
     }
     match &finding.what {
-        What::CutOff { others, .. } => value["from"] = json!(names(others)),
-        What::Unreachable { by, .. } => value["by"] = json!(names(by)),
-        What::Moved { to } => value["to"] = name(*to).into(),
-        What::SlowDisk { longest, .. }
-        | What::Starved { longest }
-        | What::SlowRequests { longest, .. } => {
+        FindingKind::CutOff { others, .. } => value["from"] = json!(names(others)),
+        FindingKind::Unreachable { by, .. } => value["by"] = json!(names(by)),
+        FindingKind::Moved { to } => value["to"] = name(*to).into(),
+        FindingKind::SlowDisk { longest, .. }
+        | FindingKind::Starved { longest }
+        | FindingKind::SlowRequests { longest, .. } => {
             value["longest_ms"] = (longest / 1_000).into();
         }
-        What::ClockWrong { by } => value["ahead_ms"] = (by / 1_000).into(),
-        What::Certificate { address, why } => {
+        FindingKind::ClockWrong { by } => value["ahead_ms"] = (by / 1_000).into(),
+        FindingKind::Certificate { address, why } => {
             value["address"] = address.clone().into();
             value["error"] = why.clone().into();
         }
-        What::Failed { words, times } => {
+        FindingKind::Failed { words, times } => {
             value["words"] = words.clone().into();
             value["times"] = (*times).into();
         }
-        What::Stopped { signal } if !signal.is_empty() => value["signal"] = signal.clone().into(),
+        FindingKind::Stopped { signal } if !signal.is_empty() => {
+            value["signal"] = signal.clone().into()
+        }
         _ => {}
     }
     value

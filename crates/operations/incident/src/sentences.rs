@@ -1,23 +1,23 @@
 //! Puts findings into sentences, in the language of the page: what happened, what followed, and where to look next if
 //! the lines do not show why.
 
-mod answer;
-mod choice;
-mod next;
+mod advice;
+mod message_keys;
+mod summary;
 
-pub use answer::{Answer, answer};
+pub use summary::{IncidentSummary, summarize};
 
-use super::finding::{Change, Finding, What};
-use super::said::Trouble;
+use super::finding::{Finding, FindingKind, LeaderChange};
+use super::log_event::PeerError;
 use super::stamp::{self, SECOND, Timestamp};
-use super::{Incident, Member};
-use choice::trouble;
+use super::{Incident, IncidentMember};
+use message_keys::describe_peer_error;
 use quorum_words::{Key, key, tr, tr_with};
 use std::fmt::Display;
 
 /// A finding in words.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Told {
+pub struct FindingText {
     pub what: String,
     /// What followed: who was leader then, and whether the member came back.
     pub then: String,
@@ -26,105 +26,107 @@ pub struct Told {
 }
 
 /// In the order of [`Incident::findings`].
-pub fn findings(incident: &Incident) -> Vec<Told> {
-    let teller = Teller::new(incident);
+pub fn describe_findings(incident: &Incident) -> Vec<FindingText> {
+    let describer = Describer::new(incident);
     incident
         .findings
         .iter()
-        .map(|finding| teller.tell(finding))
+        .map(|finding| describer.describe(finding))
         .collect()
 }
 
 /// Findings that are told in one sentence, since the same happened again and again.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Group {
-    pub told: Told,
+    pub told: FindingText,
     /// Their places in [`Incident::findings`]. The first one is the worst.
     pub findings: Vec<usize>,
 }
 
 /// In the order of [`Incident::findings`], by the first of each group.
-pub fn groups(incident: &Incident) -> Vec<Group> {
-    let teller = Teller::new(incident);
+pub fn group_findings(incident: &Incident) -> Vec<Group> {
+    let describer = Describer::new(incident);
     let mut groups: Vec<Group> = Vec::new();
-    for (place, finding) in incident.findings.iter().enumerate() {
+    for (index, finding) in incident.findings.iter().enumerate() {
         let same = groups
             .iter_mut()
             .find(|group| are_alike(&incident.findings[group.findings[0]], finding));
         match same {
-            Some(group) => group.findings.push(place),
+            Some(group) => group.findings.push(index),
             None => groups.push(Group {
-                findings: vec![place],
+                findings: vec![index],
                 ..Group::default()
             }),
         }
     }
     for group in &mut groups {
-        let all = group
+        let alike = group
             .findings
             .iter()
-            .map(|place| &incident.findings[*place]);
-        group.told = teller.tell_all(&all.collect::<Vec<_>>());
+            .map(|index| &incident.findings[*index]);
+        group.told = describer.describe_group(&alike.collect::<Vec<_>>());
     }
     groups
 }
 
 /// Whether the same happened to the same members, and no leader was lost by it. What is not over stands apart.
-fn are_alike(one: &Finding, other: &Finding) -> bool {
-    let can_recur = match (&one.what, &other.what) {
-        (What::CutOff { others, .. }, What::CutOff { others: again, .. }) => others == again,
-        (What::Unreachable { .. }, _) => one.what == other.what,
+fn are_alike(a: &Finding, b: &Finding) -> bool {
+    let can_recur = match (&a.what, &b.what) {
+        (FindingKind::CutOff { others, .. }, FindingKind::CutOff { others: again, .. }) => {
+            others == again
+        }
+        (FindingKind::Unreachable { .. }, _) => a.what == b.what,
         (
-            What::LostContact
-            | What::LeaderLost
-            | What::Paused
-            | What::Starved { .. }
-            | What::SlowDisk { .. }
-            | What::SlowRequests { .. }
-            | What::Defragmented { .. },
+            FindingKind::LostContact
+            | FindingKind::LeaderLost
+            | FindingKind::Paused
+            | FindingKind::Starved { .. }
+            | FindingKind::SlowDisk { .. }
+            | FindingKind::SlowRequests { .. }
+            | FindingKind::Defragmented { .. },
             _,
         ) => true,
         _ => false,
     };
     can_recur
-        && one.what.name() == other.what.name()
-        && one.members == other.members
-        && one.until.is_some() == other.until.is_some()
-        && one.change.is_none()
-        && other.change.is_none()
+        && a.what.name() == b.what.name()
+        && a.members == b.members
+        && a.until.is_some() == b.until.is_some()
+        && a.change.is_none()
+        && b.change.is_none()
 }
 
 /// What to say if there is no finding.
 #[deprecated(note = "now `sentences::answer`")]
 pub fn quiet(incident: &Incident) -> String {
-    let answer = answer(incident);
+    let answer = summarize(incident);
     answer.quiet + &answer.unknown
 }
 
 /// What to know about the logs themselves: which are missing, whose clocks were wrong, which files have no lines of
 /// etcd, and in which time zone all times are.
-pub fn remarks(incident: &Incident) -> Vec<String> {
-    let teller = Teller::new(incident);
+pub fn log_caveats(incident: &Incident) -> Vec<String> {
+    let describer = Describer::new(incident);
     let mut remarks = Vec::new();
     let missing = incident
         .members
         .iter()
         .enumerate()
         .filter(|(_, member)| !member.has_log);
-    let missing: Vec<usize> = missing.map(|(place, _)| place).collect();
+    let missing: Vec<usize> = missing.map(|(index, _)| index).collect();
     if !missing.is_empty() && missing.len() < incident.members.len() {
-        let key = match may_be_twice(&incident.members) {
+        let key = match may_have_duplicates(&incident.members) {
             true => key!("incident.no-log-known"),
             false => key!("incident.no-log"),
         };
-        remarks.push(tr_with(key, &[("who", &teller.names(&missing))]));
+        remarks.push(tr_with(key, &[("who", &describer.format_names(&missing))]));
     }
-    remarks.extend(incident.members.iter().filter_map(clock));
+    remarks.extend(incident.members.iter().filter_map(describe_clock_skew));
     for (name, _) in incident.files.iter().filter(|(_, used)| !used) {
         remarks.push(tr!("incident.no-etcd", file = name));
     }
     if !incident.is_empty() && !incident.election.1 {
-        let timeout = duration(incident.election.0);
+        let timeout = format_duration(incident.election.0);
         remarks.push(tr!("incident.no-timeout", timeout = timeout));
     }
     if !incident.is_empty() {
@@ -135,16 +137,19 @@ pub fn remarks(incident: &Incident) -> Vec<String> {
 
 /// Whether a log without an id may be that of a member which the lines name. A single log names its own member only in the
 /// list of addresses.
-fn may_be_twice(members: &[Member]) -> bool {
+fn may_have_duplicates(members: &[IncidentMember]) -> bool {
     let logs = members.iter().filter(|member| member.has_log).count();
-    let has_addresses = members.iter().any(|one| !one.addresses.is_empty());
-    !members.iter().all(Member::has_id) && (logs > 1 || has_addresses)
+    let has_addresses = members.iter().any(|m| !m.addresses.is_empty());
+    !members.iter().all(IncidentMember::has_real_id) && (logs > 1 || has_addresses)
 }
 
 /// Says how far the clock of a member was wrong, if it was.
-fn clock(member: &Member) -> Option<String> {
+fn describe_clock_skew(member: &IncidentMember) -> Option<String> {
     // No clock is wrong by whole quarters of an hour: that is a time zone.
-    let (ahead, zone) = (member.clock_ahead_us, stamp::zone(member.clock_ahead_us));
+    let (ahead, zone) = (
+        member.clock_ahead_us,
+        stamp::round_to_zone_offset(member.clock_ahead_us),
+    );
     let is_zone = zone != 0 && (ahead - zone).abs() < 30 * SECOND;
     let key = match (is_zone, ahead) {
         (_, 0) => return None,
@@ -152,16 +157,16 @@ fn clock(member: &Member) -> Option<String> {
         (false, 1..) => key!("incident.clock-ahead"),
         (false, _) => key!("incident.clock-behind"),
     };
-    let by = duration(if is_zone { zone } else { ahead }.abs());
-    let unsure = duration(member.clock_unsure_us);
+    let by = format_duration(if is_zone { zone } else { ahead }.abs());
+    let margin = format_duration(member.clock_unsure_us);
     Some(tr_with(
         key,
-        &[("who", &member.name), ("by", &by), ("unsure", &unsure)],
+        &[("who", &member.name), ("by", &by), ("unsure", &margin)],
     ))
 }
 
 /// How long something took, for people: `350 ms`, `1.6 s`, `2 min 5 s`, `3 h 12 min`.
-pub fn duration(us: i64) -> String {
+pub fn format_duration(us: i64) -> String {
     let seconds = us / SECOND;
     match us {
         us if us < 1_000 => format!("{us} µs"),
@@ -176,15 +181,15 @@ pub fn duration(us: i64) -> String {
 }
 
 /// The same without tenths of a second.
-fn roughly(us: i64) -> String {
+fn format_rough_duration(us: i64) -> String {
     match us {
         us if us < 60 * SECOND => format!("{} s", (us + SECOND / 2) / SECOND),
-        us => duration(us),
+        us => format_duration(us),
     }
 }
 
 /// The name of a member. If that is only the beginning of its id, its address says more.
-fn called(member: &Member) -> String {
+fn display_name(member: &IncidentMember) -> String {
     let url = member
         .addresses
         .first()
@@ -196,17 +201,17 @@ fn called(member: &Member) -> String {
     }
 }
 
-struct Teller<'a> {
+struct Describer<'a> {
     incident: &'a Incident,
     /// What the members are called here.
     names: Vec<String>,
     /// Whether the logs cover more than one day, so that times need a date.
-    has_days: bool,
+    spans_days: bool,
 }
 
-impl Told {
+impl FindingText {
     /// `what` and `then` in one text.
-    pub fn whole(&self) -> String {
+    pub fn full_text(&self) -> String {
         match &self.then[..] {
             "" => self.what.clone(),
             then => format!("{} {then}", self.what),
@@ -214,101 +219,107 @@ impl Told {
     }
 }
 
-impl<'a> Teller<'a> {
-    fn new(incident: &'a Incident) -> Teller<'a> {
+impl<'a> Describer<'a> {
+    fn new(incident: &'a Incident) -> Describer<'a> {
         let (from, to) = incident.span;
-        Teller {
+        Describer {
             incident,
-            names: incident.members.iter().map(called).collect(),
-            has_days: stamp::format_date(from) != stamp::format_date(to),
+            names: incident.members.iter().map(display_name).collect(),
+            spans_days: stamp::format_date(from) != stamp::format_date(to),
         }
     }
 
-    fn name(&self, member: usize) -> &str {
+    fn member_name(&self, member: usize) -> &str {
         self.names.get(member).map_or("", |name| name)
     }
 
     /// `infra1, infra2 and infra3`.
-    fn names(&self, members: &[usize]) -> String {
-        let names: Vec<&str> = members.iter().map(|member| self.name(*member)).collect();
+    fn format_names(&self, members: &[usize]) -> String {
+        let names: Vec<&str> = members
+            .iter()
+            .map(|member| self.member_name(*member))
+            .collect();
         match &names[..] {
             [] => String::new(),
-            [one] => (*one).to_owned(),
+            [name] => (*name).to_owned(),
             [first @ .., last] => tr!("incident.and", first = first.join(", "), last = last),
         }
     }
 
-    fn time(&self, at: Timestamp) -> String {
+    fn format_time(&self, at: Timestamp) -> String {
         if at == 0 {
             return tr!("incident.no-time").to_owned();
         }
         let time = stamp::format_time(at, 1);
-        match self.has_days {
+        match self.spans_days {
             true => format!("{} {time}", stamp::format_date(at)),
             false => time,
         }
     }
 
-    fn tell(&self, finding: &Finding) -> Told {
+    fn describe(&self, finding: &Finding) -> FindingText {
         let then = [
-            choice::mended(finding),
-            self.lead(finding),
-            self.back(finding),
-            choice::more(finding, self.incident.voters),
+            message_keys::heal_or_repeat_key(finding),
+            self.leader_change_key(finding),
+            self.restart_key(finding),
+            message_keys::quorum_or_catch_up_key(finding, self.incident.voters),
         ];
         let then: Vec<String> = then
             .into_iter()
             .flatten()
-            .map(|key| self.fill(key, finding))
+            .map(|key| self.render_template(key, finding))
             .collect();
-        Told {
-            what: self.fill(choice::what(finding, self.names.len()), finding),
+        FindingText {
+            what: self.render_template(
+                message_keys::headline_key(finding, self.names.len()),
+                finding,
+            ),
             then: then.join(" "),
             next: self
-                .next(finding)
-                .map(|key| self.fill(key, finding))
+                .advice_key(finding)
+                .map(|key| self.render_template(key, finding))
                 .unwrap_or_default(),
         }
     }
 
     /// Tells findings that are alike: the first one, and how often it happened.
-    fn tell_all(&self, all: &[&Finding]) -> Told {
+    fn describe_group(&self, group: &[&Finding]) -> FindingText {
         let by_time = |finding: &&&Finding| finding.from;
         let (Some(first), Some(last)) = (
-            all.iter().min_by_key(by_time),
-            all.iter().max_by_key(by_time),
+            group.iter().min_by_key(by_time),
+            group.iter().max_by_key(by_time),
         ) else {
-            return Told::default();
+            return FindingText::default();
         };
-        if all.len() == 1 {
-            return self.tell(first);
+        if group.len() == 1 {
+            return self.describe(first);
         }
         let end = |finding: &Finding| finding.until.unwrap_or(self.incident.span.1);
-        let until = all
+        let until = group
             .iter()
             .map(|finding| end(finding))
             .max()
             .unwrap_or(first.from);
-        if let What::SlowRequests { .. } = first.what {
+        if let FindingKind::SlowRequests { .. } = first.what {
             // Together they are as good as one.
-            let slow = all.iter().filter_map(|finding| match finding.what {
-                What::SlowRequests { longest, times } => Some((longest, times)),
+            let slow = group.iter().filter_map(|finding| match finding.what {
+                FindingKind::SlowRequests { longest, times } => Some((longest, times)),
                 _ => None,
             });
             let (longest, times): (Vec<i64>, Vec<u32>) = slow.unzip();
             let longest = longest.into_iter().max().unwrap_or(0);
             let times = times.into_iter().sum();
-            let mut whole = (*first).clone().until(until);
-            whole.what = What::SlowRequests { longest, times };
-            return self.tell(&whole);
+            let mut merged = (*first).clone().until(until);
+            merged.what = FindingKind::SlowRequests { longest, times };
+            return self.describe(&merged);
         }
-        let mut told = self.tell(first);
+        let mut text = self.describe(first);
         // If nobody knows when one of them was over, it was halfway.
-        let lasted = all.iter().map(|finding| {
+        let lasted = group.iter().map(|finding| {
             let until = end(finding);
             finding.until_earliest.unwrap_or(until).midpoint(until) - finding.from
         });
-        let typical = lasted.sum::<i64>() / all.len() as i64;
+        let typical = lasted.sum::<i64>() / group.len() as i64;
         let key = match typical {
             ..SECOND => key!("incident.again-at-once"),
             _ => key!("incident.again"),
@@ -316,97 +327,103 @@ impl<'a> Teller<'a> {
         let again = tr_with(
             key,
             &[
-                ("n", &all.len()),
-                ("span", &duration(end(last) - first.from)),
-                ("for", &roughly(typical)),
+                ("n", &group.len()),
+                ("span", &format_duration(end(last) - first.from)),
+                ("for", &format_rough_duration(typical)),
             ],
         );
-        told.then = format!("{} {again}", told.then).trim_start().to_owned();
-        told
+        text.then = format!("{} {again}", text.then).trim_start().to_owned();
+        text
     }
 
     /// Fills in a sentence about a finding.
-    fn fill(&self, key: Key, finding: &Finding) -> String {
+    fn render_template(&self, key: Key, finding: &Finding) -> String {
         let (from, until) = (finding.from, finding.until.unwrap_or(self.incident.span.1));
-        let mut values: Vec<(&str, String)> = vec![
-            ("at", self.time(from)),
-            ("latest", self.time(finding.from_latest)),
+        let mut args: Vec<(&str, String)> = vec![
+            ("at", self.format_time(from)),
+            ("latest", self.format_time(finding.from_latest)),
             (
                 "earliest",
-                self.time(finding.until_earliest.unwrap_or(until)),
+                self.format_time(finding.until_earliest.unwrap_or(until)),
             ),
-            ("until", self.time(until)),
-            ("for", duration(until - from)),
-            ("who", self.names(&finding.members)),
+            ("until", self.format_time(until)),
+            ("for", format_duration(until - from)),
+            ("who", self.format_names(&finding.members)),
             (
                 "second",
-                self.names(finding.members.get(1..).unwrap_or_default()),
+                self.format_names(finding.members.get(1..).unwrap_or_default()),
             ),
-            ("others", self.names(&finding.what.others())),
+            ("others", self.format_names(&finding.what.other_members())),
         ];
-        values.extend(details(&finding.what));
+        args.extend(template_args(&finding.what));
         if let Some(change) = finding.change {
-            let is_meant =
-                finding.members == [change.before] && !matches!(finding.what, What::CutOff { .. });
-            let before = self.name(change.before);
-            values.extend([
+            let is_meant = finding.members == [change.before]
+                && !matches!(finding.what, FindingKind::CutOff { .. });
+            let before = self.member_name(change.before);
+            args.extend([
                 ("before", before.to_owned()),
                 (
                     "leader",
                     if is_meant { tr!("incident.it") } else { before }.to_owned(),
                 ),
-                ("next", self.names(change.next.as_slice())),
-                ("without", duration(change.without)),
-                ("then", self.time(change.at)),
+                ("next", self.format_names(change.next.as_slice())),
+                ("without", format_duration(change.without)),
+                ("then", self.format_time(change.at)),
             ]);
         }
         if let Some(caught_up) = finding.caught_up {
-            values.push(("entries", caught_up.entries.to_string()));
-            values.push(("sender", self.names(caught_up.from.as_slice())));
+            args.push(("entries", caught_up.entries.to_string()));
+            args.push(("sender", self.format_names(caught_up.from.as_slice())));
         }
-        let fill = |key: Key, values: &[(&str, String)]| {
-            let values = values
+        let fill = |key: Key, args: &[(&str, String)]| {
+            let args = args
                 .iter()
                 .map(|(name, value)| (*name, value as &dyn Display));
-            tr_with(key, &values.collect::<Vec<_>>())
+            tr_with(key, &args.collect::<Vec<_>>())
         };
         for (name, key_of_time) in [
-            ("when", choice::when(finding, self.incident.span.0)),
-            ("during", choice::during(finding)),
+            (
+                "when",
+                message_keys::start_time_key(finding, self.incident.span.0),
+            ),
+            ("during", message_keys::duration_key(finding)),
         ] {
-            let mut time = fill(key_of_time, &values);
+            let mut time = fill(key_of_time, &args);
             if tr(key).starts_with(&format!("{{{name}}}")) {
                 let first = time.remove(0);
                 time = format!("{}{time}", first.to_uppercase());
             }
-            values.push((name, time));
+            args.push((name, time));
         }
-        fill(key, &values)
+        fill(key, &args)
     }
 
     /// Who was leader then.
-    fn lead(&self, finding: &Finding) -> Option<Key> {
+    fn leader_change_key(&self, finding: &Finding) -> Option<Key> {
         let change = finding.change?;
-        let is_unknown = change.without == Change::UNKNOWN;
+        let is_unknown = change.without == LeaderChange::UNKNOWN_GAP;
         Some(match (&finding.what, change.next) {
-            (What::Began, _) => key!("incident.elected-first"),
-            (What::Moved { .. }, _) => return None,
-            (_, Some(_)) if finding.is_seen_late() => key!("incident.led-how-long"),
+            (FindingKind::Began, _) => key!("incident.elected-first"),
+            (FindingKind::Moved { .. }, _) => return None,
+            (_, Some(_)) if finding.is_bare_leader_loss() => key!("incident.led-how-long"),
             (_, None) if is_unknown => key!("incident.led-last"),
             (_, None) => key!("incident.led-nobody"),
             _ if change.in_order => key!("incident.led-handed-over"),
             _ if is_unknown => key!("incident.led-unknown"),
-            _ if finding.is_unsure() => key!("incident.led-then"),
+            _ if finding.has_vague_start() => key!("incident.led-then"),
             (_, next) if next == Some(change.before) => key!("incident.led-again"),
             _ => key!("incident.led"),
         })
     }
 
     /// Whether the process came back.
-    fn back(&self, finding: &Finding) -> Option<Key> {
+    fn restart_key(&self, finding: &Finding) -> Option<Key> {
         match finding.what {
-            What::Gone(Trouble::Other) => return None,
-            What::Killed | What::Failed { .. } | What::Stopped { .. } | What::Gone(_) => {}
+            FindingKind::Gone(PeerError::Other) => return None,
+            FindingKind::Killed
+            | FindingKind::Failed { .. }
+            | FindingKind::Stopped { .. }
+            | FindingKind::Gone(_) => {}
             _ => return None,
         }
         Some(match finding.until {
@@ -414,43 +431,58 @@ impl<'a> Teller<'a> {
             // If nothing was written after that, nobody can know.
             None if self.incident.span.1 - finding.from <= SECOND => return None,
             None => key!("incident.not-back"),
-            Some(_) if finding.is_unsure() => key!("incident.back-at"),
+            Some(_) if finding.has_vague_start() => key!("incident.back-at"),
             Some(_) => key!("incident.back"),
         })
     }
 }
 
 /// The beginning and the end of a long message: the reason stands last.
-fn short(words: &str) -> String {
-    const END: usize = 120;
-    match words.len() > 3 * END {
+fn elide_middle(text: &str) -> String {
+    const KEPT_BYTES: usize = 120;
+    match text.len() > 3 * KEPT_BYTES {
         true => format!(
             "{} … {}",
-            &words[..words.floor_char_boundary(END)],
-            &words[words.floor_char_boundary(words.len() - END)..]
+            &text[..text.floor_char_boundary(KEPT_BYTES)],
+            &text[text.floor_char_boundary(text.len() - KEPT_BYTES)..]
         ),
-        false => words.to_owned(),
+        false => text.to_owned(),
     }
 }
 
 /// What the sentences of single kinds of findings say besides.
-fn details(what: &What) -> Vec<(&'static str, String)> {
-    match what {
-        What::Failed { words, times } => vec![("words", short(words)), ("n", times.to_string())],
-        What::Certificate { address, why } => {
+fn template_args(kind: &FindingKind) -> Vec<(&'static str, String)> {
+    match kind {
+        FindingKind::Failed { words, times } => {
+            vec![("words", elide_middle(words)), ("n", times.to_string())]
+        }
+        FindingKind::Certificate { address, why } => {
             vec![("address", address.clone()), ("why", why.clone())]
         }
-        What::Unreachable { why, .. } => vec![("why", trouble(*why).to_owned())],
-        What::Stopped { signal } => vec![("signal", signal.clone())],
-        What::SlowRequests { longest, times } => {
-            vec![("took", duration(*longest)), ("n", times.to_string())]
+        FindingKind::Unreachable { why, .. } => vec![("why", describe_peer_error(*why).to_owned())],
+        FindingKind::Stopped { signal } => vec![("signal", signal.clone())],
+        FindingKind::SlowRequests { longest, times } => {
+            vec![
+                ("took", format_duration(*longest)),
+                ("n", times.to_string()),
+            ]
         }
-        What::SlowDisk { longest: us, .. }
-        | What::Starved { longest: us }
-        | What::Defragmented { took: us }
-        | What::ClockWrong { by: us } => {
-            vec![("took", duration(us.saturating_abs()))]
+        FindingKind::SlowDisk { longest: us, .. }
+        | FindingKind::Starved { longest: us }
+        | FindingKind::Defragmented { took: us }
+        | FindingKind::ClockWrong { by: us } => {
+            vec![("took", format_duration(us.saturating_abs()))]
         }
         _ => Vec::new(),
     }
+}
+
+quorum_base::deprecated_aliases! {
+    "FindingText" => pub type Told = FindingText;
+    "IncidentSummary" => pub type Answer = IncidentSummary;
+    "describe_findings" => pub fn findings(incident: &crate::Incident) -> Vec<crate::sentences::FindingText> { describe_findings(incident) }
+    "format_duration" => pub fn duration(us: i64) -> String { format_duration(us) }
+    "group_findings" => pub fn groups(incident: &crate::Incident) -> Vec<crate::sentences::Group> { group_findings(incident) }
+    "log_caveats" => pub fn remarks(incident: &crate::Incident) -> Vec<String> { log_caveats(incident) }
+    "summarize" => pub fn answer(incident: &crate::Incident) -> crate::sentences::IncidentSummary { summarize(incident) }
 }

@@ -11,18 +11,18 @@ pub use quorum_base::calendar::{
 };
 
 /// The year of times that are written without one. It has a 29th of February.
-pub(crate) const NO_YEAR: i64 = 1972;
+pub(crate) const PLACEHOLDER_YEAR: i64 = 1972;
 
 /// The latest moment up to `limit` that has this day and time.
-pub(crate) fn before(at: Timestamp, limit: Timestamp) -> Timestamp {
+pub(crate) fn infer_year(at: Timestamp, limit: Timestamp) -> Timestamp {
     let is_late = in_year(at, year(limit)) > limit;
     in_year(at, year(limit) - i64::from(is_late))
 }
 
 /// The nearest difference between two time zones: they are quarters of an hour apart.
-pub(crate) fn zone(us: i64) -> i64 {
-    const QUARTER: i64 = 15 * 60 * SECOND;
-    (us + QUARTER / 2).div_euclid(QUARTER) * QUARTER
+pub(crate) fn round_to_zone_offset(us: i64) -> i64 {
+    const QUARTER_HOUR_US: i64 = 15 * 60 * SECOND;
+    (us + QUARTER_HOUR_US / 2).div_euclid(QUARTER_HOUR_US) * QUARTER_HOUR_US
 }
 
 /// A time as it was written.
@@ -35,11 +35,11 @@ pub struct Stamp {
 }
 
 /// Reads digits from the beginning of a text.
-struct Digits<'a>(&'a [u8]);
+struct Scanner<'a>(&'a [u8]);
 
-impl Digits<'_> {
+impl Scanner<'_> {
     /// A number with exactly this many digits.
-    fn number(&mut self, digits: usize) -> Option<i64> {
+    fn read_digits(&mut self, digits: usize) -> Option<i64> {
         let (found, rest) = self.0.split_at_checked(digits)?;
         let mut number = 0;
         for byte in found {
@@ -53,26 +53,26 @@ impl Digits<'_> {
     }
 
     /// One of these characters.
-    fn any(&mut self, of: &[u8]) -> Option<u8> {
+    fn eat_one_of(&mut self, of: &[u8]) -> Option<u8> {
         let (first, rest) = self.0.split_first()?;
         of.contains(first).then(|| self.0 = rest)?;
         Some(*first)
     }
 
     /// `20:13:20.502`, in microseconds of the day.
-    fn time(&mut self) -> Option<i64> {
-        let hours = self.number(2)?;
-        self.any(b":")?;
-        let minutes = self.number(2)?;
-        self.any(b":")?;
-        let seconds = self.number(2)?;
+    fn read_time_of_day(&mut self) -> Option<i64> {
+        let hours = self.read_digits(2)?;
+        self.eat_one_of(b":")?;
+        let minutes = self.read_digits(2)?;
+        self.eat_one_of(b":")?;
+        let seconds = self.read_digits(2)?;
         let mut us = ((hours * 60 + minutes) * 60 + seconds) * SECOND;
         if matches!(self.0, [b'.' | b',', b'0'..=b'9', ..]) {
-            self.any(b".,");
-            let mut worth = SECOND;
-            while let Some(digit) = self.any(b"0123456789") {
-                worth /= 10;
-                us += i64::from(digit - b'0') * worth;
+            self.eat_one_of(b".,");
+            let mut scale = SECOND;
+            while let Some(digit) = self.eat_one_of(b"0123456789") {
+                scale /= 10;
+                us += i64::from(digit - b'0') * scale;
             }
         }
         (hours < 24 && minutes < 60 && seconds <= 60).then_some(us)
@@ -81,28 +81,28 @@ impl Digits<'_> {
 
 /// Reads a date and time at the beginning of a text, and returns how many bytes it takes: `2026-12-20T20:13:20.502Z`,
 /// with `+0100` or `+01:00` or nothing instead of the `Z`, with a blank instead of the `T`, with `/` instead of `-`.
-pub fn full(text: &str) -> Option<(Stamp, usize)> {
-    let mut digits = Digits(text.as_bytes());
-    let year = digits.number(4)?;
-    digits.any(b"-/")?;
-    let month = digits.number(2)?;
-    digits.any(b"-/")?;
-    let day = digits.number(2)?;
-    digits.any(b"T ")?;
-    let time = digits.time()?;
+pub fn parse_datetime(text: &str) -> Option<(Stamp, usize)> {
+    let mut scanner = Scanner(text.as_bytes());
+    let year = scanner.read_digits(4)?;
+    scanner.eat_one_of(b"-/")?;
+    let month = scanner.read_digits(2)?;
+    scanner.eat_one_of(b"-/")?;
+    let day = scanner.read_digits(2)?;
+    scanner.eat_one_of(b"T ")?;
+    let time = scanner.read_time_of_day()?;
     if !(1..=12).contains(&month) || !(1..=31).contains(&day) {
         return None;
     }
     let mut at = days_since_epoch(year, month, day) * DAY + time;
-    let sign = match digits.0 {
-        [b'+' | b'-', b'0'..=b'9', b'0'..=b'9', ..] => digits.any(b"+-"),
+    let sign = match scanner.0 {
+        [b'+' | b'-', b'0'..=b'9', b'0'..=b'9', ..] => scanner.eat_one_of(b"+-"),
         _ => None,
     };
-    let has_zone = sign.is_some() || digits.any(b"Zz").is_some();
+    let has_zone = sign.is_some() || scanner.eat_one_of(b"Zz").is_some();
     if let Some(sign) = sign {
-        let hours = digits.number(2)?;
-        digits.any(b":");
-        let minutes = digits.number(2).unwrap_or(0);
+        let hours = scanner.read_digits(2)?;
+        scanner.eat_one_of(b":");
+        let minutes = scanner.read_digits(2).unwrap_or(0);
         let ahead = (hours * 60 + minutes) * 60 * SECOND;
         at += if sign == b'+' { -ahead } else { ahead };
     }
@@ -111,7 +111,7 @@ pub fn full(text: &str) -> Option<(Stamp, usize)> {
         has_zone,
         has_year: true,
     };
-    Some((stamp, text.len() - digits.0.len()))
+    Some((stamp, text.len() - scanner.0.len()))
 }
 
 /// The names of the months in the languages in which we have seen logs.
@@ -132,7 +132,7 @@ const MONTHS: [&str; 12] = [
 
 /// Reads a time of syslog at the beginning of a text, and returns how many bytes it takes: `Dec  2 10:00:00.123`. It
 /// has no year and no time zone.
-pub fn syslog(text: &str) -> Option<(Stamp, usize)> {
+pub fn parse_syslog(text: &str) -> Option<(Stamp, usize)> {
     let (name, rest) = text.split_once(' ')?;
     let lower: String = name.chars().take(3).flat_map(char::to_lowercase).collect();
     let known = |names: &&str| name.len() <= 10 && names.split(' ').any(|name| name == lower);
@@ -146,18 +146,18 @@ pub fn syslog(text: &str) -> Option<(Stamp, usize)> {
     let rest = rest.trim_start();
     let (day, rest) = rest.split_once(' ')?;
     let day = day.parse().ok().filter(|day| (1..=31).contains(day))?;
-    let mut digits = Digits(rest.as_bytes());
-    let time = digits.time()?;
+    let mut scanner = Scanner(rest.as_bytes());
+    let time = scanner.read_time_of_day()?;
     let stamp = Stamp {
-        at: days_since_epoch(NO_YEAR, month, day) * DAY + time,
+        at: days_since_epoch(PLACEHOLDER_YEAR, month, day) * DAY + time,
         has_zone: false,
         has_year: false,
     };
-    Some((stamp, text.len() - digits.0.len()))
+    Some((stamp, text.len() - scanner.0.len()))
 }
 
 /// Reads a time since 1970 in seconds, milliseconds, microseconds or nanoseconds: whichever gives a date of our time.
-pub fn number(text: &str) -> Option<Stamp> {
+pub fn parse_epoch(text: &str) -> Option<Stamp> {
     let (whole, rest) = text.split_once('.').unwrap_or((text, ""));
     let whole: i64 = whole.parse().ok().filter(|number| *number > 0)?;
     let at = match whole {
@@ -177,14 +177,14 @@ pub fn number(text: &str) -> Option<Stamp> {
 }
 
 /// Reads a time in either of these forms: a date, or a number.
-pub fn any(text: &str) -> Option<Stamp> {
-    let full = full(text).map(|(stamp, _)| stamp);
-    full.or_else(|| number(text))
+pub fn parse_any(text: &str) -> Option<Stamp> {
+    let full = parse_datetime(text).map(|(stamp, _)| stamp);
+    full.or_else(|| parse_epoch(text))
 }
 
 /// Reads a duration as Go writes it: `1m0.1s`, `102.7ms`, `4.311µs`. A number without a unit is in seconds. Returns
 /// microseconds.
-pub fn duration(text: &str) -> Option<i64> {
+pub fn parse_duration(text: &str) -> Option<i64> {
     let mut rest = text.trim();
     let mut us = 0.0;
     while !rest.is_empty() {
@@ -211,50 +211,64 @@ pub fn duration(text: &str) -> Option<i64> {
     (us.is_finite() && !text.is_empty()).then_some(us as i64)
 }
 
+quorum_base::deprecated_aliases! {
+    "parse_any" => pub fn any(text: &str) -> Option<crate::stamp::Stamp> { parse_any(text) }
+    "parse_datetime" => pub fn full(text: &str) -> Option<(crate::stamp::Stamp, usize)> { parse_datetime(text) }
+    "parse_duration" => pub fn duration(text: &str) -> Option<i64> { parse_duration(text) }
+    "parse_epoch" => pub fn number(text: &str) -> Option<crate::stamp::Stamp> { parse_epoch(text) }
+    "parse_syslog" => pub fn syslog(text: &str) -> Option<(crate::stamp::Stamp, usize)> { parse_syslog(text) }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn read(text: &str) -> String {
-        rfc_3339(full(text).unwrap().0.at)
+    fn to_rfc_3339(text: &str) -> String {
+        rfc_3339(parse_datetime(text).unwrap().0.at)
     }
 
     #[test]
-    fn moments_are_read_in_every_form_and_zone() {
+    fn parses_datetimes_in_every_format_and_zone() {
         let utc = "2026-12-20T20:13:07.276356Z";
-        assert_eq!(read(utc), utc);
-        assert_eq!(read("2026-12-20T21:13:07.276356+0100"), utc);
-        assert_eq!(read("2026-12-20T14:43:07.276356789-05:30 x"), utc);
-        assert_eq!(read("2026/12/20 20:13:07"), "2026-12-20T20:13:07.000000Z");
-        assert_eq!(read("2024-02-29 00:00:05.4"), "2024-02-29T00:00:05.400000Z");
-        for wrong in [
+        assert_eq!(to_rfc_3339(utc), utc);
+        assert_eq!(to_rfc_3339("2026-12-20T21:13:07.276356+0100"), utc);
+        assert_eq!(to_rfc_3339("2026-12-20T14:43:07.276356789-05:30 x"), utc);
+        assert_eq!(
+            to_rfc_3339("2026/12/20 20:13:07"),
+            "2026-12-20T20:13:07.000000Z"
+        );
+        assert_eq!(
+            to_rfc_3339("2024-02-29 00:00:05.4"),
+            "2024-02-29T00:00:05.400000Z"
+        );
+        for invalid in [
             "",
             "2026-12-20",
             "2026-13-20T20:13:07Z",
             "2026-12-20T25:13:07Z",
             "x",
         ] {
-            assert_eq!(full(wrong), None, "{wrong}");
+            assert_eq!(parse_datetime(invalid), None, "{invalid}");
         }
     }
 
     #[test]
-    fn syslog_has_no_year_and_speaks_languages() {
-        let (stamp, length) = syslog("Feb 29 16:20:39.5 node").unwrap();
+    fn parses_syslog_times_with_localized_months() {
+        let (stamp, length) = parse_syslog("Feb 29 16:20:39.5 node").unwrap();
         assert_eq!(length, "Feb 29 16:20:39.5".len());
         assert_eq!(
             rfc_3339(in_year(stamp.at, 2024)),
             "2024-02-29T16:20:39.500000Z"
         );
-        let day = |text| format_date(in_year(syslog(text).unwrap().0.at, 2023));
+        let day = |text| format_date(in_year(parse_syslog(text).unwrap().0.at, 2023));
         assert_eq!(day("Nov  8 16:20:39 node"), "2023-11-08");
         assert_eq!(day("апр 19 14:06:45 node"), "2023-04-19");
         assert_eq!(day("3月 14 16:05:20 node"), "2023-03-14");
-        assert_eq!(syslog("etcd 19 14:06:45 node"), None);
+        assert_eq!(parse_syslog("etcd 19 14:06:45 node"), None);
     }
 
     #[test]
-    fn numbers_are_moments_of_our_time() {
+    fn epoch_unit_is_inferred_from_magnitude() {
         let expected = Some(1_763_000_000_123_000);
         for text in [
             "1763000000.123",
@@ -262,19 +276,19 @@ mod tests {
             "1763000000123000",
             "1763000000123000000",
         ] {
-            assert_eq!(number(text).map(|stamp| stamp.at), expected, "{text}");
+            assert_eq!(parse_epoch(text).map(|stamp| stamp.at), expected, "{text}");
         }
     }
 
     #[test]
-    fn durations_are_those_of_go() {
-        assert_eq!(duration("1m0.1s"), Some(60_100_000));
-        assert_eq!(duration("102.7ms"), Some(102_700));
-        assert_eq!(duration("1.600380625s"), Some(1_600_380));
-        assert_eq!(duration("4.311µs"), duration("4.311us"));
-        assert_eq!(duration("0.1015"), Some(101_500));
-        assert_eq!(duration("soon"), None);
-        assert_eq!(duration(""), None);
+    fn parses_go_durations() {
+        assert_eq!(parse_duration("1m0.1s"), Some(60_100_000));
+        assert_eq!(parse_duration("102.7ms"), Some(102_700));
+        assert_eq!(parse_duration("1.600380625s"), Some(1_600_380));
+        assert_eq!(parse_duration("4.311µs"), parse_duration("4.311us"));
+        assert_eq!(parse_duration("0.1015"), Some(101_500));
+        assert_eq!(parse_duration("soon"), None);
+        assert_eq!(parse_duration(""), None);
     }
 
     #[test]

@@ -4,12 +4,12 @@
 
 mod support;
 
-use quorum_incident::{Finding, Incident, What, stamp};
+use quorum_incident::{Finding, FindingKind, Incident, stamp};
 use stamp::{SECOND, Timestamp};
-use support::{Deed, truth};
+use support::{TruthEvent, load_truth};
 
 /// A time in which something was done to a member, or to all if it is `None`.
-struct Stretch {
+struct Interval {
     member: Option<usize>,
     from: Timestamp,
     to: Option<Timestamp>,
@@ -17,167 +17,176 @@ struct Stretch {
 
 /// What was done, as stretches of time. Members are numbered from 0, as their names are from 1.
 #[derive(Default)]
-struct Truth {
-    began: Timestamp,
-    down: Vec<Stretch>,
-    paused: Vec<Stretch>,
-    slow: Vec<Stretch>,
+struct GroundTruth {
+    start: Timestamp,
+    down: Vec<Interval>,
+    paused: Vec<Interval>,
+    slow_disk: Vec<Interval>,
     /// Each with the links that were cut.
-    cuts: Vec<(Stretch, Vec<(usize, usize)>)>,
-    moved: Vec<Timestamp>,
-    full: Option<Timestamp>,
+    partitions: Vec<(Interval, Vec<(usize, usize)>)>,
+    leader_transfers: Vec<Timestamp>,
+    quota_exceeded_at: Option<Timestamp>,
     added: Vec<usize>,
     removed: Vec<usize>,
 }
 
 /// How far a time can be off: nobody logs a thing at once.
-const SLACK: i64 = 5 * SECOND / 2;
+const TOLERANCE_US: i64 = 5 * SECOND / 2;
 
-impl Truth {
-    fn new(deeds: &[Deed]) -> Truth {
-        let mut truth = Truth {
-            began: deeds[0].at,
-            ..Truth::default()
+impl GroundTruth {
+    fn new(events: &[TruthEvent]) -> GroundTruth {
+        let mut truth = GroundTruth {
+            start: events[0].at,
+            ..GroundTruth::default()
         };
-        for deed in deeds {
-            let begin = |member: Option<usize>| Stretch {
+        for event in events {
+            let begin = |member: Option<usize>| Interval {
                 member,
-                from: deed.at,
+                from: event.at,
                 to: None,
             };
-            let end = |stretches: &mut Vec<Stretch>| {
-                let open = |stretch: &&mut Stretch| {
-                    stretch.to.is_none() && stretch.member == Some(deed.member())
-                };
-                stretches.iter_mut().find(open).unwrap().to = Some(deed.at);
+            let end = |spans: &mut Vec<Interval>| {
+                let open =
+                    |span: &&mut Interval| span.to.is_none() && span.member == Some(event.member());
+                spans.iter_mut().find(open).unwrap().to = Some(event.at);
             };
-            match &deed.did[..] {
-                "killed" | "stopped" => truth.down.push(begin(Some(deed.member()))),
+            match &event.kind[..] {
+                "killed" | "stopped" => truth.down.push(begin(Some(event.member()))),
                 "restarted" => end(&mut truth.down),
-                "paused" => truth.paused.push(begin(Some(deed.member()))),
+                "paused" => truth.paused.push(begin(Some(event.member()))),
                 "resumed" => end(&mut truth.paused),
-                "slow disk" => truth.slow.push(begin(Some(deed.member()))),
-                "disk as before" => end(&mut truth.slow),
-                "cut" => truth.cuts.push((begin(None), deed.links())),
-                "mended" => truth.cuts.last_mut().unwrap().0.to = Some(deed.at),
-                "full" => truth.full = Some(deed.at),
-                "moved the lead" => truth.moved.push(deed.at),
-                "added" => truth.added.push(deed.member()),
-                "removed" => truth.removed.push(deed.member()),
+                "slow disk" => truth.slow_disk.push(begin(Some(event.member()))),
+                "disk as before" => end(&mut truth.slow_disk),
+                "cut" => truth.partitions.push((begin(None), event.cut_links())),
+                "mended" => truth.partitions.last_mut().unwrap().0.to = Some(event.at),
+                "full" => truth.quota_exceeded_at = Some(event.at),
+                "moved the lead" => truth.leader_transfers.push(event.at),
+                "added" => truth.added.push(event.member()),
+                "removed" => truth.removed.push(event.member()),
                 _ => {}
             }
         }
         truth
     }
 
-    fn was(&self, stretches: &[Stretch], member: usize, from: Timestamp, to: Timestamp) -> bool {
-        stretches
+    fn affects(&self, spans: &[Interval], member: usize, from: Timestamp, to: Timestamp) -> bool {
+        spans
             .iter()
-            .any(|stretch| stretch.member == Some(member) && stretch.meets(from, to, SLACK))
+            .any(|span| span.member == Some(member) && span.overlaps(from, to, TOLERANCE_US))
     }
 
-    fn is_cut(&self, member: usize, from: Timestamp, to: Timestamp) -> bool {
-        let mut cuts = self.cuts.iter();
-        cuts.any(|(stretch, links)| {
-            let has = |(one, other): &(usize, usize)| [*one, *other].contains(&member);
-            stretch.meets(from, to, SLACK) && links.iter().any(has)
+    fn is_partitioned(&self, member: usize, from: Timestamp, to: Timestamp) -> bool {
+        let mut cuts = self.partitions.iter();
+        cuts.any(|(span, links)| {
+            let has = |(a, b): &(usize, usize)| [*a, *b].contains(&member);
+            span.overlaps(from, to, TOLERANCE_US) && links.iter().any(has)
         })
     }
 
-    fn is_in_trouble(&self, member: usize, from: Timestamp, to: Timestamp) -> bool {
-        let lists = [&self.down, &self.paused, &self.slow];
-        lists.iter().any(|list| self.was(list, member, from, to))
-            || self.is_cut(member, from, to)
+    fn has_fault(&self, member: usize, from: Timestamp, to: Timestamp) -> bool {
+        let lists = [&self.down, &self.paused, &self.slow_disk];
+        lists
+            .iter()
+            .any(|list| self.affects(list, member, from, to))
+            || self.is_partitioned(member, from, to)
             || self.added.contains(&member)
             || self.removed.contains(&member)
     }
 
     /// Whether some members reached each other at this moment and were a majority of all.
-    fn had_majority(&self, members: usize, at: Timestamp) -> bool {
-        let is = |list: &[Stretch], member| {
-            let mut list = list.iter().filter(|stretch| stretch.member == Some(member));
-            list.any(|stretch| stretch.meets(at, at, 0))
+    fn had_quorum(&self, members: usize, at: Timestamp) -> bool {
+        let is_in = |list: &[Interval], member| {
+            let mut list = list.iter().filter(|span| span.member == Some(member));
+            list.any(|span| span.overlaps(at, at, 0))
         };
-        let runs = |member: usize| !is(&self.down, member) && !is(&self.paused, member);
+        let runs = |member: usize| !is_in(&self.down, member) && !is_in(&self.paused, member);
         let now = self
-            .cuts
+            .partitions
             .iter()
-            .filter(|(stretch, _)| stretch.meets(at, at, 0));
+            .filter(|(span, _)| span.overlaps(at, at, 0));
         let lost: Vec<(usize, usize)> = now.flat_map(|(_, links)| links.clone()).collect();
         (0..1_u32 << members).any(|group| {
             let mut inside = (0..members).filter(|member| group & 1 << member != 0);
-            let reaches = |(one, other)| one == other || !lost.contains(&(one, other));
+            let reaches = |(a, b)| a == b || !lost.contains(&(a, b));
             let all: Vec<usize> = inside.by_ref().collect();
-            let mut pairs = all
-                .iter()
-                .flat_map(|one| all.iter().map(move |other| (*one, *other)));
+            let mut pairs = all.iter().flat_map(|a| all.iter().map(move |b| (*a, *b)));
             all.len() > members / 2 && all.iter().all(|member| runs(*member)) && pairs.all(reaches)
         })
     }
 }
 
-impl Stretch {
-    fn meets(&self, from: Timestamp, to: Timestamp, slack: i64) -> bool {
+impl Interval {
+    fn overlaps(&self, from: Timestamp, to: Timestamp, slack: i64) -> bool {
         self.from - slack <= to && from <= self.to.unwrap_or(Timestamp::MAX - slack) + slack
     }
 }
 
 /// Whether the finding says nothing that did not happen. `members`: for each member of the incident its number in the truth.
 /// `elections`: when leaders were elected, by the complete logs. `last`: when the lines end.
-fn is_true(
+fn matches_truth(
     finding: &Finding,
-    truth: &Truth,
+    truth: &GroundTruth,
     members: &[usize],
     elections: &[Timestamp],
     voters: usize,
     last: Timestamp,
 ) -> bool {
     let (at, until) = (finding.from, finding.until.unwrap_or(finding.from));
-    let of: Vec<usize> = finding
+    let affected: Vec<usize> = finding
         .members
         .iter()
-        .map(|place| members[*place])
+        .map(|index| members[*index])
         .collect();
-    let all = |list: &[Stretch], until| of.iter().all(|one| truth.was(list, *one, at, until));
-    let is_told = match finding.what {
+    let all =
+        |list: &[Interval], until| affected.iter().all(|a| truth.affects(list, *a, at, until));
+    let is_real = match finding.what {
         // Before the first moment that is known, the members start.
-        _ if at < truth.began - SECOND => return true,
-        What::Killed | What::Failed { .. } | What::Stopped { .. } | What::Gone(_) => {
-            let came_back = truth.down.iter().any(|stretch| {
-                let back = stretch.to.filter(|to| last - to > 4 * SECOND);
-                stretch.member.is_some_and(|member| of.contains(&member))
+        _ if at < truth.start - SECOND => return true,
+        FindingKind::Killed
+        | FindingKind::Failed { .. }
+        | FindingKind::Stopped { .. }
+        | FindingKind::Gone(_) => {
+            let came_back = truth.down.iter().any(|span| {
+                let back = span.to.filter(|to| last - to > 4 * SECOND);
+                span.member.is_some_and(|member| affected.contains(&member))
                     && back.is_some()
-                    && stretch.meets(at, at, SLACK)
+                    && span.overlaps(at, at, TOLERANCE_US)
             });
             all(&truth.down, finding.from_latest) && (finding.until.is_some() || !came_back)
         }
-        What::Paused => all(&truth.paused, until),
-        What::CutOff { ref others, .. } => truth.cuts.iter().any(|(stretch, links)| {
-            let is_cut = |one: usize, other: usize| {
-                links.contains(&(one, other)) || links.contains(&(other, one))
-            };
-            let is_apart = |one: &usize| others.iter().all(|other| is_cut(*one, members[*other]));
-            stretch.meets(at, until.max(finding.from_latest), SLACK) && of.iter().all(is_apart)
+        FindingKind::Paused => all(&truth.paused, until),
+        FindingKind::CutOff { ref others, .. } => truth.partitions.iter().any(|(span, links)| {
+            let is_cut = |a: usize, b: usize| links.contains(&(a, b)) || links.contains(&(b, a));
+            let is_apart = |a: &usize| others.iter().all(|b| is_cut(*a, members[*b]));
+            span.overlaps(at, until.max(finding.from_latest), TOLERANCE_US)
+                && affected.iter().all(is_apart)
         }),
-        What::LostContact | What::Unreachable { .. } => {
-            of.iter().any(|one| truth.is_in_trouble(*one, at, until))
+        FindingKind::LostContact | FindingKind::Unreachable { .. } => {
+            affected.iter().any(|a| truth.has_fault(*a, at, until))
         }
-        What::SlowDisk { .. } => all(&truth.slow, until),
-        What::NoMajority => {
+        FindingKind::SlowDisk { .. } => all(&truth.slow_disk, until),
+        FindingKind::NoMajority => {
             let stop = finding.until.unwrap_or(last).min(last);
             let shares = [3, 5, 7].map(|tenths| at + (stop - at) * tenths / 10);
             !shares
                 .iter()
-                .any(|moment| truth.had_majority(voters, *moment))
+                .any(|moment| truth.had_quorum(voters, *moment))
         }
-        What::NoSpace => truth.full.is_some_and(|full| at >= full - SLACK),
-        What::Corrupt | What::Certificate { .. } | What::Foreign | What::ClockWrong { .. } => false,
-        What::Added => of.iter().all(|one| truth.added.contains(one)),
-        What::Removed => of.iter().all(|one| truth.removed.contains(one)),
-        What::Moved { .. } => {
-            let mut moved = truth.moved.iter();
-            moved.any(|moved| (moved - at).abs() < SLACK)
-                || of.iter().all(|one| truth.was(&truth.down, *one, at, at))
+        FindingKind::NoSpace => truth
+            .quota_exceeded_at
+            .is_some_and(|full| at >= full - TOLERANCE_US),
+        FindingKind::Corrupt
+        | FindingKind::Certificate { .. }
+        | FindingKind::Foreign
+        | FindingKind::ClockWrong { .. } => false,
+        FindingKind::Added => affected.iter().all(|a| truth.added.contains(a)),
+        FindingKind::Removed => affected.iter().all(|a| truth.removed.contains(a)),
+        FindingKind::Moved { .. } => {
+            let mut moved = truth.leader_transfers.iter();
+            moved.any(|moved| (moved - at).abs() < TOLERANCE_US)
+                || affected
+                    .iter()
+                    .all(|a| truth.affects(&truth.down, *a, at, at))
         }
         _ => true,
     };
@@ -185,29 +194,29 @@ fn is_true(
         change.next.is_some()
             && change.without >= 0
             && !change.in_order
-            && finding.what != What::Began
+            && finding.what != FindingKind::Began
     });
-    is_told
+    is_real
         && change.is_none_or(|change| {
             let elected = finding.from_latest + change.without;
             elections
                 .iter()
-                .any(|one| (one - elected).abs() < 3 * SECOND / 2)
+                .any(|a| (a - elected).abs() < 3 * SECOND / 2)
         })
 }
 
 /// The lines of some members, by name.
 type Logs = Vec<(String, Vec<String>)>;
 
-fn time(line: &str) -> Option<Timestamp> {
+fn line_timestamp(line: &str) -> Option<Timestamp> {
     let rest = line
         .split_once("\"ts\":\"")
         .map_or(line.trim_start_matches("WARNING: "), |(_, rest)| rest);
-    stamp::full(rest).map(|(stamp, _)| stamp.at)
+    stamp::parse_datetime(rest).map(|(stamp, _)| stamp.at)
 }
 
 /// What somebody might have of these logs, with a name for it.
-fn readings(logs: &Logs, deeds: &[Deed]) -> Vec<(String, Logs)> {
+fn log_subsets(logs: &Logs, events: &[TruthEvent]) -> Vec<(String, Logs)> {
     let count = logs.len();
     let groups = (1..1_u32 << count).filter(|group| {
         let size = group.count_ones() as usize;
@@ -215,21 +224,21 @@ fn readings(logs: &Logs, deeds: &[Deed]) -> Vec<(String, Logs)> {
     });
     let mut all = Vec::new();
     for group in groups {
-        let some = logs.iter().enumerate();
-        let some: Logs = some
-            .filter(|(place, _)| group & 1 << place != 0)
+        let subset = logs.iter().enumerate();
+        let subset: Logs = subset
+            .filter(|(index, _)| group & 1 << index != 0)
             .map(|(_, log)| log.clone())
             .collect();
-        let names: Vec<&str> = some.iter().map(|(name, _)| &name[..]).collect();
+        let names: Vec<&str> = subset.iter().map(|(name, _)| &name[..]).collect();
         let names = names.join("+");
-        let mut add = |what: String, keep: &dyn Fn(&[String]) -> Vec<String>| {
-            let kept: Logs = some
+        let mut add = |suffix: String, keep: &dyn Fn(&[String]) -> Vec<String>| {
+            let kept: Logs = subset
                 .iter()
                 .map(|(name, lines)| (name.clone(), keep(lines)))
                 .filter(|(_, lines)| !lines.is_empty())
                 .collect();
             if !kept.is_empty() {
-                all.push((format!("{names}{what}"), kept));
+                all.push((format!("{names}{suffix}"), kept));
             }
         };
         add(String::new(), &|lines| lines.to_vec());
@@ -250,9 +259,10 @@ fn readings(logs: &Logs, deeds: &[Deed]) -> Vec<(String, Logs)> {
                 .rposition(|line| line.contains("\"msg\":\"Running: \""));
             lines[start.unwrap_or(0)..].to_vec()
         });
-        for deed in &deeds[1..deeds.len() - 1] {
-            add(format!(", 6 s after “{}”", deed.did), &|lines| {
-                let is_early = |line: &&String| time(line).unwrap_or(0) <= deed.at + 6 * SECOND;
+        for event in &events[1..events.len() - 1] {
+            add(format!(", 6 s after “{}”", event.kind), &|lines| {
+                let is_early =
+                    |line: &&String| line_timestamp(line).unwrap_or(0) <= event.at + 6 * SECOND;
                 lines.iter().filter(is_early).cloned().collect()
             });
         }
@@ -260,26 +270,31 @@ fn readings(logs: &Logs, deeds: &[Deed]) -> Vec<(String, Logs)> {
     all
 }
 
-fn read(logs: &Logs) -> Incident {
+fn analyze(logs: &Logs) -> Incident {
     let files: Vec<(String, String)> = logs
         .iter()
         .map(|(name, lines)| (name.clone(), lines.join("\n") + "\n"))
         .collect();
-    support::read(&files, 1 << 16)
+    support::analyze(&files, 1 << 16)
 }
 
 /// The members with a line that misses or loses another one, or a leader, in this time: writer, and whom it misses.
-fn missed(logs: &Logs, ids: &[(String, usize)], from: Timestamp, to: Timestamp) -> Vec<usize> {
+fn unreachable_peers(
+    logs: &Logs,
+    ids: &[(String, usize)],
+    from: Timestamp,
+    to: Timestamp,
+) -> Vec<usize> {
     let mut missed = Vec::new();
     for line in logs.iter().flat_map(|(_, lines)| lines) {
-        let is_trouble = [
+        let is_peer_error = [
             "peer became inactive",
             "lost TCP streaming",
             "failed to reach",
         ]
         .iter()
-        .any(|words| line.contains(words));
-        if is_trouble && time(line).is_some_and(|at| (from..to).contains(&at)) {
+        .any(|text| line.contains(text));
+        if is_peer_error && line_timestamp(line).is_some_and(|at| (from..to).contains(&at)) {
             let peer = ids.iter().find(|(id, _)| {
                 line.contains(&format!("peer-id\":\"{id}"))
                     || line.contains(&format!("remote-member-id\":\"{id}"))
@@ -291,12 +306,12 @@ fn missed(logs: &Logs, ids: &[(String, usize)], from: Timestamp, to: Timestamp) 
 }
 
 #[test]
-fn with_fewer_lines_nothing_false_is_said_and_what_they_show_is() {
-    let (mut wrong, mut count) = (Vec::new(), 0);
-    for name in support::names() {
-        let deeds = truth(&name);
-        let truth = Truth::new(&deeds);
-        let logs: Logs = support::texts(&name)
+fn partial_logs_give_no_false_or_missing_findings() {
+    let (mut errors, mut count) = (Vec::new(), 0);
+    for name in support::incident_names() {
+        let events = load_truth(&name);
+        let truth = GroundTruth::new(&events);
+        let logs: Logs = support::plain_logs(&name)
             .into_iter()
             .map(|(name, text)| {
                 (
@@ -305,7 +320,7 @@ fn with_fewer_lines_nothing_false_is_said_and_what_they_show_is() {
                 )
             })
             .collect();
-        let complete = read(&logs);
+        let complete = analyze(&logs);
         let elections: Vec<Timestamp> = complete.reigns.iter().map(|reign| reign.from).collect();
         let number = |name: &str| name.trim_start_matches("infra").parse::<usize>().unwrap() - 1;
         let ids: Vec<(String, usize)> = complete
@@ -314,10 +329,10 @@ fn with_fewer_lines_nothing_false_is_said_and_what_they_show_is() {
             .map(|member| (member.id.clone(), number(&member.name)))
             .collect();
         let voters = ids.len() - truth.added.len();
-        let outages = support::outages(&deeds, &elections);
-        for (label, lines) in readings(&logs, &deeds) {
-            let incident = read(&lines);
-            let told = quorum_incident::sentences::findings(&incident);
+        let outages = support::true_outages(&events, &elections);
+        for (label, lines) in log_subsets(&logs, &events) {
+            let incident = analyze(&lines);
+            let texts = quorum_incident::sentences::describe_findings(&incident);
             let members: Vec<usize> = incident
                 .members
                 .iter()
@@ -328,10 +343,10 @@ fn with_fewer_lines_nothing_false_is_said_and_what_they_show_is() {
                 })
                 .collect();
             count += 1;
-            let mut blame = |what: String| wrong.push(format!("{name} ({label}): {what}"));
+            let mut report = |message: String| errors.push(format!("{name} ({label}): {message}"));
             for member in &incident.members {
                 if member.clock_ahead_us.abs() > SECOND.max(2 * member.clock_unsure_us) {
-                    blame(format!("the clock of {} was right", member.name));
+                    report(format!("the clock of {} was right", member.name));
                 }
             }
             let all: Vec<&str> = lines
@@ -339,36 +354,40 @@ fn with_fewer_lines_nothing_false_is_said_and_what_they_show_is() {
                 .flat_map(|(_, lines)| lines)
                 .map(String::as_str)
                 .collect();
-            support::denials(&incident, &all)
+            support::contradicted_claims(&incident, &all)
                 .into_iter()
-                .for_each(&mut blame);
-            support::wrong_outages(&incident, &outages)
+                .for_each(&mut report);
+            support::false_outage_claims(&incident, &outages)
                 .into_iter()
-                .for_each(&mut blame);
+                .for_each(&mut report);
             let last = incident.span.1;
-            for (finding, told) in incident.findings.iter().zip(&told) {
-                if !is_true(finding, &truth, &members, &elections, voters, last) {
-                    blame(format!("false: {}: {}", finding.what.name(), told.whole()));
+            for (finding, texts) in incident.findings.iter().zip(&texts) {
+                if !matches_truth(finding, &truth, &members, &elections, voters, last) {
+                    report(format!(
+                        "false: {}: {}",
+                        finding.what.name(),
+                        texts.full_text()
+                    ));
                 }
             }
-            let stretches = [&truth.down, &truth.paused].into_iter().flatten();
-            for stretch in stretches {
-                let member = stretch.member.unwrap();
-                let to = stretch.to.unwrap_or(last).min(last - 4 * SECOND);
-                if !missed(&lines, &ids, stretch.from, to).contains(&member) {
+            let spans = [&truth.down, &truth.paused].into_iter().flatten();
+            for span in spans {
+                let member = span.member.unwrap();
+                let to = span.to.unwrap_or(last).min(last - 4 * SECOND);
+                if !unreachable_peers(&lines, &ids, span.from, to).contains(&member) {
                     continue;
                 }
-                let is_told = incident.findings.iter().any(|finding| {
-                    let of = finding
+                let is_reported = incident.findings.iter().any(|finding| {
+                    let affected = finding
                         .members
                         .iter()
                         .chain(finding.change.iter().map(|change| &change.before));
-                    { of }.any(|place| members[*place] == member)
-                        && stretch.meets(finding.from, finding.until.unwrap_or(last), SLACK)
-                        && finding.what != What::Began
+                    { affected }.any(|index| members[*index] == member)
+                        && span.overlaps(finding.from, finding.until.unwrap_or(last), TOLERANCE_US)
+                        && finding.what != FindingKind::Began
                 });
-                if !is_told {
-                    blame(format!(
+                if !is_reported {
+                    report(format!(
                         "it does not tell what happened to infra{}",
                         member + 1
                     ));
@@ -378,9 +397,9 @@ fn with_fewer_lines_nothing_false_is_said_and_what_they_show_is() {
     }
     assert!(count > 500, "{count}");
     assert!(
-        wrong.is_empty(),
+        errors.is_empty(),
         "{} of {count} readings:\n{}",
-        wrong.len(),
-        wrong.join("\n")
+        errors.len(),
+        errors.join("\n")
     );
 }

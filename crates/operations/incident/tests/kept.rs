@@ -2,20 +2,20 @@
 
 mod support;
 
-use quorum_incident::{Incident, mask, report, sentences, ticket};
+use quorum_incident::{Incident, json_report, mask, sentences, ticket};
 
 /// The first sentence of the answer, and the worst finding.
-fn told(incident: &Incident) -> String {
-    let worst = sentences::findings(incident)[0].whole();
-    format!("{} {worst}", sentences::answer(incident).writes)
+fn summary(incident: &Incident) -> String {
+    let worst = sentences::describe_findings(incident)[0].full_text();
+    format!("{} {worst}", sentences::summarize(incident).writes)
 }
 
 #[test]
-fn links_of_a_released_version_tell_whether_clients_could_write() {
+fn released_links_still_report_write_availability() {
     // Commit a792744a has made them, of quorum-lost, leader-cut-off and posted/led-again-after-18-seconds.log.
     let links = include_str!("released-links.txt").lines();
-    let told: Vec<String> = links
-        .map(|link| told(&Incident::from_link(link).unwrap()))
+    let actual: Vec<String> = links
+        .map(|link| summary(&Incident::from_link(link).unwrap()))
         .collect();
     let expected = [
         "Writes were unavailable for 15.1 s, starting at 20:18:17.3. From 20:18:17.3 to 20:18:32.4, the cluster had no quorum.",
@@ -23,33 +23,30 @@ fn links_of_a_released_version_tell_whether_clients_could_write() {
         // That version has not seen the outage, so its link has no lines about it.
         "The logs don't show whether writes were available. By 10:00:28.0",
     ];
-    for (told, expected) in told.iter().zip(expected) {
-        assert!(told.starts_with(expected), "{told}");
+    for (actual, expected) in actual.iter().zip(expected) {
+        assert!(actual.starts_with(expected), "{actual}");
     }
 }
 
 /// An incident with an outage, and with 25 kinds of errors that are not understood, each twice.
-fn with_errors() -> Incident {
-    let mut files = support::texts("leader-killed");
+fn incident_with_errors() -> Incident {
+    let mut files = support::plain_logs("leader-killed");
     for kind in ('a'..='y').chain('a'..='y') {
         files[0].1 += &format!(
             "{{\"level\":\"error\",\"ts\":\"2026-12-20T20:13:45Z\",\"msg\":\"{kind} failed\",\"error\":\"at 10.9.8.7\"}}\n"
         );
     }
-    support::read(&files, 1 << 16)
+    support::analyze(&files, 1 << 16)
 }
 
 #[test]
-fn what_is_not_understood_is_counted_and_shared_without_addresses() {
-    let link = mask(&with_errors()).to_link().unwrap();
+fn unrecognised_lines_are_counted_and_shared_masked() {
+    let link = mask(&incident_with_errors()).to_link().unwrap();
     let shared = Incident::from_link(&link).unwrap();
-    let unknown = shared.unknown();
+    let unknown = shared.unrecognized_lines();
     assert_eq!((unknown.len(), unknown[0].1, unknown[19].1), (20, 2, 12));
     for text in [ticket::markdown(&shared), ticket::html(&shared)] {
-        let place = |words: &str| {
-            text.find(words)
-                .unwrap_or_else(|| panic!("{words}: {text}"))
-        };
+        let position = |part: &str| text.find(part).unwrap_or_else(|| panic!("{part}: {text}"));
         let parts = [
             "Logs from 3 of 3 members",
             "Writes were unavailable for 1.6 s",
@@ -57,24 +54,24 @@ fn what_is_not_understood_is_counted_and_shared_without_addresses() {
             "50 unrecognised warnings and errors",
             "a failed",
         ];
-        assert!(parts.map(place).is_sorted(), "{text}");
+        assert!(parts.map(position).is_sorted(), "{text}");
         assert!(!text.contains("10.9.8.7"));
     }
 }
 
 #[test]
-fn programs_get_the_outages_and_what_is_not_understood() {
-    let facts = report(&with_errors());
-    let writes = &facts["writes"];
+fn json_report_has_outages_and_unrecognised_lines() {
+    let json = json_report(&incident_with_errors());
+    let writes = &json["writes"];
     assert_eq!(
         writes["none_at_least_ms"],
-        facts["findings"][0]["lead"]["without_leader_ms"]
+        json["findings"][0]["lead"]["without_leader_ms"]
     );
     assert_eq!(writes["none_at_most_ms"], writes["none_at_least_ms"]);
-    assert_eq!(writes["certain"][0]["from"], facts["findings"][0]["at"]);
-    assert_eq!(facts["unknown"][0]["times"], 2);
+    assert_eq!(writes["certain"][0]["from"], json["findings"][0]["at"]);
+    assert_eq!(json["unknown"][0]["times"], 2);
     assert!(
-        facts["unknown"][0]["text"]
+        json["unknown"][0]["text"]
             .as_str()
             .unwrap()
             .contains("a failed")
@@ -82,8 +79,8 @@ fn programs_get_the_outages_and_what_is_not_understood() {
 }
 
 #[test]
-fn a_file_with_times_that_cannot_be_is_refused() {
-    let mut incident = with_errors();
+fn file_with_impossible_times_is_rejected() {
+    let mut incident = incident_with_errors();
     assert_eq!(
         Incident::from_file(&incident.to_file()).as_ref(),
         Some(&incident)

@@ -7,9 +7,9 @@ use quorum_incident::{Incident, Reader, sentences, stamp};
 use stamp::{SECOND, Timestamp};
 
 /// What happened to which members, and when. The times are by a clock that is ahead by `ahead`, which is subtracted.
-fn facts(incident: &Incident, ahead: i64) -> Vec<(&'static str, Vec<usize>, Timestamp)> {
+fn finding_keys(incident: &Incident, ahead: i64) -> Vec<(&'static str, Vec<usize>, Timestamp)> {
     let findings = incident.findings.iter();
-    let mut facts: Vec<_> = findings
+    let mut keys: Vec<_> = findings
         .map(|finding| {
             (
                 finding.what.name(),
@@ -18,16 +18,16 @@ fn facts(incident: &Incident, ahead: i64) -> Vec<(&'static str, Vec<usize>, Time
             )
         })
         .collect();
-    facts.sort();
-    facts
+    keys.sort();
+    keys
 }
 
 /// Checks that the findings are the same, and no time differs by more than a second.
-fn tell_the_same(found: &Incident, ahead: i64, expected: &Incident) -> Result<(), String> {
-    let (found, expected) = (facts(found, ahead), facts(expected, 0));
+fn compare_findings(found: &Incident, ahead: i64, expected: &Incident) -> Result<(), String> {
+    let (found, expected) = (finding_keys(found, ahead), finding_keys(expected, 0));
     let same =
-        |((what, who, at), (other, others, then)): (&(_, _, Timestamp), &(_, _, Timestamp))| {
-            what == other && who == others && (at - then).abs() <= SECOND
+        |((kind, ids, at), (other, others, then)): (&(_, _, Timestamp), &(_, _, Timestamp))| {
+            kind == other && ids == others && (at - then).abs() <= SECOND
         };
     match found.len() == expected.len() && found.iter().zip(&expected).all(same) {
         true => Ok(()),
@@ -36,38 +36,38 @@ fn tell_the_same(found: &Incident, ahead: i64, expected: &Incident) -> Result<()
 }
 
 /// Shifts all times in a log.
-fn moved(text: &str, by: i64) -> String {
-    let mut moved = String::with_capacity(text.len());
+fn shift_timestamps(text: &str, by: i64) -> String {
+    let mut shifted = String::with_capacity(text.len());
     for line in text.lines() {
         match line
             .split_once("\"ts\":\"")
-            .and_then(|(head, rest)| Some((head, rest, stamp::full(rest)?)))
+            .and_then(|(head, rest)| Some((head, rest, stamp::parse_datetime(rest)?)))
         {
             Some((head, rest, (stamp, length))) => {
-                moved += &format!(
+                shifted += &format!(
                     "{head}\"ts\":\"{}{}\n",
                     stamp::rfc_3339(stamp.at + by),
                     &rest[length..]
                 );
             }
-            None => moved += &format!("{line}\n"),
+            None => shifted += &format!("{line}\n"),
         }
     }
-    moved
+    shifted
 }
 
-fn incidents() -> impl Strategy<Value = String> {
-    proptest::sample::select(support::names())
+fn any_incident_name() -> impl Strategy<Value = String> {
+    proptest::sample::select(support::incident_names())
 }
 
 proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::with_cases(40) })]
 
     #[test]
-    fn rotated_parts_in_any_order_tell_the_same(name in incidents(), cuts in prop::collection::vec(0.0..1.0_f64, 0..6), seed: u64) {
+    fn rotated_logs_in_any_order_give_same_findings(name in any_incident_name(), cuts in prop::collection::vec(0.0..1.0_f64, 0..6), seed: u64) {
         // These have times in milliseconds, and nothing tells the order of parts that begin in the same one.
         prop_assume!(!["followers-paused", "higher-term"].contains(&&name[..]));
-        let plain = support::texts(&name);
+        let plain = support::plain_logs(&name);
         let mut parts = Vec::new();
         for (file, text) in &plain {
             let lines: Vec<&str> = text.lines().collect();
@@ -82,58 +82,58 @@ proptest! {
         parts.push(parts[seed as usize % parts.len()].clone());
         let count = parts.len();
         parts.sort_by_key(|(name, _)| seed.wrapping_mul(name.len() as u64 + 7 * name.bytes().map(u64::from).sum::<u64>()) % count as u64);
-        let (found, expected) = (support::read(&parts, 999), support::read(&plain, 1 << 16));
-        prop_assert_eq!(tell_the_same(&found, 0, &expected), Ok(()));
+        let (found, expected) = (support::analyze(&parts, 999), support::analyze(&plain, 1 << 16));
+        prop_assert_eq!(compare_findings(&found, 0, &expected), Ok(()));
     }
 
     #[test]
-    fn clocks_that_differ_by_up_to_a_minute_tell_the_same(name in incidents(), shifts in prop::collection::vec(-60 * SECOND..60 * SECOND, 5)) {
+    fn clock_skew_up_to_a_minute_gives_same_findings(name in any_incident_name(), shifts in prop::collection::vec(-60 * SECOND..60 * SECOND, 5)) {
         // There are too few votes to compare all clocks.
         prop_assume!(!["leader-half-cut", "member-replaced", "store-full"].contains(&&name[..]));
-        let plain = support::texts(&name);
-        let expected = support::read(&plain, 1 << 16);
-        let files: Vec<(String, String)> = plain.iter().zip(&shifts).map(|((name, text), by)| (name.clone(), moved(text, *by))).collect();
-        let found = support::read(&files, 1 << 16);
+        let plain = support::plain_logs(&name);
+        let expected = support::analyze(&plain, 1 << 16);
+        let files: Vec<(String, String)> = plain.iter().zip(&shifts).map(|((name, text), by)| (name.clone(), shift_timestamps(text, *by))).collect();
+        let found = support::analyze(&files, 1 << 16);
         // The times are by the clock of the member that was not corrected.
         let whose = found.members.iter().position(|member| member.clock_ahead_us == 0).unwrap();
-        prop_assert_eq!(tell_the_same(&found, shifts[whose], &expected), Ok(()));
+        prop_assert_eq!(compare_findings(&found, shifts[whose], &expected), Ok(()));
     }
 
     #[test]
-    fn whatever_comes_is_read_without_a_panic(name in incidents(), at in prop::collection::vec((0.0..1.0_f64, any::<u8>()), 1..40), step in 1..5_000_usize) {
-        let mut files = support::texts(&name).into_iter().map(|(name, text)| (name, text.into_bytes())).collect::<Vec<_>>();
+    fn corrupted_logs_do_not_panic(name in any_incident_name(), at in prop::collection::vec((0.0..1.0_f64, any::<u8>()), 1..40), step in 1..5_000_usize) {
+        let mut files = support::plain_logs(&name).into_iter().map(|(name, text)| (name, text.into_bytes())).collect::<Vec<_>>();
         for (place, byte) in at {
             for (_, text) in &mut files {
                 let place = (place * text.len() as f64) as usize;
                 text[place] = byte;
             }
         }
-        let incident = support::read(&files, step);
-        prop_assert!(!sentences::findings(&incident).is_empty());
-        quorum_incident::report(&incident);
+        let incident = support::analyze(&files, step);
+        prop_assert!(!sentences::describe_findings(&incident).is_empty());
+        quorum_incident::json_report(&incident);
     }
 
     #[test]
-    fn lines_out_of_order_and_wrong_years_make_no_time_negative(name in incidents(), step in 2..50_usize, year in 1_000..9_999_u32) {
-        let mut files = support::texts(&name);
+    fn shuffled_lines_and_wrong_years_give_no_negative_duration(name in any_incident_name(), step in 2..50_usize, year in 1_000..9_999_u32) {
+        let mut files = support::plain_logs(&name);
         for (_, text) in &mut files {
             let mut lines: Vec<&str> = text.lines().collect();
             lines.chunks_mut(step).for_each(<[&str]>::reverse);
             *text = lines.join("\n").replacen("2026-", &format!("{year}-"), 1);
         }
-        let incident = support::read(&files, 1 << 16);
+        let incident = support::analyze(&files, 1 << 16);
         let report = quorum_incident::ticket::markdown(&incident) + &quorum_incident::ticket::html(&incident);
         prop_assert!(incident.findings.iter().all(|one| one.until.is_none_or(|until| until >= one.from)), "{}", report);
     }
 
     #[test]
-    fn any_text_is_text(text in "(\\PC|\n|\\{\"msg\":\"|became leader at term |[0-9a-f]{16} |\"ts\":\"|2024-02-10 08:02:47.025304 W \\| ){0,60}") {
+    fn arbitrary_text_does_not_panic(text in "(\\PC|\n|\\{\"msg\":\"|became leader at term |[0-9a-f]{16} |\"ts\":\"|2024-02-10 08:02:47.025304 W \\| ){0,60}") {
         let mut reader = Reader::default();
-        reader.begin(&text).unwrap();
+        reader.begin_file(&text).unwrap();
         reader.feed(text.as_bytes()).unwrap();
-        reader.end().unwrap();
+        reader.end_file().unwrap();
         let incident = reader.finish();
-        sentences::findings(&incident);
-        sentences::remarks(&incident);
+        sentences::describe_findings(&incident);
+        sentences::log_caveats(&incident);
     }
 }

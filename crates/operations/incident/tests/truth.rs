@@ -3,117 +3,126 @@
 
 mod support;
 
-use quorum_incident::{Finding, Incident, What, sentences, stamp};
+use quorum_incident::{Finding, FindingKind, Incident, sentences, stamp};
 use stamp::{SECOND, Timestamp};
-use support::{Deed, truth};
+use support::{TruthEvent, load_truth};
 
 /// Whether the finding reports that this was done.
-fn is_told_by(deed: &Deed, finding: &Finding) -> bool {
-    let begins = (finding.from - SECOND..=finding.from_latest + SECOND).contains(&deed.at);
+fn is_reported_by(event: &TruthEvent, finding: &Finding) -> bool {
+    let begins = (finding.from - SECOND..=finding.from_latest + SECOND).contains(&event.at);
     let ends = finding.until.is_some_and(|until| {
-        (finding.until_earliest.unwrap_or(until) - SECOND..=until + SECOND).contains(&deed.at)
+        (finding.until_earliest.unwrap_or(until) - SECOND..=until + SECOND).contains(&event.at)
     });
-    let of = |member: usize| finding.members == [member];
-    match &deed.did[..] {
+    let is_only = |member: usize| finding.members == [member];
+    match &event.kind[..] {
         "killed" => {
-            begins && finding.what == What::Killed && finding.members.contains(&deed.member())
+            begins
+                && finding.what == FindingKind::Killed
+                && finding.members.contains(&event.member())
         }
-        "full" => begins && finding.what == What::NoSpace,
-        "stopped" => begins && matches!(finding.what, What::Stopped { .. }) && of(deed.member()),
+        "full" => begins && finding.what == FindingKind::NoSpace,
+        "stopped" => {
+            begins && matches!(finding.what, FindingKind::Stopped { .. }) && is_only(event.member())
+        }
         "restarted" => {
-            let was_away = finding.members.contains(&deed.member());
-            ends && matches!(finding.what, What::Killed | What::Stopped { .. }) && was_away
+            let was_away = finding.members.contains(&event.member());
+            ends && matches!(
+                finding.what,
+                FindingKind::Killed | FindingKind::Stopped { .. }
+            ) && was_away
         }
-        "paused" => begins && finding.what == What::Paused && of(deed.member()),
-        "resumed" => ends && finding.what == What::Paused && of(deed.member()),
+        "paused" => begins && finding.what == FindingKind::Paused && is_only(event.member()),
+        "resumed" => ends && finding.what == FindingKind::Paused && is_only(event.member()),
         "cut" => {
-            let (cut, others) = (deed.links(), finding.what.others());
+            let (cut, others) = (event.cut_links(), finding.what.other_members());
             let mut links = finding
                 .members
                 .iter()
-                .flat_map(|one| others.iter().map(move |other| (*one, *other)));
-            let is_told = |(one, other): &(usize, usize)| {
-                let is = |one, other| finding.members.contains(one) && others.contains(other);
-                is(one, other) || is(other, one)
+                .flat_map(|a| others.iter().map(move |b| (*a, *b)));
+            let is_found = |(a, b): &(usize, usize)| {
+                let separates = |a, b| finding.members.contains(a) && others.contains(b);
+                separates(a, b) || separates(b, a)
             };
             begins
-                && matches!(finding.what, What::CutOff { .. })
-                && cut.iter().all(is_told)
+                && matches!(finding.what, FindingKind::CutOff { .. })
+                && cut.iter().all(is_found)
                 && links.all(|link| cut.contains(&link))
         }
         // No line of leader-half-cut shows that: its members had not connected again when they were stopped.
-        "mended" if finding.what.others().len() == 1 => finding.until.is_none(),
-        "mended" => ends && matches!(finding.what, What::CutOff { .. }),
+        "mended" if finding.what.other_members().len() == 1 => finding.until.is_none(),
+        "mended" => ends && matches!(finding.what, FindingKind::CutOff { .. }),
         "slow disk" => {
             // A follower writes nothing about its disk, only that requests took long.
-            let is_slow = matches!(finding.what, What::SlowRequests { .. })
-                && (deed.at..deed.at + 3 * SECOND).contains(&finding.from);
-            let is_told = begins && matches!(finding.what, What::SlowDisk { .. });
-            (is_slow || is_told) && of(deed.member())
+            let is_slow = matches!(finding.what, FindingKind::SlowRequests { .. })
+                && (event.at..event.at + 3 * SECOND).contains(&finding.from);
+            let is_found = begins && matches!(finding.what, FindingKind::SlowDisk { .. });
+            (is_slow || is_found) && is_only(event.member())
         }
         "disk as before" => {
             ends && matches!(
                 finding.what,
-                What::SlowDisk { .. } | What::SlowRequests { .. }
+                FindingKind::SlowDisk { .. } | FindingKind::SlowRequests { .. }
             )
         }
-        "added" => begins && finding.what == What::Added && of(deed.member()),
-        "removed" => begins && finding.what == What::Removed && of(deed.member()),
-        "moved the lead" => begins && finding.what == What::Moved { to: deed.member() },
-        "started" => finding.what == What::Began,
+        "added" => begins && finding.what == FindingKind::Added && is_only(event.member()),
+        "removed" => begins && finding.what == FindingKind::Removed && is_only(event.member()),
+        "moved the lead" => begins && finding.what == FindingKind::Moved { to: event.member() },
+        "started" => finding.what == FindingKind::Began,
         "wrote 9,000 keys" => finding
             .caught_up
             .is_some_and(|missed| missed.entries > 9_000),
         "looked" | "started new" | "end" => false,
-        other => panic!("{other}"),
+        b => panic!("{b}"),
     }
 }
 
 /// Who was leader at a moment, according to the logs.
-fn leader(incident: &Incident, at: Timestamp) -> Option<usize> {
+fn leader_at(incident: &Incident, at: Timestamp) -> Option<usize> {
     let before = incident.reigns.iter().rev().find(|reign| reign.from <= at);
     before.map(|reign| reign.leader)
 }
 
 #[test]
-fn what_was_done_is_found_out_and_nothing_else() {
-    for name in support::names() {
-        let incident = support::read(&support::files(&name), 1 << 16);
-        let deeds = truth(&name);
-        let told = sentences::findings(&incident);
-        let text: Vec<&str> = told.iter().map(|told| &told.what[..]).collect();
+fn findings_match_injected_faults_exactly() {
+    for name in support::incident_names() {
+        let incident = support::analyze(&support::gzipped_logs(&name), 1 << 16);
+        let events = load_truth(&name);
+        let texts = sentences::describe_findings(&incident);
+        let text: Vec<&str> = texts.iter().map(|texts| &texts.what[..]).collect();
         let text = format!("{name}:\n{}", text.join("\n"));
-        for deed in &deeds {
-            let is_told = incident
+        for event in &events {
+            let is_found = incident
                 .findings
                 .iter()
-                .any(|finding| is_told_by(deed, finding));
+                .any(|finding| is_reported_by(event, finding));
             assert!(
-                is_told || ["looked", "started new", "end"].contains(&&deed.did[..]),
+                is_found || ["looked", "started new", "end"].contains(&&event.kind[..]),
                 "{} at {}\n{text}",
-                deed.did,
-                stamp::format_time(deed.at, 3)
+                event.kind,
+                stamp::format_time(event.at, 3)
             );
-            if let Some(expected) = deed.value["leader"].as_u64() {
+            if let Some(expected) = event.json["leader"].as_u64() {
                 assert_eq!(
-                    leader(&incident, deed.at),
+                    leader_at(&incident, event.at),
                     Some(expected as usize - 1),
                     "{}\n{text}",
-                    deed.did
+                    event.kind
                 );
             }
         }
-        for (finding, told) in incident.findings.iter().zip(&told) {
+        for (finding, texts) in incident.findings.iter().zip(&texts) {
             // These follow from the members that were away. The next test looks at the reasons of a leader.
             let has_reason = finding.until.is_some() || finding.members.len() > 1;
-            let happened = deeds.iter().any(|deed| is_told_by(deed, finding))
-                || finding.what == What::NoMajority
-                || finding.what == What::LeaderLost && finding.change.is_some() && has_reason;
-            assert!(happened, "it did not happen: {}\n{text}", told.what);
+            let happened = events.iter().any(|event| is_reported_by(event, finding))
+                || finding.what == FindingKind::NoMajority
+                || finding.what == FindingKind::LeaderLost
+                    && finding.change.is_some()
+                    && has_reason;
+            assert!(happened, "it did not happen: {}\n{text}", texts.what);
             assert!(
                 !finding.lines.is_empty(),
                 "it rests on nothing: {}",
-                told.what
+                texts.what
             );
             for line in &finding.lines {
                 assert!(
@@ -128,47 +137,47 @@ fn what_was_done_is_found_out_and_nothing_else() {
 }
 
 /// The answer about writes and the worst finding, from the logs of these members.
-fn answer(name: &str, members: &[&str]) -> (String, String) {
-    let mut files = support::files(name);
-    files.retain(|(name, _)| members.iter().any(|one| name.contains(one)));
-    let incident = support::read(&files, 1 << 16);
-    let told = sentences::findings(&incident).into_iter();
-    let told: Vec<String> = told
-        .map(|told| format!("{} {}", told.whole(), told.next))
+fn summarize(name: &str, members: &[&str]) -> (String, String) {
+    let mut files = support::gzipped_logs(name);
+    files.retain(|(name, _)| members.iter().any(|part| name.contains(part)));
+    let incident = support::analyze(&files, 1 << 16);
+    let text = sentences::describe_findings(&incident).into_iter();
+    let text: Vec<String> = text
+        .map(|text| format!("{} {}", text.full_text(), text.next))
         .collect();
-    let answer = sentences::answer(&incident);
+    let answer = sentences::summarize(&incident);
     (
         format!("{}. {}", answer.seen, answer.writes),
-        told.join(" "),
+        text.join(" "),
     )
 }
 
 #[test]
-fn a_leader_that_gives_up_says_why() {
+fn leader_step_down_reports_reason() {
     for members in [&["infra"], &["infra3"]] {
-        let (writes, told) = answer("followers-paused", members);
+        let (writes, text) = summarize("followers-paused", members);
         assert!(
             writes.contains("Writes were unavailable for between 18.7 s and 20.7 s"),
             "{writes}"
         );
-        assert!(told.contains("infra3 stepped down because it had not heard from a quorum. This member was the leader. Writes were unavailable until it was re-elected"), "{told}");
+        assert!(text.contains("infra3 stepped down because it had not heard from a quorum. This member was the leader. Writes were unavailable until it was re-elected"), "{text}");
     }
     for members in [&["infra"], &["infra2"]] {
-        let (writes, told) = answer("higher-term", members);
+        let (writes, text) = summarize("higher-term", members);
         assert!(
             writes.ends_with("Writes were unavailable for 2.8 s, starting at 15:11:32.0."),
             "{writes}"
         );
         assert!(
-            told.contains("infra2 had to step down because infra1 had a higher term")
-                && told.contains("--pre-vote"),
-            "{told}"
+            text.contains("infra2 had to step down because infra1 had a higher term")
+                && text.contains("--pre-vote"),
+            "{text}"
         );
     }
 }
 
 #[test]
-fn the_answer_begins_with_what_was_seen_and_whether_clients_could_write() {
+fn summary_starts_with_log_coverage_and_write_availability() {
     for (name, member, expected) in [
         (
             "leader-killed",
@@ -212,82 +221,82 @@ fn the_answer_begins_with_what_was_seen_and_whether_clients_could_write() {
             "led by infra2. Some requests were delayed.",
         ),
     ] {
-        let (writes, _) = answer(name, &[member]);
+        let (writes, _) = summarize(name, &[member]);
         assert!(writes.contains(expected), "{name} {member}: {writes}");
     }
 }
 
 #[test]
-fn a_member_that_both_ends_reach_is_a_witness_of_their_cut() {
-    let (_, told) = answer("leader-half-cut", &["infra3"]);
+fn third_member_log_reveals_partial_partition() {
+    let (_, text) = summarize("leader-half-cut", &["infra3"]);
     assert!(
-        told.starts_with("At 05:42:24.8, the network failed between infra2 and infra1."),
-        "{told}"
+        text.starts_with("At 05:42:24.8, the network failed between infra2 and infra1."),
+        "{text}"
     );
 }
 
 #[test]
-fn requests_that_arrive_late_and_all_at_once_are_no_cut_that_lasts() {
-    let (_, told) = answer("flapping-link", &["infra2"]);
-    let open_ended = told.split(". ").filter(|sentence| {
+fn delayed_request_bursts_are_not_reported_as_partition() {
+    let (_, text) = summarize("flapping-link", &["infra2"]);
+    let open_ended = text.split(". ").filter(|sentence| {
         sentence.contains("until at least")
             && sentence.contains("infra1 had no contact with the leader")
     });
     assert!(
         open_ended.count() == 4
-            && !told.contains("network partition")
-            && !told.contains("network failed"),
-        "{told}"
+            && !text.contains("network partition")
+            && !text.contains("network failed"),
+        "{text}"
     );
 }
 
 #[test]
-fn an_outage_is_told_although_nobody_knows_when_exactly_the_leader_ended() {
-    let (_, told) = answer("power-failure", &["infra3"]);
+fn outage_is_reported_without_exact_leader_exit_time() {
+    let (_, text) = summarize("power-failure", &["infra3"]);
     assert!(
-        told.contains("Writes were unavailable until infra2 was elected at 09:40:11.2"),
-        "{told}"
+        text.contains("Writes were unavailable until infra2 was elected at 09:40:11.2"),
+        "{text}"
     );
 }
 
 #[test]
-fn the_advice_names_the_whole_time_in_which_it_can_have_happened() {
-    let (_, told) = answer("leaders-in-turn", &["infra2"]);
+fn advice_covers_full_possible_time_range() {
+    let (_, text) = summarize("leaders-in-turn", &["infra2"]);
     assert!(
-        told.contains("system log on infra2 between 05:35:17.0 and 05:35:34.1"),
-        "{told}"
+        text.contains("system log on infra2 between 05:35:17.0 and 05:35:34.1"),
+        "{text}"
     );
 }
 
 #[test]
-fn what_happens_again_and_again_is_told_in_one_sentence() {
-    let incident = support::read(&support::files("flapping-link"), 1 << 16);
-    let groups = sentences::groups(&incident);
+fn repeated_findings_are_grouped_in_one_sentence() {
+    let incident = support::analyze(&support::gzipped_logs("flapping-link"), 1 << 16);
+    let groups = sentences::group_findings(&incident);
     let cuts: Vec<_> = groups
         .iter()
         .filter(|group| group.findings.len() > 1)
         .collect();
     assert_eq!(cuts.len(), 1);
     assert_eq!(cuts[0].findings.len(), 4);
-    let told = cuts[0].told.whole();
+    let text = cuts[0].told.full_text();
     assert!(
-        told.contains("happened 4 times in 30.2 s, for about 4"),
-        "{told}"
+        text.contains("happened 4 times in 30.2 s, for about 4"),
+        "{text}"
     );
 }
 
 #[test]
-fn how_long_a_process_was_away_is_said_only_if_the_lines_tell_when_it_ended() {
-    let told = |names: &[&str]| {
-        let mut files = support::files("follower-restarts");
-        files.retain(|(name, _)| names.iter().any(|one| name.contains(one)));
-        let incident = support::read(&files, 1 << 16);
-        sentences::findings(&incident)[0].whole()
+fn downtime_is_reported_only_if_exit_time_is_known() {
+    let describe = |names: &[&str]| {
+        let mut files = support::gzipped_logs("follower-restarts");
+        files.retain(|(name, _)| names.iter().any(|part| name.contains(part)));
+        let incident = support::analyze(&files, 1 << 16);
+        sentences::describe_findings(&incident)[0].full_text()
     };
     // Its own log does not tell when, so 13.8 s after its last line would be wrong: it was away for 3 s.
-    let alone = told(&["infra1"]);
+    let alone = describe(&["infra1"]);
     assert!(alone.contains("infra1 restarted at 09:42:09.3."), "{alone}");
-    let beside_another = told(&["infra1", "infra2"]);
+    let beside_another = describe(&["infra1", "infra2"]);
     assert!(
         beside_another.contains("09:42:09.3, 3.0 s later."),
         "{beside_another}"

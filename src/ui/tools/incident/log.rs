@@ -1,6 +1,6 @@
 //! A part of a log, around a line that a finding is based on.
 
-use crate::incident::{Incident, Line, Reader};
+use crate::incident::{Incident, LineRef, Reader};
 
 /// How many lines are shown at once, and how many of them come before the chosen one.
 const LINES: u32 = 40;
@@ -13,14 +13,14 @@ const LONGEST: usize = 2_000;
 pub struct Excerpt {
     pub name: String,
     /// The line that somebody has chosen.
-    pub line: Line,
+    pub line: LineRef,
     /// The lines with their numbers.
     pub lines: Vec<(u32, String)>,
 }
 
 impl Excerpt {
     /// The lines around `line`. An incident that was saved without its logs has only that line.
-    pub fn around(reader: &Reader, incident: &Incident, line: Line) -> Option<Excerpt> {
+    pub fn around(reader: &Reader, incident: &Incident, line: LineRef) -> Option<Excerpt> {
         let excerpt = Excerpt {
             name: incident.file(line).to_owned(),
             line,

@@ -1,6 +1,6 @@
 //! What a person can ask of an incident.
 
-use crate::incident::Line;
+use crate::incident::LineRef;
 use crate::ui::browser::{Piece, Reading};
 
 #[derive(Clone, PartialEq, Debug)]
@@ -22,7 +22,7 @@ pub enum Message {
     /// Go to the time of this finding.
     Go(usize),
     /// Read the log around this line.
-    Read(Line),
+    Read(LineRef),
     /// Show the next lines of the log (true) or the previous ones.
     ReadOn(bool),
     CloseLog,

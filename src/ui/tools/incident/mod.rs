@@ -13,7 +13,7 @@ pub use message::Message;
 pub use open::{is_log, read};
 pub use view::view;
 
-use crate::incident::{Incident, LONGEST_LINK, Member, Reader, Refusal, mask, ticket};
+use crate::incident::{Incident, IncidentMember, MAX_LINK_CHARS, ReadError, Reader, mask, ticket};
 use crate::ui::browser::{Piece, Reading, home, today_us};
 use crate::ui::pace::Shared;
 use crate::ui::run::{Chunk, Effect, Run, Tool};
@@ -148,7 +148,7 @@ impl Tool for State {
             }
             Message::Link => {
                 let code = self.shared().to_link();
-                let too_long = || tr!("incident.link-too-long", most = LONGEST_LINK);
+                let too_long = || tr!("incident.link-too-long", most = MAX_LINK_CHARS);
                 let link = code
                     .map(|code| format!("{}?incident#n={code}", home()))
                     .ok_or_else(too_long);
@@ -199,7 +199,7 @@ impl State {
     fn stop(&mut self) {
         if let Some((reading, ..)) = self.reading.take() {
             reading.stop();
-            self.reader.keep_first(self.had_files);
+            self.reader.truncate_files(self.had_files);
         }
     }
 
@@ -225,19 +225,19 @@ impl State {
             return;
         }
         let taken = match piece {
-            Piece::Begins(name) => self.reader.begin(&name),
+            Piece::Begins(name) => self.reader.begin_file(&name),
             Piece::Bytes(bytes) => {
                 if let Some((_, read, _)) = &mut self.reading {
                     *read += bytes.len() as u64;
                 }
-                if !self.kept.is_empty() || Incident::is_file(&bytes) {
+                if !self.kept.is_empty() || Incident::has_file_header(&bytes) {
                     self.kept.extend(bytes);
                     return;
                 }
                 self.reader.feed(&bytes)
             }
             Piece::Ends if !self.kept.is_empty() => return self.open_kept(run),
-            Piece::Ends => self.reader.end(),
+            Piece::Ends => self.reader.end_file(),
             Piece::All => return self.conclude(run),
             Piece::Unreadable(name) => {
                 self.stop();
@@ -277,8 +277,8 @@ impl State {
 
     fn show(&mut self, found: Incident, run: &mut Run) {
         let before = self.found.members.iter().zip(&self.called);
-        let called = |member: &Member| {
-            let is_same = |known: &Member| !known.id.is_empty() && known.id == member.id;
+        let called = |member: &IncidentMember| {
+            let is_same = |known: &IncidentMember| !known.id.is_empty() && known.id == member.id;
             let mut same = before.clone().filter(|(known, _)| is_same(known));
             // What nobody has changed may be known better now.
             let given = same.find(|(known, called)| known.name != **called);
@@ -334,16 +334,16 @@ impl State {
     }
 }
 
-fn refused(refusal: &Refusal) -> String {
+fn refused(refusal: &ReadError) -> String {
     match refusal {
-        Refusal::TooMuch => {
-            let most = crate::incident::MOST_BYTES >> 20;
+        ReadError::TooMuch => {
+            let most = crate::incident::MAX_TOTAL_BYTES >> 20;
             tr!(
                 "incident.too-much",
                 most = most,
-                files = crate::incident::MOST_FILES
+                files = crate::incident::MAX_FILES
             )
         }
-        Refusal::Damaged(name) => tr!("incident.damaged", file = name),
+        ReadError::Damaged(name) => tr!("incident.damaged", file = name),
     }
 }

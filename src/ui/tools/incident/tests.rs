@@ -34,7 +34,7 @@ fn add(state: &mut State, files: &[(&str, Vec<u8>)]) {
 
 /// What is said of the first finding.
 fn told(state: &State) -> String {
-    let findings = crate::incident::sentences::findings(&state.drawn.incident);
+    let findings = crate::incident::sentences::describe_findings(&state.drawn.incident);
     findings[0].what.clone()
 }
 

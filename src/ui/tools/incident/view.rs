@@ -5,7 +5,7 @@ use super::open::{add, form, progress};
 use super::{Message, State};
 use crate::base::SharedSort;
 use crate::incident::sentences::{self, Group};
-use crate::incident::{Line, gist, stamp};
+use crate::incident::{LineRef, stamp, summarize_line};
 use crate::ui::elements::{LinkField, button, click, copied_words, typing};
 use crate::ui::pace::{Memo, Shared, memo};
 use crate::ui::run::ask;
@@ -55,10 +55,10 @@ struct Page {
 impl Memo for Page {
     fn view(&self) -> Html {
         let incident = &self.drawn.incident;
-        let answer = sentences::answer(incident);
+        let answer = sentences::summarize(incident);
         let first = answer.writes.find(". ").map(|stop| stop + 1);
         let (writes, rest) = answer.writes.split_at(first.unwrap_or(answer.writes.len()));
-        let groups = sentences::groups(incident);
+        let groups = sentences::group_findings(incident);
         let more = groups.len().saturating_sub(FIRST);
         // Where to look is part of the answer, for the worst finding that can say it.
         let advised = groups.iter().position(|one| !one.told.next.is_empty());
@@ -139,7 +139,7 @@ impl Page {
     fn unknown(&self, heading: String) -> Html {
         /// How many kinds are shown at first.
         const KINDS: usize = 3;
-        let all = self.drawn.incident.unknown();
+        let all = self.drawn.incident.unrecognized_lines();
         let more = all.len().saturating_sub(KINDS);
         let mut lines = all.into_iter().map(|(line, times)| self.line(line, times));
         let first: Html = lines.by_ref().take(KINDS).collect();
@@ -174,11 +174,11 @@ impl Page {
     }
 
     /// A line: when it was written and what it says. The rest is folded. `times`: how many lines are like it.
-    fn line(&self, line: Line, times: u32) -> Html {
+    fn line(&self, line: LineRef, times: u32) -> Html {
         let incident = &self.drawn.incident;
         let place = format!("{}:{}", incident.file(line), line.number);
         let whole = incident.quote(line).unwrap_or_default();
-        let text = match gist(whole) {
+        let text = match summarize_line(whole) {
             Some(gist) => html! {
                 <details class="gist">
                     <summary><code><time>{gist.time()}</time>{" "}{gist.words}</code></summary>
@@ -198,7 +198,7 @@ impl Page {
     }
 
     fn remarks(&self) -> Html {
-        let remarks = sentences::remarks(&self.drawn.incident);
+        let remarks = sentences::log_caveats(&self.drawn.incident);
         if remarks.is_empty() {
             return Html::default();
         }

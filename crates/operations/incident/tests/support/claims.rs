@@ -1,12 +1,12 @@
 //! Checks what an answer claims and denies against the raw lines and against what was done, without the reader's help.
 
-use super::Deed;
+use super::TruthEvent;
 use quorum_incident::stamp::{self, SECOND, Timestamp};
 use quorum_incident::{Incident, sentences};
 
 /// Words of a sentence that denies something, and words of lines that would say it. For a finding only the lines count
 /// that come more than a second after its beginning.
-const DENIALS: [(&str, &[&str]); 4] = [
+const CONTRADICTIONS: [(&str, &[&str]); 4] = [
     (
         "no problems",
         &[
@@ -44,7 +44,7 @@ const DENIALS: [(&str, &[&str]); 4] = [
 ];
 
 /// The warnings of the recorded incidents that a healthy member writes, as when it closes a connection itself.
-const HARMLESS: [&str; 5] = [
+const HARMLESS_WARNINGS: [&str; 5] = [
     "context canceled",
     "simple token",
     "on single port",
@@ -52,106 +52,113 @@ const HARMLESS: [&str; 5] = [
     "failed to find remote peer",
 ];
 
-fn time(line: &str) -> Option<Timestamp> {
+fn line_timestamp(line: &str) -> Option<Timestamp> {
     let stamp = line.split_once("\"ts\":\"").map_or(line, |(_, rest)| rest);
-    stamp::full(stamp).map(|(stamp, _)| stamp.at)
+    stamp::parse_datetime(stamp).map(|(stamp, _)| stamp.at)
 }
 
 /// The sentences that deny what one of the lines says, each with that line.
-pub fn denials(incident: &Incident, lines: &[&str]) -> Vec<String> {
-    let mut wrong: Vec<String> = Vec::new();
-    let mut deny = |sentence: &str, says: &dyn Fn(&str) -> bool| {
-        let line = lines.iter().find(|line| says(line));
-        wrong.extend(line.map(|line| format!("“{sentence}” denies {line}")));
+pub fn contradicted_claims(incident: &Incident, lines: &[&str]) -> Vec<String> {
+    let mut errors: Vec<String> = Vec::new();
+    let mut deny = |claim: &str, refutes: &dyn Fn(&str) -> bool| {
+        let line = lines.iter().find(|line| refutes(line));
+        errors.extend(line.map(|line| format!("“{claim}” denies {line}")));
     };
-    let has = |line: &str, all: &[&str]| all.iter().any(|words| line.contains(words));
-    let answer = sentences::answer(incident);
-    if answer.quiet.contains(DENIALS[0].0) {
+    let has = |line: &str, all: &[&str]| all.iter().any(|part| line.contains(part));
+    let answer = sentences::summarize(incident);
+    if answer.quiet.contains(CONTRADICTIONS[0].0) {
         // While the members start, they have no leader and do not reach each other yet.
         let began = incident.findings.iter().find_map(|began| began.change);
         let counts =
             began.map_or(Timestamp::MIN, |began| began.at + SECOND)..incident.span.1 - 3 * SECOND;
         deny(&answer.quiet, &|line| {
-            has(line, DENIALS[0].1) && time(line).is_none_or(|at| at >= counts.start)
+            has(line, CONTRADICTIONS[0].1)
+                && line_timestamp(line).is_none_or(|at| at >= counts.start)
         });
         deny(&answer.quiet, &|line| {
-            let is_warning = has(line, &["\"level\":\"warn\"", " W | "]) && !has(line, &HARMLESS);
-            is_warning && time(line).is_none_or(|at| counts.contains(&at))
+            let is_warning =
+                has(line, &["\"level\":\"warn\"", " W | "]) && !has(line, &HARMLESS_WARNINGS);
+            is_warning && line_timestamp(line).is_none_or(|at| counts.contains(&at))
         });
     }
-    for (finding, told) in incident.findings.iter().zip(sentences::findings(incident)) {
-        let sentence = told.whole();
-        let is_later = |line: &str| time(line).is_none_or(|at| at > finding.from_latest + SECOND);
-        for (denial, says) in &DENIALS[1..] {
-            if sentence.contains(denial) {
-                deny(&sentence, &|line| has(line, says) && is_later(line));
+    for (finding, text) in incident
+        .findings
+        .iter()
+        .zip(sentences::describe_findings(incident))
+    {
+        let claim = text.full_text();
+        let is_later =
+            |line: &str| line_timestamp(line).is_none_or(|at| at > finding.from_latest + SECOND);
+        for (denial, refutes) in &CONTRADICTIONS[1..] {
+            if claim.contains(denial) {
+                deny(&claim, &|line| has(line, refutes) && is_later(line));
             }
         }
         let id = |member: &usize| &incident.members[*member].id;
         let Some(id) = finding.members.first().map(id).filter(|id| id.len() > 8) else {
             continue;
         };
-        if sentence.contains("don't show the member coming back") {
-            deny(&sentence, &|line| {
+        if claim.contains("don't show the member coming back") {
+            deny(&claim, &|line| {
                 line.contains("peer became active") && line.contains(id) && is_later(line)
             });
         }
-        if sentence.contains("don't show the members reconnecting") {
-            deny(&sentence, &|line| {
+        if claim.contains("don't show the members reconnecting") {
+            deny(&claim, &|line| {
                 line.contains(&format!("{id} elected leader")) && is_later(line)
             });
         }
-        if sentence.contains("don't show how long the cluster had no leader") {
+        if claim.contains("don't show how long the cluster had no leader") {
             let lost = lines
                 .iter()
                 .position(|line| line.contains(&format!("{id} lost leader {id}")));
             let after = lost.map_or(&[][..], |lost| &lines[lost..]);
-            deny(&sentence, &|line| {
+            deny(&claim, &|line| {
                 line.contains(&format!("{id} became leader")) && after.contains(&line)
             });
         }
     }
-    wrong
+    errors
 }
 
 /// From when to when nobody could write: from a fault that was followed by an election until that election, and while the
 /// store was full. `elections`: when leaders were elected.
-pub fn outages(deeds: &[Deed], elections: &[Timestamp]) -> Vec<(Timestamp, Timestamp)> {
+pub fn true_outages(events: &[TruthEvent], elections: &[Timestamp]) -> Vec<(Timestamp, Timestamp)> {
     let mut all: Vec<(Timestamp, Timestamp)> = Vec::new();
     for elected in elections.iter().skip(1) {
-        let is_cause = |deed: &&Deed| {
-            let ends = ["restarted", "resumed", "looked"].contains(&&deed.did[..]);
-            deed.at <= elected + SECOND / 10 && !ends
+        let is_cause = |event: &&TruthEvent| {
+            let ends = ["restarted", "resumed", "looked"].contains(&&event.kind[..]);
+            event.at <= elected + SECOND / 10 && !ends
         };
-        let cause = deeds.iter().rfind(is_cause).unwrap();
-        let is_asked = |deed: &Deed| {
-            ["moved the lead", "stopped"].contains(&&deed.did[..])
-                && (deed.at - elected).abs() < 2 * SECOND
+        let cause = events.iter().rfind(is_cause).unwrap();
+        let is_planned = |event: &TruthEvent| {
+            ["moved the lead", "stopped"].contains(&&event.kind[..])
+                && (event.at - elected).abs() < 2 * SECOND
         };
-        if !deeds.iter().any(is_asked) {
+        if !events.iter().any(is_planned) {
             all.push((cause.at, *elected));
         }
     }
-    let full = deeds.iter().filter(|deed| deed.did == "full");
+    let full = events.iter().filter(|event| event.kind == "full");
     all.extend(full.map(|full| (full.at - SECOND, Timestamp::MAX / 2)));
     all
 }
 
 /// What the answer says about writes that is not so. `real`: see [`outages`].
-pub fn wrong_outages(incident: &Incident, real: &[(Timestamp, Timestamp)]) -> Vec<String> {
+pub fn false_outage_claims(incident: &Incident, real: &[(Timestamp, Timestamp)]) -> Vec<String> {
     // Old versions log whole seconds.
-    const SLACK: i64 = SECOND;
-    let (outages, said) = (incident.outages(), sentences::answer(incident).writes);
+    const TOLERANCE_US: i64 = SECOND;
+    let (outages, summary) = (incident.outages(), sentences::summarize(incident).writes);
     let within = |(from, to): (Timestamp, Timestamp), (first, last): (Timestamp, Timestamp)| {
-        first - SLACK <= from && to <= last + SLACK
+        first - TOLERANCE_US <= from && to <= last + TOLERANCE_US
     };
-    let mut wrong: Vec<&str> = Vec::new();
+    let mut errors: Vec<&str> = Vec::new();
     if !outages
         .certain
         .iter()
-        .all(|one| real.iter().any(|real| within(*one, *real)))
+        .all(|outage| real.iter().any(|real| within(*outage, *real)))
     {
-        wrong.push("somebody could write");
+        errors.push("somebody could write");
     }
     // A follower notices within two seconds.
     let seen = real
@@ -160,9 +167,10 @@ pub fn wrong_outages(incident: &Incident, real: &[(Timestamp, Timestamp)]) -> Ve
     let mut seen =
         seen.filter(|(from, _)| (incident.span.0..incident.span.1 - 3 * SECOND).contains(from));
     let led = incident.reigns.first().map_or(0, |first| first.from);
-    if said.contains("No write outage was detected") && seen.clone().any(|(_, to)| to > led + SLACK)
+    if summary.contains("No write outage was detected")
+        && seen.clone().any(|(_, to)| to > led + TOLERANCE_US)
     {
-        wrong.push("for a while nobody could write");
+        errors.push("for a while nobody could write");
     }
     let is_longer = |real: (Timestamp, Timestamp)| {
         let mut near = outages
@@ -170,13 +178,13 @@ pub fn wrong_outages(incident: &Incident, real: &[(Timestamp, Timestamp)]) -> Ve
             .iter()
             .filter(|(from, to)| *from <= real.1 && real.0 <= *to)
             .peekable();
-        near.peek().is_some() && !near.any(|one| within(real, *one))
+        near.peek().is_some() && !near.any(|outage| within(real, *outage))
     };
-    if outages.most().is_some() && seen.any(is_longer) {
-        wrong.push("it took longer");
+    if outages.max_downtime_us().is_some() && seen.any(is_longer) {
+        errors.push("it took longer");
     }
-    wrong
+    errors
         .iter()
-        .map(|wrong| format!("{wrong}: {said}"))
+        .map(|errors| format!("{errors}: {summary}"))
         .collect()
 }

@@ -3,29 +3,29 @@
 //! Some of this advice takes a member out of the cluster. It needs words that can mean nothing else: whole phrases of etcd
 //! and of its database, never a single word that a path, an address or another error may contain.
 
-use super::words::fits;
+use super::etcd_messages::matches_prefix;
 use quorum_words::{Key, key};
 
 /// What is known about a last message: a sentence that says it better, what to do, and whether that holds only as long as
 /// the process does not run again.
-pub type Meaning = (Option<Key>, Key, bool);
+pub type Diagnosis = (Option<Key>, Key, bool);
 
-const DRASTIC: bool = true;
+const REMOVES_MEMBER: bool = true;
 
 /// Messages, with `*` for any text. The first row that fits is meant.
 #[rustfmt::skip]
-const ROWS: &[(&[&str], Meaning)] = &[
+const KNOWN_ERRORS: &[(&[&str], Diagnosis)] = &[
     (&["-- Reboot --", "-- Boot "], (Some(key!("incident.rebooted")), key!("incident.next-rebooted"), false)),
     (&["*Killed process ", "*'oom-kill'"], (Some(key!("incident.out-of-memory")), key!("incident.next-memory"), false)),
     (&["*start operation timed out"], (Some(key!("incident.start-timed-out")), key!("incident.next-start"), false)),
     (&["*code=killed", "*code=dumped", "*atchdog timeout"], (Some(key!("incident.signal")), key!("incident.next-signal"), false)),
     (&["*code=exited"], (Some(key!("incident.exited")), key!("incident.next-exited"), false)),
     (&["*the member has been permanently removed from the cluster"],
-        (Some(key!("incident.was-removed")), key!("incident.next-was-removed"), DRASTIC)),
+        (Some(key!("incident.was-removed")), key!("incident.next-was-removed"), REMOVES_MEMBER)),
     (&["*freepages: failed to get all reachable pages", "*failed to open database*invalid database", "*walpb: crc mismatch",
         "*cannot open database at *(invalid database)", "*backend from snapshot*snapshot file doesn't exist"],
-        (None, key!("incident.next-damaged"), DRASTIC)),
-    (&["*tocommit(*) is out of range [lastIndex("], (None, key!("incident.next-lost-data"), DRASTIC)),
+        (None, key!("incident.next-damaged"), REMOVES_MEMBER)),
+    (&["*tocommit(*) is out of range [lastIndex("], (None, key!("incident.next-lost-data"), REMOVES_MEMBER)),
     // The list of free pages was wrong in memory, which does not tell whether it is wrong on the disk, too.
     (&["*page * already freed"], (None, key!("incident.next-check-database"), false)),
     (&["*has already been bootstrapped"], (None, key!("incident.next-bootstrapped"), false)),
@@ -41,10 +41,10 @@ const ROWS: &[(&[&str], Meaning)] = &[
 ];
 
 /// Returns what a message means, if it is one of those.
-pub fn meaning(words: &str) -> Option<Meaning> {
-    let known = ROWS
+pub fn diagnose_error(text: &str) -> Option<Diagnosis> {
+    let known = KNOWN_ERRORS
         .iter()
-        .find(|(all, _)| all.iter().any(|one| fits(one, words)));
+        .find(|(patterns, _)| patterns.iter().any(|pattern| matches_prefix(pattern, text)));
     known.map(|(_, meaning)| *meaning)
 }
 
@@ -53,9 +53,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_words_that_can_mean_nothing_else_take_a_member_out() {
-        let removes = |words: &str| meaning(words).is_some_and(|(.., is_drastic)| is_drastic);
-        for words in [
+    fn only_unambiguous_errors_advise_member_removal() {
+        let removes = |text: &str| diagnose_error(text).is_some_and(|(.., is_drastic)| is_drastic);
+        for text in [
             "freepages: failed to get all reachable pages (page 1184: multiple references (stack: [1184]))",
             "failed to open database: invalid database",
             "cannot open database at /var/lib/etcd/member/snap/db (invalid database)",
@@ -63,9 +63,9 @@ mod tests {
             "tocommit(1184) is out of range [lastIndex(12)]. Was the raft log corrupted, truncated, or lost?",
             "server error: the member has been permanently removed from the cluster",
         ] {
-            assert!(removes(words), "{words}");
+            assert!(removes(text), "{text}");
         }
-        for words in [
+        for text in [
             "discovery failed: dial udp 10.0.0.53:53: connect: network is unreachable",
             "failed to open database: open /srv/freepages/member/snap/db: permission denied",
             "failed to open database: timeout",
@@ -77,7 +77,7 @@ mod tests {
             "Member permanently removed: 8211f1d0f64f3269",
             "",
         ] {
-            assert!(!removes(words), "{words}");
+            assert!(!removes(text), "{text}");
         }
     }
 }

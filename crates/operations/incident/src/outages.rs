@@ -1,7 +1,7 @@
 //! Whether clients could write, which is what matters first. It follows from the findings, so a saved incident has it too.
 
 use super::Incident;
-use super::finding::{Finding, What};
+use super::finding::{Finding, FindingKind};
 use super::stamp::{SECOND, Timestamp};
 use quorum_base::SharedSort;
 
@@ -20,31 +20,33 @@ pub struct Outages {
 
 impl Outages {
     /// How long nobody could write at least, in microseconds.
-    pub fn least(&self) -> i64 {
+    pub fn min_downtime_us(&self) -> i64 {
         self.certain.iter().map(|(from, to)| to - from).sum()
     }
 
     /// And how long at most, if the lines tell.
-    pub fn most(&self) -> Option<i64> {
-        let all = self.possible.iter().map(|(from, to)| to - from);
-        (!self.is_open).then(|| all.sum())
+    pub fn max_downtime_us(&self) -> Option<i64> {
+        let lengths = self.possible.iter().map(|(from, to)| to - from);
+        (!self.is_open).then(|| lengths.sum())
     }
 }
 
 impl Incident {
     pub fn outages(&self) -> Outages {
-        let mut all = Outages::default();
-        self.findings.iter().for_each(|one| self.add(one, &mut all));
+        let mut outages = Outages::default();
+        self.findings
+            .iter()
+            .for_each(|f| self.add_outage(f, &mut outages));
         // Whoever has only warnings sees no elections. And a single member may have stood still, and missed some.
         let logs = self.members.iter().filter(|member| member.has_log).count();
-        let is_told = |finding: &Finding| {
+        let is_logged = |finding: &Finding| {
             let change = finding.change.filter(|change| !change.in_order)?;
-            Some(self.members[change.before].has_log && !finding.is_seen_late())
+            Some(self.members[change.before].has_log && !finding.is_bare_leader_loss())
         };
-        let are_told = self.findings.iter().filter_map(is_told).min();
-        all.is_open |= 2 * logs < self.voters.max(3) && are_told != Some(true);
-        all.is_open |= self.reigns.iter().all(|reign| reign.term == 0);
-        for times in [&mut all.certain, &mut all.possible] {
+        let are_logged = self.findings.iter().filter_map(is_logged).min();
+        outages.is_open |= 2 * logs < self.voters.max(3) && are_logged != Some(true);
+        outages.is_open |= self.reigns.iter().all(|reign| reign.term == 0);
+        for times in [&mut outages.certain, &mut outages.possible] {
             times.shared_sort();
             times.dedup_by(|next, last| {
                 let overlaps = next.0 <= last.1;
@@ -52,17 +54,19 @@ impl Incident {
                 overlaps
             });
         }
-        all
+        outages
     }
 
     /// Who was elected last before this moment.
     pub fn leader_at(&self, at: Timestamp) -> Option<usize> {
         let mut before = self.reigns.iter().rev();
-        before.find(|one| one.from <= at).map(|one| one.leader)
+        before
+            .find(|reign| reign.from <= at)
+            .map(|reign| reign.leader)
     }
 
-    fn add(&self, finding: &Finding, all: &mut Outages) {
-        let (election, (begin, end), count) = (self.election.0, self.span, finding.members.len());
+    fn add_outage(&self, finding: &Finding, outages: &mut Outages) {
+        let (election, (start, end), count) = (self.election.0, self.span, finding.members.len());
         let leader = self.leader_at(finding.from_latest);
         let leads = leader.is_some_and(|leader| finding.members.contains(&leader));
         let (mut until, mut earliest) = (finding.until, finding.until_earliest);
@@ -72,29 +76,40 @@ impl Incident {
             (_, Some(change)) => {
                 (until, earliest) = (change.next.map(|_| change.at), None);
                 // A saved incident may have 0 for a time that is not known.
-                all.is_open |= change.without == 0;
+                outages.is_open |= change.without == 0;
                 (change.without > 0).then(|| change.at - change.without)
             }
-            (What::NoMajority | What::NoSpace, _) => Some(finding.from_latest),
-            (What::Paused, _) if leads => Some(finding.from_latest),
-            (What::Corrupt | What::LeaderLost | What::SlowRequests { longest: 0, .. }, _) => None,
-            (What::Unreachable { .. }, _) if leads || 2 * count >= self.voters.max(3) => None,
+            (FindingKind::NoMajority | FindingKind::NoSpace, _) => Some(finding.from_latest),
+            (FindingKind::Paused, _) if leads => Some(finding.from_latest),
+            (
+                FindingKind::Corrupt
+                | FindingKind::LeaderLost
+                | FindingKind::SlowRequests { longest: 0, .. },
+                _,
+            ) => None,
+            (FindingKind::Unreachable { .. }, _) if leads || 2 * count >= self.voters.max(3) => {
+                None
+            }
             _ => return,
         };
         // A follower misses its leader after one election timeout or two, and a leader its followers. Requests take longer.
         let unnoticed = match &finding.what {
-            What::LeaderLost if count == 1 => 2 * election,
-            What::SlowRequests { .. } => 5 * SECOND + 2 * election,
-            What::CutOff { .. } | What::Paused | What::Unreachable { .. } => election,
-            what => election * i64::from(what.is_slow()),
+            FindingKind::LeaderLost if count == 1 => 2 * election,
+            FindingKind::SlowRequests { .. } => 5 * SECOND + 2 * election,
+            FindingKind::CutOff { .. } | FindingKind::Paused | FindingKind::Unreachable { .. } => {
+                election
+            }
+            kind => election * i64::from(kind.is_slow()),
         };
         let (from, to) = (finding.from - unnoticed, until.unwrap_or(end));
-        all.possible.push((from.max(begin).min(to), to));
+        outages.possible.push((from.max(start).min(to), to));
         // It may have begun long before the lines do, or ended long after them.
-        all.is_open |= from <= begin || until.is_none() || earliest.is_some() && to >= end;
+        outages.is_open |= from <= start || until.is_none() || earliest.is_some() && to >= end;
         if let Some(from) = certain {
-            all.certain.push((from, earliest.unwrap_or(to).max(from)));
-            all.lasts |= until.is_none();
+            outages
+                .certain
+                .push((from, earliest.unwrap_or(to).max(from)));
+            outages.lasts |= until.is_none();
         }
     }
 }

@@ -8,19 +8,19 @@ use std::borrow::Cow;
 
 /// The value of a field, as it is written in the line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Value<'a> {
+pub enum RawValue<'a> {
     /// A string without its quotes, but with its escapes.
-    Text(&'a str),
+    String(&'a str),
     /// A number, a list, an object, `true`, `false`, `null`.
-    Other(&'a str),
+    NonString(&'a str),
 }
 
-impl<'a> Value<'a> {
+impl<'a> RawValue<'a> {
     /// The value as text. The escapes of a string are replaced.
     pub fn text(self) -> Cow<'a, str> {
         match self {
-            Value::Text(text) => unescaped(text),
-            Value::Other(text) => text.into(),
+            RawValue::String(text) => unescape(text),
+            RawValue::NonString(text) => text.into(),
         }
     }
 }
@@ -33,28 +33,28 @@ pub struct Fields<'a> {
 
 impl<'a> Fields<'a> {
     /// The fields of the object at the beginning of `text`.
-    pub fn of(text: &'a str) -> Fields<'a> {
+    pub fn new(text: &'a str) -> Fields<'a> {
         Fields {
             rest: text.strip_prefix('{').unwrap_or(""),
         }
     }
 
-    pub fn get(mut self, name: &str) -> Option<Value<'a>> {
+    pub fn get(mut self, name: &str) -> Option<RawValue<'a>> {
         self.find_map(|(key, value)| (key == name).then_some(value))
     }
 
-    pub fn text(self, name: &str) -> Option<Cow<'a, str>> {
-        self.get(name).map(Value::text)
+    pub fn get_text(self, name: &str) -> Option<Cow<'a, str>> {
+        self.get(name).map(RawValue::text)
     }
 
     /// Whether the text ends before the object does.
-    pub fn is_cut(mut self) -> bool {
+    pub fn is_truncated(mut self) -> bool {
         while self.next().is_some() {}
         !self.rest.trim_start().starts_with('}')
     }
 
     /// The text after the object.
-    pub fn after(mut self) -> &'a str {
+    pub fn trailing_text(mut self) -> &'a str {
         while self.next().is_some() {}
         let rest = self.rest.trim_start();
         rest.strip_prefix('}').unwrap_or("")
@@ -62,7 +62,7 @@ impl<'a> Fields<'a> {
 }
 
 impl<'a> Iterator for Fields<'a> {
-    type Item = (&'a str, Value<'a>);
+    type Item = (&'a str, RawValue<'a>);
 
     fn next(&mut self) -> Option<Self::Item> {
         let is_between = |c: char| c == ',' || c.is_ascii_whitespace();
@@ -71,7 +71,7 @@ impl<'a> Iterator for Fields<'a> {
             self.rest = rest;
             return None;
         };
-        let (key, rest) = quoted(rest);
+        let (key, rest) = split_string(rest);
         let Some(rest) = rest.trim_start().strip_prefix(':') else {
             self.rest = "";
             return None;
@@ -79,12 +79,12 @@ impl<'a> Iterator for Fields<'a> {
         let rest = rest.trim_start();
         let (value, rest) = match rest.strip_prefix('"') {
             Some(rest) => {
-                let (text, rest) = quoted(rest);
-                (Value::Text(text), rest)
+                let (text, rest) = split_string(rest);
+                (RawValue::String(text), rest)
             }
             None => {
-                let (text, rest) = rest.split_at(end_of(rest));
-                (Value::Other(text.trim_end()), rest)
+                let (text, rest) = rest.split_at(value_end(rest));
+                (RawValue::NonString(text.trim_end()), rest)
             }
         };
         self.rest = rest;
@@ -94,7 +94,7 @@ impl<'a> Iterator for Fields<'a> {
 
 /// Splits the text after an opening quote into the string and what follows its closing quote. A string that was cut off
 /// ends where the line does.
-pub fn quoted(text: &str) -> (&str, &str) {
+pub fn split_string(text: &str) -> (&str, &str) {
     let bytes = text.as_bytes();
     let mut at = 0;
     while let Some(found) = memchr2(b'"', b'\\', &bytes[at..]) {
@@ -108,13 +108,13 @@ pub fn quoted(text: &str) -> (&str, &str) {
 }
 
 /// Where a value without quotes ends.
-fn end_of(text: &str) -> usize {
+fn value_end(text: &str) -> usize {
     let bytes = text.as_bytes();
     let (mut depth, mut at) = (0_usize, 0);
     while at < bytes.len() {
         match bytes[at] {
             b'"' => {
-                let (inner, _) = quoted(&text[at + 1..]);
+                let (inner, _) = split_string(&text[at + 1..]);
                 at += inner.len() + 1;
             }
             b'{' | b'[' => depth += 1,
@@ -128,7 +128,7 @@ fn end_of(text: &str) -> usize {
 }
 
 /// Replaces the escapes in a JSON string. If they are invalid, the text stays as it is.
-pub fn unescaped(text: &str) -> Cow<'_, str> {
+pub fn unescape(text: &str) -> Cow<'_, str> {
     if memchr(b'\\', text.as_bytes()).is_none() {
         return text.into();
     }
@@ -143,23 +143,26 @@ mod tests {
     use super::*;
 
     #[test]
-    fn fields_are_found_and_what_stands_in_texts_is_text() {
+    fn finds_fields_and_ignores_json_inside_strings() {
         let line = r#"{"level":"info","msg":"\"ts\":\"x\" \u00b5","list":["a,}",{"b":1}],"n":12, "last":null} rest"#;
-        let fields = Fields::of(line);
-        assert_eq!(fields.text("msg").unwrap(), "\"ts\":\"x\" µ");
+        let fields = Fields::new(line);
+        assert_eq!(fields.get_text("msg").unwrap(), "\"ts\":\"x\" µ");
         assert_eq!(fields.get("ts"), None);
-        assert_eq!(fields.get("list"), Some(Value::Other(r#"["a,}",{"b":1}]"#)));
-        assert_eq!(fields.text("n").unwrap(), "12");
-        assert_eq!(fields.text("last").unwrap(), "null");
-        assert_eq!(fields.after(), " rest");
+        assert_eq!(
+            fields.get("list"),
+            Some(RawValue::NonString(r#"["a,}",{"b":1}]"#))
+        );
+        assert_eq!(fields.get_text("n").unwrap(), "12");
+        assert_eq!(fields.get_text("last").unwrap(), "null");
+        assert_eq!(fields.trailing_text(), " rest");
     }
 
     #[test]
-    fn a_line_that_was_cut_has_the_fields_up_to_there() {
-        let fields = Fields::of(r#"{"ts":"now","msg":"became lead"#);
-        assert_eq!(fields.text("ts").unwrap(), "now");
-        assert_eq!(fields.text("msg").unwrap(), "became lead");
-        assert_eq!(fields.after(), "");
+    fn truncated_line_yields_its_leading_fields() {
+        let fields = Fields::new(r#"{"ts":"now","msg":"became lead"#);
+        assert_eq!(fields.get_text("ts").unwrap(), "now");
+        assert_eq!(fields.get_text("msg").unwrap(), "became lead");
+        assert_eq!(fields.trailing_text(), "");
         for cut in [
             "",
             "{",
@@ -171,7 +174,7 @@ mod tests {
             "{\"a\":\"\\",
             "[]",
         ] {
-            assert!(Fields::of(cut).count() <= 1, "{cut}");
+            assert!(Fields::new(cut).count() <= 1, "{cut}");
         }
     }
 }

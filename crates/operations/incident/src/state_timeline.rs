@@ -2,8 +2,8 @@
 //! answer.
 
 use super::evidence::Evidence;
-use super::finding::{Finding, What};
-use super::said::{Answer, Ballot, Role, Said};
+use super::finding::{Finding, FindingKind};
+use super::log_event::{Ballot, LogEvent, LoggedRole, VoteReply};
 use super::stamp::{SECOND, Timestamp};
 use quorum_base::SharedSort;
 use serde::{Deserialize, Serialize};
@@ -11,7 +11,7 @@ use std::collections::HashMap;
 
 /// The state of a member.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub enum Standing {
+pub enum MemberState {
     /// The logs do not show it.
     Unknown,
     Follower,
@@ -26,36 +26,36 @@ pub enum Standing {
 
 /// The state of a member, until the next stretch begins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Stretch {
+pub struct StateInterval {
     pub from: Timestamp,
     /// 0 if the term is not known.
     pub term: u64,
-    pub standing: Standing,
+    pub standing: MemberState,
     /// Whether it is concluded, and no line of the member itself says so.
     pub is_concluded: bool,
 }
 
-impl Stretch {
+impl StateInterval {
     /// At the beginning of the logs, before anything is known.
-    fn unknown(evidence: &Evidence<'_>) -> Stretch {
-        Stretch {
+    fn unknown(evidence: &Evidence<'_>) -> StateInterval {
+        StateInterval {
             from: evidence.from,
             term: 0,
-            standing: Standing::Unknown,
+            standing: MemberState::Unknown,
             is_concluded: true,
         }
     }
 }
 
 /// The states of a member in a window: from, to, and which.
-pub fn stretches(
-    lane: &[Stretch],
+pub fn clip_intervals(
+    lane: &[StateInterval],
     (from, to): (Timestamp, Timestamp),
-) -> Vec<(Timestamp, Timestamp, Standing)> {
+) -> Vec<(Timestamp, Timestamp, MemberState)> {
     let ends = lane.iter().skip(1).map(|next| next.from);
-    let all = lane.iter().zip(ends.chain([Timestamp::MAX]));
-    let all = all.map(|(one, end)| (one.from.max(from), end.min(to), one.standing));
-    all.filter(|(from, to, _)| from < to).collect()
+    let spans = lane.iter().zip(ends.chain([Timestamp::MAX]));
+    let spans = spans.map(|(span, end)| (span.from.max(from), end.min(to), span.standing));
+    spans.filter(|(from, to, _)| from < to).collect()
 }
 
 /// A message of an election: a request for a vote, or the answer to one.
@@ -77,99 +77,101 @@ pub struct Vote {
 }
 
 /// The states of each member over time, in the order of the members.
-pub fn lanes(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Vec<Stretch>> {
+pub fn build_lanes(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Vec<StateInterval>> {
     let members = evidence.members();
-    let mut lanes: Vec<Vec<Stretch>> = members
+    let mut lanes: Vec<Vec<StateInterval>> = members
         .map(|member| match evidence.has_log(member) {
-            true => own(evidence, member),
-            false => of_others(evidence, member),
+            true => logged_states(evidence, member),
+            false => inferred_states(evidence, member),
         })
         .collect();
     for finding in found {
         let has_log = |member: &usize| evidence.has_log(*member);
         let standing = match finding.what {
-            What::Paused => Standing::Paused,
+            FindingKind::Paused => MemberState::Paused,
             // Its own lines show when it stopped.
-            What::Removed if finding.until.is_none() && finding.members.iter().any(has_log) => {
+            FindingKind::Removed
+                if finding.until.is_none() && finding.members.iter().any(has_log) =>
+            {
                 continue;
             }
-            What::Killed
-            | What::Gone(_)
-            | What::Failed { .. }
-            | What::Stopped { .. }
-            | What::Removed => Standing::Down,
+            FindingKind::Killed
+            | FindingKind::Gone(_)
+            | FindingKind::Failed { .. }
+            | FindingKind::Stopped { .. }
+            | FindingKind::Removed => MemberState::Down,
             _ => continue,
         };
-        let now = Stretch {
+        let now = StateInterval {
             from: finding.from,
             term: 0,
             standing,
             is_concluded: !finding.what.is_logged(),
         };
         for member in &finding.members {
-            put(&mut lanes[*member], now, finding.until);
+            overwrite_range(&mut lanes[*member], now, finding.until);
         }
     }
     lanes
 }
 
 /// The states of a member, according to its own lines.
-fn own(evidence: &Evidence<'_>, member: usize) -> Vec<Stretch> {
-    let mut lane: Vec<Stretch> = Vec::new();
-    for life in &evidence.lives[member] {
-        let first = life.first().at;
+fn logged_states(evidence: &Evidence<'_>, member: usize) -> Vec<StateInterval> {
+    let mut lane: Vec<StateInterval> = Vec::new();
+    for process in &evidence.processes[member] {
+        let first = process.first().at;
         // A member can be leader since before its log begins.
         let leads = evidence.leaderships.iter().any(|leadership| {
-            !leadership.elected && leadership.leader == member && leadership.from <= first
+            !leadership.was_elected && leadership.leader == member && leadership.from <= first
         });
-        let standing = match leads && !life.has_begun {
-            true => Standing::Leader,
-            false => Standing::Follower,
+        let standing = match leads && !process.has_start {
+            true => MemberState::Leader,
+            false => MemberState::Follower,
         };
-        add(&mut lane, first, 0, standing, false);
-        for record in life.records {
-            match record.said {
-                Said::Becomes(role, term) => {
+        push_state(&mut lane, first, 0, standing, false);
+        for record in process.records {
+            match record.event {
+                LogEvent::Becomes(role, term) => {
                     let standing = match role {
-                        Role::Follower => Standing::Follower,
-                        Role::PreCandidate | Role::Candidate => Standing::Candidate,
-                        Role::Leader => Standing::Leader,
+                        LoggedRole::Follower => MemberState::Follower,
+                        LoggedRole::PreCandidate | LoggedRole::Candidate => MemberState::Candidate,
+                        LoggedRole::Leader => MemberState::Leader,
                     };
-                    add(&mut lane, record.at, term, standing, false);
+                    push_state(&mut lane, record.at, term, standing, false);
                 }
-                Said::Follows { leader, term, .. }
-                    if leader != evidence.writers[member].id && leader != 0 =>
+                LogEvent::Follows { leader, term, .. }
+                    if leader != evidence.logs[member].id && leader != 0 =>
                 {
-                    add(&mut lane, record.at, term, Standing::Follower, false);
+                    push_state(&mut lane, record.at, term, MemberState::Follower, false);
                 }
                 _ => {}
             }
         }
     }
     if lane.first().is_none_or(|first| first.from > evidence.from) {
-        lane.insert(0, Stretch::unknown(evidence));
+        lane.insert(0, StateInterval::unknown(evidence));
     }
     lane
 }
 
 /// The states of a member without a log, according to the others.
-fn of_others(evidence: &Evidence<'_>, member: usize) -> Vec<Stretch> {
-    let mut lane = vec![Stretch::unknown(evidence)];
+fn inferred_states(evidence: &Evidence<'_>, member: usize) -> Vec<StateInterval> {
+    let mut lane = vec![StateInterval::unknown(evidence)];
     for leadership in &evidence.leaderships {
         let standing = match leadership.leader == member {
-            true => Standing::Leader,
-            false => Standing::Follower,
+            true => MemberState::Leader,
+            false => MemberState::Follower,
         };
-        add(&mut lane, leadership.from, leadership.term, standing, true);
+        push_state(&mut lane, leadership.from, leadership.term, standing, true);
     }
     lane
 }
 
-fn add(
-    lane: &mut Vec<Stretch>,
+fn push_state(
+    lane: &mut Vec<StateInterval>,
     from: Timestamp,
     term: u64,
-    standing: Standing,
+    standing: MemberState,
     is_concluded: bool,
 ) {
     let term = term.max(lane.last().map_or(0, |last| last.term));
@@ -180,7 +182,7 @@ fn add(
         .last()
         .is_none_or(|last| (last.term, last.standing) != (term, standing))
     {
-        lane.push(Stretch {
+        lane.push(StateInterval {
             from,
             term,
             standing,
@@ -190,70 +192,65 @@ fn add(
 }
 
 /// Overwrites a part of a lane with another state, in the term that the member has then.
-fn put(lane: &mut Vec<Stretch>, now: Stretch, until: Option<Timestamp>) {
-    let until_then = |then: Timestamp| lane.partition_point(|stretch| stretch.from <= then);
+fn overwrite_range(lane: &mut Vec<StateInterval>, now: StateInterval, until: Option<Timestamp>) {
+    let until_then = |then: Timestamp| lane.partition_point(|span| span.from <= then);
     let before = lane[..until_then(now.from)].last();
     let term = before.map_or(0, |before| before.term);
-    let first = lane.partition_point(|stretch| stretch.from < now.from);
+    let first = lane.partition_point(|span| span.from < now.from);
     let after = until.map_or(lane.len(), until_then).max(first);
-    let goes_on = until.zip(lane[..after].last());
-    let goes_on = goes_on.map(|(from, last)| Stretch { from, ..*last });
+    let resumed = until.zip(lane[..after].last());
+    let resumed = resumed.map(|(from, last)| StateInterval { from, ..*last });
     lane.splice(
         first..after,
-        [Stretch { term, ..now }].into_iter().chain(goes_on),
+        [StateInterval { term, ..now }].into_iter().chain(resumed),
     );
 }
 
 /// All votes with their answers, in the order in which they were sent.
-pub fn votes(evidence: &Evidence<'_>) -> Vec<Vote> {
+pub fn collect_votes(evidence: &Evidence<'_>) -> Vec<Vote> {
     /// The ballot as the candidate has it, whose index comes first.
-    type Question = (usize, Ballot);
-    let lines = |by: usize| {
-        evidence.writers[by]
-            .records
-            .iter()
-            .map(move |line| (by, line))
-    };
+    type RequestKey = (usize, Ballot);
+    let lines = |by: usize| evidence.logs[by].records.iter().map(move |line| (by, line));
     let records = evidence.members().flat_map(lines);
-    let mut answers: HashMap<Question, Vec<(Timestamp, Answer)>> = HashMap::new();
-    let mut results: HashMap<Question, Vec<(Timestamp, bool)>> = HashMap::new();
-    for (place, record) in records.clone() {
-        match record.said {
-            Said::Answers(ballot, answer) => {
-                let Some(candidate) = evidence.place(ballot.peer) else {
+    let mut answers: HashMap<RequestKey, Vec<(Timestamp, VoteReply)>> = HashMap::new();
+    let mut results: HashMap<RequestKey, Vec<(Timestamp, bool)>> = HashMap::new();
+    for (member, record) in records.clone() {
+        match record.event {
+            LogEvent::Answers(ballot, answer) => {
+                let Some(candidate) = evidence.member_index(ballot.peer) else {
                     continue;
                 };
-                let peer = evidence.writers[place].id;
-                let all = answers.entry((candidate, Ballot { peer, ..ballot }));
-                all.or_default().push((record.at, answer));
+                let peer = evidence.logs[member].id;
+                let list = answers.entry((candidate, Ballot { peer, ..ballot }));
+                list.or_default().push((record.at, answer));
             }
-            Said::Hears(ballot, granted) => {
-                let all = results.entry((place, ballot)).or_default();
-                all.push((record.at, granted));
+            LogEvent::Hears(ballot, granted) => {
+                let list = results.entry((member, ballot)).or_default();
+                list.push((record.at, granted));
             }
             _ => {}
         }
     }
     let mut votes = Vec::new();
-    for (place, record) in records.clone() {
-        let Said::Asks(ballot) = record.said else {
+    for (member, record) in records.clone() {
+        let LogEvent::Asks(ballot) = record.event else {
             continue;
         };
-        let Some(to) = evidence.place(ballot.peer) else {
+        let Some(to) = evidence.member_index(ballot.peer) else {
             continue;
         };
-        let question = (place, ballot);
-        let answer = take(answers.get_mut(&question), record.at);
-        let is_ignored = matches!(answer, Some((_, Answer::Ignored)));
+        let key = (member, ballot);
+        let answer = take_first_since(answers.get_mut(&key), record.at);
+        let is_ignored = matches!(answer, Some((_, VoteReply::Ignored)));
         let since = answer.map_or(record.at, |(at, _)| at);
         let result = match is_ignored {
             true => None,
-            false => take(results.get_mut(&question), since),
+            false => take_first_since(results.get_mut(&key), since),
         };
         // A member without a log does not say when the request arrived: assume halfway between request and answer.
         let halfway = result.map(|(at, _)| record.at.midpoint(at));
         let asked = Vote {
-            from: place,
+            from: member,
             to,
             term: ballot.term,
             pre: ballot.pre,
@@ -262,12 +259,12 @@ pub fn votes(evidence: &Evidence<'_>) -> Vec<Vote> {
             arrived: answer.map(|(at, _)| at).or(halfway),
         };
         votes.push(asked);
-        let granted = answer.map(|(_, answer)| answer == Answer::Granted);
+        let granted = answer.map(|(_, answer)| answer == VoteReply::Granted);
         let granted = granted.or(result.map(|(_, granted)| granted));
         if let Some(sent) = asked.arrived.filter(|_| !is_ignored) {
             votes.push(Vote {
                 from: to,
-                to: place,
+                to: member,
                 answer: granted,
                 sent,
                 arrived: result.map(|(at, _)| at),
@@ -280,9 +277,12 @@ pub fn votes(evidence: &Evidence<'_>) -> Vec<Vote> {
 }
 
 /// Removes and returns the first of these that is not before a moment. Clocks are only aligned to some milliseconds.
-fn take<T: Copy>(all: Option<&mut Vec<(Timestamp, T)>>, from: Timestamp) -> Option<(Timestamp, T)> {
-    let all = all?;
-    let place = all.iter().position(|(at, _)| *at >= from - SECOND / 100)?;
-    let (at, found) = all.remove(place);
+fn take_first_since<T: Copy>(
+    list: Option<&mut Vec<(Timestamp, T)>>,
+    from: Timestamp,
+) -> Option<(Timestamp, T)> {
+    let list = list?;
+    let index = list.iter().position(|(at, _)| *at >= from - SECOND / 100)?;
+    let (at, found) = list.remove(index);
     Some((at.max(from), found))
 }

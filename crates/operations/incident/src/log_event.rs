@@ -1,12 +1,12 @@
 //! What a line means for the cluster. The code that uses it needs to know neither the versions of etcd nor the wording.
 
-use super::form::Level;
+use super::log_format::Level;
 use super::stamp::Timestamp;
 use serde::{Deserialize, Serialize};
 use std::collections::HashMap;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Role {
+pub enum LoggedRole {
     Follower,
     /// It asks whether it would win an election.
     PreCandidate,
@@ -16,13 +16,13 @@ pub enum Role {
 
 /// How far the start of a process has come. Each phase comes once in the life of a process, in this order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Phase {
+pub enum StartupPhase {
     /// The program was started.
     Program,
     /// It has read its settings.
     Server,
     /// It knows which member it is.
-    Member,
+    MemberLoaded,
     /// It has started Raft.
     Raft,
     /// It applies the entries of its log.
@@ -31,7 +31,7 @@ pub enum Phase {
 
 /// The answer to a request for a vote.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Answer {
+pub enum VoteReply {
     Granted,
     Refused,
     /// There is no answer: the voter has heard from a leader a short time ago.
@@ -40,7 +40,7 @@ pub enum Answer {
 
 /// Why a member cannot reach another one, as far as its error shows it. The most specific reasons come first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
-pub enum Trouble {
+pub enum PeerError {
     /// The other side closed the connection in order (`EOF`): its process was stopped.
     Left,
     /// The connection broke (`unexpected EOF`, `reset by peer`): its process ended.
@@ -58,81 +58,85 @@ pub enum Trouble {
     Other,
 }
 
-impl Trouble {
+impl PeerError {
     /// Recognizes the error messages of etcd and Go.
-    pub fn of(error: &str) -> Trouble {
-        const MARKS: [(Trouble, &[&str]); 10] = [
+    pub fn classify(error: &str) -> PeerError {
+        const PATTERNS: [(PeerError, &[&str]); 10] = [
             // One side speaks no TLS, or another version of it. That is no matter of certificates.
             (
-                Trouble::Other,
+                PeerError::Other,
                 &[
                     "does not look like a TLS",
                     "oversized record",
                     "unsupported version",
                 ],
             ),
-            (Trouble::Certificate, &["x509", "tls:", "certificate"]),
+            (PeerError::Certificate, &["x509", "tls:", "certificate"]),
             (
-                Trouble::Stopping,
+                PeerError::Stopping,
                 &["context canceled", "use of closed", "server is stopping"],
             ),
             (
-                Trouble::Stopping,
+                PeerError::Stopping,
                 &["failed to find local node", "failed to find member"],
             ),
-            (Trouble::Refused, &["connection refused"]),
+            (PeerError::Refused, &["connection refused"]),
             (
-                Trouble::Silent,
+                PeerError::Silent,
                 &["timeout", "Timeout", "timed out", "deadline"],
             ),
-            (Trouble::Silent, &["no route", "unreachable"]),
-            (Trouble::NoSuchHost, &["no such host", "server misbehaving"]),
-            (Trouble::Left, &["(EOF)"]),
-            (Trouble::Ended, &["EOF", "reset by peer", "broken pipe"]),
+            (PeerError::Silent, &["no route", "unreachable"]),
+            (
+                PeerError::NoSuchHost,
+                &["no such host", "server misbehaving"],
+            ),
+            (PeerError::Left, &["(EOF)"]),
+            (PeerError::Ended, &["EOF", "reset by peer", "broken pipe"]),
         ];
         if error == "EOF" {
-            return Trouble::Left;
+            return PeerError::Left;
         }
-        let is_in =
-            |(_, marks): &&(Trouble, &[&str])| marks.iter().any(|mark| error.contains(mark));
-        let found = MARKS.iter().find(is_in);
-        found.map_or(Trouble::Other, |(trouble, _)| *trouble)
+        let is_in = |(_, patterns): &&(PeerError, &[&str])| {
+            patterns.iter().any(|part| error.contains(part))
+        };
+        let found = PATTERNS.iter().find(is_in);
+        found.map_or(PeerError::Other, |(kind, _)| *kind)
     }
 }
 
-/// The index of a text in [`Texts`].
+/// The index of a text in [`TextInterner`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct TextId(u32);
 
 /// Texts from the logs that are needed later. Each is stored once.
 #[derive(Clone, Debug, Default)]
-pub struct Texts {
-    pub all: Vec<Box<str>>,
-    known: HashMap<Box<str>, TextId>,
+pub struct TextInterner {
+    pub strings: Vec<Box<str>>,
+    ids: HashMap<Box<str>, TextId>,
 }
 
-impl Texts {
+impl TextInterner {
     /// Longer texts are cut off, in bytes.
-    const LONGEST: usize = 4_000;
+    const MAX_TEXT_BYTES: usize = 4_000;
     /// The most texts that are stored. Logs repeat themselves, so real ones need fewer. All further texts share one id,
     /// that of the last one.
-    const MOST: usize = 20_000;
+    const MAX_TEXTS: usize = 20_000;
 
-    pub fn keep(&mut self, text: &str) -> TextId {
-        let text = &text[..text.floor_char_boundary(Texts::LONGEST)];
-        if let Some(id) = self.known.get(text) {
+    pub fn intern(&mut self, text: &str) -> TextId {
+        let text = &text[..text.floor_char_boundary(TextInterner::MAX_TEXT_BYTES)];
+        if let Some(id) = self.ids.get(text) {
             return *id;
         }
-        let id = TextId(self.all.len().min(Texts::MOST) as u32);
-        if self.all.len() <= Texts::MOST {
-            self.all.push(text.into());
-            self.known.insert(text.into(), id);
+        let id = TextId(self.strings.len().min(TextInterner::MAX_TEXTS) as u32);
+        if self.strings.len() <= TextInterner::MAX_TEXTS {
+            self.strings.push(text.into());
+            self.ids.insert(text.into(), id);
         }
         id
     }
 
     pub fn get(&self, id: TextId) -> &str {
-        &self.all[id.0 as usize]
+        &self.strings[id.0 as usize]
     }
 }
 
@@ -148,9 +152,9 @@ pub struct Ballot {
 
 /// What a member can be a witness of, for a moment or for a while.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Topic {
+pub enum Symptom {
     /// It cannot reach another member.
-    Unreached,
+    PeerUnreachable,
     /// It has no leader.
     Leaderless,
     /// Another member asks for its vote, while it hears the leader itself.
@@ -175,7 +179,7 @@ pub enum Topic {
     },
     /// Its clock is ahead of that of another member.
     Ahead,
-    Added,
+    MemberAdded,
     Removed,
     /// A warning or an error that is not understood. Lines of the same kind have the same number.
     Unknown(u32),
@@ -183,7 +187,7 @@ pub enum Topic {
 
 /// What took long.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Slow {
+pub enum SlowOp {
     /// The time between two heartbeats of a leader.
     Heartbeat,
     /// A tick of Raft's timer: the process did not get to run.
@@ -196,11 +200,11 @@ pub enum Slow {
 
 /// What a line means. Members are given by the ids that etcd uses; 0 means nobody. Durations are in microseconds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Said {
+pub enum LogEvent {
     /// Nothing but that the process runs.
     Runs,
     /// A process starts, and has reached this phase.
-    Begins(Phase),
+    Begins(StartupPhase),
     /// A process starts, and its member is configured to have this name.
     Configured(TextId),
     /// It is ready to serve clients.
@@ -232,11 +236,11 @@ pub enum Said {
     /// It has not heard from a leader for an election timeout, and asks for votes.
     Campaigns { term: u64 },
     /// It has this role from now on, in this term.
-    Becomes(Role, u64),
+    Becomes(LoggedRole, u64),
     /// It asks a member for its vote.
     Asks(Ballot),
     /// It answers a candidate.
-    Answers(Ballot, Answer),
+    Answers(Ballot, VoteReply),
     /// It receives the answer to its own request for a vote, and whether it is granted.
     Hears(Ballot, bool),
     /// It follows another leader from now on, or none. `before`: the leader until now.
@@ -253,50 +257,54 @@ pub enum Said {
     /// It is connected to another member.
     Reaches { peer: u64 },
     /// It has lost the connection to another member, or cannot connect.
-    Misses { peer: u64, why: Trouble },
+    Misses { peer: u64, why: PeerError },
     /// A check of the connection to another member has failed before. Etcd repeats that for some seconds after the
     /// member is back.
-    HasMissed { peer: u64, why: Trouble },
+    HasMissed { peer: u64, why: PeerError },
 
     /// Something took this long.
-    Slow(Slow, i64),
+    Slow(SlowOp, i64),
     /// Anything else that it is a witness of. `peer` and `us` are 0 unless the line names a member or a duration.
-    Tells { topic: Topic, peer: u64, us: i64 },
+    Tells { topic: Symptom, peer: u64, us: i64 },
     /// An alarm was disarmed.
-    Disarmed(Topic),
+    Disarmed(Symptom),
     /// It has received a snapshot from this member.
     GotStore { peer: u64, index: u64 },
     /// It starts with a log that is committed up to this index.
     Restarts { index: u64 },
 }
 
-impl Said {
-    pub const fn tells(topic: Topic, peer: u64, us: i64) -> Said {
-        Said::Tells { topic, peer, us }
+impl LogEvent {
+    pub const fn symptom(symptom: Symptom, peer: u64, duration_us: i64) -> LogEvent {
+        LogEvent::Tells {
+            topic: symptom,
+            peer,
+            us: duration_us,
+        }
     }
 
     /// Whether it is a warning or an error that is not understood.
-    pub fn is_unknown(self) -> bool {
-        matches!(self, Said::Tells { topic, .. } if matches!(topic, Topic::Unknown(_)))
+    pub fn is_unrecognized(self) -> bool {
+        matches!(self, LogEvent::Tells { topic: symptom, .. } if matches!(symptom, Symptom::Unknown(_)))
     }
 
     /// The ids of the members that it names.
-    pub fn ids(&mut self) -> impl Iterator<Item = &mut u64> {
+    pub fn member_ids_mut(&mut self) -> impl Iterator<Item = &mut u64> {
         let ids = match self {
-            Said::Follows { leader, before, .. } => [Some(leader), Some(before)],
-            Said::Named { id, .. }
-            | Said::Lives { id, .. }
-            | Said::Asks(Ballot { peer: id, .. })
-            | Said::Answers(Ballot { peer: id, .. }, _)
-            | Said::Hears(Ballot { peer: id, .. }, _)
-            | Said::IsBehind { peer: id, .. }
-            | Said::HandsOver { peer: id, .. }
-            | Said::TakesOver { peer: id, .. }
-            | Said::GotStore { peer: id, .. }
-            | Said::Reaches { peer: id }
-            | Said::Misses { peer: id, .. }
-            | Said::HasMissed { peer: id, .. }
-            | Said::Tells { peer: id, .. } => [Some(id), None],
+            LogEvent::Follows { leader, before, .. } => [Some(leader), Some(before)],
+            LogEvent::Named { id, .. }
+            | LogEvent::Lives { id, .. }
+            | LogEvent::Asks(Ballot { peer: id, .. })
+            | LogEvent::Answers(Ballot { peer: id, .. }, _)
+            | LogEvent::Hears(Ballot { peer: id, .. }, _)
+            | LogEvent::IsBehind { peer: id, .. }
+            | LogEvent::HandsOver { peer: id, .. }
+            | LogEvent::TakesOver { peer: id, .. }
+            | LogEvent::GotStore { peer: id, .. }
+            | LogEvent::Reaches { peer: id }
+            | LogEvent::Misses { peer: id, .. }
+            | LogEvent::HasMissed { peer: id, .. }
+            | LogEvent::Tells { peer: id, .. } => [Some(id), None],
             _ => [None, None],
         };
         ids.into_iter().flatten().filter(|id| **id != 0)
@@ -305,25 +313,25 @@ impl Said {
 
 /// Texts and settings from all logs.
 #[derive(Clone, Debug, Default)]
-pub struct Notes {
-    pub texts: Texts,
+pub struct LogMetadata {
+    pub texts: TextInterner,
     /// The members with which each process was told to create the cluster.
-    pub founders: Vec<Founders>,
+    pub initial_clusters: Vec<InitialCluster>,
     /// The same from version 3.3, which has a line for each setting.
-    pub old_founders: Founders,
+    pub legacy_initial_cluster: InitialCluster,
     /// The longest time between two heartbeats that a process is configured to have, in microseconds; 0 if no line
     /// names it.
-    pub heartbeat: i64,
+    pub heartbeat_us: i64,
     /// The same for the election timeout.
-    pub election: i64,
+    pub election_us: i64,
     /// When the Raft log was shortest and longest, and how many entries it had then.
-    pub lengths: Option<[(Timestamp, u64); 2]>,
+    pub log_length_range: Option<[(Timestamp, u64); 2]>,
 }
 
-impl Notes {
+impl LogMetadata {
     /// Notes how many entries the log of a member has.
-    pub fn see_length(&mut self, at: Timestamp, entries: u64) {
-        let [shortest, longest] = self.lengths.get_or_insert([(at, entries); 2]);
+    pub fn record_log_length(&mut self, at: Timestamp, entries: u64) {
+        let [shortest, longest] = self.log_length_range.get_or_insert([(at, entries); 2]);
         if entries < shortest.1 {
             *shortest = (at, entries);
         }
@@ -335,7 +343,7 @@ impl Notes {
 
 /// The members with which a cluster was created.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Founders {
+pub struct InitialCluster {
     /// By name, with their URLs: `infra1=http://10.0.0.1:2380,…`.
     pub members: String,
     /// The cluster token, from which etcd computes the ids of members.
@@ -345,16 +353,16 @@ pub struct Founders {
 /// A line with a meaning.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Record {
-    /// When it was written: by the clock of the member, until `clocks::align` corrects it.
+    /// When it was written: by the clock of the member, until `clocks::align_clocks` corrects it.
     pub at: Timestamp,
     /// Its number in its file, from 1.
-    pub line: u32,
+    pub line_number: u32,
     /// The index of its file in `Reader::files`.
     pub file: u16,
     /// A hash of its text: copies of a line have the same.
-    pub print: u32,
+    pub text_hash: u32,
     /// The id of the member that wrote it; 0 if the line does not contain it.
-    pub own: u64,
+    pub author_id: u64,
     pub level: Level,
-    pub said: Said,
+    pub event: LogEvent,
 }

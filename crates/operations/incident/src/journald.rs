@@ -4,8 +4,8 @@ use super::stamp::{self, Stamp};
 
 /// An entry whose end has not come yet.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Entry {
-    is_begun: bool,
+pub struct JournalEntry {
+    is_started: bool,
     /// The text that the program has written, with the number of its line.
     pub message: Option<(u32, String)>,
     pub stamp: Option<Stamp>,
@@ -13,9 +13,9 @@ pub struct Entry {
     pub program: String,
 }
 
-impl Entry {
+impl JournalEntry {
     /// Takes the next line. Returns false if it is no field of an entry.
-    pub fn take(&mut self, line: &str, number: u32) -> bool {
+    pub fn parse_field(&mut self, line: &str, number: u32) -> bool {
         let is_field = |name: &str| {
             let mut letters = name.bytes();
             !name.is_empty() && letters.all(|byte| byte.is_ascii_uppercase() || byte == b'_')
@@ -25,15 +25,15 @@ impl Entry {
         };
         match name {
             "__CURSOR" => {}
-            "__REALTIME_TIMESTAMP" => self.stamp = stamp::number(value),
+            "__REALTIME_TIMESTAMP" => self.stamp = stamp::parse_epoch(value),
             // Every entry begins with one of these two.
-            _ if !self.is_begun => return false,
+            _ if !self.is_started => return false,
             "MESSAGE" => self.message = Some((number, value.to_owned())),
             "_HOSTNAME" => self.host = Some(value.to_owned()),
             "SYSLOG_IDENTIFIER" | "_COMM" => value.clone_into(&mut self.program),
             _ => {}
         }
-        self.is_begun = true;
+        self.is_started = true;
         true
     }
 }
@@ -43,9 +43,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_entry_has_the_fields_that_matter() {
-        let mut entry = Entry::default();
-        assert!(!entry.take("A=1", 1), "no entry has begun");
+    fn parses_message_host_program_and_time() {
+        let mut entry = JournalEntry::default();
+        assert!(!entry.parse_field("A=1", 1), "no entry has begun");
         let lines = [
             "__CURSOR=s=1;i=2",
             "__REALTIME_TIMESTAMP=1709287200500000",
@@ -55,9 +55,9 @@ mod tests {
             "SYSLOG_IDENTIFIER=etcd",
         ];
         for (line, number) in lines.into_iter().zip(1..) {
-            assert!(entry.take(line, number), "{line}");
+            assert!(entry.parse_field(line, number), "{line}");
         }
-        assert!(!entry.take("", 7));
+        assert!(!entry.parse_field("", 7));
         assert_eq!(entry.message, Some((5, "a = b".to_owned())));
         assert_eq!(entry.host.as_deref(), Some("infra1"));
         assert_eq!(entry.program, "etcd");

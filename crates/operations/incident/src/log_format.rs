@@ -1,7 +1,7 @@
 //! Splits a line of etcd into time, level, message and fields. Version 3.3 writes text, later ones JSON. The messages
 //! of the Raft library are worded the same in both.
 
-use super::fields::Fields;
+use super::json_fields::Fields;
 use super::stamp::{self, Stamp};
 use std::borrow::Cow;
 
@@ -19,149 +19,150 @@ pub enum Level {
 }
 
 #[derive(Clone, Debug)]
-pub struct Message<'a> {
+pub struct LogMessage<'a> {
     /// The time in the line, if it has one.
     pub stamp: Option<Stamp>,
     pub level: Level,
     /// The text of the message.
-    pub words: Cow<'a, str>,
+    pub text: Cow<'a, str>,
     /// The other fields of a JSON line. Lines of version 3.3 have everything in their text.
     pub fields: Option<Fields<'a>>,
     /// Whether the name of etcd or of one of its packages stands before the text.
-    pub is_named: bool,
+    pub has_etcd_tag: bool,
 }
 
-impl Message<'_> {
+impl LogMessage<'_> {
     /// Whether the line shows that etcd has written it, or is about etcd: other programs write lines of the same form.
-    pub fn is_etcds(&self) -> bool {
-        let caller = self.fields.and_then(|fields| fields.text("caller"));
-        let is_known = caller.is_some_and(|caller| is_package(caller.split('/').next()));
-        self.is_named || is_known || self.fields.is_none() && self.words.contains("etcd")
+    pub fn is_from_etcd(&self) -> bool {
+        let caller = self.fields.and_then(|fields| fields.get_text("caller"));
+        let is_known = caller.is_some_and(|caller| is_etcd_package(caller.split('/').next()));
+        self.has_etcd_tag || is_known || self.fields.is_none() && self.text.contains("etcd")
     }
 
     /// The text together with the error in the fields.
-    pub fn gist(&self) -> String {
-        match self.fields.and_then(|fields| fields.text("error")) {
-            Some(error) if !error.is_empty() => format!("{}: {error}", self.words),
-            _ => self.words.to_string(),
+    pub fn text_with_error(&self) -> String {
+        match self.fields.and_then(|fields| fields.get_text("error")) {
+            Some(error) if !error.is_empty() => format!("{}: {error}", self.text),
+            _ => self.text.to_string(),
         }
     }
 }
 
-/// Returns `None` if the line has the form of another program. `is_tagged`: whether another program says that it is etcd's.
-pub fn read(line: &str, is_tagged: bool) -> Option<Message<'_>> {
-    let mut message = match stamp::full(without_raft(line)) {
-        _ if line.starts_with('{') => json(line),
-        Some(_) => timed(line),
+/// Returns `None` if the line has the form of another program. `has_etcd_tag`: whether another program says that it is etcd's.
+pub fn parse_line(line: &str, has_etcd_tag: bool) -> Option<LogMessage<'_>> {
+    let mut message = match stamp::parse_datetime(strip_raft_prefix(line)) {
+        _ if line.starts_with('{') => parse_json(line),
+        Some(_) => parse_timestamped(line),
         // Here `raft` can also begin the message itself: `raft.node: …`.
-        None => Some(bare(line)),
+        None => Some(parse_plain(line)),
     }?;
-    message.is_named |= is_tagged;
+    message.has_etcd_tag |= has_etcd_tag;
     Some(message)
 }
 
-fn without_raft(line: &str) -> &str {
+fn strip_raft_prefix(line: &str) -> &str {
     line.strip_prefix("raft").unwrap_or(line)
 }
 
 /// A line with its time in front: `2024-02-10 08:02:47.025304 W | etcdserver: …`, `raft2020/05/28 14:09:59 INFO: …`, or
 /// columns with tabs between them.
-pub fn timed(line: &str) -> Option<Message<'_>> {
-    let inner = without_raft(line);
-    let (stamp, length) = stamp::full(inner)?;
+pub fn parse_timestamped(line: &str) -> Option<LogMessage<'_>> {
+    let inner = strip_raft_prefix(line);
+    let (stamp, length) = stamp::parse_datetime(inner)?;
     let rest = &inner[length..];
     if inner.len() < line.len() {
-        let (level, words) = rest.trim_start().split_once(": ")?;
-        return Some(message(stamp, level_of(level), words));
+        let (level, text) = rest.trim_start().split_once(": ")?;
+        return Some(new_message(stamp, parse_level(level), text));
     }
     match rest.as_bytes() {
         [b' ', b'A'..=b'Z', b' ', b'|', b' ', ..] => {
-            Some(message(stamp, level_of(&rest[1..2]), &rest[5..]))
+            Some(new_message(stamp, parse_level(&rest[1..2]), &rest[5..]))
         }
         // The library for gRPC writes the local time, also between lines that have a time zone.
-        _ if rest.starts_with(" WARNING: ") => Some(bare(&rest[1..])),
-        [b'\t', ..] => table(stamp, &rest[1..]),
+        _ if rest.starts_with(" WARNING: ") => Some(parse_plain(&rest[1..])),
+        [b'\t', ..] => parse_console_format(stamp, &rest[1..]),
         _ => None,
     }
 }
 
-fn message(stamp: Stamp, level: Level, words: &str) -> Message<'_> {
-    Message {
+fn new_message(stamp: Stamp, level: Level, text: &str) -> LogMessage<'_> {
+    LogMessage {
         stamp: Some(stamp),
         level,
-        ..bare(words)
+        ..parse_plain(text)
     }
 }
 
 /// A JSON line, as versions 3.4 to 3.6 write it.
-fn json(line: &str) -> Option<Message<'_>> {
-    let fields = Fields::of(line);
-    let (mut stamp, mut level, mut words) = (None, Level::Info, None);
+fn parse_json(line: &str) -> Option<LogMessage<'_>> {
+    let fields = Fields::new(line);
+    let (mut stamp, mut level, mut text) = (None, Level::Info, None);
     for (name, value) in fields {
         match name {
-            "ts" | "timestamp" | "time" | "@timestamp" => stamp = stamp::any(&value.text()),
-            "level" | "severity" => level = level_of(&value.text()),
-            "msg" | "message" => words = Some(value.text()),
+            "ts" | "timestamp" | "time" | "@timestamp" => stamp = stamp::parse_any(&value.text()),
+            "level" | "severity" => level = parse_level(&value.text()),
+            "msg" | "message" => text = Some(value.text()),
             _ => {}
         }
         // The level comes before the last of these two, so nothing more is needed.
-        if words.is_some() && stamp.is_some() {
+        if text.is_some() && stamp.is_some() {
             break;
         }
     }
-    Some(Message {
+    Some(LogMessage {
         stamp,
         level,
-        words: words?,
+        text: text?,
         fields: Some(fields),
-        is_named: false,
+        has_etcd_tag: false,
     })
 }
 
 /// The rest of a line of 3.6 with `--log-format console`: level, logger, caller, words and fields, with tabs between
 /// them.
-fn table(stamp: Stamp, rest: &str) -> Option<Message<'_>> {
+fn parse_console_format(stamp: Stamp, rest: &str) -> Option<LogMessage<'_>> {
     let mut columns = rest.split('\t');
-    let level = level_of(columns.next()?);
+    let level = parse_level(columns.next()?);
     let columns: Vec<&str> = columns.collect();
     // Other programs make tables, too, with JSON lines in one of the columns.
     let is_caller = |column: &&str| column.contains(".go:") && !column.contains('{');
     let caller = columns.iter().position(is_caller)?;
-    Some(Message {
-        fields: columns.get(caller + 2).map(|fields| Fields::of(fields)),
-        ..message(stamp, level, columns.get(caller + 1)?)
+    Some(LogMessage {
+        fields: columns.get(caller + 2).map(|fields| Fields::new(fields)),
+        ..new_message(stamp, level, columns.get(caller + 1)?)
     })
 }
 
 /// A line without a time. Old versions write such lines to the journal, and the Go runtime when a process crashes.
-fn bare(line: &str) -> Message<'_> {
+fn parse_plain(line: &str) -> LogMessage<'_> {
     let package = line.split_once(": ").filter(|(package, _)| {
-        !package.contains(' ') && is_package(package.trim_start_matches("pkg/").split('/').next())
+        !package.contains(' ')
+            && is_etcd_package(package.trim_start_matches("pkg/").split('/').next())
     });
-    let words = package.map_or(line, |(_, words)| words);
-    let is_last = words.starts_with("panic: ") || words.starts_with("fatal error: ");
+    let text = package.map_or(line, |(_, text)| text);
+    let is_fatal = text.starts_with("panic: ") || text.starts_with("fatal error: ");
     let is_trace = line.starts_with("go.etcd.io/bbolt") || line.contains("/etcdmain.");
-    Message {
+    LogMessage {
         stamp: None,
-        level: if is_last {
+        level: if is_fatal {
             Level::Fatal
         } else {
             Level::Unknown
         },
-        words: words.into(),
+        text: text.into(),
         fields: None,
-        is_named: package.is_some() || is_trace,
+        has_etcd_tag: package.is_some() || is_trace,
     }
 }
 
 /// Whether this is a package of etcd, and so a folder of its source.
-fn is_package(name: Option<&str>) -> bool {
+fn is_etcd_package(name: Option<&str>) -> bool {
     const PACKAGES: &str = "raft etcdserver rafthttp etcdmain embed wal mvcc snap osutil netutil fileutil membership lease backend \
         storage v3rpc etcdhttp txn auth";
     PACKAGES.split(' ').any(|package| Some(package) == name)
 }
 
-fn level_of(text: &str) -> Level {
+fn parse_level(text: &str) -> Level {
     match text {
         "W" | "E" | "warn" | "error" | "WARN" | "WARNING" | "ERROR" | "warning" | "dpanic" => {
             Level::Warning
@@ -172,55 +173,55 @@ fn level_of(text: &str) -> Level {
 }
 
 /// Parses the id of a member as etcd writes it: hexadecimal without leading zeros. 0 means nobody.
-pub fn id(text: &str) -> Option<u64> {
+pub fn parse_id(text: &str) -> Option<u64> {
     let is_hex = |byte: u8| byte.is_ascii_digit() || (b'a'..=b'f').contains(&byte);
     // Shorter ones are words, such as "a" or "added"; etcd computes ids from hashes.
-    let looks = (9..=16).contains(&text.len()) || text == "0";
-    (looks && text.bytes().all(is_hex)).then(|| u64::from_str_radix(text, 16).ok())?
+    let is_id = (9..=16).contains(&text.len()) || text == "0";
+    (is_id && text.bytes().all(is_hex)).then(|| u64::from_str_radix(text, 16).ok())?
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn check(line: &str, level: Level, words: &str, time: Option<&str>) {
-        let read = read(line, false).unwrap_or_else(|| panic!("{line}"));
-        assert_eq!((read.level, &*read.words), (level, words), "{line}");
+    fn assert_parses(line: &str, level: Level, text: &str, time: Option<&str>) {
+        let read = parse_line(line, false).unwrap_or_else(|| panic!("{line}"));
+        assert_eq!((read.level, &*read.text), (level, text), "{line}");
         let stamp = read.stamp.map(|stamp| stamp::format_time(stamp.at, 3));
         assert_eq!(stamp.as_deref(), time, "{line}");
     }
 
     #[test]
-    fn every_version_says_the_same() {
-        let words = "1a2b3c4d5e6f7081 became candidate at term 7";
+    fn all_log_formats_yield_the_same_message() {
+        let text = "1a2b3c4d5e6f7081 became candidate at term 7";
         let time = Some("14:09:59.100");
         for line in [
             format!(
-                "{{\"level\":\"info\",\"ts\":\"2024-05-28T14:09:59.100Z\",\"logger\":\"raft\",\"msg\":\"{words}\"}}"
+                "{{\"level\":\"info\",\"ts\":\"2024-05-28T14:09:59.100Z\",\"logger\":\"raft\",\"msg\":\"{text}\"}}"
             ),
             format!(
-                "{{\"caller\":\"raft.go:1\",\"message\":\"{words}\",\"severity\":\"info\",\"timestamp\":\"2024-05-28T16:09:59.100+02:00\"}}"
+                "{{\"caller\":\"raft.go:1\",\"message\":\"{text}\",\"severity\":\"info\",\"timestamp\":\"2024-05-28T16:09:59.100+02:00\"}}"
             ),
-            format!("2024-05-28 14:09:59.100204 I | raft: {words}"),
-            format!("2024-05-28T14:09:59.100Z\tinfo\traft\tetcdserver/zap_raft.go:77\t{words}"),
+            format!("2024-05-28 14:09:59.100204 I | raft: {text}"),
+            format!("2024-05-28T14:09:59.100Z\tinfo\traft\tetcdserver/zap_raft.go:77\t{text}"),
         ] {
-            check(&line, Level::Info, words, time);
+            assert_parses(&line, Level::Info, text, time);
         }
-        check(
-            &format!("raft2024/05/28 14:09:59 INFO: {words}"),
+        assert_parses(
+            &format!("raft2024/05/28 14:09:59 INFO: {text}"),
             Level::Info,
-            words,
+            text,
             Some("14:09:59.000"),
         );
-        check(words, Level::Unknown, words, None);
+        assert_parses(text, Level::Unknown, text, None);
         let leader = "raft.node: 1a2b3c4d5e6f7081 lost leader 1a2b3c4d5e6f7081 at term 7";
-        check(leader, Level::Unknown, leader, None);
+        assert_parses(leader, Level::Unknown, leader, None);
         let panic = "panic: tocommit(9) is out of range";
-        check(panic, Level::Fatal, panic, None);
+        assert_parses(panic, Level::Fatal, panic, None);
     }
 
     #[test]
-    fn what_others_write_is_none_of_it() {
+    fn lines_of_other_programs_are_not_etcd() {
         for line in [
             "",
             "goroutine 1 [running]:",
@@ -229,7 +230,7 @@ mod tests {
             "2026/12/20 20:18:22 WARNING: [core] [Server #5]grpc: x",
             "{\"a\":1}",
         ] {
-            let is_etcds = read(line, false).is_some_and(|read| read.is_etcds());
+            let is_etcds = parse_line(line, false).is_some_and(|read| read.is_from_etcd());
             assert!(!is_etcds, "{line}");
         }
     }

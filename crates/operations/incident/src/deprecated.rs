@@ -1,0 +1,79 @@
+//! Deprecated aliases of released names. The project itself uses none of them.
+
+quorum_base::deprecated_aliases! {
+    "FindingKind" => pub use crate::FindingKind as What;
+    "IncidentMember" => pub type Member = crate::IncidentMember;
+    "LeaderChange" => pub type Change = crate::LeaderChange;
+    "LineRef" => pub type Line = crate::LineRef;
+    "LineSummary" => pub type Gist = crate::LineSummary;
+    "MAX_FILES" => pub const MOST_FILES: usize = crate::MAX_FILES;
+    "MAX_LINK_CHARS" => pub const LONGEST_LINK: usize = crate::MAX_LINK_CHARS;
+    "MAX_TOTAL_BYTES" => pub const MOST_BYTES: u64 = crate::MAX_TOTAL_BYTES;
+    "MemberState" => pub use crate::MemberState as Standing;
+    "PeerError" => pub use crate::PeerError as Trouble;
+    "ReadError" => pub use crate::ReadError as Refusal;
+    "SnapshotCatchUp" => pub type CaughtUp = crate::SnapshotCatchUp;
+    "StateInterval" => pub type Stretch = crate::StateInterval;
+    "json_report" => pub fn report(incident: &crate::Incident) -> serde_json::Value { crate::json_report(incident) }
+    "summarize_line" => pub fn gist(line: &str) -> Option<crate::LineSummary> { crate::summarize_line(line) }
+}
+
+impl crate::Finding {
+    quorum_base::deprecated_aliases! {
+        "Finding::with_lines" => pub fn because<L: Into<crate::LineRef>>(self, lines: impl IntoIterator<Item = L>) -> crate::Finding { self.with_lines(lines) }
+    }
+}
+
+impl crate::FindingKind {
+    quorum_base::deprecated_aliases! {
+        "FindingKind::makes_unavailable" => pub fn takes_out(&self) -> bool { self.makes_unavailable() }
+        "FindingKind::other_members" => pub fn others(&self) -> Vec<usize> { self.other_members() }
+        "FindingKind::quoted_texts_mut" => pub fn texts(&mut self) -> Vec<&mut String> { self.quoted_texts_mut() }
+    }
+}
+
+impl crate::Incident {
+    quorum_base::deprecated_aliases! {
+        "Incident::has_file_header" => pub fn is_file(text: &[u8]) -> bool { Self::has_file_header(text) }
+        "Incident::unrecognized_lines" => pub fn unknown(&self) -> Vec<(crate::LineRef, u32)> { self.unrecognized_lines() }
+    }
+}
+
+impl crate::LeaderChange {
+    quorum_base::deprecated_aliases! {
+        "LeaderChange::UNKNOWN_GAP" => pub const UNKNOWN: i64 = Self::UNKNOWN_GAP;
+    }
+}
+
+impl crate::Outages {
+    quorum_base::deprecated_aliases! {
+        "Outages::max_downtime_us" => pub fn most(&self) -> Option<i64> { self.max_downtime_us() }
+        "Outages::min_downtime_us" => pub fn least(&self) -> i64 { self.min_downtime_us() }
+    }
+}
+
+impl crate::PeerError {
+    quorum_base::deprecated_aliases! {
+        "PeerError::classify" => pub fn of(error: &str) -> crate::PeerError { Self::classify(error) }
+    }
+}
+
+impl crate::Reader {
+    quorum_base::deprecated_aliases! {
+        "Reader::begin_file" => pub fn begin(&mut self, name: &str) -> Result<(), crate::ReadError> { self.begin_file(name) }
+        "Reader::end_file" => pub fn end(&mut self) -> Result<(), crate::ReadError> { self.end_file() }
+        "Reader::truncate_files" => pub fn keep_first(&mut self, files: usize) { self.truncate_files(files) }
+    }
+}
+
+impl crate::archive::LineArchive {
+    quorum_base::deprecated_aliases! {
+        "LineArchive::read_numbered" => pub fn pick(&self, numbers: impl IntoIterator<Item = u32>) -> Vec<(u32, String)> { self.read_numbered(numbers) }
+    }
+}
+
+impl crate::sentences::FindingText {
+    quorum_base::deprecated_aliases! {
+        "FindingText::full_text" => pub fn whole(&self) -> String { self.full_text() }
+    }
+}

@@ -1,0 +1,241 @@
+//! Finds members that had no leader while others had one: they were cut off. Their processes ran all the time, or they
+//! could not have asked for votes.
+
+use crate::episodes::{Episode, LOG_REPEAT_US, contacted_by, peer_error};
+use crate::evidence::Evidence;
+use crate::finding::{Finding, FindingKind};
+use crate::log_event::{LogEvent, PeerError, Record, Symptom};
+use crate::stamp::{SECOND, Timestamp};
+
+/// Members that were cut off at the same time become one finding. `ended`: the processes that ended.
+pub fn find_partitions(evidence: &Evidence<'_>, ended: &[Finding]) -> Vec<Finding> {
+    let mut groups: Vec<Vec<&Episode<'_>>> = Vec::new();
+    for episode in evidence.episodes(Symptom::Leaderless) {
+        let has_noticed =
+            episode.campaign_times().next().is_some() || episode.has_event(LogEvent::StepsDown);
+        if !has_noticed || episode.is_starting || !others_had_leader(evidence, episode, ended) {
+            continue;
+        }
+        let same = groups.iter_mut().find(|group| {
+            group
+                .iter()
+                .all(|other| other.observers != episode.observers)
+                && episode.from - group[0].from < 3 * evidence.election_us + SECOND
+                && group[0].earliest_end() > episode.from
+        });
+        match same {
+            Some(group) => group.push(episode),
+            None => groups.push(vec![episode]),
+        }
+    }
+    let to_finding = |group: &Vec<&Episode<'_>>| partition_finding(evidence, group, ended);
+    groups.iter().map(to_finding).collect()
+}
+
+/// Whether the others had a leader meanwhile.
+fn others_had_leader(evidence: &Evidence<'_>, episode: &Episode<'_>, ended: &[Finding]) -> bool {
+    let (member, from, until) = (episode.observers[0], episode.from, episode.earliest_end());
+    let mut leaderships = evidence.leaderships.iter();
+    // It hears of a leader that was elected without it.
+    if let Some(LogEvent::Follows { leader, term, .. }) = episode.end_line.map(|end| end.event) {
+        let is_vote =
+            |event| matches!(event, LogEvent::Answers(vote, _) if !vote.pre && vote.term == term);
+        let mut lines = evidence.lines_between(member, from, until);
+        if evidence.member_index(leader) != Some(member) && !lines.any(|line| is_vote(line.event)) {
+            return true;
+        }
+    }
+    // Or a leader was there for most of that time. Somebody's lines have to vouch for that: a log is silent, too, while its
+    // process stands still.
+    leaderships.any(|led| {
+        let (first, lost) = (led.from.max(from), led.last_contact.or(led.until));
+        let is_long = |last: Timestamp| (last.min(until) - first) * 2 > until - from;
+        let last = lost.unwrap_or(until).min(until);
+        let mut ends = ended
+            .iter()
+            .filter(|end| end.affects(led.leader, led.from + 1, until));
+        let vouches = |other: usize| {
+            let mut lines = evidence.lines_between(other, first + 1, last - evidence.election_us);
+            other != member && lines.next().is_some() && evidence.process_at(other, first).is_some()
+        };
+        led.leader != member
+            && is_long(last)
+            && ends.all(|end| is_long(end.from))
+            && evidence.members().any(vouches)
+    })
+}
+
+fn partition_finding(
+    evidence: &Evidence<'_>,
+    group: &[&Episode<'_>],
+    ended: &[Finding],
+) -> Finding {
+    let (noticed, last, election) = (group[0].from, group[0].earliest_end(), evidence.election_us);
+    let from = evidence.from.max(noticed - election);
+    let mut finding = Finding::new(FindingKind::LostContact, Vec::new(), from);
+    for episode in group {
+        finding.merge(Finding::from_episode(
+            FindingKind::LostContact,
+            episode.observers.clone(),
+            episode,
+        ));
+    }
+    let members = finding.members.clone();
+    // The lines that show that they heard from each other again.
+    let mut contacts: Vec<&Record> = group
+        .iter()
+        .filter_map(|episode| episode.end_line)
+        .collect();
+    let mut others: Vec<usize> = Vec::new();
+    let led = [from, noticed, last].map(|at| evidence.leader_at(at));
+    // A leader that steps down has heard from nobody.
+    let has_led = led[0].is_some_and(|leader| members.contains(&leader));
+    for other in evidence
+        .members()
+        .filter(|member| !members.contains(member))
+    {
+        let answers = group
+            .iter()
+            .map(|episode| vote_contact(evidence, episode, other));
+        let (reached, firsts): (Vec<bool>, Vec<Option<&Record>>) = answers.unzip();
+        // Who does not run cannot be reached either, but for another reason.
+        if reached.contains(&true) || ended.iter().any(|end| end.affects(other, noticed, noticed)) {
+            continue;
+        }
+        contacts.extend(firsts.into_iter().flatten());
+        // A follower ignores a candidate without an answer, so only its own log tells whether it was reached.
+        let mut lines = evidence.lines_between(other, Timestamp::MIN, noticed + SECOND);
+        let is_watched = evidence.has_info_lines(other) && lines.next().is_some();
+        let is_missed = !failed_dials(evidence, [&members, &[other]], from, last).is_empty();
+        if is_watched || is_missed || has_led || led.contains(&Some(other)) {
+            others.push(other);
+        }
+    }
+    let contact = contacts.into_iter().min_by_key(|line| line.at);
+    let (until, heard) = (contact.map(|line| line.at), contact.is_some());
+    finding = finding.until(until).with_lines(contact);
+    // A member that finds the leader again at once was away too short to tell why.
+    if others.is_empty() || until.unwrap_or(last) - noticed < election / 2 {
+        return finding;
+    }
+    // Etcd logs the attempts to connect that fail, which it repeats, but none that succeeds.
+    let to = until.unwrap_or(evidence.to);
+    let attempts = failed_dials(evidence, [&members, &others], from, to);
+    let failed = attempts.iter().flatten().max_by_key(|line| line.at);
+    let due = attempts.iter().filter_map(|lines| {
+        let period = lines.windows(2).map(|two| two[1].at - two[0].at).max()?;
+        let due = lines.last()?.at + period;
+        // Etcd gives up an attempt after a second and an election timeout.
+        (due + SECOND < to).then_some(failed?.at.max(due - SECOND - election))
+    });
+    let back = until.or(due.min());
+    // A repaired network is only used from the next attempt on, and attempts become rare with time.
+    let earliest = back.map(|back| failed.map_or(from.midpoint(back), |line| line.at).min(back));
+    let process = evidence.process_at(members[0], noticed);
+    if process
+        .is_some_and(|process| !process.has_start && noticed - process.first().at < 2 * election)
+    {
+        finding.from = evidence.from;
+    }
+    finding.what = FindingKind::CutOff { others, heard };
+    finding.with_end(back, earliest).with_lines(failed.copied())
+}
+
+/// Whether another member got the requests of a candidate all the time, and the first line that shows that it got one.
+fn vote_contact<'a>(
+    evidence: &Evidence<'a>,
+    episode: &Episode<'_>,
+    other: usize,
+) -> (bool, Option<&'a Record>) {
+    let lines = |by: usize, of: usize, until: Timestamp| {
+        let (id, lines) = (
+            evidence.logs[of].id,
+            evidence.lines_between(by, episode.from, until),
+        );
+        let is_vote = |event| {
+            matches!(
+                event,
+                LogEvent::Answers(..) | LogEvent::Hears(..) | LogEvent::IsBehind { .. }
+            )
+        };
+        lines.filter(move |line| is_vote(line.event) && contacted_by(line.event) == Some(id))
+    };
+    let (member, until) = (episode.observers[0], episode.earliest_end());
+    let mut answers = lines(other, member, until + SECOND).chain(lines(member, other, until));
+    let tries = episode.campaign_times().count();
+    let early = tries.div_ceil(2).min(20);
+    let prompt = episode.campaign_times().take(early).filter(|at| {
+        let mut answers = answers.clone();
+        answers.any(|answer| (0..SECOND / 2).contains(&(answer.at - at)))
+    });
+    (tries > 1 && prompt.count() * 2 >= early, answers.next())
+}
+
+/// The attempts to connect two sides that failed in this time, for each member and direction.
+fn failed_dials<'a>(
+    evidence: &Evidence<'a>,
+    [side, other]: [&[usize]; 2],
+    from: Timestamp,
+    to: Timestamp,
+) -> Vec<Vec<&'a Record>> {
+    let mut dials: Vec<Vec<&'a Record>> = Vec::new();
+    for episode in evidence.episodes(Symptom::PeerUnreachable) {
+        let is = |by: &[usize], of: &[usize]| {
+            by.contains(&episode.observers[0]) && of.iter().any(|of| episode.subject == Some(*of))
+        };
+        if episode.from <= to
+            && episode.last_seen + LOG_REPEAT_US >= from
+            && (is(side, other) || is(other, side))
+        {
+            let mut lines = episode.lines.clone();
+            lines.retain(|line| {
+                peer_error(line) == PeerError::Silent && (from..=to).contains(&line.at)
+            });
+            // One attempt logs several lines.
+            lines.dedup_by_key(|line| line.at / SECOND);
+            dials.extend((!lines.is_empty()).then_some(lines));
+        }
+    }
+    dials
+}
+
+/// A member without a log that asked for votes while the witness heard the leader.
+pub fn infer_from_ignored_votes(
+    evidence: &Evidence<'_>,
+    found: &[Finding],
+    votes: &Episode<'_>,
+) -> Option<Finding> {
+    let (member, election) = (votes.subject?, evidence.election_us);
+    let (from, until) = (votes.from - 3 * election, votes.last_seen + 3 * election);
+    // A follower that asks a moment before the others miss the leader is ignored, too.
+    let explains = |other: &Finding| {
+        let mut both = votes.observers.iter().chain([&member]);
+        other
+            .change
+            .is_some_and(|change| (other.from..=change.at + SECOND).contains(&votes.from))
+            || other.what.makes_unavailable() && both.any(|of| other.affects(*of, from, votes.from))
+    };
+    let leader = evidence.leader_at(votes.from);
+    if evidence.was_leaderless(member, from - LOG_REPEAT_US, until) || found.iter().any(explains) {
+        return None;
+    }
+    let (is_long, heard) = (
+        votes.last_seen - votes.from > 3 * election && votes.lines.len() > 2,
+        true,
+    );
+    let what = match leader {
+        // A leader that asks for votes leads no more.
+        Some(leader) if leader == member => FindingKind::LeaderLost,
+        Some(leader) if is_long && !votes.observers.contains(&leader) => {
+            let others = vec![leader];
+            FindingKind::CutOff { others, heard }
+        }
+        _ => FindingKind::LostContact,
+    };
+    let finding = Finding::new(what, vec![member], votes.from - election);
+    // It would have asked again by then. Few requests may be old ones that arrive late.
+    let over = Some(votes.last_seen + 2 * election)
+        .filter(|over| !is_long || *over < votes.observed_until);
+    let finding = finding.with_end(over, over.and(Some(votes.from.midpoint(votes.last_seen))));
+    Some(finding.with_lines(votes.lines.iter().copied().take(3)))
+}

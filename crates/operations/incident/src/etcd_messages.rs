@@ -1,0 +1,341 @@
+//! What the messages of etcd mean, in one table for all versions. Since 3.5 the details of a message are in fields, and
+//! before that in its text. [`super::raft_messages`] reads the messages of the Raft library.
+
+use super::log_event::{
+    InitialCluster, LogEvent, LogMetadata, PeerError, SlowOp, StartupPhase, Symptom, TextId,
+};
+use super::log_format::{Level, LogMessage, parse_id};
+use super::raft_messages::{self, id_after, number_after, text_between};
+use super::stamp::parse_duration;
+use std::hash::{DefaultHasher, Hash, Hasher};
+
+/// How a message begins in any version, with `*` for any text, and what it means. `None`: this row does not fit after all.
+type MessageRule = (
+    &'static [&'static str],
+    fn(&mut MessageParser<'_>) -> Option<LogEvent>,
+);
+
+#[rustfmt::skip]
+const MESSAGE_RULES: &[MessageRule] = &[
+    // A process starts.
+    (&["Running: ", "etcd Version: "], |_| Some(LogEvent::Begins(StartupPhase::Program))),
+    (&["starting an etcd server"], |parser| parser.parse_config()),
+    (&["name = "], |parser| Some(LogEvent::Configured(parser.intern(&parser.field_or_between("", "name = ", "\n")?)))),
+    (&["election = ", "initial cluster = ", "initial cluster token = "], |parser| parser.parse_legacy_setting()),
+    (&["starting local member", "restarting local member", "starting member * in cluster", "restarting member * in cluster"],
+        |parser| Some(LogEvent::Restarts { index: parser.number_field("commit-index", "commit index ") })),
+    (&["published local member to cluster through raft"], |parser| {
+        let name = text_between(&parser.field("local-member-attributes")?, "{Name:", " ClientURLs:")?.to_owned();
+        Some(LogEvent::Named { id: parse_id(&parser.field("local-member-id")?)?, name: parser.intern(&name) })
+    }),
+    (&["starting server...", "starting etcd server"], |_| Some(LogEvent::Begins(StartupPhase::Entries))),
+    (&["ready to serve client requests"], |_| Some(LogEvent::Ready)),
+    (&["failed to publish ", "publish error: "], |_| Some(LogEvent::Unannounced)),
+
+    // A process ends. The service manager and the kernel are witnesses of that, too.
+    (&["received signal; shutting down", "received * signal, shutting down"],
+        |parser| Some(LogEvent::ToldToStop(parser.intern(&parser.field_or_between("signal", "received ", " signal")?)))),
+    (&["stopping *grpc server due to error", "stopped *grpc server due to error"], |_| Some(LogEvent::Closes)),
+    (&["closed etcd server"], |_| Some(LogEvent::Stopped)),
+    (&["failed to verify flags", "error verifying flags", "flag provided but not defined", "failed to bootstrap; discovery token",
+        "tocommit(*is out of range", "*Killed process * (etcd)", "etcd*.service*start operation timed out", "etcd*.service*atchdog timeout"], |parser| parser.fatal_event()),
+    (&["server error", "the member has been permanently removed"], |parser| parser.error_text().contains("permanently removed").then(|| parser.fatal_event())?),
+    (&["etcd*.service*ain process exited", "etcd*.service*'oom-kill'", "k3s.service*ain process exited", "k3s.service*'oom-kill'"],
+        |parser| Some(LogEvent::Exits(parser.intern(&parser.message.text)))),
+
+    // Members come and go.
+    (&["added member"], |parser| parser.parse_member_urls("added-peer-peer-urls", !parser.message.text.ends_with(" from store"))),
+    (&["recovered/added member from store"], |parser| parser.parse_member_urls("recovered-remote-peer-urls", false)),
+    (&["added remote peer"], |parser| parser.parse_member_urls("remote-peer-urls", false)),
+    (&["removed member"], |parser| Some(LogEvent::symptom(Symptom::Removed, parser.peer_id()?, 0))),
+    (&["data-dir used by this member must be removed", "the data-dir used by this member must be removed"], |_| Some(LogEvent::IsRemoved)),
+    (&["received and saved database snapshot", "successfully received and saved database snapshot"],
+        |parser| Some(LogEvent::GotStore { peer: parser.peer_id()?, index: parser.number_field("incoming-snapshot-index", "index: ") })),
+
+    // Something takes long.
+    (&["leader failed to send out heartbeat on time", "failed to send out heartbeat on time"], |parser| {
+        let due = parser.duration_us("expected-duration", "exceeded the ").unwrap_or(0);
+        Some(LogEvent::Slow(SlowOp::Heartbeat, due + parser.duration_us("exceeded-duration", " for ")?))
+    }),
+    (&["slow fdatasync", "sync duration of "], |parser| Some(LogEvent::Slow(SlowOp::Sync, parser.duration_us("took", "duration of ")?))),
+    (&["apply request took too long", "read-only * took too long (", "request * took too long ("], |parser| {
+        let reads = parser.field("prefix").unwrap_or_default().starts_with("read-only") || parser.message.text.starts_with("read-only");
+        Some(LogEvent::Slow(if reads { SlowOp::Read } else { SlowOp::Write }, parser.duration_us("took", " took too long (")?))
+    }),
+    (&["apply entries took too long"], |parser| Some(LogEvent::Slow(SlowOp::Write, parser.duration_us("", "[")?))),
+    (&["request stats"], |parser| {
+        let reads = parser.field("response type")?.ends_with("/Range");
+        Some(LogEvent::Slow(if reads { SlowOp::Read } else { SlowOp::Write }, parser.duration_us("time spent", "\n")?))
+    }),
+    (&["finished defragmenting directory", "defragmented"], |parser| Some(LogEvent::symptom(Symptom::Defragmented, 0, parser.duration_us("took", "\n")?))),
+    (&["waiting for ReadIndex response took too long", "timed out waiting for read index response", "timed out sending read state"],
+        |_| Some(LogEvent::symptom(Symptom::Stalled, 0, 0))),
+    (&["serving /health false; no leader", "/health error; no leader"], |_| Some(LogEvent::symptom(Symptom::Leaderless, 0, 0))),
+
+    // Members reach each other, or not.
+    (&["peer became active", "peer * became active", "the connection with * became active", "established TCP streaming", "established a TCP streaming"],
+        |parser| Some(LogEvent::Reaches { peer: parser.peer_id()? })),
+    (&["lost TCP streaming", "lost the TCP streaming", "peer became inactive", "peer * became inactive", "failed to reach the peer",
+        "the connection with * became inactive", "failed to get version", "cannot get the version of member", "failed to dial ", "failed to read ", "failed to write "],
+        |parser| Some(LogEvent::Misses { peer: parser.peer_id()?, why: PeerError::classify(&parser.error_text()) })),
+    (&["dropped internal Raft message", "dropped internal raft message"], |parser| Some(LogEvent::Misses { peer: parser.peer_id()?, why: PeerError::Silent })),
+    (&["prober detected unhealthy status", "health check for peer "],
+        |parser| Some(LogEvent::HasMissed { peer: parser.peer_id()?, why: PeerError::classify(&parser.error_text()) })),
+    (&["rejected connection"], |parser| parser.parse_tls_rejection()),
+    (&["request *cluster ID mismatch"], |parser| Some(LogEvent::symptom(Symptom::Foreign, parser.peer_id().unwrap_or(0), 0))),
+    (&["prober found high clock drift", "the clock difference against peer "],
+        |parser| Some(LogEvent::symptom(Symptom::Ahead, parser.peer_id()?, parser.duration_us("clock-drift", "[")?))),
+
+    // Alarms. A full disk is something else: "no space left on device".
+    (&["alarm disarmed"], |parser| Some(LogEvent::Disarmed(parser.parse_alarm()?))),
+    (&["alarm raised", "alarm * raised", "serving /health false due to an alarm", "/health error due to"],
+        |parser| Some(LogEvent::symptom(parser.parse_alarm()?, parser.peer_id().unwrap_or(0), 0))),
+    (&["message exceeded backend quota", "applying raft message exceeded backend quota"], |_| Some(LogEvent::symptom(Symptom::Full, 0, 0))),
+    (&["failed to apply request"], |parser| parser.error_text().ends_with("no space").then_some(LogEvent::symptom(Symptom::Full, 0, 0))),
+    (&["Detected compaction hash mismatch", "found hash mismatch", "same compact revision then hashes must match"],
+        |_| Some(LogEvent::symptom(Symptom::Corrupt, 0, 0))),
+
+    // Warnings that a healthy member writes, or that only repeat the line before.
+    (&["simple token is not cryptographically signed", "Running http and grpc server on single port", "check file permission",
+        "forgot to set Type=notify", "no data-dir provided", "it isn't recommended to use default name",
+        "closed TCP streaming", "closed an existing TCP streaming", "failed to find remote peer in cluster", "server is likely overloaded",
+        "WARNING: *grpc: *transport is closing"], |_| Some(LogEvent::Runs)),
+    // These may stand alone, and then nothing else shows that they are warnings about etcd.
+    (&["*etcd invoked oom-killer", "x509: ", "WARNING: *grpc: "], |parser| Some(unrecognized_warning(&parser.message.text))),
+];
+
+/// A text that has one of these is a warning, whatever its level. The journal shows none up to version 3.4.
+const WARNING_KEYWORDS: &str = "error,Error,failed,Failed,failure,cannot,could not,couldn't,unable,refused,denied,timed out,too many,too long,\
+    limit is used,invalid,mismatch,corrupt,exceeded,no such,already in use,already been,rejected,rejecting,not healthy,unhealthy";
+
+/// Reads a message. Returns the id of the member that wrote it, 0 if the message does not say it, and what it means.
+pub fn parse_message(message: &LogMessage<'_>, metadata: &mut LogMetadata) -> (u64, LogEvent) {
+    let raft = raft_messages::parse_message(&message.text, &mut metadata.texts);
+    let mut parser = MessageParser { message, metadata };
+    let applies = |(starts, _): &&MessageRule| {
+        starts
+            .iter()
+            .any(|start| matches_prefix(start, &message.text))
+    };
+    let event = match raft {
+        Some((_, event)) => event,
+        None => MESSAGE_RULES
+            .iter()
+            .filter(applies)
+            .find_map(|(_, read)| read(&mut parser)),
+    };
+    let event = event
+        .or_else(|| parser.fallback_event())
+        .unwrap_or(LogEvent::Runs);
+    let author = raft.map(|(author, _)| author).or_else(|| match event {
+        // Few of them have it.
+        LogEvent::Runs => None,
+        LogEvent::Restarts { .. } if message.fields.is_none() => parser.peer_id(),
+        _ => parse_id(&parser.field("local-member-id")?),
+    });
+    (author.unwrap_or(0), event)
+}
+
+/// Whether the words begin like this. `*` stands for any text.
+pub fn matches_prefix(pattern: &str, text: &str) -> bool {
+    if !pattern.starts_with('*') && pattern.bytes().next() != text.bytes().next() {
+        return false;
+    }
+    let mut parts = pattern.split('*');
+    let rest = parts.next().and_then(|first| text.strip_prefix(first));
+    let skip = |rest| parts.try_fold(rest, |rest: &str, part| Some(rest.split_once(part)?.1));
+    rest.and_then(skip).is_some()
+}
+
+/// A message, and the notes in which its texts are kept.
+struct MessageParser<'a> {
+    message: &'a LogMessage<'a>,
+    metadata: &'a mut LogMetadata,
+}
+
+impl MessageParser<'_> {
+    fn intern(&mut self, text: &str) -> TextId {
+        self.metadata.texts.intern(text)
+    }
+
+    fn field(&self, name: &str) -> Option<String> {
+        Some(self.message.fields?.get_text(name)?.into_owned())
+    }
+
+    /// A field, or else what stands between two words of the text.
+    fn field_or_between(&self, name: &str, before: &str, after: &str) -> Option<String> {
+        let text = || text_between(&self.message.text, before, after).map(str::to_owned);
+        self.field(name).or_else(text)
+    }
+
+    fn number_field(&self, name: &str, before: &str) -> u64 {
+        let field = self.field(name).and_then(|number| number.parse().ok());
+        field
+            .or(number_after(&self.message.text, before))
+            .unwrap_or(0)
+    }
+
+    /// A duration. In a text the last one is meant: a request may contain the same words.
+    fn duration_us(&self, name: &str, before: &str) -> Option<i64> {
+        match self.field(name) {
+            Some(field) => parse_duration(&field),
+            None => {
+                let (_, rest) = self.message.text.rsplit_once(before)?;
+                parse_duration(rest.split([' ', ',', ')', ']']).next()?)
+            }
+        }
+    }
+
+    /// The member that the message is about.
+    fn peer_id(&self) -> Option<u64> {
+        const PEER_ID_FIELDS: &str = "remote-peer-id peer-id remote-member-id added-peer-id recovered-remote-peer-id removed-remote-peer-id \
+            remote-peer-server-name remote-snapshot-sender-id from";
+        const PEER_ID_PREFIXES: &str =
+            "peer ,member ,dial ,read ,write ,message to ,from: ,peer[,remote[,with ";
+        let mut before = PEER_ID_PREFIXES.split(',');
+        let field = PEER_ID_FIELDS
+            .split(' ')
+            .find_map(|name| parse_id(&self.field(name)?));
+        field.or_else(|| before.find_map(|before| id_after(&self.message.text, before)))
+    }
+
+    fn error_text(&self) -> String {
+        let message = || self.message.text.to_string();
+        self.field("error").unwrap_or_else(message)
+    }
+
+    fn fatal_event(&mut self) -> Option<LogEvent> {
+        Some(LogEvent::Fails(
+            self.intern(&self.message.text_with_error()),
+        ))
+    }
+
+    /// What a message means that no row knows.
+    fn fallback_event(&mut self) -> Option<LogEvent> {
+        let text = &self.message.text;
+        let is_alarming = || WARNING_KEYWORDS.split(',').any(|mark| text.contains(mark));
+        match self.message.level {
+            Level::Fatal => self.fatal_event(),
+            Level::Warning => Some(unrecognized_warning(text)),
+            // Any text has the form of a line without a time and a level.
+            Level::Unknown if !self.message.has_etcd_tag => None,
+            _ => {
+                (self.message.fields.is_none() && is_alarming()).then(|| unrecognized_warning(text))
+            }
+        }
+    }
+
+    fn parse_alarm(&self) -> Option<Symptom> {
+        let alarm = self.field_or_between("alarm", "", "\n")?;
+        let kinds = [("NOSPACE", Symptom::Full), ("CORRUPT", Symptom::Corrupt)];
+        Some(kinds.iter().find(|(name, _)| alarm.contains(name))?.1)
+    }
+
+    fn parse_member_urls(&mut self, urls: &str, may_be_new: bool) -> Option<LogEvent> {
+        let (id, urls) = (
+            self.peer_id()?,
+            self.field_or_between(urls, "[", "]").unwrap_or_default(),
+        );
+        let urls = self.intern(&urls);
+        Some(LogEvent::Lives {
+            id,
+            urls,
+            joins: may_be_new,
+        })
+    }
+
+    /// A connection that was refused because of TLS. Programs that only check whether the port is open are refused as well.
+    fn parse_tls_rejection(&mut self) -> Option<LogEvent> {
+        let address = self.field_or_between("remote-addr", "from \"", "\"")?;
+        let why = self.field_or_between("error", "\" (", "\", ServerName")?;
+        let why = why.trim_start_matches("error \"");
+        // The port differs for each connection, and so does the current time.
+        let host = address.rsplit_once(':').map_or(&*address, |(host, _)| host);
+        let why = why.split(": current time ").next()?.replace("\\\"", "\"");
+        (why.contains("tls: ") || PeerError::classify(&why) == PeerError::Certificate).then(|| {
+            let (host, why) = (self.intern(host), self.intern(&why));
+            LogEvent::symptom(Symptom::Refused { host, why }, 0, 0)
+        })
+    }
+
+    fn parse_config(&mut self) -> Option<LogEvent> {
+        let us = |name: &str| self.duration_us(name, "\n").unwrap_or(0);
+        let (heartbeat, election) = (us("heartbeat-interval"), us("election-timeout"));
+        self.metadata.heartbeat_us = self.metadata.heartbeat_us.max(heartbeat);
+        self.metadata.election_us = self.metadata.election_us.max(election);
+        let text = |name: &str| self.field(name).unwrap_or_default();
+        let (members, token) = (text("initial-cluster"), text("initial-cluster-token"));
+        let name = self.intern(&text("name"));
+        self.metadata
+            .initial_clusters
+            .push(InitialCluster { members, token });
+        Some(LogEvent::Configured(name))
+    }
+
+    /// Up to version 3.4 each setting has a line of its own.
+    fn parse_legacy_setting(&mut self) -> Option<LogEvent> {
+        let metadata = &mut self.metadata;
+        match self.message.text.split_once(" = ")? {
+            ("election", us) => {
+                metadata.election_us = metadata.election_us.max(parse_duration(us)?)
+            }
+            ("initial cluster", members) => {
+                members.clone_into(&mut metadata.legacy_initial_cluster.members)
+            }
+            (_, token) => token.clone_into(&mut metadata.legacy_initial_cluster.token),
+        }
+        Some(LogEvent::Runs)
+    }
+}
+
+/// A warning that is not understood. Those that begin alike, numbers and ids aside, are of one kind.
+fn unrecognized_warning(text: &str) -> LogEvent {
+    let is_plain = |word: &&str| !word.contains(|c: char| c.is_ascii_digit());
+    let mut kind = DefaultHasher::new();
+    let plain = text.split(' ').filter(is_plain).take(6);
+    plain.for_each(|word| word.hash(&mut kind));
+    LogEvent::symptom(Symptom::Unknown(kind.finish() as u32), 0, 0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::log_format;
+
+    /// `tests/messages.txt` has a line for each message, and below it the id of its writer, what it means, and the notes.
+    #[test]
+    fn messages_parse_to_expected_events() {
+        let ids = [
+            ("<X>", 0x3946_eed0_5236_dc5f_u64),
+            ("<Y>", 0x56e0_7ef9_ac34_367f),
+        ];
+        let lines = include_str!("../tests/messages.txt").lines();
+        let lines: Vec<&str> = lines.filter(|line| !line.is_empty()).collect();
+        let (mut failures, mut texts) = (String::new(), Vec::new());
+        for [line, expected] in lines.as_chunks::<2>().0 {
+            let with_id =
+                |line: String, (name, id): &(&str, u64)| line.replace(name, &format!("{id:x}"));
+            let input = ids.iter().fold((*line).to_owned(), with_id);
+            let (message, mut metadata) = (
+                log_format::parse_line(&input, true).unwrap(),
+                LogMetadata::default(),
+            );
+            let (author, event) = parse_message(&message, &mut metadata);
+            let event = format!(
+                "{author}: {event:?} {:?} {} {:?}",
+                metadata.texts.strings, metadata.election_us, metadata.legacy_initial_cluster
+            );
+            let named =
+                |event: String, (name, id): &(&str, u64)| event.replace(&id.to_string(), name);
+            let event = ids.iter().fold(event, named);
+            if !matches_prefix(expected.trim(), &event) {
+                failures += &format!("{line}\n  {event}\n");
+            }
+            texts.push(message.text.into_owned());
+        }
+        assert!(failures.is_empty(), "\n{failures}");
+        let mut starts = MESSAGE_RULES.iter().flat_map(|(starts, _)| *starts);
+        let untested = starts.find(|start| !texts.iter().any(|text| matches_prefix(start, text)));
+        assert_eq!(untested, None);
+    }
+}

@@ -1,0 +1,277 @@
+//! Splits the bytes of a file into lines. They come in pieces, and may be compressed with gzip, encoded as UTF-16 (as
+//! PowerShell writes it), or one long list in JSON.
+
+use flate2::write::MultiGzDecoder;
+use memchr::memchr2;
+use std::io::Write;
+
+/// The most bytes that are kept of a line that comes in several pieces.
+const MAX_LINE_BYTES: usize = 1 << 20;
+
+/// How two bytes become a unit of UTF-16: the order differs.
+type Utf16Decoder = fn([u8; 2]) -> u16;
+
+#[derive(Debug, Default)]
+pub struct LineSplitter {
+    /// The first bytes, until there are enough to recognize gzip and the encoding.
+    sniff_buffer: Vec<u8>,
+    gzip: Option<MultiGzDecoder<Vec<u8>>>,
+    /// Known from the first text on; the inner `None` stands for UTF-8.
+    encoding: Option<Option<Utf16Decoder>>,
+    /// The first byte of a UTF-16 unit that was split between two pieces.
+    odd_byte: Vec<u8>,
+    /// The beginning of a line whose end has not come yet.
+    partial_line: Vec<u8>,
+    /// The position in the JSON list, if the file is one.
+    json_array: Option<JsonArrayScanner>,
+    is_sniffed: bool,
+    /// Whether the last line ended with a carriage return, to which a line feed may still belong.
+    is_after_cr: bool,
+}
+
+/// A position in a JSON list of objects.
+#[derive(Clone, Copy, Debug, Default)]
+struct JsonArrayScanner {
+    depth: usize,
+    in_string: bool,
+    escaped: bool,
+}
+
+/// The file is compressed, but cannot be decompressed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct CorruptGzip;
+
+impl LineSplitter {
+    /// Takes the next bytes, and calls `emit` for every line that ends in them. Returns how many bytes of text they
+    /// were.
+    ///
+    /// # Errors
+    /// The file is compressed and damaged.
+    pub fn feed(&mut self, bytes: &[u8], emit: &mut dyn FnMut(&str)) -> Result<usize, CorruptGzip> {
+        const SNIFF_BYTES: usize = 4;
+        if self.is_sniffed {
+            return self.decompress(bytes, emit);
+        }
+        self.sniff_buffer.extend_from_slice(bytes);
+        match self.sniff_buffer.len() {
+            ..SNIFF_BYTES => Ok(0),
+            _ => self.detect_gzip(emit),
+        }
+    }
+
+    /// Ends the file, and with it the last line.
+    ///
+    /// # Errors
+    /// The file is compressed and damaged.
+    pub fn finish(mut self, emit: &mut dyn FnMut(&str)) -> Result<(), CorruptGzip> {
+        if !self.is_sniffed {
+            self.detect_gzip(emit)?;
+        }
+        if let Some(mut gzip) = self.gzip.take() {
+            gzip.try_finish().map_err(|_| CorruptGzip)?;
+            let text = std::mem::take(gzip.get_mut());
+            self.decode(&text, emit);
+        }
+        if !self.partial_line.is_empty() {
+            self.flush_line(emit);
+        }
+        Ok(())
+    }
+
+    fn detect_gzip(&mut self, emit: &mut dyn FnMut(&str)) -> Result<usize, CorruptGzip> {
+        self.is_sniffed = true;
+        let head = std::mem::take(&mut self.sniff_buffer);
+        if head.starts_with(&[0x1f, 0x8b]) {
+            self.gzip = Some(MultiGzDecoder::new(Vec::new()));
+        }
+        self.decompress(&head, emit)
+    }
+
+    fn decompress(
+        &mut self,
+        bytes: &[u8],
+        emit: &mut dyn FnMut(&str),
+    ) -> Result<usize, CorruptGzip> {
+        // A few compressed bytes can become a lot of text, so they are decompressed in small steps.
+        const CHUNK_BYTES: usize = 1 << 12;
+        let Some(mut gzip) = self.gzip.take() else {
+            self.decode(bytes, emit);
+            return Ok(bytes.len());
+        };
+        let mut count = 0;
+        for part in bytes.chunks(CHUNK_BYTES) {
+            gzip.write_all(part).map_err(|_| CorruptGzip)?;
+            let text = std::mem::take(gzip.get_mut());
+            count += text.len();
+            self.decode(&text, emit);
+        }
+        self.gzip = Some(gzip);
+        Ok(count)
+    }
+
+    fn decode(&mut self, bytes: &[u8], emit: &mut dyn FnMut(&str)) {
+        if bytes.is_empty() {
+            return;
+        }
+        let Some(unit) = *self.encoding.get_or_insert_with(|| detect_encoding(bytes)) else {
+            return self.split_lines(bytes, emit);
+        };
+        let mut buffer = std::mem::take(&mut self.odd_byte);
+        buffer.extend_from_slice(bytes);
+        let (pairs, half) = buffer.as_chunks::<2>();
+        self.odd_byte = half.to_vec();
+        let units: Vec<u16> = pairs.iter().copied().map(unit).collect();
+        // A surrogate pair may be split between two pieces, and is garbled then. Logs do not need such characters.
+        self.split_lines(String::from_utf16_lossy(&units).as_bytes(), emit);
+    }
+
+    fn split_lines(&mut self, mut bytes: &[u8], emit: &mut dyn FnMut(&str)) {
+        if self.partial_line.is_empty() && self.json_array.is_none() && bytes.starts_with(b"[") {
+            let next = bytes[1..].iter().find(|byte| !byte.is_ascii_whitespace());
+            self.json_array = (next == Some(&b'{')).then(JsonArrayScanner::default);
+        }
+        if self.json_array.is_some() {
+            return self.split_json_array(bytes, emit);
+        }
+        while let Some(end) = memchr2(b'\n', b'\r', bytes) {
+            let after_cr = std::mem::replace(&mut self.is_after_cr, bytes[end] == b'\r');
+            if !self.partial_line.is_empty() {
+                self.append_partial(&bytes[..end]);
+                self.flush_line(emit);
+            } else if !(after_cr && bytes[0] == b'\n') {
+                emit_line(&bytes[..end], emit);
+            }
+            bytes = &bytes[end + 1..];
+        }
+        self.append_partial(bytes);
+    }
+
+    /// Each object of the list becomes a line.
+    fn split_json_array(&mut self, bytes: &[u8], emit: &mut dyn FnMut(&str)) {
+        let mut list = self.json_array.take().unwrap_or_default();
+        for byte in bytes {
+            let is_end = list.feed_byte(*byte);
+            if list.depth > 1 || is_end {
+                self.append_partial(&[if *byte == b'\n' { b' ' } else { *byte }]);
+            }
+            if is_end {
+                self.flush_line(emit);
+            }
+        }
+        self.json_array = Some(list);
+    }
+
+    fn append_partial(&mut self, bytes: &[u8]) {
+        let free = MAX_LINE_BYTES.saturating_sub(self.partial_line.len());
+        self.partial_line
+            .extend_from_slice(&bytes[..bytes.len().min(free)]);
+    }
+
+    fn flush_line(&mut self, emit: &mut dyn FnMut(&str)) {
+        emit_line(&self.partial_line, emit);
+        self.partial_line.clear();
+    }
+}
+
+impl JsonArrayScanner {
+    /// Takes the next character. Returns whether an object ends with it.
+    fn feed_byte(&mut self, byte: u8) -> bool {
+        if std::mem::take(&mut self.escaped) {
+            return false;
+        }
+        match byte {
+            b'\\' => self.escaped = self.in_string,
+            b'"' => self.in_string ^= true,
+            _ if self.in_string => {}
+            b'{' | b'[' => self.depth += 1,
+            b'}' | b']' => {
+                self.depth = self.depth.saturating_sub(1);
+                return byte == b'}' && self.depth == 1;
+            }
+            _ => {}
+        }
+        false
+    }
+}
+
+fn emit_line(line: &[u8], emit: &mut dyn FnMut(&str)) {
+    match std::str::from_utf8(line) {
+        // A copy from a web page may have spaces that do not break.
+        Ok(line) if !line.is_ascii() => emit(&line.replace('\u{a0}', " ")),
+        Ok(line) => emit(line),
+        Err(_) => emit(&String::from_utf8_lossy(line)),
+    }
+}
+
+/// Guesses the encoding from the beginning of a file: log files begin with an ASCII character, and in UTF-16 its other
+/// byte is 0.
+fn detect_encoding(head: &[u8]) -> Option<Utf16Decoder> {
+    match head {
+        [0xff, 0xfe, ..] | [1..=255, 0, ..] => Some(u16::from_le_bytes),
+        [0xfe, 0xff, ..] | [0, 1..=255, ..] => Some(u16::from_be_bytes),
+        _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use flate2::{Compression, write::GzEncoder};
+
+    fn split_in_chunks(bytes: &[u8], step: usize) -> Vec<String> {
+        let (mut lines, mut found) = (LineSplitter::default(), Vec::new());
+        let mut emit = |line: &str| found.push(line.to_owned());
+        for part in bytes.chunks(step) {
+            lines.feed(part, &mut emit).unwrap();
+        }
+        lines.finish(&mut emit).unwrap();
+        found
+    }
+
+    #[test]
+    fn lines_do_not_depend_on_encoding_or_chunk_size() {
+        let text = "first µ\r\n\nold Mac\r\rlast, without an end";
+        let expected = ["first µ", "", "old Mac", "", "last, without an end"];
+        let utf_16 = |unit: fn(u16) -> [u8; 2]| -> Vec<u8> {
+            format!("\u{feff}{text}")
+                .encode_utf16()
+                .flat_map(unit)
+                .collect()
+        };
+        let mut gzip = GzEncoder::new(Vec::new(), Compression::fast());
+        gzip.write_all(text.as_bytes()).unwrap();
+        let forms = [
+            text.as_bytes().to_vec(),
+            utf_16(u16::to_le_bytes),
+            utf_16(u16::to_be_bytes),
+            gzip.finish().unwrap(),
+        ];
+        for bytes in &forms {
+            for step in [1, 2, 3, 7, 1_000] {
+                let found = split_in_chunks(bytes, step);
+                let found: Vec<&str> = found
+                    .iter()
+                    .map(|line| line.trim_start_matches('\u{feff}'))
+                    .collect();
+                assert_eq!(found, expected);
+            }
+        }
+    }
+
+    #[test]
+    fn json_array_yields_one_line_per_object() {
+        let list = "[\n {\"line\":\"a } \\\" ]\"},{\"b\":[{}],\n\"c\":{}}]";
+        for step in [1, 5, 100] {
+            let expected = ["{\"line\":\"a } \\\" ]\"}", "{\"b\":[{}], \"c\":{}}"];
+            assert_eq!(split_in_chunks(list.as_bytes(), step), expected);
+        }
+    }
+
+    #[test]
+    fn corrupt_gzip_is_rejected() {
+        let mut lines = LineSplitter::default();
+        let bytes = [0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff, 0xff];
+        let fed = lines.feed(&bytes, &mut |_| {});
+        assert!(fed.is_err() || lines.finish(&mut |_| {}).is_err());
+    }
+}

@@ -1,0 +1,83 @@
+//! The processes of a member, one after the other.
+
+use super::log_event::{LogEvent, Record, StartupPhase};
+use super::stamp::{SECOND, Timestamp};
+
+/// One process.
+#[derive(Clone, Copy, Debug)]
+pub struct ProcessLog<'a> {
+    /// Its lines, and those of the service manager about its end. There is at least one.
+    pub records: &'a [Record],
+    /// Whether the log contains its start.
+    pub has_start: bool,
+}
+
+impl<'a> ProcessLog<'a> {
+    pub fn first(&self) -> &'a Record {
+        &self.records[0]
+    }
+
+    pub fn last(&self) -> &'a Record {
+        &self.records[self.records.len() - 1]
+    }
+
+    pub fn find(&self, wanted: impl Fn(LogEvent) -> bool) -> Option<&'a Record> {
+        self.records.iter().find(|record| wanted(record.event))
+    }
+
+    /// Whether its member had no data before.
+    pub fn is_first_boot(&self) -> bool {
+        self.find(|event| event == LogEvent::Restarts { index: 0 })
+            .is_some()
+    }
+
+    /// When it was ready to serve clients, if it ever was.
+    pub fn ready_at(&self) -> Option<Timestamp> {
+        self.find(|event| matches!(event, LogEvent::Ready | LogEvent::Named { .. }))
+            .map(|ready| ready.at)
+    }
+}
+
+pub fn split_processes(records: &[Record]) -> Vec<ProcessLog<'_>> {
+    let mut starts: Vec<usize> = Vec::new();
+    let (mut reached, mut is_up, mut has_exited) = (None::<StartupPhase>, false, false);
+    for (index, record) in records.iter().enumerate() {
+        let phase = match record.event {
+            LogEvent::Begins(phase) => Some(phase),
+            LogEvent::Configured(_) => Some(StartupPhase::Server),
+            LogEvent::Restarts { .. } => Some(StartupPhase::MemberLoaded),
+            _ => None,
+        };
+        // Each phase comes once in the life of a process. If the process started before its log begins, all its phases
+        // are over.
+        let continues = |phase: StartupPhase| match reached {
+            Some(last) => phase > last && !(is_up && phase < StartupPhase::Raft),
+            None => (phase >= StartupPhase::Raft && is_up) || !(is_up || starts.is_empty()),
+        };
+        let is_end = matches!(record.event, LogEvent::Exits(_) | LogEvent::Rebooted(_));
+        if (has_exited && !is_end) || phase.is_some_and(|phase| !continues(phase)) {
+            // A process may log warnings before its start.
+            let before = records[starts.last().map_or(0, |last| last + 1)..index].iter();
+            let is_near = |before: &&Record| {
+                let is_other = before.event == LogEvent::Runs || before.event.is_unrecognized();
+                is_other && before.at >= record.at - SECOND / 10
+            };
+            starts.push(index - before.rev().take_while(is_near).count());
+            (reached, is_up) = (None, false);
+        }
+        (reached, has_exited) = (phase.or(reached), is_end);
+        is_up |= matches!(
+            record.event,
+            LogEvent::Ready | LogEvent::Becomes(..) | LogEvent::Campaigns { .. }
+        );
+    }
+    let ends = starts.iter().copied().chain([records.len()]);
+    let spans = [0].into_iter().chain(starts.iter().copied()).zip(ends);
+    let processes = spans.enumerate().map(|(index, (first, after))| ProcessLog {
+        records: &records[first..after],
+        has_start: index > 0,
+    });
+    processes
+        .filter(|process| !process.records.is_empty())
+        .collect()
+}

@@ -1,0 +1,171 @@
+//! Reads the messages of the Raft library, which have been the same since version 3.1.
+
+use super::log_event::{
+    Ballot, LogEvent, LoggedRole, SlowOp, StartupPhase, Symptom, TextInterner, VoteReply,
+};
+use super::log_format::parse_id;
+use quorum_base::SharedSort;
+
+/// The text between two words, or up to the end if the second one is missing.
+pub fn text_between<'a>(text: &'a str, before: &str, after: &str) -> Option<&'a str> {
+    let (_, rest) = text.split_once(before)?;
+    Some(rest.split_once(after).map_or(rest, |(found, _)| found))
+}
+
+/// The characters of a kind that follow `before`.
+fn chars_after<'a>(text: &'a str, before: &str, is_part: fn(&char) -> bool) -> Option<&'a str> {
+    let (_, rest) = text.split_once(before)?;
+    rest.split(|c: char| !is_part(&c)).next()
+}
+
+/// The number that follows `before`.
+pub fn number_after(text: &str, before: &str) -> Option<u64> {
+    // No term and no index is larger, so they can be counted on.
+    let number: i64 = chars_after(text, before, char::is_ascii_digit)?
+        .parse()
+        .ok()?;
+    Some(number.unsigned_abs())
+}
+
+/// The id of the member that follows `before`.
+pub fn id_after(text: &str, before: &str) -> Option<u64> {
+    parse_id(chars_after(text, before, char::is_ascii_hexdigit)?)
+}
+
+/// Reads a message. Returns the id of the member that wrote it and what it means, if that is known; `None` if it is not one
+/// of Raft.
+pub fn parse_message(text: &str, texts: &mut TextInterner) -> Option<(u64, Option<LogEvent>)> {
+    let (subject, rest) = text.split_once(' ')?;
+    let next = rest.split_once(' ');
+    let (author, event) = match subject {
+        "raft.node:" => (next?.0, parse_leader_change(next?.1)),
+        "newRaft" => (next?.0, Some(LogEvent::Begins(StartupPhase::Raft))),
+        _ => (
+            parse_id(subject).and(Some(subject))?,
+            parse_event(rest, texts),
+        ),
+    };
+    Some((parse_id(author).filter(|author| *author > 0)?, event))
+}
+
+/// Reads which leader a member knows.
+fn parse_leader_change(text: &str) -> Option<LogEvent> {
+    let (leader, before) = match text.split(' ').next()? {
+        "elected" => (id_after(text, "leader ")?, 0),
+        "changed" => (id_after(text, " to ")?, id_after(text, "from ")?),
+        _ => (0, id_after(text, "lost leader ")?),
+    };
+    Some(LogEvent::Follows {
+        leader,
+        before,
+        term: number_after(text, "at term ")?,
+    })
+}
+
+fn parse_event(rest: &str, texts: &mut TextInterner) -> Option<LogEvent> {
+    let term = || number_after(rest, "at term ");
+    let starts = |prefix: &str| rest.starts_with(prefix);
+    Some(match rest.split_once(' ')? {
+        ("became", role) => {
+            let role = match role.split(' ').next()? {
+                "follower" => LoggedRole::Follower,
+                "pre-candidate" => LoggedRole::PreCandidate,
+                "candidate" => LoggedRole::Candidate,
+                "leader" => LoggedRole::Leader,
+                _ => return None,
+            };
+            LogEvent::Becomes(role, term()?)
+        }
+        ("received", answer)
+            if answer.starts_with("MsgVoteResp") || answer.starts_with("MsgPreVoteResp") =>
+        {
+            let ballot = Ballot {
+                peer: id_after(answer, "from ")?,
+                term: term()?,
+                pre: answer.starts_with("MsgPre"),
+            };
+            LogEvent::Hears(ballot, !answer.contains(" rejection "))
+        }
+        _ if starts("is starting a new election") => LogEvent::Campaigns { term: term()? },
+        _ if starts("switched to configuration ") => LogEvent::Voters(texts.intern(rest)),
+        _ if starts("stepped down to follower since quorum is not active") => LogEvent::StepsDown,
+        _ if rest.contains("tick missed to fire") => LogEvent::Slow(SlowOp::Tick, 0),
+        _ if starts("no leader at term ") => LogEvent::symptom(Symptom::Leaderless, 0, 0),
+        _ => {
+            let (state, action) = rest.strip_prefix('[')?.split_once("] ")?;
+            match state.starts_with("logterm: ") {
+                true => parse_vote(action)?,
+                false => parse_transfer_or_term(state, action)?,
+            }
+        }
+    })
+}
+
+/// What a member does because of another one's term, or of a transfer: `[term 2] starts to transfer leadership to Y`.
+fn parse_transfer_or_term(state: &str, action: &str) -> Option<LogEvent> {
+    let mut before = ["term", "term ", "term: "].into_iter();
+    let own_term = before.find_map(|before| number_after(state, before));
+    Some(if action.starts_with("starts to transfer leadership to ") {
+        LogEvent::HandsOver {
+            peer: id_after(action, "leadership to ")?,
+            term: own_term?,
+        }
+    } else if action.starts_with("received MsgTimeoutNow from ") {
+        LogEvent::TakesOver {
+            peer: id_after(action, "from ")?,
+            term: own_term?,
+        }
+    } else {
+        LogEvent::IsBehind {
+            peer: id_after(action, "with higher term from ")?,
+            term: number_after(action, "[term: ")?,
+        }
+    })
+}
+
+/// A request for a vote, or an answer to one: `sent MsgVote request to Y at term 3`,
+/// `cast MsgPreVote for Y […] at term 2`.
+fn parse_vote(action: &str) -> Option<LogEvent> {
+    let pre_vote = action.contains("MsgPreVote ");
+    let term = number_after(action, "at term ")?;
+    let (answer, before) = match action.split(' ').next()? {
+        "sent" => (None, "request to "),
+        "cast" => (Some(VoteReply::Granted), " for "),
+        "rejected" => (Some(VoteReply::Refused), " from "),
+        "ignored" => (Some(VoteReply::Ignored), " from "),
+        _ => return None,
+    };
+    let peer = id_after(action, before)?;
+    let ballot = Ballot {
+        peer,
+        term,
+        pre: pre_vote,
+    };
+    Some(match answer {
+        None => LogEvent::Asks(ballot),
+        Some(answer) => LogEvent::Answers(ballot, answer),
+    })
+}
+
+/// The ids in a list of voters, which are decimal there: `voters=(1 2 3) learners=(4)`. While the membership changes
+/// there are two lists.
+pub fn parse_voters(list: &str) -> Vec<u64> {
+    let inner = text_between(list, "voters=(", " learners").unwrap_or_default();
+    let numbers = inner.split(|c: char| !c.is_ascii_digit());
+    let mut voters: Vec<u64> = numbers.filter_map(|number| number.parse().ok()).collect();
+    voters.shared_sort();
+    voters.dedup();
+    voters
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn voters_are_decimal_numbers() {
+        assert_eq!(parse_voters("voters=(12 3) learners=(7)"), [3, 12]);
+        assert_eq!(parse_voters("voters=(3 12)&&(3 4)"), [3, 4, 12]);
+        assert_eq!(parse_voters("voters=()"), [] as [u64; 0]);
+    }
+}

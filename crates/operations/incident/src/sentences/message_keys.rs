@@ -1,0 +1,150 @@
+//! Which sentence says what happened.
+
+use crate::fatal_errors::diagnose_error;
+use crate::finding::{Finding, FindingKind};
+use crate::log_event::PeerError;
+use crate::stamp::{SECOND, Timestamp};
+use quorum_words::{Key, key, tr};
+
+/// Why a connection with TLS did not come about.
+pub(super) enum TlsFailure {
+    BadCertificate,
+    /// The other end did not accept the certificate of the member.
+    RejectedByPeer,
+    NoTls,
+}
+
+pub(super) fn classify_tls_error(why: &str) -> TlsFailure {
+    match PeerError::classify(why) {
+        _ if why.contains("remote error") => TlsFailure::RejectedByPeer,
+        PeerError::Certificate => TlsFailure::BadCertificate,
+        _ => TlsFailure::NoTls,
+    }
+}
+
+/// When it began. `logs_start`: the time of the first line.
+pub(super) fn start_time_key(finding: &Finding, logs_start: Timestamp) -> Key {
+    match finding.what {
+        FindingKind::CutOff { .. } if finding.has_vague_start() || finding.from <= logs_start => {
+            key!("incident.when-by")
+        }
+        _ if finding.has_vague_start() => key!("incident.when-between"),
+        FindingKind::LeaderLost if finding.is_bare_leader_loss() => key!("incident.when-by"),
+        _ => key!("incident.when"),
+    }
+}
+
+/// From when to when it lasted.
+pub(super) fn duration_key(finding: &Finding) -> Key {
+    match (finding.until, finding.until_earliest) {
+        (None, _) => key!("incident.during-lasts"),
+        (Some(until), earliest) if earliest.unwrap_or(until) - finding.from < SECOND / 10 => {
+            key!("incident.when")
+        }
+        (_, Some(_)) => key!("incident.during-least"),
+        (_, None) => key!("incident.during"),
+    }
+}
+
+/// The sentence that says what happened. `members`: how many the cluster has.
+pub(super) fn headline_key(finding: &Finding, members: usize) -> Key {
+    let (is_unsure, count) = (finding.has_vague_start(), finding.members.len());
+    match &finding.what {
+        FindingKind::Corrupt if count == 0 => key!("incident.corrupt-unknown"),
+        FindingKind::Corrupt => key!("incident.corrupt"),
+        FindingKind::NoMajority => key!("incident.no-majority"),
+        FindingKind::NoSpace => key!("incident.no-space"),
+        FindingKind::Killed if count > 1 && !is_unsure => key!("incident.killed-together"),
+        FindingKind::Killed if is_unsure => key!("incident.killed-between"),
+        FindingKind::Killed => key!("incident.killed"),
+        FindingKind::Failed { words, .. } => diagnose_error(words)
+            .and_then(|(key, ..)| key)
+            .unwrap_or(key!("incident.failed")),
+        FindingKind::Gone(PeerError::Other) => key!("incident.gone-before"),
+        FindingKind::Gone(PeerError::Left) => key!("incident.gone-left"),
+        FindingKind::Gone(PeerError::Ended | PeerError::Refused) => key!("incident.gone-ended"),
+        FindingKind::Gone(_) => key!("incident.gone-silent"),
+        FindingKind::Paused if is_unsure => key!("incident.paused-between"),
+        FindingKind::Paused => key!("incident.paused"),
+        FindingKind::CutOff { others, .. } if count + others.len() < members => {
+            key!("incident.cut-between")
+        }
+        FindingKind::CutOff { .. } => key!("incident.cut-off"),
+        FindingKind::LostContact => key!("incident.lost-contact"),
+        FindingKind::SlowDisk { sure: true, .. } => key!("incident.slow-disk"),
+        FindingKind::SlowDisk { .. } => key!("incident.slow-disk-likely"),
+        FindingKind::Starved { longest: 0 } => key!("incident.starved"),
+        FindingKind::Starved { .. } => key!("incident.starved-for"),
+        FindingKind::LeaderLost => match finding.change {
+            None => key!("incident.no-leader"),
+            Some(_) if count > 1 => key!("incident.pushed-out"),
+            Some(_) if finding.until.is_some() => key!("incident.stepped-down"),
+            Some(_) if !finding.is_bare_leader_loss() => key!("incident.leader-lost"),
+            Some(change) if change.next == Some(change.before) => key!("incident.elected-again"),
+            Some(_) => key!("incident.lead-went"),
+        },
+        FindingKind::Foreign if count > 1 => key!("incident.foreign-both"),
+        FindingKind::Foreign => key!("incident.foreign"),
+        FindingKind::Certificate { why, .. } => match classify_tls_error(why) {
+            TlsFailure::BadCertificate => key!("incident.certificate"),
+            TlsFailure::RejectedByPeer => key!("incident.certificate-remote"),
+            TlsFailure::NoTls => key!("incident.no-tls"),
+        },
+        FindingKind::Unreachable { .. } => key!("incident.unreachable"),
+        FindingKind::Stopped { signal } if signal.is_empty() => key!("incident.stopped"),
+        FindingKind::Stopped { .. } => key!("incident.stopped-by"),
+        FindingKind::Moved { .. } => key!("incident.moved"),
+        FindingKind::Removed => key!("incident.removed"),
+        FindingKind::Added => key!("incident.added"),
+        FindingKind::Defragmented { .. } => key!("incident.defragmented"),
+        FindingKind::SlowRequests { longest: 0, .. } => key!("incident.stalled"),
+        FindingKind::SlowRequests { times: 1, .. } => key!("incident.slow-request"),
+        FindingKind::SlowRequests { .. } => key!("incident.slow-requests"),
+        FindingKind::ClockWrong { .. } if count > 1 => key!("incident.clocks-differ"),
+        FindingKind::ClockWrong { by: 1.. } => key!("incident.measured-ahead"),
+        FindingKind::ClockWrong { .. } => key!("incident.measured-behind"),
+        FindingKind::Began => key!("incident.began"),
+    }
+}
+
+/// When a cut was over, or how often a process failed.
+pub(super) fn heal_or_repeat_key(finding: &Finding) -> Option<Key> {
+    let ends = finding.until.zip(finding.earliest_end());
+    Some(match (&finding.what, ends) {
+        (FindingKind::Failed { times: 2.., .. }, _) => key!("incident.failed-often"),
+        (FindingKind::CutOff { .. }, None) => key!("incident.cut-lasts"),
+        (FindingKind::CutOff { heard: false, .. }, _) => key!("incident.cut-unheard"),
+        (FindingKind::CutOff { .. }, Some((until, earliest))) if until - earliest < SECOND => {
+            key!("incident.cut-back")
+        }
+        (FindingKind::CutOff { .. }, _) => key!("incident.cut-back-between"),
+        _ => return None,
+    })
+}
+
+/// Who was missing for a majority, or what a member had missed.
+pub(super) fn quorum_or_catch_up_key(finding: &Finding, voters: usize) -> Option<Key> {
+    Some(match (&finding.what, finding.caught_up.map(|up| up.from)) {
+        (FindingKind::NoMajority, _) if finding.members.is_empty() => return None,
+        (FindingKind::NoMajority, _) if voters == 2 => key!("incident.missing-of-two"),
+        (FindingKind::NoMajority, _) if 2 * finding.members.len() < voters => {
+            key!("incident.missing-some")
+        }
+        (FindingKind::NoMajority, _) => key!("incident.missing"),
+        (_, Some(None)) => key!("incident.caught-up"),
+        (_, Some(Some(_))) => key!("incident.caught-up-from"),
+        (_, None) => return None,
+    })
+}
+
+/// Why a member could not be reached.
+pub(super) fn describe_peer_error(why: PeerError) -> &'static str {
+    tr(match why {
+        PeerError::Left | PeerError::Ended => key!("incident.trouble-ended"),
+        PeerError::Refused => key!("incident.trouble-refused"),
+        PeerError::Silent => key!("incident.trouble-silent"),
+        PeerError::NoSuchHost => key!("incident.trouble-name"),
+        PeerError::Certificate => key!("incident.trouble-certificate"),
+        PeerError::Stopping | PeerError::Other => key!("incident.trouble-other"),
+    })
+}
