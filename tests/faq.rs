@@ -4,7 +4,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 use quorum::headless::run_etcdctl_session;
-use quorum::lessons::{Block, Lesson, Span};
+use quorum::lessons::{Block, Lesson, StyledSpan};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -47,7 +47,7 @@ impl Page {
     }
 }
 
-fn inline_code(spans: &[Span]) -> Vec<&str> {
+fn inline_code(spans: &[StyledSpan]) -> Vec<&str> {
     let code = spans.iter().filter(|span| span.code);
     code.map(|span| span.text.as_str()).collect()
 }

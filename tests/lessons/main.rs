@@ -134,8 +134,8 @@ fn a_write_that_is_certain_survives_a_power_failure_whichever_two_members_are_lo
 fn a_proof_stays_valid_when_the_story_before_its_task_is_divided_anew() {
     const PROOF: &str = "#r=A2WOK08DQRRGZ-7MLjdTFm43YcUK0iBIeaTdmZK-JLIk_AcIsyEkS0nToAmqiodB8RcQrCQIFI40KASKpAaHQFS0SbeVbT7xiSPOyaPve-gW2RXwHsg7YFhU0Vq9_wgBavr_pP0VJRVwUK6SQjouYomGH7kWC3Cbnv6cjDtKcBDTm_Ed6g-8FkPcpPFXLuKHKRz4Wzw47XYvmuWyNrVSlE03janUGuzt4RnY0u_gNb19GfWuebie2OTYdgodm7QvbaFutI71SRRX9-KKqTaCLOD9Rix6dyn9Xp525ennHub5auiRG8rzo8RuiLO2nQBSJLho&lesson=split-network&step=4";
     let text = files::read(files::path("../lessons/split-network/en.md"));
-    let proof = lessons::Proof::from_link(PROOF).unwrap();
-    let judged = proof.judge(&Lesson::parse(&text).unwrap()).unwrap();
+    let proof = lessons::Submission::from_link(PROOF).unwrap();
+    let judged = proof.grade(&Lesson::parse(&text).unwrap()).unwrap();
     assert_eq!(
         (judged.is_reached, judged.actions, judged.fingerprint),
         (true, 2, 1_552_366_683_443_265_573)

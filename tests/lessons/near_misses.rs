@@ -1,7 +1,7 @@
 //! Each `almost` of the puzzles, with an attempt that does not count. Its sentence has to be true then.
 
 use super::support::files;
-use quorum::lessons::{Guide, Lesson, Phase, play};
+use quorum::lessons::{Guide, Lesson, StepPhase, play};
 use quorum::script::{Progress, Runner, Verdict};
 use quorum::sim::SimTime;
 use quorum::timeline::Session;
@@ -39,7 +39,7 @@ fn told(name: &str, attempt: &str) -> String {
     let lesson = Lesson::parse(&text).unwrap();
     let (mut session, played) = play(&lesson).unwrap();
     let mut guide = Guide::new(lesson.clone(), played, &mut session);
-    guide.read_file(&text, &mut session);
+    guide.load_extras(&text, &mut session);
     let step = guide.step().clone();
 
     // The same lesson with another story.
@@ -50,15 +50,15 @@ fn told(name: &str, attempt: &str) -> String {
         .unwrap_or_else(|errors| panic!("{}", errors.render(name)))
         .script;
     let mut runner =
-        Runner::new_at_statement(script, step.story.start, guide.place().names.clone());
+        Runner::new_at_statement(script, step.story.start, guide.played_step().names.clone());
     loop {
         match runner.next(&mut session, SimTime(u64::MAX)) {
             Progress::Finished(Verdict::Passed) => break,
             Progress::Finished(Verdict::Failed(failure)) => panic!("{name}: {failure}"),
-            _ => _ = guide.watch(&mut session),
+            _ => _ = guide.poll(&mut session),
         }
     }
-    assert_eq!(guide.phase(), Phase::Doing, "{name}: {attempt}");
+    assert_eq!(guide.phase(), StepPhase::Doing, "{name}: {attempt}");
     why(&guide, &session)
 }
 

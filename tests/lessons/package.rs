@@ -1,6 +1,6 @@
 //! Tests `quorum-headless package`: reads the package as a learning platform does.
 
-use quorum::lessons::Handout;
+use quorum::lessons::SharedLesson;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
@@ -53,7 +53,7 @@ fn two_lessons_whose_files_are_called_alike_are_two_activities() {
             .split_once("data-lesson=\"")
             .expect("it names its lesson");
         let (held, _) = held.split_once('"').expect("the name ends");
-        let handout = Handout::from_link(held)
+        let handout = SharedLesson::from_link(held)
             .expect("the lesson is in it")
             .expect("it can be read");
         assert_eq!(handout.in_language("en"), lesson(title));

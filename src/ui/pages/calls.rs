@@ -2,7 +2,7 @@
 
 use super::url_parameters::seconds;
 use super::{Page, chunks};
-use crate::lessons::Phase;
+use crate::lessons::StepPhase;
 use crate::ui::browser::Call;
 use crate::ui::run::{Chunk, Effect, Speed};
 use crate::ui::tools::{lesson, share};
@@ -163,7 +163,7 @@ pub struct Reported {
     /// The step of a lesson, as the events about it have it.
     step: Option<Value>,
     answered: Option<bool>,
-    phase: Option<Phase>,
+    phase: Option<StepPhase>,
     trouble: Option<String>,
 }
 
@@ -178,8 +178,8 @@ impl Reported {
                 "lesson": lesson,
                 "step": step + 1,
                 "steps": steps,
-                "asks": guide.step().asks(),
-                "asking": guide.lesson().asking(),
+                "asks": guide.step().is_interactive(),
+                "asking": guide.lesson().interactive_step_count(),
             })
         });
         Reported {
@@ -222,8 +222,8 @@ impl Reported {
         if let Some(step) = &now.step {
             let begins = |phase| self.phase != now.phase && now.phase == Some(phase);
             let happened = [
-                ("goal", begins(Phase::Done { by_learner: true })),
-                ("end", begins(Phase::Finished)),
+                ("goal", begins(StepPhase::Done { by_learner: true })),
+                ("end", begins(StepPhase::Finished)),
             ];
             let happened = happened.into_iter().filter(|(_, has)| *has);
             events.extend(happened.map(|(event, _)| (event, step.clone())));

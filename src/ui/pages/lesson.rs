@@ -2,7 +2,7 @@
 
 use super::{Kind, Page, Place, chunks};
 use crate::kv::Request;
-use crate::lessons::{Part, Phase};
+use crate::lessons::{StepPhase, UiPart};
 use crate::raft::NodeId;
 use crate::ui::browser::{close_menu, find, focus};
 use crate::ui::elements::{close_button, marks_button};
@@ -41,7 +41,7 @@ impl Lesson {
                 </header>
                 <main>
                     <section class={classes!("words", answers.then_some("with-answer"))} aria-label={tr!("lesson.face")}>
-                        {lesson::reader(state, page.lesson_tool(Part::Write, Page::write))}
+                        {lesson::reader(state, page.lesson_tool(UiPart::Write, Page::write))}
                         if answers { {page.lesson_answer()} }
                         {stage::cut_panel(&page.tools.stage, run)}
                         {stage::notice(run)}
@@ -68,13 +68,19 @@ impl Kind for Lesson {
     /// The kind of step, for the style sheet: it `asks` or `does`, has few members, and tables beside the ring.
     fn classes(&self, page: &Page) -> Classes {
         let state = &page.tools.lesson;
-        let tables = [Part::Keys, Part::Log, Part::Futures, Part::Milestones];
+        let tables = [
+            UiPart::Keys,
+            UiPart::Log,
+            UiPart::Futures,
+            UiPart::Milestones,
+        ];
         let tables = tables.into_iter().filter(|part| state.shows(*part)).count();
         // Whoever watches a future needs the ring.
-        let has_futures = state.names(Part::Futures) && !state.is_exploring(&page.run);
-        let has_console = page.has_lesson_tool(Part::Console);
+        let has_futures = state.names(UiPart::Futures) && !state.is_exploring(&page.run);
+        let has_console = page.has_lesson_tool(UiPart::Console);
         // Beside a shop or the form, the console is a second tool, and gets less room.
-        let is_about_console = has_console && page.run.shop.is_none() && !state.shows(Part::Write);
+        let is_about_console =
+            has_console && page.run.shop.is_none() && !state.shows(UiPart::Write);
         let reads = state.sends(|request| matches!(request, Request::Range(_)));
         let deletes = state.sends(|request| matches!(request, Request::DeleteRange(_)));
         classes!(
@@ -88,7 +94,7 @@ impl Kind for Lesson {
             (tables > 0).then_some("with-table"),
             (tables > 1).then_some("with-tables"),
             has_futures.then_some("with-futures"),
-            state.shows(Part::Milestones).then_some("with-milestones"),
+            state.shows(UiPart::Milestones).then_some("with-milestones"),
             has_console.then_some("has-console"),
             is_about_console.then_some("about-console"),
             reads.then_some("reads"),
@@ -111,9 +117,9 @@ impl Kind for Lesson {
     fn place(&self, page: &Page, view: ViewId) -> Place {
         let shows = |part| page.tools.lesson.shows(part);
         let is_here = match view {
-            ViewId::Log => shows(Part::Log),
-            ViewId::Write => shows(Part::Write),
-            ViewId::Console => shows(Part::Console),
+            ViewId::Log => shows(UiPart::Log),
+            ViewId::Write => shows(UiPart::Write),
+            ViewId::Console => shows(UiPart::Console),
             // The text is always visible.
             ViewId::Lesson => return Place::Nowhere,
             _ => ALWAYS.contains(&view),
@@ -192,7 +198,7 @@ impl Page {
     /// The picture, the sentence and the controls of the run.
     fn lesson_run(&self) -> Html {
         let (run, state) = (&self.run, &self.tools.lesson);
-        let plays = state.phase().is_some_and(Phase::plays);
+        let plays = state.phase().is_some_and(StepPhase::is_playing);
         let tools = stage::tools(&self.tools.stage, run, state.cuts());
         html! {
             <>
@@ -205,11 +211,11 @@ impl Page {
                             {lesson::curtain(state)}
                         </div>
                     }
-                    {self.lesson_table(Part::Keys, || lesson::stored(state, run))}
-                    {self.lesson_table(Part::Log, || lesson_log(state, run))}
-                    {self.lesson_table(Part::Futures, || self.once_loaded(Chunk::Workbench, chunks::workbench::draw_futures))}
-                    {self.lesson_table(Part::Milestones, || self.once_loaded(Chunk::Workbench, chunks::workbench::draw_milestones))}
-                    {self.lesson_tool(Part::Console, Page::console)}
+                    {self.lesson_table(UiPart::Keys, || lesson::stored(state, run))}
+                    {self.lesson_table(UiPart::Log, || lesson_log(state, run))}
+                    {self.lesson_table(UiPart::Futures, || self.once_loaded(Chunk::Workbench, chunks::workbench::draw_futures))}
+                    {self.lesson_table(UiPart::Milestones, || self.once_loaded(Chunk::Workbench, chunks::workbench::draw_milestones))}
+                    {self.lesson_tool(UiPart::Console, Page::console)}
                 </div>
                 <div class="lesson-tools" data-used={tools.is_some().to_string()}>{marks_button(run.shop.is_some())}{tools.unwrap_or_default()}</div>
                 <div class="lesson-say" data-plays={plays.to_string()}>
@@ -248,7 +254,7 @@ impl Page {
 
     /// A table beside the ring, if the step is about it. Its place is there from the beginning of the step, so that the
     /// ring keeps its size.
-    fn lesson_table(&self, part: Part, draw: impl FnOnce() -> Html) -> Html {
+    fn lesson_table(&self, part: UiPart, draw: impl FnOnce() -> Html) -> Html {
         let state = &self.tools.lesson;
         if !state.shows(part) {
             return Html::default();
@@ -256,17 +262,17 @@ impl Page {
         let highlighted = self.run.highlights.part(part).to_string();
         let named = state.names(part).to_string();
         // The logs scroll by themselves.
-        let tabindex = matches!(part, Part::Keys | Part::Milestones).then_some("0");
+        let tabindex = matches!(part, UiPart::Keys | UiPart::Milestones).then_some("0");
         html! { <div class="lesson-table" data-spoken={highlighted} data-named={named} {tabindex}>{draw()}</div> }
     }
 
-    fn has_lesson_tool(&self, part: Part) -> bool {
+    fn has_lesson_tool(&self, part: UiPart) -> bool {
         let state = &self.tools.lesson;
-        state.shows(part) && state.phase() != Some(Phase::Finished)
+        state.shows(part) && state.phase() != Some(StepPhase::Finished)
     }
 
     /// The write form or the console, if the step has it.
-    fn lesson_tool(&self, part: Part, draw: fn(&Page) -> Html) -> Html {
+    fn lesson_tool(&self, part: UiPart, draw: fn(&Page) -> Html) -> Html {
         let highlighted = self.run.highlights.part(part).to_string();
         html! { if self.has_lesson_tool(part) { <div class="write" data-spoken={highlighted}>{draw(self)}</div> } }
     }

@@ -36,7 +36,7 @@ impl Page {
     /// Handles the button with this name. `previewed_step` is the step of the lesson that was on the screen, from 0.
     pub(crate) fn press_static(&mut self, name: &str, previewed_step: Option<usize>) {
         // The lesson has opened at another step if another tab has changed the progress meanwhile.
-        let open_step = self.tools.lesson.guide().map(|guide| guide.number());
+        let open_step = self.tools.lesson.guide().map(|guide| guide.step_index());
         if let Some((previewed, open)) = previewed_step.zip(open_step)
             && previewed != open
         {

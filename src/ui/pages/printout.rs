@@ -3,7 +3,7 @@
 
 use super::Kind as _;
 use super::{Lesson, Page, chunks};
-use crate::lessons::Part;
+use crate::lessons::UiPart;
 use crate::ui::browser::{home, picture_address};
 use crate::ui::elements::sentence;
 use crate::ui::layout::brand;
@@ -104,7 +104,7 @@ fn said(run: &Run) -> Html {
 /// The words of a step with its tables, and the picture beside them.
 fn step(step: &PrintedStep) -> Html {
     let run = &step.run;
-    let keys = { step.parts.contains(&Part::Keys) }
+    let keys = { step.parts.contains(&UiPart::Keys) }
         .then(|| lesson::stored(&lesson::State::default(), run));
     // The keys have a column for each member.
     let (narrow, wide) = if run.frame.ids.len() < 3 {
@@ -128,7 +128,7 @@ fn step(step: &PrintedStep) -> Html {
             let tables = html! {
                 <>
                     {narrow}
-                    if step.parts.contains(&Part::Log) { {log::table(run, ENTRIES.0)} }
+                    if step.parts.contains(&UiPart::Log) { {log::table(run, ENTRIES.0)} }
                 </>
             };
             (

@@ -15,7 +15,7 @@ impl Page {
             (Some(title), _) => title,
             (_, Some(guide)) => {
                 let title = &guide.lesson().title;
-                let (n, all) = (guide.number() + 1, guide.lesson().steps.len());
+                let (n, all) = (guide.step_index() + 1, guide.lesson().steps.len());
                 // Most puzzles have one step.
                 if all == 1 {
                     return Some(title.clone());

@@ -1,7 +1,7 @@
 //! What happens while a chunk of the program is on its way: what needs it waits, and a note says so. Everything else goes on.
 
 use super::{Embedded, Kind, Page, Place};
-use crate::lessons::{Part, is_script};
+use crate::lessons::{UiPart, is_script};
 use crate::ui::browser::press;
 use crate::ui::elements::button;
 use crate::ui::layout;
@@ -92,7 +92,7 @@ impl Page {
     /// The chunks that the step of a lesson, or an embedded cluster, would show something of. A lesson gets the workbench anyway.
     fn would_show(&self) -> impl Iterator<Item = Chunk> {
         let (lesson, shown) = (&self.tools.lesson, &self.layout.show);
-        let console = lesson.shows(Part::Console) || shown.contains(&ViewId::Console);
+        let console = lesson.shows(UiPart::Console) || shown.contains(&ViewId::Console);
         let workbench = shown.contains(&ViewId::Branches);
         let all = [(console, Chunk::Console), (workbench, Chunk::Workbench)];
         all.into_iter()

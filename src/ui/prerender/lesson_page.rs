@@ -5,7 +5,7 @@ use super::faq::plain_cluster;
 use super::static_page::{Draft, StaticPage};
 use super::text::{blocks, inline, spans, with_code};
 use super::urls::{app_url, file_name};
-use crate::lessons::{Question, Step, afterwords, morals};
+use crate::lessons::{Question, Step, morals, step_epilogues};
 use crate::ui::tools::lesson::key_terms;
 use crate::view::lesson as view;
 use crate::words::{language, tr};
@@ -35,7 +35,7 @@ fn main(document: &Document, group: String, next: Option<&Document>) -> Html {
     let lesson = document.lesson();
     let source = &document.translation().source;
     let conclusions =
-        afterwords(source)
+        step_epilogues(source)
             .into_iter()
             .zip(morals(source))
             .map(|(afterword, moral)| {

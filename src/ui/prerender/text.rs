@@ -1,7 +1,7 @@
 //! Lesson text for the static pages. Unlike in the app, links lead to other static pages, and nothing can be selected.
 
 use super::urls::file_name;
-use crate::lessons::{Block, Link, Span, Text};
+use crate::lessons::{Block, Link, StyledSpan, Text};
 use crate::ui::tools::lesson::code_spans;
 use crate::words::{Key, TemplatePart, language, template_parts};
 use yew::prelude::*;
@@ -18,7 +18,7 @@ pub(super) fn blocks(text: &Text) -> Html {
         }
         Block::Table(rows) => {
             let rows = rows.iter().enumerate().map(|(row, cells)| {
-                let tag = |cell: &[Span]| if row == 0 && !cell.is_empty() { "th" } else { "td" };
+                let tag = |cell: &[StyledSpan]| if row == 0 && !cell.is_empty() { "th" } else { "td" };
                 html! { <tr>{for cells.iter().map(|cell| html! { <@{tag(cell)}>{spans(cell)}</@> })}</tr> }
             });
             html! { <table><tbody>{for rows}</tbody></table> }
@@ -41,7 +41,7 @@ pub(super) fn inline(text: &Text) -> Html {
     blocks.collect()
 }
 
-pub(super) fn spans(line: &[Span]) -> Html {
+pub(super) fn spans(line: &[StyledSpan]) -> Html {
     // The bold words that start a list item may contain code, and are one element all the same.
     let runs = line.chunk_by(|a, b| a.strong == b.strong).map(|run| {
         let html = run.chunk_by(|a, b| a.link == b.link).map(link).collect();
@@ -55,7 +55,7 @@ pub(super) fn spans(line: &[Span]) -> Html {
 }
 
 /// Renders spans that have the same link, or none.
-fn link(run: &[Span]) -> Html {
+fn link(run: &[StyledSpan]) -> Html {
     let html = run.iter().map(|span| {
         let text = if span.code {
             code(&span.text)

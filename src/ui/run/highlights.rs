@@ -1,12 +1,12 @@
 //! What the text of a lesson refers to: the page highlights it with a halo.
 
 use crate::cluster::Address;
-use crate::lessons::{Halo, Part};
+use crate::lessons::{Highlight, UiPart};
 use crate::raft::{Index, NodeId};
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Highlights {
-    pub halos: Vec<Halo>,
+    pub halos: Vec<Highlight>,
     /// Whether everything else is dimmed.
     pub alone: bool,
     /// The member as which the learner has decided.
@@ -16,16 +16,16 @@ pub struct Highlights {
 impl Highlights {
     pub fn member(&self, id: NodeId) -> bool {
         let mut halos = self.halos.iter();
-        halos.any(|halo| matches!(halo, Halo::Members(members) if members.contains(&id)))
+        halos.any(|halo| matches!(halo, Highlight::Members(members) if members.contains(&id)))
     }
 
     pub fn has_messages(&self) -> bool {
-        self.halos.contains(&Halo::Messages)
+        self.halos.contains(&Highlight::Messages)
     }
 
     pub fn links(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         self.halos.iter().filter_map(|halo| match halo {
-            Halo::Link(from, to) => Some((*from, *to)),
+            Highlight::Link(from, to) => Some((*from, *to)),
             _ => None,
         })
     }
@@ -46,14 +46,14 @@ impl Highlights {
     /// The log entries that have a halo.
     pub fn entries(&self) -> Vec<Index> {
         let entries = self.halos.iter().filter_map(|halo| match halo {
-            Halo::Entry(index) => Some(*index),
+            Highlight::Entry(index) => Some(*index),
             _ => None,
         });
         entries.collect()
     }
 
     /// Whether a part of the page has a halo.
-    pub fn part(&self, part: Part) -> bool {
-        self.halos.contains(&Halo::Part(part))
+    pub fn part(&self, part: UiPart) -> bool {
+        self.halos.contains(&Highlight::Part(part))
     }
 }

@@ -1,7 +1,7 @@
 //! Checks a course as a whole: a folder of lessons whose order is given by `course.json`.
 
 use quorum_lesson_view::premature_terms;
-use quorum_lessons::Flaw;
+use quorum_lessons::Lint;
 use quorum_words::{Language, set_language};
 use serde::Deserialize;
 use std::fs;
@@ -37,7 +37,7 @@ pub(super) fn notes(folder: &Path) -> Result<Vec<String>, String> {
         let files: Vec<(&String, String)> = files.collect();
         let course = files.iter().map(|(name, source)| (&name[..], &source[..]));
         set_language(language);
-        for (lesson, Flaw { line, message }) in premature_terms(&course.collect::<Vec<_>>()) {
+        for (lesson, Lint { line, message }) in premature_terms(&course.collect::<Vec<_>>()) {
             let path = path(files[lesson].0);
             notes.push(format!("{}:{line}: note: {message}", path.display()));
         }

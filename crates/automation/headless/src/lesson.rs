@@ -3,7 +3,7 @@
 use super::{Status, UNREADABLE, course, name_of, question, read_text};
 use quorum_base::pasted;
 use quorum_cluster::EDITION;
-use quorum_lessons::{self as lessons, Flaw, Lesson, MAX_LESSON_BYTES};
+use quorum_lessons::{self as lessons, Lesson, Lint, MAX_LESSON_BYTES};
 use quorum_script::edition_advice;
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
@@ -132,11 +132,11 @@ fn languages(
         };
         // What fails by today's rules may be a lesson of an earlier release.
         let mut flaws = Vec::new();
-        if lessons::play_text(&mut lesson, &text).is_ok()
+        if lessons::play_with_edition_fallback(&mut lesson, &text).is_ok()
             && let older @ 0..EDITION = lesson.script.start.options.edition
             && lesson.script.older_editions(&text).next().is_some()
         {
-            flaws.push(Flaw {
+            flaws.push(Lint {
                 line: lesson.script.start.line,
                 message: edition_advice(older),
             });
@@ -148,18 +148,18 @@ fn languages(
             None => {
                 flaws.extend(shorter_ways(&lesson, &text, options.search));
                 flaws.extend(question::check(&lesson, path, options.story));
-                for Flaw { line, message } in lessons::notes(&lesson, &text) {
+                for Lint { line, message } in lessons::find_flaky_puzzles(&lesson, &text) {
                     writeln!(err, "{name}:{line}: note: {message}")?;
                 }
             }
             Some((first, first_text)) => {
-                flaws.extend(lessons::compare(&lesson, first));
+                flaws.extend(lessons::compare_translation(&lesson, first));
                 flaws.extend(lessons::compare_puzzles(&text, first_text));
                 flaws.extend(lessons::compare_explanations(&text, first_text));
                 flaws.extend(lessons::compare_decisions(&text, first_text));
             }
         }
-        for Flaw { line, message } in &flaws {
+        for Lint { line, message } in &flaws {
             writeln!(err, "{name}:{line}: {message}")?;
         }
         if !flaws.is_empty() {
@@ -177,12 +177,14 @@ fn languages(
 }
 
 /// Finds puzzles that can be solved with fewer moves than their story has.
-fn shorter_ways(lesson: &Lesson, text: &str, runs: usize) -> Vec<Flaw> {
-    let puzzles = lessons::puzzles(text).into_iter().enumerate();
+fn shorter_ways(lesson: &Lesson, text: &str, runs: usize) -> Vec<Lint> {
+    let puzzles = lessons::puzzle_flags(text).into_iter().enumerate();
     let puzzles = puzzles.filter(|(_, is_puzzle)| *is_puzzle && runs > 0);
     let flaw = |(step, _)| {
-        let moves = lessons::shorter(lesson, step, runs).ok()?.moves?;
-        Some(Flaw {
+        let moves = lessons::find_shorter_solution(lesson, step, runs)
+            .ok()?
+            .moves?;
+        Some(Lint {
             line: lesson.steps[step].line,
             message: format!(
                 "this puzzle can be solved in {} moves, fewer than its script uses: {moves:?}",
@@ -194,13 +196,13 @@ fn shorter_ways(lesson: &Lesson, text: &str, runs: usize) -> Vec<Flaw> {
 }
 
 /// Finds links to lessons that do not exist.
-fn lost_links(lesson: &Lesson, path: &Path) -> Vec<Flaw> {
+fn lost_links(lesson: &Lesson, path: &Path) -> Vec<Lint> {
     let course = path.parent().and_then(Path::parent);
-    let lost = lesson.linked().into_iter().filter(|(_, name)| {
+    let lost = lesson.linked_lessons().into_iter().filter(|(_, name)| {
         let folder = course.map(|course| course.join(name));
         !folder.is_some_and(|folder| folder.is_dir())
     });
-    let flaw = |(line, name)| Flaw {
+    let flaw = |(line, name)| Lint {
         line,
         message: format!("the linked lesson `{name}` is not in the same folder as this lesson"),
     };

@@ -2,7 +2,9 @@
 
 use super::{Status, read_text};
 use quorum_base::pasted;
-use quorum_lessons::{Handout, Lesson, MAX_LESSON_BYTES, NEEDED, Packed, package};
+use quorum_lessons::{
+    Lesson, MAX_LESSON_BYTES, PackagedLesson, SCORM_ASSETS, SharedLesson, build_scorm_package,
+};
 use std::io::{self, Write};
 use std::path::PathBuf;
 
@@ -44,7 +46,7 @@ pub(super) fn run(options: &PackageOptions, out: &mut impl Write) -> Status {
 fn pack(options: &PackageOptions) -> Result<usize, String> {
     let mut lessons = Vec::new();
     let mut files = Vec::new();
-    for name in NEEDED {
+    for name in SCORM_ASSETS {
         let path = options.page.join(name);
         let content = std::fs::read(&path).map_err(|error| {
             let path = path.display();
@@ -72,10 +74,10 @@ fn pack(options: &PackageOptions) -> Result<usize, String> {
         let lesson = lesson.map_err(|error| error.render(&path.display().to_string()))?;
         let name = match is_own {
             // The link holds the whole lesson: files from several folders may have the same name.
-            true => Handout::new(&text).to_link(),
+            true => SharedLesson::new(&text).to_link(),
             false => given.clone(),
         };
-        lessons.push(Packed {
+        lessons.push(PackagedLesson {
             name,
             title: lesson.title,
         });
@@ -85,7 +87,7 @@ fn pack(options: &PackageOptions) -> Result<usize, String> {
         .iter()
         .map(|(name, content)| (*name, &content[..]))
         .collect();
-    let bytes = package(title, &lessons, &files).map_err(|error| error.to_string())?;
+    let bytes = build_scorm_package(title, &lessons, &files).map_err(|error| error.to_string())?;
     let path = &options.output;
     std::fs::write(path, &bytes)
         .map_err(|error| format!("cannot write {}: {error}", path.display()))?;

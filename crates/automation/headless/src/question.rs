@@ -1,11 +1,11 @@
 //! Checks of questions, and their optional `story.txt`.
 
 use quorum_lesson_view::{STORY_BEGINS, question_flaws, story};
-use quorum_lessons::{Flaw, Lesson};
+use quorum_lessons::{Lesson, Lint};
 use std::path::Path;
 
 /// Checks a lesson as a question if it is in the FAQ's folder, has a `story.txt` beside it, or gets one because of `writes`.
-pub(super) fn check(lesson: &Lesson, path: &Path, writes: bool) -> Vec<Flaw> {
+pub(super) fn check(lesson: &Lesson, path: &Path, writes: bool) -> Vec<Lint> {
     // Standard input has no place for the file.
     if path == Path::new("-") {
         return Vec::new();
@@ -33,7 +33,7 @@ pub(super) fn check(lesson: &Lesson, path: &Path, writes: bool) -> Vec<Flaw> {
             false => (kept.as_ref() != Some(&played))
                 .then(|| "out of date; delete it, or regenerate it with --story".to_owned()),
         };
-        flaws.extend(message.map(|message| Flaw {
+        flaws.extend(message.map(|message| Lint {
             line: lesson.script.start.line,
             message: format!("{}: {message}", file.display()),
         }));

@@ -1,6 +1,6 @@
 //! What a lesson asks students to hand in.
 
-use quorum_lessons::{Block, Homework, Lesson, Span, Text, to_explain};
+use quorum_lessons::{Block, Homework, Lesson, StyledSpan, Text, explain_prompts};
 use quorum_words::tr;
 
 /// A lesson, as homework.
@@ -25,7 +25,7 @@ pub struct Column {
 impl Assignment {
     /// `text`: the file of the lesson.
     pub fn new(lesson: Lesson, text: &str) -> Assignment {
-        let steps = lesson.steps.iter().zip(to_explain(text)).enumerate();
+        let steps = lesson.steps.iter().zip(explain_prompts(text)).enumerate();
         let columns = steps.map(|(step, (content, question))| Column {
             step,
             title: format!("{}. {}", step + 1, content.title),
@@ -63,7 +63,8 @@ impl Assignment {
 impl Column {
     /// The question in one line, without its formatting.
     pub fn asks(&self) -> String {
-        let line = |spans: &[Span]| spans.iter().map(|span| &span.text[..]).collect::<String>();
+        let line =
+            |spans: &[StyledSpan]| spans.iter().map(|span| &span.text[..]).collect::<String>();
         let blocks = self.question.iter().flat_map(|text| &text.blocks);
         let lines = blocks.flat_map(|block| match block {
             Block::Paragraph(spans) => vec![line(spans)],

@@ -3,7 +3,7 @@
 use super::assignment::Assignment;
 use super::sent::{Sent, sent};
 use quorum_base::{CollectByInsert, pasted};
-use quorum_lessons::{Handout, Homework, Judged, Lesson, ProofError};
+use quorum_lessons::{Grade, Homework, Lesson, SharedLesson, SubmissionError};
 use quorum_sim::SimTime;
 use quorum_words::language;
 use std::collections::BTreeMap;
@@ -18,7 +18,7 @@ const ROUNDS: usize = 20;
 pub struct Class {
     pub(super) sent: Vec<Sent>,
     /// What is in each link that was sent, or why it cannot be read.
-    pub(super) links: BTreeMap<String, Result<Marked, ProofError>>,
+    pub(super) links: BTreeMap<String, Result<Marked, SubmissionError>>,
     pub(super) assignments: Vec<Assignment>,
     /// The lessons that the proofs name.
     named: BTreeMap<String, Named>,
@@ -41,9 +41,9 @@ pub(super) struct Marked {
 #[derive(Clone, PartialEq, Debug)]
 pub enum Verdict {
     /// The run was played. The student began to act just after this moment.
-    Judged(Judged, SimTime),
+    Judged(Grade, SimTime),
     /// The run cannot be judged, for this reason.
-    Unclear(ProofError),
+    Unclear(SubmissionError),
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -61,8 +61,8 @@ impl Verdict {
     }
 
     fn of(homework: &Homework, step: usize, lesson: &Lesson) -> Verdict {
-        let judged = homework.proof(step).and_then(|proof| {
-            let judged = proof.judge(lesson)?;
+        let judged = homework.submission(step).and_then(|proof| {
+            let judged = proof.grade(lesson)?;
             let actions = proof.run.branches.iter().flat_map(|branch| &branch.actions);
             let first = actions.rev().take(judged.actions).last();
             let began = first.map_or(proof.run.playhead.time, |action| action.time);
@@ -116,11 +116,11 @@ impl Class {
 
     /// Reads a link, and the lesson in it if it has one. The name of that is added to its title: a student could write an easier
     /// lesson with the same title.
-    fn read(&mut self, link: &str) -> Result<Marked, ProofError> {
+    fn read(&mut self, link: &str) -> Result<Marked, SubmissionError> {
         let homework = Homework::from_link(link)?;
         let name = &homework.lesson;
         if !matches!(self.named.get(name), Some(Named::Here(_)))
-            && let Some(Ok(handout)) = Handout::from_link(link)
+            && let Some(Ok(handout)) = SharedLesson::from_link(link)
             && handout.name() == *name
             && let Ok(place) = self.add(handout.in_language(language().code()))
         {

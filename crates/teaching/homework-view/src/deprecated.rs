@@ -2,7 +2,7 @@
 //! itself uses [`Class`](super::Class) and [`tables`](super::tables), which have a row for each student.
 #![deprecated(note = "now `view::proofs::Class` and `view::proofs::tables`")]
 
-use quorum_lessons::{Judged, Lesson, Proof, cell};
+use quorum_lessons::{Grade, Lesson, Submission, escape_spreadsheet_cell};
 use quorum_view::wording::Wording;
 use quorum_words::tr;
 use std::fmt::Write;
@@ -18,7 +18,7 @@ pub struct ProofRow {
     /// judged.
     pub task: String,
     /// The proof, if it can be read.
-    pub proof: Option<Proof>,
+    pub proof: Option<Submission>,
     /// The result; `None` until the run has been played.
     pub worth: Option<Worth>,
 }
@@ -27,7 +27,7 @@ pub struct ProofRow {
 #[derive(Clone, PartialEq, Debug)]
 pub enum Worth {
     /// The run was played.
-    Judged(Judged),
+    Judged(Grade),
     /// The proof cannot be judged, for this reason.
     Unclear(String),
 }
@@ -38,7 +38,7 @@ impl ProofRow {
         let Some(proof) = &self.proof else {
             return;
         };
-        self.worth = Some(match proof.judge(lesson) {
+        self.worth = Some(match proof.grade(lesson) {
             Ok(judged) => {
                 let title = &lesson.steps[proof.step].title;
                 self.task = format!("{} · {} · {title}", lesson.title, proof.step + 1);
@@ -109,7 +109,7 @@ fn lines(text: &str) -> Vec<String> {
 
 /// The row for a link. `beside` is the text next to the link.
 fn row(link: &str, beside: &str) -> ProofRow {
-    let (proof, worth) = match Proof::from_link(link) {
+    let (proof, worth) = match Submission::from_link(link) {
         Ok(proof) => (Some(proof), None),
         Err(error) => (None, Some(Worth::Unclear(error.wording()))),
     };
@@ -172,9 +172,9 @@ pub fn as_cells(rows: &[ProofRow], verdicts: [&str; 2], same: &dyn Fn(&str) -> S
         let _ = writeln!(
             table,
             "{}\t{}\t{verdict}\t{actions}\t{}",
-            cell(&row.by),
-            cell(&row.task),
-            cell(&remark)
+            escape_spreadsheet_cell(&row.by),
+            escape_spreadsheet_cell(&row.task),
+            escape_spreadsheet_cell(&remark)
         );
     }
     table

@@ -1,7 +1,7 @@
 //! Finds the links to proofs in a text, also after mail programs have changed them.
 
 use percent_encoding::percent_decode_str;
-use quorum_lessons::{Handout, Homework};
+use quorum_lessons::{Homework, SharedLesson};
 use quorum_timeline::MAX_LINK;
 
 /// Whether there is a link to a proof in a text.
@@ -55,8 +55,9 @@ fn is_proof(link: &str) -> bool {
 /// The link together with the next lines, if a mail program has broken it there. The checksums tell where it ends.
 fn joined(link: &str, lines: &[&str]) -> Option<String> {
     let is_whole = |link: &str| {
-        let has_lesson = Handout::from_link(link).is_some_and(|lesson| lesson.is_ok());
-        Homework::from_link(link).is_ok_and(|it| has_lesson || !Handout::is_name(&it.lesson))
+        let has_lesson = SharedLesson::from_link(link).is_some_and(|lesson| lesson.is_ok());
+        Homework::from_link(link)
+            .is_ok_and(|it| has_lesson || !SharedLesson::is_generated_name(&it.lesson))
     };
     let mut link = link.to_owned();
     let mut lines = lines

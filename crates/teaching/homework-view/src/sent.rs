@@ -44,7 +44,7 @@ pub(super) fn sent(text: &str) -> Vec<Sent> {
 
 fn of_message(link: String) -> Sent {
     Sent {
-        name: Homework::named_in(&link),
+        name: Homework::parse_student_name(&link),
         links: vec![link],
         ..Sent::default()
     }
@@ -69,7 +69,10 @@ fn of_row(row: &[String], headings: &[String], names: &[usize]) -> Sent {
             None => sent.other.push(cell.clone()),
         }
     }
-    let in_link = sent.links.first().map(|link| Homework::named_in(link));
+    let in_link = sent
+        .links
+        .first()
+        .map(|link| Homework::parse_student_name(link));
     let all = [
         name.join(" "),
         in_link.unwrap_or_default(),
@@ -188,7 +191,7 @@ fn name_columns(headings: Option<&[String]>, rows: &[&[String]]) -> Vec<usize> {
         let Some(link) = row.iter().flat_map(|cell| links(cell)).next() else {
             continue;
         };
-        let by = Homework::named_in(&link);
+        let by = Homework::parse_student_name(&link);
         for (cell, (agrees, has_words)) in row.iter().zip(&mut scores) {
             let could_be = cell.contains(char::is_alphabetic) && words(cell).len() <= 6;
             if could_be && !is_mail(cell) && !is_time(cell) && links(cell).is_empty() {

@@ -3,7 +3,7 @@
 use super::assignment::{Assignment, Column, standing};
 use super::class::{Class, Marked, Verdict};
 use super::sent::{Sent, is_alike, words};
-use quorum_lessons::{Homework, ProofError};
+use quorum_lessons::{Homework, SubmissionError};
 use quorum_view::wording::Wording;
 use quorum_words::tr;
 use std::collections::BTreeMap;
@@ -127,7 +127,7 @@ fn name(sent: &Sent) -> String {
 fn links<'a>(
     class: &'a Class,
     student: &'a [&Sent],
-) -> impl Iterator<Item = &'a Result<Marked, ProofError>> {
+) -> impl Iterator<Item = &'a Result<Marked, SubmissionError>> {
     let links = student.iter().flat_map(|sent| &sent.links);
     links.filter_map(|link| class.links.get(link))
 }
@@ -228,7 +228,7 @@ fn without_result(class: &Class, student: &[&Sent]) -> &'static str {
 /// `own`: the student's links that belong in this table.
 fn remarks(class: &Class, student: &[&Sent], own: &[&Marked]) -> Vec<String> {
     let name = &student[student.len() - 1].name;
-    let of_link = |link: &Result<Marked, ProofError>| match link {
+    let of_link = |link: &Result<Marked, SubmissionError>| match link {
         Err(why) => Some(why.wording()),
         Ok(it) if it.lacks => Some(tr!("proofs.no-lesson", name = it.homework.lesson)),
         Ok(it) => {

@@ -1,6 +1,6 @@
 use super::*;
 use quorum_cluster::Action;
-use quorum_lessons::{Guide, Handout, Homework, Lesson, Proof, play};
+use quorum_lessons::{Guide, Homework, Lesson, SharedLesson, Submission, play};
 use quorum_raft::NodeId;
 use quorum_timeline::{Recording, Saved};
 
@@ -14,7 +14,7 @@ fn run(step: usize, wait_us: u64, crashes: &[u64]) -> Recording {
     let lesson = Lesson::parse(LESSON).unwrap();
     let (mut session, played) = play(&lesson).unwrap();
     let mut guide = Guide::new(lesson, played, &mut session);
-    guide.open(step, &mut session);
+    guide.open_step(step, &mut session);
     session.advance(wait_us);
     for member in crashes.iter().copied().map(NodeId) {
         session.act(Action::Crash { member }).unwrap();
@@ -167,7 +167,7 @@ fn a_remark_names_three_and_counts_the_rest() {
 
 #[test]
 fn a_link_that_has_lost_its_lesson_is_judged_when_another_brings_it() {
-    let handout = Handout::new(LESSON);
+    let handout = SharedLesson::new(LESSON);
     let [ana, eva] = [("Ana", 0), ("Eva", 1_000)].map(|(by, wait_us)| {
         link(&Homework {
             lesson: handout.name(),
@@ -252,7 +252,7 @@ fn a_first_student_without_a_link_is_no_heading_and_a_message_is_no_table() {
 
 #[test]
 fn links_are_found_after_mail_programs_have_changed_them() {
-    let handout = Handout::new(LESSON);
+    let handout = SharedLesson::new(LESSON);
     let mut sent = homework("Ana Souza", 1_000, WHY);
     sent.lesson = handout.name();
     let link = link(&sent) + &handout.to_link().replace('#', "&");
@@ -287,7 +287,7 @@ fn a_link_that_has_lost_its_end_keeps_its_name() {
 #[test]
 fn the_links_of_an_earlier_release_and_later_attempts_come_into_one_row() {
     let single = |step, crashes| {
-        Proof::new("crashes", step, "Ana", &run(step, 0, crashes))
+        Submission::new("crashes", step, "Ana", &run(step, 0, crashes))
             .to_link()
             .unwrap()
     };
@@ -329,7 +329,7 @@ fn two_students_with_one_name_are_told_apart_by_their_addresses() {
 
 #[test]
 fn an_easier_lesson_passes_for_no_other() {
-    let easier = Handout::new(&LESSON.replace("goal 3 are", "goal 2 are"));
+    let easier = SharedLesson::new(&LESSON.replace("goal 3 are", "goal 2 are"));
     let with = |by: &str, name: &str| {
         let mut sent = homework(by, 0, WHY);
         sent.runs

@@ -38,13 +38,13 @@ pub struct Exchange {
 pub fn harm(guide: &Guide, session: &Session) -> Option<Harm> {
     let session = &mut session.clone();
     session.switch_branch(guide.played().branch).ok()?;
-    session.seek_position(guide.place().stop);
+    session.seek_position(guide.played_step().stop);
     // The player may have gone further, by as much as a frame takes.
     session.fork();
     let broken = broken(session).first().copied();
     let mut clients = match broken {
         Some(_) => misled(session).unwrap_or_default(),
-        None => waiting(session, guide.place().from.time),
+        None => waiting(session, guide.played_step().from.time),
     };
     clients.drain(..clients.len().saturating_sub(MOST));
     (broken.is_some() || !clients.is_empty()).then_some(Harm { broken, clients })
@@ -116,7 +116,7 @@ mod tests {
         let lesson = Lesson::parse(&text).unwrap();
         let (mut session, played) = play(&lesson).unwrap();
         let mut guide = Guide::new(lesson, played, &mut session);
-        guide.read_file(&text, &mut session);
+        guide.load_extras(&text, &mut session);
         guide.answer(0, &mut session);
         session.advance(played_us);
         harm(&guide, &session)

@@ -1,7 +1,7 @@
 //! The timeline of a lesson: its steps at equal distances, and who led between them.
 
 use quorum_base::SharedSort;
-use quorum_lessons::Played;
+use quorum_lessons::PlayedLesson;
 use quorum_raft::Term;
 use quorum_timeline::{MemberStatus, Position, Session};
 
@@ -59,7 +59,7 @@ pub fn reigns(session: &Session) -> Vec<Reign> {
 
 /// The timeline of a lesson that the learner has seen up to `seen`. They are at this position of a step now.
 pub fn line(
-    played: &Played,
+    played: &PlayedLesson,
     reigns: &[Reign],
     seen: Position,
     (step, here): (usize, Position),
@@ -153,7 +153,7 @@ wait until leader
 Words.
 ";
 
-    fn lesson() -> (Played, Vec<Reign>) {
+    fn lesson() -> (PlayedLesson, Vec<Reign>) {
         let (session, played) = play(&Lesson::parse(LESSON).unwrap()).unwrap();
         (played, reigns(&session))
     }

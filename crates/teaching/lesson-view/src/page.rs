@@ -1,6 +1,8 @@
 //! The page of a lesson that the learner reads now.
 
-use quorum_lessons::{Forward, Guide, Halo, Lesson, Phase, Read, Span, Text};
+use quorum_lessons::{
+    ForwardLabel, Guide, Highlight, HighlightedText, Lesson, StepPhase, StyledSpan, Text,
+};
 use quorum_timeline::Session;
 use quorum_words::tr;
 use std::ops::Range;
@@ -10,7 +12,7 @@ use std::ops::Range;
 pub struct Words {
     pub text: Text,
     /// What has a halo for each mark of the text.
-    pub halos: Vec<Halo>,
+    pub halos: Vec<Highlight>,
     /// Whether the halos are shown now.
     pub lit: bool,
 }
@@ -27,7 +29,7 @@ pub struct LessonPage {
     /// What is read first.
     pub text: Words,
     /// The question, and its answers.
-    pub question: Option<(Words, Vec<Vec<Span>>)>,
+    pub question: Option<(Words, Vec<Vec<StyledSpan>>)>,
     /// The chosen answer, as a place among the answers.
     pub answer: Option<usize>,
     /// The reply to the chosen answer, and whether that answer is right.
@@ -35,12 +37,12 @@ pub struct LessonPage {
     /// The right answer, once the run has shown it.
     pub right: Option<usize>,
     /// The goals of the task, and how many of them are reached.
-    pub goals: (Vec<Vec<Span>>, usize),
+    pub goals: (Vec<Vec<StyledSpan>>, usize),
     /// The hints that were given.
     pub hints: Vec<Words>,
-    pub phase: Phase,
+    pub phase: StepPhase,
     /// The label of the button that goes forward.
-    pub forward: Forward,
+    pub forward: ForwardLabel,
     /// Whether there is something to go back to.
     pub can_go_back: bool,
     /// Whether the learner has gone their own way.
@@ -51,7 +53,7 @@ pub struct LessonPage {
     pub end: (String, Option<String>),
 }
 
-fn words(read: Read<'_>, lit: bool) -> Words {
+fn words(read: HighlightedText<'_>, lit: bool) -> Words {
     Words {
         text: read.text.clone(),
         halos: read.halos.to_vec(),
@@ -62,25 +64,25 @@ fn words(read: Read<'_>, lit: bool) -> Words {
 /// The page of a lesson at this moment.
 pub fn page(guide: &Guide, session: &Session) -> LessonPage {
     let (phase, lesson) = (guide.phase(), guide.lesson());
-    let hints = guide.hints();
+    let hints = guide.revealed_hints();
     let is_exploring = guide.is_exploring(session);
     let reads = match phase {
-        Phase::Reading | Phase::Asking => true,
-        Phase::Doing => hints.is_empty(),
+        StepPhase::Reading | StepPhase::Asking => true,
+        StepPhase::Doing => hints.is_empty(),
         _ => false,
     };
     let lit = reads && !is_exploring;
     let question = guide.question().map(|question| {
         let choices = question.choices.iter().map(|choice| choice.text.clone());
-        let read = Read {
+        let read = HighlightedText {
             text: &question.text,
-            halos: &guide.place().question,
+            halos: &guide.played_step().question,
         };
         (words(read, lit), choices.collect())
     });
-    let reply = guide.reply().map(|reply| {
+    let reply = guide.feedback().map(|reply| {
         let chosen = guide
-            .answered()
+            .chosen_answer()
             .and_then(|at| guide.question()?.choices.get(at));
         let is_right = chosen.is_some_and(|choice| choice.is_right);
         (words(reply, !is_exploring), is_right)
@@ -93,16 +95,16 @@ pub fn page(guide: &Guide, session: &Session) -> LessonPage {
     let last = hints.len();
     LessonPage {
         title: lesson.title.clone(),
-        step: (guide.number() + 1, lesson.steps.len()),
+        step: (guide.step_index() + 1, lesson.steps.len()),
         heading: guide.step().title.clone(),
         text: words(guide.text(), lit),
         question,
-        answer: guide.answered(),
+        answer: guide.chosen_answer(),
         reply,
         right,
         goals: (
             goals.iter().map(|goal| goal.text.clone()).collect(),
-            guide.reached(),
+            guide.goals_reached(),
         ),
         hints: hints
             .into_iter()
@@ -110,15 +112,15 @@ pub fn page(guide: &Guide, session: &Session) -> LessonPage {
             .map(|(place, hint)| {
                 words(
                     hint,
-                    place + 1 == last && phase == Phase::Doing && !is_exploring,
+                    place + 1 == last && phase == StepPhase::Doing && !is_exploring,
                 )
             })
             .collect(),
         phase,
-        forward: guide.forward(),
+        forward: guide.forward_label(),
         can_go_back: guide.can_go_back(),
         is_exploring,
-        has_own_run: guide.has_own_run(),
+        has_own_run: guide.has_student_run(),
         end: (lesson.learn.clone(), lesson.more.clone()),
     }
 }
@@ -141,11 +143,11 @@ pub fn script(text: &str, lesson: &Lesson, step: usize) -> String {
 /// replaces the statements that would give it away.
 pub fn visible_script(text: &str, guide: &Guide) -> String {
     let comment = match guide.phase() {
-        Phase::Doing | Phase::Showing => tr!("lesson.script-after-task"),
-        Phase::Asking => tr!("lesson.script-after-answer"),
-        _ => return script(text, guide.lesson(), guide.number()),
+        StepPhase::Doing | StepPhase::Showing => tr!("lesson.script-after-task"),
+        StepPhase::Asking => tr!("lesson.script-after-answer"),
+        _ => return script(text, guide.lesson(), guide.step_index()),
     };
-    let setup = match guide.number() {
+    let setup = match guide.step_index() {
         0 => statements(text, 1..guide.step().line),
         _ => String::new(),
     };
@@ -210,7 +212,7 @@ Words.
         assert_eq!(asked.right, None);
         guide.answer(0, &mut session);
         session.advance(200_000);
-        guide.watch(&mut session);
+        guide.poll(&mut session);
         let stopped = page(&guide, &session);
         assert!(!stopped.question.unwrap().0.lit);
         let (reply, is_right) = stopped.reply.unwrap();

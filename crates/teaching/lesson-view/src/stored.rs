@@ -3,7 +3,7 @@
 use super::{LessonPage, Words};
 use quorum_cluster::World;
 use quorum_kv::Revision;
-use quorum_lessons::{Halo, Link, Part};
+use quorum_lessons::{Highlight, Link, UiPart};
 use quorum_raft::{NodeId, Term};
 use quorum_view::inspector::keys::{clipped, legible};
 use quorum_view::internal::term_of;
@@ -114,7 +114,7 @@ pub fn spoken(page: &LessonPage, world: &World, since: Revision) -> Spoken {
 /// The linked words of a text that refer to the keys.
 fn words_for_keys(words: &Words) -> Vec<String> {
     let links = words.text.spans().filter(|span| match span.link {
-        Some(Link::Mark(place)) => words.halos.get(place) == Some(&Halo::Part(Part::Keys)),
+        Some(Link::Mark(place)) => words.halos.get(place) == Some(&Highlight::Part(UiPart::Keys)),
         _ => false,
     });
     links.map(|span| span.text.to_ascii_lowercase()).collect()

@@ -1,6 +1,6 @@
 //! Glossary terms in lessons. A lesson introduces a term by setting it in bold where every student reads it.
 
-use quorum_lessons::{Flaw, Link, Passages, Span, passages};
+use quorum_lessons::{Link, Lint, StepProse, StyledSpan, extract_prose};
 use quorum_words::glossary::{Term, find_mentions, lookup};
 
 /// The step at which a course first introduces a term.
@@ -24,7 +24,7 @@ pub fn key_terms(source: &str) -> Vec<&'static Term> {
 pub fn introductions(course: &[&str]) -> Vec<Introduction> {
     let mut found: Vec<Introduction> = Vec::new();
     for (lesson, source) in course.iter().enumerate() {
-        for (step, prose) in passages(source).iter().enumerate() {
+        for (step, prose) in extract_prose(source).iter().enumerate() {
             let bold = prose.essential.iter().filter(|span| span.strong);
             for term in bold.filter_map(|span| lookup(&span.text)) {
                 if found.iter().all(|it| it.term.key != term.key) {
@@ -39,12 +39,12 @@ pub fn introductions(course: &[&str]) -> Vec<Introduction> {
 /// Finds terms that a course uses in an earlier step than the one that introduces them, or never introduces.
 ///
 /// `course` has the name and the file of each lesson, in order. The result has the index of the lesson with each flaw.
-pub fn premature_terms(course: &[(&str, &str)]) -> Vec<(usize, Flaw)> {
+pub fn premature_terms(course: &[(&str, &str)]) -> Vec<(usize, Lint)> {
     let sources: Vec<&str> = course.iter().map(|(_, source)| *source).collect();
     let introductions = introductions(&sources);
     let mut flaws = Vec::new();
     for (lesson, source) in sources.iter().enumerate() {
-        for (step, prose) in passages(source).iter().enumerate() {
+        for (step, prose) in extract_prose(source).iter().enumerate() {
             for term in used_terms(prose) {
                 let introduction = introductions.iter().find(|it| it.term.key == term.key);
                 let problem = match introduction {
@@ -61,7 +61,7 @@ pub fn premature_terms(course: &[(&str, &str)]) -> Vec<(usize, Flaw)> {
                     term.name
                 );
                 let line = prose.line;
-                flaws.push((lesson, Flaw { line, message }));
+                flaws.push((lesson, Lint { line, message }));
             }
         }
     }
@@ -69,8 +69,8 @@ pub fn premature_terms(course: &[(&str, &str)]) -> Vec<(usize, Flaw)> {
 }
 
 /// Returns the terms that a step uses, each once. Commands and the titles of linked lessons don't count.
-fn used_terms(prose: &Passages) -> Vec<&'static Term> {
-    let is_prose = |span: &&Span| !span.code && !matches!(span.link, Some(Link::Lesson(_)));
+fn used_terms(prose: &StepProse) -> Vec<&'static Term> {
+    let is_prose = |span: &&StyledSpan| !span.code && !matches!(span.link, Some(Link::Lesson(_)));
     let spans = prose.essential.iter().chain(&prose.incidental);
     let mut terms = Vec::new();
     for (_, term) in spans
@@ -97,7 +97,7 @@ mod tests {
             "---\ntitle: Quotas\nminutes: 1\nlearn: L.\n---\n{start}{}",
             steps.concat()
         );
-        assert!(!passages(&source).is_empty(), "{source}");
+        assert!(!extract_prose(&source).is_empty(), "{source}");
         source
     }
 

@@ -2,7 +2,7 @@
 //! member decides.
 
 use super::lesson::{Decision, Lesson, Moral, Step};
-use super::play::{Halo, PlayedStep, halos};
+use super::play::{Highlight, PlayedStep, resolve_highlights};
 use quorum_cluster::{Address, TraceEvent, TraceEventKind};
 use quorum_raft::NodeId;
 use quorum_raft::rules::Rule;
@@ -11,7 +11,7 @@ use quorum_timeline::{Position, RecordedAction, Session};
 
 /// Returns the moral of each step in the file of a lesson. The list is empty if the lesson has errors.
 pub fn morals(lesson: &str) -> Vec<Option<Moral>> {
-    let steps = Lesson::read(lesson).map_or_else(|_| Vec::new(), |(_, besides)| besides);
+    let steps = Lesson::parse_with_extras(lesson).map_or_else(|_| Vec::new(), |(_, extras)| extras);
     steps.into_iter().map(|step| step.decision?.moral).collect()
 }
 
@@ -28,82 +28,83 @@ pub struct PlayedDecision {
 
 /// The story of a step, played without a rule.
 #[derive(Clone, Debug)]
-pub(super) struct Without {
+pub(super) struct RuleOffRun {
     /// It ends at the time at which the story stops.
     pub(super) session: Session,
     /// `None` if the two runs are the same up to there.
-    pub(super) difference: Option<Difference>,
+    pub(super) divergence: Option<Divergence>,
 }
 
 /// The first event that differs between two runs.
 #[derive(Clone, Debug)]
-pub(super) struct Difference {
+pub(super) struct Divergence {
     pub(super) time: SimTime,
     /// The member that acts otherwise.
     pub(super) member: Option<NodeId>,
     /// How many facts both runs have before the event.
-    pub(super) facts: usize,
-    arrival: Option<TraceEvent>,
+    pub(super) shared_events: usize,
+    delivery: Option<TraceEvent>,
 }
 
 impl Decision {
     /// Finds the moment of the decision. `session` has the run of the step.
-    pub(super) fn play(&self, place: &PlayedStep, session: &Session) -> Option<PlayedDecision> {
+    pub(super) fn locate(&self, played: &PlayedStep, session: &Session) -> Option<PlayedDecision> {
         let mut session = session.clone();
-        session.seek_position(place.from);
-        let member = self.member.resolve(session.world(), &place.names)?;
-        let asked = session.trace().len();
-        let rules = self.without.iter().flatten();
-        let runs = rules.filter_map(|rule| Without::play(*rule, place.stop, &session));
+        session.seek_position(played.from);
+        let member = self.member.resolve(session.world(), &played.names)?;
+        let prior_events = session.trace().len();
+        let rules = self.broken_rules.iter().flatten();
+        let runs = rules.filter_map(|rule| RuleOffRun::play(*rule, played.stop, &session));
         let first = runs
-            .filter_map(|run| run.difference)
-            .min_by_key(|it| it.facts);
+            .filter_map(|run| run.divergence)
+            .min_by_key(|divergence| divergence.shared_events);
         // `check` reports the others.
-        let first = first.filter(|first| first.member == Some(member) && first.facts >= asked);
+        let first = first
+            .filter(|first| first.member == Some(member) && first.shared_events >= prior_events);
         Some(PlayedDecision {
             member,
-            moment: first.as_ref().map_or(place.from, |first| {
-                first.before(&mut session).max(place.from)
+            moment: first.as_ref().map_or(played.from, |first| {
+                first.seek_before(&mut session).max(played.from)
             }),
-            arrival: first.and_then(|first| first.arrival),
+            arrival: first.and_then(|first| first.delivery),
         })
     }
 }
 
-impl Without {
+impl RuleOffRun {
     /// Repeats what the current branch does up to `stop`, each action at its time. One that is impossible now is left out.
-    pub(super) fn play(rule: Rule, stop: Position, with: &Session) -> Option<Without> {
-        let story = with.recording().truncated_to(stop);
-        let mut options = story.options;
+    pub(super) fn play(rule: Rule, stop: Position, original: &Session) -> Option<RuleOffRun> {
+        let recording = original.recording().truncated_to(stop);
+        let mut options = recording.options;
         options.raft.rules = options.raft.rules.without(rule);
-        let mut session = Session::new(options, story.seed).ok()?;
-        for RecordedAction { step, time, action } in story.actions {
+        let mut session = Session::new(options, recording.seed).ok()?;
+        for RecordedAction { step, time, action } in recording.actions {
             let step = step - 1;
-            reach(&mut session, with, Position { step, time });
+            advance_to_match(&mut session, original, Position { step, time });
             let _ = session.act(action);
         }
-        reach(&mut session, with, stop);
-        let difference = Difference::between(with, &session, stop);
-        Some(Without {
+        advance_to_match(&mut session, original, stop);
+        let divergence = Divergence::between(original, &session, stop);
+        Some(RuleOffRun {
             session,
-            difference,
+            divergence,
         })
     }
 
     /// Where the step is in this run.
-    pub(super) fn place(&mut self, step: &Step, with: &PlayedStep) -> PlayedStep {
+    pub(super) fn locate_step(&mut self, step: &Step, original: &PlayedStep) -> PlayedStep {
         let session = &mut self.session;
         session.go_live();
         let stop = session.position();
         let choices = step.question.iter().flat_map(|question| &question.choices);
-        let replies: Vec<Vec<Halo>> = choices
-            .map(|choice| halos(&choice.reply, session, &with.names))
+        let replies: Vec<Vec<Highlight>> = choices
+            .map(|choice| resolve_highlights(&choice.reply, session, &original.names))
             .collect();
         let mut actions = session.recording().actions;
-        actions.drain(..actions.len().saturating_sub(with.actions.len()));
-        let from = match &self.difference {
-            Some(difference) => difference.before(session),
-            None => with.from.min(stop),
+        actions.drain(..actions.len().saturating_sub(original.actions.len()));
+        let from = match &self.divergence {
+            Some(divergence) => divergence.seek_before(session),
+            None => original.from.min(stop),
         };
         PlayedStep {
             from,
@@ -112,18 +113,19 @@ impl Without {
             moments: Vec::new(),
             actions,
             replies,
-            ..with.clone()
+            ..original.clone()
         }
     }
 }
 
 /// Lets time pass up to a position of another run. Of the facts at that very time, as many happen as there. The numbers of
 /// steps would not do, since a rule may have a timer of its own.
-fn reach(session: &mut Session, other: &Session, Position { step, time }: Position) {
-    let then = other.branch_trace().between(time, time.after(1));
-    let wanted = then.take_while(|event| event.step <= step).count();
-    let lacks = |session: &Session| session.trace().between(time, time.after(1)).count() < wanted;
-    while lacks(session) && session.world().next_time().is_some_and(|next| next <= time) {
+fn advance_to_match(session: &mut Session, other: &Session, Position { step, time }: Position) {
+    let events = other.branch_trace().between(time, time.after(1));
+    let wanted = events.take_while(|event| event.step <= step).count();
+    let is_behind =
+        |session: &Session| session.trace().between(time, time.after(1)).count() < wanted;
+    while is_behind(session) && session.world().next_time().is_some_and(|next| next <= time) {
         session.step();
     }
     if session.now() < time {
@@ -131,36 +133,36 @@ fn reach(session: &mut Session, other: &Session, Position { step, time }: Positi
     }
 }
 
-impl Difference {
-    fn between(with: &Session, without: &Session, stop: Position) -> Option<Difference> {
-        let one: Vec<&TraceEvent> = { with.branch_trace().iter() }
+impl Divergence {
+    fn between(with: &Session, without: &Session, stop: Position) -> Option<Divergence> {
+        let ours: Vec<&TraceEvent> = { with.branch_trace().iter() }
             .take_while(|event| event.step <= stop.step)
             .collect();
-        let other: Vec<&TraceEvent> = without.branch_trace().iter().collect();
-        let pairs = one.iter().zip(&other);
+        let theirs: Vec<&TraceEvent> = without.branch_trace().iter().collect();
+        let pairs = ours.iter().zip(&theirs);
         let same = pairs
-            .take_while(|(one, other)| (one.time, &one.fact) == (other.time, &other.fact))
+            .take_while(|(ours, theirs)| (ours.time, &ours.fact) == (theirs.time, &theirs.fact))
             .count();
         // In one run the member does something. The other may go on with anything, a little later.
-        let begins = |facts: &[&TraceEvent]| {
-            let event = facts.get(same)?;
-            let first = facts.partition_point(|before| before.step < event.step);
-            let arrives = matches!(facts[first].fact, TraceEventKind::Delivered { .. });
-            Some(Difference {
+        let diverge = |events: &[&TraceEvent]| {
+            let event = events.get(same)?;
+            let first = events.partition_point(|before| before.step < event.step);
+            let is_delivery = matches!(events[first].fact, TraceEventKind::Delivered { .. });
+            Some(Divergence {
                 time: event.time,
-                member: member(&event.fact),
-                facts: first,
-                arrival: arrives.then(|| facts[first].clone()),
+                member: acting_member(&event.fact),
+                shared_events: first,
+                delivery: is_delivery.then(|| events[first].clone()),
             })
         };
-        let both = [begins(&one), begins(&other)].into_iter().flatten();
-        both.min_by_key(|difference| (difference.time, difference.facts))
+        let both = [diverge(&ours), diverge(&theirs)].into_iter().flatten();
+        both.min_by_key(|difference| (difference.time, difference.shared_events))
     }
 
     /// Moves the playhead of either run to just before the difference.
-    fn before(&self, session: &mut Session) -> Position {
+    fn seek_before(&self, session: &mut Session) -> Position {
         let last = self
-            .facts
+            .shared_events
             .checked_sub(1)
             .and_then(|last| session.branch_trace().get(last));
         match last.map_or((0, SimTime::ZERO), |last| (last.step, last.time)) {
@@ -172,8 +174,8 @@ impl Difference {
 }
 
 /// The member that does what a fact says.
-fn member(fact: &TraceEventKind) -> Option<NodeId> {
-    match fact {
+fn acting_member(event: &TraceEventKind) -> Option<NodeId> {
+    match event {
         TraceEventKind::Learned { member, .. }
         | TraceEventKind::Wrote { member, .. }
         | TraceEventKind::Synced { member, .. }

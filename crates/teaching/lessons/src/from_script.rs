@@ -6,37 +6,40 @@ use std::borrow::Cow;
 
 /// Whether a text is a script: its first statement starts a cluster.
 pub fn is_script(text: &str) -> bool {
-    script_in(text).is_some()
+    extract_script(text).is_some()
 }
 
 /// The script without what pasting has added; `None` if the text is none.
-fn script_in(text: &str) -> Option<Cow<'_, str>> {
-    let (script, read) = pasted::parse_with_cleanup(text, |text| {
-        let starts = first(text).is_some_and(|statement| statement.starts_with("start "));
+fn extract_script(text: &str) -> Option<Cow<'_, str>> {
+    let (script, result) = pasted::parse_with_cleanup(text, |text| {
+        let starts = first_statement(text).is_some_and(|statement| statement.starts_with("start "));
         let is_script = starts && !text.lines().any(pasted::is_fence);
         is_script.then_some(()).ok_or(())
     });
-    read.is_ok().then_some(script)
+    result.is_ok().then_some(script)
 }
 
-fn is_said(line: &&str) -> bool {
+fn is_blank_or_comment(line: &&str) -> bool {
     line.is_empty() || line.starts_with('#')
 }
 
-fn first(script: &str) -> Option<&str> {
-    script.lines().map(str::trim).find(|line| !is_said(line))
+fn first_statement(script: &str) -> Option<&str> {
+    script
+        .lines()
+        .map(str::trim)
+        .find(|line| !is_blank_or_comment(line))
 }
 
 /// The text of the lesson; `None` if this is no script.
 pub fn from_script(script: &str) -> Option<String> {
-    let script = script_in(script)?;
-    let start = first(&script)?;
+    let script = extract_script(script)?;
+    let start = first_statement(&script)?;
     let mut lines = script.lines().map(str::trim);
-    let before: Vec<&str> = lines.by_ref().take_while(is_said).collect();
-    let said = before
+    let before: Vec<&str> = lines.by_ref().take_while(is_blank_or_comment).collect();
+    let comment = before
         .iter()
         .map(|line| line.trim_start_matches('#').trim());
-    let summary = said.collect::<Vec<_>>().join(" ");
+    let summary = comment.collect::<Vec<_>>().join(" ");
     let summary = match summary.trim() {
         "" => "A script",
         summary => summary,
@@ -47,10 +50,10 @@ pub fn from_script(script: &str) -> Option<String> {
     let mut has_step = false;
     for line in lines {
         match line.strip_prefix('#') {
-            Some(said) => {
+            Some(comment) => {
                 lesson += &format!(
                     "```\n\n## {}\n\n```quorum\n",
-                    said.trim().trim_end_matches('.')
+                    comment.trim().trim_end_matches('.')
                 );
                 has_step = true;
             }
@@ -97,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn a_script_without_comments_is_one_step_and_other_texts_are_none() {
+    fn uncommented_script_is_one_step_and_other_text_is_rejected() {
         let lesson =
             Lesson::parse(&from_script("start 3 members\nwait until leader").unwrap()).unwrap();
         assert_eq!((lesson.steps.len(), &*lesson.title), (1, "A script"));

@@ -1,7 +1,7 @@
 //! The content of a lesson, as typed values.
 
-use super::mark::{Mark, Part};
-use super::text::{Link, Span, Text};
+use super::highlight::{HighlightTarget, UiPart};
+use super::text::{Link, StyledSpan, Text};
 use quorum_raft::rules::Rule;
 use quorum_script::{Condition, Script, StatementKind, Target};
 use std::ops::Range;
@@ -40,23 +40,26 @@ pub struct Step {
 
 impl Lesson {
     /// How many steps have a question or a task.
-    pub fn asking(&self) -> usize {
-        self.steps.iter().filter(|step| step.asks()).count()
+    pub fn interactive_step_count(&self) -> usize {
+        self.steps
+            .iter()
+            .filter(|step| step.is_interactive())
+            .count()
     }
 
     /// The place of the statement that starts the cluster of a step; `None` if that is the first cluster.
-    pub(super) fn start_of(&self, step: usize) -> Option<usize> {
+    pub(super) fn cluster_start(&self, step: usize) -> Option<usize> {
         let before = &self.script.statements[..self.steps.get(step)?.story.start];
         { before.iter() }.rposition(|statement| matches!(statement.kind, StatementKind::Start(_)))
     }
 
     /// Whether all steps play in the same cluster.
     pub fn has_one_cluster(&self) -> bool {
-        self.start_of(0) == self.start_of(self.steps.len().saturating_sub(1))
+        self.cluster_start(0) == self.cluster_start(self.steps.len().saturating_sub(1))
     }
 
     /// The names of the lessons that this one links to, each with the line of the step that has the link.
-    pub fn linked(&self) -> Vec<(usize, &str)> {
+    pub fn linked_lessons(&self) -> Vec<(usize, &str)> {
         let spans = self.steps.iter().flat_map(|step| {
             let texts = step.texts();
             texts.flat_map(|text| text.spans().map(|span| (step.line, span)))
@@ -71,30 +74,30 @@ impl Lesson {
 
 impl Step {
     /// Whether the step has a question or a task.
-    pub fn asks(&self) -> bool {
+    pub fn is_interactive(&self) -> bool {
         self.question.is_some() || self.task.is_some()
     }
 
     /// All texts of the step: what is read at first, the question, the replies, the hints.
     pub fn texts(&self) -> impl Iterator<Item = &Text> {
-        let asked = self.question.iter().flat_map(|question| {
+        let quiz = self.question.iter().flat_map(|question| {
             let replies = question.choices.iter().map(|choice| &choice.reply);
             [&question.text].into_iter().chain(replies)
         });
         let hints = self.task.iter().flat_map(|task| &task.hints);
-        [&self.text].into_iter().chain(asked).chain(hints)
+        [&self.text].into_iter().chain(quiz).chain(hints)
     }
 
     /// The parts of the page that the step mentions or needs.
-    pub fn parts(&self) -> impl Iterator<Item = Part> {
+    pub fn parts(&self) -> impl Iterator<Item = UiPart> {
         let needed = self.task.iter().flat_map(|task| &task.show).copied();
         let marks = self.texts().flat_map(|text| &text.marks);
-        let spoken_of = marks.filter_map(|mark| match mark {
-            Mark::Part(part) => Some(*part),
-            Mark::Entry(_) => Some(Part::Log),
+        let mentioned = marks.filter_map(|mark| match mark {
+            HighlightTarget::Part(part) => Some(*part),
+            HighlightTarget::Entry(_) => Some(UiPart::Log),
             _ => None,
         });
-        needed.chain(spoken_of)
+        needed.chain(mentioned)
     }
 }
 
@@ -109,7 +112,7 @@ pub struct Question {
 /// A possible answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Choice {
-    pub text: Vec<Span>,
+    pub text: Vec<StyledSpan>,
     /// Whether the run shows that this answer is right.
     pub is_right: bool,
     /// What learners who chose this answer read when the run has stopped.
@@ -119,7 +122,7 @@ pub struct Choice {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Task {
     /// The parts of the page that the task needs. They stay open in later steps.
-    pub show: Vec<Part>,
+    pub show: Vec<UiPart>,
     /// At least one. Goals are reached in this order, and stay reached.
     pub goals: Vec<Goal>,
     pub hints: Vec<Text>,
@@ -132,18 +135,18 @@ pub struct Goal {
     /// The goal is reached as soon as this holds.
     pub condition: Condition,
     /// The text beside the tick. Empty if the goal is the only one and the text of the step says enough.
-    pub text: Vec<Span>,
+    pub text: Vec<StyledSpan>,
     /// The hints of the task that help with this goal, as places among them.
     pub hints: Range<usize>,
 }
 
 /// What a step says besides its [`Step`], whose fields are released.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(super) struct Besides {
+pub(super) struct StepExtras {
     pub(super) puzzle: Option<Puzzle>,
     pub(super) decision: Option<Decision>,
     /// What learners explain in their own words.
-    pub(super) explain: Option<Text>,
+    pub(super) explain_prompt: Option<Text>,
 }
 
 /// What a question says that begins with `as infra3`.
@@ -151,7 +154,7 @@ pub(super) struct Besides {
 pub(super) struct Decision {
     pub(super) member: Target,
     /// For each answer, the rule without which it is played.
-    pub(super) without: Vec<Option<Rule>>,
+    pub(super) broken_rules: Vec<Option<Rule>>,
     pub(super) moral: Option<Moral>,
 }
 
@@ -159,9 +162,9 @@ pub(super) struct Decision {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Moral {
     /// The rule, in the voice of the member.
-    pub rule: Vec<Span>,
+    pub rule: Vec<StyledSpan>,
     /// The promise that the rule keeps.
-    pub promise: Vec<Span>,
+    pub promise: Vec<StyledSpan>,
 }
 
 /// What a puzzle says besides its task.
@@ -169,7 +172,7 @@ pub struct Moral {
 pub(super) struct Puzzle {
     pub(super) near_misses: Vec<NearMiss>,
     /// For each hint of the task: while this holds, nobody needs it.
-    pub(super) needless: Vec<Option<Condition>>,
+    pub(super) hint_skip_conditions: Vec<Option<Condition>>,
 }
 
 /// An attempt that does not count, although one may think so: `almost CONDITION | TEXT`.
@@ -179,5 +182,5 @@ pub(super) struct NearMiss {
     pub(super) goal: usize,
     pub(super) condition: Condition,
     /// Why it does not count.
-    pub(super) text: Vec<Span>,
+    pub(super) text: Vec<StyledSpan>,
 }

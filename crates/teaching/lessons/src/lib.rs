@@ -31,52 +31,56 @@
 //! A step with its own cluster, and an answer without a rule, have other options, so they are other sessions. The guide
 //! puts them in the place of the one that it is given.
 
-mod afterword;
 mod check;
 mod decision;
-mod earlier;
+mod deprecated;
+mod epilogue;
 mod explanation;
-mod flaw;
+mod flakiness;
 mod from_script;
+mod goal_tracker;
 mod guide;
-mod handout;
+mod highlight;
 mod homework;
+mod legacy_puzzles;
 mod lesson;
-mod mark;
+mod lint;
 mod markdown;
-mod package;
 mod parser;
-mod passages;
 mod play;
-mod proof;
+mod prose;
 mod puzzle;
-mod search;
-mod sight;
+mod scorm;
+mod shared_lesson;
+mod solution_search;
 mod source;
+mod submission;
 mod text;
-mod trial;
-mod watch;
+mod visibility;
 
-pub use afterword::afterwords;
-pub use check::{check, check_file, compare, compare_decisions};
+pub use check::{check, check_file, compare_decisions, compare_translation};
 pub use decision::{PlayedDecision, morals};
-pub use explanation::{compare_explanations, to_explain};
-pub use flaw::Flaw;
+pub use deprecated::*;
+pub use epilogue::step_epilogues;
+pub use explanation::{compare_explanations, explain_prompts};
+pub use flakiness::find_flaky_puzzles;
 pub use from_script::{from_script, is_script};
-pub use guide::{Forward, Guide, GuideEvent, Help, Phase};
-pub use handout::{Handout, HandoutError};
-pub use homework::{Homework, MAX_EXPLANATION};
+pub use guide::{ForwardLabel, Guide, GuideEvent, HelpOutcome, StepPhase};
+pub use highlight::{HighlightTarget, UiPart};
+pub use homework::{Homework, MAX_EXPLANATION_CHARS};
 pub use lesson::{Choice, Goal, Lesson, Moral, Question, Step, Task};
-pub use mark::{Mark, Part};
-pub use package::{NEEDED, Packed, package};
-pub use parser::{MAX_LESSON_BYTES, MAX_MARKS};
-pub use passages::{Passages, passages};
-pub use play::{Halo, Played, PlayedStep, Read, play, play_text};
-pub use proof::{Judged, Proof, ProofError, cell};
-pub use puzzle::{compare_puzzles, puzzles};
-pub use search::{Shorter, shorter};
-pub use text::{Block, Link, Span, Text};
-pub use trial::notes;
+pub use lint::Lint;
+pub use parser::{MAX_HIGHLIGHTS, MAX_LESSON_BYTES};
+pub use play::{
+    Highlight, HighlightedText, PlayedLesson, PlayedStep, play, play_with_edition_fallback,
+};
+pub use prose::{StepProse, extract_prose};
+pub use puzzle::{compare_puzzles, puzzle_flags};
+pub use scorm::{PackagedLesson, SCORM_ASSETS, build_scorm_package};
+pub use shared_lesson::{LessonLinkError, SharedLesson};
+pub use solution_search::{ShorterSolution, find_shorter_solution};
+pub use submission::{Grade, Submission, SubmissionError, escape_spreadsheet_cell};
+pub use text::{Block, Link, StyledSpan, Text};
 
 #[cfg(test)]
 mod tests;

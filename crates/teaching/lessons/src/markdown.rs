@@ -3,12 +3,12 @@
 //! A lesson uses little of it: headings, paragraphs, lists, tables, blocks of code, and within a line what is strong,
 //! stressed, code or a link. HTML is text like any other.
 
-use super::text::{Block, Link, Span};
+use super::text::{Block, Link, StyledSpan};
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 use std::ops::Range;
 
 /// A parser event, and its place in the text.
-type Item<'a> = (Event<'a>, Range<usize>);
+type SpannedEvent<'a> = (Event<'a>, Range<usize>);
 
 /// A heading with everything up to the next one.
 #[derive(Default)]
@@ -18,9 +18,9 @@ pub(super) struct Section<'a> {
     /// The fenced blocks that have a meaning in lessons, in order.
     pub(super) fences: Vec<Fence>,
     /// Everything else.
-    text: Vec<Item<'a>>,
+    events: Vec<SpannedEvent<'a>>,
     /// Pictures, which a lesson does not show.
-    pub(super) pictures: Vec<Range<usize>>,
+    pub(super) images: Vec<Range<usize>>,
 }
 
 pub(super) struct Heading {
@@ -34,16 +34,20 @@ pub(super) struct Heading {
 pub(super) struct Fence {
     /// The word behind the first fence, such as `quorum`. A `puzzle` is a `do` that counts the moves, and a story that
     /// starts the cluster of a step is a `cluster`.
-    pub(super) word: String,
-    pub(super) counts_moves: bool,
+    pub(super) tag: String,
+    pub(super) is_puzzle: bool,
     pub(super) bytes: Range<usize>,
     /// The bytes between the fences; empty if there are none.
-    pub(super) inside: Range<usize>,
+    pub(super) body: Range<usize>,
 }
 
 /// Reads the sections in this part of a text. Fenced blocks with one of these words behind their first fence are kept
 /// apart.
-pub(super) fn sections<'a>(text: &'a str, bytes: Range<usize>, words: &[&str]) -> Vec<Section<'a>> {
+pub(super) fn parse_sections<'a>(
+    text: &'a str,
+    bytes: Range<usize>,
+    tags: &[&str],
+) -> Vec<Section<'a>> {
     let start = bytes.start;
     let parser = Parser::new_ext(&text[bytes], Options::ENABLE_TABLES).into_offset_iter();
     let mut items = parser.map(|(event, at)| (event, at.start + start..at.end + start));
@@ -57,11 +61,11 @@ pub(super) fn sections<'a>(text: &'a str, bytes: Range<usize>, words: &[&str]) -
             _ => {}
         }
         if let Event::Start(Tag::Heading { level, .. }) = event {
-            let title = until(&mut items, |end| matches!(end, TagEnd::Heading(_)));
+            let title = take_until_end(&mut items, |end| matches!(end, TagEnd::Heading(_)));
             sections.push(Section {
                 heading: Some(Heading {
                     is_step: level == HeadingLevel::H2 && depth == 0,
-                    title: plain(&title),
+                    title: plain_text(&title),
                     bytes,
                 }),
                 ..Section::default()
@@ -73,57 +77,60 @@ pub(super) fn sections<'a>(text: &'a str, bytes: Range<usize>, words: &[&str]) -
         };
         match event {
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(ref info))) => {
-                let word = info.split_whitespace().next().unwrap_or_default();
-                let word = word.to_ascii_lowercase();
-                if !words.contains(&word.as_str()) {
-                    section.text.push((event, bytes));
+                let tag = info.split_whitespace().next().unwrap_or_default();
+                let tag = tag.to_ascii_lowercase();
+                if !tags.contains(&tag.as_str()) {
+                    section.events.push((event, bytes));
                     continue;
                 }
-                let lines = until(&mut items, |end| *end == TagEnd::CodeBlock);
-                let inside = match (lines.first(), lines.last()) {
+                let lines = take_until_end(&mut items, |end| *end == TagEnd::CodeBlock);
+                let body = match (lines.first(), lines.last()) {
                     (Some((_, first)), Some((_, last))) => first.start..last.end,
                     _ => bytes.end..bytes.end,
                 };
-                let counts_moves = word == "puzzle";
+                let is_puzzle = tag == "puzzle";
                 let is_first = section.heading.is_some() && section.fences.is_empty();
-                let word = match &word[..] {
+                let tag = match &tag[..] {
                     "puzzle" => "do".to_owned(),
-                    "quorum" if is_first && starts(&text[inside.clone()]) => "cluster".to_owned(),
-                    _ => word,
+                    "quorum" if is_first && starts_cluster(&text[body.clone()]) => {
+                        "cluster".to_owned()
+                    }
+                    _ => tag,
                 };
                 section.fences.push(Fence {
-                    word,
-                    counts_moves,
+                    tag,
+                    is_puzzle,
                     bytes,
-                    inside,
+                    body,
                 });
             }
-            Event::Start(Tag::Image { .. }) => section.pictures.push(bytes),
-            _ => section.text.push((event, bytes)),
+            Event::Start(Tag::Image { .. }) => section.images.push(bytes),
+            _ => section.events.push((event, bytes)),
         }
     }
     sections
 }
 
 /// Whether a story begins with `start`.
-fn starts(story: &str) -> bool {
-    let mut words = story
+fn starts_cluster(script: &str) -> bool {
+    let mut words = script
         .lines()
         .filter_map(|line| line.split_whitespace().next());
     words.find(|word| !word.starts_with('#')) == Some("start")
 }
 
 /// The items before the end of an element.
-fn until<'a>(
-    items: &mut dyn Iterator<Item = Item<'a>>,
+fn take_until_end<'a>(
+    items: &mut dyn Iterator<Item = SpannedEvent<'a>>,
     is_end: impl Fn(&TagEnd) -> bool,
-) -> Vec<Item<'a>> {
-    let is_inside = |(event, _): &Item<'_>| !matches!(event, Event::End(end) if is_end(end));
+) -> Vec<SpannedEvent<'a>> {
+    let is_inside =
+        |(event, _): &SpannedEvent<'_>| !matches!(event, Event::End(end) if is_end(end));
     items.take_while(is_inside).collect()
 }
 
 /// The words of a text without its markup.
-fn plain(items: &[Item<'_>]) -> String {
+fn plain_text(items: &[SpannedEvent<'_>]) -> String {
     let texts = items.iter().map(|(event, _)| match event {
         Event::Text(text) | Event::Code(text) | Event::InlineHtml(text) => text.as_ref(),
         Event::SoftBreak | Event::HardBreak => " ",
@@ -134,13 +141,13 @@ fn plain(items: &[Item<'_>]) -> String {
 
 impl Section<'_> {
     /// The fenced blocks with this word, in order.
-    pub(super) fn fenced(&self, word: &str) -> impl DoubleEndedIterator<Item = &Fence> {
-        self.fences.iter().filter(move |fence| fence.word == word)
+    pub(super) fn fences_tagged(&self, tag: &str) -> impl DoubleEndedIterator<Item = &Fence> {
+        self.fences.iter().filter(move |fence| fence.tag == tag)
     }
 
     /// The first text behind this byte.
     pub(super) fn text_after(&self, byte: usize) -> Option<Range<usize>> {
-        let mut texts = self.text.iter().map(|(_, bytes)| bytes);
+        let mut texts = self.events.iter().map(|(_, bytes)| bytes);
         texts.find(|bytes| bytes.start >= byte).cloned()
     }
 
@@ -150,81 +157,81 @@ impl Section<'_> {
         range: Range<usize>,
         link: &mut dyn FnMut(&str, Range<usize>) -> Option<Link>,
     ) -> Vec<Block> {
-        let mut writer = Writer::default();
-        let text = { self.text.iter() }.filter(|(_, bytes)| range.contains(&bytes.start));
+        let mut builder = BlockBuilder::default();
+        let text = { self.events.iter() }.filter(|(_, bytes)| range.contains(&bytes.start));
         for (event, bytes) in text {
             match event {
                 Event::Start(Tag::Link { dest_url, .. }) => {
-                    writer.style.link = link(dest_url, bytes.clone());
+                    builder.style.link = link(dest_url, bytes.clone());
                 }
-                Event::Start(tag) => writer.start(tag),
-                Event::End(end) => writer.end(*end),
+                Event::Start(tag) => builder.start_tag(tag),
+                Event::End(end) => builder.end_tag(*end),
                 Event::Text(text) | Event::Html(text) | Event::InlineHtml(text) => {
-                    writer.write(text, false);
+                    builder.push_text(text, false);
                 }
-                Event::Code(text) => writer.write(text, true),
-                Event::SoftBreak | Event::HardBreak => writer.write(" ", false),
+                Event::Code(text) => builder.push_text(text, true),
+                Event::SoftBreak | Event::HardBreak => builder.push_text(" ", false),
                 _ => {}
             }
         }
-        writer.blocks
+        builder.blocks
     }
 }
 
 /// Builds blocks from parser events.
 #[derive(Default)]
-struct Writer {
+struct BlockBuilder {
     blocks: Vec<Block>,
     /// The style of the next words.
-    style: Span,
+    style: StyledSpan,
     /// The words of the current paragraph, item or cell.
-    spans: Vec<Span>,
+    spans: Vec<StyledSpan>,
     /// The list that is open, with the number of its first item.
-    list: Option<(Option<u64>, Vec<Vec<Span>>)>,
+    open_list: Option<(Option<u64>, Vec<Vec<StyledSpan>>)>,
     /// How many lists are open, one in the other.
-    depth: usize,
+    list_depth: usize,
     /// The rows of the table that is open.
-    rows: Vec<Vec<Vec<Span>>>,
+    table_rows: Vec<Vec<Vec<StyledSpan>>>,
 }
 
-impl Writer {
-    fn start(&mut self, tag: &Tag<'_>) {
+impl BlockBuilder {
+    fn start_tag(&mut self, tag: &Tag<'_>) {
         match tag {
             Tag::Strong => self.style.strong = true,
             Tag::Emphasis => self.style.emphasis = true,
             Tag::List(first) => {
-                self.list.get_or_insert_with(|| (*first, Vec::new()));
-                self.depth += 1;
+                self.open_list.get_or_insert_with(|| (*first, Vec::new()));
+                self.list_depth += 1;
             }
             // The items of a list within an item come after it, on the same level.
             Tag::Item => self.end_item(),
-            Tag::TableHead | Tag::TableRow => self.rows.push(Vec::new()),
+            Tag::TableHead | Tag::TableRow => self.table_rows.push(Vec::new()),
             _ => {}
         }
     }
 
-    fn end(&mut self, end: TagEnd) {
+    fn end_tag(&mut self, end: TagEnd) {
         match end {
             TagEnd::Strong => self.style.strong = false,
             TagEnd::Emphasis => self.style.emphasis = false,
             TagEnd::Link => self.style.link = None,
             TagEnd::Item => self.end_item(),
             TagEnd::List(_) => {
-                self.depth -= 1;
-                if self.depth == 0
-                    && let Some((first, items)) = self.list.take()
+                self.list_depth -= 1;
+                if self.list_depth == 0
+                    && let Some((first, items)) = self.open_list.take()
                 {
                     self.blocks.push(Block::List(first, items));
                 }
             }
             TagEnd::TableCell => {
                 let cell = std::mem::take(&mut self.spans);
-                if let Some(row) = self.rows.last_mut() {
+                if let Some(row) = self.table_rows.last_mut() {
                     row.push(cell);
                 }
             }
             TagEnd::Table => {
-                let mut rows = std::mem::take(&mut self.rows);
+                let mut rows = std::mem::take(&mut self.table_rows);
                 let columns = rows.first().map_or(0, Vec::len);
                 { rows.iter_mut() }.for_each(|row| row.resize(columns, Vec::new()));
                 self.blocks.push(Block::Table(rows));
@@ -235,9 +242,9 @@ impl Writer {
                 self.blocks.push(Block::Code(code.trim_end().to_owned()));
             }
             // A paragraph within an item is a part of it.
-            TagEnd::Paragraph if self.depth > 0 => self.write(" ", false),
+            TagEnd::Paragraph if self.list_depth > 0 => self.push_text(" ", false),
             TagEnd::Paragraph | TagEnd::HtmlBlock => {
-                let spans = trimmed(std::mem::take(&mut self.spans));
+                let spans = trim_end(std::mem::take(&mut self.spans));
                 self.blocks.push(Block::Paragraph(spans));
             }
             _ => {}
@@ -245,21 +252,21 @@ impl Writer {
     }
 
     fn end_item(&mut self) {
-        let spans = trimmed(std::mem::take(&mut self.spans));
-        if let (Some((_, items)), false) = (&mut self.list, spans.is_empty()) {
+        let spans = trim_end(std::mem::take(&mut self.spans));
+        if let (Some((_, items)), false) = (&mut self.open_list, spans.is_empty()) {
             items.push(spans);
         }
     }
 
     /// Adds words in the current style.
-    fn write(&mut self, text: &str, code: bool) {
+    fn push_text(&mut self, text: &str, code: bool) {
         self.style.code = code;
-        let style = |span: &Span| (span.strong, span.emphasis, span.code, span.link.clone());
-        let alike = |last: &&mut Span| style(last) == style(&self.style);
-        if let Some(last) = self.spans.last_mut().filter(alike) {
+        let style = |span: &StyledSpan| (span.strong, span.emphasis, span.code, span.link.clone());
+        let is_same = |last: &&mut StyledSpan| style(last) == style(&self.style);
+        if let Some(last) = self.spans.last_mut().filter(is_same) {
             return last.text.push_str(text);
         }
-        self.spans.push(Span {
+        self.spans.push(StyledSpan {
             text: text.to_owned(),
             ..self.style.clone()
         });
@@ -267,7 +274,7 @@ impl Writer {
 }
 
 /// The same words without space at the end.
-fn trimmed(mut spans: Vec<Span>) -> Vec<Span> {
+fn trim_end(mut spans: Vec<StyledSpan>) -> Vec<StyledSpan> {
     if let Some(last) = spans.last_mut() {
         last.text.truncate(last.text.trim_end().len());
     }

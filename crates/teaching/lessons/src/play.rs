@@ -1,7 +1,7 @@
 //! Plays the story of a lesson, and notes where its steps are in the run.
 
+use super::highlight::{HighlightTarget, UiPart};
 use super::lesson::{Lesson, Step};
-use super::mark::{Mark, Part};
 use super::text::Text;
 use quorum_cluster::World;
 use quorum_raft::{Index, NodeId};
@@ -12,7 +12,7 @@ use std::ops::Range;
 
 /// The run of a lesson.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Played {
+pub struct PlayedLesson {
     pub branch: BranchId,
     /// In the order of the lesson's steps.
     pub steps: Vec<PlayedStep>,
@@ -36,39 +36,42 @@ pub struct PlayedStep {
     /// What the story does from `from` to `stop`: in a task, what *Show me* does.
     pub actions: Vec<RecordedAction>,
     /// What has a halo for each mark of the step's text.
-    pub text: Vec<Halo>,
+    pub text: Vec<Highlight>,
     /// The same for the question's text.
-    pub question: Vec<Halo>,
+    pub question: Vec<Highlight>,
     /// For each hint of the task, and for each of its marks, what has a halo.
-    pub hints: Vec<Vec<Halo>>,
+    pub hints: Vec<Vec<Highlight>>,
     /// For each choice, and for each mark of its reply, what has a halo at the stop.
-    pub replies: Vec<Vec<Halo>>,
+    pub replies: Vec<Vec<Highlight>>,
     /// The members that the names of the script stand for at `from`.
     pub names: NameBindings,
 }
 
 /// A text, and for each of its marks what has a halo.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Read<'a> {
+pub struct HighlightedText<'a> {
     pub text: &'a Text,
     /// One for each mark, in the same order.
-    pub halos: &'a [Halo],
+    pub halos: &'a [Highlight],
 }
 
 impl PlayedStep {
     /// All texts of this step: what is read at first, the question, the replies, the hints.
-    pub fn read<'a>(&'a self, step: &'a Step) -> impl Iterator<Item = Read<'a>> {
+    pub fn highlighted_texts<'a>(
+        &'a self,
+        step: &'a Step,
+    ) -> impl Iterator<Item = HighlightedText<'a>> {
         let question = step.question.iter().map(|_| &self.question);
         let halos = [&self.text].into_iter().chain(question);
         let halos = halos.chain(&self.replies).chain(&self.hints);
-        let read = |(text, halos): (&'a Text, &'a Vec<Halo>)| Read { text, halos };
-        step.texts().zip(halos).map(read)
+        let pair = |(text, halos): (&'a Text, &'a Vec<Highlight>)| HighlightedText { text, halos };
+        step.texts().zip(halos).map(pair)
     }
 }
 
 /// Something that is shown with a halo.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Halo {
+pub enum Highlight {
     /// Empty if the lesson refers to a member that does not exist.
     Members(Vec<NodeId>),
     /// The link between two members.
@@ -78,7 +81,7 @@ pub enum Halo {
     /// This entry in the logs.
     Entry(Index),
     /// A part of the page.
-    Part(Part),
+    Part(UiPart),
 }
 
 /// Plays a lesson to its end. The session returns to the beginning of the first step, with the rest of the run ahead. If
@@ -86,46 +89,49 @@ pub enum Halo {
 ///
 /// # Errors
 /// The statement that fails. Its line is that of the lesson's file.
-pub fn play(lesson: &Lesson) -> Result<(Session, Played), Failure> {
-    play_for(lesson, 0)
+pub fn play(lesson: &Lesson) -> Result<(Session, PlayedLesson), Failure> {
+    play_for_step(lesson, 0)
 }
 
 /// The same, but the session has the cluster of this step.
-pub(super) fn play_for(lesson: &Lesson, wanted: usize) -> Result<(Session, Played), Failure> {
+pub(super) fn play_for_step(
+    lesson: &Lesson,
+    wanted: usize,
+) -> Result<(Session, PlayedLesson), Failure> {
     let mut runner = Runner::new(lesson.script.clone());
     let session = lesson.script.session(None);
-    let mut session = session.map_err(|error| impossible(lesson, error.to_string()))?;
-    let (mut steps, mut kept) = (Vec::new(), None);
-    for (number, step) in lesson.steps.iter().enumerate() {
-        let is_over = number > wanted && lesson.start_of(number) != lesson.start_of(wanted);
-        if is_over && kept.is_none() {
-            kept = Some(session.clone());
+    let mut session = session.map_err(|error| start_failure(lesson, error.to_string()))?;
+    let (mut steps, mut saved) = (Vec::new(), None);
+    for (index, step) in lesson.steps.iter().enumerate() {
+        let is_over = index > wanted && lesson.cluster_start(index) != lesson.cluster_start(wanted);
+        if is_over && saved.is_none() {
+            saved = Some(session.clone());
         }
-        statements(0..step.story.start, &mut runner, &mut session)?;
+        run_statements(0..step.story.start, &mut runner, &mut session)?;
         steps.push(play_step(step, &mut runner, &mut session)?);
     }
     // The last statement may have violated a safety property.
-    statements(0..usize::MAX, &mut runner, &mut session)?;
-    let mut session = kept.unwrap_or(session);
+    run_statements(0..usize::MAX, &mut runner, &mut session)?;
+    let mut session = saved.unwrap_or(session);
     let branch = session.current_branch();
-    if let Some(place) = steps.get(wanted) {
-        session.seek_position(place.from);
+    if let Some(played) = steps.get(wanted) {
+        session.seek_position(played.from);
     }
-    Ok((session, Played { branch, steps }))
+    Ok((session, PlayedLesson { branch, steps }))
 }
 
 /// The run of the cluster of a step, to its end. The other clusters are not played. `None` if the story fails.
-pub(super) fn run_of(lesson: &Lesson, step: usize) -> Option<Session> {
-    let start = lesson.start_of(step);
+pub(super) fn play_step_cluster(lesson: &Lesson, step: usize) -> Option<Session> {
+    let start = lesson.cluster_start(step);
     let mut steps = lesson.steps.iter().enumerate();
-    let (_, last) = steps.rfind(|(other, _)| lesson.start_of(*other) == start)?;
+    let (_, last) = steps.rfind(|(other, _)| lesson.cluster_start(*other) == start)?;
     let mut session = lesson.script.session(None).ok()?;
     let mut runner = Runner::new_at_statement(
         lesson.script.clone(),
         start.unwrap_or(0),
         NameBindings::new(),
     );
-    statements(0..last.rest.end, &mut runner, &mut session).ok()?;
+    run_statements(0..last.rest.end, &mut runner, &mut session).ok()?;
     Some(session)
 }
 
@@ -134,9 +140,12 @@ pub(super) fn run_of(lesson: &Lesson, step: usize) -> Option<Session> {
 ///
 /// # Errors
 /// The statement that fails by today's rules, or by those that the text names.
-pub fn play_text(lesson: &mut Lesson, text: &str) -> Result<(Session, Played), Failure> {
-    let today = play(lesson);
-    if today.is_err() {
+pub fn play_with_edition_fallback(
+    lesson: &mut Lesson,
+    text: &str,
+) -> Result<(Session, PlayedLesson), Failure> {
+    let latest = play(lesson);
+    if latest.is_err() {
         for edition in lesson.script.older_editions(text) {
             let mut older = lesson.clone();
             older.script.start.options.edition = edition;
@@ -146,10 +155,10 @@ pub fn play_text(lesson: &mut Lesson, text: &str) -> Result<(Session, Played), F
             }
         }
     }
-    today
+    latest
 }
 
-fn impossible(lesson: &Lesson, found: String) -> Failure {
+fn start_failure(lesson: &Lesson, found: String) -> Failure {
     Failure {
         line: lesson.script.start.line,
         statement: "start".to_owned(),
@@ -166,21 +175,21 @@ fn play_step(
     session: &mut Session,
 ) -> Result<PlayedStep, Failure> {
     let (from, names) = (session.position(), runner.names().clone());
-    let calm_us = calm(session);
-    let halos_now = |text: &Text| halos(text, session, &names);
-    let text = halos_now(&step.text);
+    let calm_us = stable_duration_us(session);
+    let resolve = |text: &Text| resolve_highlights(text, session, &names);
+    let text = resolve(&step.text);
     let question = step.question.as_ref();
-    let asked = question.map(|question| halos_now(&question.text));
+    let prompt = question.map(|question| resolve(&question.text));
     let hints = step.task.iter().flat_map(|task| &task.hints);
-    let hints = hints.map(halos_now).collect();
-    let mut moments = statements(step.story.clone(), runner, session)?;
+    let hints = hints.map(resolve).collect();
+    let mut moments = run_statements(step.story.clone(), runner, session)?;
     let stop = session.position();
     let mut actions = session.recording().actions;
     actions.retain(|action| action.step > from.step);
     let choices = question.into_iter().flat_map(|question| &question.choices);
-    let replies = choices.map(|choice| halos(&choice.reply, session, runner.names()));
+    let replies = choices.map(|choice| resolve_highlights(&choice.reply, session, runner.names()));
     let replies = replies.collect();
-    moments.extend(statements(step.rest.clone(), runner, session)?);
+    moments.extend(run_statements(step.rest.clone(), runner, session)?);
     moments.dedup();
     Ok(PlayedStep {
         from,
@@ -190,7 +199,7 @@ fn play_step(
         moments,
         actions,
         text,
-        question: asked.unwrap_or_default(),
+        question: prompt.unwrap_or_default(),
         hints,
         replies,
         names,
@@ -198,61 +207,65 @@ fn play_step(
 }
 
 /// How many microseconds the members keep their roles, terms and logs if nobody acts. Looks no further ahead than
-/// `LONGEST_US`.
-fn calm(session: &Session) -> u64 {
-    const LONGEST_US: u64 = 3_000_000;
+/// `LOOKAHEAD_US`.
+fn stable_duration_us(session: &Session) -> u64 {
+    const LOOKAHEAD_US: u64 = 3_000_000;
     let state = |world: &World| -> Vec<_> {
-        let standing = world.members().map(|member| {
+        let states = world.members().map(|member| {
             let node = member.server()?.node();
             let log = (node.last_index(), node.commit_index());
             Some((node.role(), node.term(), log))
         });
-        standing.collect()
+        states.collect()
     };
     let (now, first) = (session.now(), state(session.world()));
     let mut change = None;
-    session.look_ahead(LONGEST_US, &mut |world| {
+    session.look_ahead(LOOKAHEAD_US, &mut |world| {
         if change.is_none() && state(world) != first {
             change = Some(world.now());
         }
     });
     // Until just before it.
-    change.map_or(LONGEST_US, |at| at.since(now).saturating_sub(1))
+    change.map_or(LOOKAHEAD_US, |at| at.since(now).saturating_sub(1))
 }
 
 /// Plays the statements before the end of a range, and returns where a `wait until` came true.
-fn statements(
+fn run_statements(
     range: Range<usize>,
     runner: &mut Runner,
     session: &mut Session,
 ) -> Result<Vec<Position>, Failure> {
     let mut moments = Vec::new();
     while runner.statement_index() < range.end {
-        let place = runner.statement_index();
+        let index = runner.statement_index();
         let waits = runner
             .statement()
             .is_some_and(|statement| matches!(statement.kind, StatementKind::WaitUntil { .. }));
         match runner.next(session, SimTime(u64::MAX)) {
             Progress::Finished(Verdict::Passed) => break,
             Progress::Finished(Verdict::Failed(failure)) => return Err(*failure),
-            _ if waits && runner.statement_index() > place => moments.push(session.position()),
+            _ if waits && runner.statement_index() > index => moments.push(session.position()),
             _ => {}
         }
     }
     Ok(moments)
 }
 
-pub(super) fn halos(text: &Text, session: &Session, names: &NameBindings) -> Vec<Halo> {
+pub(super) fn resolve_highlights(
+    text: &Text,
+    session: &Session,
+    names: &NameBindings,
+) -> Vec<Highlight> {
     let world = session.world();
-    let halo = |mark: &Mark| match mark {
-        Mark::Members(members) => Halo::Members(members.resolve(world, names)),
-        Mark::Link(one, other) => match (one.resolve(world, names), other.resolve(world, names)) {
-            (Some(one), Some(other)) => Halo::Link(one, other),
-            _ => Halo::Members(Vec::new()),
+    let resolve = |mark: &HighlightTarget| match mark {
+        HighlightTarget::Members(members) => Highlight::Members(members.resolve(world, names)),
+        HighlightTarget::Link(a, b) => match (a.resolve(world, names), b.resolve(world, names)) {
+            (Some(a), Some(b)) => Highlight::Link(a, b),
+            _ => Highlight::Members(Vec::new()),
         },
-        Mark::Messages => Halo::Messages,
-        Mark::Entry(index) => Halo::Entry(*index),
-        Mark::Part(part) => Halo::Part(*part),
+        HighlightTarget::Messages => Highlight::Messages,
+        HighlightTarget::Entry(index) => Highlight::Entry(*index),
+        HighlightTarget::Part(part) => Highlight::Part(*part),
     };
-    text.marks.iter().map(halo).collect()
+    text.marks.iter().map(resolve).collect()
 }

@@ -3,7 +3,7 @@
 use super::incident::read;
 use super::lesson::learning;
 use super::*;
-use crate::lessons::Phase;
+use crate::lessons::StepPhase;
 use crate::ui::browser::Call;
 use crate::ui::run::Chunk;
 use crate::ui::tools::{lesson, share};
@@ -61,9 +61,9 @@ fn a_lesson_is_the_same_without_the_other_chunks() {
     let take = |mut page: Page| {
         page.send(lesson::Message::Next);
         page.send(lesson::Message::Answer(1));
-        page.watch(Phase::Stopped);
+        page.watch(StepPhase::Stopped);
         page.send(Time::Play);
-        page.watch(Phase::Doing);
+        page.watch(StepPhase::Doing);
         page.send(Navigation::Select(Target::Member(NodeId(1)), false));
         page.send(Control::Switch(Command::Crash, NodeId(1)));
         page.send(toggle(ViewId::Cut));
@@ -121,7 +121,11 @@ fn a_button_that_is_pressed_too_early_acts_once_when_its_chunk_is_there() {
     assert_eq!(page.note(), LOADING);
     assert!(!page.layout.is_open(ViewId::Share));
     page.send(lesson::Message::Next);
-    assert_eq!(page.tools.lesson.phase(), Some(Phase::Asking), "it goes on");
+    assert_eq!(
+        page.tools.lesson.phase(),
+        Some(StepPhase::Asking),
+        "it goes on"
+    );
     page.gets(Chunk::Workbench);
     assert!(page.drawn().has("#share-link"));
     assert!(!page.layout.is_open(ViewId::Why), "the latest wish counts");

@@ -2,7 +2,7 @@
 
 use super::lesson::learning;
 use super::*;
-use crate::lessons::Phase;
+use crate::lessons::StepPhase;
 use crate::ui::pages::{Reported, UrlParameters};
 use crate::ui::tools::lesson::Message as Learner;
 use crate::words::set_language;
@@ -25,7 +25,7 @@ impl Page {
             .iter()
             .position(|it| it.is_right == rightly);
         self.send(Learner::Answer(place.unwrap()));
-        self.watch(Phase::Stopped);
+        self.watch(StepPhase::Stopped);
     }
 
     /// All of the page, also what only a screen reader finds.
@@ -57,7 +57,7 @@ const DECISIONS: [(&str, &str, &[&str]); 8] = [
 fn each_wrong_answer_shows_who_suffers_and_then_the_right_one_leads_on() {
     let mut page = learning(NAME);
     for (mail, promise, clients) in DECISIONS {
-        page.watch(Phase::Asking);
+        page.watch(StepPhase::Asking);
         let asked = page.source();
         assert_eq!(page.text(".mail"), mail);
         page.decide(false);
@@ -134,7 +134,7 @@ fn what_comes_of_a_decision_plays_at_one_speed_and_unmarked_to_its_end() {
     let mut page = deciding(2);
     let usual = page.run.playback.speed;
     page.send(Learner::Answer(0));
-    while page.tools.lesson.phase() == Some(Phase::Playing) {
+    while page.tools.lesson.phase() == Some(StepPhase::Playing) {
         assert_eq!(page.run.playback.speed, usual);
         assert!(!page.drawn().has(".dead-end, .consequence"));
         page.frame_after(300_000);
@@ -353,15 +353,15 @@ fn a_skip_that_comes_too_late_skips_neither_what_came_of_an_answer_nor_a_decisio
     let mut page = deciding(2);
     let place = |page: &Page| {
         let guide = page.tools.lesson.guide().unwrap();
-        (guide.number() + 1, guide.phase())
+        (guide.step_index() + 1, guide.phase())
     };
     page.send(Learner::Answer(1));
     for _ in 0..2 {
         page.send(Learner::Skip);
-        assert_eq!(place(&page), (2, Phase::Stopped));
+        assert_eq!(place(&page), (2, StepPhase::Stopped));
     }
     page.send(Learner::Next);
-    page.watch(Phase::Asking);
+    page.watch(StepPhase::Asking);
     page.send(Learner::Skip);
-    assert_eq!(place(&page), (3, Phase::Asking));
+    assert_eq!(place(&page), (3, StepPhase::Asking));
 }

@@ -1,7 +1,7 @@
 //! Writing a lesson, sharing it, and opening it.
 
 use super::*;
-use crate::lessons::{Handout, Homework, Phase};
+use crate::lessons::{Homework, SharedLesson, StepPhase};
 use crate::ui::pages::UrlParameters;
 use crate::ui::tools::{lesson, share};
 use crate::view::embed::Lesson;
@@ -128,7 +128,7 @@ fn a_step_that_the_lesson_lacks_gets_a_note() {
     for (step, notes) in [("2", 0), ("3", 0), ("9", 1)] {
         let mut page = page(5);
         page.url_parameters = Some(UrlParameters::read([("step".to_owned(), step.to_owned())]));
-        page.send(lesson::Message::Open(Handout::new(TEXT).to_link()));
+        page.send(lesson::Message::Open(SharedLesson::new(TEXT).to_link()));
         let said = page.drawn().texts(".address-note p");
         assert!(
             said.len() == notes
@@ -149,18 +149,18 @@ fn a_proof_of_such_a_lesson_brings_it_along() {
     teacher.send(Control::Switch(Command::Crash, NodeId(1)));
     let is_offered = |teacher: &mut Page| {
         teacher.send(lesson::Message::Next);
-        assert_eq!(teacher.tools.lesson.phase(), Some(Phase::Finished));
+        assert_eq!(teacher.tools.lesson.phase(), Some(StepPhase::Finished));
         teacher.drawn().has("#my-proof")
     };
     teacher.frame_after(1_000);
     assert!(is_offered(&mut teacher));
     teacher.send(lesson::Message::Proof(lesson::Edit::Copy));
     let link = teacher.tools.lesson.proof().unwrap();
-    let proof = Homework::from_link(&link).unwrap().proof(1).unwrap();
-    let handout = Handout::from_link(&link).unwrap().unwrap();
+    let proof = Homework::from_link(&link).unwrap().submission(1).unwrap();
+    let handout = SharedLesson::from_link(&link).unwrap().unwrap();
     assert_eq!(proof.lesson, handout.name());
     let lesson = crate::lessons::Lesson::parse(handout.in_language("en")).unwrap();
-    assert!(proof.judge(&lesson).unwrap().is_reached);
+    assert!(proof.grade(&lesson).unwrap().is_reached);
     teacher.send(lesson::Message::Proof(lesson::Edit::By("Ada".to_owned())));
     assert_eq!(teacher.tools.lesson.proof(), None, "it had another name");
 }
@@ -204,5 +204,5 @@ fn the_panel_shares_the_lesson_unless_its_learner_has_gone_their_own_way() {
     student.send(Control::Switch(Command::Crash, NodeId(1)));
     student.send(Navigation::Open(ViewId::Share));
     assert!(student.tools.share.shares_moment());
-    assert_eq!(student.tools.lesson.phase(), Some(Phase::Reading));
+    assert_eq!(student.tools.lesson.phase(), Some(StepPhase::Reading));
 }

@@ -1,7 +1,7 @@
 //! A lesson as a learner takes it.
 
 use super::*;
-use crate::lessons::Phase;
+use crate::lessons::StepPhase;
 use crate::ui::pages::Reported;
 use crate::ui::tools::inspector::{self, why};
 use crate::ui::tools::lesson;
@@ -19,7 +19,7 @@ impl Page {
     }
 
     /// Makes frames until the lesson is in this phase.
-    pub(super) fn watch(&mut self, phase: Phase) {
+    pub(super) fn watch(&mut self, phase: StepPhase) {
         for _ in 0..2_000 {
             if self.tools.lesson.phase() == Some(phase) {
                 return;
@@ -52,7 +52,7 @@ pub(super) fn learning(name: &str) -> Page {
 fn a_lesson_plays_answers_and_stops_by_itself() {
     let mut page = learning("leader-crashes");
     assert_eq!(page.kind.name(), "lesson");
-    assert_eq!(page.tools.lesson.phase(), Some(Phase::Reading));
+    assert_eq!(page.tools.lesson.phase(), Some(StepPhase::Reading));
     assert!(
         page.run.highlights.alone
             && page
@@ -64,15 +64,15 @@ fn a_lesson_plays_answers_and_stops_by_itself() {
     page.send(lesson::Message::Answer(1));
     assert!(page.run.playback.playing);
     let fast = page.run.playback.speed;
-    page.watch(Phase::Stopped);
+    page.watch(StepPhase::Stopped);
     assert!(!page.run.playback.playing);
     assert!(
         page.run.playback.speed.step() < fast.step(),
         "slowly where it matters"
     );
     page.send(Time::Play);
-    page.watch(Phase::Doing);
-    assert!(page.tools.lesson.shows(crate::lessons::Part::Write));
+    page.watch(StepPhase::Doing);
+    assert!(page.tools.lesson.shows(crate::lessons::UiPart::Write));
 }
 
 #[test]
@@ -124,12 +124,12 @@ fn who_does_not_get_on_gets_hints_and_is_shown_how() {
     page.send(lesson::Message::ShowMe);
     page.frame();
     assert!(
-        page.run.highlights.part(crate::lessons::Part::Write),
+        page.run.highlights.part(crate::lessons::UiPart::Write),
         "first where it is done"
     );
-    page.watch(Phase::Done { by_learner: false });
+    page.watch(StepPhase::Done { by_learner: false });
     page.send(lesson::Message::Next);
-    assert_eq!(page.tools.lesson.phase(), Some(Phase::Finished));
+    assert_eq!(page.tools.lesson.phase(), Some(StepPhase::Finished));
     assert_eq!(
         page.tools.lesson.progress.to_string(),
         "leader-crashes:done"
@@ -254,7 +254,7 @@ fn step_after_a_task_first_says_that_the_run_is_no_longer_the_students() {
     let mut page = learning("pods");
     page.send(lesson::Message::Step(4));
     page.send(Control::Switch(Command::Restart, NodeId(3)));
-    page.watch(Phase::Done { by_learner: true });
+    page.watch(StepPhase::Done { by_learner: true });
     page.send(lesson::Message::Next);
     assert!(
         page.text(".lesson-text h1 + p")
@@ -322,7 +322,7 @@ fn what_happens_in_the_story_is_seen_before_it_goes_on() {
     page.frame_after(1_000_000);
     assert_eq!(page.run.session.position(), crashed);
     let mut frames = 0;
-    while page.tools.lesson.phase() != Some(Phase::Stopped) {
+    while page.tools.lesson.phase() != Some(StepPhase::Stopped) {
         page.frame_after(100_000);
         frames += 1;
     }
@@ -349,14 +349,14 @@ fn two_writes_at_once_are_at_once_however_slow_the_learner_is() {
     }
     assert_eq!(page.run.session.now(), here);
     write(&mut page, "square", 2);
-    page.watch(Phase::Done { by_learner: true });
+    page.watch(StepPhase::Done { by_learner: true });
     let value = |page: &Page| {
         let server = page.run.session.world().leader().unwrap().server().unwrap();
         server.store().get(b"shape").map(|pair| pair.value.clone())
     };
     let mine = value(&page);
     page.send(lesson::Message::Next);
-    assert_eq!(page.tools.lesson.phase(), Some(Phase::Finished));
+    assert_eq!(page.tools.lesson.phase(), Some(StepPhase::Finished));
     assert_eq!(value(&page), mine, "what the learner did stays");
 }
 
@@ -402,7 +402,7 @@ fn a_lesson_goes_on_where_it_was_left() {
         .keep(crate::ui::pages::saved_run(&code, at.as_ref()));
     page.send(lesson::Message::Open("leader-crashes".to_owned()));
     page.load();
-    assert_eq!(page.tools.lesson.phase(), Some(Phase::Doing));
+    assert_eq!(page.tools.lesson.phase(), Some(StepPhase::Doing));
     assert_eq!(page.run.session.position(), left.run.session.position());
     assert_eq!(
         page.run.session.operations().iter().count(),
@@ -441,33 +441,33 @@ fn each_lesson_of_the_course_plays_to_its_end_and_has_no_long_film() {
             .tools
             .lesson
             .phase()
-            .filter(|phase| *phase != Phase::Finished)
+            .filter(|phase| *phase != StepPhase::Finished)
         {
-            let step = page.tools.lesson.guide().unwrap().number();
+            let step = page.tools.lesson.guide().unwrap().step_index();
             // Learners are bored by a film of 16 seconds. They have more patience with one that they have asked for.
             let watch = |page: &mut Page, most: f64| {
                 let seconds = film(page);
                 assert!(seconds <= most, "{name}, step {}: {seconds} s", step + 1);
             };
             match phase {
-                Phase::Asking => {
+                StepPhase::Asking => {
                     let choice = *tries.entry(step).and_modify(|it| *it += 1).or_default();
                     page.send(lesson::Message::Answer(choice));
-                    if page.tools.lesson.phase() == Some(Phase::Playing) {
+                    if page.tools.lesson.phase() == Some(StepPhase::Playing) {
                         watch(&mut page, 13.0);
                     }
-                    page.watch(Phase::Stopped);
+                    page.watch(StepPhase::Stopped);
                 }
-                Phase::Doing => {
+                StepPhase::Doing => {
                     page.send(lesson::Message::ShowMe);
                     film(&mut page);
-                    if page.tools.lesson.phase() == Some(Phase::Showing) {
+                    if page.tools.lesson.phase() == Some(StepPhase::Showing) {
                         let most = if page.run.shop.is_some() { 21.0 } else { 15.0 };
                         watch(&mut page, most);
                     }
-                    page.watch(Phase::Done { by_learner: false });
+                    page.watch(StepPhase::Done { by_learner: false });
                 }
-                Phase::GoingOn | Phase::Playing => watch(&mut page, 13.0),
+                StepPhase::GoingOn | StepPhase::Playing => watch(&mut page, 13.0),
                 _ => page.send(lesson::Message::Next),
             }
         }
@@ -478,9 +478,9 @@ fn each_lesson_of_the_course_plays_to_its_end_and_has_no_long_film() {
 fn the_run_waits_while_the_learner_reads_what_to_watch_on_the_way_to_the_next_step() {
     let mut page = learning("split-network");
     page.send(lesson::Message::Answer(1));
-    page.watch(Phase::Stopped);
+    page.watch(StepPhase::Stopped);
     page.send(lesson::Message::Next);
-    assert_eq!(page.tools.lesson.phase(), Some(Phase::GoingOn));
+    assert_eq!(page.tools.lesson.phase(), Some(StepPhase::GoingOn));
     let before = page.run.session.now();
     (0..10).for_each(|_| page.frame_after(100_000));
     assert_eq!(page.run.session.now(), before);

@@ -2,7 +2,7 @@
 
 use super::lesson::learning;
 use super::*;
-use crate::lessons::Phase;
+use crate::lessons::StepPhase;
 use crate::ui::tools::{lesson, share};
 use crate::words::set_language;
 use std::fs;
@@ -32,7 +32,7 @@ fn another_language_changes_the_words_and_nothing_else() {
     set_language(Language::English);
     assert_eq!(
         (page.tools.lesson.phase(), page.run.session.position()),
-        (Some(Phase::Asking), here)
+        (Some(StepPhase::Asking), here)
     );
     assert!(said.contains("líder"), "{said}");
 }
@@ -63,7 +63,7 @@ fn a_script_that_is_dropped_on_the_page_is_a_lesson() {
     page.send(share::Message::File(Ok(script.to_owned())));
     assert_eq!((page.kind.name(), page.run.frame.ids.len()), ("lesson", 2));
     page.send(lesson::Message::Next);
-    page.watch(Phase::Playing);
+    page.watch(StepPhase::Playing);
     page.send(lesson::Message::File(Err("it is too long".to_owned())));
     assert!(page.tools.lesson.trouble().is_some());
 }
@@ -106,7 +106,7 @@ fn a_lesson_that_a_language_lacks_is_shown_in_english() {
         Ok(text),
     ));
     set_language(Language::English);
-    assert_eq!(page.tools.lesson.phase(), Some(Phase::Reading));
+    assert_eq!(page.tools.lesson.phase(), Some(StepPhase::Reading));
 }
 
 #[test]

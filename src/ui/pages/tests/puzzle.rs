@@ -2,7 +2,7 @@
 
 use super::lesson::learning;
 use super::*;
-use crate::lessons::Phase;
+use crate::lessons::StepPhase;
 use crate::ui::tools::lesson;
 use std::collections::BTreeSet;
 
@@ -19,7 +19,7 @@ fn a_puzzle_counts_the_moves_and_takes_them_back() {
     assert_eq!(page.text(MOVES), "Your moves: 0");
     page.send(Control::Switch(Command::Isolate, leader));
     page.run.playback.playing = true;
-    page.watch(Phase::Done { by_learner: true });
+    page.watch(StepPhase::Done { by_learner: true });
     assert_eq!(
         page.text(MOVES),
         "Your moves: 1. You found the shortest solution."
@@ -61,7 +61,7 @@ fn a_puzzle_can_always_be_started_again() {
     assert!(!page.drawn().has(".exploring"), "there is no second one");
     page.send(lesson::Message::StartAgain);
     page.send(lesson::Message::ShowMe);
-    page.watch(Phase::Done { by_learner: false });
+    page.watch(StepPhase::Done { by_learner: false });
     assert!(again(&page));
 }
 
@@ -77,7 +77,7 @@ fn a_solved_puzzle_shows_what_it_says_until_somebody_goes_on() {
         "time waits for the first move"
     );
     page.send(Control::Switch(Command::Isolate, leader));
-    page.watch(Phase::Done { by_learner: true });
+    page.watch(StepPhase::Done { by_learner: true });
     for _ in 0..100 {
         page.frame_after(100_000);
     }

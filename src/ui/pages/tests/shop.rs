@@ -3,7 +3,7 @@
 use super::lesson::learning;
 use super::*;
 use crate::cluster::ClientId;
-use crate::lessons::Phase;
+use crate::lessons::StepPhase;
 use crate::ui::run::{Allowed, Permission};
 use crate::ui::tools::{lesson, settings};
 use crate::view::settings::Preset;
@@ -205,7 +205,7 @@ fn the_learner_waits_for_the_controllers_long_enough_to_read_why_and_no_longer()
     page.send(lesson::Message::Step(4));
     page.send(Control::Switch(Command::Restart, NodeId(2)));
     let mut sentences: Vec<String> = Vec::new();
-    while page.tools.lesson.phase() != Some(Phase::Done { by_learner: true }) {
+    while page.tools.lesson.phase() != Some(StepPhase::Done { by_learner: true }) {
         page.frame_after(100_000);
         sentences.push(page.run.sentence());
         assert!(sentences.len() < 300, "half a minute has passed");
@@ -227,5 +227,5 @@ fn whoever_crashes_the_worker_first_has_time_for_the_next_moves() {
         (0..35).for_each(|_| page.frame_after(100_000));
         page.send(Control::Do(Command::Crash, ViewId::Stage));
     }
-    page.watch(Phase::Done { by_learner: true });
+    page.watch(StepPhase::Done { by_learner: true });
 }

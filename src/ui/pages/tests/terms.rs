@@ -66,7 +66,7 @@ fn handout_lists_the_key_terms() {
 fn correct_decision_names_the_safety_property() {
     let mut page = learning("you-are-infra3");
     page.send(lesson::Message::Answer(1));
-    page.watch(crate::lessons::Phase::Stopped);
+    page.watch(crate::lessons::StepPhase::Stopped);
     assert_eq!(
         page.drawn().text(".consequence p"),
         "Vote only once per term. Election Safety: each term has at most one leader."

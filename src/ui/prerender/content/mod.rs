@@ -1,6 +1,6 @@
 //! The course and the FAQ, parsed from the files of `lessons/` and `questions/` and checked for consistency.
 
-use crate::lessons::{Lesson, compare};
+use crate::lessons::{Lesson, compare_translation};
 use crate::view::lesson::{question_flaws, story as play_story};
 use crate::words::{Language, language};
 use serde::Deserialize;
@@ -142,7 +142,7 @@ impl Question {
         {
             let flaws = [
                 question_flaws(lesson),
-                compare(lesson, &document.translations[0].lesson),
+                compare_translation(lesson, &document.translations[0].lesson),
             ];
             if let Some(flaw) = flaws.iter().flatten().next() {
                 return Err(format!(

@@ -1,7 +1,7 @@
 //! The package for a learning platform, made from files of the page's own site.
 
 use super::Message;
-use crate::lessons::{NEEDED, Packed, package};
+use crate::lessons::{PackagedLesson, SCORM_ASSETS, build_scorm_package};
 use crate::ui::browser::{load_text, save_bytes};
 use crate::ui::run::ask;
 use crate::words::tr;
@@ -10,11 +10,15 @@ use std::rc::Rc;
 use yew::Callback;
 
 /// Makes the package with this lesson, and saves it.
-pub fn save(lesson: &Packed) {
+pub fn save(lesson: &PackagedLesson) {
     // A name without a dot is a lesson of the course, or holds the full text of a lesson.
     let is_file = lesson.name.contains('.');
     let own = is_file.then(|| lesson.name.clone());
-    let names: Vec<String> = NEEDED.map(str::to_owned).into_iter().chain(own).collect();
+    let names: Vec<String> = SCORM_ASSETS
+        .map(str::to_owned)
+        .into_iter()
+        .chain(own)
+        .collect();
     let come: Rc<RefCell<Vec<(String, String)>>> = Rc::default();
     for name in names.clone() {
         let lesson = lesson.clone();
@@ -33,12 +37,12 @@ pub fn save(lesson: &Packed) {
     }
 }
 
-fn pack(lesson: &Packed, files: &[(String, String)]) -> Result<(), String> {
+fn pack(lesson: &PackagedLesson, files: &[(String, String)]) -> Result<(), String> {
     let files: Vec<(&str, &[u8])> = files
         .iter()
         .map(|(name, text)| (&name[..], text.as_bytes()))
         .collect();
-    let bytes = package(&lesson.title, std::slice::from_ref(lesson), &files)
+    let bytes = build_scorm_package(&lesson.title, std::slice::from_ref(lesson), &files)
         .map_err(|error| error.to_string())?;
     save_bytes("quorum-lesson.zip", &bytes);
     Ok(())

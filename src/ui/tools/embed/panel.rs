@@ -1,5 +1,5 @@
 use super::{HEIGHTS, Message, Shown, State, package};
-use crate::lessons::Packed;
+use crate::lessons::PackagedLesson;
 use crate::ui::browser::{copy, home, is_here_only, window_size};
 use crate::ui::elements::{Dialog, button, close_button, copied_words, segment, typed, typing};
 use crate::ui::run::{Navigation, Permission, ViewId, ask};
@@ -151,7 +151,7 @@ impl State {
         else {
             return Html::default();
         };
-        let lesson = Packed {
+        let lesson = PackagedLesson {
             name: name.clone(),
             title: title.clone(),
         };

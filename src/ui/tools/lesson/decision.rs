@@ -1,7 +1,7 @@
 //! A decision: the curtain that rises after it, what has come of it, and the rules at the end of the lesson.
 
 use super::{Open, State};
-use crate::lessons::{Guide, Moral, Phase, PlayedDecision, Span};
+use crate::lessons::{Guide, Moral, PlayedDecision, StepPhase, StyledSpan};
 use crate::ui::elements::button;
 use crate::ui::run::{Navigation, Run};
 use crate::view::lesson::{Exchange, Harm, Words};
@@ -22,7 +22,7 @@ impl State {
 }
 
 fn sums_up(guide: &Guide) -> bool {
-    guide.phase() == Phase::Finished && all_morals(guide).next().is_some()
+    guide.phase() == StepPhase::Finished && all_morals(guide).next().is_some()
 }
 
 fn all_morals(guide: &Guide) -> impl Iterator<Item = (usize, &Moral)> {
@@ -38,7 +38,7 @@ pub fn waits() -> Html {
 pub fn lacks(state: &State, run: &Run) -> Option<Html> {
     let guide = state
         .guide()
-        .filter(|guide| guide.phase() == Phase::Stopped);
+        .filter(|guide| guide.phase() == StepPhase::Stopped);
     let rule = guide?.broken_rule().filter(|_| !state.is_exploring(run))?;
     Some(html! {
         <div class="say">
@@ -50,33 +50,34 @@ pub fn lacks(state: &State, run: &Run) -> Option<Html> {
 
 /// Lies on the ring when that comes into sight, and rises.
 pub fn curtain(state: &State) -> Html {
-    let has_decided = |guide: &Guide| guide.decision().is_some() && guide.phase() == Phase::Playing;
+    let has_decided =
+        |guide: &Guide| guide.decision().is_some() && guide.phase() == StepPhase::Playing;
     html! { if state.guide().is_some_and(has_decided) { <div class="curtain" /> } }
 }
 
 /// The heading of what has come of an answer, and the sentence below it.
-fn verdict(open: &Open) -> Option<(&'static str, Vec<Span>)> {
+fn verdict(open: &Open) -> Option<(&'static str, Vec<StyledSpan>)> {
     let guide = &open.guide;
-    let moral = guide.moral(guide.number());
+    let moral = guide.moral(guide.step_index());
     match &open.harm {
         Some(Harm {
             broken: Some(broken),
             ..
         }) => {
-            let demand = || Span {
+            let demand = || StyledSpan {
                 text: rules::demand(broken.property).to_owned(),
-                ..Span::default()
+                ..StyledSpan::default()
             };
             let promise = moral.map_or_else(|| vec![demand()], |moral| moral.promise.clone());
             Some((tr!("lesson.broken"), promise))
         }
         Some(_) => Some((tr!("lesson.vain"), Vec::new())),
         None => {
-            let chosen = guide.question()?.choices.get(guide.answered()?)?;
-            let moral = moral.filter(|_| chosen.is_right && guide.phase() == Phase::Stopped)?;
-            let line_break = Span {
+            let chosen = guide.question()?.choices.get(guide.chosen_answer()?)?;
+            let moral = moral.filter(|_| chosen.is_right && guide.phase() == StepPhase::Stopped)?;
+            let line_break = StyledSpan {
                 text: "\n".to_owned(),
-                ..Span::default()
+                ..StyledSpan::default()
             };
             let paragraph = [&moral.rule[..], &[line_break], &moral.promise].concat();
             Some((tr!("lesson.remember"), paragraph))
@@ -146,6 +147,6 @@ pub fn morals(state: &State) -> Html {
     }
 }
 
-fn spans(spans: &[Span]) -> Html {
+fn spans(spans: &[StyledSpan]) -> Html {
     super::words::spans(spans, &Words::default(), "")
 }

@@ -3,7 +3,7 @@
 use super::proof::Proved;
 use super::{CERTAINTY, Open, State, decision, requests, words};
 use crate::kv::Request;
-use crate::lessons::{Guide, GuideEvent, Phase};
+use crate::lessons::{Guide, GuideEvent, StepPhase};
 use crate::timeline::RecordedAction;
 use crate::ui::elements::close_definition;
 use crate::ui::run::{Effect, Navigation, Run, ViewId, Wait};
@@ -18,7 +18,7 @@ impl State {
             return false;
         };
         // Somebody who plays a run that the lesson has stopped wants to go on.
-        if guide.phase() == Phase::Stopped && !guide.is_exploring(&run.session) {
+        if guide.phase() == StepPhase::Stopped && !guide.is_exploring(&run.session) {
             guide.next(&mut run.session);
             self.arrive(run);
             return true;
@@ -27,7 +27,7 @@ impl State {
             guide.show_me(&mut run.session);
             self.pace.begin(guide, run);
         }
-        if let Some(event) = guide.watch(&mut run.session) {
+        if let Some(event) = guide.poll(&mut run.session) {
             self.react(event, run);
             return true;
         }
@@ -44,8 +44,8 @@ impl State {
     pub fn look(&mut self, run: &Run) {
         if let Some(Open { guide, .. }) = &mut self.open
             && self.pace.is_astray(guide, run)
-            && guide.hints().is_empty()
-            && guide.hint()
+            && guide.revealed_hints().is_empty()
+            && guide.reveal_hint()
         {
             self.pace.progress();
             self.said = last_hint(guide);
@@ -63,7 +63,10 @@ impl State {
                 if let Some(open) = &mut self.open {
                     open.keep_run(run);
                 }
-                let stands = self.open.as_ref().is_some_and(|open| open.guide.is_still());
+                let stands = self
+                    .open
+                    .as_ref()
+                    .is_some_and(|open| open.guide.is_frozen());
                 run.playback.wait = if stands { Wait::Acts } else { Wait::Not };
                 self.said = tr!("lesson.reached").to_owned();
             }
@@ -79,8 +82,8 @@ impl State {
         // What was selected belongs to the place before.
         run.ask(Effect::CloseBar);
         run.ask(Effect::Focus(match self.phase() {
-            Some(Phase::Asking) => "#lesson-question",
-            Some(Phase::Doing) => "#lesson-words",
+            Some(StepPhase::Asking) => "#lesson-question",
+            Some(StepPhase::Doing) => "#lesson-words",
             _ => "#lesson-next",
         }));
     }
@@ -91,42 +94,45 @@ impl State {
         let Some(open) = &mut self.open else {
             return;
         };
-        if std::mem::replace(&mut open.runs, open.guide.runs()) != open.runs {
-            run.ask(Effect::Replaced(open.guide.take_left()));
+        if std::mem::replace(&mut open.runs, open.guide.session_generation()) != open.runs {
+            run.ask(Effect::Replaced(open.guide.take_replaced_session()));
         }
         let guide = &open.guide;
         // A term that leaves the page gets no event to close its tooltip.
         close_definition();
         self.pace.progress();
         self.proved = Proved::default();
-        let decides = guide.phase() == Phase::Asking && guide.decision().is_some();
+        let decides = guide.phase() == StepPhase::Asking && guide.decision().is_some();
         if decides {
             // The workbench would show everything.
             run.ask(Effect::ShowLesson);
         }
         if guide.broken_rule().is_some() {
-            open.tried.insert(guide.number());
+            open.tried.insert(guide.step_index());
         }
-        run.playback.playing = guide.phase() != Phase::Stopped && !decides;
+        run.playback.playing = guide.phase() != StepPhase::Stopped && !decides;
         self.pace.begin(guide, run);
         (run.notice, run.status) = (None, None);
-        if self.explained != Some((open.name.clone(), guide.number())) {
-            self.explained = Some((open.name.clone(), guide.number()));
+        if self.explained != Some((open.name.clone(), guide.step_index())) {
+            self.explained = Some((open.name.clone(), guide.step_index()));
             self.met.leave();
             // A step with a question or a task has enough to read, so the legend waits for one that is about the ring.
-            if guide.phase() == Phase::Reading && is_about_ring(guide) {
-                self.met.begin(&run.session, &guide.parts());
+            if guide.phase() == StepPhase::Reading && is_about_ring(guide) {
+                self.met.begin(&run.session, &guide.visible_parts());
             }
         }
-        if matches!(guide.phase(), Phase::Reading | Phase::Asking | Phase::Doing) {
+        if matches!(
+            guide.phase(),
+            StepPhase::Reading | StepPhase::Asking | StepPhase::Doing
+        ) {
             self.began = view::newest_revision(run.session.world());
         }
         match guide.phase() {
-            Phase::Finished => self.progress.finish(&open.name),
-            _ => self.progress.reach(&open.name, guide.number()),
+            StepPhase::Finished => self.progress.finish(&open.name),
+            _ => self.progress.reach(&open.name, guide.step_index()),
         }
-        if guide.phase() == Phase::Doing {
-            let (key, value) = written(&guide.place().actions);
+        if guide.phase() == StepPhase::Doing {
+            let (key, value) = written(&guide.played_step().actions);
             run.ask(Effect::Fill(key, value));
             run.talk_to_anybody();
         }
@@ -140,7 +146,7 @@ impl State {
             return;
         };
         let guide = &open.guide;
-        let is_over = guide.broken_rule().is_some() && guide.phase() == Phase::Stopped;
+        let is_over = guide.broken_rule().is_some() && guide.phase() == StepPhase::Stopped;
         open.harm = is_over.then(|| view::harm(guide, &run.session)).flatten();
         self.said = words::said(&view::page(guide, &run.session)) + &decision::said(open);
     }
@@ -150,11 +156,11 @@ impl State {
 fn is_about_ring(guide: &Guide) -> bool {
     let step = guide.step();
     let has_chart = step.parts().any(|part| CERTAINTY.contains(&part));
-    !has_chart && (!step.story.is_empty() || !guide.halos().is_empty())
+    !has_chart && (!step.story.is_empty() || !guide.highlights().is_empty())
 }
 
 fn last_hint(guide: &Guide) -> String {
-    let hints = guide.hints();
+    let hints = guide.revealed_hints();
     { hints.last() }.map_or_else(String::new, |hint| words::plain(hint.text))
 }
 

@@ -2,7 +2,7 @@
 
 use super::forward::{Forward, arrow};
 use super::{Message, State};
-use crate::lessons::{Forward as Leads, Phase};
+use crate::lessons::{ForwardLabel as Leads, StepPhase};
 use crate::ui::browser::home;
 use crate::ui::elements::{button, click};
 use crate::view::lesson::LessonPage;
@@ -42,7 +42,7 @@ pub fn foot(state: &State) -> Html {
     let is_broken = state
         .guide()
         .is_some_and(|guide| guide.broken_rule().is_some());
-    let returns = is_broken && page.phase == Phase::Stopped;
+    let returns = is_broken && page.phase == StepPhase::Stopped;
     html! {
         <div class="lesson-foot" data-returns={returns.to_string()}>
             <button type="button" class="btn big" id="lesson-back" data-press="back" disabled={!page.can_go_back}

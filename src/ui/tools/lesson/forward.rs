@@ -2,7 +2,7 @@
 //! the picture is above the text, they get the room that it can spare.
 
 use super::{Message, feedback};
-use crate::lessons::Phase;
+use crate::lessons::StepPhase;
 use crate::ui::browser::{ScrollWatch, SizeWatch, find, reveal, scroll_to, window_size};
 use crate::ui::run::ask;
 use crate::words::tr;
@@ -25,13 +25,13 @@ pub struct ForwardProps {
     pub returns: bool,
     /// The lesson and its step.
     pub place: String,
-    pub phase: Phase,
+    pub phase: StepPhase,
 }
 
 impl ForwardProps {
     /// Whether a question is open.
     fn asks(&self) -> bool {
-        self.phase == Phase::Asking
+        self.phase == StepPhase::Asking
     }
 }
 
@@ -75,7 +75,7 @@ impl Component for Forward {
                 return false;
             }
             ForwardMessage::Pressed if ctx.props().asks() && self.is_below => scroll_to(LAST, TEXT),
-            ForwardMessage::Pressed if ctx.props().phase.plays() => ask().emit(Message::Skip),
+            ForwardMessage::Pressed if ctx.props().phase.is_playing() => ask().emit(Message::Skip),
             ForwardMessage::Pressed => ask().emit(Message::Next),
         }
         true
@@ -116,7 +116,7 @@ impl Component for Forward {
         let onclick = ctx.link().callback(|_| ForwardMessage::Pressed);
         html! {
             <button type="button" class={classes!("btn", "big", "forward", props.leads.then_some("primary"))} id="lesson-next"
-                data-press="next" data-plays={props.phase.plays().to_string()} {onclick}><span>{name.to_owned()}</span>{arrow(way)}</button>
+                data-press="next" data-plays={props.phase.is_playing().to_string()} {onclick}><span>{name.to_owned()}</span>{arrow(way)}</button>
         }
     }
 }

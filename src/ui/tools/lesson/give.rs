@@ -2,7 +2,7 @@
 
 use super::own::OWN;
 use super::{Open, State};
-use crate::lessons::Handout;
+use crate::lessons::SharedLesson;
 use crate::view::embed::Lesson;
 use crate::words::tr;
 
@@ -24,34 +24,34 @@ impl State {
         Some(Lesson {
             name: Ok(handout
                 .as_ref()
-                .map_or_else(|| open.name.clone(), Handout::to_link)),
+                .map_or_else(|| open.name.clone(), SharedLesson::to_link)),
             title: open.guide.lesson().title.clone(),
             // Authors may be at any step, but their readers begin with the first.
             step: if self.writes {
                 1
             } else {
-                open.guide.number() + 1
+                open.guide.step_index() + 1
             },
-            files: { handout.unwrap_or_else(|| Handout::new(&open.text)) }
+            files: { handout.unwrap_or_else(|| SharedLesson::new(&open.text)) }
                 .files()
                 .collect(),
         })
     }
 
     /// The full text of a lesson that is on no server: one's own, or one that came in a link.
-    pub(super) fn handout_of(&self, open: &Open) -> Option<Handout> {
+    pub(super) fn handout_of(&self, open: &Open) -> Option<SharedLesson> {
         match &open.address[..] {
             "" => Some(self.own_handout()),
-            address => Handout::from_link(address)?.ok(),
+            address => SharedLesson::from_link(address)?.ok(),
         }
     }
 
     /// One's own lesson, in all its languages.
-    fn own_handout(&self) -> Handout {
+    fn own_handout(&self) -> SharedLesson {
         let texts = self.translations.iter();
         match self.translations.len() {
-            0 => Handout::new(self.own.as_deref().unwrap_or_default()),
-            _ => Handout::translated(texts.map(|(code, text)| (&code[..], &text[..]))),
+            0 => SharedLesson::new(self.own.as_deref().unwrap_or_default()),
+            _ => SharedLesson::translated(texts.map(|(code, text)| (&code[..], &text[..]))),
         }
     }
 }

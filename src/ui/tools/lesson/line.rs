@@ -2,7 +2,7 @@
 //! give answers away.
 
 use super::{Message, State};
-use crate::lessons::Phase;
+use crate::lessons::StepPhase;
 use crate::ui::elements::{click, term_style};
 use crate::view::names::duration;
 use crate::view::timeline::vacancy_words;
@@ -13,7 +13,7 @@ pub fn line(state: &State) -> Html {
     let Some(open) = &state.open else {
         return Html::default();
     };
-    let (line, present) = (&state.line, open.guide.number());
+    let (line, present) = (&state.line, open.guide.step_index());
     let reigns = line.reigns.iter().map(|bar| {
         let place = format!("left:{};width:{};", percent(bar.from), percent(bar.to - bar.from));
         if let Some(term) = bar.term {
@@ -40,7 +40,7 @@ pub fn line(state: &State) -> Html {
         <div class="lesson-line" role="group" aria-label={tr!("lesson.steps")}>
             {for reigns}
             // What comes of a broken rule is a dead end.
-            if open.guide.broken_rule().is_some() && open.guide.phase() == Phase::Stopped {
+            if open.guide.broken_rule().is_some() && open.guide.phase() == StepPhase::Stopped {
                 <i class="dead-end" style={format!("left:{}", percent(line.steps.get(present).copied().unwrap_or(0)))}></i>
             } else {
                 <i class="head" style={format!("left:{}", percent(line.here))}></i>
@@ -57,7 +57,7 @@ pub fn asks() -> Html {
 
 /// A note beside the sentence while the lesson has stopped the run.
 pub fn stopped(state: &State) -> Html {
-    if state.phase() != Some(Phase::Stopped) {
+    if state.phase() != Some(StepPhase::Stopped) {
         return Html::default();
     }
     html! {

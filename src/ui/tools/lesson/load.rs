@@ -5,7 +5,10 @@ use super::own::{EXAMPLE, OWN};
 use super::proof::recalled;
 use super::{Message, Open, State};
 use crate::base::pasted;
-use crate::lessons::{Guide, Handout, HandoutError, Lesson, afterwords, from_script, play_text};
+use crate::lessons::{
+    Guide, Lesson, LessonLinkError, SharedLesson, from_script, play_with_edition_fallback,
+    step_epilogues,
+};
 use crate::script::Failure;
 use crate::ui::run::{Effect, Navigation, Run, ViewId};
 use crate::view::Wording;
@@ -24,7 +27,7 @@ impl State {
             let text = self.own.as_deref().unwrap_or(EXAMPLE).to_owned();
             return self.write(text, run);
         }
-        if let Some(handout) = Handout::from_link(&name) {
+        if let Some(handout) = SharedLesson::from_link(&name) {
             return self.take(handout, run);
         }
         let [address, _] = addresses(&name);
@@ -39,7 +42,7 @@ impl State {
     }
 
     /// Opens a lesson whose full text came in a link.
-    fn take(&mut self, handout: Result<Handout, HandoutError>, run: &mut Run) {
+    fn take(&mut self, handout: Result<SharedLesson, LessonLinkError>, run: &mut Run) {
         self.wanted = None;
         match handout {
             Ok(handout) => {
@@ -135,10 +138,10 @@ impl State {
         if let Some(open) = self.open.as_mut().filter(|open| open.name == name)
             && open.guide.translate(lesson.clone())
         {
-            let begins_anew = open.guide.read_file(&text, &mut run.session);
+            let begins_anew = open.guide.load_extras(&text, &mut run.session);
             open.assignment = Assignment::new(lesson, &text);
             open.key_terms = view::key_terms(&text);
-            (open.afterwords, open.text) = (afterwords(&text), text);
+            (open.afterwords, open.text) = (step_epilogues(&text), text);
             match begins_anew {
                 true => self.arrive(run),
                 false => self.tell(run),
@@ -147,7 +150,8 @@ impl State {
         }
         let step = self.progress.step(&name);
         let failed = |failure: Failure| failure.to_string();
-        let (run_of_lesson, played) = play_text(&mut lesson, &text).map_err(failed)?;
+        let (run_of_lesson, played) =
+            play_with_edition_fallback(&mut lesson, &text).map_err(failed)?;
         let reigns = view::reigns(&run_of_lesson);
         let (mut session, mut guide) = match self.kept.take() {
             Some(mut kept) => {
@@ -157,12 +161,12 @@ impl State {
             None => {
                 let mut session = run_of_lesson;
                 let mut guide = Guide::new(lesson, played, &mut session);
-                guide.open(step, &mut session);
+                guide.open_step(step, &mut session);
                 (session, guide)
             }
         };
         run.status = None;
-        guide.read_file(&text, &mut session);
+        guide.load_extras(&text, &mut session);
         let assignment = Assignment::new(guide.lesson().clone(), &text);
         let mut homework = recalled(&name, &assignment);
         if let Some(before) = self.open.as_ref().filter(|_| homework.by.is_empty()) {
@@ -173,11 +177,11 @@ impl State {
             assignment,
             name,
             address,
-            afterwords: afterwords(&text),
+            afterwords: step_epilogues(&text),
             key_terms: view::key_terms(&text),
             text,
-            seen: guide.place().from,
-            runs: guide.runs(),
+            seen: guide.played_step().from,
+            runs: guide.session_generation(),
             guide,
             reigns,
             harm: None,

@@ -1,6 +1,6 @@
 //! The marks that a learner knows. Each is explained when it first appears.
 
-use crate::lessons::Part;
+use crate::lessons::UiPart;
 use crate::raft::Role;
 use crate::timeline::Session;
 use crate::ui::elements::Mark;
@@ -42,18 +42,18 @@ impl Met {
     }
 
     /// Begins a step: explains the first marks that are visible and not known yet.
-    pub fn begin(&mut self, session: &Session, parts: &[Part]) {
+    pub fn begin(&mut self, session: &Session, parts: &[UiPart]) {
         let is_new = |mark: &Mark| !self.before.contains(mark) && is_seen(*mark, session, parts);
         self.new = Mark::ALL.into_iter().filter(is_new).take(MOST).collect();
     }
 }
 
-fn is_seen(mark: Mark, session: &Session, parts: &[Part]) -> bool {
+fn is_seen(mark: Mark, session: &Session, parts: &[UiPart]) -> bool {
     let world = session.world();
     let mut nodes = world
         .members()
         .map(|member| member.server().map(|server| server.node()));
-    let logs = parts.contains(&Part::Log);
+    let logs = parts.contains(&UiPart::Log);
     match mark {
         Mark::Leader | Mark::Term => world.leader().is_some(),
         Mark::Follower | Mark::Timer => nodes.flatten().any(|node| node.role() == Role::Follower),
@@ -88,14 +88,14 @@ mod tests {
         assert_eq!(met.new, [Mark::Follower, Mark::Timer], "nobody leads yet");
         met.leave();
         session.advance(3_000_000);
-        met.begin(&session, &[Part::Log]);
+        met.begin(&session, &[UiPart::Log]);
         assert_eq!(met.new, [Mark::Leader, Mark::Term]);
         met.leave();
         met = Met::from_text(&(met.to_text() + " Unicorn"));
         assert_eq!(met.to_text(), "Follower Timer Leader Term");
         let mut later = Vec::new();
         for _ in 0..3 {
-            met.begin(&session, &[Part::Log]);
+            met.begin(&session, &[UiPart::Log]);
             later.extend(met.new.clone());
             met.leave();
         }

@@ -44,7 +44,7 @@ pub use words::{code_spans, with_code};
 
 use crate::cluster::Action;
 use crate::kv::{Request, Revision};
-use crate::lessons::{Forward, Guide, Homework, Part, Phase, Text};
+use crate::lessons::{ForwardLabel, Guide, Homework, StepPhase, Text, UiPart};
 use crate::timeline::{OpenError, Position, RecordedAction, Saved, Session};
 use crate::ui::browser::Listed;
 use crate::ui::pace::Shared;
@@ -60,7 +60,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The parts that show when the latest write became certain.
-const CERTAINTY: [Part; 2] = [Part::Futures, Part::Milestones];
+const CERTAINTY: [UiPart; 2] = [UiPart::Futures, UiPart::Milestones];
 
 /// What a person can ask of the lesson.
 #[derive(Clone, PartialEq, Debug)]
@@ -126,7 +126,7 @@ struct Open {
     /// What the learner can hand in, and what they have so far.
     assignment: Assignment,
     homework: Homework,
-    /// The run of the guide that the page knows: see [`Guide::runs`].
+    /// The run of the guide that the page knows: see [`Guide::session_generation`].
     runs: u64,
     /// What has come of the rule that the learner has broken, once the run has stopped.
     harm: Option<Harm>,
@@ -201,7 +201,7 @@ impl Tool for State {
             Message::Proof(edit) => self.edit(edit, run),
             Message::OwnRun => {
                 if let Some(open) = &self.open {
-                    open.guide.show_own_run(&mut run.session);
+                    open.guide.show_student_run(&mut run.session);
                     run.playback.playing = false;
                 }
             }
@@ -221,22 +221,24 @@ impl Tool for State {
         let of_text = || match page.is_exploring {
             true => Highlights::default(),
             false => Highlights {
-                halos: guide.halos().into_iter().cloned().collect(),
-                alone: matches!(page.phase, Phase::Reading | Phase::Asking | Phase::Stopped)
-                    && you.is_none(),
+                halos: guide.highlights().into_iter().cloned().collect(),
+                alone: matches!(
+                    page.phase,
+                    StepPhase::Reading | StepPhase::Asking | StepPhase::Stopped
+                ) && you.is_none(),
                 you,
             },
         };
         let highlights = self.pace.points_at(guide).unwrap_or_else(of_text);
-        let place = guide.place();
+        let place = guide.played_step();
         let here = match guide.phase() {
-            phase if phase.plays() && !page.is_exploring => session.position(),
-            Phase::Stopped | Phase::Done { by_learner: false } => place.stop,
-            Phase::Finished => place.end,
+            phase if phase.is_playing() && !page.is_exploring => session.position(),
+            StepPhase::Stopped | StepPhase::Done { by_learner: false } => place.stop,
+            StepPhase::Finished => place.end,
             _ => place.from,
         };
         open.seen = open.seen.max(here);
-        let here = (guide.number(), here);
+        let here = (guide.step_index(), here);
         // Who has led is known of one run only, and a member that decides cannot know it.
         let tells = guide.lesson().has_one_cluster() && !guide.has_decisions();
         let reigns = if tells { &open.reigns[..] } else { &[] };
@@ -328,18 +330,18 @@ impl State {
     pub fn place(&self) -> Option<(String, usize, usize)> {
         let open = self.open.as_ref()?;
         let steps = open.guide.lesson().steps.len();
-        Some((open.name.clone(), open.guide.number(), steps))
+        Some((open.name.clone(), open.guide.step_index(), steps))
     }
 
     /// Whether the answer that the learner has chosen in this step is right. The reply to it comes later.
     pub fn answered(&self) -> Option<bool> {
         let guide = self.guide()?;
-        let chosen = guide.question()?.choices.get(guide.answered()?)?;
+        let chosen = guide.question()?.choices.get(guide.chosen_answer()?)?;
         Some(chosen.is_right)
     }
 
     /// What the learner is doing.
-    pub fn phase(&self) -> Option<Phase> {
+    pub fn phase(&self) -> Option<StepPhase> {
         self.guide().map(Guide::phase)
     }
 
@@ -353,7 +355,7 @@ impl State {
     pub fn kind(&self) -> Option<&'static str> {
         let guide = self.guide()?;
         match (guide.question(), guide.task()) {
-            _ if guide.phase() == Phase::Finished => None,
+            _ if guide.phase() == StepPhase::Finished => None,
             (Some(_), _) => Some("asks"),
             (None, Some(_)) => Some("does"),
             (None, None) => None,
@@ -362,7 +364,7 @@ impl State {
 
     /// Whether a question is open.
     pub fn asks_now(&self, run: &Run) -> bool {
-        self.phase() == Some(Phase::Asking) && !self.is_exploring(run)
+        self.phase() == Some(StepPhase::Asking) && !self.is_exploring(run)
     }
 
     /// The proof that was made, if there is one.
@@ -378,12 +380,12 @@ impl State {
 
     /// Whether a part of the page is shown in the present step: if the step names it and, in a task, if an earlier step
     /// did.
-    pub fn shows(&self, part: Part) -> bool {
+    pub fn shows(&self, part: UiPart) -> bool {
         let task = self.guide().filter(|guide| guide.task().is_some());
         let is_kept = task.is_some_and(|guide| match part {
             // A task that is done in the console needs the room of the form.
-            Part::Write if self.names(Part::Console) => {
-                requests(&guide.place().actions).any(|request| request.key().is_some())
+            UiPart::Write if self.names(UiPart::Console) => {
+                requests(&guide.played_step().actions).any(|request| request.key().is_some())
             }
             _ => !CERTAINTY.contains(&part),
         });
@@ -410,16 +412,16 @@ impl State {
     }
 
     /// Whether the present step or an earlier one names a part of the page.
-    pub fn has_named(&self, part: Part) -> bool {
+    pub fn has_named(&self, part: UiPart) -> bool {
         self.guide()
-            .is_some_and(|guide| guide.parts().contains(&part))
+            .is_some_and(|guide| guide.visible_parts().contains(&part))
     }
 
     /// Whether the present step names a part of the page.
-    pub fn names(&self, part: Part) -> bool {
+    pub fn names(&self, part: UiPart) -> bool {
         let guide = self.guide();
         // What comes of a decision is seen in the logs.
-        let decides = |guide: &Guide| part == Part::Log && guide.decision().is_some();
+        let decides = |guide: &Guide| part == UiPart::Log && guide.decision().is_some();
         guide.is_some_and(|guide| decides(guide) || guide.step().parts().any(|named| named == part))
     }
 
@@ -442,20 +444,20 @@ impl State {
         self.trouble = None;
         let session = &mut run.session;
         match message {
-            Message::Next if guide.forward() == Forward::NextLesson => {
+            Message::Next if guide.forward_label() == ForwardLabel::NextLesson => {
                 if let Some(next) = self.next_listed() {
                     self.choose(next.name.clone(), run);
                 }
                 return;
             }
-            Message::Skip if !guide.phase().plays() => return,
+            Message::Skip if !guide.phase().is_playing() => return,
             Message::Next | Message::Skip => guide.next(session),
             Message::Back => guide.back(session),
-            Message::Step(step) => guide.open(*step, session),
+            Message::Step(step) => guide.open_step(*step, session),
             Message::Answer(choice) => guide.answer(*choice, session),
             Message::ShowMe => self.pace.show(),
             Message::StartAgain => guide.start_again(session),
-            _ => guide.come_back(session),
+            _ => guide.return_to_lesson(session),
         }
         self.show_place(run);
     }

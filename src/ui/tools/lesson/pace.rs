@@ -1,7 +1,7 @@
 //! How fast the run of a lesson plays, and when a learner gets help.
 
 use crate::cluster::Action;
-use crate::lessons::{Guide, Halo, Part, Phase};
+use crate::lessons::{Guide, Highlight, StepPhase, UiPart};
 use crate::timeline::{Position, Session};
 use crate::ui::run::{Highlights, Run, Speed, Wait};
 
@@ -39,7 +39,7 @@ pub struct Pace {
     control_us: Option<u64>,
     /// How far the learner has seen the story, and what has just happened in it.
     seen: Option<Position>,
-    happened: Vec<Halo>,
+    happened: Vec<Highlight>,
     /// How many steps faster than the lesson a person wants the run, or slower; and the speed that was set last.
     faster: isize,
     set: Option<Speed>,
@@ -55,7 +55,7 @@ impl Pace {
     /// Counts wall-clock time without progress. Returns whether there is more help now. In a puzzle there is help only for
     /// those who ask.
     pub fn wait(&mut self, wall_us: u64, guide: &mut Guide, session: &Session) -> bool {
-        if guide.phase() != Phase::Doing || guide.is_exploring(session) || guide.is_puzzle() {
+        if guide.phase() != StepPhase::Doing || guide.is_exploring(session) || guide.is_puzzle() {
             return false;
         }
         self.waited_us += wall_us;
@@ -63,8 +63,8 @@ impl Pace {
             return false;
         }
         self.waited_us = 0;
-        let hints = guide.hints().len();
-        let (is_new, offered) = (guide.hint(), self.offers);
+        let hints = guide.revealed_hints().len();
+        let (is_new, offered) = (guide.reveal_hint(), self.offers);
         self.offers |= hints > 0 || !is_new;
         is_new || !offered
     }
@@ -72,13 +72,16 @@ impl Pace {
     /// Whether the learner has just done something that the story of the task does not need, or has stopped time where a
     /// member is to be paused. Then a hint is welcome at once.
     pub fn is_astray(&mut self, guide: &Guide, run: &Run) -> bool {
-        if guide.phase() != Phase::Doing || guide.is_exploring(&run.session) || guide.is_puzzle() {
+        if guide.phase() != StepPhase::Doing
+            || guide.is_exploring(&run.session)
+            || guide.is_puzzle()
+        {
             return false;
         }
         let actions = run.session.recording().actions;
         let stands = !run.playback.playing;
         let (seen, stood) = std::mem::replace(&mut self.looked, (actions.len(), stands));
-        let story = &guide.place().actions;
+        let story = &guide.played_step().actions;
         let needs = |action: &Action| {
             let kind = std::mem::discriminant(action);
             let mut kinds = story
@@ -109,7 +112,7 @@ impl Pace {
     /// Highlights what the lesson is about to press, or what has just happened in its story.
     pub fn points_at(&self, guide: &Guide) -> Option<Highlights> {
         let halos = match self.control_us {
-            Some(_) => vec![control(&guide.place().actions.first()?.action)?],
+            Some(_) => vec![control(&guide.played_step().actions.first()?.action)?],
             None => self.happened.clone(),
         };
         let (alone, you) = (false, guide.decision().map(|decision| decision.member));
@@ -122,10 +125,10 @@ impl Pace {
         self.looked = (run.session.recording().actions.len(), !run.playback.playing);
         self.seen = Some(run.session.position());
         run.playback.wait = match guide.phase() {
-            Phase::Playing => Wait::Looks(LOOK_UP_US),
+            StepPhase::Playing => Wait::Looks(LOOK_UP_US),
             // The text has changed, and says what to watch.
-            Phase::GoingOn => Wait::Looks(SILENCE_US),
-            _ if guide.is_still() => Wait::Acts,
+            StepPhase::GoingOn => Wait::Looks(SILENCE_US),
+            _ if guide.is_frozen() => Wait::Acts,
             _ => Wait::Not,
         };
     }
@@ -133,12 +136,12 @@ impl Pace {
     /// Looks for events of the story since the last frame. After an event the run waits, so that the learner sees it
     /// before the next one. Returns whether there is anything to draw.
     pub fn follow_story(&mut self, guide: &Guide, run: &mut Run) -> bool {
-        let plays = matches!(guide.phase(), Phase::Playing | Phase::Showing);
+        let plays = matches!(guide.phase(), StepPhase::Playing | StepPhase::Showing);
         if !plays || run.playback.waits() || guide.is_exploring(&run.session) {
             return false;
         }
         let was_shown = !std::mem::take(&mut self.happened).is_empty();
-        let (here, place) = (run.session.position(), guide.place());
+        let (here, place) = (run.session.position(), guide.played_step());
         let Some(before) = self.seen.replace(here).filter(|before| *before < here) else {
             return was_shown;
         };
@@ -163,7 +166,7 @@ impl Pace {
         if let Some(set) = self.set.filter(|set| *set != chosen) {
             self.faster += chosen.step() as isize - set.step() as isize;
         }
-        let left = guide.until_moment(&run.session).unwrap_or(0);
+        let left = guide.us_to_next_moment(&run.session).unwrap_or(0);
         // After a decision all of the story matters, and not only its end.
         let left = match guide.decision() {
             Some(_) if left < LONG_BEFORE[0].0 => 0,
@@ -181,8 +184,8 @@ impl Pace {
         let far = match guide.phase() {
             _ if left > 0 || has_shop => left,
             // No moment is left to see on the way to the next step, or to the end of a task.
-            Phase::GoingOn => guide.place().end.time.since(run.session.now()),
-            Phase::Showing => guide.place().stop.time.since(run.session.now()),
+            StepPhase::GoingOn => guide.played_step().end.time.since(run.session.now()),
+            StepPhase::Showing => guide.played_step().stop.time.since(run.session.now()),
             _ => 0,
         };
         let usual = match LONG_BEFORE.iter().find(|(from, _)| far >= *from) {
@@ -205,13 +208,13 @@ impl Pace {
 /// Slow motion before each moment would make a film boring. So it has one decisive moment at most: the last one before
 /// the reply to a question or the end of a task, or else its only one. The way to the next step has none.
 fn speed_before(guide: &Guide, session: &Session, left_us: u64) -> usize {
-    let place = guide.place();
+    let place = guide.played_step();
     let mut moments = place.moments.iter().filter(|moment| **moment <= place.stop);
     let soon_after = session.now().after(left_us + BEFORE_MOMENT.0);
     let is_decisive = match guide.phase() {
-        Phase::GoingOn => false,
+        StepPhase::GoingOn => false,
         _ if guide.decision().is_some() => true,
-        _ if guide.step().asks() => moments.all(|moment| moment.time <= soon_after),
+        _ if guide.step().is_interactive() => moments.all(|moment| moment.time <= soon_after),
         _ => moments.count() == 1,
     };
     let is_long = place.stop.time.since(place.from.time) > LONG_FILM_US;
@@ -231,17 +234,17 @@ fn asks(action: &Action) -> bool {
 }
 
 /// What a person would press for an action, if it is on the page.
-fn control(action: &Action) -> Option<Halo> {
+fn control(action: &Action) -> Option<Highlight> {
     Some(match action {
-        Action::Request { .. } => Halo::Part(Part::Write),
-        Action::Run { .. } | Action::Feed { .. } => Halo::Part(Part::Console),
+        Action::Request { .. } => Highlight::Part(UiPart::Write),
+        Action::Run { .. } | Action::Feed { .. } => Highlight::Part(UiPart::Console),
         Action::Crash { member }
         | Action::Restart { member }
         | Action::Pause { member }
-        | Action::Resume { member } => Halo::Members(vec![*member]),
+        | Action::Resume { member } => Highlight::Members(vec![*member]),
         Action::Partition { groups } => {
-            Halo::Members(groups.iter().min_by_key(|group| group.len())?.clone())
+            Highlight::Members(groups.iter().min_by_key(|group| group.len())?.clone())
         }
-        _ => Halo::Part(Part::Worker(action.target_worker()?)),
+        _ => Highlight::Part(UiPart::Worker(action.target_worker()?)),
     })
 }

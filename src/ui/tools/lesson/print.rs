@@ -4,7 +4,7 @@ use super::State;
 use super::terms::key_terms;
 use super::words::{plain_span, spans, words};
 use crate::cluster::TraceEvent;
-use crate::lessons::{Guide, Part, play_text, to_explain};
+use crate::lessons::{Guide, UiPart, explain_prompts, play_with_edition_fallback};
 use crate::raft::NodeId;
 use crate::ui::pace::Shared;
 use crate::ui::run::{Highlights, Run};
@@ -22,7 +22,7 @@ pub struct PrintedStep {
     /// Whether the step has a question, which its picture must not answer.
     pub asks: bool,
     /// The parts of the page that it speaks of.
-    pub parts: Vec<Part>,
+    pub parts: Vec<UiPart>,
     /// The member as which the learner decides, and the message at its door.
     pub decides: Option<(NodeId, Option<TraceEvent>)>,
 }
@@ -31,17 +31,17 @@ pub struct PrintedStep {
 pub fn printed(state: &State) -> Option<Vec<PrintedStep>> {
     let open = state.open.as_ref()?;
     let mut lesson = open.guide.lesson().clone();
-    let (mut session, played) = play_text(&mut lesson, &open.text).ok()?;
+    let (mut session, played) = play_with_edition_fallback(&mut lesson, &open.text).ok()?;
     let mut guide = Guide::new(lesson, played, &mut session);
-    guide.read_file(&open.text, &mut session);
-    let steps = to_explain(&open.text)
+    guide.load_extras(&open.text, &mut session);
+    let steps = explain_prompts(&open.text)
         .into_iter()
         .enumerate()
         .map(|(step, question)| {
-            guide.open(step, &mut session);
+            guide.open_step(step, &mut session);
             let mut run = Run::still(session.clone());
             run.highlight(Shared::new(Highlights {
-                halos: guide.halos().into_iter().cloned().collect(),
+                halos: guide.highlights().into_iter().cloned().collect(),
                 ..Highlights::default()
             }));
             let explain = question.map(|text| {

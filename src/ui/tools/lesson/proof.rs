@@ -4,7 +4,7 @@
 use super::own::OWN;
 use super::words::words;
 use super::{Message, Open, State};
-use crate::lessons::{Homework, MAX_EXPLANATION, Phase, Text};
+use crate::lessons::{Homework, MAX_EXPLANATION_CHARS, StepPhase, Text};
 use crate::timeline::Saved;
 use crate::ui::browser::{home, recall};
 use crate::ui::elements::{Dialog, LinkField, button, click, close_button, copied_words, typing};
@@ -56,7 +56,7 @@ pub(super) fn recalled(name: &str, assignment: &Assignment) -> Homework {
     let mut homework = stored.unwrap_or_default();
     let proofs = homework.clone();
     homework.runs.retain(|step, _| {
-        let proof = proofs.proof(*step);
+        let proof = proofs.submission(*step);
         proof.is_ok_and(|proof| proof.reaches_goal(&assignment.lesson))
     });
     name.clone_into(&mut homework.lesson);
@@ -66,9 +66,9 @@ pub(super) fn recalled(name: &str, assignment: &Assignment) -> Homework {
 impl Open {
     /// Keeps the run with which the learner has just done the task, if they have.
     pub(super) fn keep_run(&mut self, run: &mut Run) {
-        if let Some(done) = self.guide.done() {
+        if let Some(done) = self.guide.solved_run() {
             let code = Saved::from(done.clone()).to_base64url();
-            self.homework.runs.insert(self.guide.number(), code);
+            self.homework.runs.insert(self.guide.step_index(), code);
             self.store(run);
         }
     }
@@ -148,12 +148,12 @@ pub fn explain(open: &Open) -> Html {
     let guide = &open.guide;
     let is_due = matches!(
         guide.phase(),
-        Phase::Reading | Phase::Stopped | Phase::Done { .. }
+        StepPhase::Reading | StepPhase::Stopped | StepPhase::Done { .. }
     ) && guide.broken_rule().is_none();
     let mut columns = open.assignment.columns.iter();
-    let column = columns.find(|column| is_due && column.step == guide.number());
+    let column = columns.find(|column| is_due && column.step == guide.step_index());
     match column.and_then(|column| column.question.as_ref()) {
-        Some(question) => field("explain", Some((guide.number(), question)), open),
+        Some(question) => field("explain", Some((guide.step_index(), question)), open),
         None => Html::default(),
     }
 }
@@ -182,7 +182,7 @@ fn field(id: &str, asked: Option<(usize, &Text)>, open: &Open) -> Html {
     html! {
         <div class="explain">
             <div id={id.clone()}>{question}</div>
-            <textarea rows="3" aria-labelledby={id} maxlength={MAX_EXPLANATION.to_string()}
+            <textarea rows="3" aria-labelledby={id} maxlength={MAX_EXPLANATION_CHARS.to_string()}
                 placeholder={asked.map(|_| tr!("proofs.own-words"))} {value} {oninput} />
         </div>
     }
@@ -192,7 +192,7 @@ fn field(id: &str, asked: Option<(usize, &Text)>, open: &Open) -> Html {
 /// explanation.
 pub fn proof(open: &Open, state: &State) -> Html {
     let show = |is_shown: bool| Message::Proof(Edit::Show(is_shown));
-    let is_over = open.guide.phase() == Phase::Finished;
+    let is_over = open.guide.phase() == StepPhase::Finished;
     let (around, class) = if is_over {
         ("lesson-hint my-proof", "btn")
     } else {
@@ -274,7 +274,7 @@ fn part(column: &Column, open: &Open) -> Html {
         true => open.homework.runs.contains_key(&column.step),
         false => is_explained,
     };
-    let has_come = column.step <= open.guide.number()
+    let has_come = column.step <= open.guide.step_index()
         || open.homework.explanations.contains_key(&Some(column.step));
     html! {
         <li>

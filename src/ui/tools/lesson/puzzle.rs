@@ -3,7 +3,7 @@
 use super::feedback::Feedback;
 use super::words::{spans, words};
 use super::{Message, Open, State};
-use crate::lessons::{Guide, Help, Phase, Span};
+use crate::lessons::{Guide, HelpOutcome, StepPhase, StyledSpan};
 use crate::timeline::Session;
 use crate::ui::elements::button;
 use crate::ui::run::Run;
@@ -19,7 +19,7 @@ pub struct Puzzle {
     /// Whether there is another hint.
     has_hint: bool,
     /// Why the present attempt does not count, although one may think so.
-    near_miss: Option<Vec<Span>>,
+    near_miss: Option<Vec<StyledSpan>>,
     /// Whether the learner has gone to a moment or a run in which nothing counts.
     explores: bool,
 }
@@ -30,14 +30,14 @@ impl Puzzle {
         guide.is_puzzle().then(|| Puzzle {
             moves: (guide.moves(session), guide.fewest_moves()),
             has_hint: guide.has_hint(session),
-            near_miss: guide.near_miss(session).map(<[Span]>::to_vec),
+            near_miss: guide.near_miss(session).map(<[StyledSpan]>::to_vec),
             explores: guide.is_exploring(session),
         })
     }
 }
 
 /// The words of a sentence without its style.
-fn plain(line: &[Span]) -> String {
+fn plain(line: &[StyledSpan]) -> String {
     line.iter().map(|span| span.text.as_str()).collect()
 }
 
@@ -60,8 +60,8 @@ impl State {
         let Some(open) = &mut self.open else {
             return;
         };
-        self.needs_time = open.guide.help(&run.session) == Help::Time;
-        let hints = open.guide.hints();
+        self.needs_time = open.guide.request_help(&run.session) == HelpOutcome::Time;
+        let hints = open.guide.revealed_hints();
         let hint = hints.last().filter(|_| !self.needs_time);
         self.said = match hint {
             Some(hint) => super::words::plain(hint.text),
@@ -71,14 +71,14 @@ impl State {
 }
 
 pub fn puzzle(page: &LessonPage, puzzle: &Puzzle) -> Html {
-    let does = page.phase == Phase::Doing;
+    let does = page.phase == StepPhase::Doing;
     let (made, fewest) = puzzle.moves;
     let count = match page.phase {
-        Phase::Done { by_learner: true } if made <= fewest => {
+        StepPhase::Done { by_learner: true } if made <= fewest => {
             tr!("puzzle.fewest", moves = made)
         }
-        Phase::Done { by_learner: true } => tr!("puzzle.more", moves = made, fewest = fewest),
-        Phase::Doing => tr!("puzzle.moves", moves = made),
+        StepPhase::Done { by_learner: true } => tr!("puzzle.more", moves = made, fewest = fewest),
+        StepPhase::Doing => tr!("puzzle.moves", moves = made),
         _ => String::new(),
     };
     let help = match puzzle.has_hint {
@@ -99,7 +99,7 @@ pub fn advice(page: &LessonPage, puzzle: &Puzzle, open: &Open, state: &State) ->
     let hint = page.hints.last().filter(|_| !state.needs_time);
     let has_news = puzzle.near_miss.is_some() || puzzle.explores;
     let is_told = has_news || state.needs_time || hint.is_some();
-    if page.phase != Phase::Doing || !is_told {
+    if page.phase != StepPhase::Doing || !is_told {
         return Html::default();
     }
     // The last paragraph is the one that stays in view, so the result of the latest move comes after the hint.

@@ -10,7 +10,7 @@ use super::puzzle::{advice, puzzle};
 use super::terms::key_terms;
 use super::words::{plain, plain_span, spans, with_code, words};
 use super::{Message, Open, State};
-use crate::lessons::{Phase, Span};
+use crate::lessons::{StepPhase, StyledSpan};
 use crate::ui::browser::{can_fill_screen, fill_screen, home, site};
 use crate::ui::elements::{button, click, close_definition, marks};
 use crate::view::embed::Subject;
@@ -44,8 +44,8 @@ pub fn reader(state: &State, tools: Html) -> Html {
 fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
     let (number, all) = page.step;
     // With a key for each step, the text of a new one is at its top.
-    let place = format!("{number} {}", page.phase == Phase::Finished);
-    if page.phase == Phase::Finished {
+    let place = format!("{number} {}", page.phase == StepPhase::Finished);
+    if page.phase == StepPhase::Finished {
         return html! { <div class="lesson-step" key={place}><div class="lesson-text">{end(page, open, proof(open, state))}</div></div> };
     }
     let name = match state.shows_script {
@@ -83,7 +83,7 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
                     visible_script(&open.text, &open.guide)
                 }</code></pre>
             }
-            if page.phase == Phase::GoingOn {
+            if page.phase == StepPhase::GoingOn {
                 <div class="goes-on">{afterword(open, tr!("lesson.goes-on"))}</div>
             } else {
                 {own_run(page)}
@@ -103,14 +103,14 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
     html! {
         <div class="lesson-step" key={place}>
             {text}
-            if page.phase != Phase::GoingOn { <div class="lesson-task">{goals(page, open)}{tools}</div> }
+            if page.phase != StepPhase::GoingOn { <div class="lesson-task">{goals(page, open)}{tools}</div> }
         </div>
     }
 }
 
 /// What is read now that the story has been played; `otherwise` if the lesson says nothing.
 fn afterword(open: &Open, otherwise: &'static str) -> Html {
-    let said = open.afterwords.get(open.guide.number());
+    let said = open.afterwords.get(open.guide.step_index());
     match said.filter(|text| !text.blocks.is_empty()) {
         Some(text) => {
             let read = Words {
@@ -128,9 +128,9 @@ fn afterword(open: &Open, otherwise: &'static str) -> Html {
 fn asks(page: &LessonPage) -> Option<&'static str> {
     page.question.as_ref()?;
     match page.phase {
-        Phase::Asking => Some("open"),
-        Phase::Stopped => Some("answered"),
-        Phase::GoingOn => None,
+        StepPhase::Asking => Some("open"),
+        StepPhase::Stopped => Some("answered"),
+        StepPhase::GoingOn => None,
         _ => Some("plays"),
     }
 }
@@ -147,12 +147,12 @@ fn question(page: &LessonPage, open: &Open, is_marked: bool) -> Html {
         <div class="lesson-question" id="lesson-question" role="group" tabindex="-1" aria-label={plain(&question.text)}>
             {words(question, &open.address)}
             <div class="choices">{for answers}</div>
-            if is_marked && page.phase == Phase::Asking { <p class="small">{tr!("lesson.marked")}</p> }
+            if is_marked && page.phase == StepPhase::Asking { <p class="small">{tr!("lesson.marked")}</p> }
         </div>
     }
 }
 
-fn answer(page: &LessonPage, open: &Open, place: usize, choice: &[Span]) -> Html {
+fn answer(page: &LessonPage, open: &Open, place: usize, choice: &[StyledSpan]) -> Html {
     let letter = char::from(b'A' + place as u8).to_string();
     let text: Html = choice.iter().map(plain_span).collect();
     if page.answer.is_some_and(|answer| answer != place) {
@@ -221,7 +221,7 @@ fn goals(page: &LessonPage, open: &Open) -> Html {
 /// The moves of a puzzle, and the hints or the conclusion of a task.
 fn feedback(page: &LessonPage, open: &Open, state: &State) -> Html {
     let seen = html! {
-        if matches!(page.phase, Phase::Done { .. }) {
+        if matches!(page.phase, StepPhase::Done { .. }) {
             <Feedback text=""><div class="seen">{afterword(open, "")}{explain(open)}</div></Feedback>
         }
     };
@@ -235,7 +235,7 @@ fn feedback(page: &LessonPage, open: &Open, state: &State) -> Html {
 
 fn help(page: &LessonPage, open: &Open, offers: bool) -> Html {
     let hints = &page.hints;
-    if page.phase != Phase::Doing || (hints.is_empty() && !offers) {
+    if page.phase != StepPhase::Doing || (hints.is_empty() && !offers) {
         return Html::default();
     }
     let offer = offers.then(|| tr!("lesson.show-me"));

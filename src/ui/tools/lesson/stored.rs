@@ -1,7 +1,7 @@
 //! What the members have stored, side by side.
 
 use super::State;
-use crate::lessons::Part;
+use crate::lessons::UiPart;
 use crate::ui::elements::term_style;
 use crate::ui::run::Run;
 use crate::view::lesson;
@@ -14,7 +14,7 @@ pub fn stored(state: &State, run: &Run) -> Html {
     let page = state
         .page
         .as_ref()
-        .filter(|_| run.highlights.part(Part::Keys));
+        .filter(|_| run.highlights.part(UiPart::Keys));
     let spoken = page.map_or_else(lesson::Spoken::default, |page| {
         lesson::spoken(page, world, state.began)
     });

@@ -2,7 +2,7 @@
 
 use super::terms::with_tooltips;
 use crate::cluster::Address;
-use crate::lessons::{Block, Halo, Link, Part, Phase, Span, Text};
+use crate::lessons::{Block, Highlight, Link, StepPhase, StyledSpan, Text, UiPart};
 use crate::ui::elements::{CommandText, click};
 use crate::ui::run::Navigation;
 use crate::view::commands::Target;
@@ -31,7 +31,7 @@ pub fn words(words: &Words, from: &str) -> Html {
     blocks.collect()
 }
 
-fn table(rows: &[Vec<Vec<Span>>], words: &Words, from: &str) -> Html {
+fn table(rows: &[Vec<Vec<StyledSpan>>], words: &Words, from: &str) -> Html {
     let Some((head, rows)) = rows.split_first() else {
         return Html::default();
     };
@@ -48,7 +48,7 @@ fn table(rows: &[Vec<Vec<Span>>], words: &Words, from: &str) -> Html {
 }
 
 /// Renders the words of a line. `from` is the address of the lesson.
-pub fn spans(line: &[Span], words: &Words, from: &str) -> Html {
+pub fn spans(line: &[StyledSpan], words: &Words, from: &str) -> Html {
     const MARKS: [char; 7] = ['.', ',', ':', ';', '?', '!', ')'];
     let (mut taken, mut terms) = (0, Vec::new());
     let each = line.iter().enumerate().map(|(place, span)| {
@@ -94,15 +94,17 @@ fn linked(text: Html, link: &Link, words: &Words, from: &str) -> Html {
                 return text;
             };
             let (of, target) = match halo {
-                Halo::Members(members) => ("members", members.first().copied().map(Target::Member)),
-                Halo::Link(from, to) => {
+                Highlight::Members(members) => {
+                    ("members", members.first().copied().map(Target::Member))
+                }
+                Highlight::Link(from, to) => {
                     let ends = [*from, *to].map(Address::Member);
                     ("link", Some(Target::Link(ends[0], ends[1])))
                 }
-                Halo::Messages => ("messages", None),
-                Halo::Entry(_) => ("entry", None),
-                Halo::Part(Part::Worker(worker)) => ("part", Some(Target::Client(*worker))),
-                Halo::Part(_) => ("part", None),
+                Highlight::Messages => ("messages", None),
+                Highlight::Entry(_) => ("entry", None),
+                Highlight::Part(UiPart::Worker(worker)) => ("part", Some(Target::Client(*worker))),
+                Highlight::Part(_) => ("part", None),
             };
             match target.map(|target| Navigation::Select(target, false)) {
                 Some(select) => html! {
@@ -115,11 +117,11 @@ fn linked(text: Html, link: &Link, words: &Words, from: &str) -> Html {
 }
 
 /// Renders a span without its link.
-pub fn plain_span(span: &Span) -> Html {
+pub fn plain_span(span: &StyledSpan) -> Html {
     styled(span, &span.text)
 }
 
-fn styled(span: &Span, text: &str) -> Html {
+fn styled(span: &StyledSpan, text: &str) -> Html {
     let text = match span.code {
         true => html! { <code>{text.to_owned()}</code> },
         false => html! { {text.to_owned()} },
@@ -127,7 +129,7 @@ fn styled(span: &Span, text: &str) -> Html {
     emphasized(span, text)
 }
 
-fn emphasized(span: &Span, text: Html) -> Html {
+fn emphasized(span: &StyledSpan, text: Html) -> Html {
     match (span.strong, span.emphasis) {
         (true, _) => html! { <b>{text}</b> },
         (_, true) => html! { <em>{text}</em> },
@@ -136,11 +138,11 @@ fn emphasized(span: &Span, text: Html) -> Html {
 }
 
 /// Splits plain text in which backticks mark code, such as the front matter's `learn`.
-pub fn code_spans(text: &str) -> Vec<Span> {
-    let spans = text.split('`').enumerate().map(|(place, part)| Span {
+pub fn code_spans(text: &str) -> Vec<StyledSpan> {
+    let spans = text.split('`').enumerate().map(|(place, part)| StyledSpan {
         text: part.to_owned(),
         code: place % 2 == 1,
-        ..Span::default()
+        ..StyledSpan::default()
     });
     spans.collect()
 }
@@ -160,9 +162,9 @@ pub fn said(page: &LessonPage) -> String {
     let question = page.question.as_ref().map(|(words, _)| plain(&words.text));
     let reply = page.reply.as_ref().map(|(words, _)| plain(&words.text));
     match page.phase {
-        Phase::Finished => page.end.0.replace('`', ""),
-        Phase::Stopped => reply.unwrap_or_default(),
-        Phase::Reading | Phase::Asking | Phase::Doing => {
+        StepPhase::Finished => page.end.0.replace('`', ""),
+        StepPhase::Stopped => reply.unwrap_or_default(),
+        StepPhase::Reading | StepPhase::Asking | StepPhase::Doing => {
             let texts = [
                 Some(page.heading.clone()),
                 Some(plain(&page.text.text)),

@@ -335,7 +335,7 @@ impl Memo for Head {
 mod tests {
     use super::*;
     use crate::cluster::WorldOptions;
-    use crate::lessons::Halo;
+    use crate::lessons::Highlight;
     use crate::timeline::Session;
     use crate::ui::run::Highlights;
 
@@ -354,7 +354,7 @@ mod tests {
         let leader = run.session.world().leader().unwrap().id();
         run.refresh(0);
         run.refresh_side();
-        let mut speak_of = |halos: Vec<Halo>| {
+        let mut speak_of = |halos: Vec<Highlight>| {
             run.highlights.refresh(Highlights {
                 halos,
                 alone: true,
@@ -362,7 +362,7 @@ mod tests {
             });
             spoken(&run)
         };
-        let (first, member) = (Halo::Entry(Index(1)), Halo::Members(vec![leader]));
+        let (first, member) = (Highlight::Entry(Index(1)), Highlight::Members(vec![leader]));
         assert_eq!(speak_of(vec![first.clone()]), [(Index(1), None)]);
         assert_eq!(
             speak_of(vec![member.clone(), first]),

@@ -4,7 +4,7 @@ use super::RingProps;
 use super::places::Places;
 use crate::cluster::ClientId;
 use crate::cluster::kubernetes::{Pod, Worker};
-use crate::lessons::Part;
+use crate::lessons::UiPart;
 use crate::ui::elements::{click, customer, pod};
 use crate::ui::pace::{Memo, Shared, keyed_memo, memo};
 use crate::ui::run::{Highlights, Navigation, ask};
@@ -28,8 +28,8 @@ pub fn view(props: &RingProps, places: &Shared<Places>) -> Html {
             place,
             places: places.clone(),
             selected: props.selection.target == Target::Client(worker.client),
-            highlighted: highlights.part(Part::Worker(worker.client)),
-            names_pod: highlights.part(Part::Pods) && first_pod == Some(place),
+            highlighted: highlights.part(UiPart::Worker(worker.client)),
+            names_pod: highlights.part(UiPart::Pods) && first_pod == Some(place),
         };
         keyed_memo(worker.client.0.into(), mark)
     });
@@ -42,7 +42,7 @@ pub fn view(props: &RingProps, places: &Shared<Places>) -> Html {
         shop: shop.clone(),
         places: places.clone(),
         runs: runs.collect(),
-        highlighted: [Part::ApiServer, Part::Controllers].map(|part| highlights.part(part)),
+        highlighted: [UiPart::ApiServer, UiPart::Controllers].map(|part| highlights.part(part)),
     };
     let letters = format!("font-size:{}px", tenths(layout.letters));
     html! {

@@ -2,7 +2,7 @@
 
 /// What a learner is doing.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Phase {
+pub enum StepPhase {
     /// The learner reads the text of a step.
     Reading,
     /// The learner is asked what will happen.
@@ -26,16 +26,19 @@ pub enum Phase {
     Finished,
 }
 
-impl Phase {
+impl StepPhase {
     /// Whether the story plays, so that another phase will follow by itself.
-    pub fn plays(self) -> bool {
-        matches!(self, Phase::Playing | Phase::GoingOn | Phase::Showing)
+    pub fn is_playing(self) -> bool {
+        matches!(
+            self,
+            StepPhase::Playing | StepPhase::GoingOn | StepPhase::Showing
+        )
     }
 }
 
 /// The label of the button that goes forward.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Forward {
+pub enum ForwardLabel {
     /// To the next step, or on with the story.
     Next,
     /// Past a question, a task, or what is playing.
@@ -46,7 +49,7 @@ pub enum Forward {
     NextLesson,
 }
 
-/// Something that [`Guide::watch`](super::Guide::watch) has noticed. The page announces it, and can stop time.
+/// Something that [`Guide::poll`](super::Guide::poll) has noticed. The page announces it, and can stop time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum GuideEvent {
     /// The run has stopped at the moment that answers the question.

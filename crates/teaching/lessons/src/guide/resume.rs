@@ -1,9 +1,9 @@
 //! Going on after a break.
 
-use super::free::Free;
-use super::{Guide, Phase};
+use super::sandbox::SandboxBranch;
+use super::{Guide, StepPhase};
 use crate::lesson::Lesson;
-use crate::play::play_for;
+use crate::play::play_for_step;
 use quorum_script::Failure;
 use quorum_timeline::Session;
 
@@ -21,53 +21,55 @@ impl Guide {
     ) -> Result<Guide, Failure> {
         // What was begun with an earlier release goes on by its rules, if the lesson succeeds by them.
         let edition = session.options().edition;
-        let today = std::mem::replace(&mut lesson.script.start.options.edition, edition);
-        let within = step.min(lesson.steps.len() - 1);
-        let begun = play_for(&lesson, within);
-        let (own, mut played) = if begun.is_err() && today != edition {
-            lesson.script.start.options.edition = today;
-            play_for(&lesson, within)?
+        let latest = std::mem::replace(&mut lesson.script.start.options.edition, edition);
+        let index = step.min(lesson.steps.len() - 1);
+        let result = play_for_step(&lesson, index);
+        let (fresh, mut played) = if result.is_err() && latest != edition {
+            lesson.script.start.options.edition = latest;
+            play_for_step(&lesson, index)?
         } else {
-            begun?
+            result?
         };
-        let run = own.recording();
-        let here = (session.current_branch(), session.position());
+        let run = fresh.recording();
+        let saved = (session.current_branch(), session.position());
         let first = session.branches().next().map(|info| info.id);
-        let is_own = first.is_some_and(|first| {
+        let is_same = first.is_some_and(|first| {
             session.switch_branch(first).is_ok() && session.recording().is_same_until(&run, run.end)
         });
-        match is_own {
+        match is_same {
             true => played.branch = session.current_branch(),
-            false => *session = own,
+            false => *session = fresh,
         }
-        let mut guide = Guide::at(lesson, played, step, session);
-        if !is_own {
+        let mut guide = Guide::new_at_step(lesson, played, step, session);
+        if !is_same {
             return Ok(guide);
         }
-        let from = guide.place().from;
-        if guide.phase == Phase::Doing
-            && here.0 != guide.played.branch
-            && here.1 >= from
-            && session.switch_branch(here.0).is_ok()
+        let from = guide.played_step().from;
+        if guide.phase == StepPhase::Doing
+            && saved.0 != guide.played.branch
+            && saved.1 >= from
+            && session.switch_branch(saved.0).is_ok()
             && session.recording().is_same_until(&run, from)
         {
-            let unused = guide.free.take();
+            let unused = guide.sandbox.take();
             session.seek_position(from);
-            guide.free = Some(Free {
-                actions: run.clone().truncated_to(from).actions.len(),
-                ..Free::new(session)
+            guide.sandbox = Some(SandboxBranch {
+                prior_actions: run.clone().truncated_to(from).actions.len(),
+                ..SandboxBranch::new(session)
             });
-            session.seek_position(here.1);
+            session.seek_position(saved.1);
             if let Some(unused) = unused {
-                unused.delete_untouched(session);
+                unused.delete_if_untouched(session);
             }
         }
         // Delete the branch on which the learner was, too, if nobody has acted on it.
         let mut others = session.branches();
-        let left = others.find(|info| info.id == here.0 && info.parent.is_some());
+        let previous = others.find(|info| info.id == saved.0 && info.parent.is_some());
         drop(others);
-        if left.is_some_and(|left| left.actions == run.truncated_to(left.fork).actions.len()) {
-            let _ = session.delete_branch(here.0);
+        if previous.is_some_and(|previous| {
+            previous.actions == run.truncated_to(previous.fork).actions.len()
+        }) {
+            let _ = session.delete_branch(saved.0);
         }
         Ok(guide)
     }

@@ -1,9 +1,9 @@
 //! Decisions, and steps with a cluster of their own.
 
-use super::{put, read, watch};
+use super::{parse, put, run_until_event};
 use crate::{
-    Forward, Guide, GuideEvent, Halo, Lesson, Phase, Proof, afterwords, check_file, compare,
-    compare_decisions, play,
+    ForwardLabel, Guide, GuideEvent, Highlight, Lesson, StepPhase, Submission, check_file,
+    compare_decisions, compare_translation, play, step_epilogues,
 };
 use quorum_cluster::{Address, TraceEventKind};
 use quorum_raft::rules::Rule;
@@ -66,24 +66,25 @@ wait until value name = joe at all
 ```
 ";
 
-fn deciding(text: &str) -> (Guide, Session) {
-    let (mut guide, mut session) = super::begin(text);
-    guide.read_file(text, &mut session);
-    guide.open(1, &mut session);
+fn start_at_decision(text: &str) -> (Guide, Session) {
+    let (mut guide, mut session) = super::start_lesson(text);
+    guide.load_extras(text, &mut session);
+    guide.open_step(1, &mut session);
     (guide, session)
 }
 
 fn leaders(session: &Session) -> Vec<u64> {
     let members = session.world().members();
-    let leading = members.filter(|it| {
-        it.server()
-            .is_some_and(|it| it.node().role() == Role::Leader)
+    let leading = members.filter(|member| {
+        member
+            .server()
+            .is_some_and(|member| member.node().role() == Role::Leader)
     });
     leading.map(|member| member.id().0).collect()
 }
 
 /// What the checker says of the lesson with this change.
-fn flaws(from: &str, to: &str) -> String {
+fn lints_after_edit(from: &str, to: &str) -> String {
     assert!(LESSON.contains(from), "{from}");
     let text = LESSON.replace(from, to);
     match Lesson::parse(&text) {
@@ -96,18 +97,18 @@ fn flaws(from: &str, to: &str) -> String {
 }
 
 #[test]
-fn each_step_plays_in_its_own_cluster_and_nobody_sees_how_that_began() {
-    let (mut guide, mut session) = super::begin(LESSON);
+fn each_step_plays_in_its_own_cluster_with_hidden_setup() {
+    let (mut guide, mut session) = super::start_lesson(LESSON);
     let mut seen = Vec::new();
     for step in [0, 1, 2, 0, 3] {
-        guide.open(step, &mut session);
+        guide.open_step(step, &mut session);
         assert!(!guide.is_exploring(&session));
-        seen.push((session.options().members, guide.runs()));
+        seen.push((session.options().members, guide.session_generation()));
     }
     assert_eq!(seen, [(1, 0), (5, 1), (3, 2), (1, 3), (3, 4)]);
     let vote = &guide.played().steps[1];
     assert_eq!((vote.from.time.0, vote.actions.len()), (3_000, 1));
-    let after = &afterwords(LESSON)[1];
+    let after = &step_epilogues(LESSON)[1];
     assert_eq!(after.spans().next().unwrap().text, "It goes on.");
 }
 
@@ -115,13 +116,13 @@ fn each_step_plays_in_its_own_cluster_and_nobody_sees_how_that_began() {
 fn a_lesson_needs_no_cluster_before_a_step_that_has_its_own() {
     let (head, rest) = LESSON.split_once("```quorum").unwrap();
     let text = format!("{head}{}", &rest[rest.find("## Vote").unwrap()..]);
-    assert_eq!(check_file(&read(&text), &text), []);
-    assert_eq!(play(&read(&text)).unwrap().0.options().members, 5);
+    assert_eq!(check_file(&parse(&text), &text), []);
+    assert_eq!(play(&parse(&text)).unwrap().0.options().members, 5);
 }
 
 #[test]
-fn time_stands_just_before_the_message_that_the_member_decides_about() {
-    let (guide, mut session) = deciding(LESSON);
+fn time_freezes_just_before_the_decisive_message() {
+    let (guide, mut session) = start_at_decision(LESSON);
     let decision = guide.decision().unwrap();
     let arrival = decision.arrival.as_ref().unwrap();
     assert_eq!(decision.member, NodeId(3));
@@ -140,13 +141,16 @@ fn time_stands_just_before_the_message_that_the_member_decides_about() {
 }
 
 #[test]
-fn a_wrong_answer_is_played_without_its_rule_and_leads_back_to_the_decision() {
-    let (mut guide, mut session) = deciding(LESSON);
-    let asked = (session.position(), session.trace_hash());
+fn wrong_answer_plays_with_its_rule_off_then_asks_again() {
+    let (mut guide, mut session) = start_at_decision(LESSON);
+    let before = (session.position(), session.trace_hash());
     guide.answer(0, &mut session);
     assert_eq!(guide.broken_rule(), Some(Rule::OneVotePerTerm));
-    assert_eq!(session.position(), asked.0);
-    assert_eq!(watch(&mut guide, &mut session), Some(GuideEvent::Stopped));
+    assert_eq!(session.position(), before.0);
+    assert_eq!(
+        run_until_event(&mut guide, &mut session),
+        Some(GuideEvent::Stopped)
+    );
     assert_eq!(leaders(&session), [1, 5]);
     assert_eq!(session.now(), guide.played().steps[1].stop.time);
     assert_eq!(
@@ -154,17 +158,21 @@ fn a_wrong_answer_is_played_without_its_rule_and_leads_back_to_the_decision() {
         1,
         "the story goes on, and no `expect` stops it"
     );
-    assert_eq!(guide.halos(), [&Halo::Members(vec![NodeId(5)])]);
-    assert_eq!(guide.forward(), Forward::Next, "the rest is not played");
+    assert_eq!(guide.highlights(), [&Highlight::Members(vec![NodeId(5)])]);
+    assert_eq!(
+        guide.forward_label(),
+        ForwardLabel::Next,
+        "the rest is not played"
+    );
 
     guide.next(&mut session);
-    assert_eq!((guide.number(), guide.phase()), (1, Phase::Asking));
-    assert_eq!((session.position(), session.trace_hash()), asked);
+    assert_eq!((guide.step_index(), guide.phase()), (1, StepPhase::Asking));
+    assert_eq!((session.position(), session.trace_hash()), before);
     assert!(session.options().raft.rules.all_on());
     guide.answer(1, &mut session);
-    watch(&mut guide, &mut session);
+    run_until_event(&mut guide, &mut session);
     assert_eq!((guide.broken_rule(), leaders(&session)), (None, vec![1]));
-    assert_eq!(guide.forward(), Forward::GoOn);
+    assert_eq!(guide.forward_label(), ForwardLabel::GoOn);
     let moral = guide.moral(1).unwrap();
     assert_eq!(
         (moral.rule.len(), &moral.promise[0].text[..]),
@@ -174,20 +182,20 @@ fn a_wrong_answer_is_played_without_its_rule_and_leads_back_to_the_decision() {
 
 #[test]
 fn an_answer_that_names_no_rule_plays_with_all_of_them() {
-    let (mut guide, mut session) = deciding(LESSON);
+    let (mut guide, mut session) = start_at_decision(LESSON);
     guide.answer(2, &mut session);
-    watch(&mut guide, &mut session);
+    run_until_event(&mut guide, &mut session);
     assert_eq!((guide.broken_rule(), leaders(&session)), (None, vec![1]));
 }
 
 #[test]
-fn whoever_deletes_the_run_without_the_rule_gets_it_back() {
-    let (mut guide, mut session) = deciding(LESSON);
+fn deleted_rule_off_run_is_rebuilt() {
+    let (mut guide, mut session) = start_at_decision(LESSON);
     guide.answer(0, &mut session);
-    watch(&mut guide, &mut session);
+    run_until_event(&mut guide, &mut session);
     put(&mut session, "other", 1);
     session.delete_branch(guide.played().branch).unwrap();
-    guide.come_back(&mut session);
+    guide.return_to_lesson(&mut session);
     assert_eq!(
         (leaders(&session), session.operations().len()),
         (vec![1, 5], 1)
@@ -195,49 +203,58 @@ fn whoever_deletes_the_run_without_the_rule_gets_it_back() {
 }
 
 #[test]
-fn after_a_break_the_decision_is_open_again_whatever_run_was_kept() {
+fn resume_reopens_the_decision_after_any_answer() {
     for answer in [0, 1] {
-        let (mut guide, mut session) = deciding(LESSON);
-        let asked = session.trace_hash();
+        let (mut guide, mut session) = start_at_decision(LESSON);
+        let before = session.trace_hash();
         guide.answer(answer, &mut session);
-        watch(&mut guide, &mut session);
-        let mut guide = Guide::resume(read(LESSON), 1, &mut session).unwrap();
-        assert!(guide.read_file(LESSON, &mut session));
+        run_until_event(&mut guide, &mut session);
+        let mut guide = Guide::resume(parse(LESSON), 1, &mut session).unwrap();
+        assert!(guide.load_extras(LESSON, &mut session));
         assert!(guide.decision().is_some() && session.options().raft.rules.all_on());
-        assert_eq!(session.trace_hash(), asked);
+        assert_eq!(session.trace_hash(), before);
     }
 }
 
 #[test]
-fn another_language_keeps_the_answer_and_another_rule_asks_again() {
-    let (mut guide, mut session) = deciding(LESSON);
+fn translation_keeps_the_answer_but_a_changed_rule_resets_it() {
+    let (mut guide, mut session) = start_at_decision(LESSON);
     guide.answer(0, &mut session);
-    watch(&mut guide, &mut session);
+    run_until_event(&mut guide, &mut session);
     let other = LESSON.replace("Both lead:", "[It](#entry-1), and");
-    assert!(guide.translate(read(&other)) && !guide.read_file(&other, &mut session));
+    assert!(guide.translate(parse(&other)) && !guide.load_extras(&other, &mut session));
     assert_eq!(
-        guide.halos(),
-        [&Halo::Entry(Index(1)), &Halo::Members(vec![NodeId(5)])]
+        guide.highlights(),
+        [
+            &Highlight::Entry(Index(1)),
+            &Highlight::Members(vec![NodeId(5)])
+        ]
     );
     let other = LESSON.replace("one-vote-per-term", "step-down");
-    assert!(guide.translate(read(&other)) && guide.read_file(&other, &mut session));
-    assert_eq!((guide.phase(), guide.broken_rule()), (Phase::Asking, None));
+    assert!(guide.translate(parse(&other)) && guide.load_extras(&other, &mut session));
+    assert_eq!(
+        (guide.phase(), guide.broken_rule()),
+        (StepPhase::Asking, None)
+    );
 }
 
 #[test]
-fn a_task_in_a_later_cluster_has_a_proof() {
-    let (mut guide, mut session) = deciding(LESSON);
-    guide.open(2, &mut session);
+fn task_in_a_later_cluster_can_be_graded() {
+    let (mut guide, mut session) = start_at_decision(LESSON);
+    guide.open_step(2, &mut session);
     put(&mut session, "name", 2);
-    assert_eq!(watch(&mut guide, &mut session), Some(GuideEvent::Done));
-    let proof = Proof::new("own", 2, "", guide.done().unwrap());
-    assert!(proof.judge(&read(LESSON)).unwrap().is_reached);
+    assert_eq!(
+        run_until_event(&mut guide, &mut session),
+        Some(GuideEvent::Done)
+    );
+    let submission = Submission::new("own", 2, "", guide.solved_run().unwrap());
+    assert!(submission.grade(&parse(LESSON)).unwrap().is_reached);
 }
 
 #[test]
 fn the_checker_plays_each_answer_with_its_rule() {
-    assert_eq!(flaws("T", "T"), "");
-    for (from, to, said) in [
+    assert_eq!(lints_after_edit("T", "T"), "");
+    for (from, to, expected) in [
         (
             "one-vote-per-term",
             "commit-own-term",
@@ -266,30 +283,30 @@ fn the_checker_plays_each_answer_with_its_rule() {
             "“infra5” refers to infra1",
         ),
     ] {
-        let found = flaws(from, to);
-        assert!(found.contains(said), "{to}: {found}");
+        let found = lints_after_edit(from, to);
+        assert!(found.contains(expected), "{to}: {found}");
     }
 }
 
 /// Without jitter many things happen in the same microsecond, and the story acts between them.
 #[test]
-fn a_rule_that_does_not_matter_changes_nothing_wherever_the_story_acts() {
+fn irrelevant_rule_causes_no_divergence_at_any_action_step() {
     for steps in 1..12 {
         let text = format!(
             "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n## S\n```quorum\nstart 5 members with latency 5ms\ntime-out infra1\nstep {steps}\n\
              crash infra5\n```\n```ask\nas infra3\nDo I?\n- Yes. | without read-fresh-round | So.\n+ No. | So.\n```\n```quorum\nstep 1\n```\n"
         );
-        let flaws = check_file(&read(&text), &text);
+        let lints = check_file(&parse(&text), &text);
         assert!(
-            flaws[0].message.contains("has no effect"),
-            "{steps}: {flaws:?}"
+            lints[0].message.contains("has no effect"),
+            "{steps}: {lints:?}"
         );
     }
 }
 
 #[test]
-fn a_mistake_in_a_decision_says_what_to_change() {
-    for (from, to, said) in [
+fn invalid_decision_reports_the_fix() {
+    for (from, to, expected) in [
         ("as infra3", "as infra6", "infra6"),
         (
             "as infra3\n",
@@ -329,27 +346,27 @@ fn a_mistake_in_a_decision_says_what_to_change() {
             "a step's first `quorum` block",
         ),
     ] {
-        let found = flaws(from, to);
-        assert!(found.contains(said), "{to}: {found}");
+        let found = lints_after_edit(from, to);
+        assert!(found.contains(expected), "{to}: {found}");
     }
 }
 
 #[test]
-fn a_sentence_may_begin_with_as_or_without() {
+fn prose_starting_with_as_or_without_is_not_a_decision() {
     let text = LESSON
         .replace("as infra3", "as always?")
         .replace("without one-vote-per-term |", "without any doubt |");
     let text = text.replace("**I vote `once`.** One leader.\n", "");
-    assert!(deciding(&text).0.decision().is_none());
+    assert!(start_at_decision(&text).0.decision().is_none());
 }
 
 #[test]
-fn a_decision_may_come_from_a_word_processor() {
+fn decision_parses_with_no_break_spaces_and_crlf() {
     let text = LESSON.replace("as infra3", "as\u{a0}infra3 ");
     let text = text
         .replace("without one", "without\u{a0}one")
         .replace('\n', "\r\n");
-    let (mut guide, mut session) = deciding(&text);
+    let (mut guide, mut session) = start_at_decision(&text);
     guide.answer(0, &mut session);
     assert_eq!(guide.broken_rule(), Some(Rule::OneVotePerTerm));
 }
@@ -357,10 +374,10 @@ fn a_decision_may_come_from_a_word_processor() {
 #[test]
 fn a_translation_has_the_same_clusters_and_decisions() {
     let longer = LESSON.replace("The [leader]", "More\nwords. The [leader]");
-    assert_eq!(compare(&read(&longer), &read(LESSON)), []);
+    assert_eq!(compare_translation(&parse(&longer), &parse(LESSON)), []);
     assert_eq!(compare_decisions(&longer, LESSON), []);
     let seed = LESSON.replace("seed 7", "seed 8");
-    assert_eq!(compare(&read(&seed), &read(LESSON)).len(), 1);
+    assert_eq!(compare_translation(&parse(&seed), &parse(LESSON)).len(), 1);
     for (from, to) in [
         ("as infra3", "as infra2"),
         ("one-vote-per-term", "step-down"),

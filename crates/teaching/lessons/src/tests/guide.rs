@@ -1,104 +1,126 @@
 //! Where the buttons lead, whatever the learner does in between.
 
-use super::{LESSON, begin, put, read, watch};
-use crate::{Forward, Guide, GuideEvent, Halo, Lesson, Part, Phase, Read, play};
+use super::{LESSON, parse, put, run_until_event, start_lesson};
+use crate::{
+    ForwardLabel, Guide, GuideEvent, Highlight, HighlightedText, Lesson, StepPhase, UiPart, play,
+};
 use quorum_cluster::{Action, ClientId};
 use quorum_kv::Request;
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
 
 /// A lesson at its question.
-fn asked() -> (Guide, Session) {
-    let (mut guide, mut session) = begin(LESSON);
+fn start_at_question() -> (Guide, Session) {
+    let (mut guide, mut session) = start_lesson(LESSON);
     guide.next(&mut session);
     (guide, session)
 }
 
 /// A lesson at its task.
-fn busy() -> (Guide, Session) {
-    let (mut guide, mut session) = begin(LESSON);
-    guide.open(2, &mut session);
+fn start_at_task() -> (Guide, Session) {
+    let (mut guide, mut session) = start_lesson(LESSON);
+    guide.open_step(2, &mut session);
     (guide, session)
 }
 
 #[test]
-fn a_lesson_is_read_guessed_watched_and_done() {
-    let (mut guide, mut session) = begin(LESSON);
+fn guide_passes_through_reading_question_playback_and_task() {
+    let (mut guide, mut session) = start_lesson(LESSON);
     assert_eq!(
-        (guide.phase(), guide.forward()),
-        (Phase::Reading, Forward::Next)
+        (guide.phase(), guide.forward_label()),
+        (StepPhase::Reading, ForwardLabel::Next)
     );
     assert!(!guide.can_go_back());
-    let leader = Halo::Members(vec![NodeId(3)]);
-    let halos = [&leader, &Halo::Messages, &Halo::Part(Part::Timeline)];
-    assert_eq!(guide.halos(), halos);
+    let leader = Highlight::Members(vec![NodeId(3)]);
+    let highlights = [
+        &leader,
+        &Highlight::Messages,
+        &Highlight::Part(UiPart::Timeline),
+    ];
+    assert_eq!(guide.highlights(), highlights);
 
     guide.next(&mut session);
     assert_eq!(
-        (guide.phase(), guide.forward()),
-        (Phase::Asking, Forward::Skip)
+        (guide.phase(), guide.forward_label()),
+        (StepPhase::Asking, ForwardLabel::Skip)
     );
-    assert_eq!(guide.until_moment(&session), None);
+    assert_eq!(guide.us_to_next_moment(&session), None);
     guide.answer(0, &mut session);
     assert_eq!(
-        (guide.phase(), guide.forward()),
-        (Phase::Playing, Forward::Skip)
+        (guide.phase(), guide.forward_label()),
+        (StepPhase::Playing, ForwardLabel::Skip)
     );
-    assert!(guide.reply().is_none(), "the run answers first");
-    assert!(guide.until_moment(&session).is_some_and(|us| us > 100_000));
+    assert!(guide.feedback().is_none(), "the run answers first");
+    assert!(
+        guide
+            .us_to_next_moment(&session)
+            .is_some_and(|us| us > 100_000)
+    );
 
-    assert_eq!(watch(&mut guide, &mut session), Some(GuideEvent::Stopped));
-    assert_eq!(session.position(), guide.place().stop);
     assert_eq!(
-        (guide.phase(), guide.forward()),
-        (Phase::Stopped, Forward::GoOn)
+        run_until_event(&mut guide, &mut session),
+        Some(GuideEvent::Stopped)
     );
-    let [Halo::Members(candidate)] = guide.reply().unwrap().halos else {
-        panic!("{:?}", guide.reply());
+    assert_eq!(session.position(), guide.played_step().stop);
+    assert_eq!(
+        (guide.phase(), guide.forward_label()),
+        (StepPhase::Stopped, ForwardLabel::GoOn)
+    );
+    let [Highlight::Members(candidate)] = guide.feedback().unwrap().halos else {
+        panic!("{:?}", guide.feedback());
     };
     assert_ne!(candidate, &[NodeId(3)], "who campaigns at the stop");
 
     guide.next(&mut session);
     assert_eq!(
-        (guide.phase(), guide.forward()),
-        (Phase::GoingOn, Forward::Skip)
+        (guide.phase(), guide.forward_label()),
+        (StepPhase::GoingOn, ForwardLabel::Skip)
     );
-    assert_eq!(watch(&mut guide, &mut session), Some(GuideEvent::Opened));
-    assert_eq!((guide.number(), guide.phase()), (2, Phase::Doing));
-    assert_eq!(guide.forward(), Forward::Skip);
+    assert_eq!(
+        run_until_event(&mut guide, &mut session),
+        Some(GuideEvent::Opened)
+    );
+    assert_eq!((guide.step_index(), guide.phase()), (2, StepPhase::Doing));
+    assert_eq!(guide.forward_label(), ForwardLabel::Skip);
 
     let new = session.world().leader().unwrap().id();
     put(&mut session, "name", new.0);
-    assert_eq!(watch(&mut guide, &mut session), Some(GuideEvent::Done));
-    assert_eq!(guide.phase(), Phase::Done { by_learner: true });
+    assert_eq!(
+        run_until_event(&mut guide, &mut session),
+        Some(GuideEvent::Done)
+    );
+    assert_eq!(guide.phase(), StepPhase::Done { by_learner: true });
     assert!(!guide.is_exploring(&session));
     guide.next(&mut session);
     assert_eq!(
-        (guide.phase(), guide.forward()),
-        (Phase::Finished, Forward::NextLesson)
+        (guide.phase(), guide.forward_label()),
+        (StepPhase::Finished, ForwardLabel::NextLesson)
     );
     guide.next(&mut session);
-    assert_eq!(guide.phase(), Phase::Finished);
+    assert_eq!(guide.phase(), StepPhase::Finished);
 }
 
 #[test]
-fn at_a_decisive_moment_the_next_one_is_announced() {
-    let (mut guide, mut session) = asked();
+fn time_to_next_moment_skips_the_current_one() {
+    let (mut guide, mut session) = start_at_question();
     guide.answer(0, &mut session);
-    let moments = guide.place().moments.clone();
+    let moments = guide.played_step().moments.clone();
     assert!(!moments.is_empty());
     for moment in moments {
         session.seek_position(moment);
-        assert_ne!(guide.until_moment(&session), Some(0));
+        assert_ne!(guide.us_to_next_moment(&session), Some(0));
     }
 }
 
 #[test]
-fn while_somebody_thinks_time_passes_and_the_story_waits() {
-    let (mut guide, mut session) = asked();
-    let from = guide.place().from;
+fn time_passes_during_a_question_without_running_the_script() {
+    let (mut guide, mut session) = start_at_question();
+    let from = guide.played_step().from;
     assert_eq!(session.position(), from);
-    assert_eq!(watch(&mut guide, &mut session), Some(GuideEvent::Rested));
+    assert_eq!(
+        run_until_event(&mut guide, &mut session),
+        Some(GuideEvent::Rested)
+    );
     assert!(session.now() >= from.time.after(3_000_000));
     assert!(
         session
@@ -115,13 +137,16 @@ fn while_somebody_thinks_time_passes_and_the_story_waits() {
 }
 
 #[test]
-fn whoever_wanders_off_is_exploring_and_comes_back_to_the_same_moment() {
-    let (mut guide, mut session) = asked();
-    let from = guide.place().from;
+fn exploring_student_returns_to_the_same_position() {
+    let (mut guide, mut session) = start_at_question();
+    let from = guide.played_step().from;
     session.act(Action::Crash { member: NodeId(1) }).unwrap();
     assert!(guide.is_exploring(&session));
-    guide.come_back(&mut session);
-    assert_eq!((session.position(), guide.phase()), (from, Phase::Asking));
+    guide.return_to_lesson(&mut session);
+    assert_eq!(
+        (session.position(), guide.phase()),
+        (from, StepPhase::Asking)
+    );
     assert!(!guide.is_exploring(&session));
     assert!(
         session
@@ -139,183 +164,205 @@ fn whoever_wanders_off_is_exploring_and_comes_back_to_the_same_moment() {
         "the words speak of another moment"
     );
     guide.next(&mut session);
-    assert_eq!(session.position(), guide.place().from);
+    assert_eq!(session.position(), guide.played_step().from);
 }
 
 #[test]
-fn whoever_acts_while_the_lesson_plays_is_exploring_and_it_does_not_stop_for_them() {
-    let (mut guide, mut session) = asked();
+fn acting_during_playback_starts_exploring_and_skips_the_stop() {
+    let (mut guide, mut session) = start_at_question();
     guide.answer(0, &mut session);
     session.advance(10_000);
     assert!(!guide.is_exploring(&session));
     session.act(Action::Crash { member: NodeId(1) }).unwrap();
     assert!(guide.is_exploring(&session));
-    assert_eq!(watch(&mut guide, &mut session), None);
-    guide.come_back(&mut session);
-    assert_eq!(guide.phase(), Phase::Playing);
-    assert_eq!(watch(&mut guide, &mut session), Some(GuideEvent::Stopped));
+    assert_eq!(run_until_event(&mut guide, &mut session), None);
+    guide.return_to_lesson(&mut session);
+    assert_eq!(guide.phase(), StepPhase::Playing);
+    assert_eq!(
+        run_until_event(&mut guide, &mut session),
+        Some(GuideEvent::Stopped)
+    );
 }
 
 #[test]
-fn skip_leads_to_where_the_run_was_going() {
-    let (mut guide, mut session) = asked();
+fn skip_jumps_to_the_end_of_playback() {
+    let (mut guide, mut session) = start_at_question();
     guide.answer(0, &mut session);
     guide.next(&mut session);
     assert_eq!(
         (guide.phase(), session.position()),
-        (Phase::Stopped, guide.place().stop)
+        (StepPhase::Stopped, guide.played_step().stop)
     );
     guide.next(&mut session);
     guide.next(&mut session);
-    assert_eq!((guide.number(), guide.phase()), (2, Phase::Doing));
+    assert_eq!((guide.step_index(), guide.phase()), (2, StepPhase::Doing));
     guide.back(&mut session);
-    assert_eq!((guide.number(), guide.phase()), (1, Phase::Asking));
-    assert_eq!(guide.answered(), None);
+    assert_eq!((guide.step_index(), guide.phase()), (1, StepPhase::Asking));
+    assert_eq!(guide.chosen_answer(), None);
     guide.next(&mut session);
-    assert_eq!(guide.number(), 2, "a question can be skipped");
+    assert_eq!(guide.step_index(), 2, "a question can be skipped");
 }
 
 #[test]
 fn back_leads_to_the_beginning_of_the_step_and_then_to_the_step_before() {
-    let (mut guide, mut session) = asked();
+    let (mut guide, mut session) = start_at_question();
     guide.answer(0, &mut session);
     guide.next(&mut session);
-    for (number, phase) in [(1, Phase::Asking), (0, Phase::Reading), (0, Phase::Reading)] {
+    for (number, phase) in [
+        (1, StepPhase::Asking),
+        (0, StepPhase::Reading),
+        (0, StepPhase::Reading),
+    ] {
         guide.back(&mut session);
-        assert_eq!((guide.number(), guide.phase()), (number, phase));
-        assert_eq!(session.position(), guide.place().from);
+        assert_eq!((guide.step_index(), guide.phase()), (number, phase));
+        assert_eq!(session.position(), guide.played_step().from);
     }
 }
 
 #[test]
-fn the_lesson_does_the_task_and_says_what_it_does() {
-    let (mut guide, mut session) = busy();
+fn show_me_solves_the_task_and_lists_its_actions() {
+    let (mut guide, mut session) = start_at_task();
     guide.show_me(&mut session);
-    assert_eq!(guide.phase(), Phase::Showing);
-    let [put] = &guide.place().actions[..] else {
-        panic!("{:?}", guide.place().actions);
+    assert_eq!(guide.phase(), StepPhase::Showing);
+    let [put] = &guide.played_step().actions[..] else {
+        panic!("{:?}", guide.played_step().actions);
     };
     assert!(matches!(put.action, Action::Request { .. }));
     assert_eq!(session.next_action().as_ref(), Some(put));
-    assert_eq!(watch(&mut guide, &mut session), Some(GuideEvent::Done));
-    assert_eq!(guide.phase(), Phase::Done { by_learner: false });
-    assert_eq!(guide.reached(), 1);
-    assert_eq!(guide.done(), None, "there is nothing to prove");
-    assert_eq!(guide.forward(), Forward::Next);
+    assert_eq!(
+        run_until_event(&mut guide, &mut session),
+        Some(GuideEvent::Done)
+    );
+    assert_eq!(guide.phase(), StepPhase::Done { by_learner: false });
+    assert_eq!(guide.goals_reached(), 1);
+    assert_eq!(guide.solved_run(), None, "there is nothing to prove");
+    assert_eq!(guide.forward_label(), ForwardLabel::Next);
 }
 
 #[test]
-fn a_goal_has_its_tick_when_the_story_has_reached_it_and_not_before() {
-    for (story, reached) in [
+fn show_me_marks_a_goal_only_once_the_script_reaches_it() {
+    for (script, reached) in [
         ("put name joe via leader", 1),
         ("put nam joe via leader", 0),
     ] {
         let text = format!(
             "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 3 members seed 7\nwait until leader\n```\n\
-             ## Write\n```do\nshow write\ngoal value name = joe at leader\n```\n```quorum\n{story}\nwait 1s\n```\n"
+             ## Write\n```do\nshow write\ngoal value name = joe at leader\n```\n```quorum\n{script}\nwait 1s\n```\n"
         );
         let lesson = Lesson::parse(&text).unwrap();
         let (mut session, played) = play(&lesson).unwrap();
         let mut guide = Guide::new(lesson, played, &mut session);
         guide.show_me(&mut session);
-        assert_eq!(guide.reached(), 0);
+        assert_eq!(guide.goals_reached(), 0);
         session.advance(500_000);
-        guide.watch(&mut session);
-        assert_eq!((guide.phase(), guide.reached()), (Phase::Showing, reached));
+        guide.poll(&mut session);
+        assert_eq!(
+            (guide.phase(), guide.goals_reached()),
+            (StepPhase::Showing, reached)
+        );
         guide.next(&mut session);
-        assert_eq!(guide.reached(), reached, "{story}");
+        assert_eq!(guide.goals_reached(), reached, "{script}");
     }
 }
 
 #[test]
-fn in_a_task_one_may_go_back_and_try_again() {
-    let (mut guide, mut session) = busy();
+fn task_allows_undo_and_retry() {
+    let (mut guide, mut session) = start_at_task();
     put(&mut session, "nam", 1);
-    assert_eq!(watch(&mut guide, &mut session), None);
+    assert_eq!(run_until_event(&mut guide, &mut session), None);
     assert!(session.undo());
     assert!(!guide.is_exploring(&session));
     put(&mut session, "name", 1);
     assert!(!guide.is_exploring(&session));
-    assert_eq!(watch(&mut guide, &mut session), Some(GuideEvent::Done));
-    let done = guide.done().unwrap();
+    assert_eq!(
+        run_until_event(&mut guide, &mut session),
+        Some(GuideEvent::Done)
+    );
+    let done = guide.solved_run().unwrap();
     let last = done.actions.last().unwrap();
-    assert!(last.step > guide.place().from.step && done.end.step > last.step);
+    assert!(last.step > guide.played_step().from.step && done.end.step > last.step);
 
-    let (mut guide, mut session) = busy();
+    let (mut guide, mut session) = start_at_task();
     session.seek_step(20);
     put(&mut session, "name", 1);
     assert!(
         guide.is_exploring(&session),
         "this is not the run of the task"
     );
-    assert_eq!(watch(&mut guide, &mut session), None);
+    assert_eq!(run_until_event(&mut guide, &mut session), None);
 }
 
 #[test]
-fn a_goal_that_lasts_for_a_moment_is_seen_even_between_two_frames() {
+fn transient_goal_is_detected_between_polls() {
     let lesson = LESSON.replace("goal value name = joe at new", "goal any is pre-candidate");
     let lesson = lesson.replace("put name joe via leader\n", "time-out infra2\nwait 1s\n");
     let lesson = lesson.replace("wait until value name = joe at running\n", "");
-    let (mut guide, mut session) = begin(&lesson);
-    guide.open(2, &mut session);
+    let (mut guide, mut session) = start_lesson(&lesson);
+    guide.open_step(2, &mut session);
     session
         .act(Action::TimeOutNow { member: NodeId(2) })
         .unwrap();
     session.advance(2_000_000);
-    assert_eq!(guide.watch(&mut session), Some(GuideEvent::Done));
-    assert!(guide.done().unwrap().end.time < session.now());
+    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Done));
+    assert!(guide.solved_run().unwrap().end.time < session.now());
 }
 
 #[test]
-fn parts_come_when_a_step_speaks_of_them_and_stay() {
-    let (mut guide, mut session) = begin(LESSON);
-    assert_eq!(guide.parts(), [Part::Timeline]);
-    guide.open(2, &mut session);
-    assert_eq!(guide.parts(), [Part::Write, Part::Log, Part::Timeline]);
-    guide.open(0, &mut session);
-    assert_eq!(guide.parts(), [Part::Timeline]);
+fn ui_parts_appear_when_mentioned_and_stay_visible() {
+    let (mut guide, mut session) = start_lesson(LESSON);
+    assert_eq!(guide.visible_parts(), [UiPart::Timeline]);
+    guide.open_step(2, &mut session);
+    assert_eq!(
+        guide.visible_parts(),
+        [UiPart::Write, UiPart::Log, UiPart::Timeline]
+    );
+    guide.open_step(0, &mut session);
+    assert_eq!(guide.visible_parts(), [UiPart::Timeline]);
 }
 
 #[test]
-fn a_lesson_whose_run_was_deleted_goes_on() {
-    let (mut guide, mut session) = busy();
+fn lesson_continues_after_its_branch_is_deleted() {
+    let (mut guide, mut session) = start_at_task();
     put(&mut session, "name", 1);
     let lesson = session.branches().next().unwrap().id;
     session.delete_branch(lesson).unwrap();
     guide.next(&mut session);
-    assert_eq!(guide.phase(), Phase::Finished);
+    assert_eq!(guide.phase(), StepPhase::Finished);
     guide.back(&mut session);
-    assert_eq!(session.position(), guide.place().from);
+    assert_eq!(session.position(), guide.played_step().from);
 }
 
 #[test]
-fn the_language_can_change_in_the_middle() {
-    let (mut guide, mut session) = asked();
+fn language_can_change_mid_lesson() {
+    let (mut guide, mut session) = start_at_question();
     guide.answer(1, &mut session);
-    watch(&mut guide, &mut session);
-    let halos: Vec<Halo> = guide.halos().into_iter().cloned().collect();
-    let here = session.position();
+    run_until_event(&mut guide, &mut session);
+    let highlights: Vec<Highlight> = guide.highlights().into_iter().cloned().collect();
+    let position = session.position();
     let english = "Yes: [this one](#candidate:1) asks [the old leader](#old), too.";
     let other = "Sim: também [ao antigo líder](#old) pede o voto [este aqui](#candidate:1).";
-    assert!(guide.translate(read(&LESSON.replace(english, other))));
-    assert_eq!(session.position(), here);
+    assert!(guide.translate(parse(&LESSON.replace(english, other))));
+    assert_eq!(session.position(), position);
     assert!(
-        guide.halos().into_iter().eq(halos.iter().rev()),
+        guide.highlights().into_iter().eq(highlights.iter().rev()),
         "in the order of the words"
     );
-    assert!(!guide.translate(read(&LESSON.replace("seed 7", "seed 8"))));
+    assert!(!guide.translate(parse(&LESSON.replace("seed 7", "seed 8"))));
 }
 
 #[test]
-fn after_a_break_the_task_goes_on_where_it_was() {
-    let (mut guide, mut session) = busy();
+fn resume_restores_task_progress() {
+    let (mut guide, mut session) = start_at_task();
     put(&mut session, "other", 1);
     session.advance(50_000);
-    assert_eq!(guide.watch(&mut session), None);
-    let here = session.position();
+    assert_eq!(guide.poll(&mut session), None);
+    let position = session.position();
     let mut again = session.save().replay().unwrap();
-    let mut resumed = Guide::resume(read(LESSON), 2, &mut again).unwrap();
-    assert_eq!((resumed.phase(), again.position()), (Phase::Doing, here));
+    let mut resumed = Guide::resume(parse(LESSON), 2, &mut again).unwrap();
+    assert_eq!(
+        (resumed.phase(), again.position()),
+        (StepPhase::Doing, position)
+    );
     assert!(!resumed.is_exploring(&again));
     assert_eq!(
         again.branches().count(),
@@ -323,20 +370,23 @@ fn after_a_break_the_task_goes_on_where_it_was() {
         "the lesson's and the learner's"
     );
     put(&mut again, "name", 1);
-    assert_eq!(watch(&mut resumed, &mut again), Some(GuideEvent::Done));
-    let actions = resumed.done().unwrap().actions.iter();
-    let since = actions.filter(|action| action.step > resumed.place().from.step);
+    assert_eq!(
+        run_until_event(&mut resumed, &mut again),
+        Some(GuideEvent::Done)
+    );
+    let actions = resumed.solved_run().unwrap().actions.iter();
+    let since = actions.filter(|action| action.step > resumed.played_step().from.step);
     assert_eq!(since.count(), 2);
 
-    let (_, session) = asked();
+    let (_, session) = start_at_question();
     let mut again = session.save().replay().unwrap();
-    Guide::resume(read(LESSON), 1, &mut again).unwrap();
+    Guide::resume(parse(LESSON), 1, &mut again).unwrap();
     assert_eq!(again.branches().count(), 2, "as before");
 
     let mut elsewhere = session.save().replay().unwrap();
-    let changed = read(&LESSON.replace("seed 7", "seed 8"));
+    let changed = parse(&LESSON.replace("seed 7", "seed 8"));
     let resumed = Guide::resume(changed, 1, &mut elsewhere).unwrap();
-    assert_eq!(elsewhere.position(), resumed.place().from);
+    assert_eq!(elsewhere.position(), resumed.played_step().from);
     assert_eq!(elsewhere.seed(), 8);
 }
 
@@ -349,38 +399,38 @@ fn goals_are_reached_one_after_the_other() {
         "crash infra2\nrestart infra2\n",
     );
     let lesson = lesson.replace("wait until value name = joe at running\n", "");
-    let (mut guide, mut session) = begin(&lesson);
-    guide.open(2, &mut session);
-    assert_eq!((guide.watch(&mut session), guide.reached()), (None, 0));
+    let (mut guide, mut session) = start_lesson(&lesson);
+    guide.open_step(2, &mut session);
+    assert_eq!((guide.poll(&mut session), guide.goals_reached()), (None, 0));
     session.act(Action::Crash { member: NodeId(2) }).unwrap();
-    assert_eq!(guide.watch(&mut session), Some(GuideEvent::Reached));
-    assert_eq!(guide.reached(), 1);
-    assert_eq!(watch(&mut guide, &mut session), None);
+    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Reached));
+    assert_eq!(guide.goals_reached(), 1);
+    assert_eq!(run_until_event(&mut guide, &mut session), None);
     session.act(Action::Restart { member: NodeId(2) }).unwrap();
-    assert_eq!(guide.watch(&mut session), Some(GuideEvent::Done));
-    assert_eq!(guide.reached(), 2);
+    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Done));
+    assert_eq!(guide.goals_reached(), 2);
 }
 
 #[test]
-fn hints_come_one_by_one_with_halos_of_their_own() {
+fn hints_are_revealed_one_at_a_time_with_their_highlights() {
     let (mut guide, _) = {
         let lesson = LESSON.replace("hint Second.", "hint Ask [infra1](#infra1).");
-        let (mut guide, mut session) = begin(&lesson);
-        assert!(!guide.hint(), "there is no task yet");
-        guide.open(2, &mut session);
+        let (mut guide, mut session) = start_lesson(&lesson);
+        assert!(!guide.reveal_hint(), "there is no task yet");
+        guide.open_step(2, &mut session);
         (guide, session)
     };
-    assert!(guide.hints().is_empty());
-    assert!(guide.hint() && guide.halos().is_empty());
-    assert!(guide.hint() && !guide.hint());
-    assert_eq!(guide.hints().len(), 2);
-    assert_eq!(guide.halos(), [&Halo::Members(vec![NodeId(1)])]);
+    assert!(guide.revealed_hints().is_empty());
+    assert!(guide.reveal_hint() && guide.highlights().is_empty());
+    assert!(guide.reveal_hint() && !guide.reveal_hint());
+    assert_eq!(guide.revealed_hints().len(), 2);
+    assert_eq!(guide.highlights(), [&Highlight::Members(vec![NodeId(1)])]);
 }
 
 #[test]
 fn a_hint_belongs_to_the_goal_above_it() {
     let goals = "goal infra2 is crashed | Down.\ngoal infra2 is running | Up.\n";
-    let story = |lesson: String| {
+    let script = |lesson: String| {
         let lesson = lesson.replace(
             "put name joe via leader\n",
             "crash infra2\nrestart infra2\n",
@@ -388,42 +438,49 @@ fn a_hint_belongs_to_the_goal_above_it() {
         lesson.replace("wait until value name = joe at running\n", "")
     };
     let texts = |guide: &Guide| -> Vec<String> {
-        let hints = guide.hints();
-        let text = |hint: &Read<'_>| hint.text.spans().map(|span| span.text.as_str()).collect();
+        let hints = guide.revealed_hints();
+        let text =
+            |hint: &HighlightedText<'_>| hint.text.spans().map(|span| span.text.as_str()).collect();
         hints.iter().map(text).collect()
     };
     let hints = "hint First.\nhint Second.\n";
     let task = format!("goal value name = joe at new\n{hints}");
-    let (one, other) = goals.split_once('\n').unwrap();
-    let apart = LESSON.replace(&task, &format!("{one}\nhint First.\n{other}hint Second.\n"));
-    let (mut guide, mut session) = begin(&story(apart));
-    guide.open(2, &mut session);
-    assert!(guide.hint() && !guide.hint());
+    let (first, second) = goals.split_once('\n').unwrap();
+    let apart = LESSON.replace(
+        &task,
+        &format!("{first}\nhint First.\n{second}hint Second.\n"),
+    );
+    let (mut guide, mut session) = start_lesson(&script(apart));
+    guide.open_step(2, &mut session);
+    assert!(guide.reveal_hint() && !guide.reveal_hint());
     assert_eq!(texts(&guide), ["First."]);
     session.act(Action::Crash { member: NodeId(2) }).unwrap();
-    assert_eq!(guide.watch(&mut session), Some(GuideEvent::Reached));
-    assert!(guide.hints().is_empty(), "what is done needs none");
-    assert!(guide.hint());
+    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Reached));
+    assert!(guide.revealed_hints().is_empty(), "what is done needs none");
+    assert!(guide.reveal_hint());
     assert_eq!(texts(&guide), ["Second."]);
 
     let together = LESSON.replace(&task, &format!("{goals}{hints}"));
-    let (mut guide, mut session) = begin(&story(together));
-    guide.open(2, &mut session);
-    assert!(guide.hint());
+    let (mut guide, mut session) = start_lesson(&script(together));
+    guide.open_step(2, &mut session);
+    assert!(guide.reveal_hint());
     session.act(Action::Crash { member: NodeId(2) }).unwrap();
-    guide.watch(&mut session);
-    assert!(guide.hint() && !guide.hint());
+    guide.poll(&mut session);
+    assert!(guide.reveal_hint() && !guide.reveal_hint());
     assert_eq!(
         texts(&guide),
         ["First.", "Second."],
         "as in lessons of before"
     );
-    guide.open(2, &mut session);
-    assert!(guide.hints().is_empty(), "who begins again is told nothing");
+    guide.open_step(2, &mut session);
+    assert!(
+        guide.revealed_hints().is_empty(),
+        "who begins again is told nothing"
+    );
 }
 
 #[test]
-fn time_stands_until_everything_is_sent_or_somebody_lets_it_pass() {
+fn time_is_frozen_until_the_condition_holds_or_it_is_advanced() {
     let goal = "goal value name = joe at new\n";
     let until =
         "still until answer to put name joe is pending and answer to put nam joe is pending\n";
@@ -432,81 +489,90 @@ fn time_stands_until_everything_is_sent_or_somebody_lets_it_pass() {
         "put name joe via leader\n",
         "put nam joe via leader\nput name joe via leader as B\n",
     );
-    assert_eq!(crate::check(&read(&lesson)), []);
-    let (mut guide, mut session) = begin(&lesson);
-    guide.open(2, &mut session);
+    assert_eq!(crate::check(&parse(&lesson)), []);
+    let (mut guide, mut session) = start_lesson(&lesson);
+    guide.open_step(2, &mut session);
     put(&mut session, "name", 1);
-    assert_eq!((guide.watch(&mut session), guide.is_still()), (None, true));
+    assert_eq!((guide.poll(&mut session), guide.is_frozen()), (None, true));
     let other = Action::Request {
         client: ClientId(3),
         member: NodeId(2),
         request: Request::put("nam".to_owned(), "joe"),
     };
     session.act(other).unwrap();
-    assert_eq!(guide.watch(&mut session), Some(GuideEvent::Moved));
-    assert!(!guide.is_still());
-    assert_eq!(watch(&mut guide, &mut session), Some(GuideEvent::Done));
+    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Moved));
+    assert!(!guide.is_frozen());
+    assert_eq!(
+        run_until_event(&mut guide, &mut session),
+        Some(GuideEvent::Done)
+    );
 
     guide.back(&mut session);
-    assert!(guide.is_still(), "it begins anew");
+    assert!(guide.is_frozen(), "it begins anew");
     session.advance(10);
-    assert_eq!(guide.watch(&mut session), Some(GuideEvent::Moved));
+    assert_eq!(guide.poll(&mut session), Some(GuideEvent::Moved));
 
     let late = lesson.replace(
         "put nam joe via leader\n",
         "put nam joe via leader\nwait 5ms\n",
     );
-    let flaws = crate::check(&read(&late));
-    assert!(flaws[0].message.contains("time is frozen"), "{flaws:?}");
+    let lints = crate::check(&parse(&late));
+    assert!(lints[0].message.contains("time is frozen"), "{lints:?}");
 }
 
 #[test]
-fn at_the_end_whoever_has_done_something_keeps_it() {
-    let (mut guide, mut session) = busy();
+fn finished_lesson_keeps_the_student_run() {
+    let (mut guide, mut session) = start_at_task();
     put(&mut session, "name", 1);
-    assert_eq!(watch(&mut guide, &mut session), Some(GuideEvent::Done));
-    let here = (session.current_branch(), session.position());
+    assert_eq!(
+        run_until_event(&mut guide, &mut session),
+        Some(GuideEvent::Done)
+    );
+    let position = (session.current_branch(), session.position());
     guide.next(&mut session);
-    assert_eq!(guide.phase(), Phase::Finished);
-    assert_eq!((session.current_branch(), session.position()), here);
+    assert_eq!(guide.phase(), StepPhase::Finished);
+    assert_eq!((session.current_branch(), session.position()), position);
     assert!(!guide.is_exploring(&session));
     session.seek_step(10);
     assert!(guide.is_exploring(&session));
-    guide.come_back(&mut session);
-    assert_eq!((session.current_branch(), session.position()), here);
+    guide.return_to_lesson(&mut session);
+    assert_eq!((session.current_branch(), session.position()), position);
 }
 
 #[test]
-fn after_a_task_in_the_middle_the_run_of_the_learner_is_a_step_away() {
+fn student_run_stays_reachable_for_one_step_after_a_task() {
     let lesson = format!("{LESSON}## Read on\nWords.\n## The end\nWords.\n");
-    let (mut guide, mut session) = begin(&lesson);
-    guide.open(2, &mut session);
-    assert!(!guide.has_own_run());
+    let (mut guide, mut session) = start_lesson(&lesson);
+    guide.open_step(2, &mut session);
+    assert!(!guide.has_student_run());
     put(&mut session, "name", 1);
-    assert_eq!(watch(&mut guide, &mut session), Some(GuideEvent::Done));
-    let here = (session.current_branch(), session.position());
+    assert_eq!(
+        run_until_event(&mut guide, &mut session),
+        Some(GuideEvent::Done)
+    );
+    let position = (session.current_branch(), session.position());
     guide.next(&mut session);
-    assert!(guide.has_own_run() && !guide.is_exploring(&session));
-    assert_eq!(session.position(), guide.place().from);
-    guide.show_own_run(&mut session);
-    assert_eq!((session.current_branch(), session.position()), here);
+    assert!(guide.has_student_run() && !guide.is_exploring(&session));
+    assert_eq!(session.position(), guide.played_step().from);
+    guide.show_student_run(&mut session);
+    assert_eq!((session.current_branch(), session.position()), position);
     assert!(guide.is_exploring(&session));
-    guide.come_back(&mut session);
-    assert_eq!(session.position(), guide.place().from);
+    guide.return_to_lesson(&mut session);
+    assert_eq!(session.position(), guide.played_step().from);
     guide.next(&mut session);
-    assert!(!guide.has_own_run(), "once is enough");
+    assert!(!guide.has_student_run(), "once is enough");
 }
 
 #[test]
-fn at_the_end_everything_may_be_tried() {
-    let (mut guide, mut session) = busy();
+fn acting_after_the_last_step_is_not_exploring() {
+    let (mut guide, mut session) = start_at_task();
     guide.next(&mut session);
     session.act(Action::Crash { member: NodeId(2) }).unwrap();
     assert!(!guide.is_exploring(&session));
 }
 
 #[test]
-fn while_somebody_reads_time_passes_for_as_long_as_the_words_are_true() {
+fn reading_auto_pauses_before_the_cluster_state_changes() {
     let text = "---
 title: T
 minutes: 1
@@ -521,7 +587,7 @@ wait 50ms
 ## Nobody leads
 Who will be the next?
 ";
-    let (mut guide, mut session) = begin(text);
+    let (mut guide, mut session) = start_lesson(text);
     let roles = |session: &Session| -> Vec<_> {
         let servers = session
             .world()
@@ -532,15 +598,14 @@ Who will be the next?
             .collect()
     };
     let before = roles(&session);
-    assert_eq!(watch(&mut guide, &mut session), Some(GuideEvent::Rested));
-    assert!(session.position() > guide.place().from);
+    assert_eq!(
+        run_until_event(&mut guide, &mut session),
+        Some(GuideEvent::Rested)
+    );
+    assert!(session.position() > guide.played_step().from);
     assert_eq!(roles(&session), before, "nobody asks for votes yet");
     session.advance(1_700);
     assert_ne!(roles(&session), before, "it was about to");
-    assert_eq!(
-        guide.watch(&mut session),
-        None,
-        "who wants to see more does"
-    );
+    assert_eq!(guide.poll(&mut session), None, "who wants to see more does");
     assert!(!guide.is_exploring(&session));
 }

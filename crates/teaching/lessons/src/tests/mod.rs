@@ -2,10 +2,10 @@
 
 mod decision;
 mod guide;
-mod handout;
 mod parser;
-mod proof;
 mod puzzle;
+mod shared_lesson;
+mod submission;
 
 use super::{Guide, GuideEvent, Lesson, play};
 use quorum_cluster::{Action, ClientId};
@@ -59,23 +59,23 @@ wait until value name = joe at running
 ```
 "#;
 
-fn read(text: &str) -> Lesson {
+fn parse(text: &str) -> Lesson {
     Lesson::parse(text).unwrap_or_else(|errors| panic!("{}", errors.render("lesson")))
 }
 
-fn begin(text: &str) -> (Guide, Session) {
-    let lesson = read(text);
+fn start_lesson(text: &str) -> (Guide, Session) {
+    let lesson = parse(text);
     let (mut session, played) = play(&lesson).unwrap();
     (Guide::new(lesson, played, &mut session), session)
 }
 
 /// Lets time pass as a page does, a frame at a time, until the guide notices something.
-fn watch(guide: &mut Guide, session: &mut Session) -> Option<GuideEvent> {
+fn run_until_event(guide: &mut Guide, session: &mut Session) -> Option<GuideEvent> {
     for _ in 0..2_000 {
         session.advance(1_700);
-        let turn = guide.watch(session);
-        if turn.is_some() {
-            return turn;
+        let event = guide.poll(session);
+        if event.is_some() {
+            return event;
         }
     }
     None

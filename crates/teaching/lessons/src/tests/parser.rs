@@ -1,24 +1,27 @@
 //! What a Markdown file becomes.
 
-use super::{LESSON, read};
-use crate::{Block, Lesson, Link, MAX_LESSON_BYTES, Mark, Span, compare};
+use super::{LESSON, parse};
+use crate::{
+    Block, HighlightTarget, Lesson, Link, MAX_LESSON_BYTES, StyledSpan, compare_translation,
+};
 
 /// The blocks of a text in the first step.
-fn blocks(text: &str) -> Vec<Block> {
-    let lesson = read(&LESSON.replace("The [**leader**](#old) sends *heartbeats* to `all`.", text));
+fn parse_blocks(text: &str) -> Vec<Block> {
+    let lesson =
+        parse(&LESSON.replace("The [**leader**](#old) sends *heartbeats* to `all`.", text));
     lesson.steps[0].text.blocks.clone()
 }
 
-fn span(text: &str) -> Span {
-    Span {
+fn span(text: &str) -> StyledSpan {
+    StyledSpan {
         text: text.to_owned(),
-        ..Span::default()
+        ..StyledSpan::default()
     }
 }
 
 #[test]
-fn words_keep_how_they_look_and_where_they_lead() {
-    let lesson = read(LESSON);
+fn spans_keep_their_style_and_link() {
+    let lesson = parse(LESSON);
     let [Block::Paragraph(spans)] = &lesson.steps[0].text.blocks[..] else {
         panic!("{:?}", lesson.steps[0].text);
     };
@@ -37,18 +40,21 @@ fn words_keep_how_they_look_and_where_they_lead() {
     );
     assert!(spans[1].strong && spans[3].emphasis && spans[5].code);
     assert_eq!(spans[1].link, Some(Link::Mark(0)));
-    assert!(matches!(lesson.steps[0].text.marks[0], Mark::Members(_)));
+    assert!(matches!(
+        lesson.steps[0].text.marks[0],
+        HighlightTarget::Members(_)
+    ));
 }
 
 #[test]
-fn empty_lines_can_stand_above_everything() {
-    let lesson = read(&format!("\n\n{LESSON}"));
-    assert_eq!(lesson.title, read(LESSON).title);
+fn blank_lines_may_precede_the_front_matter() {
+    let lesson = parse(&format!("\n\n{LESSON}"));
+    assert_eq!(lesson.title, parse(LESSON).title);
 }
 
 #[test]
 fn a_text_can_have_lists_tables_and_commands() {
-    let found = blocks(
+    let found = parse_blocks(
         "1. one\n2. two\n   - three\n\n| a | b |\n|---|---|\n| c |\n\n```sh\netcdctl get\n```\n\nEnd",
     );
     let row = |cells: [&str; 2]| {
@@ -71,16 +77,16 @@ fn a_text_can_have_lists_tables_and_commands() {
 #[test]
 fn html_is_text() {
     let html = "<script>alert(1)</script>";
-    assert_eq!(blocks(html), [Block::Paragraph(vec![span(html)])]);
+    assert_eq!(parse_blocks(html), [Block::Paragraph(vec![span(html)])]);
     assert_eq!(
-        blocks("a <b>c</b>"),
+        parse_blocks("a <b>c</b>"),
         [Block::Paragraph(vec![span("a <b>c</b>")])]
     );
 }
 
 #[test]
-fn links_lead_to_the_web_to_lessons_and_to_things() {
-    let found = blocks("[a](https://etcd.io) [b](../keys/en.md) [c](#entry-5)");
+fn links_target_urls_lessons_and_highlights() {
+    let found = parse_blocks("[a](https://etcd.io) [b](../keys/en.md) [c](#entry-5)");
     let [Block::Paragraph(spans)] = &found[..] else {
         panic!("{found:?}");
     };
@@ -91,18 +97,18 @@ fn links_lead_to_the_web_to_lessons_and_to_things() {
 }
 
 #[test]
-fn a_file_may_have_the_line_ends_and_the_first_character_of_windows() {
+fn crlf_and_byte_order_mark_are_accepted() {
     let other = format!("\u{feff}{}", LESSON.replace('\n', "\r\n"));
-    assert_eq!(read(&other), read(LESSON));
+    assert_eq!(parse(&other), parse(LESSON));
 }
 
 #[test]
-fn languages_may_differ_in_their_words_only() {
+fn translations_may_differ_only_in_prose() {
     let translated = LESSON
         .replace("Write a name.", "Escreva um nome.")
         .replace("hint First.", "hint Primeiro.");
-    assert_eq!(compare(&read(&translated), &read(LESSON)), []);
-    for (ours, theirs, told_at) in [
+    assert_eq!(compare_translation(&parse(&translated), &parse(LESSON)), []);
+    for (ours, theirs, reported_at) in [
         ("crash old", "crash infra3", "crash old"),
         ("seed 7", "seed 8", "start"),
         ("messages, timeline", "messages", "## Look"),
@@ -110,16 +116,18 @@ fn languages_may_differ_in_their_words_only() {
         ("+ The", "- Nobody. | No.\n+ The", "## Guess"),
         ("minutes: 4", "minutes: 5", "---"),
     ] {
-        let line = LESSON.lines().position(|line| line.starts_with(told_at));
-        let other = read(&LESSON.replacen(ours, theirs, 1));
-        let flaws = compare(&other, &read(LESSON));
-        let lines: Vec<usize> = flaws.iter().map(|flaw| flaw.line - 1).collect();
-        assert_eq!(lines, [line.unwrap()], "{ours}: {flaws:?}");
+        let line = LESSON
+            .lines()
+            .position(|line| line.starts_with(reported_at));
+        let other = parse(&LESSON.replacen(ours, theirs, 1));
+        let lints = compare_translation(&other, &parse(LESSON));
+        let lines: Vec<usize> = lints.iter().map(|lint| lint.line - 1).collect();
+        assert_eq!(lines, [line.unwrap()], "{ours}: {lints:?}");
     }
 }
 
 #[test]
-fn no_text_makes_it_panic() {
+fn parser_never_panics_on_truncated_input() {
     // Every beginning and every end of a lesson, and the lesson with a line left out.
     for (at, _) in LESSON.char_indices() {
         let _ = Lesson::parse(&LESSON[..at]);

@@ -9,11 +9,11 @@ use rawzip::{CompressionMethod, Error, ZipArchiveWriter};
 use std::io::{Write, sink};
 
 /// The compression level, from 1 to 10.
-const EFFORT: u8 = 6;
+const COMPRESSION_LEVEL: u8 = 6;
 
 /// A lesson in a package.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Packed {
+pub struct PackagedLesson {
     /// The name in the address of the page.
     pub name: String,
     /// The title in the platform's list.
@@ -22,14 +22,18 @@ pub struct Packed {
 
 /// The files that a package needs beside those that are made for it: the page as one file, and the script that talks to
 /// the platform.
-pub const NEEDED: [&str; 2] = ["quorum.html", "scorm.js"];
+pub const SCORM_ASSETS: [&str; 2] = ["quorum.html", "scorm.js"];
 
-/// Makes a package. `files` has the [`NEEDED`] files, and those lessons that are not part of the page, under their
+/// Makes a package. `files` has the [`SCORM_ASSETS`] files, and those lessons that are not part of the page, under their
 /// names in `lessons`.
 ///
 /// # Errors
 /// A name is too long for an archive.
-pub fn package(title: &str, lessons: &[Packed], files: &[(&str, &[u8])]) -> Result<Vec<u8>, Error> {
+pub fn build_scorm_package(
+    title: &str,
+    lessons: &[PackagedLesson],
+    files: &[(&str, &[u8])],
+) -> Result<Vec<u8>, Error> {
     let mut bytes = Vec::new();
     let mut archive = ZipArchiveWriter::new(&mut bytes);
     let mut add = |name: &str, content: &[u8]| -> Result<(), Error> {
@@ -39,37 +43,40 @@ pub fn package(title: &str, lessons: &[Packed], files: &[(&str, &[u8])]) -> Resu
             .start()?;
         let mut measured = measure.wrap(sink());
         measured.write_all(content)?;
-        entry.write_all(&compress_to_vec(content, EFFORT))?;
+        entry.write_all(&compress_to_vec(content, COMPRESSION_LEVEL))?;
         let (_, size) = measured.finish()?;
         entry.finish(size).map(|_| ())
     };
     add(
         "imsmanifest.xml",
-        manifest(title, lessons, files).as_bytes(),
+        manifest_xml(title, lessons, files).as_bytes(),
     )?;
-    for (place, lesson) in lessons.iter().enumerate() {
-        add(&page_name(place), page(lesson).as_bytes())?;
+    for (index, lesson) in lessons.iter().enumerate() {
+        add(
+            &launch_page_name(index),
+            launch_page_html(lesson).as_bytes(),
+        )?;
     }
     for (name, content) in files {
-        add(inside(name), content)?;
+        add(archive_path(name), content)?;
     }
     archive.finish()?;
     Ok(bytes)
 }
 
 /// The name of a file within the package. A lesson may lie beside the page (`../`), but nothing lies beside a package.
-fn inside(name: &str) -> &str {
+fn archive_path(name: &str) -> &str {
     name.trim_start_matches("../")
 }
 
-fn page_name(place: usize) -> String {
-    format!("lesson-{}.html", place + 1)
+fn launch_page_name(index: usize) -> String {
+    format!("lesson-{}.html", index + 1)
 }
 
 /// The page that the platform opens for a lesson.
-fn page(lesson: &Packed) -> String {
+fn launch_page_html(lesson: &PackagedLesson) -> String {
     let (name, title) = (
-        escape_markup(inside(&lesson.name)),
+        escape_markup(archive_path(&lesson.name)),
         escape_markup(&lesson.title),
     );
     format!(
@@ -79,19 +86,19 @@ fn page(lesson: &Packed) -> String {
 }
 
 /// The table of contents, as SCORM wants it.
-fn manifest(title: &str, lessons: &[Packed], files: &[(&str, &[u8])]) -> String {
+fn manifest_xml(title: &str, lessons: &[PackagedLesson], files: &[(&str, &[u8])]) -> String {
     let title = escape_markup(title);
-    let places = lessons.iter().enumerate();
-    let items: String = places
+    let indexed = lessons.iter().enumerate();
+    let items: String = indexed
         .clone()
-        .map(|(place, lesson)| {
-            let (n, title) = (place + 1, escape_markup(&lesson.title));
+        .map(|(index, lesson)| {
+            let (n, title) = (index + 1, escape_markup(&lesson.title));
             format!("      <item identifier=\"item-{n}\" identifierref=\"lesson-{n}\" isvisible=\"true\"><title>{title}</title></item>\n")
         })
         .collect();
-    let pages: String = places
-        .map(|(place, _)| {
-            let (n, page) = (place + 1, page_name(place));
+    let pages: String = indexed
+        .map(|(index, _)| {
+            let (n, page) = (index + 1, launch_page_name(index));
             format!(
                 "    <resource identifier=\"lesson-{n}\" type=\"webcontent\" adlcp:scormtype=\"sco\" href=\"{page}\">\
                  <file href=\"{page}\" /><dependency identifierref=\"quorum\" /></resource>\n"
@@ -100,7 +107,7 @@ fn manifest(title: &str, lessons: &[Packed], files: &[(&str, &[u8])]) -> String 
         .collect();
     let files: String = files
         .iter()
-        .map(|(name, _)| format!("<file href=\"{}\" />", escape_markup(inside(name))))
+        .map(|(name, _)| format!("<file href=\"{}\" />", escape_markup(archive_path(name))))
         .collect();
     format!(
         r#"<?xml version="1.0" encoding="UTF-8"?>
@@ -125,8 +132,8 @@ mod tests {
     use miniz_oxide::inflate::decompress_to_vec;
 
     #[test]
-    fn a_package_has_a_page_for_each_lesson_and_what_they_need() {
-        let lessons = ["keys", "../mine/a&b.md"].map(|name| Packed {
+    fn package_has_a_launch_page_per_lesson_and_all_assets() {
+        let lessons = ["keys", "../mine/a&b.md"].map(|name| PackagedLesson {
             name: name.to_owned(),
             title: format!("About <{name}>"),
         });
@@ -135,8 +142,11 @@ mod tests {
             ("scorm.js", b"script"),
             ("../mine/a&b.md", b"text"),
         ];
-        let bytes = package("Both", &lessons, &files).unwrap();
-        assert_eq!(bytes, package("Both", &lessons, &files).unwrap());
+        let bytes = build_scorm_package("Both", &lessons, &files).unwrap();
+        assert_eq!(
+            bytes,
+            build_scorm_package("Both", &lessons, &files).unwrap()
+        );
         let archive = rawzip::ZipArchive::from_slice(&bytes).unwrap();
         let read = |wanted: &str| {
             let mut entries = archive.entries();

@@ -4,7 +4,7 @@
 use super::lesson::Lesson;
 
 /// The names of these puzzles, and their files.
-const EARLIER: [(&str, &str); 7] = [
+const LEGACY_PUZZLES: [(&str, &str); 7] = [
     ("back-to-power", include_str!("earlier/back-to-power.md")),
     ("done-unheard", include_str!("earlier/done-unheard.md")),
     ("late-success", include_str!("earlier/late-success.md")),
@@ -15,7 +15,7 @@ const EARLIER: [(&str, &str); 7] = [
 ];
 
 /// A puzzle as it was, by the name of its lesson.
-pub(super) fn earlier(name: &str) -> Option<Lesson> {
-    let (_, text) = EARLIER.iter().find(|(known, _)| *known == name)?;
+pub(super) fn legacy_puzzle(name: &str) -> Option<Lesson> {
+    let (_, text) = LEGACY_PUZZLES.iter().find(|(known, _)| *known == name)?;
     Lesson::parse(text).ok()
 }

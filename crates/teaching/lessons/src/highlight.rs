@@ -8,7 +8,7 @@ use quorum_script::{Members, Target};
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub enum Part {
+pub enum UiPart {
     /// `write`: the form that writes and reads keys.
     Write,
     /// `log`: the logs of all members.
@@ -37,7 +37,7 @@ pub enum Part {
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Mark {
+pub enum HighlightTarget {
     /// Members, as the script language names them.
     Members(Members),
     /// `link infra1 infra2`: the link between two members.
@@ -47,5 +47,5 @@ pub enum Mark {
     /// `entry 5`: this entry of the logs.
     Entry(Index),
     /// A part of the page.
-    Part(Part),
+    Part(UiPart),
 }

@@ -9,22 +9,22 @@ use quorum_timeline::{BranchId, Moment, Position, Session, TraceCursor};
 /// A goal is reached when it holds at one moment: two candidates at once may last no longer than a message. It counts
 /// from the moment on at which the goal before it was reached.
 #[derive(Clone, Debug)]
-pub(super) struct Watch {
+pub(super) struct GoalTracker {
     /// The run at the beginning of the task.
-    begin: TraceCursor,
+    task_start: TraceCursor,
     /// How far the run has been looked at, and on which branch.
-    seen: (BranchId, TraceCursor),
+    checked_until: (BranchId, TraceCursor),
     /// How many goals were reached until there.
     reached: usize,
 }
 
-impl Watch {
+impl GoalTracker {
     /// Watches from the playhead on.
-    pub(super) fn new(session: &Session) -> Watch {
-        let begin = session.cursor_at_playhead();
-        Watch {
-            seen: (session.current_branch(), begin.clone()),
-            begin,
+    pub(super) fn new(session: &Session) -> GoalTracker {
+        let start = session.cursor_at_playhead();
+        GoalTracker {
+            checked_until: (session.current_branch(), start.clone()),
+            task_start: start,
             reached: 0,
         }
     }
@@ -37,20 +37,20 @@ impl Watch {
     /// Looks at what has happened since the last call. If a goal was reached, returns where: the last one, if there were
     /// several. After a change of branch, or a step back in time, looks again at everything since the beginning of the
     /// task; the branch has to include that beginning.
-    pub(super) fn look(
+    pub(super) fn update(
         &mut self,
         session: &Session,
         goals: &[Goal],
         names: &NameBindings,
     ) -> Option<Position> {
-        let (branch, here) = (session.current_branch(), session.position());
-        if self.seen.0 != branch || here < self.seen.1.position() {
-            self.seen = (branch, self.begin.clone());
+        let (branch, now) = (session.current_branch(), session.position());
+        if self.checked_until.0 != branch || now < self.checked_until.1.position() {
+            self.checked_until = (branch, self.task_start.clone());
             self.reached = 0;
         }
         let mut last = None;
         let reached = &mut self.reached;
-        let mut see = |moment: Moment<'_>| {
+        let mut visit = |moment: Moment<'_>| {
             let holds = |goal: &&Goal| goal.condition.holds(moment, names);
             let more = goals[*reached..].iter().take_while(holds).count();
             if more > 0 {
@@ -58,14 +58,14 @@ impl Watch {
                 last = Some(moment.position());
             }
         };
-        session.visit_steps_since_cursor(&mut self.seen.1, &mut see);
+        session.visit_steps_since_cursor(&mut self.checked_until.1, &mut visit);
         // Nothing may have happened, or only time have passed.
-        see(session.moment());
+        visit(session.moment());
         last
     }
 
     /// Goes on with the same run on the branch to which it has just been copied.
-    pub(super) fn follow(&mut self, session: &Session) {
-        self.seen = (session.current_branch(), session.cursor_at_playhead());
+    pub(super) fn follow_fork(&mut self, session: &Session) {
+        self.checked_until = (session.current_branch(), session.cursor_at_playhead());
     }
 }

@@ -1,8 +1,8 @@
 //! The search for a shorter way through a puzzle. Its story is the shortest that its author knows.
 
+use super::goal_tracker::GoalTracker;
 use super::lesson::{Lesson, Task};
-use super::play::{PlayedStep, play_for};
-use super::watch::Watch;
+use super::play::{PlayedStep, play_for_step};
 use quorum_cluster::{Action, World};
 use quorum_raft::NodeId;
 use quorum_script::Failure;
@@ -12,13 +12,13 @@ use rand::seq::IndexedRandom;
 use rand_pcg::Pcg32;
 
 /// How long a search waits before a move, in microseconds.
-const PAUSES: [u64; 5] = [0, 15_000, 60_000, 200_000, 600_000];
+const MOVE_DELAYS_US: [u64; 5] = [0, 15_000, 60_000, 200_000, 600_000];
 /// How long it waits for the goal after the last move, in microseconds.
-const PATIENCE_US: u64 = 2_500_000;
+const GOAL_TIMEOUT_US: u64 = 2_500_000;
 
 /// What a search for a shorter way has found.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Shorter {
+pub struct ShorterSolution {
     /// How many runs it has tried.
     pub runs: usize,
     /// The moves that reach the goal, and are fewer than those of the story.
@@ -30,56 +30,67 @@ pub struct Shorter {
 ///
 /// # Errors
 /// The statement that fails in the lesson's story.
-pub fn shorter(lesson: &Lesson, step: usize, runs: usize) -> Result<Shorter, Failure> {
-    let (mut session, played) = play_for(lesson, step)?;
-    let nothing = Shorter {
+pub fn find_shorter_solution(
+    lesson: &Lesson,
+    step: usize,
+    runs: usize,
+) -> Result<ShorterSolution, Failure> {
+    let (mut session, played) = play_for_step(lesson, step)?;
+    let nothing = ShorterSolution {
         runs: 0,
         moves: None,
     };
     let found = played.steps.get(step).zip(lesson.steps.get(step));
-    let Some((place, task)) = found.and_then(|(place, step)| Some((place, step.task.as_ref()?)))
+    let Some((played_step, task)) =
+        found.and_then(|(played_step, step)| Some((played_step, step.task.as_ref()?)))
     else {
         return Ok(nothing);
     };
-    session.seek_position(place.from);
+    session.seek_position(played_step.from);
     session.fork();
-    let most = place.actions.len().saturating_sub(1);
+    let max = played_step.actions.len().saturating_sub(1);
     // Without moves there is one run: to wait.
-    let runs = if most == 0 { 1 } else { runs };
+    let runs = if max == 0 { 1 } else { runs };
     let mut random = Pcg32::new(0, 0);
     for run in 0..runs {
-        if let Some(moves) = try_moves(session.clone(), (place, task), most, &mut random) {
-            return Ok(Shorter {
+        if let Some(moves) =
+            try_random_moves(session.clone(), (played_step, task), max, &mut random)
+        {
+            return Ok(ShorterSolution {
                 runs: run + 1,
                 moves: Some(moves),
             });
         }
     }
-    Ok(Shorter { runs, ..nothing })
+    Ok(ShorterSolution { runs, ..nothing })
 }
 
 /// Plays a run with so many random moves. Returns those that were made until the goal was reached.
-fn try_moves(
+fn try_random_moves(
     mut session: Session,
-    (place, task): (&PlayedStep, &Task),
-    most: usize,
+    (played, task): (&PlayedStep, &Task),
+    max: usize,
     random: &mut Pcg32,
 ) -> Option<Vec<Action>> {
-    let mut watch = Watch::new(&session);
+    let mut tracker = GoalTracker::new(&session);
     let mut moves = Vec::new();
-    for number in 0..=most {
+    for number in 0..=max {
         let pause = match number {
             0 => 0,
-            _ => *PAUSES.choose(random)?,
+            _ => *MOVE_DELAYS_US.choose(random)?,
         };
-        session.advance(if number == most { PATIENCE_US } else { pause });
-        watch.look(&session, &task.goals, &place.names);
-        if watch.reached() == task.goals.len() {
+        session.advance(if number == max {
+            GOAL_TIMEOUT_US
+        } else {
+            pause
+        });
+        tracker.update(&session, &task.goals, &played.names);
+        if tracker.reached() == task.goals.len() {
             return Some(moves);
         }
-        if number < most {
-            let possible = possible(session.world(), place);
-            let chosen = possible.get(random.random_range(0..possible.len()))?;
+        if number < max {
+            let candidates = candidate_moves(session.world(), played);
+            let chosen = candidates.get(random.random_range(0..candidates.len()))?;
             if session.act(chosen.clone()).is_ok() {
                 moves.push(chosen.clone());
             }
@@ -89,7 +100,7 @@ fn try_moves(
 }
 
 /// What a person could do now: to the members, to the network, and what the story does.
-fn possible(world: &World, place: &PlayedStep) -> Vec<Action> {
+fn candidate_moves(world: &World, played: &PlayedStep) -> Vec<Action> {
     let ids: Vec<NodeId> = world.visible_members().map(|member| member.id()).collect();
     let mut actions = vec![Action::Heal];
     for (number, &member) in ids.iter().enumerate() {
@@ -108,8 +119,8 @@ fn possible(world: &World, place: &PlayedStep) -> Vec<Action> {
         });
         actions.extend(pairs);
     }
-    let told = place.actions.iter().map(|recorded| &recorded.action);
-    for action in told {
+    let scripted = played.actions.iter().map(|recorded| &recorded.action);
+    for action in scripted {
         // A request can go to any member.
         match action {
             Action::Request {
@@ -129,25 +140,25 @@ fn possible(world: &World, place: &PlayedStep) -> Vec<Action> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::puzzles;
+    use crate::puzzle_flags;
 
-    /// A puzzle: two members have to crash. `story` is how its author does it.
-    fn lesson(story: &str) -> String {
+    /// A puzzle: two members have to crash. `solution` is how its author does it.
+    fn puzzle_source(solution: &str) -> String {
         format!(
             "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 3 members seed 7\n\
              wait until leader\n```\n## Read\nWords.\n## Stop it\n```puzzle\ngoal 2 are crashed\n```\n\
-             ```quorum\n{story}\nwait 1ms\n```\n"
+             ```quorum\n{solution}\nwait 1ms\n```\n"
         )
     }
 
     #[test]
-    fn a_shorter_way_turns_up_if_there_is_one() {
-        let text = lesson("crash infra1\nrestart infra1\ncrash infra2\ncrash infra3");
-        assert_eq!(puzzles(&text), [false, true]);
-        let long = shorter(&Lesson::parse(&text).unwrap(), 1, 500).unwrap();
+    fn shorter_solution_is_found_only_if_one_exists() {
+        let text = puzzle_source("crash infra1\nrestart infra1\ncrash infra2\ncrash infra3");
+        assert_eq!(puzzle_flags(&text), [false, true]);
+        let long = find_shorter_solution(&Lesson::parse(&text).unwrap(), 1, 500).unwrap();
         assert!(long.moves.unwrap().len() < 4);
-        let short = lesson("crash infra1 infra2");
-        let short = shorter(&Lesson::parse(&short).unwrap(), 1, 300).unwrap();
+        let short = puzzle_source("crash infra1 infra2");
+        let short = find_shorter_solution(&Lesson::parse(&short).unwrap(), 1, 300).unwrap();
         assert_eq!((short.moves, short.runs), (None, 300));
     }
 }

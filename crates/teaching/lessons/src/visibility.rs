@@ -1,49 +1,53 @@
 //! Checks that learners can see what a text refers to, at the moment at which they read it.
 
-use super::flaw::Flaw;
 use super::lesson::Step;
-use super::play::{Halo, PlayedStep};
+use super::lint::Lint;
+use super::play::{Highlight, PlayedStep};
 use quorum_cluster::{Address, Member, Server, World};
 use quorum_raft::Index;
 use quorum_timeline::Session;
 
 /// The part of their way that messages must have covered, in percent. Before that they lie on top of their sender.
-const SPREAD: u64 = 12;
+const MIN_TRAVEL_PERCENT: u64 = 12;
 
 /// Finds what a text refers to and nobody can see.
-pub(super) fn unseen(step: &Step, place: &PlayedStep, session: &mut Session) -> Vec<Flaw> {
-    let first = place.text.iter().chain(&place.question);
-    let replies = place.replies.iter().flatten();
-    let mut flaws = Vec::new();
-    for (at, halos) in [
-        (place.from, first.collect::<Vec<_>>()),
-        (place.stop, replies.collect()),
+pub(super) fn check_visibility(
+    step: &Step,
+    played: &PlayedStep,
+    session: &mut Session,
+) -> Vec<Lint> {
+    let first = played.text.iter().chain(&played.question);
+    let replies = played.replies.iter().flatten();
+    let mut lints = Vec::new();
+    for (at, highlights) in [
+        (played.from, first.collect::<Vec<_>>()),
+        (played.stop, replies.collect()),
     ] {
         session.seek_position(at);
-        for message in halos
+        for message in highlights
             .into_iter()
-            .filter_map(|halo| hides(halo, session.world()))
+            .filter_map(|highlight| hidden_reason(highlight, session.world()))
         {
-            let flaw = Flaw::of(step, message);
-            if !flaws.contains(&flaw) {
-                flaws.push(flaw);
+            let lint = Lint::at_step(step, message);
+            if !lints.contains(&lint) {
+                lints.push(lint);
             }
         }
     }
-    flaws
+    lints
 }
 
 /// Why something cannot be seen.
-fn hides(halo: &Halo, world: &World) -> Option<String> {
-    match halo {
-        Halo::Messages => messages(world),
-        Halo::Entry(index) => entry(*index, world),
-        Halo::Members(_) | Halo::Link(..) | Halo::Part(_) => None,
+fn hidden_reason(highlight: &Highlight, world: &World) -> Option<String> {
+    match highlight {
+        Highlight::Messages => messages_hidden_reason(world),
+        Highlight::Entry(index) => entry_hidden_reason(*index, world),
+        Highlight::Members(_) | Highlight::Link(..) | Highlight::Part(_) => None,
     }
 }
 
 /// The page marks an entry where it is on the disk.
-fn entry(index: Index, world: &World) -> Option<String> {
+fn entry_hidden_reason(index: Index, world: &World) -> Option<String> {
     let is_saved = |member: &Member| match member.server().map(Server::node) {
         Some(node) => node.entry(index).map(|_| index <= node.persisted_index()),
         None => member.persistent_state().entry(index).map(|_| true),
@@ -58,17 +62,17 @@ fn entry(index: Index, world: &World) -> Option<String> {
     }
 }
 
-fn messages(world: &World) -> Option<String> {
+fn messages_hidden_reason(world: &World) -> Option<String> {
     let is_member = |address: Address| matches!(address, Address::Member(_));
     let between = { world.messages_in_flight() }
         .filter(|(_, flight)| is_member(flight.from) && is_member(flight.to));
     let covered = between.map(|(_, flight)| {
-        let whole = flight.arrives.since(flight.departs).max(1);
-        100 * world.now().since(flight.departs) / whole
+        let total = flight.arrives.since(flight.departs).max(1);
+        100 * world.now().since(flight.departs) / total
     });
     match covered.max() {
         None => Some("no message is in flight at this point".to_owned()),
-        Some(covered) if covered < SPREAD => {
+        Some(covered) if covered < MIN_TRAVEL_PERCENT => {
             let message = "the messages have only just been sent, so they overlap; end the preceding \
                            script with `wait 8ms`";
             Some(message.to_owned())
@@ -82,30 +86,30 @@ mod tests {
     use crate::{Lesson, check};
 
     /// What is wrong with a lesson whose reply refers to something at the end of this story.
-    fn flaws(refers_to: &str, story: &str) -> Vec<String> {
+    fn lint_messages(refers_to: &str, script: &str) -> Vec<String> {
         let text = format!(
             "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 2 members seed 7\n```\n## One\n```ask\nWhat?\n\
-             - This. | See [it](#{refers_to}).\n+ That. | Yes.\n```\n```quorum\n{story}\n```\n"
+             - This. | See [it](#{refers_to}).\n+ That. | Yes.\n```\n```quorum\n{script}\n```\n"
         );
         let lesson = Lesson::parse(&text).unwrap();
         check(&lesson)
             .into_iter()
-            .map(|flaw| flaw.message)
+            .map(|lint| lint.message)
             .collect()
     }
 
     #[test]
-    fn what_cannot_be_seen_is_a_flaw() {
+    fn invisible_highlight_is_reported() {
         // Only the first entry is on its way then.
         let elected = "wait until any leads";
-        assert!(flaws("entry-1", elected)[0].contains("is synced at any"));
+        assert!(lint_messages("entry-1", elected)[0].contains("is synced at any"));
         let saved = format!("{elected}\nwait until entry 1 is synced at any");
-        assert_eq!(flaws("entry-1", &saved), [""; 0]);
-        assert!(flaws("entry-9", elected)[0].contains("no member has entry 9"));
-        assert!(flaws("messages", elected)[0].contains("wait 8ms"));
+        assert_eq!(lint_messages("entry-1", &saved), [""; 0]);
+        assert!(lint_messages("entry-9", elected)[0].contains("no member has entry 9"));
+        assert!(lint_messages("messages", elected)[0].contains("wait 8ms"));
         let later = format!("{elected}\nwait 5ms");
-        assert_eq!(flaws("messages", &later), [""; 0]);
+        assert_eq!(lint_messages("messages", &later), [""; 0]);
         let crashed = "crash infra1 infra2\nwait 100ms";
-        assert!(flaws("messages", crashed)[0].contains("no message"));
+        assert!(lint_messages("messages", crashed)[0].contains("no message"));
     }
 }

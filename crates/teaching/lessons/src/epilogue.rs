@@ -1,0 +1,76 @@
+//! The text below the story of a step: what learners read while the run goes on after their answer, or when they have
+//! done the task.
+
+use super::markdown::Section;
+use super::parser::step_sections;
+use super::text::Text;
+use std::ops::Range;
+
+/// These texts in the file of a lesson, one for each step. A step without one has an empty text.
+pub fn step_epilogues(lesson: &str) -> Vec<Text> {
+    let text = |section: Section<'_>| Text {
+        blocks: section.blocks(section.epilogue_range(), &mut |_, _| None),
+        marks: Vec::new(),
+    };
+    step_sections(lesson).map(text).collect()
+}
+
+impl Section<'_> {
+    /// Where the first story ends, which is also the end of what is read before it.
+    pub(super) fn script_end(&self) -> usize {
+        let script = self.fences_tagged("quorum").next();
+        script.map_or(usize::MAX, |script| script.bytes.end)
+    }
+
+    /// Where the text below the story may stand: in a task anywhere behind the story, and after a question before the
+    /// story that leads on to the next step. Elsewhere nobody would read it.
+    pub(super) fn epilogue_range(&self) -> Range<usize> {
+        let from = self.script_end();
+        let rest = self.fences_tagged("quorum").nth(1);
+        let to = match rest {
+            _ if self.fences_tagged("do").next().is_some() => usize::MAX,
+            Some(rest) if self.fences_tagged("ask").next().is_some() => rest.bytes.start,
+            _ => from,
+        };
+        from..to
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Lesson;
+
+    const START: &str =
+        "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 3 members\n```\n";
+    const ASK: &str = "```ask\nWhat?\n- This. | No.\n+ That. | Yes.\n```\n";
+    const SCRIPT: &str = "```quorum\nwait 1ms\n```\n";
+
+    fn plain_text(text: &Text) -> String {
+        text.spans().map(|span| &span.text[..]).collect()
+    }
+
+    #[test]
+    fn text_below_the_script_becomes_the_epilogue() {
+        let quiz = format!("## One\nBefore.\n{ASK}{SCRIPT}Watch `infra1`.\n{SCRIPT}");
+        let task = format!("## Two\nWords.\n```do\ngoal leader\n```\n{SCRIPT}You saw it.\n");
+        let text = format!("{START}{quiz}{task}## Three\nWords.\n");
+        let lesson = Lesson::parse(&text).unwrap();
+        assert_eq!(plain_text(&lesson.steps[0].text), "Before.");
+        let after: Vec<String> = step_epilogues(&text).iter().map(plain_text).collect();
+        assert_eq!(after, ["Watch infra1.", "You saw it.", ""]);
+    }
+
+    #[test]
+    fn text_that_is_never_shown_is_rejected() {
+        for step in [
+            format!("Words.\n{SCRIPT}Too late.\n"),
+            format!("{ASK}{SCRIPT}The run does not go on.\n"),
+            format!("{ASK}{SCRIPT}{SCRIPT}Too late.\n"),
+            format!("{ASK}{SCRIPT}[infra1](#infra1) goes on.\n{SCRIPT}"),
+        ] {
+            let text = format!("{START}## One\n{step}");
+            assert!(Lesson::parse(&text).is_err(), "{step}");
+        }
+    }
+}

@@ -1,0 +1,214 @@
+//! Marks, which are what a text refers to and shows with a halo, and links.
+
+use super::Parser;
+use crate::highlight::{HighlightTarget, UiPart};
+use crate::lesson::Question;
+use crate::markdown::{Fence, Heading, Section, parse_sections};
+use crate::text::{Block, Link, Text};
+use quorum_raft::Index;
+use quorum_script::{FragmentParser, ScriptError, closest_match};
+use std::ops::Range;
+
+/// How many things can have a halo at the same time.
+pub const MAX_HIGHLIGHTS: usize = 3;
+
+const UI_PART_NAMES: [(&str, UiPart); 7] = [
+    ("write", UiPart::Write),
+    ("log", UiPart::Log),
+    ("keys", UiPart::Keys),
+    ("timeline", UiPart::Timeline),
+    ("console", UiPart::Console),
+    ("futures", UiPart::Futures),
+    ("milestones", UiPart::Milestones),
+];
+
+/// What a text can refer to if there is a shop, besides its workers.
+const KUBERNETES_PART_NAMES: [(&str, UiPart); 3] = [
+    ("pods", UiPart::Pods),
+    ("api-server", UiPart::ApiServer),
+    ("controllers", UiPart::Controllers),
+];
+
+type TargetParser = fn(&mut FragmentParser<'_>) -> Result<HighlightTarget, ScriptError>;
+
+/// The words for things other than members and parts of the page, with what reads the rest.
+const TARGET_KEYWORDS: [(&str, TargetParser); 3] = [
+    ("link", |parser| {
+        Ok(HighlightTarget::Link(parser.target()?, parser.target()?))
+    }),
+    ("messages", |_| Ok(HighlightTarget::Messages)),
+    ("entry", |parser| {
+        Ok(HighlightTarget::Entry(Index(
+            parser.number("an entry index", 1)?,
+        )))
+    }),
+];
+
+/// `PART`, `WORKER`, `messages`, `entry NUMBER`, `link MEMBER MEMBER` or `MEMBERS`
+fn parse_target(parser: &mut FragmentParser<'_>) -> Result<HighlightTarget, ScriptError> {
+    if let Some(part) = parser.one_of(&UI_PART_NAMES) {
+        return Ok(HighlightTarget::Part(part));
+    }
+    if parser.has_kubernetes_demo()
+        && let Some(part) = parser.one_of(&KUBERNETES_PART_NAMES)
+    {
+        return Ok(HighlightTarget::Part(part));
+    }
+    if let Some(worker) = parser.worker()? {
+        return Ok(HighlightTarget::Part(UiPart::Worker(worker)));
+    }
+    if let Some(rest) = parser.one_of(&TARGET_KEYWORDS) {
+        return rest(parser);
+    }
+    let members = parser.members().map_err(|error| {
+        // The next word is the one that was not understood.
+        let keywords = TARGET_KEYWORDS.map(|(word, _)| word);
+        let others = UI_PART_NAMES
+            .map(|(word, _)| word)
+            .into_iter()
+            .chain(keywords);
+        match parser.peek().and_then(|word| closest_match(word, others)) {
+            Some(near) => error.with_help(format!("did you mean `{near}`?")),
+            None => error,
+        }
+    });
+    Ok(HighlightTarget::Members(members?))
+}
+
+/// Reads the name of a part of the page.
+pub(super) fn parse_ui_part(parser: &mut FragmentParser<'_>) -> Result<UiPart, ScriptError> {
+    parser
+        .one_of(&UI_PART_NAMES)
+        .ok_or_else(|| parser.unexpected_token())
+}
+
+impl Parser<'_> {
+    /// Parses a part of a line with a rule. `text` is parsed in place of these bytes.
+    pub(super) fn parse_fragment<T>(
+        &mut self,
+        bytes: Range<usize>,
+        text: &str,
+        rule: impl FnOnce(&mut FragmentParser<'_>) -> Result<T, ScriptError>,
+    ) -> Option<T> {
+        let span = self.source.span(bytes);
+        let line = self.source.line(span.line);
+        let result = self
+            .script
+            .parse_fragment((span.line, span.column), line, text, rule);
+        self.ok_or_report(result)
+    }
+
+    /// Parses a list with commas, each item with the rule.
+    pub(super) fn parse_list<T>(
+        &mut self,
+        bytes: Range<usize>,
+        rule: fn(&mut FragmentParser<'_>) -> Result<T, ScriptError>,
+    ) -> Vec<T> {
+        let mut start = bytes.start;
+        let mut items = Vec::new();
+        for item in self.source.text[bytes].split(',') {
+            let end = start + item.len();
+            items.extend(self.parse_fragment(start..end, item, rule));
+            start = end + 1;
+        }
+        items
+    }
+
+    /// Reads a `look` block.
+    pub(super) fn parse_look_block(&mut self, fence: &Fence, marks: &mut Vec<HighlightTarget>) {
+        for number in self.line_numbers(&fence.body) {
+            let bytes = self.source.line_range(number);
+            if !self.source.line(number).trim().is_empty() {
+                for mark in self.parse_list(bytes, parse_target) {
+                    intern_target(mark, marks);
+                }
+            }
+        }
+    }
+
+    /// The text of a section in this range. What its links refer to is added to `marks`.
+    pub(super) fn parse_blocks(
+        &mut self,
+        section: &Section<'_>,
+        range: Range<usize>,
+        marks: &mut Vec<HighlightTarget>,
+    ) -> Vec<Block> {
+        section.blocks(range, &mut |url, bytes| self.parse_link(url, bytes, marks))
+    }
+
+    /// Reads a text that stands somewhere within a block.
+    pub(super) fn parse_text(&mut self, bytes: Range<usize>) -> Text {
+        let mut text = Text::default();
+        for section in parse_sections(self.source.text, bytes.clone(), &[]) {
+            let blocks = self.parse_blocks(&section, 0..usize::MAX, &mut text.marks);
+            text.blocks.extend(blocks);
+        }
+        if text.marks.len() > MAX_HIGHLIGHTS {
+            self.report_too_many_highlights(bytes);
+        }
+        text
+    }
+
+    fn parse_link(
+        &mut self,
+        url: &str,
+        bytes: Range<usize>,
+        marks: &mut Vec<HighlightTarget>,
+    ) -> Option<Link> {
+        if url.starts_with("https://") || url.starts_with("http://") {
+            return Some(Link::Web(url.to_owned()));
+        }
+        // The address stands behind the words.
+        let start = self.source.text[bytes.clone()].rfind(url);
+        let at = start.map_or(bytes.clone(), |start| {
+            bytes.start + start..bytes.start + start + url.len()
+        });
+        if let Some(target) = url.strip_prefix('#') {
+            // Markdown has no spaces in an address.
+            let target = match target.starts_with("entry-") || target.starts_with("link-") {
+                true => target.replace('-', " "),
+                false => target.to_owned(),
+            };
+            let mark = self.parse_fragment(at.start + 1..at.end, &target, parse_target)?;
+            return Some(Link::Mark(intern_target(mark, marks)));
+        }
+        let lesson = url.strip_prefix("../").and_then(|path| {
+            let (name, file) = path.split_once('/').unwrap_or((path, ""));
+            let letters = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
+            let is_name = !name.is_empty() && name.chars().all(letters);
+            (is_name && !file.contains('/')).then(|| name.to_owned())
+        });
+        if lesson.is_none() {
+            let help = "use https://…, #leader for a highlight, or ../keys/en.md for a lesson";
+            self.error(at, "invalid link target", help);
+        }
+        lesson.map(Link::Lesson)
+    }
+
+    /// Checks that a step does not refer to too many things at once.
+    pub(super) fn check_highlight_count(
+        &mut self,
+        heading: &Heading,
+        text: &Text,
+        question: Option<&Question>,
+    ) {
+        let in_question = question.map_or(0, |question| question.text.marks.len());
+        if text.marks.len() + in_question > MAX_HIGHLIGHTS {
+            self.report_too_many_highlights(heading.bytes.clone());
+        }
+    }
+
+    fn report_too_many_highlights(&mut self, bytes: Range<usize>) {
+        let message = format!("this has more than {MAX_HIGHLIGHTS} highlights");
+        self.error(bytes, &message, "remove some, or split the step in two");
+    }
+}
+
+/// The place of a mark among the others, where it is added if it is new.
+fn intern_target(mark: HighlightTarget, marks: &mut Vec<HighlightTarget>) -> usize {
+    let found = marks.iter().position(|known| *known == mark);
+    found.unwrap_or_else(|| {
+        marks.push(mark);
+        marks.len() - 1
+    })
+}

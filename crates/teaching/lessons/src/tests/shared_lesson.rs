@@ -1,0 +1,66 @@
+//! Lessons in links.
+
+use crate::{LessonLinkError, SharedLesson};
+
+const TEXT: &str = "---\ntitle: Quem lidera?\nminutes: 1\nlearn: Já se sabe.\n---\n";
+
+fn parse_link(link: &str) -> Result<SharedLesson, LessonLinkError> {
+    SharedLesson::from_link(link).unwrap()
+}
+
+#[test]
+fn lesson_round_trips_through_a_link() {
+    let single = SharedLesson::new(TEXT);
+    let link = single.to_link();
+    assert!(link.starts_with("#l=") && link.len() < 150, "{link}");
+    for prefix in ["https://x.example/q/?lesson", "", "https://x.example/#old"] {
+        assert_eq!(parse_link(&format!("{prefix}{link}")), Ok(single.clone()));
+    }
+    assert_eq!(
+        parse_link(&format!("#r=AAAA&step=2&{}", &link[1..])),
+        Ok(single.clone())
+    );
+    assert_eq!(single.in_language("pt"), TEXT);
+
+    let both = SharedLesson::translated([("en", "Who?"), ("pt", "Quem?")]);
+    assert_eq!(parse_link(&both.to_link()), Ok(both.clone()));
+    let texts = ["pt", "en", "fr"].map(|code| both.in_language(code));
+    assert_eq!(texts, ["Quem?", "Who?", "Who?"]);
+    let files: Vec<(String, String)> = both.files().collect();
+    assert_eq!(files[1], ("pt.md".to_owned(), "Quem?".to_owned()));
+}
+
+#[test]
+fn link_from_the_first_release_still_opens() {
+    // Written by the first version that had such links.
+    let (link, name) = ("#l=AldobyBsZWFkcz8qjDX1", "own-0475cb29");
+    let lesson = parse_link(link).unwrap();
+    assert_eq!(
+        (lesson.in_language("en"), &lesson.name()[..]),
+        ("Who leads?", name)
+    );
+}
+
+#[test]
+fn different_lessons_get_different_names() {
+    let names = [TEXT, "", "Who leads?"].map(|text| SharedLesson::new(text).name());
+    assert!(names[0] != names[1] && names[1] != names[2], "{names:?}");
+    assert_eq!(names[0], SharedLesson::new(TEXT).name());
+}
+
+#[test]
+fn unrelated_damaged_and_newer_links_are_rejected() {
+    for other in ["", "keys", "#r=AAAA&lesson=keys", "https://x.example/?l=3"] {
+        assert_eq!(SharedLesson::from_link(other), None, "{other}");
+    }
+    let link = SharedLesson::new(TEXT).to_link();
+    let half = &link[..link.len() / 2];
+    for damaged in ["#l=", "#l=hello world", half, "#l=AgBhAGL_____"] {
+        assert_eq!(
+            parse_link(damaged),
+            Err(LessonLinkError::Damaged),
+            "{damaged}"
+        );
+    }
+    assert_eq!(parse_link("#l=_y7XKWs"), Err(LessonLinkError::Newer));
+}

@@ -1,0 +1,100 @@
+//! Proofs: what was done can be judged anywhere, and nothing else can.
+
+use super::{LESSON, parse, put, run_until_event, start_lesson};
+use crate::{Guide, Submission, SubmissionError, escape_spreadsheet_cell, play};
+use quorum_timeline::Session;
+
+/// The proof of a learner with this name.
+fn solve_and_submit(by: &str) -> (Submission, Session) {
+    let (mut guide, mut session) = start_lesson(LESSON);
+    guide.open_step(2, &mut session);
+    put(&mut session, "other", 1);
+    put(&mut session, "name", 2);
+    run_until_event(&mut guide, &mut session).unwrap();
+    let submission = Submission::new("leader-crashes", 2, by, guide.solved_run().unwrap());
+    (submission, session)
+}
+
+#[test]
+fn submission_round_trips_through_a_link_and_passes() {
+    let (submission, _) = solve_and_submit("Zoë & Ana=#1%");
+    let link = format!(
+        " https://example.org/quorum/{}\n",
+        submission.to_link().unwrap()
+    );
+    assert!(link.len() < 1_000, "{link}");
+    let read_back = Submission::from_link(&link).unwrap();
+    assert_eq!(read_back, submission);
+    let grade = read_back.grade(&parse(LESSON)).unwrap();
+    assert!(grade.is_reached && read_back.reaches_goal(&parse(LESSON)));
+    assert_eq!(grade.actions, 2);
+    let (same, _) = solve_and_submit("somebody else");
+    assert_eq!(
+        same.grade(&parse(LESSON)).unwrap(),
+        grade,
+        "equal runs are found"
+    );
+}
+
+#[test]
+fn submission_that_misses_the_goal_fails() {
+    let (mut submission, session) = solve_and_submit("");
+    let mut recording = session.recording();
+    recording.actions.pop();
+    let last = recording.actions.last().unwrap();
+    recording.end.step = last.step;
+    recording.end.time = last.time;
+    submission.run = recording.into();
+    let grade = submission.grade(&parse(LESSON)).unwrap();
+    assert!(!grade.is_reached && !submission.reaches_goal(&parse(LESSON)));
+    assert_eq!(grade.actions, 1);
+}
+
+#[test]
+fn invalid_submissions_report_the_reason() {
+    let (submission, _) = solve_and_submit("");
+    let lesson = parse(LESSON);
+    assert!(matches!(
+        Submission::from_link("hello"),
+        Err(SubmissionError::Unreadable(_))
+    ));
+    let run = submission.run.to_link().unwrap();
+    assert_eq!(Submission::from_link(&run), Err(SubmissionError::NoTask));
+    let elsewhere = Submission {
+        step: 1,
+        ..submission.clone()
+    };
+    assert_eq!(
+        elsewhere.grade(&lesson),
+        Err(SubmissionError::NoSuchTask(2))
+    );
+    let beyond = Submission {
+        step: 99,
+        ..submission.clone()
+    };
+    assert_eq!(beyond.grade(&lesson), Err(SubmissionError::NoSuchTask(100)));
+    let easier = parse(&LESSON.replace("seed 7", "seed 8"));
+    assert_eq!(submission.grade(&easier), Err(SubmissionError::OtherRun));
+    let other = parse(&LESSON.replace("crash old", "crash infra3 infra1"));
+    assert_eq!(submission.grade(&other), Err(SubmissionError::OtherRun));
+}
+
+#[test]
+fn names_are_escaped_against_formula_injection() {
+    assert_eq!(escape_spreadsheet_cell("=HYPERLINK(1)"), "'=HYPERLINK(1)");
+    assert_eq!(escape_spreadsheet_cell("  Ana\tMaria\n"), "Ana Maria");
+    assert_eq!(escape_spreadsheet_cell(&"x".repeat(1_000)).len(), 80);
+}
+
+#[test]
+fn old_submission_is_graded_with_its_own_edition() {
+    let mut old = parse(LESSON);
+    old.script.start.options.edition = 0;
+    let (mut session, played) = play(&old).unwrap();
+    let mut guide = Guide::new(old, played, &mut session);
+    guide.open_step(2, &mut session);
+    put(&mut session, "name", 1);
+    run_until_event(&mut guide, &mut session).unwrap();
+    let submission = Submission::new("leader-crashes", 2, "", guide.solved_run().unwrap());
+    assert!(submission.grade(&parse(LESSON)).unwrap().is_reached);
+}
