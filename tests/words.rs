@@ -8,7 +8,7 @@ use quorum::cluster::Property;
 use quorum::raft::rules::Rule;
 use quorum::script::SCENARIOS;
 use quorum::timeline::OpenError;
-use quorum::view::scenarios::comment;
+use quorum::view::scenarios::translate_comment;
 use quorum::view::{Wording, rules};
 use quorum::words::{self, Key, Language, catalogue_entries, glossary, translation};
 use std::collections::{BTreeMap, BTreeSet};
@@ -153,22 +153,22 @@ fn elsewhere() -> Vec<Elsewhere> {
         add(
             format!("{key}.without"),
             info.without,
-            Box::new(move || rules::without(rule).to_owned()),
+            Box::new(move || rules::consequence_if_off(rule).to_owned()),
         );
         add(
             format!("{key}.section"),
             info.section,
-            Box::new(move || rules::section(rule).to_owned()),
+            Box::new(move || rules::rule_source(rule).to_owned()),
         );
         add(
             key,
             info.sentence,
-            Box::new(move || rules::sentence(rule).to_owned()),
+            Box::new(move || rules::description(rule).to_owned()),
         );
         add(
             format!("property.{}", slug(info.property)),
             info.property,
-            Box::new(move || rules::protects(rule).to_owned()),
+            Box::new(move || rules::protected_property(rule).to_owned()),
         );
     }
     for property in Property::ALL {
@@ -176,17 +176,17 @@ fn elsewhere() -> Vec<Elsewhere> {
         add(
             format!("{key}.demand"),
             property.sentence(),
-            Box::new(move || rules::demand(property).to_owned()),
+            Box::new(move || rules::property_description(property).to_owned()),
         );
         add(
             format!("{key}.section"),
-            rules::origin(property),
-            Box::new(move || rules::origin(property).to_owned()),
+            rules::property_source(property),
+            Box::new(move || rules::property_source(property).to_owned()),
         );
         add(
             key,
             property.name(),
-            Box::new(move || rules::name(property)),
+            Box::new(move || rules::property_name(property)),
         );
     }
     for scenario in SCENARIOS {
@@ -195,7 +195,7 @@ fn elsewhere() -> Vec<Elsewhere> {
                 add(
                     format!("script.{}.{}", scenario.name, at + 1),
                     english,
-                    Box::new(move || comment(scenario, at + 1, english).to_owned()),
+                    Box::new(move || translate_comment(scenario, at + 1, english).to_owned()),
                 );
             }
         }

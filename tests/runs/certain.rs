@@ -10,8 +10,8 @@ use quorum::sim::SimTime;
 use quorum::timeline::{EntryOutcome, Position, RequestEnd, Session};
 use quorum::view::certainty::{self, certainty, latest_write};
 use quorum::view::timeline::{Window, outage_summary, timeline};
-use quorum::view::what_if::{Figure, WhatIf};
-use quorum::view::{Names, WritesView, frame, names::duration};
+use quorum::view::what_if::{Metric, WhatIf};
+use quorum::view::{Names, WriteAvailability, frame, names::duration};
 
 /// Plays a script to its end.
 fn play(script: &str) -> Session {
@@ -52,10 +52,10 @@ fn all_agree(name: &str, session: &Session) -> u64 {
     options.client_timeout_us += 1;
     let mut what_if = WhatIf::new(&session, &options, session.seed()).unwrap();
     while what_if.has_more() {
-        what_if.go_on(100_000);
+        what_if.advance(100_000);
     }
-    let rows = what_if.found().rows;
-    let row = rows.iter().find(|row| row.figure == Figure::Leaderless);
+    let rows = what_if.report().rows;
+    let row = rows.iter().find(|row| row.figure == Metric::Leaderless);
     assert_eq!(row.expect(name).written[0], duration(lasted), "{name}");
 
     let summary = outage_summary(session.summary(), end).unwrap_or_default();
@@ -72,13 +72,17 @@ fn all_agree(name: &str, session: &Session) -> u64 {
         assert!(band.label.ends_with(&duration(us)), "{name}: {band:?}");
         let header = |session: &Session| frame(session).vitals.writes;
         session.seek(from.after(us / 2));
-        assert_eq!(header(&session), WritesView::NoneFor(us / 2), "{name}");
+        assert_eq!(
+            header(&session),
+            WriteAvailability::NoneFor(us / 2),
+            "{name}"
+        );
         session.seek_step(outage.from.step - 1);
-        assert_eq!(header(&session), WritesView::Possible, "{name}");
+        assert_eq!(header(&session), WriteAvailability::Possible, "{name}");
         if let Some(to) = outage.to {
             assert_eq!(u64::from(band.to), to.time.0, "{name}");
             session.seek_position(to);
-            assert_eq!(header(&session), WritesView::Possible, "{name}");
+            assert_eq!(header(&session), WriteAvailability::Possible, "{name}");
         }
     }
     lasted
@@ -180,7 +184,7 @@ fn the_sentence_below_the_stage_says_why_nobody_can_write_although_somebody_lead
         let session = play(&format!(
             "start 3 members seed 7\nwait until leader\nwait 300ms\n{happens}\nwait 60ms"
         ));
-        let sentence = Names::default().plain(&frame(&session).sentence);
+        let sentence = Names::default().plain_text(&frame(&session).sentence);
         assert!(sentence.contains(expected), "{happens}: {sentence}");
     }
 }
@@ -389,7 +393,7 @@ expect last = 2 at leader",
     let (index, term) = latest_write(&session).unwrap();
     assert_eq!(
         certainty(&session, index, term).unwrap().verdict,
-        certainty::Verdict::Gone
+        certainty::CertaintyStatus::Gone
     );
 }
 

@@ -5,8 +5,8 @@
 use super::files::save_blob;
 use super::{document, save_file, window};
 use crate::base::escape_markup;
-use crate::view::picture::{Area, Drawing};
-use crate::view::stage::geometry::tenths;
+use crate::view::image_export::{BoundingBox, SvgFragment};
+use crate::view::stage::geometry::format_coord;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::js_sys::{Promise, encode_uri_component};
@@ -40,7 +40,7 @@ const GEOMETRY: &str =
 const PNG_SIDE: f64 = 1_920.0;
 
 /// Copies each element that a selector finds, without the parts that `left_out` finds.
-pub fn drawings(selector: &str, left_out: &str) -> Vec<Drawing> {
+pub fn drawings(selector: &str, left_out: &str) -> Vec<SvgFragment> {
     let Ok(all) = document().query_selector_all(selector) else {
         return Vec::new();
     };
@@ -48,7 +48,7 @@ pub fn drawings(selector: &str, left_out: &str) -> Vec<Drawing> {
     all.filter_map(|root| drawing(&root, left_out)).collect()
 }
 
-fn drawing(root: &Element, left_out: &str) -> Option<Drawing> {
+fn drawing(root: &Element, left_out: &str) -> Option<SvgFragment> {
     let (edges, page) = (
         root.get_bounding_client_rect(),
         Style::of(&document().body()?.into())?,
@@ -65,10 +65,10 @@ fn drawing(root: &Element, left_out: &str) -> Option<Drawing> {
     };
     let content = copier.part(root)?;
     let used = copier.used?;
-    Some(Drawing {
+    Some(SvgFragment {
         content,
         size,
-        used: Area {
+        used: BoundingBox {
             left: used.left.max(0.0),
             top: used.top.max(0.0),
             right: used.right.min(size.0),
@@ -135,18 +135,18 @@ struct Copier<'a> {
     /// Where the copied element begins in the window, and how much larger than its size it is shown.
     origin: (f64, f64),
     scale: f64,
-    used: Option<Area>,
+    used: Option<BoundingBox>,
 }
 
 impl Copier<'_> {
     /// Where an element is in the copy.
-    fn area(&self, element: &Element) -> Area {
+    fn area(&self, element: &Element) -> BoundingBox {
         let edges = element.get_bounding_client_rect();
         let (x, y) = (
             |x: f64| (x - self.origin.0) / self.scale,
             |y: f64| (y - self.origin.1) / self.scale,
         );
-        Area {
+        BoundingBox {
             left: x(edges.left()),
             top: y(edges.top()),
             right: x(edges.right()),
@@ -209,7 +209,10 @@ impl Copier<'_> {
         let mut seen = seen.split(' ').map(number);
         let (x, y, width) = (seen.next()?, seen.next()?, seen.next()?);
         let scale = (area.right - area.left) / width;
-        let (left, top) = (tenths(area.left - x * scale), tenths(area.top - y * scale));
+        let (left, top) = (
+            format_coord(area.left - x * scale),
+            format_coord(area.top - y * scale),
+        );
         Some(format!("translate({left} {top}) scale({scale:.3})"))
     }
 
@@ -244,10 +247,10 @@ impl Copier<'_> {
         ))
     }
 
-    fn uses(&mut self, area: Area) {
+    fn uses(&mut self, area: BoundingBox) {
         if area.right > area.left || area.bottom > area.top {
             let used = self.used.unwrap_or(area);
-            self.used = Some(Area {
+            self.used = Some(BoundingBox {
                 left: used.left.min(area.left),
                 top: used.top.min(area.top),
                 right: used.right.max(area.right),

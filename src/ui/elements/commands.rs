@@ -3,22 +3,22 @@
 use super::{click, segment};
 use crate::cluster::Address;
 use crate::ui::run::{Control, Selection, ViewId};
-use crate::view::commands::{CommandView, Section, Target, Way};
+use crate::view::commands::{CommandTarget, CommandView, Direction, Section};
 use crate::view::{Names, client_name};
 use crate::words::tr;
 use yew::prelude::*;
 
 /// The name of the selected thing.
-pub fn target_name(target: Target, names: &Names) -> String {
+pub fn target_name(target: CommandTarget, names: &Names) -> String {
     match target {
-        Target::Network => tr!("network.title").to_owned(),
-        Target::Member(id) => names.member(id),
-        Target::Link(from, to) => {
+        CommandTarget::Network => tr!("network.title").to_owned(),
+        CommandTarget::Member(id) => names.member(id),
+        CommandTarget::Link(from, to) => {
             let (from, to) = (names.address_name(from), names.address_name(to));
             tr!("link.name", from = from, to = to)
         }
-        Target::Message(_) => tr!("message.title").to_owned(),
-        Target::Client(id) => client_name(id),
+        CommandTarget::Message(_) => tr!("message.title").to_owned(),
+        CommandTarget::Client(id) => client_name(id),
     }
 }
 
@@ -48,18 +48,18 @@ pub fn command_bar(selection: &Selection, names: &Names, place: ViewId) -> Html 
     let name = target_name(selection.target, names);
     html! {
         <div class="row actions" role="group" aria-label={tr!("command.actions", target = name)}>
-            if let Target::Link(from, to) = selection.target { {ways(selection.way, from, to)} }
+            if let CommandTarget::Link(from, to) = selection.target { {ways(selection.way, from, to)} }
             {buttons}
         </div>
     }
 }
 
-fn ways(chosen: Way, from: Address, to: Address) -> Html {
+fn ways(chosen: Direction, from: Address, to: Address) -> Html {
     let arrow = |from: Address, to: Address| format!("{} → {}", short(from), short(to));
     let choices = [
-        (Way::Both, tr!("way.both").to_owned()),
-        (Way::There, arrow(from, to)),
-        (Way::Back, arrow(to, from)),
+        (Direction::Both, tr!("way.both").to_owned()),
+        (Direction::There, arrow(from, to)),
+        (Direction::Back, arrow(to, from)),
     ];
     let each = choices.into_iter();
     let each = each.map(|(way, text)| segment(text, way == chosen, Control::Direction(way)));

@@ -125,7 +125,7 @@ impl Lens {
                 let (apart_now, middle) = (one.x.abs_diff(other.x), one.x.midpoint(other.x));
                 let span_us =
                     window.span_us.saturating_mul(apart.into()) / u64::from(apart_now.max(1));
-                let around = window.moment(middle, self.width);
+                let around = window.time_at(middle, self.width);
                 self.zoom = window.scaled(span_us, around, whole);
             }
             // One of the two fingers is gone. The playhead does not jump to the other one.
@@ -157,7 +157,7 @@ impl Lens {
             true => window.span_us / 400 * (400 + by),
             false => window.span_us / (400 + by) * 400,
         };
-        let around = window.moment(x, self.width);
+        let around = window.time_at(x, self.width);
         self.zoom = window.scaled(span_us, around, whole);
     }
 

@@ -2,14 +2,18 @@
 
 use super::term_style;
 use crate::timeline::Position;
-use crate::view::inspector::why::Life;
+use crate::view::inspector::why::EntryHistory;
 use crate::view::{Names, names::seconds};
 use crate::words::tr;
 use yew::prelude::*;
 
 /// When each member received, stored, committed and applied an entry. `link` renders a moment; without it, moments are
 /// plain text.
-pub fn life_table(life: &Life, names: &Names, link: Option<&dyn Fn(Position) -> Html>) -> Html {
+pub fn life_table(
+    life: &EntryHistory,
+    names: &Names,
+    link: Option<&dyn Fn(Position) -> Html>,
+) -> Html {
     let moment = |at: Option<Position>| match (at, link) {
         (None, _) => html! { {"·"} },
         (Some(at), Some(link)) => link(at),

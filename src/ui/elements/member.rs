@@ -4,7 +4,7 @@ use super::button;
 use crate::ui::pace::{Moving, mover};
 use crate::ui::run::Navigation;
 use crate::view::stage::cut::polyline;
-use crate::view::stage::geometry::{Point, tenths, timer_fraction};
+use crate::view::stage::geometry::{Point, format_coord, timer_fraction};
 use crate::view::{RoleView, TimerView};
 use crate::words::tr;
 use std::f64::consts::{FRAC_PI_2, TAU};
@@ -13,8 +13,8 @@ use yew::prelude::*;
 pub fn crown(radius: f64, scale: f64) -> Html {
     let place = format!(
         "translate(0 {})scale({})",
-        tenths(-radius - 6.0 * scale),
-        tenths(scale)
+        format_coord(-radius - 6.0 * scale),
+        format_coord(scale)
     );
     html! {
         <path class="crown" transform={place} d="M-11 0l4 -11l7 7l7 -7l4 11z" />
@@ -28,8 +28,8 @@ pub fn timer(timer: TimerView, radius: f64, scale: f64) -> Html {
     let at = Point::at_angle(angle);
     let end = |r: f64| Point::new(r * at.x, r * at.y);
     html! {
-        <g class="timer" stroke-width={tenths(4.0 * scale)}>
-            <circle class="track" r={tenths(radius)} />
+        <g class="timer" stroke-width={format_coord(4.0 * scale)}>
+            <circle class="track" r={format_coord(radius)} />
             {mover("path", "arc", Moving::Timer(timer, radius), Html::default())}
             <path class="tick" d={polyline(&[end(radius - 4.0 * scale), end(radius + 4.0 * scale)])} />
         </g>

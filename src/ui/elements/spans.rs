@@ -1,17 +1,17 @@
 //! Sentences made of spans.
 
 use super::term_style;
-use crate::view::{Names, Span};
+use crate::view::{Names, TextSpan};
 use yew::prelude::*;
 
 /// The spans as inline elements.
-pub fn sentence(spans: &[Span], names: &Names) -> Html {
+pub fn sentence(spans: &[TextSpan], names: &Names) -> Html {
     let each = spans.iter().map(|span| match span {
-        Span::Text(text) => html! { {text.clone()} },
-        Span::Member(id, term) => {
+        TextSpan::Text(text) => html! { {text.clone()} },
+        TextSpan::Member(id, term) => {
             html! { <b class="name" style={term_style(*term)}>{names.member(*id)}</b> }
         }
-        Span::Code(text) => html! { <code>{text.clone()}</code> },
+        TextSpan::Code(text) => html! { <code>{text.clone()}</code> },
     });
     each.collect()
 }

@@ -7,7 +7,7 @@ use crate::sim::SimTime;
 use crate::ui::browser::{self, Movement};
 use crate::view::TimerView;
 use crate::view::names;
-use crate::view::stage::geometry::{Point, arc, flight_fraction, tenths, timer_fraction};
+use crate::view::stage::geometry::{Point, arc, flight_fraction, format_coord, timer_fraction};
 use crate::view::timeline::Window;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -111,7 +111,7 @@ impl Moving {
             Moving::Playhead(window, width) => shift(*window, *width, now),
             Moving::End(window, width) => shift(*window, *width, moment.end),
             Moving::Scroll(since, scale) => {
-                format!("{}px", tenths(now.since(*since) as f64 * scale))
+                format!("{}px", format_coord(now.since(*since) as f64 * scale))
             }
             Moving::Flight(way) => {
                 let place = pixels(way.start.towards(way.end, way.fraction(moment)));
@@ -153,7 +153,7 @@ impl Moving {
             // Faster, the picture would run out before the next frame: it moves on with each frame instead.
             Moving::Scroll(_, scale) if moment.rate * scale > FASTEST_SCROLL => return None,
             Moving::Scroll(since, scale) => {
-                let there = format!("{}px", tenths(AHEAD_US * scale));
+                let there = format!("{}px", format_coord(AHEAD_US * scale));
                 let since = since.0 as f64;
                 moment.way(("0px".to_string(), there), (since, since + AHEAD_US))
             }
@@ -169,7 +169,7 @@ const FASTEST_SCROLL: f64 = 0.12;
 const AHEAD_US: f64 = 60e6;
 
 fn pixels(at: Point) -> String {
-    format!("{}px,{}px", tenths(at.x), tenths(at.y))
+    format!("{}px,{}px", format_coord(at.x), format_coord(at.y))
 }
 
 /// An element that [`Motion`] moves.
@@ -222,7 +222,7 @@ fn shift(window: Window, width: u32, time: SimTime) -> String {
     if time < window.from {
         return "-100%".to_string();
     }
-    let tenths = window.place(time, width * 10);
+    let tenths = window.x_at(time, width * 10);
     format!("{}.{}px", tenths / 10, tenths % 10)
 }
 

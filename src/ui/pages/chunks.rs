@@ -124,7 +124,7 @@ chunk! { workbench with the tools of Chunk::Workbench {
     /// Makes the lesson chunk reachable from this one. It is never called.
     fn link_lesson() { link_lesson_chunk() }
     /// Does the work of a web worker.
-    fn work(text: &str, tell: &mut dyn FnMut(String)) { crate::view::aside::work(text, tell) }
+    fn work(text: &str, tell: &mut dyn FnMut(String)) { crate::view::worker_tasks::run_task(text, tell) }
 }}
 
 chunk! { console with the tools of Chunk::Console {

@@ -7,7 +7,7 @@ use crate::ui::run::{Control, Navigation, ViewId};
 use crate::ui::tools::help::Keys;
 use crate::ui::tools::timeline::Message as Time;
 use crate::ui::tools::{Message, stage};
-use crate::view::commands::{Command, Target};
+use crate::view::commands::{Command, CommandTarget};
 use crate::words::{Key, key};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, KeyboardEvent};
@@ -115,7 +115,7 @@ pub fn message(key: &str, focus: Focus, selected: NodeId) -> Option<Message> {
         "/" => show(ViewId::Console),
         "?" => toggle(ViewId::Help),
         _ => match key.parse::<u64>() {
-            Ok(id @ 1..=9) => Navigation::Select(Target::Member(NodeId(id)), false).into(),
+            Ok(id @ 1..=9) => Navigation::Select(CommandTarget::Member(NodeId(id)), false).into(),
             _ => toggle(tool_keys().find(|(own, ..)| *own == key)?.2),
         },
     })
@@ -227,7 +227,7 @@ mod tests {
         let select = message("3", Focus::Page, NodeId(1));
         assert_eq!(
             select,
-            Some(Navigation::Select(Target::Member(NodeId(3)), false).into())
+            Some(Navigation::Select(CommandTarget::Member(NodeId(3)), false).into())
         );
         assert_eq!(message("0", Focus::Page, NodeId(1)), None);
         let crash = message("c", Focus::Page, NodeId(5));

@@ -15,8 +15,8 @@ use crate::ui::pace::{Schedule, Turns};
 use crate::ui::run::{Chunk, Effect, Navigation, Run, Tool as _, Upkeep, ViewId};
 use crate::ui::tools::inspector::why::entry;
 use crate::ui::tools::{Message, Tools, incident, lesson, log, share};
-use crate::view::commands::Target;
-use crate::view::inspector::why::{Topic, present};
+use crate::view::commands::CommandTarget;
+use crate::view::inspector::why::{Topic, default_topic};
 use crate::words::Language;
 use yew::{AttrValue, Html};
 
@@ -299,7 +299,7 @@ impl Page {
         }
         // A lesson has only its sentence to ask about. Asking again shows what else can be asked.
         if self.kind.leads() && !self.layout.is_open(ViewId::Why) {
-            topic = topic.or(Some(present(&self.run.session)));
+            topic = topic.or(Some(default_topic(&self.run.session)));
         }
         if self.answer(ViewId::Why) {
             self.tools.inspector.why.ask(topic, &mut self.run);
@@ -363,7 +363,7 @@ impl Page {
         self.layout.stage = ViewId::Stage;
         // Whoever decides stays that member, until they ask to see all.
         if let Some(decision) = self.tools.lesson.decides(&self.run) {
-            self.run.select(Target::Member(decision.member));
+            self.run.select(CommandTarget::Member(decision.member));
             self.be();
         }
     }
@@ -384,7 +384,7 @@ impl Page {
         self.focus(Some("#language"));
     }
 
-    fn select(&mut self, target: Target, by_key: bool) {
+    fn select(&mut self, target: CommandTarget, by_key: bool) {
         if !self.run.select(target) {
             return;
         }
@@ -398,7 +398,8 @@ impl Page {
             return;
         }
         // The keys of the newly selected member are shown instead.
-        let keys = self.layout.inspector == ViewId::Keys && matches!(target, Target::Member(_));
+        let keys =
+            self.layout.inspector == ViewId::Keys && matches!(target, CommandTarget::Member(_));
         if !keys {
             self.layout.inspector = ViewId::Selected;
         }

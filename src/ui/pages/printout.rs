@@ -10,8 +10,8 @@ use crate::ui::layout::brand;
 use crate::ui::run::{Chunk, Run, ViewId};
 use crate::ui::tools::lesson::PrintedStep;
 use crate::ui::tools::{knowledge, lesson, log, picture, sequence, stage};
-use crate::view::embed::Subject;
-use crate::view::picture::turns;
+use crate::view::embed::EmbedContent;
+use crate::view::image_export::key_positions;
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -46,7 +46,7 @@ impl Page {
         let name = state
             .address()
             .filter(|name| !name.is_empty() && !name.starts_with('#'));
-        let address = name.map(|name| Subject::Lesson(name.to_owned(), 1).address(&home(), &[]));
+        let address = name.map(|name| EmbedContent::Lesson(name.to_owned(), 1).url(&home(), &[]));
         Some(html! {
             <>
                 {head(&lesson.title, address.as_deref())}
@@ -69,7 +69,7 @@ impl Page {
             return html! { <>{head(tr!("picture.cluster"), None)}{figures}</> };
         }
         let run = Run::still(session.clone());
-        let turns = turns(session, TURNS).into_iter().map(|at| {
+        let turns = key_positions(session, TURNS).into_iter().map(|at| {
             let mut then = session.clone();
             then.seek_position(at);
             html! { <tr><th scope="row">{at.time.to_string()}</th><td>{said(&Run::still(then))}</td></tr> }

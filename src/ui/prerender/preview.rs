@@ -9,7 +9,7 @@ use crate::ui::elements::render;
 use crate::ui::pace::Shared;
 use crate::ui::pages::{Incident, Kind, Lesson, Page, Proofs, Workbench};
 use crate::ui::tools::lesson;
-use crate::view::embed::letters;
+use crate::view::embed::role_letters;
 use crate::words::{Language, language, tr};
 use serde_json::{Value, json};
 use yew::html;
@@ -122,7 +122,7 @@ async fn snapshot(page: &Page, parts: &mut Parts, files: &mut Files) -> Value {
         snapshot["placeholder"] = parts.split(&render(note).await).into();
     } else if page.kind.has_run() {
         let table = format!("previews/ring-{}-{}.json", page.kind.name(), members.len());
-        let svg = render(ring::placeholder(&letters(&members))).await;
+        let svg = render(ring::placeholder(&role_letters(&members))).await;
         (snapshot["placeholder"], snapshot["layout"]) = (parts.split(&svg).into(), json!(table));
         files
             .entry(table)

@@ -3,7 +3,7 @@
 use crate::raft::NodeId;
 use crate::ui::tools::stage::{Surroundings, layout, zoom};
 use crate::view::stage::cut::polyline;
-use crate::view::stage::geometry::{Point, ring_angle, tenths};
+use crate::view::stage::geometry::{Point, format_coord, ring_angle};
 use serde_json::json;
 use yew::prelude::*;
 
@@ -22,7 +22,7 @@ pub(super) fn placeholder(letters: &str) -> Html {
     };
     let pairs = (0..count).flat_map(|i| (0..i).map(move |j| [point(i), point(j)]));
     let members = letters.chars().enumerate().map(|(i, letter)| html! {
-        <svg class={letter.to_string()} x={tenths(point(i).x) + "%"} y={tenths(point(i).y) + "%"}>
+        <svg class={letter.to_string()} x={format_coord(point(i).x) + "%"} y={format_coord(point(i).y) + "%"}>
             <g>
                 <path class="crown" d="M-10 -30l3 -9 7 6 7 -6 3 9z" /><circle r="25" />
                 <path class="cross" d="M-12 -12l24 24m0 -24l-24 24" /><text y="5">{i + 1}</text>

@@ -71,7 +71,7 @@ mod tests {
     use crate::raft::NodeId;
     use crate::timeline::Session;
     use crate::ui::run::Run;
-    use crate::view::commands::{Command, Target};
+    use crate::view::commands::{Command, CommandTarget};
 
     #[test]
     fn who_may_only_write_cannot_crash_a_member_for_a_while_either() {
@@ -89,9 +89,9 @@ mod tests {
             let mut commands = run.selection.commands.iter();
             commands.any(|view| view.command == command)
         };
-        run.select(Target::Member(NodeId(1)));
+        run.select(CommandTarget::Member(NodeId(1)));
         assert!(!offered(&run, Command::Isolate) && !offered(&run, Command::Crash));
-        run.select(Target::Client(ClientId(0)));
+        run.select(CommandTarget::Client(ClientId(0)));
         assert!(offered(&run, Command::StartLoad));
     }
 }

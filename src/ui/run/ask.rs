@@ -3,7 +3,7 @@
 use super::ViewId;
 use crate::cluster::OperationId;
 use crate::timeline::Position;
-use crate::view::commands::Target;
+use crate::view::commands::CommandTarget;
 use crate::view::inspector::why::Topic;
 use yew::Callback;
 
@@ -26,7 +26,7 @@ pub enum Navigation {
     Close(ViewId),
     Toggle(ViewId),
     /// Selects something. `true`: with the keyboard, so that the focus follows.
-    Select(Target, bool),
+    Select(CommandTarget, bool),
     /// Shows the answer to a question, or the list of questions. A question about an entry may leave out its term, with 0.
     Why(Option<Topic>),
     /// Shows only what the selected member knows, or everything again.

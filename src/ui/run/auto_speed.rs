@@ -1,9 +1,11 @@
-//! The player's automatic mode: advances the run event by event, each at the speed that [`Phase`] chooses.
+//! The player's automatic mode: advances the run event by event, each at the speed that [`SpeedState`] chooses.
 
 use super::{Run, Wait};
 use crate::sim::SimTime;
 use crate::ui::pace::LONGEST_FRAME_US;
-use crate::view::auto_speed::{Phase, is_under_steady_load, needs_grace_period, next_change};
+use crate::view::auto_speed::{
+    SpeedState, is_under_steady_load, needs_grace_period, next_change_time,
+};
 
 /// The time for which playback holds a commit or an election win, in microseconds of wall-clock time.
 const HOLD_US: u64 = 800_000;
@@ -32,7 +34,7 @@ impl Run {
                 break;
             }
             self.advance_to(until, enough);
-            if phase.is_decided_in(self.session.world()) {
+            if phase.has_election_or_commit(self.session.world()) {
                 self.playback.wait = Wait::Looks(HOLD_US);
             }
             if enough() {
@@ -45,13 +47,13 @@ impl Run {
     }
 
     /// Sets the tempo for the state at the playhead, and returns that state.
-    pub(super) fn choose_tempo(&mut self) -> Phase {
-        let (session, phase) = (&self.session, Phase::of(&self.session));
+    pub(super) fn choose_tempo(&mut self) -> SpeedState {
+        let (session, phase) = (&self.session, SpeedState::from_session(&self.session));
         let action = session.last_action().filter(|it| it.time == session.now());
         if action.is_some_and(|it| needs_grace_period(&it.action, session.world())) {
             self.playback.start_grace_period();
         }
-        self.playback.set_tempo(phase.tempo());
+        self.playback.set_tempo(phase.speed());
         phase
     }
 
@@ -60,7 +62,7 @@ impl Run {
     pub(super) fn drop_flights_after_speed_change(&mut self) {
         if self.playback.is_automatic()
             && !self.ahead.flights.is_empty()
-            && let Some(change) = next_change(&self.session, self.ahead_us)
+            && let Some(change) = next_change_time(&self.session, self.ahead_us)
         {
             self.ahead.flights.retain(|flight| flight.sent < change);
         }
@@ -86,7 +88,7 @@ impl Run {
             return scheduled;
         }
         let horizon_us = self.ahead_us.max((HORIZON_MS * rate) as u64);
-        let next = next_change(&self.session, horizon_us);
+        let next = next_change_time(&self.session, horizon_us);
         let next = next.map(|at| at.since(self.session.now()) as f64 / rate);
         next.into_iter().chain(scheduled).min_by(f64::total_cmp)
     }

@@ -2,7 +2,7 @@
 
 use super::{Run, ViewId};
 use crate::raft::NodeId;
-use crate::view::commands::{self, Command, Target, Way};
+use crate::view::commands::{self, Command, CommandTarget, Direction};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Control {
@@ -12,7 +12,7 @@ pub enum Control {
     /// selected, that crashes instead.
     Switch(Command, NodeId),
     /// Selects one or both directions of a link.
-    Direction(Way),
+    Direction(Direction),
     /// Sends requests and commands to this member from now on.
     TalkTo(NodeId),
     /// Plays the run again.
@@ -39,14 +39,14 @@ impl Run {
     fn switch(&mut self, command: Command, member: NodeId) {
         let world = self.session.world();
         let target = match self.selection.target {
-            selected if selected.is_worker() && command == Command::Crash => selected,
-            _ => Target::Member(member),
+            selected if selected.is_worker_node() && command == Command::Crash => selected,
+            _ => CommandTarget::Member(member),
         };
-        let offered = commands::commands(world, target, Way::Both);
+        let offered = commands::commands(world, target, Direction::Both);
         let mut offered = offered.iter().map(|view| view.command);
         let opposite = offered.find(|offered| offered.undoes() == Some(command));
         let command = opposite.unwrap_or(command);
-        let action = commands::action(world, target, Way::Both, command, &[]);
+        let action = commands::action(world, target, Direction::Both, command, &[]);
         self.try_action(action, ViewId::Stage);
     }
 }

@@ -3,7 +3,7 @@ use crate::sim::SimTime;
 use crate::ui::pace::{Shared, SharedList};
 use crate::view::{
     ClientView, FaultView, FlightView, Frame, LinkView, LogRow, LossView, MemberView, Names,
-    RecentEvent, Span, Vitals,
+    RecentEvent, TextSpan, Vitals,
 };
 
 /// A [`Frame`] in pieces, each shared with the tools that draw it. Fields without a comment are those of [`Frame`].
@@ -25,7 +25,7 @@ pub struct SharedFrame {
     pub flights: SharedList<FlightView>,
     pub losses: SharedList<LossView>,
     pub clients: SharedList<ClientView>,
-    pub sentence: Shared<Vec<Span>>,
+    pub sentence: Shared<Vec<TextSpan>>,
     /// The first and last column of the log matrix.
     pub columns: (Index, Index),
     /// The last certain entry.

@@ -35,13 +35,13 @@ use crate::cluster::{Action, ActionError};
 use crate::raft::{Index, NodeId};
 use crate::sim::SimTime;
 use crate::timeline::{BranchId, Position, Session};
-use crate::view::commands::{self, Target, Way};
+use crate::view::commands::{self, CommandTarget, Direction};
 use crate::view::incident::Replay;
 use crate::view::inspector::why::Topic;
-use crate::view::replication::{self, Labelling, Replication, ShownKey};
-use crate::view::shop::{ShopView, shop_view};
+use crate::view::kubernetes::{KubernetesView, kubernetes_view};
+use crate::view::replication::{self, MessageLabels, Replication, ShownKey};
 use crate::view::stage::LookAhead;
-use crate::view::{Frame, MessageView, Wording, WritesView, message_view};
+use crate::view::{Frame, MessageView, Wording, WriteAvailability, message_view};
 use crate::words::{key, language, tr, tr_with};
 use std::rc::Rc;
 
@@ -82,7 +82,7 @@ pub struct Run {
     /// What the tools beside the stage show: the same, but under a steady load a little older.
     pub side_frame: SharedFrame,
     /// The shop above the ring, at the same moment as [`Run::frame`].
-    pub shop: Option<Shared<ShopView>>,
+    pub shop: Option<Shared<KubernetesView>>,
     /// The only key of the playground, whose log cells show just its values. `None` on other pages.
     pub key: Option<&'static str>,
     /// The key that the members show on other pages.
@@ -124,7 +124,7 @@ impl Run {
             effects: Vec::new(),
             side_frame: SharedFrame::default(),
             frame: SharedFrame::default(),
-            shop: shop_view(&session).map(Shared::new),
+            shop: kubernetes_view(&session).map(Shared::new),
             key: None,
             shown_key: ShownKey::default(),
             replication: Shared::default(),
@@ -153,7 +153,7 @@ impl Run {
 
     /// What just happened, as plain text.
     pub fn sentence(&self) -> String {
-        self.side_frame.names.plain(&self.side_frame.sentence)
+        self.side_frame.names.plain_text(&self.side_frame.sentence)
     }
 
     /// Whether a person may do such things now. What happened to a real cluster can only be watched.
@@ -238,7 +238,7 @@ impl Run {
         self.versions[Priority::Stage as usize] += 1;
         if let Some(incident) = &self.incident {
             let frame = incident.frame();
-            self.replication.refresh(Replication::of_incident(&frame));
+            self.replication.refresh(Replication::from_incident(&frame));
             self.frame.refresh(frame);
             self.shop = None;
             return self.refresh_selection();
@@ -246,7 +246,7 @@ impl Run {
         self.hurry();
         let frame = self.compose(ahead_us);
         self.frame.refresh(frame);
-        match (&mut self.shop, shop_view(&self.session)) {
+        match (&mut self.shop, kubernetes_view(&self.session)) {
             (Some(shown), Some(shop)) => shown.refresh(shop),
             (_, shop) => self.shop = shop.map(Shared::new),
         }
@@ -259,9 +259,9 @@ impl Run {
         let session = &self.session;
         self.shown_key.update(session);
         let key = self.key.unwrap_or(self.shown_key.get());
-        let is_about_messages =
-            self.highlights.has_messages() || matches!(self.selection.target, Target::Message(_));
-        let labelling = Labelling::new(key, is_about_messages);
+        let is_about_messages = self.highlights.has_messages()
+            || matches!(self.selection.target, CommandTarget::Message(_));
+        let labelling = MessageLabels::new(key, is_about_messages);
         let mut frame = labelling.frame(session);
         let state = Replication::new(session, key, &mut self.cache);
         if self.key.is_some() {
@@ -336,7 +336,7 @@ impl Run {
 
     /// Whether nobody can write, for noticeably longer than the frame says. Time passes although nothing happens.
     fn has_outage_grown(&self) -> bool {
-        let WritesView::NoneFor(us) = self.frame.vitals.writes else {
+        let WriteAvailability::NoneFor(us) = self.frame.vitals.writes else {
             return false;
         };
         let grown = self.scene().position().time.since(self.frame.time);
@@ -365,13 +365,13 @@ impl Run {
         self.status = None;
         self.report_branch(branch);
         let refused = result.err();
-        self.notice = refused.map(|error| (view, self.scene().names().wording(&error)));
+        self.notice = refused.map(|error| (view, self.scene().names().localize(&error)));
         self.notice.is_none()
     }
 
     /// Says at `place` why an action is impossible.
     pub fn refuse(&mut self, error: &ActionError, view: ViewId) {
-        self.notice = Some((view, self.scene().names().wording(error)));
+        self.notice = Some((view, self.scene().names().localize(error)));
     }
 
     /// The notice that belongs to a place.
@@ -407,11 +407,11 @@ impl Run {
     }
 
     /// Selects something. `false` if there is no such thing.
-    pub fn select(&mut self, target: Target) -> bool {
+    pub fn select(&mut self, target: CommandTarget) -> bool {
         match target {
-            Target::Member(member) if !self.frame.ids.contains(&member) => return false,
-            Target::Member(member) => self.member = member,
-            Target::Link(from, to) if from == to => {
+            CommandTarget::Member(member) if !self.frame.ids.contains(&member) => return false,
+            CommandTarget::Member(member) => self.member = member,
+            CommandTarget::Link(from, to) if from == to => {
                 self.refuse(&ActionError::NoLinks, ViewId::Selected);
                 return false;
             }
@@ -419,7 +419,7 @@ impl Run {
         }
         self.change_selection(|selection| {
             selection.target = target;
-            selection.way = Way::Both;
+            selection.way = Direction::Both;
         });
         self.refresh_selection();
         if matches!(self.notice, Some((ViewId::Selected | ViewId::Stage, _))) {
@@ -443,7 +443,9 @@ impl Run {
 
     fn refresh_selection(&mut self) {
         let found = match self.selection.target {
-            Target::Message(id) if self.incident.is_none() => message_view(&self.session, id),
+            CommandTarget::Message(id) if self.incident.is_none() => {
+                message_view(&self.session, id)
+            }
             _ => None,
         };
         Shared::refresh_option(&mut self.message, found);

@@ -1,7 +1,7 @@
 //! Playback: how much virtual time passes while somebody watches.
 
 use crate::ui::pace::LONGEST_FRAME_US;
-use crate::view::auto_speed::Tempo;
+use crate::view::auto_speed::SpeedLevel;
 use crate::words::tr;
 
 /// The speeds, slowest first, as numerator and denominator.
@@ -122,7 +122,7 @@ const GRACE_PERIOD_US: u64 = 4_000_000;
 /// The state of automatic speed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 struct Automatic {
-    tempo: Tempo,
+    tempo: SpeedLevel,
     /// The rest of the grace period, in which playback does not run in real time, in microseconds.
     grace_us: u64,
 }
@@ -130,7 +130,7 @@ struct Automatic {
 impl Automatic {
     fn slowdown(self) -> u32 {
         match self.tempo {
-            Tempo::RealTime if self.grace_us > 0 => Tempo::Idle.slowdown(),
+            SpeedLevel::RealTime if self.grace_us > 0 => SpeedLevel::Idle.slowdown(),
             tempo => tempo.slowdown(),
         }
     }
@@ -312,7 +312,7 @@ impl Playback {
         (self.quicker, self.carry) = (0, 0);
     }
 
-    pub(super) fn set_tempo(&mut self, tempo: Tempo) {
+    pub(super) fn set_tempo(&mut self, tempo: SpeedLevel) {
         if let Some(automatic) = &mut self.automatic {
             automatic.tempo = tempo;
         }

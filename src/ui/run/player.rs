@@ -5,7 +5,7 @@ use crate::cluster::ClientId;
 use crate::sim::SimTime;
 use crate::timeline::Position;
 use crate::ui::pace::Coming;
-use crate::view::{Scene, shop};
+use crate::view::{Scene, kubernetes};
 use crate::words::tr;
 
 /// How many steps happen before the run asks whether there is enough: about a millisecond of 25 members.
@@ -125,7 +125,7 @@ impl Run {
         // Clients that write by themselves are there to be watched, so time does not pass faster.
         let mut clients = (0..ClientId::COUNT).map(ClientId);
         let has_load = clients.any(|id| world.workload_of(id).is_some());
-        if let Some(idle_us) = shop::idle_us(world).filter(|_| !has_load) {
+        if let Some(idle_us) = kubernetes::controller_wait_us(world).filter(|_| !has_load) {
             self.wakes = None;
             return self.playback.hurry_through(idle_us);
         }

@@ -5,7 +5,8 @@ use crate::raft::NodeId;
 use crate::timeline::Session;
 use crate::view::Scene;
 use crate::view::commands::{
-    self, Command, CommandView, Knob, KnobError, Parameter, Target, Unit, Way, parse_knob,
+    self, Command, CommandTarget, CommandView, Direction, NumberError, NumberSpec, Parameter, Unit,
+    parse_number,
 };
 use crate::words::{Key, key, tr};
 use std::collections::BTreeMap;
@@ -14,12 +15,12 @@ use std::collections::BTreeMap;
 const HOUR: i64 = 3_600_000_000;
 
 /// How long a fault lasts.
-pub const LASTS: Knob = time(key!("command.for"), 1);
+pub const LASTS: NumberSpec = time(key!("command.for"), 1);
 /// When a fault happens.
-pub const AT: Knob = time(key!("command.at"), 0);
+pub const AT: NumberSpec = time(key!("command.at"), 0);
 
-const fn time(name: Key, least: i64) -> Knob {
-    Knob {
+const fn time(name: Key, least: i64) -> NumberSpec {
+    NumberSpec {
         name,
         unit: Unit::Seconds,
         usual: 1_000_000,
@@ -31,9 +32,9 @@ const fn time(name: Key, least: i64) -> Knob {
 /// What is selected, what can be done to it, and what is typed for that.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Selection {
-    pub target: Target,
+    pub target: CommandTarget,
     /// The selected directions of a link.
-    pub way: Way,
+    pub way: Direction,
     pub commands: Vec<CommandView>,
     /// The numbers that are typed. Other parameters have their usual values.
     pub typed: BTreeMap<Parameter, String>,
@@ -49,8 +50,8 @@ pub struct Selection {
 impl Default for Selection {
     fn default() -> Selection {
         Selection {
-            target: Target::Member(NodeId(1)),
-            way: Way::Both,
+            target: CommandTarget::Member(NodeId(1)),
+            way: Direction::Both,
             commands: Vec::new(),
             typed: BTreeMap::new(),
             lasts: String::new(),
@@ -77,7 +78,7 @@ impl Selection {
     pub fn number(&self, parameter: Parameter) -> String {
         let knob = parameter.knob();
         let typed = self.typed.get(&parameter).cloned();
-        typed.unwrap_or_else(|| knob.unit.write(knob.usual))
+        typed.unwrap_or_else(|| knob.unit.format(knob.usual))
     }
 
     /// The action of a command, with its typed values, duration and time.
@@ -119,23 +120,23 @@ impl Selection {
 ///
 /// # Errors
 /// A sentence that names the number and what would be possible.
-pub fn read(text: &str, knob: &Knob) -> Result<i64, String> {
-    parse_knob(text, knob).map_err(|error| {
+pub fn read(text: &str, knob: &NumberSpec) -> Result<i64, String> {
+    parse_number(text, knob).map_err(|error| {
         let (name, unit) = (tr(knob.name), knob.unit);
         let text = text.trim();
         match error {
-            KnobError::NoNumber => tr!(
+            NumberError::NoNumber => tr!(
                 "knob.no-number",
                 text = text,
                 name = name,
-                example = unit.write(knob.usual)
+                example = unit.format(knob.usual)
             ),
-            KnobError::OutOfRange => tr!(
+            NumberError::OutOfRange => tr!(
                 "knob.range",
                 text = text,
                 name = name,
-                least = unit.write(knob.least),
-                most = unit.write(knob.most)
+                least = unit.format(knob.least),
+                most = unit.format(knob.most)
             ),
         }
     })

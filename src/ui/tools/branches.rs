@@ -84,7 +84,7 @@ impl State {
         let names = &run.frame.names;
         self.compared = Some((
             other,
-            names.comparison_words(&comparison, &here, &there, at),
+            names.describe_comparison(&comparison, &here, &there, at),
         ));
     }
 }

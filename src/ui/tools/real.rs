@@ -4,14 +4,14 @@ use crate::timeline::BranchId;
 use crate::ui::browser::copy;
 use crate::ui::elements::{button, copied_words, segment, typed};
 use crate::ui::run::{Effect, Run, Tool, ViewId, ask};
-use crate::view::real::{File, Form, Real, real};
+use crate::view::cluster_export::{ClusterExport, ExportTarget, File, export_cluster};
 use crate::words::{Language, language, tr};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
     /// Show the files for this way to run the cluster.
-    Form(Form),
+    Form(ExportTarget),
     /// Show the file with this name.
     File(String),
     /// Whether the browser has copied the file.
@@ -21,14 +21,14 @@ pub enum Message {
 
 /// What the files were made from: the run, its branch, the step of the last action before the playhead, the number of
 /// members, and what somebody wants: which files, in which language.
-type MadeOf = (u64, BranchId, u64, usize, Form, Language);
+type MadeOf = (u64, BranchId, u64, usize, ExportTarget, Language);
 
 #[derive(Default)]
 pub struct State {
-    form: Form,
+    form: ExportTarget,
     /// The name of the file that is shown. If there is no such file, the first one is.
     file: String,
-    real: Real,
+    real: ClusterExport,
     made_of: Option<MadeOf>,
     /// Whether the browser has copied the file, once that is known.
     copied: Option<bool>,
@@ -68,7 +68,7 @@ impl Tool for State {
         let made_of = Some((run.number, branch, last, members, self.form, language()));
         if self.made_of != made_of {
             self.made_of = made_of;
-            self.real = real(session, self.form);
+            self.real = export_cluster(session, self.form);
             self.copied = None;
         }
     }
@@ -115,11 +115,11 @@ impl State {
     }
 }
 
-fn forms(chosen: Form) -> Html {
+fn forms(chosen: ExportTarget) -> Html {
     let forms = [
-        (Form::Procfile, tr!("real.procfile")),
-        (Form::Systemd, tr!("real.systemd")),
-        (Form::Compose, tr!("real.compose")),
+        (ExportTarget::Procfile, tr!("real.procfile")),
+        (ExportTarget::Systemd, tr!("real.systemd")),
+        (ExportTarget::Compose, tr!("real.compose")),
     ];
     let forms = forms.map(|(form, name)| segment(name, form == chosen, Message::Form(form)));
     html! { <div class="segments" role="group" aria-label={tr!("real.form")}>{for forms}</div> }
@@ -151,7 +151,7 @@ mod tests {
     #[test]
     fn the_script_follows_what_is_done() {
         let (mut state, mut run) = (State::default(), run());
-        state.update(Message::Form(Form::Compose), &mut Run::any());
+        state.update(Message::Form(ExportTarget::Compose), &mut Run::any());
         state.update(Message::File("commands.sh".to_owned()), &mut Run::any());
         let crash = "docker compose kill infra2";
         assert!(!saved(&mut state, &run).1.contains(crash));
@@ -168,13 +168,13 @@ mod tests {
     fn a_file_that_is_gone_gives_way_to_the_first() {
         let (mut state, run) = (State::default(), run());
         assert_eq!(saved(&mut state, &run).0, "Procfile");
-        state.update(Message::Form(Form::Systemd), &mut Run::any());
+        state.update(Message::Form(ExportTarget::Systemd), &mut Run::any());
         state.update(
             Message::File("quorum-infra3.service".to_owned()),
             &mut Run::any(),
         );
         assert_eq!(saved(&mut state, &run).0, "quorum-infra3.service");
-        state.update(Message::Form(Form::Compose), &mut Run::any());
+        state.update(Message::Form(ExportTarget::Compose), &mut Run::any());
         assert_eq!(saved(&mut state, &run).0, "compose.yaml");
         state.update(Message::File("no such file".to_owned()), &mut Run::any());
         assert_eq!(saved(&mut state, &run).0, "compose.yaml");

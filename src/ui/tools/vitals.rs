@@ -3,7 +3,7 @@
 use crate::ui::elements::{click, define, term_style};
 use crate::ui::pace::{Memo, Shared, memo};
 use crate::ui::run::{Navigation, Run, ViewId};
-use crate::view::{Names, Vitals, WritesView, names::duration};
+use crate::view::{Names, Vitals, WriteAvailability, names::duration};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
@@ -27,13 +27,15 @@ fn vital(name: Html, key: &'static str, value: String) -> Html {
 /// Renders the availability for writes, and the number of further failures that the cluster tolerates.
 fn writes(vitals: &Vitals) -> Html {
     let (class, told) = match vitals.writes {
-        WritesView::Possible => ("vital available", tr!("vital.available").to_owned()),
-        WritesView::Starting => ("vital", tr!("vital.writes-starting").to_owned()),
-        WritesView::NoneFor(us) => ("vital warn", tr!("vital.unavailable", time = duration(us))),
+        WriteAvailability::Possible => ("vital available", tr!("vital.available").to_owned()),
+        WriteAvailability::Starting => ("vital", tr!("vital.writes-starting").to_owned()),
+        WriteAvailability::NoneFor(us) => {
+            ("vital warn", tr!("vital.unavailable", time = duration(us)))
+        }
     };
     let can_lose = vitals
-        .can_lose()
-        .filter(|_| vitals.writes == WritesView::Possible);
+        .fault_tolerance()
+        .filter(|_| vitals.writes == WriteAvailability::Possible);
     html! {
         <>
             <div {class} title={tr!("vital.availability")}><b data-vital="writes">{told}</b></div>

@@ -7,7 +7,7 @@ use quorum_benchmark::{CoreLoad, WorldLoad, WorldWork, simulate_minutes};
 use quorum_chaos::Profile;
 use quorum_cluster::{Action, ClientId, Workload, WorldOptions};
 use quorum_timeline::Session;
-use quorum_view::search::{Hunt, Wanted};
+use quorum_view::search::{SearchQuery, SearchShard};
 use quorum_view::what_if::WhatIf;
 use serde_json::json;
 use std::io::{self, Write};
@@ -80,16 +80,16 @@ fn bare(members: u64, under_way: u64, deliveries: u64) -> Load {
 fn questions() -> Vec<Load> {
     const RUNS: u64 = 100;
     const SEEDS: usize = 5;
-    let wanted = Wanted {
+    let wanted = SearchQuery {
         profile: Profile::Everything,
         members: 3,
         without: None,
         condition: None,
     };
-    let mut hunt = Hunt::new(wanted, 0, 1);
+    let mut hunt = SearchShard::new(wanted, 0, 1);
     let search = move || {
         for _ in 0..RUNS {
-            hunt.go_on();
+            hunt.advance();
         }
         vec![("runs/s", RUNS)]
     };
@@ -97,9 +97,9 @@ fn questions() -> Vec<Load> {
     let compare = move || {
         let seed = session.seed();
         let mut what_if = WhatIf::new(&session, &others, seed).expect("the settings differ");
-        what_if.want(SEEDS);
+        what_if.set_seed_count(SEEDS);
         while what_if.has_more() {
-            what_if.go_on(u64::MAX);
+            what_if.advance(u64::MAX);
         }
         vec![("runs/s", 2 * SEEDS as u64)]
     };

@@ -19,7 +19,7 @@ pub struct TikvLoad {
 const LEADER: usize = 0;
 
 impl TikvLoad {
-    /// A cluster whose first member leads. `under_way` writes are in flight at any time.
+    /// A cluster whose first member leads. `advance_to_mid_flight` writes are in flight at any time.
     ///
     /// # Panics
     /// Without a member, or if that crate refuses what its documentation allows.

@@ -116,7 +116,7 @@ impl<W: Write> Teller<'_, W> {
                 None => member.persistent_state().hard_state.term,
             })
         };
-        let names = Names::of(session.world());
+        let names = Names::from_world(session.world());
         for event in session.trace().iter_from(self.told) {
             let described = names.describe(event, &term_of);
             let is_major = described.as_ref().is_some_and(|described| described.major);
@@ -125,7 +125,7 @@ impl<W: Write> Teller<'_, W> {
                 let value = json!({
                     "time_us": event.time.0,
                     "step": event.step,
-                    "text": described.map(|described| names.plain(&described.sentence)),
+                    "text": described.map(|described| names.plain_text(&described.sentence)),
                     "major": is_major,
                     "fact": event.fact,
                 });
@@ -136,7 +136,7 @@ impl<W: Write> Teller<'_, W> {
                 writeln!(
                     self.out,
                     "{time:>11}   {}",
-                    names.plain(&described.sentence)
+                    names.plain_text(&described.sentence)
                 )?;
             }
         }

@@ -19,7 +19,7 @@ pub struct Env {
     pub(crate) variables: Variables,
     /// What commands have written, by its absolute path.
     files: BTreeMap<String, FsEntry>,
-    /// The member to talk to by default, as `host:port`; `None` for etcdctl's own default.
+    /// The member to talk to by default, as `host:parse_port`; `None` for etcdctl's own default.
     endpoint: Option<String>,
     /// Whether `world` is no longer renewed, as for a command that a watch starts.
     is_clock_stale: bool,
@@ -87,13 +87,13 @@ impl Env {
         self.variables.get(name).is_some_and(|v| v.is_overridable)
     }
 
-    /// Sets the member, as `host:port`, that commands talk to unless a flag or a variable names
+    /// Sets the member, as `host:parse_port`, that commands talk to unless a flag or a variable names
     /// another.
     pub fn set_endpoint(&mut self, endpoint: Option<String>) {
         self.endpoint = endpoint;
     }
 
-    /// The member that commands talk to by default, as `host:port`; `None` for etcdctl's own default.
+    /// The member that commands talk to by default, as `host:parse_port`; `None` for etcdctl's own default.
     pub(crate) fn default_endpoint(&self) -> Option<&str> {
         let container = self.getenv(CONTAINER_ENV_VAR);
         let inside = container.and_then(|name| self.members().find(|member| member.name() == name));
@@ -420,7 +420,7 @@ impl Env {
     }
 }
 
-/// Where a member listens for clients, as `host:port`.
+/// Where a member listens for clients, as `host:parse_port`.
 fn client_address(member: &Member) -> Option<&str> {
     Some(member.client_url().split_once("://")?.1)
 }

@@ -3,7 +3,7 @@
 use super::DrawnIncident;
 use quorum_incident::stamp::{self, Timestamp};
 use quorum_sim::SimTime;
-use quorum_view::timeline::{self, Window, decimals};
+use quorum_view::timeline::{self, Window, decimal_places};
 
 /// The possible distances between two labels: parts of a second in microseconds, and whole seconds.
 const PARTS: [u64; 12] = [
@@ -29,10 +29,10 @@ pub(super) fn moments(
         .chain(SECONDS.map(|step| step * 1_000_000));
     let step = steps.find(|step| span / step <= labels);
     let step = step.unwrap_or(86_400_000_000);
-    let digits = decimals(step);
+    let digits = decimal_places(step);
     // A year has more days than there is room for labels, so only every nth day gets one.
     let step = step * (span / step / labels).max(1);
-    (timeline::moments(from, to, step), digits)
+    (timeline::tick_times(from, to, step), digits)
 }
 
 /// The labels below the timeline, and where they stand, in pixels.
@@ -40,7 +40,7 @@ pub(super) fn labels(drawn: &DrawnIncident, window: Window, width: u32) -> Vec<(
     let (moments, digits) = moments(window.from, window.to(), width.into());
     let labels = moments.map(|time| {
         (
-            window.place(time, width),
+            window.x_at(time, width),
             stamp::format_time(drawn.moment(time), digits),
         )
     });

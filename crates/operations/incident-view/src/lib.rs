@@ -30,7 +30,7 @@ use quorum_timeline::{
     RunSummary, StatusInterval,
 };
 use quorum_view::Names;
-use quorum_view::timeline::{TimelineView, Window, outage_names, picture};
+use quorum_view::timeline::{TimelineView, Window, lay_out, outage_labels};
 
 /// An incident, prepared for drawing.
 #[derive(Debug, Default)]
@@ -95,8 +95,8 @@ impl DrawnIncident {
 
     /// The timeline of this window, `width` pixels wide.
     pub fn timeline(&self, window: Window, width: u32) -> TimelineView {
-        let names = |outage: &Outage| outage_names(outage, self.span().1);
-        let mut view = picture(&self.chronicle, window, width, self.span().1, &names);
+        let names = |outage: &Outage| outage_labels(outage, self.span().1);
+        let mut view = lay_out(&self.chronicle, window, width, self.span().1, &names);
         view.axis = axis::labels(self, window, width);
         view.concluded = self.concluded(window, width);
         view
@@ -105,7 +105,7 @@ impl DrawnIncident {
     /// The parts of the lanes that no line of the member itself supports: the member, and from where to where, in
     /// pixels.
     fn concluded(&self, window: Window, width: u32) -> Vec<(NodeId, u32, u32)> {
-        let place = |at: Timestamp| window.place(self.time(at), width);
+        let place = |at: Timestamp| window.x_at(self.time(at), width);
         let mut concluded = Vec::new();
         for (lane, stretches) in self.incident.lanes.iter().enumerate() {
             for (number, stretch) in stretches.iter().enumerate() {

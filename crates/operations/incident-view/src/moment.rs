@@ -12,7 +12,7 @@ use quorum_sim::{FlightId, SimTime};
 use quorum_view::internal::flight_view;
 use quorum_view::{
     BallotView, FlightView, Frame, LinkView, LogMatrix, LossView, MachineView, MemberView,
-    RoleView, Span, Vitals,
+    RoleView, TextSpan, Vitals,
 };
 use quorum_words::tr;
 use std::collections::BTreeSet;
@@ -28,7 +28,11 @@ pub fn frame(drawn: &DrawnIncident, now: SimTime) -> Frame {
     let at = drawn.moment(now);
     let incident = &drawn.incident;
     let ids: Vec<NodeId> = (0..incident.members.len()).map(member).collect();
-    let names = drawn.names().short(&ids, LETTERS).into_iter().enumerate();
+    let names = drawn
+        .names()
+        .abbreviated(&ids, LETTERS)
+        .into_iter()
+        .enumerate();
     let members: Vec<MemberView> = names
         .map(|(place, name)| member_view(drawn, place, name, at))
         .collect();
@@ -69,7 +73,7 @@ pub fn frame(drawn: &DrawnIncident, now: SimTime) -> Frame {
         groups,
         flights,
         losses,
-        sentence: vec![Span::Text(sentence(drawn, at))],
+        sentence: vec![TextSpan::Text(sentence(drawn, at))],
         log: LogMatrix {
             first: Index(1),
             ..LogMatrix::default()

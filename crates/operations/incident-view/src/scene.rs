@@ -7,7 +7,7 @@ use quorum_timeline::{MarkerKind, Position, RunSummary, StepFilter};
 use quorum_view::Frame;
 use quorum_view::Names;
 use quorum_view::Scene;
-use quorum_view::sequence::{Picture, View, Wanted};
+use quorum_view::sequence::{Diagram, DiagramOptions, TimeWindow};
 use quorum_view::timeline::{TimelineView, Window};
 use quorum_words::tr;
 use std::rc::Rc;
@@ -41,7 +41,7 @@ pub trait Replay: Scene {
     fn set_drawn(&mut self, drawn: Rc<DrawnIncident>);
 
     /// Messages over time.
-    fn messages(&self, wanted: &Wanted) -> Picture;
+    fn messages(&self, wanted: &DiagramOptions) -> Diagram;
 
     /// How fast it plays, in microseconds of the logs per millisecond, and until when.
     fn pace(&self) -> (f64, SimTime);
@@ -59,7 +59,7 @@ impl Replay for IncidentScene {
         self.drawn = drawn;
     }
 
-    fn messages(&self, wanted: &Wanted) -> Picture {
+    fn messages(&self, wanted: &DiagramOptions) -> Diagram {
         sequence(
             &self.drawn,
             wanted.view,
@@ -129,7 +129,7 @@ impl Scene for IncidentScene {
     }
 
     /// The finding at the playhead, with what its change of leader took.
-    fn first_view(&self) -> Option<View> {
+    fn first_view(&self) -> Option<TimeWindow> {
         /// Before it and after it, in microseconds.
         const MARGIN: Timestamp = 500_000;
         let now = self.drawn.moment(self.now);
@@ -139,7 +139,7 @@ impl Scene for IncidentScene {
         let mut ends = ends.into_iter().flatten();
         let to = ends.find(|end| *end > finding.from).unwrap_or(finding.from);
         let span_us = (to - finding.from + 2 * MARGIN).unsigned_abs();
-        Some(View {
+        Some(TimeWindow {
             from: self.drawn.time(finding.from - MARGIN).0 as i64,
             span_us: span_us.min(self.longest_view_us()),
         })
@@ -151,7 +151,7 @@ impl Scene for IncidentScene {
             MarkerKind::Crashed(member) => {
                 tr!("time.went-down", member = self.names().member(member))
             }
-            what => self.names().happening_words(what),
+            what => self.names().describe_marker(what),
         }
     }
 

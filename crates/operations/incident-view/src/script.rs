@@ -100,7 +100,7 @@ pub fn script(drawn: &DrawnIncident) -> Option<String> {
 
 /// The name of the simulated member for a member of the incident.
 fn simulated(place: usize) -> String {
-    names::simulated(member(place))
+    names::default_member_name(member(place))
 }
 
 /// The statement that does the same to a simulated cluster, if there is one.

@@ -9,10 +9,10 @@ use quorum_raft::{NodeId, Term};
 use quorum_sim::{FlightId, SimTime};
 use quorum_view::MessageLabel;
 use quorum_view::MessageShape;
-use quorum_view::internal::{End, Journey};
-use quorum_view::internal::{Labels, Priority};
-use quorum_view::internal::{background, marks};
-use quorum_view::sequence::{LETTERS, LaneView, Look, Picture, Plot, View};
+use quorum_view::internal::{DeliveryStatus, MessageArrow};
+use quorum_view::internal::{LabelPlacer, LabelPriority};
+use quorum_view::internal::{draw_background, draw_markers};
+use quorum_view::sequence::{Diagram, LaneView, MAX_LANE_NAME_CHARS, Plot, ShapeStyle, TimeWindow};
 use quorum_words::{key, tr, tr_with};
 
 /// The most messages that are drawn at once.
@@ -25,28 +25,31 @@ pub(super) const LONGEST: i64 = 30 * stamp::SECOND;
 
 pub fn sequence(
     drawn: &DrawnIncident,
-    view: View,
+    view: TimeWindow,
     size: (f64, f64),
     now: SimTime,
     selected: Option<NodeId>,
-) -> Picture {
+) -> Diagram {
     let plot = Plot::new(view, size);
-    let mut picture = Picture {
+    let mut picture = Diagram {
         playhead: plot.x(now),
         lanes: lanes(drawn, &plot, selected),
         axis: axis(drawn, &plot),
-        ..Picture::default()
+        ..Diagram::default()
     };
-    background(&mut picture, &drawn.chronicle, now, &plot, HALF_MOMENT);
+    draw_background(&mut picture, &drawn.chronicle, now, &plot, HALF_MOMENT);
     votes(&mut picture, drawn, &plot, now);
-    marks(&mut picture, &drawn.chronicle, position(now), &plot, false);
-    picture.sort();
+    draw_markers(&mut picture, &drawn.chronicle, position(now), &plot, false);
+    picture.sort_by_layer();
     picture
 }
 
 fn lanes(drawn: &DrawnIncident, plot: &Plot, selected: Option<NodeId>) -> Vec<LaneView> {
     let all: Vec<NodeId> = (0..drawn.incident.members.len()).map(member).collect();
-    let names = drawn.names().short(&all, LETTERS).into_iter();
+    let names = drawn
+        .names()
+        .abbreviated(&all, MAX_LANE_NAME_CHARS)
+        .into_iter();
     let lanes = names.enumerate().map(|(place, name)| {
         let stretches = &drawn.incident.lanes[place];
         let end = drawn.moment(plot.view.to());
@@ -83,14 +86,14 @@ pub(super) fn sent_between(
         .take_while(move |(_, vote)| vote.sent <= to)
 }
 
-fn votes(picture: &mut Picture, drawn: &DrawnIncident, plot: &Plot, now: SimTime) {
+fn votes(picture: &mut Diagram, drawn: &DrawnIncident, plot: &Plot, now: SimTime) {
     let start = plot.view.start();
     let last = drawn.moment(plot.view.to().min(now));
     let seen = sent_between(drawn, drawn.moment(start) - LONGEST, last);
     let seen = seen.filter(|(_, vote)| drawn.time(vote.arrived.unwrap_or(vote.sent)) >= start);
     let seen: Vec<(usize, &Vote)> = seen.collect();
     picture.left_out = seen.len().saturating_sub(MOST_MESSAGES);
-    let mut labels = Labels::default();
+    let mut labels = LabelPlacer::default();
     for (number, vote) in seen.into_iter().take(MOST_MESSAGES) {
         let sent = drawn.time(vote.sent);
         // A message that nobody saw arrive is drawn as long as the fastest ones.
@@ -98,21 +101,27 @@ fn votes(picture: &mut Picture, drawn: &DrawnIncident, plot: &Plot, now: SimTime
             .arrived
             .map_or(sent.after(500), |arrived| drawn.time(arrived));
         let how = match vote.arrived {
-            None => End::Lost,
-            Some(_) if arrives > now => End::Flying,
-            Some(_) => End::Delivered,
+            None => DeliveryStatus::Lost,
+            Some(_) if arrives > now => DeliveryStatus::InFlight,
+            Some(_) => DeliveryStatus::Delivered,
         };
-        let message = Journey {
+        let message = MessageArrow {
             flight: FlightId(number as u64),
             from: Address::Member(member(vote.from)),
             to: Address::Member(member(vote.to)),
-            sent,
-            end: arrives,
-            how,
+            sent_at: sent,
+            ended_at: arrives,
+            status: how,
         };
-        message.draw(picture, label(vote), Priority::Major, plot, &mut labels);
+        message.draw(
+            picture,
+            label(vote),
+            LabelPriority::Major,
+            plot,
+            &mut labels,
+        );
     }
-    labels.draw(picture, Look::Label);
+    labels.draw(picture, ShapeStyle::Label);
 }
 
 pub(super) fn label(vote: &Vote) -> MessageLabel {

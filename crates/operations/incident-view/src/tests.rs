@@ -115,7 +115,7 @@ fn what_no_line_names_is_not_claimed() {
         let seen = frame(&drawn, at(&drawn, 1_000));
         let members = seen.members.iter().map(|member| member_label(member, None));
         let stage = seen.names.stage_label(&seen.vitals, &seen.groups);
-        let said = seen.names.plain(&seen.sentence);
+        let said = seen.names.plain_text(&seen.sentence);
         (members.collect::<Vec<String>>().join("; "), stage, said)
     };
     let late = r#"leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk","to":"X","heartbeat-interval":"100ms","expected-duration":"200ms","exceeded-duration":"50ms"#;

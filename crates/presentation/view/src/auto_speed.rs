@@ -3,22 +3,22 @@
 //! The cluster keeps etcd's timers, and no single speed shows both a 10 ms message and a 5 s timeout. So playback slows
 //! down for messages that change something, and runs in real time while the cluster waits for a timeout.
 
-use crate::members::{is_awake, nodes};
-use crate::packets::{is_routine, vote_of};
-use crate::reach::reaches_quorum;
-use crate::shop::{is_quiet, is_with_resident};
+use crate::kubernetes::{involves_component, is_keepalive};
+use crate::members::{is_active, running_nodes};
+use crate::packets::{classify_vote_message, is_routine};
+use crate::reachability::reaches_quorum;
 use quorum_cluster::{Action, Address, ClientId, Packet, World};
 use quorum_raft::{Index, Message, Node, NodeId, Payload, Role, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{MemberStatus, Session};
 
-/// The most steps that [`next_change`] looks ahead.
+/// The most steps that [`next_change_time`] looks ahead.
 const LOOK_AHEAD_STEPS: u64 = 400;
 
 /// A speed that automatic playback chooses.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
-pub enum Tempo {
+pub enum SpeedLevel {
     /// A request, a replication message, a vote or a disk write is in flight.
     SlowMotion,
     /// The same on a slow link or disk, where slow motion would take too long.
@@ -30,22 +30,22 @@ pub enum Tempo {
     Idle,
 }
 
-impl Tempo {
+impl SpeedLevel {
     /// Returns how many times slower than real time it is.
     pub fn slowdown(self) -> u32 {
         match self {
-            Tempo::SlowMotion => 70,
-            Tempo::RealTime => 1,
-            Tempo::Slow | Tempo::Idle => 10,
+            SpeedLevel::SlowMotion => 70,
+            SpeedLevel::RealTime => 1,
+            SpeedLevel::Slow | SpeedLevel::Idle => 10,
         }
     }
 
     /// Returns the tempo at which something that takes `us` microseconds can be watched within about three seconds.
-    fn for_duration(us: u64) -> Tempo {
+    fn for_duration(us: u64) -> SpeedLevel {
         match us {
-            ..=40_000 => Tempo::SlowMotion,
-            40_001..=300_000 => Tempo::Slow,
-            _ => Tempo::RealTime,
+            ..=40_000 => SpeedLevel::SlowMotion,
+            40_001..=300_000 => SpeedLevel::Slow,
+            _ => SpeedLevel::RealTime,
         }
     }
 }
@@ -53,40 +53,44 @@ impl Tempo {
 /// The state of the cluster, as far as it decides the speed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub struct Phase {
-    tempo: Tempo,
+pub struct SpeedState {
+    speed: SpeedLevel,
     /// The term and the commit index of each leader.
-    leaders: Vec<(Term, Index)>,
+    leader_commits: Vec<(Term, Index)>,
     /// The members whose pre-votes are a repetition that cannot succeed.
-    repeating: Vec<NodeId>,
+    futile_pre_voters: Vec<NodeId>,
 }
 
-impl Phase {
+impl SpeedState {
     /// Returns the phase at the playhead.
-    pub fn of(session: &Session) -> Phase {
+    pub fn from_session(session: &Session) -> SpeedState {
         let world = session.world();
-        let repeating = repeating(session);
-        Phase {
-            tempo: match is_under_steady_load(session) {
-                true => Tempo::SlowMotion,
-                false => tempo(world, &repeating),
+        let futile = futile_pre_voters(session);
+        SpeedState {
+            speed: match is_under_steady_load(session) {
+                true => SpeedLevel::SlowMotion,
+                false => choose_speed(world, &futile),
             },
-            leaders: { leaders(world) }
+            leader_commits: { leaders(world) }
                 .map(|node| (node.term(), node.commit_index()))
                 .collect(),
-            repeating,
+            futile_pre_voters: futile,
         }
     }
 
-    pub fn tempo(&self) -> Tempo {
-        self.tempo
+    pub fn speed(&self) -> SpeedLevel {
+        self.speed
     }
 
     /// Returns whether a leader was elected or has committed a write between this phase and `later`. Playback holds such a
     /// moment.
-    pub fn is_decided_in(&self, later: &World) -> bool {
-        let has_news = |leader: &Node| {
-            let Some((_, before)) = self.leaders.iter().find(|it| it.0 == leader.term()) else {
+    pub fn has_election_or_commit(&self, later: &World) -> bool {
+        let has_progress = |leader: &Node| {
+            let Some((_, before)) = self
+                .leader_commits
+                .iter()
+                .find(|known| known.0 == leader.term())
+            else {
                 return true;
             };
             let mut committed = leader.entries(before.next()..=leader.commit_index());
@@ -94,8 +98,8 @@ impl Phase {
         };
         // Nobody waits for the commits of a workload, or for the lease renewals of the Kubernetes demo.
         let is_background =
-            has_workload(later) || later.has_kubernetes() && self.tempo == Tempo::RealTime;
-        !is_background && leaders(later).any(has_news)
+            has_workload(later) || later.has_kubernetes() && self.speed == SpeedLevel::RealTime;
+        !is_background && leaders(later).any(has_progress)
     }
 }
 
@@ -105,14 +109,16 @@ pub fn is_under_steady_load(session: &Session) -> bool {
 }
 
 /// Returns the next moment within `us` microseconds at which playback changes its speed or holds.
-pub fn next_change(session: &Session, us: u64) -> Option<SimTime> {
+pub fn next_change_time(session: &Session, us: u64) -> Option<SimTime> {
     if is_under_steady_load(session) {
         return None;
     }
-    let (phase, mut found) = (Phase::of(session), None);
+    let (state, mut found) = (SpeedState::from_session(session), None);
     session.look_ahead_within(us, LOOK_AHEAD_STEPS, &mut |world| {
-        let changes =
-            || tempo(world, &phase.repeating) != phase.tempo || phase.is_decided_in(world);
+        let changes = || {
+            choose_speed(world, &state.futile_pre_voters) != state.speed
+                || state.has_election_or_commit(world)
+        };
         if found.is_none() && changes() {
             found = Some(world.now());
         }
@@ -131,65 +137,65 @@ pub fn needs_grace_period(action: &Action, world: &World) -> bool {
 }
 
 fn leaders(world: &World) -> impl Iterator<Item = &Node> {
-    nodes(world).filter(|node| node.role() == Role::Leader)
+    running_nodes(world).filter(|node| node.role() == Role::Leader)
 }
 
 pub(crate) fn has_workload(world: &World) -> bool {
     (0..ClientId::COUNT).any(|id| world.workload_of(ClientId(id)).is_some())
 }
 
-fn tempo(world: &World, repeating: &[NodeId]) -> Tempo {
-    let (has_load, has_shop) = (has_workload(world), world.has_kubernetes());
+fn choose_speed(world: &World, futile: &[NodeId]) -> SpeedLevel {
+    let (has_load, has_k8s) = (has_workload(world), world.has_kubernetes());
     if has_load && world.is_write_available() {
-        return Tempo::SlowMotion;
+        return SpeedLevel::SlowMotion;
     }
     let matters = |ends: (Address, Address), packet: &Packet| match packet {
         Packet::Raft(envelope) => match envelope.message {
-            Message::PreVoteRequest { .. } => !repeating.contains(&envelope.from),
-            Message::PreVoteResponse { .. } => !repeating.contains(&envelope.to),
+            Message::PreVoteRequest { .. } => !futile.contains(&envelope.from),
+            Message::PreVoteResponse { .. } => !futile.contains(&envelope.to),
             // During an outage under load, only the election is worth slow motion.
-            _ if has_load => vote_of(&envelope.message).is_some(),
-            _ => !is_routine(world, packet) && !is_quiet(world, ends, packet),
+            _ if has_load => classify_vote_message(&envelope.message).is_some(),
+            _ => !is_routine(world, packet) && !is_keepalive(world, ends, packet),
         },
-        _ => !has_load && !is_with_resident(ends),
+        _ => !has_load && !involves_component(ends),
     };
-    let moving = world.messages_in_flight().map(|(_, flight)| flight);
-    let moving = moving.filter(|it| it.held.is_none() && matters((it.from, it.to), &it.payload));
+    let flights = world.messages_in_flight().map(|(_, flight)| flight);
+    let flights = flights.filter(|it| it.held.is_none() && matters((it.from, it.to), &it.payload));
     let disks = world
         .members()
-        .filter(|it| !has_load && !has_shop && is_awake(it));
+        .filter(|it| !has_load && !has_k8s && is_active(it));
     let syncs = disks.filter_map(|member| Some(member.disk().next_sync()?.since(world.now())));
-    let durations = moving.map(|it| it.arrives.since(it.departs)).chain(syncs);
+    let durations = flights.map(|it| it.arrives.since(it.departs)).chain(syncs);
     if let Some(shortest_us) = durations.min() {
-        return Tempo::for_duration(shortest_us);
+        return SpeedLevel::for_duration(shortest_us);
     }
-    if has_load || has_shop {
-        return Tempo::RealTime;
+    if has_load || has_k8s {
+        return SpeedLevel::RealTime;
     }
     // Once all members without a quorum ask for pre-votes, no timeout changes anything.
     let may_change = |node: &Node| node.role() != Role::PreCandidate || reaches_quorum(world, node);
     if world.pending_operations().next().is_some()
-        || !world.is_write_available() && nodes(world).any(may_change)
+        || !world.is_write_available() && running_nodes(world).any(may_change)
     {
-        Tempo::RealTime
+        SpeedLevel::RealTime
     } else {
-        Tempo::Idle
+        SpeedLevel::Idle
     }
 }
 
 /// Returns the members without a quorum, if one of them has already finished a round of pre-votes.
-fn repeating(session: &Session) -> Vec<NodeId> {
+fn futile_pre_voters(session: &Session) -> Vec<NodeId> {
     let world = session.world();
-    if nodes(world).all(|node| matches!(node.role(), Role::Follower | Role::Leader)) {
+    if running_nodes(world).all(|node| matches!(node.role(), Role::Follower | Role::Leader)) {
         return Vec::new();
     }
-    let outnumbered = nodes(world).filter(|node| !reaches_quorum(world, node));
+    let outnumbered = running_nodes(world).filter(|node| !reaches_quorum(world, node));
     let outnumbered: Vec<NodeId> = outnumbered.map(Node::id).collect();
     let network = world.options().network;
     let round_trip_us = 2 * (network.latency_us + network.jitter_us);
     let lanes = session.summary().member_timelines().iter();
     let mut lanes = lanes.filter(|lane| outnumbered.contains(&lane.member));
-    let has_asked = lanes.any(|lane| {
+    let has_tried = lanes.any(|lane| {
         let mut past = lane.stretches.iter().rev();
         past.find(|stretch| stretch.from.step <= session.steps())
             .is_some_and(|current| {
@@ -197,5 +203,5 @@ fn repeating(session: &Session) -> Vec<NodeId> {
                     && session.now().since(current.from.time) > round_trip_us
             })
     });
-    if has_asked { outnumbered } else { Vec::new() }
+    if has_tried { outnumbered } else { Vec::new() }
 }

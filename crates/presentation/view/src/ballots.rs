@@ -1,29 +1,29 @@
 //! The ballots of a candidate, and for a moment those of the leader that they have made.
 
 use super::frame::BallotView;
-use super::packets::vote_of;
+use super::packets::classify_vote_message;
 use quorum_cluster::{Address, Packet, TraceEvent, TraceEventKind, World};
 use quorum_raft::{Ballot, Event, Node, NodeId, Role, VoteVerdict};
 use quorum_timeline::Session;
 
 /// How long a new leader shows its ballots, in microseconds.
-const SHOWN_US: u64 = 40_000;
+const WON_BALLOTS_VISIBLE_US: u64 = 40_000;
 
 /// One ballot for each voter, in the order of the ids; none if the node asks for no votes.
-pub(super) fn ballots(session: &Session, node: &Node) -> Vec<(NodeId, BallotView)> {
+pub(super) fn ballot_views(session: &Session, node: &Node) -> Vec<(NodeId, BallotView)> {
     let world = session.world();
     let known = match node.role() {
         Role::Follower => Vec::new(),
         Role::PreCandidate | Role::Candidate => node.ballots(),
-        Role::Leader => winning(session, node),
+        Role::Leader => winning_ballots(session, node),
     };
     let view = |(voter, ballot)| (voter, ballot_view(world, node, voter, ballot));
     known.into_iter().map(view).collect()
 }
 
 /// The ballots with which a leader has just won; none if that was longer ago.
-fn winning(session: &Session, leader: &Node) -> Vec<(NodeId, Option<Ballot>)> {
-    let since = session.now().0.saturating_sub(SHOWN_US);
+fn winning_ballots(session: &Session, leader: &Node) -> Vec<(NodeId, Option<Ballot>)> {
+    let since = session.now().0.saturating_sub(WON_BALLOTS_VISIBLE_US);
     let became = |event: &TraceEvent, wanted: Role| match &event.fact {
         TraceEventKind::Learned {
             member,
@@ -47,7 +47,7 @@ fn winning(session: &Session, leader: &Node) -> Vec<(NodeId, Option<Ballot>)> {
                         verdict,
                         pre: false,
                     },
-            } if *member == leader.id() => Some((*voter, ballot(verdict))),
+            } if *member == leader.id() => Some((*voter, ballot_from_verdict(verdict))),
             _ => None,
         })
         .collect();
@@ -58,7 +58,7 @@ fn winning(session: &Session, leader: &Node) -> Vec<(NodeId, Option<Ballot>)> {
     leader.conf().voters.iter().map(ballot).collect()
 }
 
-fn ballot(verdict: &VoteVerdict) -> Ballot {
+fn ballot_from_verdict(verdict: &VoteVerdict) -> Ballot {
     match verdict {
         VoteVerdict::Granted => Ballot::Granted,
         VoteVerdict::Refused(_) => Ballot::Refused,
@@ -80,7 +80,7 @@ fn ballot_view(
             let in_flight = world.messages_in_flight().any(|(_, flight)| {
                 let between = [flight.from, flight.to] == ends || [flight.to, flight.from] == ends;
                 let vote = match &*flight.payload {
-                    Packet::Raft(envelope) => vote_of(&envelope.message),
+                    Packet::Raft(envelope) => classify_vote_message(&envelope.message),
                     _ => None,
                 };
                 between && vote.is_some_and(|(_, is_pre)| is_pre == pre)
@@ -102,7 +102,7 @@ mod tests {
     use quorum_cluster::WorldOptions;
 
     #[test]
-    fn the_ballots_stay_for_a_moment_when_they_have_made_a_leader() {
+    fn winning_ballots_stay_visible_briefly() {
         let mut session = Session::new(WorldOptions::with_members(5), 8).unwrap();
         while session.world().leader().is_none() {
             session.advance(500);
@@ -110,13 +110,13 @@ mod tests {
         let leader = session.world().leader().unwrap().id();
         let ballots = |session: &Session| {
             let members = frame(session).members;
-            let of = |member: &&MemberView| member.id == leader;
-            members.iter().find(of).unwrap().ballots.clone()
+            let is_leader = |member: &&MemberView| member.id == leader;
+            members.iter().find(is_leader).unwrap().ballots.clone()
         };
         let won = ballots(&session);
-        let granted = won.iter().filter(|(_, it)| *it == BallotView::Granted);
+        let granted = won.iter().filter(|(_, view)| *view == BallotView::Granted);
         assert_eq!((won.len(), granted.count()), (5, 3));
-        session.advance(SHOWN_US + 1_000);
+        session.advance(WON_BALLOTS_VISIBLE_US + 1_000);
         assert_eq!(ballots(&session), []);
     }
 }

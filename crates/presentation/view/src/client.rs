@@ -1,15 +1,15 @@
 //! What clients wait for, and the answers that they got.
 
 use super::frame::{ClientView, OperationView, OutcomeView};
-use super::wording::labels::{call_line, client_name, response_lines};
+use super::wording::labels::{client_name, format_call, response_lines};
 use quorum_cluster::{Address, Operation, Outcome};
 use quorum_timeline::Session;
 
 /// How long a client's latest operation stays in sight after it ended, in microseconds.
-pub(super) const ANSWER_SHOWN_US: u64 = 400_000;
+pub(super) const RESPONSE_VISIBLE_US: u64 = 400_000;
 
 /// How many of the latest operations are looked at to find what each client waits for.
-const OPERATIONS_SEEN: usize = 400;
+const MAX_OPERATIONS_SCANNED: usize = 400;
 
 /// Every client with a letter that has ever sent something, with its open requests and its last answer.
 pub fn client_views(session: &Session) -> Vec<ClientView> {
@@ -38,7 +38,7 @@ pub fn client_views(session: &Session) -> Vec<ClientView> {
     }
     let latest = session.operations().iter().rev();
     let latest = latest.filter(|operation| !operation.client.is_kubernetes_client());
-    for operation in latest.take(OPERATIONS_SEEN) {
+    for operation in latest.take(MAX_OPERATIONS_SCANNED) {
         let mut found = clients.iter_mut();
         let Some(client) = found.find(|client| client.id == operation.client) else {
             continue;
@@ -46,7 +46,7 @@ pub fn client_views(session: &Session) -> Vec<ClientView> {
         let ended = operation.returned.as_ref().map(|(at, _)| *at);
         if client.pending == 0 && client.last.is_none() {
             client.member = operation.member;
-            let is_shown = ended.is_none_or(|at| session.now().since(at) <= ANSWER_SHOWN_US);
+            let is_shown = ended.is_none_or(|at| session.now().since(at) <= RESPONSE_VISIBLE_US);
             client.operation = is_shown.then(|| operation_view(operation));
         }
         match ended {
@@ -62,7 +62,7 @@ pub fn client_views(session: &Session) -> Vec<ClientView> {
 pub fn operation_view(operation: &Operation) -> OperationView {
     OperationView {
         id: operation.id,
-        command: call_line(&operation.call),
+        command: format_call(&operation.call),
         called: operation.called,
         returned: operation.returned.as_ref().map(|(at, _)| *at),
         outcome: match operation.returned.as_ref().map(|(_, outcome)| outcome) {

@@ -5,9 +5,9 @@
 /// Now [`cluster::Address`](quorum_cluster::Address).
 pub use quorum_cluster::Address as ActorView;
 
-use super::frame::Span;
+use super::frame::TextSpan;
 use super::stage::{LookAhead, look_ahead};
-use super::wording::describe::Described;
+use super::wording::describe::EventDescription;
 use super::wording::labels::MessageLabel;
 use super::wording::names::named;
 use quorum_cluster::{Address, Packet, TraceEvent};
@@ -25,13 +25,13 @@ pub fn outlook(session: &Session, us: u64) -> LookAhead {
 }
 
 named! {
-    describe(event: &TraceEvent, term_of: &dyn Fn(NodeId) -> Term) -> Option<Described>
-    plain(sentence: &[Span]) -> String
-    address_name(address: Address) -> String
-    entry_label(entry: &Entry) -> String
-    message_label(envelope: &Envelope) -> MessageLabel
-    packet_label(packet: &Packet) -> MessageLabel
-    refusal_words(refusal: &VoteRefusal) -> String
+    describe = describe(event: &TraceEvent, term_of: &dyn Fn(NodeId) -> Term) -> Option<EventDescription>
+    plain = plain_text(sentence: &[TextSpan]) -> String
+    address_name = address_name(address: Address) -> String
+    entry_label = entry_label(entry: &Entry) -> String
+    message_label = message_label(envelope: &Envelope) -> MessageLabel
+    packet_label = packet_label(packet: &Packet) -> MessageLabel
+    refusal_words = refusal_words(refusal: &VoteRefusal) -> String
 }
 
 /// Now [`view::inspector::checks`](super::inspector::checks).
@@ -78,17 +78,17 @@ pub mod wall {
 
     /// Now [`cut_off`].
     pub fn walled(groups: &[Vec<NodeId>], links: &[LinkView]) -> Vec<Vec<NodeId>> {
-        cut_off(groups, links)
+        isolated_groups(groups, links)
     }
 
     /// Now [`cuts`].
     pub fn walls(layout: &StageLayout, groups: &[Vec<NodeId>]) -> Vec<Wall> {
-        crate::stage::cut::usual_cuts(layout, groups)
+        crate::stage::cut::cuts_without_detours(layout, groups)
     }
 
     /// Now [`meets_cut`].
     pub fn meets_wall(walls: &[Wall], from: Point, to: Point) -> Option<f64> {
-        meets_cut(walls, from, to)
+        first_crossing(walls, from, to)
     }
 }
 
@@ -101,16 +101,17 @@ pub mod why {
 /// Now [`view::commands`](super::commands).
 #[deprecated(note = "now `view::commands`")]
 pub mod deeds {
-    use crate::commands::{self, Command, Parameter};
+    use crate::commands::{self, Command, CommandTarget, Direction, NumberSpec, Parameter};
     use quorum_cluster::{Action, World};
     use quorum_words::Key;
 
+    #[expect(deprecated, reason = "released names")]
     pub use crate::commands::{Knob, KnobError, Target, Unit, Way, is_isolated, parse_knob};
 
     const COUNT: usize = Parameter::ALL.len();
 
     /// Now [`Parameter::ALL`], each with its [`Parameter::knob`].
-    pub const KNOBS: [Knob; COUNT] = {
+    pub const KNOBS: [NumberSpec; COUNT] = {
         let mut all = [Parameter::ALL[0].knob(); COUNT];
         let mut at = 0;
         while at < COUNT {
@@ -221,11 +222,11 @@ pub mod deeds {
     }
 
     /// Now [`commands::commands`]. Lists only the commands of the first release.
-    pub fn deeds(world: &World, target: Target, way: Way) -> Vec<DeedView> {
+    pub fn deeds(world: &World, target: CommandTarget, way: Direction) -> Vec<DeedView> {
         let views = commands::commands(world, target, way).into_iter();
         let deeds = views.filter_map(|view| match (target, Deed::of(view.command)?) {
             // Clients could not be paused.
-            (Target::Client(_), Deed::Pause | Deed::Resume) => None,
+            (CommandTarget::Client(_), Deed::Pause | Deed::Resume) => None,
             (_, deed) => Some(DeedView {
                 deed,
                 refused: view.refused,
@@ -237,7 +238,13 @@ pub mod deeds {
     }
 
     /// Now [`commands::action`].
-    pub fn action(world: &World, target: Target, way: Way, deed: Deed, values: &[i64]) -> Action {
+    pub fn action(
+        world: &World,
+        target: CommandTarget,
+        way: Direction,
+        deed: Deed,
+        values: &[i64],
+    ) -> Action {
         let command = Command::from(deed);
         // Missing values were taken as 0.
         let values = values.iter().copied().chain(std::iter::repeat(0));
@@ -247,8 +254,274 @@ pub mod deeds {
     }
 
     /// Now [`commands::usual`].
-    pub fn usual(world: &World, target: Target, way: Way, deed: Deed) -> Option<Vec<i64>> {
-        let usual = commands::usual(world, target, way, deed.into())?;
+    pub fn usual(
+        world: &World,
+        target: CommandTarget,
+        way: Direction,
+        deed: Deed,
+    ) -> Option<Vec<i64>> {
+        let usual = commands::reset_values(world, target, way, deed.into())?;
         Some(usual.into_iter().map(|(_, value)| value).collect())
+    }
+}
+
+quorum_base::deprecated_aliases! {
+    "EventDescription" => pub type Described = crate::EventDescription;
+    "TextSpan" => pub use crate::TextSpan as Span;
+    "WriteAvailability" => pub use crate::WriteAvailability as WritesView;
+    "cluster_export" => pub mod real { pub use crate::cluster_export::*; }
+    "image_export" => pub mod picture { pub use crate::image_export::*; }
+    "kubernetes" => pub mod shop { pub use crate::kubernetes::*; }
+    "lossy_text" => pub fn text(bytes: &[u8]) -> String { crate::lossy_text(bytes) }
+    "request_form" => pub mod write { pub use crate::request_form::*; }
+    "text_span" => pub fn word(value: impl std::fmt::Display) -> crate::TextSpan { crate::text_span(value) }
+    "topology" => pub mod places { pub use crate::topology::*; }
+    "tr_spans" => pub fn phrase(key: quorum_words::Key, args: &[(&str, crate::TextSpan)]) -> Vec<crate::TextSpan> { crate::tr_spans(key, args) }
+    "worker_tasks" => pub mod aside { pub use crate::worker_tasks::*; }
+}
+
+impl crate::settings::Field {
+    quorum_base::deprecated_aliases! {
+        "Field::format_value" => pub fn written(self, options: &quorum_cluster::WorldOptions) -> String { self.format_value(options) }
+    }
+}
+
+impl crate::Names {
+    quorum_base::deprecated_aliases! {
+        "Names::describe_comparison" => pub fn comparison_words(&self, comparison: &quorum_timeline::Comparison, first: &str, second: &str, at: quorum_sim::SimTime) -> Vec<String> { self.describe_comparison(comparison, first, second, at) }
+        "Names::describe_marker" => pub fn happening_words(&self, kind: quorum_timeline::MarkerKind) -> String { self.describe_marker(kind) }
+        "Names::from_world" => pub fn of(world: &quorum_cluster::World) -> crate::Names { Self::from_world(world) }
+        "Names::localize" => pub fn wording(&self, value: &(impl quorum_base::Localize + ?Sized)) -> String { self.localize(value) }
+        "Names::plain_text" => pub fn plain(&self, sentence: &[crate::TextSpan]) -> String { self.plain_text(sentence) }
+    }
+}
+
+impl crate::Vitals {
+    quorum_base::deprecated_aliases! {
+        "Vitals::fault_tolerance" => pub fn can_lose(&self) -> Option<usize> { self.fault_tolerance() }
+    }
+}
+
+impl crate::certainty::LogTimeAxis {
+    quorum_base::deprecated_aliases! {
+        "LogTimeAxis::fraction_at" => pub fn place(&self, us: u64) -> f64 { self.fraction_at(us) }
+        "LogTimeAxis::time_at" => pub fn moment(&self, fraction: f64) -> quorum_sim::SimTime { self.time_at(fraction) }
+    }
+}
+
+impl crate::commands::CommandTarget {
+    quorum_base::deprecated_aliases! {
+        "CommandTarget::is_worker_node" => pub fn is_worker(self) -> bool { self.is_worker_node() }
+    }
+}
+
+impl crate::commands::Unit {
+    quorum_base::deprecated_aliases! {
+        "Unit::format" => pub fn write(self, value: i64) -> String { self.format(value) }
+        "Unit::symbol" => pub fn sign(self) -> &'static str { self.symbol() }
+    }
+}
+
+impl crate::embed::EmbedContent {
+    quorum_base::deprecated_aliases! {
+        "EmbedContent::url" => pub fn address(&self, home: &str, parameters: &[(&'static str, String)]) -> String { self.url(home, parameters) }
+    }
+}
+
+impl crate::embed::Embedding {
+    quorum_base::deprecated_aliases! {
+        "Embedding::to_snippet" => pub fn write(&self, format: crate::embed::EmbedFormat, home: &str) -> String { self.to_snippet(format, home) }
+        "Embedding::url" => pub fn address(&self, home: &str) -> String { self.url(home) }
+    }
+}
+
+impl crate::embed::ShareableLesson {
+    quorum_base::deprecated_aliases! {
+        "ShareableLesson::content_at_step" => pub fn from_step(&self, step: usize) -> Result<crate::embed::EmbedContent, String> { self.content_at_step(step) }
+    }
+}
+
+impl crate::inspector::checks::ViolatedProperty {
+    quorum_base::deprecated_aliases! {
+        "ViolatedProperty::description" => pub fn sentence(self) -> String { self.description() }
+    }
+}
+
+impl crate::inspector::why::CopyState {
+    quorum_base::deprecated_aliases! {
+        "CopyState::is_present" => pub fn is_there(self) -> bool { self.is_present() }
+    }
+}
+
+impl crate::knowledge::MessageHistory {
+    quorum_base::deprecated_aliases! {
+        "MessageHistory::new" => pub fn of(session: &quorum_timeline::Session, member: quorum_raft::NodeId) -> crate::knowledge::MessageHistory { Self::new(session, member) }
+        "MessageHistory::sync_to_playhead" => pub fn follow(&mut self, session: &quorum_timeline::Session) { self.sync_to_playhead(session) }
+    }
+}
+
+impl crate::request_form::ResponseList {
+    quorum_base::deprecated_aliases! {
+        "ResponseList::is_up_to_date" => pub fn are_latest(&self, operations: &quorum_timeline::Operations) -> bool { self.is_up_to_date(operations) }
+    }
+}
+
+impl crate::scenarios::ScriptTimeline {
+    quorum_base::deprecated_aliases! {
+        "ScriptTimeline::completed_steps" => pub fn done(&self, position: quorum_timeline::Position) -> usize { self.completed_steps(position) }
+        "ScriptTimeline::grouped_by_comment" => pub fn in_sentences(&self, scenario: &quorum_script::Scenario) -> crate::scenarios::ScriptTimeline { self.grouped_by_comment(scenario) }
+        "ScriptTimeline::next_boundary" => pub fn next(&self, position: quorum_timeline::Position) -> Option<quorum_timeline::Position> { self.next_boundary(position) }
+        "ScriptTimeline::previous_boundary" => pub fn before(&self, position: quorum_timeline::Position) -> Option<quorum_timeline::Position> { self.previous_boundary(position) }
+    }
+}
+
+impl crate::search::Search {
+    quorum_base::deprecated_aliases! {
+        "Search::apply_report" => pub fn take(&mut self, thread: usize, report: crate::search::ShardReport) { self.apply_report(thread, report) }
+        "Search::no_result_text" => pub fn nothing(&self) -> String { self.no_result_text() }
+        "Search::query" => pub fn wanted(&self) -> &crate::search::SearchQuery { self.query() }
+        "Search::shards" => pub fn hunts(&self) -> impl Iterator<Item = crate::search::SearchShard> { self.shards() }
+        "Search::shrinking_thread" => pub fn finder(&self) -> Option<usize> { self.shrinking_thread() }
+    }
+}
+
+impl crate::search::SearchQuery {
+    quorum_base::deprecated_aliases! {
+        "SearchQuery::condition_holds" => pub fn is_met(&self, moment: quorum_timeline::Moment<'_>) -> bool { self.condition_holds(moment) }
+    }
+}
+
+impl crate::search::SearchShard {
+    quorum_base::deprecated_aliases! {
+        "SearchShard::advance" => pub fn go_on(&mut self) -> &crate::search::ShardReport { self.advance() }
+        "SearchShard::from_json" => pub fn read(text: &str) -> Option<crate::search::SearchShard> { Self::from_json(text) }
+        "SearchShard::to_json" => pub fn write(&self) -> String { self.to_json() }
+    }
+}
+
+impl crate::search::ShardReport {
+    quorum_base::deprecated_aliases! {
+        "ShardReport::from_json" => pub fn read(text: &str) -> Option<crate::search::ShardReport> { Self::from_json(text) }
+        "ShardReport::to_json" => pub fn write(&self) -> String { self.to_json() }
+    }
+}
+
+impl crate::sequence::Diagram {
+    quorum_base::deprecated_aliases! {
+        "Diagram::hit_test" => pub fn spot_at(&self, at: crate::stage::geometry::Point, reach: f64) -> Option<&crate::sequence::HitTarget> { self.hit_test(at, reach) }
+        "Diagram::next_target" => pub fn next_spot(&self, from: Option<crate::sequence::Selectable>, forward: bool) -> Option<&crate::sequence::HitTarget> { self.next_target(from, forward) }
+    }
+}
+
+impl crate::sequence::Plot {
+    quorum_base::deprecated_aliases! {
+        "Plot::fraction_at" => pub fn share(&self, x: f64) -> f64 { self.fraction_at(x) }
+        "Plot::time_at" => pub fn moment(&self, x: f64) -> quorum_sim::SimTime { self.time_at(x) }
+        "Plot::vertical_extent" => pub fn edges(&self) -> (f64, f64) { self.vertical_extent() }
+    }
+}
+
+impl crate::sequence::ShapeStyle {
+    quorum_base::deprecated_aliases! {
+        "ShapeStyle::follows_playhead" => pub fn moves(self) -> bool { self.follows_playhead() }
+    }
+}
+
+impl crate::settings::Latencies {
+    quorum_base::deprecated_aliases! {
+        "Latencies::uniform" => pub fn even(options: &quorum_cluster::WorldOptions) -> crate::settings::Latencies { Self::uniform(options) }
+    }
+}
+
+impl crate::settings::Preset {
+    quorum_base::deprecated_aliases! {
+        "Preset::from_options" => pub fn of(options: &quorum_cluster::WorldOptions) -> Option<crate::settings::Preset> { Self::from_options(options) }
+    }
+}
+
+impl crate::stage::CutDraft {
+    quorum_base::deprecated_aliases! {
+        "CutDraft::cycle_group" => pub fn move_on(&mut self, member: quorum_raft::NodeId) { self.cycle_group(member) }
+        "CutDraft::voter_counts" => pub fn sizes(&self) -> Vec<usize> { self.voter_counts() }
+    }
+}
+
+impl crate::stage::geometry::KubernetesLayout {
+    quorum_base::deprecated_aliases! {
+        "KubernetesLayout::name_position" => pub fn name(&self, slab: &crate::stage::geometry::Rect) -> crate::stage::geometry::Point { self.name_position(slab) }
+        "KubernetesLayout::worker_area" => pub fn worker(&self, slab: &crate::stage::geometry::Rect) -> crate::stage::geometry::Rect { self.worker_area(slab) }
+    }
+}
+
+impl crate::stage::geometry::Rect {
+    quorum_base::deprecated_aliases! {
+        "Rect::has_point" => pub fn has(&self, point: crate::stage::geometry::Point) -> bool { self.has_point(point) }
+    }
+}
+
+impl crate::stage::geometry::StageLayout {
+    quorum_base::deprecated_aliases! {
+        "StageLayout::below_kubernetes" => pub fn below_shop(ids: &[quorum_raft::NodeId], shop: &crate::stage::geometry::KubernetesLayout, arg2: (f64, f64)) -> crate::stage::geometry::StageLayout { Self::below_kubernetes(ids, shop, arg2) }
+        "StageLayout::cut_offset_y" => pub fn below_name(&self, index: usize) -> f64 { self.cut_offset_y(index) }
+        "StageLayout::first_point_past_names" => pub fn beyond_names(&self, from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> crate::stage::geometry::Point { self.first_point_past_names(from, to) }
+        "StageLayout::label_sides" => pub fn sides(&self, marks: &[crate::stage::geometry::StageMarker], cards: &[crate::stage::geometry::Point]) -> Vec<Option<crate::stage::geometry::LabelSide>> { self.label_sides(marks, cards) }
+        "StageLayout::outer_radius" => pub fn rim(&self) -> f64 { self.outer_radius() }
+        "StageLayout::place_clients" => pub fn clients(&self, endpoints: &[quorum_raft::NodeId]) -> Vec<crate::stage::geometry::Point> { self.place_clients(endpoints) }
+    }
+}
+
+impl crate::timeline::Window {
+    quorum_base::deprecated_aliases! {
+        "Window::time_at" => pub fn moment(self, x: u32, width: u32) -> quorum_sim::SimTime { self.time_at(x, width) }
+        "Window::x_at" => pub fn place(self, time: quorum_sim::SimTime, width: u32) -> u32 { self.x_at(time, width) }
+    }
+}
+
+impl crate::topology::FailureDomain {
+    quorum_base::deprecated_aliases! {
+        "FailureDomain::has_quorum_outside" => pub fn others_go_on(&self) -> bool { self.has_quorum_outside() }
+        "FailureDomain::isolate_action" => pub fn cut_off(&self, session: &quorum_timeline::Session) -> quorum_cluster::Action { self.isolate_action(session) }
+        "FailureDomain::reconnect_action" => pub fn mend(&self, session: &quorum_timeline::Session) -> quorum_cluster::Action { self.reconnect_action(session) }
+    }
+}
+
+impl crate::topology::Location {
+    quorum_base::deprecated_aliases! {
+        "Location::from_member" => pub fn of(member: &quorum_cluster::Member) -> Option<crate::topology::Location> { Self::from_member(member) }
+    }
+}
+
+impl crate::topology::Placement {
+    quorum_base::deprecated_aliases! {
+        "Placement::from_arrangement" => pub fn arranged(arrangement: crate::topology::Arrangement, members: usize) -> crate::topology::Placement { Self::from_arrangement(arrangement, members) }
+        "Placement::from_session" => pub fn of(session: &quorum_timeline::Session) -> Option<crate::topology::Placement> { Self::from_session(session) }
+        "Placement::one_way_us" => pub fn way_us(&self, pair: crate::topology::RegionPair) -> Result<u64, String> { self.one_way_us(pair) }
+        "Placement::region_pairs" => pub fn pairs(&self) -> Vec<crate::topology::RegionPair> { self.region_pairs() }
+        "Placement::resize" => pub fn fit(&mut self, members: usize) { self.resize(members) }
+        "Placement::rtt_text" => pub fn text(&self, pair: crate::topology::RegionPair) -> String { self.rtt_text(pair) }
+        "Placement::spread_evenly" => pub fn even(locations: &[crate::topology::Location], members: usize) -> crate::topology::Placement { Self::spread_evenly(locations, members) }
+    }
+}
+
+impl crate::what_if::ViolationMoment {
+    quorum_base::deprecated_aliases! {
+        "ViolationMoment::position_in" => pub fn in_run(self, session: &quorum_timeline::Session) -> Option<quorum_timeline::Position> { self.position_in(session) }
+    }
+}
+
+impl crate::what_if::WhatIf {
+    quorum_base::deprecated_aliases! {
+        "WhatIf::add_result" => pub fn take(&mut self, json: &str) { self.add_result(json) }
+        "WhatIf::advance" => pub fn go_on(&mut self, steps: u64) { self.advance(steps) }
+        "WhatIf::decode" => pub fn open(session: &quorum_timeline::Session, code: &str) -> Result<crate::what_if::WhatIf, String> { Self::decode(session, code) }
+        "WhatIf::encode" => pub fn code(&self) -> String { self.encode() }
+        "WhatIf::is_first_seed_done" => pub fn has_first(&self) -> bool { self.is_first_seed_done() }
+        "WhatIf::rebuild_for" => pub fn again(&self, session: &quorum_timeline::Session) -> Option<crate::what_if::WhatIf> { self.rebuild_for(session) }
+        "WhatIf::report" => pub fn found(&self) -> crate::what_if::ComparisonReport { self.report() }
+        "WhatIf::run_task" => pub fn work(task: &str, emit: &mut dyn FnMut(String)) -> Option<()> { Self::run_task(task, emit) }
+        "WhatIf::session_at" => pub fn run_at(&self, moment: crate::what_if::ViolationMoment) -> Option<quorum_timeline::Session> { self.session_at(moment) }
+        "WhatIf::set_seed_count" => pub fn want(&mut self, seeds: usize) { self.set_seed_count(seeds) }
+        "WhatIf::variant_session" => pub fn other(&self, session: &quorum_timeline::Session) -> Option<quorum_timeline::Session> { self.variant_session(session) }
+        "WhatIf::worker_tasks" => pub fn parts(&self, threads: usize) -> Vec<String> { self.worker_tasks(threads) }
     }
 }

@@ -1,10 +1,10 @@
 //! Messages between two machines: those in flight, and those that were lost just now.
 
 use super::frame::{FlightView, LossView};
+use super::kubernetes::is_keepalive;
 use super::member_names::Names;
-use super::packets::{ends_of, flight_of};
-use super::shop::is_quiet;
-use super::wording::describe::lost;
+use super::packets::{endpoints_of, packet_of};
+use super::wording::describe::loss_reason_keys;
 use super::wording::labels::MessageLabel;
 use quorum_cluster::{Address, Packet, TraceEvent, TraceEventKind, World};
 use quorum_sim::{Flight, FlightId, SimTime};
@@ -13,17 +13,17 @@ use quorum_words::tr_with;
 use std::sync::Arc;
 
 /// How long a lost message stays in sight, in microseconds of virtual time.
-const LOSS_SHOWN_US: u64 = 25_000;
+const LOSS_VISIBLE_US: u64 = 25_000;
 
 /// A function that labels a message, given its sender and receiver.
-pub(super) type Labeller<'a> =
+pub(super) type MessageLabeller<'a> =
     &'a dyn Fn(&World, (Address, Address), &Packet, &Names) -> MessageLabel;
 
 pub(super) fn labelled_flight(
     (id, flight): (FlightId, &Flight<Address, Arc<Packet>>),
     world: &World,
     names: &Names,
-    label: Labeller,
+    label: MessageLabeller,
 ) -> FlightView {
     let times = (flight.departs, flight.arrives);
     let label = label(world, (flight.from, flight.to), &flight.payload, names);
@@ -34,44 +34,53 @@ pub(super) fn labelled_flight(
 }
 
 /// A message that only says "I am alive" has an empty label.
-pub(super) fn label(
+pub(super) fn default_label(
     world: &World,
     ends: (Address, Address),
     packet: &Packet,
     names: &Names,
 ) -> MessageLabel {
     let mut label = names.packet_label(packet);
-    if is_quiet(world, ends, packet) {
+    if is_keepalive(world, ends, packet) {
         label.label.clear();
     }
     label
 }
 
-pub(super) fn labelled_losses(session: &Session, names: &Names, label: Labeller) -> Vec<LossView> {
-    let since = session.now().0.saturating_sub(LOSS_SHOWN_US);
+pub(super) fn recent_loss_views(
+    session: &Session,
+    names: &Names,
+    label: MessageLabeller,
+) -> Vec<LossView> {
+    let since = session.now().0.saturating_sub(LOSS_VISIBLE_US);
     let recent = session.trace().iter().rev();
     let recent = recent.take_while(|event| event.time.0 >= since);
     let mut losses: Vec<LossView> = recent
-        .filter_map(|event| loss(event, session.world(), names, label))
+        .filter_map(|event| loss_view(event, session.world(), names, label))
         .collect();
     losses.reverse();
     // If several were lost on the same link, only the latest has a label: labels on top of each other cannot be read.
-    for place in 0..losses.len() {
-        let (from, to) = (losses[place].flight.from, losses[place].flight.to);
-        let mut later = losses[place + 1..].iter();
+    for i in 0..losses.len() {
+        let (from, to) = (losses[i].flight.from, losses[i].flight.to);
+        let mut later = losses[i + 1..].iter();
         if later.any(|loss| (loss.flight.from, loss.flight.to) == (from, to)) {
-            losses[place].flight.label.clear();
+            losses[i].flight.label.clear();
         }
     }
     losses
 }
 
-fn loss(event: &TraceEvent, world: &World, names: &Names, label: Labeller) -> Option<LossView> {
+fn loss_view(
+    event: &TraceEvent,
+    world: &World,
+    names: &Names,
+    label: MessageLabeller,
+) -> Option<LossView> {
     let TraceEventKind::Lost { sent, reason, .. } = &event.fact else {
         return None;
     };
-    let (ends, (id, packet)) = (ends_of(&event.fact)?, flight_of(&event.fact)?);
-    let (key, _) = lost(*reason);
+    let (ends, (id, packet)) = (endpoints_of(&event.fact)?, packet_of(&event.fact)?);
+    let (key, _) = loss_reason_keys(*reason);
     Some(LossView {
         flight: flight_view(
             id,

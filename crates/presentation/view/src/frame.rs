@@ -46,7 +46,7 @@ pub struct Frame {
     /// The clients that have ever said something.
     pub clients: Vec<ClientView>,
     /// What just happened, or what the cluster is waiting for.
-    pub sentence: Vec<Span>,
+    pub sentence: Vec<TextSpan>,
     /// Every member's log.
     pub log: LogMatrix,
     /// The latest events, newest last, each as a sentence.
@@ -57,7 +57,7 @@ pub struct Frame {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Vitals {
     /// Whether anybody can write.
-    pub writes: WritesView,
+    pub writes: WriteAvailability,
     /// The highest term of any running member.
     pub term: Term,
     /// The leader that a majority could follow: the leader of the highest term.
@@ -78,7 +78,7 @@ pub struct Vitals {
 
 /// Whether anybody can write.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum WritesView {
+pub enum WriteAvailability {
     #[default]
     Possible,
     /// The cluster is starting: nobody could write yet.
@@ -89,7 +89,7 @@ pub enum WritesView {
 
 impl Vitals {
     /// How many more members may fail, whoever they are, before there is no quorum; `None` when there is none already.
-    pub fn can_lose(&self) -> Option<usize> {
+    pub fn fault_tolerance(&self) -> Option<usize> {
         self.reachable.checked_sub(self.quorum)
     }
 }
@@ -191,7 +191,7 @@ pub struct LinkView {
 /// A fault that ends by itself, or something that is planned.
 #[derive(Clone, PartialEq, Debug)]
 pub struct FaultView {
-    pub sentence: Vec<Span>,
+    pub sentence: Vec<TextSpan>,
     /// When it ends, or when it is done.
     pub at: SimTime,
     /// Whether it is only planned.
@@ -337,7 +337,7 @@ pub enum OutcomeView {
 
 /// A piece of a sentence.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Span {
+pub enum TextSpan {
     /// Plain words.
     Text(String),
     /// A member's name, drawn strong in the hue of the term.
@@ -354,7 +354,7 @@ pub struct RecentEvent {
     pub time: SimTime,
     /// Whether it matters to the story (others are drawn fainter).
     pub major: bool,
-    pub sentence: Vec<Span>,
+    pub sentence: Vec<TextSpan>,
 }
 
 /// All logs, aligned on the index.

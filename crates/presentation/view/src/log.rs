@@ -2,7 +2,7 @@
 
 use super::frame::{CellState, LogCell, LogMatrix, LogRow};
 use super::member_names::Names;
-use super::members::{entry, last_index, leader, lease_left, stored_index};
+use super::members::{last_index, lease_seconds_left, log_entry, main_leader, persisted_index};
 use quorum_cluster::{self as cluster, Member, World};
 use quorum_kv::{LeaseId, Request};
 use quorum_raft::{Entry, Index, Payload, Term};
@@ -10,19 +10,26 @@ use quorum_words::tr;
 
 /// The columns `first` to `last` of all members' logs.
 pub fn log_matrix(world: &World, first: Index, last: Index) -> LogMatrix {
-    matrix(world, (first, last), &Names::of(world))
+    build_matrix(world, (first, last), &Names::from_world(world))
 }
 
-pub(crate) fn matrix(world: &World, (first, last): (Index, Index), names: &Names) -> LogMatrix {
-    let lives = lives(world);
+pub(crate) fn build_matrix(
+    world: &World,
+    (first, last): (Index, Index),
+    names: &Names,
+) -> LogMatrix {
+    let ttls = remaining_lease_ttls(world);
     // Most members have the same entry at an index, and decoding it is the expensive part of a frame.
     let mut labels: Vec<Option<(&Entry, String)>> = (first.0..=last.0).map(|_| None).collect();
     let mut rows = Vec::new();
     for member in world.visible_members() {
         let cells = (first.0..=last.0).zip(&mut labels).map(|(index, known)| {
-            cell(member, Index(index), |entry| match known {
+            build_cell(member, Index(index), |entry| match known {
                 Some((same, label)) if *same == entry => label.clone(),
-                _ => known.insert((entry, label(entry, &lives, names))).1.clone(),
+                _ => known
+                    .insert((entry, cell_label(entry, &ttls, names)))
+                    .1
+                    .clone(),
             })
         });
         rows.push(LogRow {
@@ -39,23 +46,23 @@ pub(crate) fn matrix(world: &World, (first, last): (Index, Index), names: &Names
 }
 
 /// How many seconds each lease has left.
-fn lives(world: &World) -> Vec<(LeaseId, u64)> {
-    let leader = leader(world).and_then(Member::server);
+fn remaining_lease_ttls(world: &World) -> Vec<(LeaseId, u64)> {
+    let leader = main_leader(world).and_then(Member::server);
     let leases = leader
         .into_iter()
         .flat_map(|server| server.store().leases());
-    let left = leases.filter_map(|lease| Some((lease.id, lease_left(world, lease.id)?)));
+    let left = leases.filter_map(|lease| Some((lease.id, lease_seconds_left(world, lease.id)?)));
     left.collect()
 }
 
 /// What stands in the cell of an entry. One that has granted a lease says how long that still lives.
-fn label(entry: &Entry, lives: &[(LeaseId, u64)], names: &Names) -> String {
+fn cell_label(entry: &Entry, ttls: &[(LeaseId, u64)], names: &Names) -> String {
     let granted = match &entry.payload {
-        Payload::Command(data) if !lives.is_empty() => cluster::Command::decode(data),
+        Payload::Command(data) if !ttls.is_empty() => cluster::Command::decode(data),
         _ => None,
     };
     let left = match granted.as_ref().and_then(cluster::Command::request) {
-        Some(Request::LeaseGrant(grant)) => lives.iter().find(|(id, _)| *id == grant.id),
+        Some(Request::LeaseGrant(grant)) => ttls.iter().find(|(id, _)| *id == grant.id),
         _ => None,
     };
     match left {
@@ -64,12 +71,12 @@ fn label(entry: &Entry, lives: &[(LeaseId, u64)], names: &Names) -> String {
     }
 }
 
-pub(crate) fn cell<'a>(
+pub(crate) fn build_cell<'a>(
     member: &'a Member,
     index: Index,
     label: impl FnOnce(&'a Entry) -> String,
 ) -> LogCell {
-    let Some(entry) = entry(member, index) else {
+    let Some(entry) = log_entry(member, index) else {
         return LogCell {
             state: match index <= last_index(member) {
                 true => CellState::Snapshot,
@@ -80,7 +87,7 @@ pub(crate) fn cell<'a>(
         };
     };
     // A follower may hear that an entry is committed while its own disk still writes it.
-    let state = if index > stored_index(member) {
+    let state = if index > persisted_index(member) {
         CellState::Unsynced
     } else if index <= member.commit_index() {
         CellState::Committed
@@ -97,17 +104,17 @@ pub(crate) fn cell<'a>(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::trial::{ask, three};
+    use crate::test_support::{send, three_members};
     use quorum_kv::LeaseGrantRequest;
 
     #[test]
-    fn an_entry_that_granted_a_lease_says_how_long_it_lives() {
-        let (mut session, leader) = three();
+    fn lease_grant_cell_shows_remaining_ttl() {
+        let (mut session, leader) = three_members();
         let grant = LeaseGrantRequest {
             ttl: 5,
             id: LeaseId(7),
         };
-        ask(&mut session, 0, leader, Request::LeaseGrant(grant));
+        send(&mut session, 0, leader, Request::LeaseGrant(grant));
         session.advance(3_300_000);
         let label = |world: &World| {
             let last = last_index(world.leader().unwrap());

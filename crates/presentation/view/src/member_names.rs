@@ -6,7 +6,7 @@ use quorum_raft::NodeId;
 use std::collections::BTreeSet;
 
 /// What `member list` says of a member that was added and has not started: it has no name yet.
-const UNSTARTED: &str = "unstarted";
+const UNSTARTED_NAME: &str = "unstarted";
 
 /// What the members of a scene are called. Its methods say everything in which members are named.
 ///
@@ -26,10 +26,10 @@ impl Names {
     }
 
     /// What etcd's tools call the members of a simulated cluster: by the names with which they were started.
-    pub fn of(world: &World) -> Names {
+    pub fn from_world(world: &World) -> Names {
         let started = world.members().map(|member| (member.id(), member.name()));
         let added = world.unstarted_members().into_iter();
-        Names::new(started.chain(added.map(|(id, _)| (id, UNSTARTED.to_owned()))))
+        Names::new(started.chain(added.map(|(id, _)| (id, UNSTARTED_NAME.to_owned()))))
     }
 
     /// `infra4`, or the name with which the member was started.
@@ -44,16 +44,16 @@ impl Names {
         names.join(", ")
     }
 
-    /// The same for a place with room for so many letters: names that are too long for it are [`shortened`].
+    /// The same for a place with room for so many letters: names that are too long for it are [`abbreviate`].
     #[doc(hidden)]
-    pub fn short(&self, ids: &[NodeId], room: usize) -> Vec<String> {
+    pub fn abbreviated(&self, ids: &[NodeId], width: usize) -> Vec<String> {
         let names: Vec<String> = ids.iter().map(|id| self.member(*id)).collect();
         let long: Vec<&str> = { names.iter() }
-            .filter(|name| !fits(name, room))
+            .filter(|name| !fits_width(name, width))
             .map(String::as_str)
             .collect();
-        let mut shorter = shortened(&long, room).into_iter();
-        let names = names.iter().map(|name| match fits(name, room) {
+        let mut shorter = abbreviate(&long, width).into_iter();
+        let names = names.iter().map(|name| match fits_width(name, width) {
             true => name.clone(),
             false => shorter.next().unwrap_or_default(),
         });
@@ -61,41 +61,41 @@ impl Names {
     }
 }
 
-fn fits(name: &str, room: usize) -> bool {
-    name.chars().count() <= room
+fn fits_width(name: &str, width: usize) -> bool {
+    name.chars().count() <= width
 }
 
 /// Names without the words that all share at their end, and at their beginning if need be: `plane2` of `prod-control-plane2`. If
 /// that is not enough, the first word may do: `infra1` of `infra1-frankfurt-a`.
-fn shortened(names: &[&str], room: usize) -> Vec<String> {
+fn abbreviate(names: &[&str], width: usize) -> Vec<String> {
     let words = names.iter().map(|name| name.split(['-', '.', '_']));
     let words: Vec<Vec<&str>> = words.map(Iterator::collect).collect();
-    let differ =
+    let are_distinct =
         |names: &[&str]| names.iter().collect_by_insert::<BTreeSet<_>>().len() == names.len();
     let shared = |word: &dyn Fn(&[&str], usize) -> usize, most: usize| {
-        let is_shared = |place: &usize| {
-            let mut all = words.iter().map(|words| words[word(words, *place)]);
+        let is_shared = |i: &usize| {
+            let mut all = words.iter().map(|words| words[word(words, *i)]);
             let first = all.next();
             names.len() > 1 && all.all(|word| Some(word) == first)
         };
         (0..most).take_while(is_shared).count()
     };
-    let least = words.iter().map(Vec::len).min().unwrap_or(1) - 1;
-    let behind = shared(&|words, place| words.len() - 1 - place, least);
-    let without_end = words.iter().map(|it| it[..it.len() - behind].join("-"));
-    let before = match { without_end }.all(|name| fits(&name, room)) {
+    let limit = words.iter().map(Vec::len).min().unwrap_or(1) - 1;
+    let suffix = shared(&|words, i| words.len() - 1 - i, limit);
+    let without_end = words.iter().map(|w| w[..w.len() - suffix].join("-"));
+    let prefix = match { without_end }.all(|name| fits_width(&name, width)) {
         true => 0,
-        false => shared(&|_, place| place, least - behind),
+        false => shared(&|_, i| i, limit - suffix),
     };
-    let telling = words.iter().map(|it| &it[before..it.len() - behind]);
-    let first: Vec<&str> = telling.clone().map(|words| words[0]).collect();
-    let mut short: Vec<String> = telling.map(|words| words.join("-")).collect();
-    if !short.iter().all(|name| fits(name, room)) && differ(&first) {
+    let distinct = words.iter().map(|w| &w[prefix..w.len() - suffix]);
+    let first: Vec<&str> = distinct.clone().map(|words| words[0]).collect();
+    let mut short: Vec<String> = distinct.map(|words| words.join("-")).collect();
+    if !short.iter().all(|name| fits_width(name, width)) && are_distinct(&first) {
         short = first.into_iter().map(str::to_owned).collect();
     }
     // Numbers stand at the end.
-    for name in short.iter_mut().filter(|name| !fits(name, room)) {
-        let left_out = name.chars().count() + 1 - room;
+    for name in short.iter_mut().filter(|name| !fits_width(name, width)) {
+        let left_out = name.chars().count() + 1 - width;
         *name = format!("…{}", name.chars().skip(left_out).collect::<String>());
     }
     short
@@ -106,11 +106,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_short_name_among_long_ones_stays_as_it_is() {
+    fn short_name_among_long_ones_is_unchanged() {
         let names = ["node-a.example.com", "node-b.example.com", "backup"];
         let ids = [1, 2, 3].map(NodeId);
-        let called = Names::new(ids.into_iter().zip(names.map(str::to_owned)));
-        assert_eq!(called.short(&ids, 10), ["node-a", "node-b", "backup"]);
+        let members = Names::new(ids.into_iter().zip(names.map(str::to_owned)));
+        assert_eq!(
+            members.abbreviated(&ids, 10),
+            ["node-a", "node-b", "backup"]
+        );
     }
 
     #[test]
@@ -136,8 +139,8 @@ mod tests {
             ),
         ] {
             let ids = [1, 2].map(NodeId);
-            let called = Names::new(ids.into_iter().zip(names.map(str::to_owned)));
-            assert_eq!(called.short(&ids, 10), short);
+            let members = Names::new(ids.into_iter().zip(names.map(str::to_owned)));
+            assert_eq!(members.abbreviated(&ids, 10), short);
         }
     }
 }

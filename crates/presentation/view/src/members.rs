@@ -29,37 +29,39 @@ pub(super) fn last_index(member: &Member) -> Index {
 }
 
 /// The nodes of the members that run.
-pub(super) fn nodes(world: &World) -> impl Iterator<Item = &Node> {
+pub(super) fn running_nodes(world: &World) -> impl Iterator<Item = &Node> {
     world.members().filter_map(Member::server).map(Server::node)
 }
 
 /// The leader of the cluster that counts.
-pub(super) fn leader(world: &World) -> Option<&Member> {
+pub(super) fn main_leader(world: &World) -> Option<&Member> {
     world.leader_of(world.main_cluster()?)
 }
 
 /// The node of that leader.
-pub(super) fn leading(world: &World) -> Option<&Node> {
-    leader(world).and_then(Member::server).map(Server::node)
+pub(super) fn leader_node(world: &World) -> Option<&Node> {
+    main_leader(world)
+        .and_then(Member::server)
+        .map(Server::node)
 }
 
 /// How many seconds a lease has left, by the leader's clock. Nobody else's counts.
-pub(super) fn lease_left(world: &World, id: LeaseId) -> Option<u64> {
-    let leader = leader(world)?;
+pub(super) fn lease_seconds_left(world: &World, id: LeaseId) -> Option<u64> {
+    let leader = main_leader(world)?;
     let ends = leader.time_of_tick(leader.server()?.lease_expiry_tick(id)?)?;
     Some(ends.since(world.now()).div_ceil(1_000_000))
 }
 
 /// The candidate of the highest term.
-pub(super) fn campaigner(world: &World) -> Option<&Node> {
-    nodes(world)
+pub(super) fn latest_candidate(world: &World) -> Option<&Node> {
+    running_nodes(world)
         .filter(|node| matches!(node.role(), Role::PreCandidate | Role::Candidate))
         .max_by_key(|node| (node.term(), node.role() == Role::Candidate))
 }
 
 /// The member whose election timer runs out next, after the ticks until then, and whether it is paused, so that it does
 /// not run out after all. The others come first.
-pub(super) fn next_timeout(world: &World) -> Option<(bool, u64, NodeId)> {
+pub(super) fn next_election_timeout(world: &World) -> Option<(bool, u64, NodeId)> {
     let timers = world.members().filter_map(|member| {
         let timer = member.server()?.node().election_timer()?;
         let ticks = timer.timeout.saturating_sub(timer.elapsed);
@@ -69,16 +71,16 @@ pub(super) fn next_timeout(world: &World) -> Option<(bool, u64, NodeId)> {
 }
 
 /// Whether a member runs, and is not paused.
-pub(super) fn is_awake(member: &Member) -> bool {
+pub(super) fn is_active(member: &Member) -> bool {
     member.server().is_some() && !member.settings().paused
 }
 
-/// The last write of a member's disk, if it was not finished. `facts` has the latest first.
-pub(super) fn unfinished_write<'a>(
-    mut facts: impl Iterator<Item = &'a TraceEvent>,
+/// The last write of a member's disk, if it was not finished. `events` has the latest first.
+pub(super) fn unsynced_write<'a>(
+    mut events: impl Iterator<Item = &'a TraceEvent>,
     id: NodeId,
 ) -> Option<&'a TraceEvent> {
-    let last = facts.find(|event| match event.fact {
+    let last = events.find(|event| match event.fact {
         TraceEventKind::Wrote { member, .. } | TraceEventKind::Synced { member, .. } => {
             member == id
         }
@@ -89,7 +91,7 @@ pub(super) fn unfinished_write<'a>(
 }
 
 /// An entry of a member's log, in memory or, if it is crashed, on disk.
-pub(super) fn entry(member: &Member, index: Index) -> Option<&Entry> {
+pub(super) fn log_entry(member: &Member, index: Index) -> Option<&Entry> {
     match member.server() {
         Some(server) => server.node().entry(index),
         None => member.persistent_state().entry(index),
@@ -97,9 +99,9 @@ pub(super) fn entry(member: &Member, index: Index) -> Option<&Entry> {
 }
 
 /// The last index that is durable on a member's disk.
-pub(super) fn stored_index(member: &Member) -> Index {
+pub(super) fn persisted_index(member: &Member) -> Index {
     let server = member.server();
-    server.map_or_else(|| last_index(member), |it| it.node().persisted_index())
+    server.map_or_else(|| last_index(member), |s| s.node().persisted_index())
 }
 
 /// The voters, even those that do not run or have never been started.
@@ -109,7 +111,7 @@ pub(super) fn voters(world: &World) -> Vec<NodeId> {
 
 /// The members that reach each other both ways, directly or through others; the largest side
 /// first.
-pub(super) fn groups(world: &World) -> Vec<Vec<NodeId>> {
+pub(super) fn connected_groups(world: &World) -> Vec<Vec<NodeId>> {
     let mut left: Vec<NodeId> = world.visible_members().map(Member::id).collect();
     let mut groups = Vec::new();
     while !left.is_empty() {

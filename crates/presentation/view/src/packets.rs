@@ -7,7 +7,7 @@ use quorum_timeline::Position;
 use std::sync::Arc;
 
 /// The position of a fact in the run.
-pub(super) fn at(event: &TraceEvent) -> Position {
+pub(super) fn position_of(event: &TraceEvent) -> Position {
     Position {
         step: event.step,
         time: event.time,
@@ -15,8 +15,8 @@ pub(super) fn at(event: &TraceEvent) -> Position {
 }
 
 /// The message that a fact is about.
-pub(super) fn flight_of(fact: &TraceEventKind) -> Option<(FlightId, &Arc<Packet>)> {
-    match fact {
+pub(super) fn packet_of(kind: &TraceEventKind) -> Option<(FlightId, &Arc<Packet>)> {
+    match kind {
         TraceEventKind::Sent { flight, packet, .. }
         | TraceEventKind::Delivered { flight, packet, .. }
         | TraceEventKind::Lost { flight, packet, .. }
@@ -27,8 +27,8 @@ pub(super) fn flight_of(fact: &TraceEventKind) -> Option<(FlightId, &Arc<Packet>
 }
 
 /// The sender and the receiver of the message that a fact is about.
-pub(super) fn ends_of(fact: &TraceEventKind) -> Option<(Address, Address)> {
-    match fact {
+pub(super) fn endpoints_of(kind: &TraceEventKind) -> Option<(Address, Address)> {
+    match kind {
         TraceEventKind::Sent { from, to, .. }
         | TraceEventKind::Delivered { from, to, .. }
         | TraceEventKind::Lost { from, to, .. }
@@ -40,7 +40,7 @@ pub(super) fn ends_of(fact: &TraceEventKind) -> Option<(Address, Address)> {
 
 /// Whether a packet contains the request of an operation, its answer, or the request on its way to the leader. Copies of
 /// its log entry do not count: the leader sends them again by itself.
-pub(super) fn carries(packet: &Packet, id: OperationId) -> bool {
+pub(super) fn carries_operation(packet: &Packet, id: OperationId) -> bool {
     match packet {
         Packet::Response { operation, .. } => *operation == id,
         _ => packet.carries_request(id),
@@ -48,7 +48,7 @@ pub(super) fn carries(packet: &Packet, id: OperationId) -> bool {
 }
 
 /// Whether a message asks for a vote, or else answers, and whether that is a pre-vote. `None` if it is about something else.
-pub(super) fn vote_of(message: &Message) -> Option<(bool, bool)> {
+pub(super) fn classify_vote_message(message: &Message) -> Option<(bool, bool)> {
     match message {
         Message::VoteRequest { .. } => Some((true, false)),
         Message::VoteResponse { .. } => Some((false, false)),
@@ -96,8 +96,8 @@ pub(crate) struct CastVote {
 
 impl CastVote {
     /// Returns the vote that a fact reports. A vote for oneself has no event of its own: it is part of becoming a candidate.
-    pub fn of(fact: &TraceEventKind) -> Option<CastVote> {
-        let TraceEventKind::Learned { member, event } = fact else {
+    pub fn from_event(kind: &TraceEventKind) -> Option<CastVote> {
+        let TraceEventKind::Learned { member, event } = kind else {
             return None;
         };
         let (candidate, term) = match *event {

@@ -1,11 +1,13 @@
 //! Anything with a time axis that can be drawn: a simulated run, or an incident of a real cluster.
 
-use crate::commands::{self, CommandView, Target, Way};
-use crate::compose::compose;
+use crate::commands::{self, CommandTarget, CommandView, Direction};
 use crate::frame::Frame;
+use crate::frame_builder::build_frame;
 use crate::member_names::Names;
-use crate::sequence::View;
-use crate::timeline::{self, TimelineView, Told, Window, last_action_words, timeline};
+use crate::sequence::TimeWindow;
+use crate::timeline::{
+    self, TimelineFormatter, TimelineView, Window, describe_last_action, timeline,
+};
 use quorum_cluster::OperationId;
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Outage, Position, RunSummary, Session, StepFilter};
@@ -55,12 +57,12 @@ pub trait Scene {
     }
 
     /// What messages over time show at first, if that is not the time before the playhead.
-    fn first_view(&self) -> Option<View> {
+    fn first_view(&self) -> Option<TimeWindow> {
         None
     }
 
     /// What can be done to something. Most scenes can only be watched.
-    fn commands(&self, _: Target, _: Way) -> Vec<CommandView> {
+    fn commands(&self, _: CommandTarget, _: Direction) -> Vec<CommandView> {
         Vec::new()
     }
 
@@ -70,13 +72,13 @@ pub trait Scene {
     }
 
     /// What a mark of the timeline stands for, as a clause.
-    fn happening_words(&self, what: MarkerKind) -> String {
-        self.names().happening_words(what)
+    fn happening_words(&self, kind: MarkerKind) -> String {
+        self.names().describe_marker(kind)
     }
 
     /// What a time is called in which nobody could write: the longest name first.
     fn outage_names(&self, outage: &Outage) -> Vec<String> {
-        timeline::outage_names(outage, self.end().time)
+        timeline::outage_labels(outage, self.end().time)
     }
 
     /// A request, and how long it took or had waited at a moment. `None` if nothing is known of it.
@@ -85,9 +87,9 @@ pub trait Scene {
     }
 
     /// Describes a place of the timeline: its moment, then what happened there.
-    fn under_words(&self, picture: &TimelineView, x: u32) -> String {
-        told(self, &|told| {
-            timeline::words_under(self.outline(), told, picture, x)
+    fn under_words(&self, view: &TimelineView, x: u32) -> String {
+        with_timeline_text(self, &|texts| {
+            timeline::describe_hover(self.outline(), texts, view, x)
         })
     }
 
@@ -95,10 +97,12 @@ pub trait Scene {
     /// write, and who had waited longest.
     fn playhead_words(&self) -> String {
         let (outline, now) = (self.outline(), self.position().time);
-        let words = told(self, &|told| timeline::words_at(outline, told, now));
-        let longest = timeline::longest_wait(outline, now);
+        let text = with_timeline_text(self, &|texts| {
+            timeline::describe_playhead(outline, texts, now)
+        });
+        let longest = timeline::oldest_pending_request(outline, now);
         let waits = longest.and_then(|id| self.request_words(id, now));
-        [Some(words), waits]
+        [Some(text), waits]
             .into_iter()
             .flatten()
             .collect::<Vec<String>>()
@@ -107,11 +111,14 @@ pub trait Scene {
 }
 
 /// Passes on how a scene tells what its timeline shows.
-fn told<S: Scene + ?Sized>(scene: &S, tell: &dyn Fn(&Told) -> String) -> String {
-    tell(&Told {
-        clock: &|at| scene.clock(at),
-        happened: &|what| scene.happening_words(what),
-        outage: &|outage| scene.outage_names(outage),
+fn with_timeline_text<S: Scene + ?Sized>(
+    scene: &S,
+    f: &dyn Fn(&TimelineFormatter) -> String,
+) -> String {
+    f(&TimelineFormatter {
+        format_time: &|at| scene.clock(at),
+        describe_marker: &|kind| scene.happening_words(kind),
+        outage_labels: &|outage| scene.outage_names(outage),
         end: scene.end().time,
     })
 }
@@ -145,21 +152,21 @@ impl Scene for Session {
     }
 
     fn undo(&mut self) -> Option<String> {
-        let what = last_action_words(self)?;
-        self.undo().then_some(what)
+        let text = describe_last_action(self)?;
+        self.undo().then_some(text)
     }
 
     fn redo(&mut self) -> Option<String> {
         self.redo()
-            .then(|| last_action_words(self).unwrap_or_default())
+            .then(|| describe_last_action(self).unwrap_or_default())
     }
 
     fn frame(&self) -> Frame {
-        compose(self)
+        build_frame(self)
     }
 
     fn names(&self) -> Names {
-        Names::of(self.world())
+        Names::from_world(self.world())
     }
 
     fn outline(&self) -> &RunSummary {
@@ -171,10 +178,10 @@ impl Scene for Session {
     }
 
     fn request_words(&self, id: OperationId, now: SimTime) -> Option<String> {
-        timeline::request_words(self, id, now)
+        timeline::describe_request(self, id, now)
     }
 
-    fn commands(&self, target: Target, way: Way) -> Vec<CommandView> {
+    fn commands(&self, target: CommandTarget, way: Direction) -> Vec<CommandView> {
         commands::commands(self.world(), target, way)
     }
 }
@@ -187,7 +194,7 @@ mod tests {
     use quorum_raft::NodeId;
 
     /// A run whose second member is called blue.
-    fn blue() -> Session {
+    fn session_with_renamed_member() -> Session {
         let mut session = Session::new(WorldOptions::with_members(3), 7).unwrap();
         let machine = NodeId(2);
         session.act(Action::Crash { member: machine }).unwrap();
@@ -202,19 +209,19 @@ mod tests {
 
     #[test]
     fn a_session_uses_the_names_that_members_were_launched_with() {
-        let run = blue();
+        let run = session_with_renamed_member();
         let ids = [1, 2].map(NodeId);
         assert_eq!(Scene::frame(&run).names.members(&ids), "infra1, blue");
         let cut = Action::Partition {
             groups: vec![ids.into()],
         };
-        assert!(run.names().action_words(&cut).contains("infra1, blue"));
+        assert!(run.names().action_text(&cut).contains("infra1, blue"));
     }
 
     #[test]
     #[expect(deprecated, reason = "programs use these functions")]
-    fn released_functions_know_the_names_of_the_latest_frame() {
-        crate::frame(&blue());
+    fn deprecated_functions_use_names_of_the_latest_frame() {
+        crate::frame(&session_with_renamed_member());
         assert_eq!(names::member(NodeId(2)), "blue");
         names::call(&["etcd-0".to_owned()]);
         assert_eq!(names::names(&[NodeId(1), NodeId(2)]), "etcd-0, blue");

@@ -1,7 +1,7 @@
 //! Tests what the page shows and says about whole runs: each fault, a moment, and the answers to "why?".
 
 mod faults;
-mod shop;
+mod kubernetes;
 mod view;
 mod why;
 

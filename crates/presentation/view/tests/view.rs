@@ -11,38 +11,38 @@ use quorum_view::{
 };
 
 /// Steps until the frame is as wanted.
-fn step_until(session: &mut Session, what: &str, wanted: impl Fn(&Frame) -> bool) -> Frame {
+fn step_until(session: &mut Session, label: &str, predicate: impl Fn(&Frame) -> bool) -> Frame {
     for _ in 0..2_000 {
         let frame = frame(session);
-        if wanted(&frame) {
+        if predicate(&frame) {
             return frame;
         }
         assert!(session.step());
     }
-    panic!("never seen: {what}");
+    panic!("never seen: {label}");
 }
 
-fn said(session: &mut Session, sentence: &str) {
+fn step_until_status(session: &mut Session, sentence: &str) {
     step_until(session, sentence, |frame| {
-        Names::default().plain(&frame.sentence) == sentence
+        Names::default().plain_text(&frame.sentence) == sentence
     });
 }
 
 #[test]
-fn a_leader_that_waits_for_its_disk_is_what_everybody_waits_for() {
+fn status_reports_leader_blocked_by_stalled_disk() {
     let mut session = cluster(3, 7);
     let leader = leader(&session);
     let stall = Action::StallDisk { member: leader };
     session.act(stall).unwrap();
     put(&mut session, leader, "joe");
-    let told = format!(
+    let expected = format!(
         "infra{leader} is waiting for its disk, so writes are blocked. One write is already durable, but no member knows that yet"
     );
-    said(&mut session, &told);
+    step_until_status(&mut session, &expected);
 }
 
 #[test]
-fn a_leader_with_a_slow_disk_is_waited_for_although_somebody_can_write() {
+fn status_reports_leader_waiting_for_slow_disk() {
     let mut session = cluster(3, 7);
     let (member, disk) = (leader(&session), session.options().disk);
     let disk = quorum_sim::DiskOptions {
@@ -51,12 +51,12 @@ fn a_leader_with_a_slow_disk_is_waited_for_although_somebody_can_write() {
     };
     session.act(Action::SetDisk { member, disk }).unwrap();
     put(&mut session, member, "joe");
-    let told = format!("infra{member} is waiting for its disk and can't send messages");
-    said(&mut session, &told);
+    let expected = format!("infra{member} is waiting for its disk and can't send messages");
+    step_until_status(&mut session, &expected);
 }
 
 #[test]
-fn what_is_foreseen_happens_and_the_session_stays_where_it_is() {
+fn look_ahead_predicts_messages_without_moving_session() {
     let mut session = session(3, 7);
     let before = (session.position(), session.trace_hash());
     let ahead = look_ahead(&session, SECOND);
@@ -80,7 +80,7 @@ fn what_is_foreseen_happens_and_the_session_stays_where_it_is() {
 }
 
 #[test]
-fn of_the_past_its_own_future_is_foreseen() {
+fn look_ahead_after_seek_follows_recorded_actions() {
     let mut session = cluster(3, 7);
     let leader = leader(&session);
     let start = session.now();
@@ -93,7 +93,7 @@ fn of_the_past_its_own_future_is_foreseen() {
 }
 
 #[test]
-fn before_the_first_election_everybody_waits_for_the_shortest_timer() {
+fn status_names_first_member_to_time_out() {
     let session = session(5, 1);
     let frame = frame(&session);
     let first = frame
@@ -102,7 +102,7 @@ fn before_the_first_election_everybody_waits_for_the_shortest_timer() {
         .min_by_key(|member| member.timer.expect("followers have timers").fires)
         .unwrap();
     assert_eq!(
-        Names::default().plain(&frame.sentence),
+        Names::default().plain_text(&frame.sentence),
         format!("No leader: {} will time out first", first.name)
     );
     assert_eq!(frame.vitals.leader, None);
@@ -110,7 +110,7 @@ fn before_the_first_election_everybody_waits_for_the_shortest_timer() {
 }
 
 #[test]
-fn all_timers_are_drawn_on_one_scale_and_none_is_longer_than_the_circle() {
+fn election_timers_share_one_scale_and_fit_it() {
     for seed in 0..20 {
         let frame = frame(&session(9, seed));
         for member in &frame.members {
@@ -123,7 +123,7 @@ fn all_timers_are_drawn_on_one_scale_and_none_is_longer_than_the_circle() {
 }
 
 #[test]
-fn a_candidate_shows_one_ballot_per_voter_as_the_answers_come_in() {
+fn candidate_shows_one_ballot_per_voter() {
     let mut session = session(3, 1);
     let candidate = |frame: &Frame| {
         let found = |m: &&quorum_view::MemberView| m.role == RoleView::Candidate;
@@ -142,7 +142,7 @@ fn a_candidate_shows_one_ballot_per_voter_as_the_answers_come_in() {
 }
 
 #[test]
-fn late_answers_about_pre_votes_are_no_votes_in_flight() {
+fn late_pre_vote_responses_do_not_count_as_votes() {
     let mut session = session(5, 7);
     let fresh = step_until(&mut session, "a candidate", |frame| {
         frame.members.iter().any(|m| m.role == RoleView::Candidate)
@@ -167,7 +167,7 @@ fn late_answers_about_pre_votes_are_no_votes_in_flight() {
 }
 
 #[test]
-fn logs_of_the_same_length_agree_only_if_they_end_alike() {
+fn equal_length_logs_match_only_with_same_last_term() {
     let mut session = cluster(5, 7);
     let old = leader(&session);
     let fellow = NodeId(old.0 % 5 + 1);
@@ -176,7 +176,7 @@ fn logs_of_the_same_length_agree_only_if_they_end_alike() {
     put(&mut session, old, "joe");
     session.advance(3 * SECOND);
     let new = leader(&session);
-    let sentence = Names::default().plain(&frame(&session).sentence);
+    let sentence = Names::default().plain_text(&frame(&session).sentence);
     assert_eq!(
         sentence,
         format!("infra{new} is the leader of term 2. It is ahead of 2 members")
@@ -184,36 +184,36 @@ fn logs_of_the_same_length_agree_only_if_they_end_alike() {
 }
 
 #[test]
-fn a_crashed_member_has_the_log_that_is_on_its_disk() {
+fn crashed_member_is_compared_by_its_persisted_log() {
     let mut session = cluster(3, 1);
     let leader = leader(&session);
     let member = NodeId(leader.0 % 3 + 1);
     session.act(Action::Crash { member }).unwrap();
     session.advance(SECOND);
     let leads = format!("infra{leader} is the leader of term 1.");
-    let sentence = Names::default().plain(&frame(&session).sentence);
+    let sentence = Names::default().plain_text(&frame(&session).sentence);
     assert_eq!(sentence, format!("{leads} All logs match up to entry 1"));
     put(&mut session, leader, "joe");
     session.advance(SECOND);
-    let sentence = Names::default().plain(&frame(&session).sentence);
+    let sentence = Names::default().plain_text(&frame(&session).sentence);
     assert_eq!(sentence, format!("{leads} One member is behind"));
 }
 
 #[test]
-fn heartbeats_do_not_bury_what_happened() {
+fn recent_events_omit_heartbeats() {
     let mut session = cluster(3, 1);
     session.advance(5 * SECOND);
-    let told = frame(&session).recent;
-    assert!(!told.is_empty());
-    assert!(told.iter().all(|event| {
+    let recent = frame(&session).recent;
+    assert!(!recent.is_empty());
+    assert!(recent.iter().all(|event| {
         !Names::default()
-            .plain(&event.sentence)
+            .plain_text(&event.sentence)
             .contains("heartbeat")
     }));
 }
 
 #[test]
-fn an_entry_is_written_then_stored_then_committed_on_the_leader() {
+fn leader_entry_goes_from_unsynced_to_stored_to_committed() {
     let mut session = cluster(5, 1);
     let leader = leader(&session);
     put(&mut session, leader, "joe");
@@ -247,21 +247,21 @@ fn an_entry_is_written_then_stored_then_committed_on_the_leader() {
 }
 
 #[test]
-fn the_sentence_tells_the_life_of_a_write() {
+fn status_line_narrates_each_phase_of_a_write() {
     let mut session = cluster(3, 1);
     let leader = leader(&session);
     let follower = NodeId(if leader == NodeId(1) { 2 } else { 1 });
     let name = |id: NodeId| format!("infra{id}");
     put(&mut session, follower, "joe");
-    said(
+    step_until_status(
         &mut session,
         &format!("client A sends put name joe to {}", name(follower)),
     );
-    said(
+    step_until_status(
         &mut session,
         &format!("{} appends entry 2 to its log", name(leader)),
     );
-    said(
+    step_until_status(
         &mut session,
         &format!(
             "{} receives a message from {}: append entry 2; commit index is 1 (term 1)",
@@ -269,15 +269,15 @@ fn the_sentence_tells_the_life_of_a_write() {
             name(leader)
         ),
     );
-    said(
+    step_until_status(
         &mut session,
         &format!(
             "{} commits entry 2: a quorum (2 of 3) has persisted it",
             name(leader)
         ),
     );
-    said(&mut session, "client A gets a response: OK");
-    said(
+    step_until_status(&mut session, "client A gets a response: OK");
+    step_until_status(
         &mut session,
         &format!(
             "{} is the leader of term 1. All logs match up to entry 2",
@@ -287,15 +287,15 @@ fn the_sentence_tells_the_life_of_a_write() {
 }
 
 #[test]
-fn vitals_count_how_many_more_may_fail() {
+fn vitals_show_remaining_fault_tolerance() {
     let mut session = cluster(5, 1);
     let leader = leader(&session);
-    assert_eq!(frame(&session).vitals.can_lose(), Some(2));
+    assert_eq!(frame(&session).vitals.fault_tolerance(), Some(2));
     assert_eq!(frame(&session).vitals.leader, Some(leader));
     let others: Vec<NodeId> = (1..=5).map(NodeId).filter(|id| *id != leader).collect();
     for (crashed, left) in others.iter().zip([Some(1), Some(0), None]) {
         session.act(Action::Crash { member: *crashed }).unwrap();
-        assert_eq!(frame(&session).vitals.can_lose(), left);
+        assert_eq!(frame(&session).vitals.fault_tolerance(), left);
     }
     let frame = frame(&session);
     let crashed = &frame.members[others[0].0 as usize - 1];
@@ -304,7 +304,7 @@ fn vitals_count_how_many_more_may_fail() {
 }
 
 #[test]
-fn a_cut_is_seen_as_groups_and_as_lost_messages() {
+fn partition_shows_groups_and_lost_messages() {
     let mut session = cluster(5, 1);
     let leader = leader(&session);
     assert_eq!(frame(&session).groups.len(), 1);
@@ -319,7 +319,7 @@ fn a_cut_is_seen_as_groups_and_as_lost_messages() {
     assert_eq!(frame(&session).groups[1], small);
     assert!(
         Names::default()
-            .plain(&frame(&session).sentence)
+            .plain_text(&frame(&session).sentence)
             .starts_with("Network partition: ")
     );
     let lost = step_until(&mut session, "a lost message", |frame| {
@@ -329,14 +329,14 @@ fn a_cut_is_seen_as_groups_and_as_lost_messages() {
     // A write after a heartbeat, on the same way.
     put(&mut session, leader, "joe");
     let twice = step_until(&mut session, "two lost on one way", |frame| {
-        let way = |place: usize| {
+        let link = |index: usize| {
             (
-                frame.losses[place].flight.from,
-                frame.losses[place].flight.to,
+                frame.losses[index].flight.from,
+                frame.losses[index].flight.to,
             )
         };
         let last = frame.losses.len().saturating_sub(1);
-        (0..last).any(|place| way(place) == way(last))
+        (0..last).any(|index| link(index) == link(last))
     });
     let mut named = std::collections::BTreeSet::new();
     for loss in twice.losses.iter().rev() {
@@ -362,7 +362,7 @@ fn a_cut_is_seen_as_groups_and_as_lost_messages() {
 }
 
 #[test]
-fn a_write_without_an_answer_has_an_unknown_outcome_and_a_read_has_not() {
+fn timed_out_write_is_unknown_and_timed_out_read_fails() {
     let mut session = cluster(3, 1);
     for id in [1, 2, 3] {
         session.act(Action::Crash { member: NodeId(id) }).unwrap();
@@ -386,18 +386,18 @@ fn a_write_without_an_answer_has_an_unknown_outcome_and_a_read_has_not() {
         outcomes(&frame(&session)),
         [OutcomeView::Pending, OutcomeView::Pending]
     );
-    let told = "Error: context deadline exceeded".to_owned();
+    let error = "Error: context deadline exceeded".to_owned();
     step_until(&mut session, "both ended", |frame| {
         outcomes(frame)
             == [
-                OutcomeView::Unknown(told.clone()),
-                OutcomeView::Failed(told.clone()),
+                OutcomeView::Unknown(error.clone()),
+                OutcomeView::Failed(error.clone()),
             ]
     });
 }
 
 #[test]
-fn replies_are_told_apart_from_requests() {
+fn granted_vote_has_its_own_message_shape() {
     let mut session = session(3, 1);
     let votes = step_until(&mut session, "a vote on its way", |frame| {
         frame.flights.iter().any(|flight| flight.label == "✓ vote")
@@ -409,14 +409,14 @@ fn replies_are_told_apart_from_requests() {
 
 /// Founds a cluster of one on the machine of a member that has crashed, restarts it until its term is high, and writes
 /// to it.
-fn found_another(session: &mut Session, machine: NodeId) {
+fn start_separate_cluster(session: &mut Session, machine: NodeId) {
     act(session, Action::Crash { member: machine });
-    let usual = Launch::for_machine(machine, session.options());
+    let default = Launch::for_machine(machine, session.options());
     let launch = Launch {
         data_dir: "other.etcd".to_owned(),
-        initial_cluster: format!("{}={}", usual.name, default_peer_url(machine)),
+        initial_cluster: format!("{}={}", default.name, default_peer_url(machine)),
         token: "other".to_owned(),
-        ..usual
+        ..default
     };
     let launch = Box::new(launch);
     act(session, Action::Launch { machine, launch });
@@ -432,18 +432,18 @@ fn found_another(session: &mut Session, machine: NodeId) {
 }
 
 #[test]
-fn the_figures_are_those_of_the_cluster_in_which_most_members_are() {
+fn vitals_describe_the_largest_cluster() {
     let mut session = cluster(3, 7);
     let leader = leader(&session);
     let before = frame(&session).vitals;
     let other = followers(&session)[0];
-    found_another(&mut session, other);
+    start_separate_cluster(&mut session, other);
     let after = frame(&session);
-    let alone = session.world().member_on_machine(other).unwrap().id();
-    let alone = after.members.iter().find(|view| view.id == alone).unwrap();
-    assert!(alone.term > before.term && alone.revision > before.revision);
-    assert_eq!(alone.role, RoleView::Leader);
-    assert_eq!(alone.note, "leader", "of its own cluster");
+    let lone = session.world().member_on_machine(other).unwrap().id();
+    let lone = after.members.iter().find(|view| view.id == lone).unwrap();
+    assert!(lone.term > before.term && lone.revision > before.revision);
+    assert_eq!(lone.role, RoleView::Leader);
+    assert_eq!(lone.note, "leader", "of its own cluster");
     let vitals = after.vitals;
     assert_eq!((vitals.term, vitals.leader), (before.term, Some(leader)));
     assert_eq!(vitals.revision, before.revision);

@@ -6,7 +6,7 @@ use quorum_sim::SimTime;
 use quorum_timeline::Session;
 use quorum_view::OutcomeView;
 use quorum_view::client_name;
-use quorum_view::inspector::checks::{Broken, broken, write_before};
+use quorum_view::inspector::checks::{ViolatedProperty, last_write_before, violated_properties};
 use quorum_view::inspector::operations::share_keys;
 use quorum_view::operation_view;
 use quorum_words::tr;
@@ -19,7 +19,7 @@ const MOST: usize = 4;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Harm {
     /// The first property that is violated. Without one, the harm is that clients wait in vain.
-    pub broken: Option<Broken>,
+    pub broken: Option<ViolatedProperty>,
     /// The requests that show it, in the order in which they were sent.
     pub clients: Vec<Exchange>,
 }
@@ -41,7 +41,7 @@ pub fn harm(guide: &Guide, session: &Session) -> Option<Harm> {
     session.seek_position(guide.played_step().stop);
     // The player may have gone further, by as much as a frame takes.
     session.fork();
-    let broken = broken(session).first().copied();
+    let broken = violated_properties(session).first().copied();
     let mut clients = match broken {
         Some(_) => misled(session).unwrap_or_default(),
         None => waiting(session, guide.played_step().from.time),
@@ -59,7 +59,7 @@ fn misled(session: &Session) -> Option<Vec<Exchange>> {
         session.operations().iter().find(ends_then)
     })?;
     let id = wrong.id;
-    let since = write_before(session, id);
+    let since = last_write_before(session, id);
     let matters = |other: &&Operation| {
         is_answered(other) && Some(other.id) >= since && share_keys(&other.call, &wrong.call)
     };

@@ -5,7 +5,7 @@ use quorum_cluster::World;
 use quorum_kv::Revision;
 use quorum_lessons::{Highlight, Link, UiPart};
 use quorum_raft::{NodeId, Term};
-use quorum_view::inspector::keys::{clipped, legible};
+use quorum_view::inspector::keys::{clipped, escape_bytes};
 use quorum_view::internal::term_of;
 use quorum_words::tr;
 use std::collections::BTreeMap;
@@ -34,7 +34,7 @@ pub fn stored(world: &World) -> StoredKeys {
         let stores = member.server().into_iter().map(|server| server.store());
         for pair in stores.flat_map(|store| store.iter()) {
             let values = keys.entry(&pair.key).or_insert_with(|| vec![None; count]);
-            values[place] = Some(clipped(&legible(&pair.value), CLIP));
+            values[place] = Some(clipped(&escape_bytes(&pair.value), CLIP));
         }
     }
     StoredKeys {
@@ -48,7 +48,7 @@ pub fn stored(world: &World) -> StoredKeys {
         keys: keys
             .into_iter()
             .take(KEYS)
-            .map(|(key, values)| (clipped(&legible(key), CLIP), values))
+            .map(|(key, values)| (clipped(&escape_bytes(key), CLIP), values))
             .collect(),
     }
 }
@@ -99,7 +99,7 @@ pub fn spoken(page: &LessonPage, world: &World, since: Revision) -> Spoken {
     let pairs = servers.flat_map(|server| server.store().iter());
     let written = pairs.filter(|pair| pair.mod_revision > since);
     let written: Vec<String> = written
-        .map(|pair| clipped(&legible(&pair.key), CLIP))
+        .map(|pair| clipped(&escape_bytes(&pair.key), CLIP))
         .collect();
     let keys = match all.iter().any(|key| written.contains(key)) {
         true => all

@@ -3,13 +3,13 @@
 use super::ChartPace;
 use crate::ui::elements::term_style;
 use crate::ui::pace::{Memo, Moving, Shared, mover};
-use crate::view::sequence::{Form, GUTTER, Picture, Shape};
-use crate::view::stage::geometry::tenths;
+use crate::view::sequence::{Diagram, GUTTER, Geometry, Shape};
+use crate::view::stage::geometry::format_coord;
 use yew::prelude::*;
 
 #[derive(PartialEq)]
 pub struct Drawing {
-    pub picture: Shared<Picture>,
+    pub picture: Shared<Diagram>,
     pub pace: ChartPace,
     pub prefix: &'static str,
 }
@@ -17,13 +17,13 @@ pub struct Drawing {
 impl Memo for Drawing {
     fn view(&self) -> Html {
         let axis = self.picture.axis.iter().map(|(x, time)| {
-            html! { <text class="sq-time" x={tenths(*x)} y="14">{time.clone()}</text> }
+            html! { <text class="sq-time" x={format_coord(*x)} y="14">{time.clone()}</text> }
         });
         let (head, still): (Vec<&Shape>, Vec<&Shape>) = self
             .picture
             .shapes
             .iter()
-            .partition(|shape| shape.look.moves());
+            .partition(|shape| shape.look.follows_playhead());
         let picture: Html = axis.chain(still.into_iter().map(shape)).collect();
         let head: Html = head.into_iter().map(shape).collect();
         let moved = |content: Html, speed: f64| {
@@ -34,7 +34,7 @@ impl Memo for Drawing {
         let (scale, scrolls) = (self.pace.scale, self.pace.scrolls);
         html! {
             <svg width="100%" height="100%" aria-hidden="true">
-                <clipPath id={clip.clone()}><rect x={tenths(GUTTER)} y="0" width="100%" height="100%" /></clipPath>
+                <clipPath id={clip.clone()}><rect x={format_coord(GUTTER)} y="0" width="100%" height="100%" /></clipPath>
                 <g clip-path={format!("url(#{clip})")}>
                     {moved(picture, if scrolls { -scale } else { 0.0 })}
                     {moved(head, if scrolls { 0.0 } else { scale })}
@@ -48,12 +48,12 @@ fn shape(shape: &Shape) -> Html {
     let class = classes!(shape.look.class(), shape.selected.then_some("selected"));
     let style = shape.term.map_or("", term_style);
     match &shape.form {
-        Form::Path(path) => html! { <path {class} {style} d={path.clone()} /> },
-        Form::Rect(at, width, height) => html! {
-            <rect {class} {style} x={tenths(at.x)} y={tenths(at.y)} width={tenths(*width)} height={tenths(*height)} />
+        Geometry::Path(path) => html! { <path {class} {style} d={path.clone()} /> },
+        Geometry::Rect(at, width, height) => html! {
+            <rect {class} {style} x={format_coord(at.x)} y={format_coord(at.y)} width={format_coord(*width)} height={format_coord(*height)} />
         },
-        Form::Text(at, words) => html! {
-            <text {class} {style} x={tenths(at.x)} y={tenths(at.y)}>{words.clone()}</text>
+        Geometry::Text(at, words) => html! {
+            <text {class} {style} x={format_coord(at.x)} y={format_coord(at.y)}>{words.clone()}</text>
         },
     }
 }

@@ -12,8 +12,8 @@ use crate::cluster::Address;
 use crate::sim::SimTime;
 use crate::ui::pace::{Shared, memo};
 use crate::ui::run::Navigation;
-use crate::view::commands::Target;
-use crate::view::sequence::{GUTTER, LaneView, Picture, Thing};
+use crate::view::commands::CommandTarget;
+use crate::view::sequence::{Diagram, GUTTER, LaneView, Selectable};
 use crate::view::stage::geometry::Point;
 use crate::words::{Key, tr, tr_with};
 use drawing::Drawing;
@@ -71,12 +71,12 @@ pub struct ChartNames {
 pub struct ChartProps {
     pub names: &'static ChartNames,
     /// `None` until the size of the chart is known.
-    pub picture: Option<Shared<Picture>>,
+    pub picture: Option<Shared<Diagram>>,
     pub pane: Pane,
     /// The playhead when the picture was made.
     pub drawn_at: SimTime,
     /// The selected thing, which is told to a screen reader.
-    pub chosen: Option<Thing>,
+    pub chosen: Option<Selectable>,
     /// Whether there is more than what is visible, so that a button can show all of it.
     pub can_fit: bool,
     pub send: Callback<Gesture>,
@@ -164,7 +164,7 @@ fn name(lane: &LaneView, by_key: bool) -> Html {
         Some(Address::Member(id)) => html! {
             <button type="button" class="sq-name" style={format!("{style};{}", term_style(lane.term))}
                 data-lane={lane.name.clone()} aria-pressed={lane.selected.to_string()}
-                onclick={super::click(Navigation::Select(Target::Member(id), by_key))}>{lane.name.clone()}</button>
+                onclick={super::click(Navigation::Select(CommandTarget::Member(id), by_key))}>{lane.name.clone()}</button>
         },
         _ => html! {
             <span class="sq-name" {style} data-lane={lane.name.clone()} title={lane.name.clone()}>{lane.name.clone()}</span>

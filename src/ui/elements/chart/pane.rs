@@ -3,13 +3,13 @@
 
 use super::{CLICK, Gesture, REACH};
 use crate::sim::SimTime;
-use crate::view::sequence::{GUTTER, Picture, Plot, View};
+use crate::view::sequence::{Diagram, GUTTER, Plot, TimeWindow};
 use crate::view::stage::geometry::Point;
 
 /// The visible time of a chart, and the pointers over it.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Pane {
-    pub view: View,
+    pub view: TimeWindow,
     /// Width and height in pixels.
     pub size: (f64, f64),
     /// The longest time that can be visible at once, in microseconds.
@@ -34,7 +34,7 @@ pub enum Did {
 
 impl Pane {
     /// A pane that shows `view` at first, and never more than `longest_us` microseconds at once.
-    pub fn new(view: View, longest_us: u64) -> Pane {
+    pub fn new(view: TimeWindow, longest_us: u64) -> Pane {
         Pane {
             view,
             longest_us,
@@ -51,7 +51,7 @@ impl Pane {
         Pane {
             size: self.size,
             ..Pane::new(
-                View {
+                TimeWindow {
                     from: 0,
                     ..self.view
                 },
@@ -87,7 +87,7 @@ impl Pane {
     pub fn gesture(
         &mut self,
         gesture: Gesture,
-        picture: Option<&Picture>,
+        picture: Option<&Diagram>,
         now: SimTime,
         end: SimTime,
     ) -> Did {
@@ -145,8 +145,8 @@ impl Pane {
     fn held_share(&self, at: Point, now: SimTime) -> f64 {
         let plot = self.plot();
         match self.follows {
-            true => plot.share(plot.x(now)),
-            false => plot.share(at.x),
+            true => plot.fraction_at(plot.x(now)),
+            false => plot.fraction_at(at.x),
         }
     }
 
@@ -186,8 +186,8 @@ impl Pane {
     }
 
     /// Shows what is under the pointer. The tooltip stays where it is while it says the same.
-    fn hover(&mut self, picture: Option<&Picture>, at: Point) {
-        let spot = picture.and_then(|picture| picture.spot_at(at, REACH));
+    fn hover(&mut self, picture: Option<&Diagram>, at: Point) {
+        let spot = picture.and_then(|picture| picture.hit_test(at, REACH));
         let words = spot.map(|spot| &spot.description);
         if self.tip.as_ref().map(|(_, words)| words) != words {
             self.tip = words.map(|words| (at, words.clone()));

@@ -64,7 +64,7 @@ fn a_lesson_is_the_same_without_the_other_chunks() {
         page.watch(StepPhase::Stopped);
         page.send(Time::Play);
         page.watch(StepPhase::Doing);
-        page.send(Navigation::Select(Target::Member(NodeId(1)), false));
+        page.send(Navigation::Select(CommandTarget::Member(NodeId(1)), false));
         page.send(Control::Switch(Command::Crash, NodeId(1)));
         page.send(toggle(ViewId::Cut));
         assert!(page.drawn().has(".cut-panel") && page.drawn().has(".write form"));

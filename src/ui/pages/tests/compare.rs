@@ -91,7 +91,7 @@ fn both_runs_speak_the_language_of_the_page() {
     page.run.playback.playing = false;
     let words = |page: &Page| {
         let other = page.tools.what_if.other().expect("it is watched");
-        other.frame.names.plain(&other.frame.sentence)
+        other.frame.names.plain_text(&other.frame.sentence)
     };
     let english = words(&page);
     page.send(layout::Message::Speak(Language::Portuguese));

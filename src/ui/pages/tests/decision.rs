@@ -276,7 +276,7 @@ fn in_the_workbench_the_learner_is_still_infra3_and_the_next_decision_leaves_it(
 fn the_tools_forget_the_run_of_the_step_before() {
     let mut page = deciding(1);
     page.decide(false);
-    page.send(Navigation::Select(Target::Member(NodeId(2)), false));
+    page.send(Navigation::Select(CommandTarget::Member(NodeId(2)), false));
     let number = page.run.number;
     assert!(page.tools.stage.bar && page.drawn().has(".dead-end"));
     page.send(Learner::Step(1));

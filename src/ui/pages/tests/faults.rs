@@ -5,14 +5,14 @@ use super::*;
 use crate::cluster::{Address, ClientId, default_peer_url};
 use crate::ui::tools::inspector::operations;
 use crate::view::MessageState;
-use crate::view::commands::{Parameter, Way};
+use crate::view::commands::{Direction, Parameter};
 
-fn link(from: u64, to: u64) -> Target {
-    Target::Link(Address::Member(NodeId(from)), Address::Member(NodeId(to)))
+fn link(from: u64, to: u64) -> CommandTarget {
+    CommandTarget::Link(Address::Member(NodeId(from)), Address::Member(NodeId(to)))
 }
 
 /// Selects something on the stage.
-fn select(target: Target) -> Navigation {
+fn select(target: CommandTarget) -> Navigation {
     Navigation::Select(target, false)
 }
 
@@ -76,11 +76,11 @@ fn a_member_has_one_name_everywhere_that_of_member_list() {
     assert_eq!(page.run.frame.members[3].name, "newcomer");
     page.run.talk_to(NodeId(4));
     assert_eq!(page.tools.console.prompt(&page.run), "newcomer $ ");
-    page.send(select(Target::Member(NodeId(4))));
+    page.send(select(CommandTarget::Member(NodeId(4))));
     page.send(Control::Do(Command::Crash, ViewId::Stage));
     let recent = page.run.frame.recent.iter();
     let said: String = recent
-        .map(|event| page.run.frame.names.plain(&event.sentence))
+        .map(|event| page.run.frame.names.plain_text(&event.sentence))
         .collect();
     assert!(
         said.contains("newcomer crash") && !said.contains("infra4"),
@@ -93,11 +93,11 @@ fn a_member_that_comes_while_a_cut_is_prepared_has_a_group() {
     let mut page = adding();
     page.advance(1_000_000);
     page.send(Navigation::Toggle(ViewId::Cut));
-    assert_eq!(page.tools.stage.cut.sizes(), [2, 1]);
+    assert_eq!(page.tools.stage.cut.voter_counts(), [2, 1]);
     page.send(stage::Message::Join(NodeId(4)));
-    assert_eq!(page.tools.stage.cut.sizes(), [3, 1]);
+    assert_eq!(page.tools.stage.cut.voter_counts(), [3, 1]);
     page.send(stage::Message::NextGroup(NodeId(4)));
-    assert_eq!(page.tools.stage.cut.sizes(), [2, 2]);
+    assert_eq!(page.tools.stage.cut.voter_counts(), [2, 2]);
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn an_impossible_cut_is_refused_in_the_panel_and_nowhere_else() {
 #[test]
 fn a_fault_for_a_while_ends_and_one_at_a_time_waits() {
     let mut page = page(3);
-    page.send(select(Target::Member(NodeId(3))));
+    page.send(select(CommandTarget::Member(NodeId(3))));
     page.send(inspector::Message::Lasts("0.5".to_owned()));
     page.send(inspector::Message::At("0.1".to_owned()));
     page.send(Navigation::Open(ViewId::Selected));
@@ -192,7 +192,7 @@ fn a_link_from_a_member_to_itself_is_none() {
     let mut page = page(3);
     page.send(Navigation::Select(link(2, 2), true));
     assert!(page.run.notice_at(ViewId::Selected).is_some());
-    assert_eq!(page.run.selection.target, Target::Member(NodeId(1)));
+    assert_eq!(page.run.selection.target, CommandTarget::Member(NodeId(1)));
 }
 
 #[test]
@@ -203,7 +203,7 @@ fn a_link_is_cut_one_way_and_mended() {
         world.connected(NodeId(from), NodeId(to))
     };
     page.send(select(link(1, 2)));
-    page.send(Control::Direction(Way::Back));
+    page.send(Control::Direction(Direction::Back));
     page.send(control(Command::Cut));
     assert!(is_connected(&page, 1, 2) && !is_connected(&page, 2, 1));
     assert_eq!(page.run.frame.links.len(), 1);
@@ -233,16 +233,23 @@ fn a_message_is_followed_from_one_end_to_the_other() {
 fn a_new_client_sends_by_itself_until_it_is_stopped() {
     let mut page = page(3);
     page.send(inspector::Message::NewClient);
-    assert_eq!(page.run.selection.target, Target::Client(ClientId(0)));
+    assert_eq!(
+        page.run.selection.target,
+        CommandTarget::Client(ClientId(0))
+    );
     page.send(control(Command::StartLoad));
     assert_eq!(page.run.notice, None);
     page.send(inspector::Message::NewClient);
     let target = page.run.selection.target;
-    assert_eq!(target, Target::Client(ClientId(1)), "before it has sent");
+    assert_eq!(
+        target,
+        CommandTarget::Client(ClientId(1)),
+        "before it has sent"
+    );
     page.advance(2_000_000);
     let client = &page.run.frame.clients[0];
     assert_eq!((client.load, client.last.is_some()), (Some(20), true));
-    page.send(select(Target::Client(ClientId(0))));
+    page.send(select(CommandTarget::Client(ClientId(0))));
     page.send(Control::Do(Command::StopLoad, ViewId::Stage));
     assert_eq!(page.run.frame.clients[0].load, None);
 }
@@ -252,7 +259,7 @@ fn a_member_with_a_damaged_or_empty_disk_refuses_to_start() {
     let (mut page, leader) = written(3);
     let id = NodeId(leader);
     let is_crashed = |page: &Page| page.drawn().roles()[leader as usize - 1] == "crashed";
-    page.send(select(Target::Member(id)));
+    page.send(select(CommandTarget::Member(id)));
     page.send(Navigation::Open(ViewId::Selected));
     for command in [Command::Damage, Command::Crash, Command::Restart] {
         page.send(control(command));
@@ -283,7 +290,7 @@ fn a_member_with_a_damaged_or_empty_disk_refuses_to_start() {
 fn leadership_is_transferred_to_the_selected_member() {
     let (mut page, leader) = written(3);
     let other = leader % 3 + 1;
-    page.send(select(Target::Member(NodeId(other))));
+    page.send(select(CommandTarget::Member(NodeId(other))));
     page.send(Navigation::Open(ViewId::Selected));
     assert_eq!(
         page.drawn()

@@ -4,7 +4,7 @@ use super::*;
 use crate::lessons::{Homework, SharedLesson, StepPhase};
 use crate::ui::pages::UrlParameters;
 use crate::ui::tools::{lesson, share};
-use crate::view::embed::Lesson;
+use crate::view::embed::ShareableLesson;
 use crate::words::set_language;
 
 const TEXT: &str = "---\ntitle: Who leads?\nminutes: 1\nlearn: One leads.\n---\n```quorum\nstart 3 members\n\
@@ -18,7 +18,7 @@ fn written(text: &str) -> Page {
     page
 }
 
-fn given(page: &Page) -> Lesson {
+fn given(page: &Page) -> ShareableLesson {
     page.tools.lesson.given().unwrap()
 }
 

@@ -7,8 +7,8 @@ use crate::ui::browser::{Piece, Reading};
 use crate::ui::pages::Workbench;
 use crate::ui::tools::incident;
 use crate::view::RoleView;
+use crate::view::stage::aria_labels::member_label;
 use crate::view::stage::geometry::Point;
-use crate::view::stage::wording::member_label;
 
 const LOGS: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
@@ -63,7 +63,7 @@ fn logs_are_shown_at_the_worst_moment_and_the_run_waits() {
     page.send(Control::Switch(Command::Crash, NodeId(1)));
     page.send(Time::Undo);
     page.send(Navigation::Open(ViewId::Write));
-    page.send(Navigation::Select(Target::Member(NodeId(3)), false));
+    page.send(Navigation::Select(CommandTarget::Member(NodeId(3)), false));
     assert!(page.run.selection.commands.is_empty());
     assert_eq!(
         (page.run.member, page.run.notice.clone()),
@@ -111,7 +111,7 @@ fn messages_over_time_show_the_whole_finding_and_lead_to_their_times() {
     let spot = picture.spots.first().expect("votes are in sight").clone();
     page.send(Gesture::Down(1, spot.from));
     page.send(Gesture::Up(1, spot.from));
-    let sent = page.tools.sequence.pane.plot().moment(spot.from.x);
+    let sent = page.tools.sequence.pane.plot().time_at(spot.from.x);
     assert_eq!(now(&page), sent);
 }
 
@@ -150,7 +150,7 @@ fn a_look_at_an_incident_changes_nothing_in_the_run() {
     page.send(Time::Undo);
     page.send(Time::Speed(Speed::FASTEST));
     page.send(Time::Zoom(4));
-    page.send(Navigation::Select(Target::Member(NodeId(5)), false));
+    page.send(Navigation::Select(CommandTarget::Member(NodeId(5)), false));
     page.send(Navigation::Open(ViewId::Sequence));
     page.send(Navigation::Open(ViewId::Cut));
     let looks = |page: &Page| {
@@ -163,7 +163,7 @@ fn a_look_at_an_incident_changes_nothing_in_the_run() {
     read(&mut page, &["infra1"]);
     let (speed, status, _, chosen) = looks(&page);
     assert_eq!((speed, status), (Speed::default(), None));
-    assert_eq!(chosen, (Target::Member(NodeId(1)), ViewId::Stage));
+    assert_eq!(chosen, (CommandTarget::Member(NodeId(1)), ViewId::Stage));
     assert_eq!(page.layout.panel, None, "nobody can cut it");
     assert_eq!(page.playback_of_run().speed, before.0, "that is stored");
     page.send(Time::Slower);
@@ -174,7 +174,7 @@ fn a_look_at_an_incident_changes_nothing_in_the_run() {
     assert!(page.run.status.is_some(), "there is no next one");
     page.send(Time::Play);
     assert_eq!(page.run.status, None);
-    page.send(Navigation::Select(Target::Member(NodeId(3)), false));
+    page.send(Navigation::Select(CommandTarget::Member(NodeId(3)), false));
     page.turn_to(&Workbench);
     assert_eq!(looks(&page), before);
     page.send(Time::Play);
@@ -227,7 +227,7 @@ fn messages_over_time_show_the_finding_also_when_logs_are_added() {
 #[test]
 fn the_keys_of_an_incident_are_those_that_do_something() {
     let mut page = page_with_incident();
-    page.send(Navigation::Select(Target::Member(NodeId(2)), false));
+    page.send(Navigation::Select(CommandTarget::Member(NodeId(2)), false));
     page.send(layout::Message::Escape);
     assert_eq!(page.focused(), None, "there is no action bar to close");
     page.send(Navigation::Open(ViewId::Help));

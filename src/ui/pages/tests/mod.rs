@@ -37,9 +37,9 @@ use crate::ui::tools::inspector::keys;
 use crate::ui::tools::timeline::Message as Time;
 use crate::ui::tools::write::Verb;
 use crate::ui::tools::{self, Message, console, inspector, planner, real, settings, stage, write};
-use crate::view::commands::{Command, Target};
+use crate::view::cluster_export::ExportTarget;
+use crate::view::commands::{Command, CommandTarget};
 use crate::view::inspector::why::Topic;
-use crate::view::real::Form;
 use crate::words::Language;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -149,7 +149,7 @@ fn another_cluster_keeps_what_was_chosen_for_the_page_and_forgets_the_rest() {
     page.send(Time::StepBy(StepFilter::Election));
     page.send(write::Message::Key("colour".to_owned()));
     page.send(Control::TalkTo(NodeId(4)));
-    page.send(Navigation::Select(Target::Member(NodeId(5)), false));
+    page.send(Navigation::Select(CommandTarget::Member(NodeId(5)), false));
     page.send(Navigation::Open(ViewId::Checks));
     page.send(toggle(ViewId::Settings));
     page.send(settings::Message::Members("3".to_owned()));
@@ -173,7 +173,7 @@ fn another_cluster_keeps_what_was_chosen_for_the_page_and_forgets_the_rest() {
 #[test]
 fn escape_closes_one_thing_at_a_time() {
     let mut page = page(5);
-    page.send(Navigation::Select(Target::Member(NodeId(2)), false));
+    page.send(Navigation::Select(CommandTarget::Member(NodeId(2)), false));
     page.send(toggle(ViewId::Help));
     page.send(layout::Message::Escape);
     assert_eq!(page.layout.panel, None);
@@ -221,7 +221,7 @@ fn a_split_is_tried_beside_the_planner() {
 fn the_files_for_real_follow_what_is_done() {
     let mut page = page(3);
     page.send(toggle(ViewId::Real));
-    page.send(real::Message::Form(Form::Compose));
+    page.send(real::Message::Form(ExportTarget::Compose));
     page.send(real::Message::File("commands.sh".to_owned()));
     let crashes = |page: &mut Page| {
         page.send(real::Message::Save);
@@ -260,7 +260,7 @@ fn evidence_and_questions_open_their_pages_of_the_inspector() {
     assert!(page.layout.is_open(ViewId::Operations));
     page.send(Navigation::Why(Some(Topic::Operation(OperationId(1)))));
     assert!(page.layout.is_open(ViewId::Why));
-    page.send(Navigation::Select(Target::Member(NodeId(3)), false));
+    page.send(Navigation::Select(CommandTarget::Member(NodeId(3)), false));
     assert!(page.layout.is_open(ViewId::Selected));
 }
 
@@ -272,9 +272,9 @@ fn the_keys_stay_in_sight_when_another_member_is_selected() {
     page.advance(500_000);
     page.send(Navigation::Open(ViewId::Keys));
     assert_eq!(page.tools.inspector.keys(), 1);
-    page.send(Navigation::Select(Target::Member(NodeId(3)), false));
+    page.send(Navigation::Select(CommandTarget::Member(NodeId(3)), false));
     assert!(page.layout.is_open(ViewId::Keys));
-    page.send(Navigation::Select(Target::Network, false));
+    page.send(Navigation::Select(CommandTarget::Network, false));
     assert!(page.layout.is_open(ViewId::Selected));
     assert_eq!(page.tools.inspector.keys(), 0, "they cost nothing any more");
 }

@@ -4,7 +4,7 @@ use super::*;
 use crate::cluster::{Action, ClientId, Workload};
 use crate::raft::Role;
 use crate::view::FlightView;
-use crate::view::WritesView;
+use crate::view::WriteAvailability;
 
 /// Makes the next frame when the page wants it. Returns the wall-clock time until then, in milliseconds.
 fn next_frame(page: &mut Page) -> u32 {
@@ -129,7 +129,7 @@ fn the_header_counts_on_while_nobody_can_write_and_nothing_happens() {
         page.frame_after(50_000);
     }
     let lasted = page.run.session.now().since(crashed);
-    let WritesView::NoneFor(told) = page.run.side_frame.vitals.writes else {
+    let WriteAvailability::NoneFor(told) = page.run.side_frame.vitals.writes else {
         panic!("all members are down");
     };
     assert!(

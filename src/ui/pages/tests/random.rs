@@ -11,12 +11,12 @@ use crate::timeline::{BranchId, Position};
 use crate::ui::run::Chunk;
 use crate::ui::tools::inspector::{keys, operations, places, why};
 use crate::ui::tools::{branches, log, scenarios, search, share, what_if};
-use crate::view::commands::{Parameter, Way};
+use crate::view::commands::{Direction, Parameter};
 use crate::view::inspector::keys::Filter;
 use crate::view::inspector::why::Topic;
-use crate::view::places::{Arrangement, PlanChange, Region, Zone};
-use crate::view::settings::{Field, Input, Preset, Section};
+use crate::view::settings::{Field, FieldInput, Preset, Section};
 use crate::view::stage::geometry::Point;
+use crate::view::topology::{Arrangement, PlacementChange, Region, Zone};
 use crate::words::set_language;
 use proptest::prelude::*;
 
@@ -163,19 +163,21 @@ impl Dice {
         self.pick(&offered)
     }
 
-    fn target(&mut self, page: &Page) -> Target {
+    fn target(&mut self, page: &Page) -> CommandTarget {
         match self.below(5) {
-            0 => Target::Network,
-            1 => Target::Member(self.member()),
-            2 => Target::Link(self.address(), self.address()),
-            3 => Target::Message(self.flight(page)),
-            _ => Target::Client(self.client()),
+            0 => CommandTarget::Network,
+            1 => CommandTarget::Member(self.member()),
+            2 => CommandTarget::Link(self.address(), self.address()),
+            3 => CommandTarget::Message(self.flight(page)),
+            _ => CommandTarget::Client(self.client()),
         }
     }
 
     fn control(&mut self) -> Control {
         match self.below(12) {
-            0 => Control::Direction(self.pick(&[Way::Both, Way::There, Way::Back])),
+            0 => {
+                Control::Direction(self.pick(&[Direction::Both, Direction::There, Direction::Back]))
+            }
             1 => Control::Switch(self.pick(&COMMANDS), self.member()),
             2 => Control::TalkTo(self.member()),
             3 => Control::Play,
@@ -271,9 +273,11 @@ impl Dice {
             12 => stage::Message::NextGroup(self.member()),
             13 => stage::Message::Groups(self.size(9)),
             14 if self.coin() => stage::Message::Cut,
-            14 if self.coin() => {
-                stage::Message::Way(self.pick(&[Way::Both, Way::There, Way::Back]))
-            }
+            14 if self.coin() => stage::Message::Way(self.pick(&[
+                Direction::Both,
+                Direction::There,
+                Direction::Back,
+            ])),
             14 => stage::Message::Disturb(self.pick(&[
                 stage::Fault::Cut,
                 stage::Fault::Slow,
@@ -443,7 +447,11 @@ impl Dice {
 
     fn real(&mut self) -> real::Message {
         match self.below(4) {
-            0 => real::Message::Form(self.pick(&[Form::Procfile, Form::Systemd, Form::Compose])),
+            0 => real::Message::Form(self.pick(&[
+                ExportTarget::Procfile,
+                ExportTarget::Systemd,
+                ExportTarget::Compose,
+            ])),
             1 => real::Message::File(self.pick(&["commands.sh", "compose.yaml", ""]).to_owned()),
             2 => real::Message::Copied(self.coin()),
             _ => real::Message::Save,
@@ -470,16 +478,16 @@ impl Dice {
                 let pair = (one.min(other), one.max(other));
                 let member = self.size(12);
                 let changes = [
-                    PlanChange::Region(member, one),
-                    PlanChange::Zone(member, self.pick(&Zone::ALL)),
-                    PlanChange::RoundTrip(pair, self.text()),
+                    PlacementChange::Region(member, one),
+                    PlacementChange::Zone(member, self.pick(&Zone::ALL)),
+                    PlacementChange::RoundTrip(pair, self.text()),
                 ];
                 settings::Message::Place(self.pick(&changes))
             }
             15 => settings::Message::FitTimers,
             16 => settings::Message::Shop,
             _ => match setting.input() {
-                Input::Switch(_) => settings::Message::Switch(setting),
+                FieldInput::Switch(_) => settings::Message::Switch(setting),
                 _ => settings::Message::Type(setting, self.text()),
             },
         }
@@ -563,7 +571,7 @@ proptest! {
     ) {
         let mut page = page(members);
         if has_shop {
-            crate::view::shop::open(&mut page.run.session).unwrap();
+            crate::view::kubernetes::start_demo(&mut page.run.session).unwrap();
         }
         page.schedule = Schedule::watched(false);
         for choice in choices {

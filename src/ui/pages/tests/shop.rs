@@ -8,7 +8,7 @@ use crate::ui::run::{Allowed, Permission};
 use crate::ui::tools::{lesson, settings};
 use crate::view::settings::Preset;
 
-const WORKER3: Target = Target::Client(ClientId::worker(3));
+const WORKER3: CommandTarget = CommandTarget::Client(ClientId::worker(3));
 
 /// The workbench after *New cluster*, *With a shop*.
 fn with_shop() -> Page {
@@ -145,7 +145,10 @@ fn kubectl_knows_only_what_etcd_has() {
         ),
         (3, "Unable to connect to the server: EOF\n[exit 1]\n"),
     ] {
-        page.send(Navigation::Select(Target::Member(NodeId(member)), false));
+        page.send(Navigation::Select(
+            CommandTarget::Member(NodeId(member)),
+            false,
+        ));
         page.send(Control::Switch(Command::Crash, NodeId(member)));
         page.advance(1_000_000);
         assert_eq!(printed(page, "kubectl get pods > /dev/null", 4), error);
@@ -223,7 +226,7 @@ fn whoever_crashes_the_worker_first_has_time_for_the_next_moves() {
     page.send(Control::Do(Command::Crash, ViewId::Stage));
     for member in [1, 2].map(NodeId) {
         (0..35).for_each(|_| page.frame_after(100_000));
-        page.send(Navigation::Select(Target::Member(member), false));
+        page.send(Navigation::Select(CommandTarget::Member(member), false));
         (0..35).for_each(|_| page.frame_after(100_000));
         page.send(Control::Do(Command::Crash, ViewId::Stage));
     }

@@ -6,7 +6,7 @@ use crate::raft::rules::{Rule, Rules};
 use crate::ui::elements::chart::Gesture;
 use crate::ui::pages::{Focus, message};
 use crate::ui::tools::inspector::operations;
-use crate::view::commands::Way;
+use crate::view::commands::Direction;
 
 impl Page {
     /// Presses keys of the page, one after the other.
@@ -175,7 +175,10 @@ fn a_violation_has_its_evidence_and_the_rule_that_is_off() {
 #[test]
 fn a_key_shows_its_value_its_numbers_and_its_revisions() {
     let (mut page, leader) = written(3);
-    page.send(Navigation::Select(Target::Member(NodeId(leader)), false));
+    page.send(Navigation::Select(
+        CommandTarget::Member(NodeId(leader)),
+        false,
+    ));
     for line in [
         r#"etcdctl put name '{"first":"joe","tags":[1,2]}'"#,
         "etcdctl put gone x",
@@ -319,8 +322,11 @@ fn what_goes_wrong_at_a_member_is_seen_on_it() {
 fn a_link_that_is_cut_one_way_is_drawn_one_way() {
     let mut page = page(3);
     let ends = [2, 3].map(|id| crate::cluster::Address::Member(NodeId(id)));
-    page.send(Navigation::Select(Target::Link(ends[0], ends[1]), false));
-    page.send(Control::Direction(Way::There));
+    page.send(Navigation::Select(
+        CommandTarget::Link(ends[0], ends[1]),
+        false,
+    ));
+    page.send(Control::Direction(Direction::There));
     page.send(Control::Do(Command::Cut, ViewId::Selected));
     let drawn = page.drawn();
     assert_eq!(drawn.all("[data-link=infra2-infra3] .cross").len(), 1);
@@ -340,7 +346,10 @@ fn a_link_that_is_cut_one_way_is_drawn_one_way() {
 fn a_link_that_is_cut_both_ways_is_one_line_unless_more_is_wrong_with_it() {
     let mut page = page(3);
     let ends = [2, 3].map(|id| crate::cluster::Address::Member(NodeId(id)));
-    page.send(Navigation::Select(Target::Link(ends[0], ends[1]), false));
+    page.send(Navigation::Select(
+        CommandTarget::Link(ends[0], ends[1]),
+        false,
+    ));
     page.send(Control::Do(Command::Cut, ViewId::Selected));
     let drawn = page.drawn();
     assert_eq!(
@@ -348,7 +357,7 @@ fn a_link_that_is_cut_both_ways_is_one_line_unless_more_is_wrong_with_it() {
         ["infra2 ↔ infra3: cut"]
     );
     assert!(drawn.has(".trouble .cross") && !drawn.has(".arrowhead"));
-    page.send(Control::Direction(Way::Back));
+    page.send(Control::Direction(Direction::Back));
     page.send(Control::Do(Command::Hold, ViewId::Selected));
     assert_eq!(page.drawn().all(".trouble .arrowhead").len(), 2);
 }
@@ -399,7 +408,7 @@ fn the_cluster_is_written_for_real_in_three_forms() {
     );
     let shown = page.text("#real-text");
     assert_eq!(shown.matches("etcd --name infra").count(), 3, "{shown}");
-    page.send(real::Message::Form(Form::Compose));
+    page.send(real::Message::Form(ExportTarget::Compose));
     assert!(page.text("#real-text").contains("services: infra1:"));
     page.press(&["2", "c"]);
     page.send(real::Message::File("commands.sh".to_owned()));

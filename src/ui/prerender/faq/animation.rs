@@ -5,7 +5,7 @@ use crate::lessons::Step;
 use crate::ui::elements::render;
 use crate::ui::prerender::content::{Event, Message, Question, Scene};
 use crate::ui::prerender::markup::Parts;
-use crate::view::stage::geometry::tenths;
+use crate::view::stage::geometry::format_coord;
 use serde_json::{Value, json};
 use yew::prelude::*;
 
@@ -44,7 +44,7 @@ async fn flight(message: &Message, layout: &Layout, parts: &mut Parts) -> Value 
     };
     let card = html! {
         <>
-            <rect x={tenths(-width / 2.0)} y="-11" width={tenths(width)} height="22" rx={corner} />
+            <rect x={format_coord(-width / 2.0)} y="-11" width={format_coord(width)} height="22" rx={corner} />
             <text y="4">{message.label.clone()}</text>
         </>
     };

@@ -4,7 +4,7 @@ use super::quorum::{meter, sides};
 use crate::ui::elements::{customer, pod};
 use crate::ui::prerender::content::{Event, Member, Outcome, Question, Role, State, Trouble};
 use crate::view::stage::cut::polyline;
-use crate::view::stage::geometry::{Point, ring_angle, tenths, translate};
+use crate::view::stage::geometry::{Point, format_coord, ring_angle, translate};
 use crate::words::tr;
 use std::collections::BTreeMap;
 use yew::prelude::*;
@@ -167,31 +167,31 @@ impl Layout {
             .chain(wires.iter().map(|line| (line, 2379)));
         let ports = ports.filter(|_| self.shows_ports).map(|(line, port)| {
             let at = centroid(line);
-            html! { <text class="port" x={tenths(at.x)} y={tenths(at.y + 4.0)}>{port}</text> }
+            html! { <text class="port" x={format_coord(at.x)} y={format_coord(at.y + 4.0)}>{port}</text> }
         });
         html! { <>{lines("links", &links)}{lines("wires", &wires)}{for ports}{lines("cut", &partition(&nodes))}</> }
     }
 
     fn member(&self, id: u64, member: &Member, caption: Option<&'static str>) -> Html {
         let (radius, role) = (self.radius, member.role);
-        let (corner, side) = (tenths(1.0 - radius), tenths(2.0 * radius - 2.0));
+        let (corner, side) = (format_coord(1.0 - radius), format_coord(2.0 * radius - 2.0));
         html! {
             <g class={classes!("one", role.acts_as_leader().then_some("leads"), member_hue(member))} data-role={role.name()}
                 transform={translate(self.members[&id])}>
                 if role.acts_as_leader() {
-                    <circle class="glow" r={tenths(radius + 12.0)} />
+                    <circle class="glow" r={format_coord(radius + 12.0)} />
                     <path class="crown" d={format!("M-16 {}l5 -15l11 10l11 -10l5 15z", -radius - 7.0)} />
                 }
                 if role == Role::Learner {
                     <rect class="disc" x={corner.clone()} y={corner} width={side.clone()} height={side} rx="8" />
                 } else {
-                    <circle class="disc" r={tenths(radius)} />
+                    <circle class="disc" r={format_coord(radius)} />
                 }
                 {meter(&member.votes, -radius - 14.0)}
                 if matches!(role, Role::Crashed | Role::RefusesToStart) { <path class="cross" d="M-18 -18l36 36m0 -36l-36 36" /> }
                 <text class="number" y="8">{id}</text>
-                <text class="name" y={tenths(radius + 21.0)}>{format!("infra{id}")}</text>
-                if let Some(caption) = caption { <text class="role" y={tenths(radius + 38.0)}>{caption}</text> }
+                <text class="name" y={format_coord(radius + 21.0)}>{format!("infra{id}")}</text>
+                if let Some(caption) = caption { <text class="role" y={format_coord(radius + 38.0)}>{caption}</text> }
                 {writes(&member.writes, radius + if caption.is_some() { 58.0 } else { 41.0 })}
             </g>
         }
@@ -255,8 +255,8 @@ fn writes(writes: &[(String, bool)], y: f64) -> Html {
         next += width + GAP;
         html! {
             <g class={classes!("write", is_committed.then_some("committed"))}>
-                <rect x={tenths(x)} y={tenths(y - 13.0)} width={tenths(width)} height="18" rx="3" />
-                <text x={tenths(x + width / 2.0)} y={tenths(y)}>{value.clone()}</text>
+                <rect x={format_coord(x)} y={format_coord(y - 13.0)} width={format_coord(width)} height="18" rx="3" />
+                <text x={format_coord(x + width / 2.0)} y={format_coord(y)}>{value.clone()}</text>
             </g>
         }
     });
@@ -373,8 +373,8 @@ fn shop(state: &State) -> Html {
             {for [x - 59.0, x + 3.0].map(|x| html! {
                 <g transform={translate(Point::new(x, GROUND)) + " scale(0.82)"}>{pod(true)}{customer(true)}</g>
             })}
-            <rect class="slab" x={tenths(x - 69.0)} y={tenths(GROUND)} width="138" height="6" rx="3" />
-            <text class="name" x={tenths(x)} y={tenths(GROUND + 27.0)}>{format!("worker{number}")}</text>
+            <rect class="slab" x={format_coord(x - 69.0)} y={format_coord(GROUND)} width="138" height="6" rx="3" />
+            <text class="name" x={format_coord(x)} y={format_coord(GROUND + 27.0)}>{format!("worker{number}")}</text>
         </>
     });
     let wires = points.map(|at| {
@@ -386,8 +386,8 @@ fn shop(state: &State) -> Html {
     let shop = html! {
         <g class={classes!("shop", waits.then_some("waits"))}>
             {for workers}{lines("wires", &wires)}
-            <rect class="border" x="4" y={tenths(API_SERVER_BOTTOM - 30.0)} width={tenths(WIDTH - 8.0)} height="30" rx="6" />
-            <text class="api" x={tenths(WIDTH / 2.0)} y={tenths(API_SERVER_BOTTOM - 10.0)}>
+            <rect class="border" x="4" y={format_coord(API_SERVER_BOTTOM - 30.0)} width={format_coord(WIDTH - 8.0)} height="30" rx="6" />
+            <text class="api" x={format_coord(WIDTH / 2.0)} y={format_coord(API_SERVER_BOTTOM - 10.0)}>
                 {if waits { tr!("shop.api-server-waits") } else { tr!("shop.api-server") }}
             </text>
         </g>

@@ -4,7 +4,7 @@ use super::picture::{centroid, step_towards};
 use crate::raft::quorum::majority;
 use crate::ui::prerender::content::{Role, State};
 use crate::view::stage::cut::polyline;
-use crate::view::stage::geometry::{Point, tenths};
+use crate::view::stage::geometry::{Point, format_coord};
 use crate::words::tr;
 use std::collections::BTreeMap;
 use yew::prelude::*;
@@ -23,7 +23,7 @@ pub fn meter(votes: &[bool], y: f64) -> Html {
     let left = -(votes.len() as f64 * PITCH + TICK) / 2.0;
     let slots = (0..votes.len()).map(|slot| {
         let x = left + (slot as f64 + 0.5) * PITCH + if slot < quorum { 0.0 } else { TICK };
-        html! { <circle class={classes!("vote", (slot < granted).then_some("yes"))} r="5" cx={tenths(x)} cy={tenths(y)} /> }
+        html! { <circle class={classes!("vote", (slot < granted).then_some("yes"))} r="5" cx={format_coord(x)} cy={format_coord(y)} /> }
     });
     let tick = Point::new(left + quorum as f64 * PITCH + TICK / 2.0, y);
     html! { <>{for slots}<path class="tick" d={polyline(&[tick.moved(0.0, -9.0), tick.moved(0.0, 9.0)])} /></> }
@@ -60,10 +60,10 @@ pub fn sides(state: &State, places: &BTreeMap<u64, Point>, radius: f64) -> (Html
         let points = points(side);
         let at = step_towards(center, centroid(&points), 42.0);
         let tint = html! {
-            <path class={classes!("tint", has_quorum)} d={polyline(&points) + "z"} stroke-width={tenths(2.0 * radius + 30.0)} />
+            <path class={classes!("tint", has_quorum)} d={polyline(&points) + "z"} stroke-width={format_coord(2.0 * radius + 30.0)} />
         };
         let label = html! {
-            <text class={classes!("side", has_quorum)} x={tenths(at.x)} y={tenths(at.y + 5.0)}>
+            <text class={classes!("side", has_quorum)} x={format_coord(at.x)} y={format_coord(at.y + 5.0)}>
                 {tr!("meter.count", n = running, total = total)}
             </text>
         };

@@ -95,7 +95,7 @@ impl State {
         running.programs = programs;
         for why in refused {
             self.screen
-                .print_line(step, Style::Err, &run.scene().names().wording(&why));
+                .print_line(step, Style::Err, &run.scene().names().localize(&why));
             running.exit = Some(1);
         }
         if let Some((machine, launch)) = reaction.launch {
@@ -104,7 +104,7 @@ impl State {
             let failure = member.and_then(|member| Some((member.exit_code()?, member.failure()?)));
             let name = member.map_or_else(|| run.scene().names().member(machine), Member::name);
             let (text, code) = match (started, failure) {
-                (Err(why), _) => (run.scene().names().wording(&why), 1),
+                (Err(why), _) => (run.scene().names().localize(&why), 1),
                 (_, Some((code, why))) => (why.to_owned(), code),
                 _ => (tr!("console.started", member = name), 0),
             };

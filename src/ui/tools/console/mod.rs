@@ -21,7 +21,7 @@ use crate::cluster::{Action, World};
 use crate::etcdctl::{LineResult, Reaction, Shell};
 use crate::timeline::BranchId;
 use crate::ui::run::{Chunk, Permission, Run, Tool};
-use crate::view::{client_views, text, write::choose_client};
+use crate::view::{client_views, lossy_text, request_form::choose_client};
 use crate::words::tr;
 use console_command::{ConsoleCommand, client_for};
 use search::Search;
@@ -236,7 +236,7 @@ impl State {
         let member = run.session.world().member(run.through);
         let server = member.and_then(|member| member.server());
         let keys = server.into_iter().flat_map(|server| server.store().iter());
-        let keys: Vec<String> = keys.map(|kv| text(&kv.key)).collect();
+        let keys: Vec<String> = keys.map(|kv| lossy_text(&kv.key)).collect();
         let found = self.shell.complete(&self.line, &keys);
         let common = found.common().to_owned();
         if common.len() > self.line.len() - found.from {

@@ -6,9 +6,12 @@ mod panel;
 mod tests;
 
 use crate::ui::run::{Effect, Permission, Run, Tool, ViewId};
-use crate::view::embed::{Embedding, Form, Lesson, PICTURE, Subject, letters, picture};
+use crate::view::embed::{
+    EmbedContent, EmbedFormat, Embedding, POSTER_FILE_NAME, ShareableLesson, poster_svg,
+    role_letters,
+};
 use crate::view::frame;
-use crate::view::playground::can_continue;
+use crate::view::playground::supports_session;
 use crate::words::tr;
 pub use panel::dialog;
 
@@ -35,7 +38,7 @@ pub enum Message {
     /// Show a picture until somebody presses it.
     Poster(bool),
     /// Write the code for a page of this kind.
-    Form(Form),
+    Form(EmbedFormat),
     /// Whether the browser has copied the code.
     Copied(bool),
     /// Save the picture.
@@ -63,7 +66,7 @@ pub struct State {
     letters: String,
     picture: String,
     /// The lesson that is open, if one is.
-    lesson: Option<Lesson>,
+    lesson: Option<ShareableLesson>,
     shows_run: bool,
     page: Shown,
     /// Whether the playground can continue the run.
@@ -77,7 +80,7 @@ pub struct State {
     language: String,
     theme: String,
     at_once: bool,
-    form: Form,
+    form: EmbedFormat,
     copied: Option<bool>,
     packed: Option<Result<(), String>>,
 }
@@ -106,19 +109,22 @@ impl Tool for State {
             Message::Form(form) => self.form = form,
             Message::Copied(copied) => self.copied = Some(copied),
             Message::Packed(packed) => self.packed = Some(packed),
-            Message::Picture => run.ask(Effect::Save(PICTURE.to_owned(), self.picture.clone())),
+            Message::Picture => run.ask(Effect::Save(
+                POSTER_FILE_NAME.to_owned(),
+                self.picture.clone(),
+            )),
         }
     }
 }
 
 impl State {
     /// Takes the present run and the open lesson. `shows_run`: whether to embed the run, and not the lesson.
-    pub fn take(&mut self, run: &Run, lesson: Option<Lesson>, shows_run: bool) {
+    pub fn take(&mut self, run: &Run, lesson: Option<ShareableLesson>, shows_run: bool) {
         self.link = Some(run.link());
         self.shows_run = shows_run;
-        self.fits_playground = can_continue(&run.session);
+        self.fits_playground = supports_session(&run.session);
         let now = frame(&run.session);
-        (self.letters, self.picture) = (letters(&now.members), picture(&now));
+        (self.letters, self.picture) = (role_letters(&now.members), poster_svg(&now));
         self.lesson = lesson;
         (self.copied, self.packed) = (None, None);
     }
@@ -137,7 +143,7 @@ impl State {
     }
 
     /// The lesson, if that is what the code embeds.
-    fn chosen(&self) -> Option<&Lesson> {
+    fn chosen(&self) -> Option<&ShareableLesson> {
         self.lesson.as_ref().filter(|_| !self.shows_run)
     }
 
@@ -146,9 +152,12 @@ impl State {
         let (subject, title) = match (self.chosen(), &self.link) {
             (Some(lesson), _) => {
                 let step = self.step.trim().parse().unwrap_or(1).max(1);
-                (lesson.from_step(step)?, lesson.title.clone())
+                (lesson.content_at_step(step)?, lesson.title.clone())
             }
-            (None, Some(link)) => (Subject::Run(link.clone()?), tr!("embed.run").to_owned()),
+            (None, Some(link)) => (
+                EmbedContent::Run(link.clone()?),
+                tr!("embed.run").to_owned(),
+            ),
             (None, None) => return Err(String::new()),
         };
         let mut parameters = Vec::new();

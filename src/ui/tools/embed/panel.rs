@@ -3,7 +3,7 @@ use crate::lessons::PackagedLesson;
 use crate::ui::browser::{copy, home, is_here_only, window_size};
 use crate::ui::elements::{Dialog, button, close_button, copied_words, segment, typed, typing};
 use crate::ui::run::{Navigation, Permission, ViewId, ask};
-use crate::view::embed::{Embedding, Form, Lesson};
+use crate::view::embed::{EmbedFormat, Embedding, ShareableLesson};
 use crate::words::{Language, key, tr};
 use yew::prelude::*;
 
@@ -80,7 +80,7 @@ impl State {
         });
         html! {
             <>
-                if let Some(Lesson { title, .. }) = &self.lesson {
+                if let Some(ShareableLesson { title, .. }) = &self.lesson {
                     <div class="segments" role="group" aria-label={tr!("embed.what")}>
                         {segment(title.clone(), !self.shows_run, Message::Lesson(true))}
                         {segment(tr!("embed.moment"), self.shows_run, Message::Lesson(false))}
@@ -115,9 +115,9 @@ impl State {
 
     fn code(&self, embedding: &Embedding, home: &str) -> Html {
         let forms = [
-            (Form::Frame, "HTML"),
-            (Form::Element, "<quorum-cluster>"),
-            (Form::Markdown, "Markdown"),
+            (EmbedFormat::Frame, "HTML"),
+            (EmbedFormat::Element, "<quorum-cluster>"),
+            (EmbedFormat::Markdown, "Markdown"),
         ];
         let forms = forms.into_iter();
         let forms = forms.map(|(form, name)| segment(name, form == self.form, Message::Form(form)));
@@ -126,11 +126,11 @@ impl State {
             <div class="embed-code">
                 <div class="segments" role="group" aria-label={tr!("embed.form")}>{for forms}</div>
                 <textarea id="embed-code" readonly=true rows="4" spellcheck="false" aria-label={tr!("embed.code")}
-                    value={embedding.write(self.form, home)} />
+                    value={embedding.to_snippet(self.form, home)} />
                 if is_here_only() { <p class="dim">{tr!("embed.home", address = home)}</p> }
                 <div class="row">
                     <button type="button" class="btn primary" {onclick}>{tr!("recording.copy")}</button>
-                    if self.form == Form::Markdown {
+                    if self.form == EmbedFormat::Markdown {
                         {button("btn", tr!("embed.picture"), Message::Picture)}
                     }
                     {self.package()}
@@ -143,7 +143,7 @@ impl State {
 
     /// The button that saves the lesson as a package, if there is one.
     fn package(&self) -> Html {
-        let Some(Lesson {
+        let Some(ShareableLesson {
             name: Ok(name),
             title,
             ..
@@ -181,7 +181,7 @@ fn preview(embedding: &Embedding, home: &str) -> Html {
     let scale = [(ROOM.0.min(available), width), (ROOM.1, height)]
         .map(|(room, size)| room * 100 / size.max(1));
     let percent = scale[0].min(scale[1]).min(100);
-    let address = embedding.address(home);
+    let address = embedding.url(home);
     let frame = format!("width:{width}px;height:{height}px;transform:scale({percent}%)");
     let room = format!(
         "width:{}px;height:{}px",

@@ -2,7 +2,7 @@ use super::*;
 use crate::cluster::WorldOptions;
 use crate::timeline::Session;
 
-fn opened(lesson: Option<Lesson>) -> State {
+fn opened(lesson: Option<ShareableLesson>) -> State {
     let run = Run::new(Session::new(WorldOptions::with_members(3), 7).unwrap());
     let mut state = State::default();
     state.take(&run, lesson, false);
@@ -60,14 +60,14 @@ fn the_run_is_shown_with_the_parts_and_the_rights_that_are_chosen() {
 
 #[test]
 fn the_lesson_that_is_open_is_shown_unless_the_moment_is_wanted() {
-    let lesson = Lesson {
+    let lesson = ShareableLesson {
         name: Ok("keys".to_owned()),
         title: "What etcd keeps".to_owned(),
         step: 2,
         files: Vec::new(),
     };
     let mut state = opened(Some(lesson));
-    let from = |step| Subject::Lesson("keys".to_owned(), step);
+    let from = |step| EmbedContent::Lesson("keys".to_owned(), step);
     assert_eq!(
         state.embedding().unwrap().subject,
         from(1),
@@ -78,7 +78,7 @@ fn the_lesson_that_is_open_is_shown_unless_the_moment_is_wanted() {
     state.update(Message::Lesson(false), &mut Run::any());
     assert!(matches!(
         state.embedding().unwrap().subject,
-        Subject::Run(_)
+        EmbedContent::Run(_)
     ));
 }
 
@@ -93,7 +93,7 @@ fn playground_is_the_default_unless_it_cannot_continue_the_run() {
         state
             .embedding()
             .unwrap()
-            .address("q/")
+            .url("q/")
             .starts_with("q/?playground&poster=fff#r=")
     );
     let large = Run::new(Session::new(WorldOptions::with_members(11), 7).unwrap());

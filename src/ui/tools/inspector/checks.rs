@@ -4,7 +4,9 @@ use crate::cluster::Property;
 use crate::timeline::Position;
 use crate::ui::elements::click;
 use crate::ui::run::{Navigation, ViewId};
-use crate::view::inspector::checks::{CheckRow, ChecksView, EvidenceView, RuleOff, Verdict};
+use crate::view::inspector::checks::{
+    CheckRow, CheckStatus, ChecksView, DisabledRule, EvidenceView,
+};
 use crate::view::names;
 use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
@@ -39,7 +41,7 @@ pub fn view(view: &ChecksView) -> Html {
 fn row(row: &CheckRow, now: Position) -> Html {
     let (class, sign, verdict) = verdict(row);
     let linear = row.property == Property::Linearizability;
-    let told = !matches!(row.verdict, Verdict::Holds) || row.later.is_some() || linear;
+    let told = !matches!(row.verdict, CheckStatus::Holds) || row.later.is_some() || linear;
     let more = row.violated.saturating_sub(row.violations.len() as u64);
     html! {
         <li>
@@ -97,18 +99,18 @@ fn verdict(row: &CheckRow) -> (&'static str, &'static str, String) {
     let linear = row.property == Property::Linearizability;
     let words = |key| tr(key).to_owned();
     match row.verdict {
-        Verdict::Violated if linear => ("error", "✕", words(key!("checks.linear.violated"))),
-        Verdict::Violated => {
+        CheckStatus::Violated if linear => ("error", "✕", words(key!("checks.linear.violated"))),
+        CheckStatus::Violated => {
             let words = tr!("checks.violated", n = row.violated);
             ("error", "✕", words)
         }
-        Verdict::Unknown { budget, groups } => {
+        CheckStatus::Unknown { budget, groups } => {
             let fills: [(&str, &dyn std::fmt::Display); 2] =
                 [("groups", &groups), ("budget", &grouped(budget))];
             ("warn", "?", tr_with(key!("checks.unknown"), &fills))
         }
-        Verdict::NotYet if row.later.is_none() => ("faint", "·", words(key!("checks.not-yet"))),
-        Verdict::Holds | Verdict::NotYet => match row.later {
+        CheckStatus::NotYet if row.later.is_none() => ("faint", "·", words(key!("checks.not-yet"))),
+        CheckStatus::Holds | CheckStatus::NotYet => match row.later {
             Some(at) => {
                 let words = tr!("checks.later", time = at.time);
                 ("warn", "✓", words)
@@ -120,7 +122,7 @@ fn verdict(row: &CheckRow) -> (&'static str, &'static str, String) {
 }
 
 /// A rule that is switched off in this run.
-fn rule(rule: &RuleOff) -> Html {
+fn rule(rule: &DisabledRule) -> Html {
     let fills: [(&str, &dyn std::fmt::Display); 2] =
         [("section", &rule.section), ("property", &rule.property)];
     html! {

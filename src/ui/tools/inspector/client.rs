@@ -5,8 +5,8 @@ use super::form::form;
 use crate::cluster::{Address, ClientId};
 use crate::ui::elements::{button, command_bar, error, pair, target_name};
 use crate::ui::run::{Navigation, Run, ViewId};
-use crate::view::commands::Target;
-use crate::view::shop::worker_words;
+use crate::view::commands::CommandTarget;
+use crate::view::kubernetes::describe_worker;
 use crate::view::{ClientView, Names, OutcomeView, client_name};
 use crate::words::tr;
 use yew::prelude::*;
@@ -20,7 +20,7 @@ pub fn view(id: ClientId, run: &Run) -> Html {
                 <b class="title">{client_name(id)}</b>
                 {command_bar(&run.selection, &run.side_frame.names, ViewId::Selected)}
                 {notice}
-                <dl>{pair(tr!("shop.worker-state"), worker_words(worker).into())}</dl>
+                <dl>{pair(tr!("shop.worker-state"), describe_worker(worker).into())}</dl>
             </div>
         };
     }
@@ -29,7 +29,7 @@ pub fn view(id: ClientId, run: &Run) -> Html {
         // It has not sent anything yet.
         return html! {
             <div class="sect" data-testid="client">
-                <b class="title">{target_name(Target::Client(id), &run.side_frame.names)}</b>
+                <b class="title">{target_name(CommandTarget::Client(id), &run.side_frame.names)}</b>
                 <p class="faint">{tr!("client.gone")}</p>
                 {notice}
                 {form(run)}
@@ -48,7 +48,7 @@ pub fn view(id: ClientId, run: &Run) -> Html {
 }
 
 fn facts(client: &ClientView, names: &Names) -> Html {
-    let wire = Target::Link(Address::Client(client.id), Address::Member(client.member));
+    let wire = CommandTarget::Link(Address::Client(client.id), Address::Member(client.member));
     let wire = Navigation::Select(wire, true);
     let member = names.member(client.member);
     let is_waiting = |outcome: &OutcomeView| *outcome == OutcomeView::Pending;

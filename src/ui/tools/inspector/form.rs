@@ -4,7 +4,7 @@ use super::Message;
 use crate::ui::elements::{button, command_button, number};
 use crate::ui::pace::{Memo, Shared, memo};
 use crate::ui::run::{AT, LASTS, Run, Selection, ViewId};
-use crate::view::commands::{CommandView, Section, Target};
+use crate::view::commands::{CommandTarget, CommandView, Section};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -36,7 +36,7 @@ impl Memo for Shared<Selection> {
         };
         html! {
             <div class="fault-form">
-                if matches!(selection.target, Target::Client(_)) {
+                if matches!(selection.target, CommandTarget::Client(_)) {
                     {all}
                 } else {
                     <details><summary>{tr!("command.faults")}</summary>{all}</details>

@@ -4,14 +4,14 @@ use super::form::form;
 use crate::cluster::Address;
 use crate::ui::elements::{command_bar, error, target_name};
 use crate::ui::run::{Run, ViewId};
-use crate::view::commands::Target;
+use crate::view::commands::CommandTarget;
 use crate::words::tr;
 use yew::prelude::*;
 
 pub fn view(from: Address, to: Address, run: &Run) -> Html {
     html! {
         <div class="sect" data-testid="link">
-            <b class="title">{target_name(Target::Link(from, to), &run.side_frame.names)}</b>
+            <b class="title">{target_name(CommandTarget::Link(from, to), &run.side_frame.names)}</b>
             {command_bar(&run.selection, &run.side_frame.names, ViewId::Selected)}
             {error("link-error", run.notice_at(ViewId::Selected))}
             <dl class="ends">{direction(from, to, run)}{direction(to, from, run)}</dl>

@@ -5,8 +5,10 @@ use super::faults::faults;
 use super::form::form;
 use crate::ui::elements::{be_button, button, click, command_bar, define, error, term_style};
 use crate::ui::run::{Navigation, Run, ViewId};
-use crate::view::inspector::member::{DiskView, disk, log_on_disk, log_range, lost, synced};
-use crate::view::real;
+use crate::view::cluster_export;
+use crate::view::inspector::member::{
+    DiskView, disk_view, log_on_disk_text, log_range_text, lost_writes_text, synced_index_text,
+};
 use crate::view::{MemberView, Names, RoleView, names};
 use crate::words::{key, tr};
 use yew::prelude::*;
@@ -25,8 +27,10 @@ impl State {
     /// Updates the command, and what the disk holds.
     pub fn refresh(&mut self, run: &Run) {
         let world = run.session.world();
-        self.disk = disk(&run.session, run.member);
-        self.command = self.flags.then(|| real::command(world, run.member));
+        self.disk = disk_view(&run.session, run.member);
+        self.command = self
+            .flags
+            .then(|| cluster_export::multiline_start_command(world, run.member));
     }
 
     /// Draws the page of the selected member.
@@ -130,8 +134,8 @@ fn facts(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> Html {
     };
     let is_down = member.role == RoleView::Crashed;
     let log = match is_down {
-        true => log_on_disk(member.log),
-        false => log_range(member.log, member.commit),
+        true => log_on_disk_text(member.log),
+        false => log_range_text(member.log, member.commit),
     };
     let voted = member.voted_for.map_or_else(none, |id| names.member(id));
     let leader = member.leader.map_or_else(none, |id| names.member(id));
@@ -141,7 +145,7 @@ fn facts(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> Html {
         true => disk.map(|disk| disk.revision),
         false => Some(member.revision),
     };
-    let lost = disk.and_then(|disk| lost(disk.lost_writes));
+    let lost = disk.and_then(|disk| lost_writes_text(disk.lost_writes));
     let remarks = &member.machine.remarks;
     html! {
         <>
@@ -155,13 +159,13 @@ fn facts(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> Html {
                 {fact(name(tr!("look.voted")), "voted", voted)}
                 if !is_down {
                     {fact(define(key!("word.leader"), tr!("role.leader")), "leader", leader)}
-                    {fact(name(tr!("look.disk")), "disk", synced(member.synced))}
+                    {fact(name(tr!("look.disk")), "disk", synced_index_text(member.synced))}
                 }
                 if let Some(revision) = revision {
                     {fact(define(key!("word.revision"), tr!("vital.revision")), "revision", revision.to_string())}
                 }
                 if let Some(progress) = member.progress {
-                    {fact(define(key!("word.progress"), tr!("log.progress")), "progress", names::progress(progress))}
+                    {fact(define(key!("word.progress"), tr!("log.progress")), "progress", names::format_progress(progress))}
                 }
                 if !remarks.is_empty() {
                     {fact(name(tr!("command.machine")), "machine", remarks.join(", "))}

@@ -29,9 +29,9 @@ use crate::cluster::ClientId;
 use crate::raft::NodeId;
 use crate::ui::elements::{sheet_head, target_name};
 use crate::ui::run::{Effect, Navigation, Priority, Run, Tool, ViewId, requests};
-use crate::view::commands::{self, Command, Parameter, Target};
+use crate::view::cluster_export;
+use crate::view::commands::{self, Command, CommandTarget, Parameter};
 use crate::view::inspector::checks::{ChecksView, checks};
-use crate::view::real;
 use crate::words::tr;
 use tabs::Tabs;
 use yew::prelude::*;
@@ -94,11 +94,11 @@ impl Tool for State {
     fn update(&mut self, message: Message, run: &mut Run) {
         match message {
             Message::NewClient => {
-                let client = Target::Client(unused_client(run));
+                let client = CommandTarget::Client(unused_client(run));
                 run.ask(Navigation::Select(client, true));
             }
             Message::Start => {
-                let line = real::start_line(run.session.world(), run.member);
+                let line = cluster_export::console_start_command(run.session.world(), run.member);
                 run.ask(Effect::Type(line));
             }
             Message::Flags => self.member.flags = !self.member.flags,
@@ -187,7 +187,7 @@ fn unused_client(run: &Run) -> ClientId {
 fn set_back(command: Command, run: &mut Run) {
     let (world, target, way) = (run.session.world(), run.selection.target, run.selection.way);
     // A temporary fault may have ended since the button was drawn.
-    let Some(usual) = commands::usual(world, target, way, command) else {
+    let Some(usual) = commands::reset_values(world, target, way, command) else {
         return;
     };
     let action = commands::action(world, target, way, command, &usual);
@@ -199,7 +199,7 @@ fn set_back(command: Command, run: &mut Run) {
 pub fn view(page: ViewId, body: Html, run: &Run, open: bool, edge: Html) -> Html {
     let selected = match run.selection.target {
         // The names of both ends would be too long.
-        Target::Link(..) => tr!("why.tab.selected").to_owned(),
+        CommandTarget::Link(..) => tr!("why.tab.selected").to_owned(),
         target => target_name(target, &run.side_frame.names),
     };
     html! {
@@ -222,11 +222,11 @@ pub fn page(state: &State, page: ViewId, run: &Run) -> Html {
             return operations::panel(&state.operations);
         }
         (ViewId::Checks, _) => return state.checks.as_ref().map(checks::view).unwrap_or_default(),
-        (_, Target::Member(_)) => state.member.view(run),
-        (_, Target::Link(from, to)) => link::view(from, to, run),
-        (_, Target::Message(_)) => message::view(run),
-        (_, Target::Client(id)) => client::view(id, run),
-        (_, Target::Network) => network::view(&state.places, run),
+        (_, CommandTarget::Member(_)) => state.member.view(run),
+        (_, CommandTarget::Link(from, to)) => link::view(from, to, run),
+        (_, CommandTarget::Message(_)) => message::view(run),
+        (_, CommandTarget::Client(id)) => client::view(id, run),
+        (_, CommandTarget::Network) => network::view(&state.places, run),
     };
     html! { <>{selected}{recent::view(run)}</> }
 }

@@ -7,7 +7,7 @@ use super::{Message, places};
 use crate::cluster::Address;
 use crate::ui::elements::{button, choose_member, command_bar, error, target_name};
 use crate::ui::run::{Navigation, Run, ViewId};
-use crate::view::commands::Target;
+use crate::view::commands::CommandTarget;
 use crate::words::{key, tr};
 use yew::prelude::*;
 
@@ -20,14 +20,14 @@ pub fn view(places: &places::State, run: &Run) -> Html {
     let links = run.side_frame.links.iter().take(SHOWN).map(|link| {
         let (from, to) = (link.from, link.to);
         let ends = format!("{} → {}", names.address_name(from), names.address_name(to));
-        let select = Navigation::Select(Target::Link(from, to), true);
+        let select = Navigation::Select(CommandTarget::Link(from, to), true);
         html! { <li>{button("btn ghost", format!("{ends}: {}", link.label), select)}</li> }
     });
     html! {
         <>
             {places.view(run)}
             <div class="sect" data-testid="network">
-                <b class="title">{target_name(Target::Network, names)}</b>
+                <b class="title">{target_name(CommandTarget::Network, names)}</b>
                 {command_bar(&run.selection, names, ViewId::Selected)}
                 {error("network-error", run.notice_at(ViewId::Selected))}
                 {form(run)}
@@ -50,7 +50,7 @@ pub fn view(places: &places::State, run: &Run) -> Html {
 fn choose(run: &Run) -> Html {
     let ((from, to), frame) = (run.selection.link, &run.side_frame);
     let members = (&frame.ids[..], &*frame.names);
-    let link = Target::Link(Address::Member(from), Address::Member(to));
+    let link = CommandTarget::Link(Address::Member(from), Address::Member(to));
     html! {
         <div class="row choose">
             {choose_member("link-from", key!("network.from"), members, from, move |from| Message::Link(from, to))}

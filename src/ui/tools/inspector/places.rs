@@ -5,9 +5,10 @@ use crate::cluster::Action;
 use crate::ui::elements::{button, click};
 use crate::ui::run::{Run, ViewId};
 use crate::view::Names;
-use crate::view::places::{
-    Area, Cost, Costs, Leg, Range, Region, Zone, are_reset, areas, costs, measured, put_back,
-    write_from,
+use crate::view::topology::{
+    FailureDomain, LatencyRange, LatencyTable, Region, RegionLatency, WritePhase, Zone,
+    are_region_delays_reset, estimate_latencies, failure_domains, last_write_latency_us,
+    restore_delay_actions, write_actions,
 };
 use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
@@ -39,16 +40,16 @@ impl State {
             }
             Message::Write(region) => {
                 self.from = Some(region);
-                let found = costs(run.session.world());
+                let found = estimate_latencies(run.session.world());
                 let cost =
                     found.and_then(|found| found.rows.into_iter().find(|row| row.region == region));
                 cost.map_or_else(Vec::new, |cost| {
                     // The next requests of the form go to the same member.
                     run.talk_to(cost.through);
-                    write_from(&run.session, &cost)
+                    write_actions(&run.session, &cost)
                 })
             }
-            Message::PutBack => put_back(&run.session),
+            Message::PutBack => restore_delay_actions(&run.session),
         };
         for action in actions {
             if !run.try_action(action, ViewId::Selected) {
@@ -60,7 +61,7 @@ impl State {
     /// Renders nothing if the members have no regions.
     pub fn view(&self, run: &Run) -> Html {
         let world = run.session.world();
-        let (areas, costs) = (areas(world), costs(world));
+        let (areas, costs) = (failure_domains(world), estimate_latencies(world));
         if areas.is_empty() && costs.is_none() {
             return Html::default();
         }
@@ -70,7 +71,7 @@ impl State {
                     <div class="sect places" data-testid="places">
                         <h2>{tr!("places.title")}</h2>
                         <ul class="plain">{for areas.iter().map(|one| area(one, &run.side_frame.names))}</ul>
-                        if are_reset(world) {
+                        if are_region_delays_reset(world) {
                             <p>{tr!("places.reset")}</p>
                             {button("btn", tr!("places.put-back"), Message::PutBack)}
                         }
@@ -83,9 +84,9 @@ impl State {
 
     /// How long requests take from each region, with details of one: by default the region with members from which a
     /// write takes longest.
-    fn prices(&self, costs: Option<Costs>, areas: &[Area], run: &Run) -> Html {
+    fn prices(&self, costs: Option<LatencyTable>, areas: &[FailureDomain], run: &Run) -> Html {
         let rows = costs.as_ref().map_or(&[][..], |costs| &costs.rows);
-        let is_staffed = |row: &&Cost| areas.iter().any(|area| area.region == row.region);
+        let is_staffed = |row: &&RegionLatency| areas.iter().any(|area| area.region == row.region);
         let chosen = rows.iter().find(|row| Some(row.region) == self.from);
         let farthest = || {
             rows.iter()
@@ -120,7 +121,7 @@ impl State {
             <div class="sect prices" data-testid="costs">
                 <h2>{tr!("places.costs")}</h2>
                 <p>{leader}</p>
-                {parts(chosen, measured(&run.session, chosen), &run.side_frame.names)}
+                {parts(chosen, last_write_latency_us(&run.session, chosen), &run.side_frame.names)}
                 <table>
                     <caption>{tr!("places.unit")}</caption>
                     <thead><tr>
@@ -138,20 +139,20 @@ impl State {
 }
 
 fn switch(region: Region, zone: Option<Zone>, run: &Run) -> Option<Action> {
-    let areas = areas(run.session.world());
+    let areas = failure_domains(run.session.world());
     let area = areas
         .into_iter()
         .find(|area| (area.region, area.zone) == (region, zone))?;
     Some(match area.is_cut {
-        true => area.mend(&run.session),
-        false => area.cut_off(&run.session),
+        true => area.reconnect_action(&run.session),
+        false => area.isolate_action(&run.session),
     })
 }
 
 /// A region or a zone, with what its loss would mean.
-fn area(area: &Area, names: &Names) -> Html {
+fn area(area: &FailureDomain, names: &Names) -> Html {
     let name = area_name(area.region, area.zone);
-    let without = match area.others_go_on() {
+    let without = match area.has_quorum_outside() {
         true => key!("places.go-on"),
         false => key!("places.stop"),
     };
@@ -163,7 +164,7 @@ fn area(area: &Area, names: &Names) -> Html {
     let message = Message::Switch(area.region, area.zone);
     html! {
         <li data-area={name.clone()} data-cut={area.is_cut.to_string()} data-zone={area.zone.is_some().to_string()}
-            data-stands={area.others_go_on().to_string()}>
+            data-stands={area.has_quorum_outside().to_string()}>
             <span><b>{name.clone()}</b>{" "}{names.members(&area.members)}<br />
                 <span class="faint">{without}</span></span>
             <button type="button" class="btn" aria-label={tr_with(title, &[("place", &name)])}
@@ -173,14 +174,14 @@ fn area(area: &Area, names: &Names) -> Html {
 }
 
 /// What the time of a write from one region is made of.
-fn parts(cost: &Cost, measured: Option<u64>, names: &Names) -> Html {
+fn parts(cost: &RegionLatency, measured: Option<u64>, names: &Names) -> Html {
     let place = tr(cost.region.name());
     let member = names.member(cost.through);
     let legs = cost.legs.iter().map(|(leg, time)| {
         let key = match leg {
-            Leg::Client => key!("places.leg-client"),
-            Leg::Forwarded => key!("places.leg-forwarded"),
-            Leg::Majority => key!("places.leg-majority"),
+            WritePhase::Client => key!("places.leg-client"),
+            WritePhase::Forwarded => key!("places.leg-forwarded"),
+            WritePhase::Majority => key!("places.leg-majority"),
         };
         html! { <><dt>{tr_with(key, &[("member", &member)])}</dt><dd>{range(*time)}</dd></> }
     });
@@ -218,7 +219,7 @@ fn ms(us: u64) -> String {
 }
 
 /// `104–106`, or one number where both are the same.
-fn range(range: Range) -> String {
+fn range(range: LatencyRange) -> String {
     let (least, most) = (ms(range.least_us), ms(range.most_us));
     match least == most {
         true => least,
@@ -231,12 +232,12 @@ mod tests {
     use super::*;
     use crate::cluster::WorldOptions;
     use crate::timeline::Session;
-    use crate::view::places::{Arrangement, Plan};
+    use crate::view::topology::{Arrangement, Placement};
 
     /// Five members in three zones, with a leader.
     fn zones() -> Run {
         let mut session = Session::new(WorldOptions::default(), 7).unwrap();
-        let plan = Plan::arranged(Arrangement::ThreeZones, 5);
+        let plan = Placement::from_arrangement(Arrangement::ThreeZones, 5);
         plan.set_up(&mut session).unwrap();
         session.advance(2_000_000);
         let mut run = Run::new(session);
@@ -248,7 +249,7 @@ mod tests {
     fn a_zone_is_cut_off_and_mended_by_the_same_button_and_each_is_undone_at_once() {
         let (mut state, mut run) = (State::default(), zones());
         let cut = |run: &Run| {
-            let areas = areas(run.session.world());
+            let areas = failure_domains(run.session.world());
             areas
                 .iter()
                 .filter(|area| area.is_cut)
@@ -280,7 +281,7 @@ mod tests {
 
     #[test]
     fn times_are_as_short_as_they_can_be_read() {
-        let between = |least_us, most_us| range(Range { least_us, most_us });
+        let between = |least_us, most_us| range(LatencyRange { least_us, most_us });
         assert_eq!(between(104_000, 106_000), "104–106");
         assert_eq!(between(237_400, 237_400), "237");
         assert_eq!(between(2_000, 2_500), "2–2.5");

@@ -60,7 +60,7 @@ fn a_page_costs_nothing_while_it_is_not_shown() {
 fn a_new_client_is_one_that_has_not_sent_anything() {
     let mut run = written(1);
     State::default().update(Message::NewClient, &mut run);
-    let unused = Navigation::Select(Target::Client(ClientId(1)), true);
+    let unused = Navigation::Select(CommandTarget::Client(ClientId(1)), true);
     assert!(matches!(run.effects[..], [Effect::Navigate(to)] if to == unused));
 }
 

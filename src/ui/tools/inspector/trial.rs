@@ -4,7 +4,7 @@ use crate::cluster::{Action, ClientId, WorldOptions};
 use crate::kv::Request;
 use crate::timeline::Session;
 use crate::ui::run::Run;
-use crate::view::commands::Target;
+use crate::view::commands::CommandTarget;
 
 /// Three members with a leader, which is selected and has this many keys: `key0000`, `key0001`, …
 pub fn written(keys: usize) -> Run {
@@ -16,7 +16,7 @@ pub fn written(keys: usize) -> Run {
     }
     pass(&mut run, 200_000);
     let leader = run.session.world().leader().unwrap().id();
-    assert!(run.select(Target::Member(leader)));
+    assert!(run.select(CommandTarget::Member(leader)));
     run
 }
 

@@ -8,7 +8,7 @@ use crate::timeline::{MemberStatus, StatusInterval};
 use crate::ui::elements::{BACK, FORWARD, chosen, shape_button, term_style, typing};
 use crate::ui::pace::{Moving, mover};
 use crate::ui::run::{Navigation, Run, ask};
-use crate::view::commands::Target;
+use crate::view::commands::CommandTarget;
 use crate::words::{key, tr};
 use std::collections::BTreeMap;
 use yew::prelude::*;
@@ -19,8 +19,9 @@ pub fn chooser(state: &State, run: &Run) -> Html {
         return Html::default();
     };
     let ids: Vec<NodeId> = known.ring.iter().map(|peer| peer.id).collect();
-    let onchange = ask()
-        .reform(move |event: Event| Navigation::Select(Target::Member(ids[chosen(&event)]), false));
+    let onchange = ask().reform(move |event: Event| {
+        Navigation::Select(CommandTarget::Member(ids[chosen(&event)]), false)
+    });
     let options = known.ring.iter().map(|peer| {
         html! { <option key={peer.id.0} selected={peer.id == run.member}>{tr!("know.title", member = peer.name)}</option> }
     });

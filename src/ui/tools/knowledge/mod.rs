@@ -15,7 +15,9 @@ use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::timeline::BranchId;
 use crate::ui::run::{Chunk, Run, Tool};
-use crate::view::knowledge::{Knowledge, Mailbox, knowledge, next_moment, vote_moment};
+use crate::view::knowledge::{
+    Knowledge, MessageHistory, knowledge, seek_member_event, vote_position,
+};
 
 /// From so many members on there is no room for the names of all.
 const CROWD: usize = 8;
@@ -35,7 +37,7 @@ type Owner = (NodeId, u64, BranchId, u64);
 
 #[derive(Default)]
 pub struct State {
-    mailbox: Option<(Owner, Mailbox)>,
+    mailbox: Option<(Owner, MessageHistory)>,
     /// `None` if there is no such member at this moment.
     pub known: Option<Knowledge>,
 }
@@ -47,11 +49,11 @@ impl Tool for State {
     fn update(&mut self, message: Message, run: &mut Run) {
         match message {
             Message::Step(forward) => {
-                next_moment(&mut run.session, run.member, forward);
+                seek_member_event(&mut run.session, run.member, forward);
                 run.go(run.session.position());
             }
             Message::Vote => {
-                if let Some(vote) = vote_moment(&run.session, run.member) {
+                if let Some(vote) = vote_position(&run.session, run.member) {
                     run.go(vote);
                 }
             }
@@ -75,9 +77,9 @@ impl State {
             session.edits(),
         );
         self.mailbox.take_if(|(other, _)| *other != owner);
-        let (_, mailbox) =
-            { &mut self.mailbox }.get_or_insert_with(|| (owner, Mailbox::of(session, member)));
-        mailbox.follow(session);
+        let (_, mailbox) = { &mut self.mailbox }
+            .get_or_insert_with(|| (owner, MessageHistory::new(session, member)));
+        mailbox.sync_to_playhead(session);
         self.known = knowledge(session, mailbox, arrival);
     }
 }

@@ -3,7 +3,7 @@
 use super::{CROWD, State};
 use crate::cluster::Address;
 use crate::ui::elements::{crown, role_name, term_style, timer};
-use crate::view::knowledge::{Knowledge, Line, Peer, Received};
+use crate::view::knowledge::{Knowledge, Peer, ReceivedMessage, TermSentence};
 use crate::view::stage::geometry::{Point, ring_angle};
 use crate::view::{RoleView, names};
 use crate::words::tr;
@@ -27,7 +27,7 @@ pub fn picture(state: &State) -> Html {
     };
     let me = place(known.member).unwrap_or_default();
     let sender = match &known.message {
-        Ok(Received {
+        Ok(ReceivedMessage {
             from: Address::Member(id),
             ..
         }) => place(*id),
@@ -128,7 +128,7 @@ fn other(peer: &Peer) -> Html {
 }
 
 /// A sentence whose term has its hue.
-pub(super) fn line(line: &Line) -> Html {
+pub(super) fn line(line: &TermSentence) -> Html {
     html! {
         <>
             {line.before.clone()}

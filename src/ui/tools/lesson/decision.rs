@@ -42,7 +42,7 @@ pub fn lacks(state: &State, run: &Run) -> Option<Html> {
     let rule = guide?.broken_rule().filter(|_| !state.is_exploring(run))?;
     Some(html! {
         <div class="say">
-            <p class="sentence" data-testid="sentence">{tr!("lesson.lacks", rule = rules::sentence(rule))}</p>
+            <p class="sentence" data-testid="sentence">{tr!("lesson.lacks", rule = rules::description(rule))}</p>
             {button("btn ghost say-why", tr!("why.page.ask"), Navigation::Why(None))}
         </div>
     })
@@ -65,7 +65,7 @@ fn verdict(open: &Open) -> Option<(&'static str, Vec<StyledSpan>)> {
             ..
         }) => {
             let demand = || StyledSpan {
-                text: rules::demand(broken.property).to_owned(),
+                text: rules::property_description(broken.property).to_owned(),
                 ..StyledSpan::default()
             };
             let promise = moral.map_or_else(|| vec![demand()], |moral| moral.promise.clone());

@@ -3,16 +3,16 @@
 use super::own::OWN;
 use super::{Open, State};
 use crate::lessons::SharedLesson;
-use crate::view::embed::Lesson;
+use crate::view::embed::ShareableLesson;
 use crate::words::tr;
 
 impl State {
-    pub fn given(&self) -> Option<Lesson> {
+    pub fn given(&self) -> Option<ShareableLesson> {
         let open = self.open.as_ref();
         let is_own = open.map_or(self.writes, |open| open.name == OWN);
         if is_own && self.trouble.is_some() {
             // The text has errors, so the open lesson is an earlier version of it.
-            return Some(Lesson {
+            return Some(ShareableLesson {
                 name: Err(tr!("lesson.unfinished").to_owned()),
                 title: tr!("lesson.own").to_owned(),
                 step: 1,
@@ -21,7 +21,7 @@ impl State {
         }
         let open = open?;
         let handout = self.handout_of(open);
-        Some(Lesson {
+        Some(ShareableLesson {
             name: Ok(handout
                 .as_ref()
                 .map_or_else(|| open.name.clone(), SharedLesson::to_link)),

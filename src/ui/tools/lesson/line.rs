@@ -5,7 +5,7 @@ use super::{Message, State};
 use crate::lessons::StepPhase;
 use crate::ui::elements::{click, term_style};
 use crate::view::names::duration;
-use crate::view::timeline::vacancy_words;
+use crate::view::timeline::leaderless_text;
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -20,7 +20,7 @@ pub fn line(state: &State) -> Html {
             return html! { <i class="led" style={place + term_style(term)}></i> };
         }
         let words = match bar.vacant_us {
-            Some(lasted) => vacancy_words(lasted),
+            Some(lasted) => leaderless_text(lasted),
             None => tr!("time.vacant").to_owned(),
         };
         // If there is no room for the words, the style sheet shows only the time.

@@ -12,7 +12,7 @@ use crate::lessons::{
 use crate::script::Failure;
 use crate::ui::run::{Effect, Navigation, Run, ViewId};
 use crate::view::Wording;
-use crate::view::embed::Subject;
+use crate::view::embed::EmbedContent;
 use crate::view::lesson::{self as view, addresses};
 use crate::view::proofs::Assignment;
 use crate::words::{key, language, tr_with};
@@ -36,7 +36,7 @@ impl State {
     }
 
     pub(super) fn choose(&mut self, name: String, run: &mut Run) {
-        let address = Subject::Lesson(name.clone(), 1).address("", &[]);
+        let address = EmbedContent::Lesson(name.clone(), 1).url("", &[]);
         run.ask(Effect::Address(address));
         self.want(name, run);
     }

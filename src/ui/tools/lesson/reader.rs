@@ -13,7 +13,7 @@ use super::{Message, Open, State};
 use crate::lessons::{StepPhase, StyledSpan};
 use crate::ui::browser::{can_fill_screen, fill_screen, home, site};
 use crate::ui::elements::{button, click, close_definition, marks};
-use crate::view::embed::Subject;
+use crate::view::embed::EmbedContent;
 use crate::view::lesson::{LessonPage, Words, glossary_url, visible_script};
 use crate::words::tr;
 use yew::prelude::*;
@@ -58,7 +58,7 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
         decision.is_some() && page.answer.is_none(),
         decision.is_some() && page.answer.is_some(),
     );
-    let full = Subject::Lesson(open.address.clone(), number).address("", &[]);
+    let full = EmbedContent::Lesson(open.address.clone(), number).url("", &[]);
     let text = html! {
         // A tooltip doesn't scroll with its term. Touch scrolling starts with `pointercancel`.
         <div class="lesson-text" data-asks={asks(page)}

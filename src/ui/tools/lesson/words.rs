@@ -5,8 +5,8 @@ use crate::cluster::Address;
 use crate::lessons::{Block, Highlight, Link, StepPhase, StyledSpan, Text, UiPart};
 use crate::ui::elements::{CommandText, click};
 use crate::ui::run::Navigation;
-use crate::view::commands::Target;
-use crate::view::embed::Subject;
+use crate::view::commands::CommandTarget;
+use crate::view::embed::EmbedContent;
 use crate::view::lesson::{LessonPage, Words, beside};
 use yew::prelude::*;
 
@@ -83,8 +83,8 @@ pub fn spans(line: &[StyledSpan], words: &Words, from: &str) -> Html {
 fn linked(text: Html, link: &Link, words: &Words, from: &str) -> Html {
     match link {
         Link::Lesson(name) => {
-            let lesson = Subject::Lesson(beside(from, name), 1);
-            html! { <a href={lesson.address("", &[])}>{text}</a> }
+            let lesson = EmbedContent::Lesson(beside(from, name), 1);
+            html! { <a href={lesson.url("", &[])}>{text}</a> }
         }
         Link::Web(address) => {
             html! { <a href={address.clone()} target="_blank" rel="noopener">{text}</a> }
@@ -94,16 +94,19 @@ fn linked(text: Html, link: &Link, words: &Words, from: &str) -> Html {
                 return text;
             };
             let (of, target) = match halo {
-                Highlight::Members(members) => {
-                    ("members", members.first().copied().map(Target::Member))
-                }
+                Highlight::Members(members) => (
+                    "members",
+                    members.first().copied().map(CommandTarget::Member),
+                ),
                 Highlight::Link(from, to) => {
                     let ends = [*from, *to].map(Address::Member);
-                    ("link", Some(Target::Link(ends[0], ends[1])))
+                    ("link", Some(CommandTarget::Link(ends[0], ends[1])))
                 }
                 Highlight::Messages => ("messages", None),
                 Highlight::Entry(_) => ("entry", None),
-                Highlight::Part(UiPart::Worker(worker)) => ("part", Some(Target::Client(*worker))),
+                Highlight::Part(UiPart::Worker(worker)) => {
+                    ("part", Some(CommandTarget::Client(*worker)))
+                }
                 Highlight::Part(_) => ("part", None),
             };
             match target.map(|target| Navigation::Select(target, false)) {

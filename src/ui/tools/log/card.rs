@@ -4,7 +4,7 @@ use crate::ui::browser::window_size;
 use crate::ui::elements::{life_table, term_style};
 use crate::ui::pace::{Memo, Shared};
 use crate::view::Names;
-use crate::view::inspector::why::Life;
+use crate::view::inspector::why::EntryHistory;
 use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
@@ -14,7 +14,7 @@ const WIDTH: i32 = 330;
 /// The life of an entry, and where the card stands.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Card {
-    pub life: Life,
+    pub life: EntryHistory,
     /// The point that the card stands at, in pixels of the window.
     pub at: (i32, i32),
     pub names: Shared<Names>,

@@ -10,7 +10,7 @@ mod table;
 use crate::raft::{Index, Term};
 use crate::ui::pace::{Shared, memo};
 use crate::ui::run::{Chunk, Run, Tool};
-use crate::view::inspector::why::life;
+use crate::view::inspector::why::entry_history;
 use card::Card;
 pub use matrix::{Look, values, view};
 pub use table::table;
@@ -49,7 +49,7 @@ impl Tool for State {
 
     fn refresh(&mut self, run: &Run) {
         let card = self.hovered.map(|Hovered { index, term, at }| Card {
-            life: life(&run.session, index, term),
+            life: entry_history(&run.session, index, term),
             at,
             names: run.frame.names.clone(),
         });

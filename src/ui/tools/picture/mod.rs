@@ -12,8 +12,10 @@ use crate::ui::browser::{drawings, save_picture};
 use crate::ui::elements::button;
 use crate::ui::layout;
 use crate::ui::run::{Navigation, Run, Tool, ViewId};
+use crate::view::image_export::{
+    TimeRange, caption, default_time_range, single_image_svg, storyboard_times,
+};
 use crate::view::names;
-use crate::view::picture::{Stretch, caption, first_stretch, single, strip_moments};
 use crate::view::timeline::Window;
 use crate::words::tr;
 use yew::prelude::*;
@@ -42,17 +44,17 @@ struct Moment {
 
 #[derive(Default)]
 pub struct State {
-    stretch: Stretch,
+    stretch: TimeRange,
     moments: Vec<Moment>,
     /// What the moments were made from: the stretch, the branch, and how often the run was edited.
-    made_of: Option<(Stretch, BranchId, u64)>,
+    made_of: Option<(TimeRange, BranchId, u64)>,
 }
 
 impl Tool for State {
     type Message = Message;
 
     fn update(&mut self, message: Message, run: &mut Run) {
-        let Stretch { from, to } = &mut self.stretch;
+        let TimeRange { from, to } = &mut self.stretch;
         match message {
             Message::Mark(false, at) => *from = at.min(*to),
             Message::Mark(true, at) => *to = at.min(run.session.end().time).max(*from),
@@ -91,7 +93,7 @@ impl Tool for State {
                 caption,
             }
         };
-        self.moments = strip_moments(session, self.stretch).map(moment).into();
+        self.moments = storyboard_times(session, self.stretch).map(moment).into();
     }
 
     fn reset(&mut self) {
@@ -107,7 +109,7 @@ impl State {
     /// Must be called when the strip is opened. `window`: what is in sight on the timeline.
     pub fn present(&mut self, run: &mut Run, window: Window) {
         run.playback.playing = false;
-        self.stretch = first_stretch(&run.session, window);
+        self.stretch = default_time_range(&run.session, window);
     }
 }
 
@@ -133,7 +135,7 @@ pub fn buttons(run: &Run, seen: Seen) -> Html {
             Seen::File(svg) => Some(svg.clone()),
             _ => drawings(".page .stagewrap", LEFT_OUT)
                 .first()
-                .map(|drawing| single(drawing, &title)),
+                .map(|drawing| single_image_svg(drawing, &title)),
         };
         if let Some(svg) = svg {
             save_picture(format!("{name}.{ending}"), svg);

@@ -6,8 +6,8 @@ use crate::ui::browser::{drawings, save_picture};
 use crate::ui::elements::{button, close_button, typing};
 use crate::ui::layout;
 use crate::ui::run::{Navigation, Run, ViewId};
+use crate::view::image_export::{StoryboardPanel, storyboard_svg};
 use crate::view::names;
-use crate::view::picture::{Panel, strip};
 use crate::view::timeline::Window;
 use crate::words::tr;
 use yew::prelude::*;
@@ -30,12 +30,12 @@ pub fn view(state: &State, still: impl Fn(&Run) -> Html) -> Html {
         let pairs = drawings(".page .strip .still", LEFT_OUT)
             .into_iter()
             .zip(captions.clone());
-        let panels = pairs.map(|(drawing, (time, sentence))| Panel {
+        let panels = pairs.map(|(drawing, (time, sentence))| StoryboardPanel {
             drawing,
             time,
             sentence,
         });
-        if let Some(file) = strip(&panels.collect::<Vec<_>>()) {
+        if let Some(file) = storyboard_svg(&panels.collect::<Vec<_>>()) {
             save_picture(format!("quorum-{from}-{to}.{ending}"), file);
         }
     };
@@ -79,13 +79,13 @@ pub fn figures(
 /// The stretch on a timeline that shows this window: a frame over the lanes with a tick for each picture, and below them a
 /// handle at each end.
 pub fn handles(state: &State, window: Window) -> [Html; 2] {
-    let percent = |at: SimTime| f64::from(window.place(at, 10_000)) / 100.0;
+    let percent = |at: SimTime| f64::from(window.x_at(at, 10_000)) / 100.0;
     let handle = |id: &'static str, name: &'static str, is_end: bool, at: SimTime| {
         let oninput = typing(move |place| {
-            Message::Mark(is_end, window.moment(place.parse().unwrap_or(0), PLACES))
+            Message::Mark(is_end, window.time_at(place.parse().unwrap_or(0), PLACES))
         });
         // To the nearest place: otherwise a key would not move it on.
-        let place = window.place(at, 2 * PLACES).div_ceil(2);
+        let place = window.x_at(at, 2 * PLACES).div_ceil(2);
         html! {
             <input type="range" {id} min="0" max={PLACES.to_string()} value={place.to_string()} aria-label={name}
                 aria-valuetext={at.to_string()} {oninput} />

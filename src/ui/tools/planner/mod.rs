@@ -6,11 +6,12 @@ use crate::raft::quorum::majority;
 use crate::timeline::Session;
 use crate::ui::elements::{button, click, segment, typing};
 use crate::ui::run::{Effect, Run, Tool};
-use crate::view::places::Zone;
 use crate::view::planner::{
-    CHANCES, MOST, MOST_ZONES, Span, Split, USUAL_CHANCE, available, lose_zone, nines,
-    split_cluster, splits, tolerated, yearly_outage,
+    DEFAULT_RATE_INDEX, Downtime, FAILURE_RATES_PER_10K, MAX_CLUSTER_SIZE, MAX_ZONES, Split,
+    availability_percent, cluster_with_lost_zone, fault_tolerance, nines, split_cluster, splits,
+    yearly_downtime,
 };
+use crate::view::topology::Zone;
 use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
@@ -19,7 +20,7 @@ use yew::prelude::*;
 pub enum Message {
     /// Plan for this many members.
     Members(usize),
-    /// Plan with the chance of failure at this place of [`CHANCES`].
+    /// Plan with the chance of failure at this place of [`FAILURE_RATES_PER_10K`].
     Chance(usize),
     /// Start a cluster that is split into sides of these sizes.
     Try(Vec<usize>),
@@ -32,7 +33,7 @@ pub enum Message {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct State {
     members: usize,
-    /// The index in [`CHANCES`] of the chance that a member fails.
+    /// The index in [`FAILURE_RATES_PER_10K`] of the chance that a member fails.
     chance: usize,
     /// Over how many zones the members are spread.
     zones: usize,
@@ -42,8 +43,8 @@ impl Default for State {
     fn default() -> State {
         State {
             members: 5,
-            chance: USUAL_CHANCE,
-            zones: MOST_ZONES,
+            chance: DEFAULT_RATE_INDEX,
+            zones: MAX_ZONES,
         }
     }
 }
@@ -53,8 +54,8 @@ impl Tool for State {
 
     fn update(&mut self, message: Message, run: &mut Run) {
         match message {
-            Message::Members(members) => self.members = members.clamp(1, MOST),
-            Message::Chance(chance) => self.chance = chance.min(CHANCES.len() - 1),
+            Message::Members(members) => self.members = members.clamp(1, MAX_CLUSTER_SIZE),
+            Message::Chance(chance) => self.chance = chance.min(FAILURE_RATES_PER_10K.len() - 1),
             Message::Try(sides) => {
                 let words = match sides[..] {
                     [all] => tr!("planner.started", n = all),
@@ -62,21 +63,25 @@ impl Tool for State {
                 };
                 watch(split_cluster(&sides).ok(), words, run);
             }
-            Message::Zones(zones) => self.zones = zones.clamp(1, MOST_ZONES),
+            Message::Zones(zones) => self.zones = zones.clamp(1, MAX_ZONES),
             Message::Lose(zone) => {
                 let words = tr!("planner.lost", zone = zone.letter());
-                watch(lose_zone(self.members, self.zones, zone), words, run);
+                watch(
+                    cluster_with_lost_zone(self.members, self.zones, zone),
+                    words,
+                    run,
+                );
             }
         }
     }
 
     fn view(&self, _: &Run) -> Html {
         let (plan, members) = (*self, self.members);
-        let (quorum, may_fail) = (majority(members), tolerated(members));
+        let (quorum, may_fail) = (majority(members), fault_tolerance(members));
         let start = tr!("planner.start", n = members);
         html! {
             <div class="sect planner" data-testid="planner">
-                {numbers("planner-members", key!("planner.members"), MOST, members, Message::Members)}
+                {numbers("planner-members", key!("planner.members"), MAX_CLUSTER_SIZE, members, Message::Members)}
                 <div class="planner-sum" role="status">
                     <p><b data-testid="planner-quorum">{quorum}</b>
                         {tr!("planner.quorum", n = members)}</p>
@@ -129,21 +134,21 @@ fn numbers(
 fn why(plan: State) -> String {
     let members = plan.members;
     let half = members / 2;
-    let percent = |members| available(members, CHANCES[plan.chance]);
+    let percent = |members| availability_percent(members, FAILURE_RATES_PER_10K[plan.chance]);
     match members {
         1 => tr!("planner.one").to_owned(),
         _ if members % 2 == 1 => tr!(
             "planner.odd",
             more = (members + 1),
             quorum = majority(members + 1),
-            tolerated = tolerated(members)
+            tolerated = fault_tolerance(members)
         ),
         _ => tr!(
             "planner.even",
             n = members,
             quorum = majority(members),
             fewer = (members - 1),
-            tolerated = tolerated(members),
+            tolerated = fault_tolerance(members),
             percent = percent(members),
             before = percent(members - 1),
             half = half
@@ -199,28 +204,28 @@ fn percent(chance: u32) -> String {
 }
 
 fn availability(plan: State) -> Html {
-    let chance = CHANCES[plan.chance];
+    let chance = FAILURE_RATES_PER_10K[plan.chance];
     let text = percent(chance);
     let choose = typing(|place| Message::Chance(place.parse().unwrap_or_default()));
     let said = tr!("planner.chance-said", percent = text);
-    let rows = (1..=MOST).map(|members| {
-        let down = match yearly_outage(members, chance) {
-            Span::Days(n) => tr!("planner.days", n = n),
-            Span::Hours(n) => tr!("planner.hours", n = n),
-            Span::Minutes(n) => tr!("planner.minutes", n = n),
-            Span::Seconds(0) => tr!("planner.moment").to_owned(),
-            Span::Seconds(n) => tr!("planner.seconds", n = n),
+    let rows = (1..=MAX_CLUSTER_SIZE).map(|members| {
+        let down = match yearly_downtime(members, chance) {
+            Downtime::Days(n) => tr!("planner.days", n = n),
+            Downtime::Hours(n) => tr!("planner.hours", n = n),
+            Downtime::Minutes(n) => tr!("planner.minutes", n = n),
+            Downtime::Seconds(0) => tr!("planner.moment").to_owned(),
+            Downtime::Seconds(n) => tr!("planner.seconds", n = n),
         };
         let nines = nines(members, chance) / 100;
         let available = match nines > 7 {
             true => tr!("planner.nines", n = nines),
-            false => available(members, chance) + " %",
+            false => availability_percent(members, chance) + " %",
         };
         html! {
             <tr aria-current={(members == plan.members).then_some("true")}>
                 <th scope="row" class="num">{members}</th>
                 <td class="num">{majority(members)}</td>
-                <td class="num">{tolerated(members)}</td>
+                <td class="num">{fault_tolerance(members)}</td>
                 <td class="num" data-available={members.to_string()}>{available}</td>
                 <td class="num">{down}</td>
             </tr>
@@ -232,7 +237,7 @@ fn availability(plan: State) -> Html {
             <div class="field">
                 <label for="planner-chance">{tr!("planner.chance")}</label>
                 <output for="planner-chance" class="mono">{text}{" %"}</output>
-                <input id="planner-chance" type="range" min="0" max={(CHANCES.len() - 1).to_string()}
+                <input id="planner-chance" type="range" min="0" max={(FAILURE_RATES_PER_10K.len() - 1).to_string()}
                     value={plan.chance.to_string()} oninput={choose} aria-valuetext={said} />
             </div>
             {plot(plan.members, chance)}
@@ -257,7 +262,9 @@ fn plot(chosen: usize, chance: u32) -> Html {
     /// Width, height of the bars, and room at the left and below.
     const SIZE: (u32, u32) = (332, 120);
     const ROOM: (u32, u32) = (58, 16);
-    let all: Vec<u32> = (1..=MOST).map(|members| nines(members, chance)).collect();
+    let all: Vec<u32> = (1..=MAX_CLUSTER_SIZE)
+        .map(|members| nines(members, chance))
+        .collect();
     let most = all.iter().max().copied().unwrap_or_default();
     let lines = most.div_ceil(100).max(1);
     let each = lines.div_ceil(6);
@@ -279,7 +286,7 @@ fn plot(chosen: usize, chance: u32) -> Html {
             </>
         }
     });
-    let step = (SIZE.0 - ROOM.0) / MOST as u32;
+    let step = (SIZE.0 - ROOM.0) / MAX_CLUSTER_SIZE as u32;
     let bars = all.iter().enumerate().map(|(place, nines)| {
         let members = place + 1;
         let (x, tall) = (ROOM.0 + place as u32 * step + 5, height(*nines).max(1));
@@ -327,7 +334,10 @@ mod tests {
         assert!(run.effects.is_empty());
         state.update(Message::Members(99), &mut run);
         state.update(Message::Chance(99), &mut run);
-        assert_eq!((state.members, state.chance), (MOST, CHANCES.len() - 1));
+        assert_eq!(
+            (state.members, state.chance),
+            (MAX_CLUSTER_SIZE, FAILURE_RATES_PER_10K.len() - 1)
+        );
     }
 
     #[test]
@@ -341,7 +351,7 @@ mod tests {
         assert_eq!(session.options().members, 5);
         assert!(run.status.is_some());
         state.update(Message::Zones(99), &mut run);
-        assert_eq!(state.zones, MOST_ZONES);
+        assert_eq!(state.zones, MAX_ZONES);
         state.update(Message::Zones(1), &mut run);
         state.update(Message::Lose(Zone::A), &mut run);
         assert!(run.effects.is_empty());

@@ -2,13 +2,13 @@
 
 use super::{Message, numbers};
 use crate::ui::elements::click;
-use crate::view::planner::{MOST_ZONES, zones};
+use crate::view::planner::{MAX_ZONES, zone_losses};
 use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
 /// The choice of a number of zones, and a table of them.
 pub fn view(members: usize, chosen: usize) -> Html {
-    let all = zones(members, chosen);
+    let all = zone_losses(members, chosen);
     let why = match chosen {
         _ if all.iter().all(|zone| zone.goes_on) => key!("planner.zones-safe"),
         1 => key!("planner.zones-one"),
@@ -36,7 +36,7 @@ pub fn view(members: usize, chosen: usize) -> Html {
     });
     html! {
         <>
-            {numbers("planner-zones", key!("planner.zones"), MOST_ZONES, chosen, Message::Zones)}
+            {numbers("planner-zones", key!("planner.zones"), MAX_ZONES, chosen, Message::Zones)}
             <p data-testid="planner-zones">{tr(why)}</p>
             <table class="cuts zones">
                 <caption>{tr!("planner.zone-lost")}</caption>

@@ -7,7 +7,7 @@ use crate::ui::elements::{chosen, click, typing};
 use crate::ui::pace::{Memo, memo};
 use crate::ui::run::{Permission, Run, ask};
 use crate::view::RoleView;
-use crate::view::playground::{CLIENTS, ClientCard, Control};
+use crate::view::playground::{CLIENTS, ClientCard, TourButton};
 use crate::view::replication::truncate;
 use crate::words::tr;
 use yew::prelude::*;
@@ -19,7 +19,7 @@ pub fn client_cards(state: &State, run: &Run) -> Html {
         memo(Card {
             card: card.clone(),
             members: members.clone().collect(),
-            is_highlighted: state.highlight() == Some(Control::Write(card.id)),
+            is_highlighted: state.highlight() == Some(TourButton::Write(card.id)),
             may_write: run.permits(Permission::Write),
         })
     });

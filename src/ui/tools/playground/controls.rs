@@ -6,8 +6,8 @@ use crate::sim::SimTime;
 use crate::ui::elements::{chosen, click, define, term_style, typed};
 use crate::ui::run::{Permission, Run, Speed, ask};
 use crate::view::names::duration;
-use crate::view::playground::{Band, Control, CrashButton, SIZES};
-use crate::view::stage::geometry::tenths;
+use crate::view::playground::{CLUSTER_SIZES, CrashButton, TourButton, TrackSegment};
+use crate::view::stage::geometry::format_coord;
 use crate::words::{key, tr};
 use yew::prelude::*;
 
@@ -51,10 +51,10 @@ pub fn actions(state: &State, run: &Run) -> Html {
     html! {
         <div class="pg-actions">
             if run.permits(Permission::Crash) {
-                {button("crash", class(Control::Crash), has_no_leader, Message::CrashOrRestart, html! { {crash} })}
+                {button("crash", class(TourButton::Crash), has_no_leader, Message::CrashOrRestart, html! { {crash} })}
             }
             if run.permits(Permission::Cut) {
-                {button("network", class(Control::Network), run.frame.ids.len() < 2, Message::PartitionOrHeal, network)}
+                {button("network", class(TourButton::Partition), run.frame.ids.len() < 2, Message::PartitionOrHeal, network)}
             }
             {play_button(run)}
         </div>
@@ -97,9 +97,9 @@ fn slider(state: &State, run: &Run) -> Html {
         let steps: u64 = typed(&event).parse().unwrap_or_default();
         Message::Seek(from.after(steps * step_us))
     });
-    let band = |band: &Band| {
+    let band = |band: &TrackSegment| {
         html! {
-            <rect x={format!("{}%", tenths(band.start))} width={format!("{}%", tenths(band.length))} height="100%"
+            <rect x={format!("{}%", format_coord(band.start))} width={format!("{}%", format_coord(band.length))} height="100%"
                 class={if band.term.is_some() { "led" } else { "outage" }} style={band.term.map(term_style)} />
         }
     };
@@ -114,7 +114,7 @@ fn slider(state: &State, run: &Run) -> Html {
                         <pattern id="outage" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
                             <rect width="5" height="5" /><rect class="stripe" width="2" height="5" />
                         </pattern>
-                        {for rewind.bands.iter().map(band)}
+                        {for rewind.segments.iter().map(band)}
                     </svg>
                     <input type="range" min="0" max={steps(rewind.to)} value={steps(now)} aria-valuetext={clock.clone()}
                         aria-label={tr!("playground.rewind")} {oninput} />
@@ -158,9 +158,9 @@ pub fn size(run: &Run) -> Html {
     let quorum = majority(members);
     let resize = |grows: bool| {
         let (press, name, sign, limit) = if grows {
-            ("more", tr!("playground.more"), "+", SIZES.end())
+            ("more", tr!("playground.more"), "+", CLUSTER_SIZES.end())
         } else {
-            ("fewer", tr!("playground.fewer"), "−", SIZES.start())
+            ("fewer", tr!("playground.fewer"), "−", CLUSTER_SIZES.start())
         };
         html! {
             <button type="button" class="btn" data-press={press} aria-label={name} title={name}

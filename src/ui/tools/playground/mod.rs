@@ -20,8 +20,8 @@ use crate::timeline::{BranchId, Session};
 use crate::ui::pace::Shared;
 use crate::ui::run::{Chunk, Effect, Priority, Run, Speed, Tool, ViewId, Wait};
 use crate::view::playground::{
-    self, CLIENTS, ClientCard, Clients, Control, CrashButton, KEY, Outcomes, Prompt, Rewind, SIZES,
-    TOUR_MEMBERS, Tour, WriteView,
+    self, CLIENTS, CLUSTER_SIZES, ClientCard, ClientSettings, CrashButton, KEY, Prompt,
+    RewindTrack, TOUR_MEMBERS, Tour, TourButton, WriteTracker, WriteView,
 };
 use crate::words::tr;
 use status::StatusLine;
@@ -57,13 +57,13 @@ pub enum Message {
 
 #[non_exhaustive]
 pub struct State {
-    clients: Clients,
+    clients: ClientSettings,
     /// The tour, while it is shown.
     tour: Option<Tour>,
     /// Whether the tour has been finished, in this visit or an earlier one.
     pub has_finished_tour: bool,
     /// The cached outcomes, with the run and the branch that they belong to.
-    outcomes: (Option<(u64, BranchId)>, Outcomes),
+    outcomes: (Option<(u64, BranchId)>, WriteTracker),
     /// The run's number and edit count at the last call of [`State::resume_after_action`].
     edits: (u64, u64),
     /// The wall-clock time for which the present error has been shown, in microseconds.
@@ -73,7 +73,7 @@ pub struct State {
     writes: Shared<Vec<WriteView>>,
     prompt: Option<Prompt>,
     crash_button: CrashButton,
-    rewind: Rewind,
+    rewind: RewindTrack,
     /// The run that the URL has opened, which *Reset* returns to.
     origin: Option<Box<Session>>,
 }
@@ -81,7 +81,7 @@ pub struct State {
 impl Default for State {
     fn default() -> State {
         State {
-            clients: Clients::new(TOUR_MEMBERS),
+            clients: ClientSettings::new(TOUR_MEMBERS),
             tour: None,
             has_finished_tour: false,
             outcomes: Default::default(),
@@ -92,7 +92,7 @@ impl Default for State {
             writes: Shared::default(),
             prompt: None,
             crash_button: CrashButton::NoLeader,
-            rewind: Rewind::default(),
+            rewind: RewindTrack::default(),
             origin: None,
         }
     }
@@ -117,24 +117,24 @@ impl Tool for State {
         let (replication, session) = (&run.replication, &run.session);
         let branch = Some((run.number, session.current_branch()));
         if self.outcomes.0 != branch {
-            self.outcomes = (branch, Outcomes::default());
+            self.outcomes = (branch, WriteTracker::default());
         }
-        self.writes.refresh(self.outcomes.1.writes(session));
+        self.writes.refresh(self.outcomes.1.recent_writes(session));
         if !session.is_live() {
-            self.clients.follow_replay(&self.writes);
+            self.clients.sync_endpoints(&self.writes);
         }
         self.clients.fail_over(session.world());
         let (clients, writes) = (&self.clients, &self.writes[..]);
         self.cards = CLIENTS.map(|client| clients.card(client, writes)).to_vec();
-        let status = playground::status(session, replication, writes, clients);
+        let status = playground::status_line(session, replication, writes, clients);
         self.status.offer(status, !run.playback.playing);
         self.prompt = self.tour.as_mut().map(|tour| {
-            tour.observe(session, replication, writes);
+            tour.update_progress(session, replication, writes);
             tour.prompt(session, replication, writes, clients)
         });
         self.has_finished_tour |= self.tour.as_ref().is_some_and(Tour::is_finished);
         self.crash_button = playground::crash_button(session);
-        self.rewind = Rewind::of(session);
+        self.rewind = RewindTrack::new(session);
     }
 
     fn forget_words(&mut self) {
@@ -145,7 +145,7 @@ impl Tool for State {
 impl State {
     /// Takes over a recorded run and plays it. Returns `false` if the playground cannot show it.
     pub(crate) fn take_over(&mut self, run: &mut Run) -> bool {
-        let can_continue = playground::can_continue(&run.session);
+        let can_continue = playground::supports_session(&run.session);
         if can_continue {
             self.origin = Some(Box::new(run.session.clone()));
             run.playback.playing = true;
@@ -157,7 +157,7 @@ impl State {
     /// Begins with the present run.
     pub fn start(&mut self, run: &mut Run, with_tour: bool) {
         run.key = Some(KEY);
-        self.clients = Clients::of(&run.session);
+        self.clients = ClientSettings::from_session(&run.session);
         self.tour = with_tour.then(Tour::default);
         self.status = StatusLine::of_new_cluster();
         self.edits = (run.number, run.session.edits());
@@ -187,8 +187,8 @@ impl State {
     }
 
     /// Returns the button that the status line or the tour points to.
-    fn highlight(&self) -> Option<Control> {
-        let retry = self.status.retry().map(Control::Write);
+    fn highlight(&self) -> Option<TourButton> {
+        let retry = self.status.retry().map(TourButton::Write);
         retry.or(self.prompt.as_ref().and_then(|prompt| prompt.highlight))
     }
 
@@ -197,7 +197,7 @@ impl State {
         let action = match message {
             Message::Write(client) => {
                 let card = self.clients.card(client, &self.writes);
-                self.clients.write(&card, world)?
+                self.clients.write_action(&card, world)?
             }
             Message::CrashOrRestart => match playground::crash_button(&run.session) {
                 CrashButton::Crash(member) => Action::Crash { member },
@@ -205,7 +205,7 @@ impl State {
                 _ => return Err(tr!("playground.no-leader").to_owned()),
             },
             Message::PartitionOrHeal if playground::is_partitioned(world) => Action::Heal,
-            Message::PartitionOrHeal => playground::partition(world, &mut self.clients)
+            Message::PartitionOrHeal => playground::partition_action(world, &mut self.clients)
                 .ok_or(tr!("playground.no-network"))?,
             other => return self.adjust(other, members, run),
         };
@@ -216,7 +216,7 @@ impl State {
     /// Handles the messages that are no action of the run.
     fn adjust(&mut self, message: Message, members: usize, run: &mut Run) -> Result<(), String> {
         match message {
-            Message::Type(client, text) => self.clients.type_value(client, text),
+            Message::Type(client, text) => self.clients.set_value(client, text),
             Message::Connect(client, member) => self.clients.connect(client, member),
             Message::Reset => {
                 let with_tour = self.tour.as_ref().is_some_and(|it| !it.is_finished());
@@ -224,7 +224,7 @@ impl State {
             }
             Message::Resize(grows) => {
                 let members = if grows { members + 1 } else { members - 1 };
-                if !SIZES.contains(&members) {
+                if !CLUSTER_SIZES.contains(&members) {
                     return Err(tr!("playground.size-limit").to_owned());
                 }
                 self.restart(members, false, run);

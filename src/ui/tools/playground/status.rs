@@ -5,8 +5,8 @@ use crate::cluster::ClientId;
 use crate::ui::elements::{button, sentence, tone_name};
 use crate::ui::run::{Navigation, Run, ViewId};
 use crate::view::inspector::why::Topic;
-use crate::view::playground::{Status, Tone};
-use crate::view::{Names, Span};
+use crate::view::playground::{PlaygroundStatus, WriteTone};
+use crate::view::{Names, TextSpan};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -19,9 +19,9 @@ const COMMIT_SHOWN_US: u64 = 8_000_000;
 /// The sentence on screen. A newer one waits until it has been there long enough to be read.
 #[derive(Default)]
 pub struct StatusLine {
-    shown: Option<Status>,
+    shown: Option<PlaygroundStatus>,
     age_us: u64,
-    latest: Status,
+    latest: PlaygroundStatus,
 }
 
 impl StatusLine {
@@ -34,7 +34,7 @@ impl StatusLine {
     }
 
     /// Offers the present status. `at_once` skips the wait, for a paused run.
-    pub fn offer(&mut self, status: Status, at_once: bool) {
+    pub fn offer(&mut self, status: PlaygroundStatus, at_once: bool) {
         self.latest = status;
         if self.shown.is_none() {
             self.shown = Some(self.latest.clone());
@@ -51,11 +51,17 @@ impl StatusLine {
 
     /// Returns the client that the sentence on screen asks to write again, as long as that advice holds.
     pub fn retry(&self) -> Option<ClientId> {
-        self.shown.as_ref()?.retry.and(self.latest.retry)
+        self.shown
+            .as_ref()?
+            .retry_client
+            .and(self.latest.retry_client)
     }
 
     fn was_read(&self) -> bool {
-        let is_commit = self.shown.as_ref().is_some_and(|it| it.tone == Tone::Good);
+        let is_commit = self
+            .shown
+            .as_ref()
+            .is_some_and(|it| it.tone == WriteTone::Good);
         self.age_us
             >= if is_commit && self.latest.is_steady {
                 COMMIT_SHOWN_US
@@ -65,19 +71,19 @@ impl StatusLine {
     }
 
     fn is_outdated(&self) -> bool {
-        self.shown.as_ref().map(|it| &it.sentence) != Some(&self.latest.sentence)
+        self.shown.as_ref().map(|it| &it.text) != Some(&self.latest.text)
     }
 }
 
 pub fn status_line(state: &State, run: &Run) -> Html {
     let (error, status) = (run.notice_at(ViewId::Stage), state.status.shown.as_ref());
     let status = status.filter(|_| error.is_none());
-    let why = status.map(|it| Navigation::Why(Some(it.topic.unwrap_or(Topic::Leader))));
+    let why = status.map(|it| Navigation::Why(Some(it.why_topic.unwrap_or(Topic::Leader))));
     html! {
         <div class="pg-status">
             <p>
                 <span role="alert" class="pg-error">{error}</span>
-                <span role="status" data-testid="status" data-tone={status.map(|it| tone_name(it.tone))}>{status.map(|it| marked_up(&it.sentence, &run.frame.names))}</span>
+                <span role="status" data-testid="status" data-tone={status.map(|it| tone_name(it.tone))}>{status.map(|it| marked_up(&it.text, &run.frame.names))}</span>
                 {" "}
                 {why.map(|why| button("say-why pg-why", tr!("why.page.ask"), why))}
             </p>
@@ -86,10 +92,10 @@ pub fn status_line(state: &State, run: &Run) -> Html {
 }
 
 /// Renders a sentence in which `**` marks emphasis, and brackets a link to the course. Only the catalogue's own words are
-/// read for these marks: a value is a [`Span::Code`].
-pub fn marked_up(spans: &[Span], names: &Names) -> Html {
+/// read for these marks: a value is a [`TextSpan::Code`].
+pub fn marked_up(spans: &[TextSpan], names: &Names) -> Html {
     let rendered = spans.iter().map(|span| {
-        let Span::Text(text) = span else {
+        let TextSpan::Text(text) = span else {
             return sentence(std::slice::from_ref(span), names);
         };
         let emphasized = |text: &str| -> Html {

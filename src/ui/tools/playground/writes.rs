@@ -41,7 +41,7 @@ impl Memo for Row {
         html! {
             <li>
                 <button type="button" class="pg-write" data-tone={tone_name(write.state.tone())} style={write.term.map(term_style)}
-                    title={tr!("writes.replay")} disabled={!self.may_replay} onclick={click(Message::Replay(write.called))}>
+                    title={tr!("writes.replay")} disabled={!self.may_replay} onclick={click(Message::Replay(write.sent_at))}>
                     <span>
                         <code title={write.value.clone()}>{KEY}{" = "}<bdi>{write.value.clone()}</bdi></code>{" "}
                         <b class="pg-state">{write.state_text()}</b>{" "}

@@ -7,7 +7,9 @@ mod tests;
 use crate::script::Scenario;
 use crate::timeline::{BranchId, Position};
 use crate::ui::run::{Effect, Run, Tool};
-use crate::view::scenarios::{Played, Reached, open, played, reached};
+use crate::view::scenarios::{
+    ScriptProgress, ScriptTimeline, open, script_progress, script_timeline,
+};
 use crate::words::tr;
 use yew::Html;
 
@@ -36,7 +38,7 @@ struct Watching {
     /// The branch on which it was played. It may be deleted.
     branch: BranchId,
     /// How far the playhead is.
-    reached: Reached,
+    reached: ScriptProgress,
 }
 
 impl Watching {
@@ -45,16 +47,16 @@ impl Watching {
             scenario,
             shows_script: false,
             branch,
-            reached: Reached::default(),
+            reached: ScriptProgress::default(),
         }
     }
 
     /// How it went: statement by statement if the script is shown, otherwise in sentences.
-    fn played(&self) -> Played {
-        let statements = played(self.scenario);
+    fn played(&self) -> ScriptTimeline {
+        let statements = script_timeline(self.scenario);
         match self.shows_script {
             true => statements,
-            false => statements.in_sentences(self.scenario),
+            false => statements.grouped_by_comment(self.scenario),
         }
     }
 }
@@ -93,11 +95,11 @@ impl Tool for State {
                 self.return_to_script(run);
                 go(run, place);
             }
-            Message::Next => self.step(run, Played::next, |run, place| {
+            Message::Next => self.step(run, ScriptTimeline::next_boundary, |run, place| {
                 run.play_to(place);
                 run.status = None;
             }),
-            Message::Previous => self.step(run, Played::before, go),
+            Message::Previous => self.step(run, ScriptTimeline::previous_boundary, go),
             Message::ToggleScript => {
                 if let Some(watching) = &mut self.watching {
                     watching.shows_script = !watching.shows_script;
@@ -113,7 +115,7 @@ impl Tool for State {
 
     fn refresh(&mut self, run: &Run) {
         if let Some(watching) = &mut self.watching {
-            watching.reached = reached(&watching.played(), &run.session, watching.branch);
+            watching.reached = script_progress(&watching.played(), &run.session, watching.branch);
         }
     }
 
@@ -148,7 +150,7 @@ impl State {
     fn step(
         &self,
         run: &mut Run,
-        find: fn(&Played, Position) -> Option<Position>,
+        find: fn(&ScriptTimeline, Position) -> Option<Position>,
         go: fn(&mut Run, Position),
     ) {
         self.return_to_script(run);

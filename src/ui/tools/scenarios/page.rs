@@ -6,7 +6,7 @@ use crate::ui::browser::{scroll_to, site};
 use crate::ui::elements::{button, click};
 use crate::view::lesson::questions;
 use crate::view::names::seconds;
-use crate::view::scenarios::{Reached, Step, comment, listed};
+use crate::view::scenarios::{ScriptProgress, Step, listed_by_theme, translate_comment};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
@@ -30,7 +30,7 @@ fn list() -> Html {
             </li>
         }
     };
-    let themes = listed().map(|(theme, scenarios)| {
+    let themes = listed_by_theme().map(|(theme, scenarios)| {
         html! {
             <section>
                 <h2>{tr(theme.name())}</h2>
@@ -112,7 +112,7 @@ impl Watching {
         let steps = self.played().steps;
         let lines = self.scenario.script.lines().zip(1..).map(|(text, line)| {
             let sentence = text.strip_prefix("# ");
-            let sentence = sentence.map(|english| comment(self.scenario, line, english));
+            let sentence = sentence.map(|english| translate_comment(self.scenario, line, english));
             let code = html! { <code lang="en">{text}</code> };
             match steps.iter().position(|step| step.line == line) {
                 Some(place) => {
@@ -162,7 +162,7 @@ impl Watching {
 #[derive(Clone, Copy, PartialEq, Properties)]
 struct Line {
     scenario: &'static Scenario,
-    reached: Reached,
+    reached: ScriptProgress,
 }
 
 /// Renders nothing, but scrolls to the present line of the script whenever it changes.

@@ -6,9 +6,11 @@ use crate::chaos::Profile;
 use crate::raft::rules::Rule;
 use crate::ui::browser::Crew;
 use crate::ui::run::{Effect, Navigation, Run, Tool};
-use crate::view::aside;
 use crate::view::inspector::why::Topic;
-use crate::view::search::{Hunt, MOST, Report, Search, Wanted, condition};
+use crate::view::search::{
+    MAX_RUNS, Search, SearchQuery, SearchShard, ShardReport, parse_condition,
+};
+use crate::view::worker_tasks;
 use crate::words::tr;
 use yew::Html;
 
@@ -37,7 +39,7 @@ pub enum Message {
 /// What a person has chosen.
 struct Form {
     /// Its condition is that of the last search.
-    wanted: Wanted,
+    wanted: SearchQuery,
     /// The condition that must never hold; empty to check all properties.
     never: String,
     /// The error in the condition.
@@ -47,7 +49,7 @@ struct Form {
 impl Default for Form {
     fn default() -> Form {
         Form {
-            wanted: Wanted {
+            wanted: SearchQuery {
                 members: 3,
                 profile: Profile::Everything,
                 without: None,
@@ -65,7 +67,7 @@ pub struct State {
     search: Option<Box<Search>>,
     /// The workers that search. Without workers, the page searches between two frames.
     crew: Option<Crew>,
-    hunt: Option<Box<Hunt>>,
+    hunt: Option<Box<SearchShard>>,
     /// How many seconds the search will still take at most.
     left: Option<u64>,
 }
@@ -82,7 +84,7 @@ impl Tool for State {
             }
             Message::Without(place) => form.wanted.without = Rule::ALL.get(place).copied(),
             Message::Never(condition) => (form.never, form.error) = (condition, None),
-            Message::Begin => match condition(&form.never) {
+            Message::Begin => match parse_condition(&form.never) {
                 Ok(condition) => {
                     form.wanted.condition = condition;
                     self.begin();
@@ -142,17 +144,22 @@ impl State {
     fn begin(&mut self) {
         let wanted = self.form.wanted.clone();
         let search = Search::new(wanted.clone(), Crew::size());
-        self.crew = Crew::new(search.hunts().map(|hunt| aside::hunt(&hunt)).collect());
+        self.crew = Crew::new(
+            search
+                .shards()
+                .map(|hunt| worker_tasks::shard(&hunt))
+                .collect(),
+        );
         match self.crew {
             Some(_) => (self.search, self.left) = (Some(Box::new(search)), None),
             None => self.begin_here(wanted),
         }
     }
 
-    fn begin_here(&mut self, wanted: Wanted) {
+    fn begin_here(&mut self, wanted: SearchQuery) {
         let search = Search::new(wanted, 1);
         (self.crew, self.left) = (None, None);
-        self.hunt = search.hunts().next().map(Box::new);
+        self.hunt = search.shards().next().map(Box::new);
         self.search = Some(Box::new(search));
     }
 
@@ -161,25 +168,25 @@ impl State {
             return;
         };
         if let Some(hunt) = &mut self.hunt {
-            search.take(0, hunt.go_on().clone());
+            search.apply_report(0, hunt.advance().clone());
         }
         let Some(crew) = &self.crew else {
             return;
         };
         if crew.has_failed() {
-            let wanted = search.wanted().clone();
+            let wanted = search.query().clone();
             return self.begin_here(wanted);
         }
         for (thread, told) in crew.take() {
-            if let Some(report) = Report::read(&told) {
-                search.take(thread, report);
+            if let Some(report) = ShardReport::from_json(&told) {
+                search.apply_report(thread, report);
             }
         }
-        if let Some(finder) = search.finder() {
+        if let Some(finder) = search.shrinking_thread() {
             crew.leave(finder);
         }
-        let tried = search.progress().tried.min(MOST);
-        let left = crew.ms() / 1_000.0 * (MOST - tried) as f64 / tried as f64;
+        let tried = search.progress().tried.min(MAX_RUNS);
+        let left = crew.ms() / 1_000.0 * (MAX_RUNS - tried) as f64 / tried as f64;
         self.left = (tried > 0).then_some(left as u64);
     }
 }

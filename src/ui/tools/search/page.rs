@@ -8,7 +8,9 @@ use crate::ui::elements::{button, chosen, click, error, typing};
 use crate::ui::run::ask;
 use crate::view::names::seconds;
 use crate::view::rules;
-use crate::view::search::{Found, MOST, Progress, SOUGHT, profile_name};
+use crate::view::search::{
+    CounterexampleView, MAX_RUNS, PRESET_CONDITIONS, SearchProgress, profile_name,
+};
 use crate::words::{Key, key, tr, tr_with};
 use std::fmt::Display;
 use yew::prelude::*;
@@ -26,7 +28,7 @@ pub fn view(state: &State) -> Html {
                 <div class="row">
                     if searches {
                         {button("btn", tr!("what-if.stop"), Message::Stop)}
-                        <progress max={MOST.to_string()} value={progress.tried.to_string()}
+                        <progress max={MAX_RUNS.to_string()} value={progress.tried.to_string()}
                             aria-label={tr!("what-if.plays")} />
                     } else {
                         {button("btn primary", tr!("search.begin"), Message::Begin)}
@@ -35,7 +37,7 @@ pub fn view(state: &State) -> Html {
                 if state.search.is_some() { <p class="small" data-testid="search-sum">{state.sum(&progress)}</p> }
                 <div role="status">
                     if let Some(found) = &progress.found { {outcome(found)} }
-                    else if let Some(search) = search.filter(|_| !searches) { <p><b>{search.nothing()}</b></p> }
+                    else if let Some(search) = search.filter(|_| !searches) { <p><b>{search.no_result_text()}</b></p> }
                 </div>
             </Results>
         </div>
@@ -74,7 +76,7 @@ impl Form {
         let profile = Profile::ALL
             .iter()
             .position(|other| *other == wanted.profile);
-        let rules = Rule::ALL.map(rules::sentence).into_iter();
+        let rules = Rule::ALL.map(rules::description).into_iter();
         let rules: Vec<&str> = rules.chain([tr!("search.all-rules")]).collect();
         let off = Rule::ALL
             .iter()
@@ -93,7 +95,7 @@ impl Form {
     /// The condition that must never hold.
     fn never(&self) -> Html {
         let (never, why) = (&self.never, &self.error);
-        let often = SOUGHT.map(|(name, condition)| {
+        let often = PRESET_CONDITIONS.map(|(name, condition)| {
             let message = Message::Never(condition.to_owned());
             html! {
                 <button type="button" class="btn ghost" aria-pressed={(never == condition).to_string()}
@@ -136,7 +138,7 @@ fn choice(
 
 impl State {
     /// How many runs there were, and how long the rest will take.
-    fn sum(&self, progress: &Progress) -> String {
+    fn sum(&self, progress: &SearchProgress) -> String {
         let counts: [(&str, &dyn Display); 2] =
             [("n", &progress.tried), ("steps", &progress.steps)];
         let searches = self.has_more() && progress.found.is_none();
@@ -150,7 +152,7 @@ impl State {
 }
 
 /// The run that was found.
-fn outcome(found: &Found) -> Html {
+fn outcome(found: &CounterexampleView) -> Html {
     let steps = found.steps.iter().map(|(time, words)| {
         html! { <li><span class="mono faint">{seconds(*time)}</span>{" "}{words.clone()}</li> }
     });

@@ -7,9 +7,9 @@ use crate::timeline::{BranchId, Position};
 use crate::ui::elements::chart::{Chart, ChartNames, ChartProps, Did, Gesture, Pane, REACH};
 use crate::ui::pace::Shared;
 use crate::ui::run::{Effect, Navigation, Priority, Run, Tool, ViewId, ask};
-use crate::view::commands::Target;
+use crate::view::commands::CommandTarget;
 use crate::view::inspector::why::Topic;
-use crate::view::sequence::{Picture, Thing, View, Wanted, sequence, svg};
+use crate::view::sequence::{Diagram, DiagramOptions, Selectable, TimeWindow, sequence, svg};
 use crate::view::stage::geometry::Point;
 use crate::view::{Names, names};
 use crate::words::{key, tr_with};
@@ -38,10 +38,10 @@ pub type Message = Gesture;
 
 pub struct State {
     /// The picture; `None` until its size is known.
-    pub picture: Option<Shared<Picture>>,
+    pub picture: Option<Shared<Diagram>>,
     pub pane: Pane,
     /// What the picture was made from.
-    made_of: Option<(BranchId, u64, Names, Wanted)>,
+    made_of: Option<(BranchId, u64, Names, DiagramOptions)>,
     /// The playhead when the picture was made.
     made_at: SimTime,
 }
@@ -50,7 +50,7 @@ impl Default for State {
     fn default() -> State {
         State {
             picture: None,
-            pane: Pane::new(View::default(), 0),
+            pane: Pane::new(TimeWindow::default(), 0),
             made_of: None,
             made_at: SimTime::ZERO,
         }
@@ -73,9 +73,9 @@ impl Tool for State {
                 None
             }
             Gesture::Choose(forward) => {
-                let chosen = chosen(run).map(Thing::Message);
+                let chosen = chosen(run).map(Selectable::Message);
                 let picture = self.picture.as_ref();
-                let next = picture.and_then(|picture| picture.next_spot(chosen, forward));
+                let next = picture.and_then(|picture| picture.next_target(chosen, forward));
                 next.and_then(|spot| target(spot.thing))
             }
             gesture => {
@@ -102,7 +102,7 @@ impl Tool for State {
         let (scene, Position { step, time: now }) = (run.scene(), run.scene().position());
         self.pane.longest_us = scene.longest_view_us();
         self.pane.follow(now);
-        let wanted = Wanted {
+        let wanted = DiagramOptions {
             view: self.pane.view,
             size: self.pane.size,
             member: Some(run.member),
@@ -134,18 +134,18 @@ impl Tool for State {
 
 impl State {
     /// A click selects the message there; on the axis it goes to that moment.
-    fn click(&mut self, at: Point, run: &mut Run) -> Option<Target> {
+    fn click(&mut self, at: Point, run: &mut Run) -> Option<CommandTarget> {
         let plot = self.pane.plot();
-        if at.y < plot.edges().0 {
+        if at.y < plot.vertical_extent().0 {
             self.pane.follows = false;
-            run.go_to(plot.moment(at.x));
+            run.go_to(plot.time_at(at.x));
             return None;
         }
-        let spot = self.picture.as_ref()?.spot_at(at, REACH)?;
+        let spot = self.picture.as_ref()?.hit_test(at, REACH)?;
         if run.incident.is_some() {
             // Of these messages only their times are known.
             self.pane.follows = false;
-            run.go_to(plot.moment(spot.from.x));
+            run.go_to(plot.time_at(spot.from.x));
             return None;
         }
         target(spot.thing)
@@ -161,7 +161,7 @@ fn save(state: &State, run: &Run) -> Effect {
 /// What is in sight, as the text of an SVG file.
 pub fn paper(state: &State, run: &Run) -> String {
     let (view, session) = (state.pane.view, &run.session);
-    let wanted = Wanted {
+    let wanted = DiagramOptions {
         view,
         size: PAPER,
         member: None,
@@ -184,16 +184,16 @@ pub fn paper(state: &State, run: &Run) -> String {
 /// The message that is selected, or that the open question is about.
 fn chosen(run: &Run) -> Option<FlightId> {
     match (run.selection.target, run.question) {
-        (Target::Message(flight), _) | (_, Some(Topic::Message(flight))) => Some(flight),
+        (CommandTarget::Message(flight), _) | (_, Some(Topic::Message(flight))) => Some(flight),
         _ => None,
     }
 }
 
 /// What a click on something in the picture selects.
-fn target(thing: Thing) -> Option<Target> {
+fn target(thing: Selectable) -> Option<CommandTarget> {
     match thing {
-        Thing::Message(flight) => Some(Target::Message(flight)),
-        Thing::Operation(_) | Thing::Deed(_) => None,
+        Selectable::Message(flight) => Some(CommandTarget::Message(flight)),
+        Selectable::Operation(_) | Selectable::Deed(_) => None,
     }
 }
 
@@ -203,7 +203,7 @@ pub fn view(state: &State, run: &Run) -> Html {
         picture: state.picture.clone(),
         pane: state.pane.clone(),
         drawn_at: state.made_at,
-        chosen: chosen(run).map(Thing::Message),
+        chosen: chosen(run).map(Selectable::Message),
         can_fit: false,
         send: ask(),
         by_key: false,

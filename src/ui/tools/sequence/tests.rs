@@ -36,7 +36,7 @@ impl Shown {
         effects
     }
 
-    fn view(&self) -> View {
+    fn view(&self) -> TimeWindow {
         self.state.pane.view
     }
 
@@ -100,7 +100,7 @@ fn the_wheel_zooms_around_the_playhead_while_it_is_followed() {
     assert_eq!(shown.view().span_us, span * 8 / 10);
     assert!(shown.state.pane.follows);
     let plot = shown.state.pane.plot();
-    let share = plot.share(plot.x(shown.run.session.now()));
+    let share = plot.fraction_at(plot.x(shown.run.session.now()));
     assert!((share - 0.85).abs() < 0.01);
     shown.send(Gesture::Wheel(at(200.0, 100.0), 40.0, 0.0));
     assert!(!shown.state.pane.follows, "sideways it moves");
@@ -130,7 +130,7 @@ fn a_click_on_a_message_selects_it_and_keys_go_on_from_there() {
     assert!(
         spots
             .iter()
-            .any(|spot| spot.thing == Thing::Message(chosen))
+            .any(|spot| spot.thing == Selectable::Message(chosen))
     );
     shown.send(Gesture::Choose(true));
     assert_ne!(shown.chosen(), Some(chosen));
@@ -143,7 +143,7 @@ fn a_message_that_is_asked_about_stands_out_unless_one_is_selected() {
     let mut shown = shown();
     let spots = shown.state.picture.as_ref().unwrap().spots.iter();
     let messages = spots.filter_map(|spot| match spot.thing {
-        Thing::Message(flight) => Some(flight),
+        Selectable::Message(flight) => Some(flight),
         _ => None,
     });
     let messages: Vec<FlightId> = messages.take(2).collect();
@@ -152,7 +152,7 @@ fn a_message_that_is_asked_about_stands_out_unless_one_is_selected() {
     assert_eq!(shown.chosen(), Some(messages[0]));
     let shapes = &shown.state.picture.as_ref().unwrap().shapes;
     assert!(shapes.iter().any(|shape| shape.selected));
-    shown.run.select(Target::Message(messages[1]));
+    shown.run.select(CommandTarget::Message(messages[1]));
     assert_eq!(shown.chosen(), Some(messages[1]));
 }
 
@@ -162,7 +162,7 @@ fn a_click_on_the_axis_goes_to_that_moment() {
     let plot = shown.state.pane.plot();
     shown.send(Gesture::Down(1, at(300.0, 6.0)));
     shown.send(Gesture::Up(1, at(300.0, 6.0)));
-    assert!(shown.run.session.now() <= plot.moment(300.0));
+    assert!(shown.run.session.now() <= plot.time_at(300.0));
     assert!(shown.run.session.now() < shown.run.session.end().time);
     assert!(!shown.state.pane.follows, "the picture stays where it is");
 }
@@ -170,7 +170,7 @@ fn a_click_on_the_axis_goes_to_that_moment() {
 #[test]
 fn the_selected_member_is_the_one_of_the_page() {
     let mut shown = shown();
-    shown.run.select(Target::Member(NodeId(2)));
+    shown.run.select(CommandTarget::Member(NodeId(2)));
     shown.state.refresh(&shown.run);
     let lanes = &shown.state.picture.as_ref().unwrap().lanes;
     let selected: Vec<bool> = lanes.iter().map(|lane| lane.selected).collect();

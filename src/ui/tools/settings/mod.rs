@@ -14,14 +14,16 @@ use crate::sim::LinkOptions;
 use crate::timeline::Session;
 use crate::ui::run::{Effect, Navigation, Run, Tool, ViewId};
 use crate::view::Wording;
-use crate::view::commands::Target;
-use crate::view::places::{
-    Arrangement, Plan, PlanChange, PlanError, REGION_RTT_MS, advice, advised_timers,
-};
+use crate::view::commands::CommandTarget;
+use crate::view::kubernetes;
 use crate::view::settings::{
-    Distances, Field, Preset, Section, parse_members, parse_seed, set_up_by_kubeadm, warnings_at,
+    Field, Latencies, Preset, Section, parse_members, parse_seed, set_up_by_kubeadm,
+    warnings_with_latencies,
 };
-use crate::view::shop;
+use crate::view::topology::{
+    Arrangement, INTRA_REGION_RTT_MS, Placement, PlacementChange, PlacementError, advised_timers,
+    timer_advice,
+};
 use crate::words::tr;
 pub use panel::view;
 use std::collections::BTreeMap;
@@ -52,7 +54,7 @@ pub enum Message {
     /// Spread the members over regions and zones; `None` for no regions.
     Arrange(Option<Arrangement>),
     /// Move a member to another region or zone, or change the distance between two regions.
-    Place(PlanChange),
+    Place(PlacementChange),
     /// Set the timers as etcd advises for these distances.
     FitTimers,
     Start,
@@ -75,7 +77,7 @@ pub struct State {
     /// Whether the cluster has a shop. One that kubeadm sets up has other objects instead.
     shop: bool,
     /// The regions and zones of the members, if they have any.
-    plan: Option<Plan>,
+    plan: Option<Placement>,
 }
 
 /// A number as typed, and what is wrong with it; `None` until somebody tries to start.
@@ -126,7 +128,7 @@ impl Tool for State {
         match message {
             Message::Members(text) => {
                 if let (Ok(members), Some(plan)) = (parse_members(&text), &mut self.plan) {
-                    plan.fit(members);
+                    plan.resize(members);
                 }
                 self.members.edit(text, parse_members);
             }
@@ -186,7 +188,7 @@ impl State {
     /// Fills in the options of the present run.
     pub fn present(&mut self, run: &Run) {
         let options = run.session.options();
-        let preset = Preset::of(options);
+        let preset = Preset::from_options(options);
         let mut typed = match preset {
             Some(_) => BTreeMap::new(),
             None => written(options),
@@ -200,7 +202,7 @@ impl State {
             preset: preset.unwrap_or_default(),
             typed,
             rules: options.raft.rules,
-            plan: Plan::of(&run.session),
+            plan: Placement::from_session(&run.session),
             shop: run.shop.is_some(),
             ..State::default()
         };
@@ -238,7 +240,7 @@ impl State {
         run.ask(Effect::Adopt(session, true));
         if self.plan.is_some() && !self.kubeadm {
             // The page of the network says how long requests take, and can cut off regions.
-            run.ask(Navigation::Select(Target::Network, false));
+            run.ask(Navigation::Select(CommandTarget::Network, false));
         }
         // The space bar pauses then, and does not open the settings again.
         run.ask(Effect::Focus(".play"));
@@ -250,12 +252,12 @@ impl State {
             set_up_by_kubeadm(&mut session).map_err(|error| error.wording())?;
         } else if let Some(plan) = &self.plan {
             plan.set_up(&mut session).map_err(|error| match error {
-                PlanError::RoundTrip(_, sentence) => sentence,
-                PlanError::Action(error) => error.wording(),
+                PlacementError::RoundTrip(_, sentence) => sentence,
+                PlacementError::Action(error) => error.wording(),
             })?;
         }
         if self.shop {
-            shop::open(&mut session).map_err(|error| error.wording())?;
+            kubernetes::start_demo(&mut session).map_err(|error| error.wording())?;
         }
         Ok(session)
     }
@@ -264,7 +266,8 @@ impl State {
     fn arrange(&mut self, arrangement: Option<Arrangement>) {
         self.typed.retain(|field, _| !OF_PLACES.contains(field));
         let members = self.options().0.members;
-        self.plan = arrangement.map(|arrangement| Plan::arranged(arrangement, members));
+        self.plan =
+            arrangement.map(|arrangement| Placement::from_arrangement(arrangement, members));
         if self.plan.is_some() {
             self.stand_near();
             self.fit_timers();
@@ -274,7 +277,7 @@ impl State {
     /// Sets the latencies, also those of clients, to that between two zones of a region.
     fn stand_near(&mut self) {
         let near = LinkOptions {
-            latency_us: REGION_RTT_MS * 500,
+            latency_us: INTRA_REGION_RTT_MS * 500,
             ..LinkOptions::default()
         };
         let options = WorldOptions {
@@ -283,15 +286,17 @@ impl State {
             ..WorldOptions::default()
         };
         let near = &OF_PLACES[..4];
-        let times = near.iter().map(|field| (*field, field.written(&options)));
+        let times = near
+            .iter()
+            .map(|field| (*field, field.format_value(&options)));
         self.typed.extend(times);
     }
 
     /// The distances between the members.
-    fn distances(&self, options: &WorldOptions) -> Result<Distances, PlanError> {
+    fn distances(&self, options: &WorldOptions) -> Result<Latencies, PlacementError> {
         match &self.plan {
             Some(plan) if !self.kubeadm => plan.distances(options),
-            _ => Ok(Distances::even(options)),
+            _ => Ok(Latencies::uniform(options)),
         }
     }
 
@@ -324,10 +329,10 @@ impl State {
     /// Warnings about these options at these distances.
     fn warnings(&self, options: &WorldOptions) -> Vec<String> {
         let distances = self.distances(options);
-        let distances = distances.unwrap_or_else(|_| Distances::even(options));
+        let distances = distances.unwrap_or_else(|_| Latencies::uniform(options));
         let stands = self.plan.is_some() && !self.kubeadm;
-        let too_short = advice(options, &distances).filter(|_| stands);
-        let others = warnings_at(options, &distances);
+        let too_short = timer_advice(options, &distances).filter(|_| stands);
+        let others = warnings_with_latencies(options, &distances);
         too_short.into_iter().chain(others).collect()
     }
 
@@ -356,7 +361,7 @@ impl State {
 
     fn text(&self, field: Field) -> String {
         let typed = self.typed.get(&field).cloned();
-        typed.unwrap_or_else(|| field.written(&self.preset.options()))
+        typed.unwrap_or_else(|| field.format_value(&self.preset.options()))
     }
 
     /// Whether a section differs from the preset.
@@ -365,14 +370,14 @@ impl State {
         let mut fields = section.fields().iter();
         fields.any(|field| {
             let typed = self.typed.get(field);
-            typed.is_some_and(|text| *text != field.written(&usual))
+            typed.is_some_and(|text| *text != field.format_value(&usual))
         })
     }
 }
 
 fn written(options: &WorldOptions) -> BTreeMap<Field, String> {
     let fields = Field::ALL.iter();
-    let written = fields.map(|field| (*field, field.written(options)));
+    let written = fields.map(|field| (*field, field.format_value(options)));
     written.collect_by_insert()
 }
 

@@ -4,7 +4,7 @@ use super::{Message, State, Wrong};
 use crate::raft::rules::Rule;
 use crate::ui::elements::{button, click, error, field};
 use crate::view::rules;
-use crate::view::settings::{Field, Input, Section};
+use crate::view::settings::{Field, FieldInput, Section};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
@@ -42,7 +42,7 @@ fn summary(title: &'static str, changed: bool) -> Html {
 
 fn row(state: &State, option: Field, wrong: &Wrong) -> Html {
     let (id, text) = (format!("set-{}", option as usize), state.text(option));
-    if let Input::Switch(name) = option.input() {
+    if let FieldInput::Switch(name) = option.input() {
         return html! {
             <label class="switch">
                 <input {id} type="checkbox" checked={text == "on"}
@@ -73,11 +73,11 @@ fn rules_form(state: &State) -> Html {
             false => tr!("set.rule-off", rule = info.name),
         };
         html! {
-            <label class={if on { "switch" } else { "switch off" }} title={rules::without(rule)}>
+            <label class={if on { "switch" } else { "switch off" }} title={rules::consequence_if_off(rule)}>
                 <input type="checkbox" checked={on} data-rule={info.name} onclick={click(Message::Rule(rule))} />
                 <span>
                     <code>{name}</code>
-                    {" "}{rules::sentence(rule)}{" "}<span class="faint">{rules::section(rule)}</span>
+                    {" "}{rules::description(rule)}{" "}<span class="faint">{rules::rule_source(rule)}</span>
                 </span>
             </label>
         }

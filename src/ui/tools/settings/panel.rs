@@ -5,15 +5,16 @@ use crate::ui::browser::fresh_seed;
 use crate::ui::elements::{button, click, define, error, field, segment};
 use crate::ui::pace::{Memo, memo};
 use crate::ui::run::{Navigation, Run, ViewId, ask};
-use crate::view::places::{Plan, PlanError};
 use crate::view::settings::Preset;
+use crate::view::topology::{Placement, PlacementError};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
 pub fn view(state: &State, run: &Run) -> Html {
     memo(Panel {
         state: state.clone(),
-        stands: state.plan == Plan::of(&run.session) && state.shop == run.shop.is_some(),
+        stands: state.plan == Placement::from_session(&run.session)
+            && state.shop == run.shop.is_some(),
         notice: run.notice_at(ViewId::Settings),
     })
 }
@@ -37,7 +38,7 @@ impl Memo for Panel {
         let fresh = ask().reform(|_: MouseEvent| Message::FreshSeed(fresh_seed().ok()));
         let (options, wrong) = state.options();
         let trip = match state.distances(&options) {
-            Err(PlanError::RoundTrip(pair, sentence)) => Some((pair, sentence)),
+            Err(PlacementError::RoundTrip(pair, sentence)) => Some((pair, sentence)),
             _ => None,
         };
         html! {

@@ -7,12 +7,12 @@ use crate::ui::elements::{button, choose, chosen, error, field};
 use crate::ui::run::ask;
 use crate::view::commands::Unit;
 use crate::view::names;
-use crate::view::places::{Arrangement, Pair, Plan, PlanChange, Region, Zone};
+use crate::view::topology::{Arrangement, Placement, PlacementChange, Region, RegionPair, Zone};
 use crate::words::tr;
 use yew::prelude::*;
 
 pub fn arrangements(state: &State) -> Html {
-    let present = state.plan.as_ref().map(Plan::arrangement);
+    let present = state.plan.as_ref().map(Placement::arrangement);
     let onchange = ask().reform(|event: Event| {
         // The first choice is to have no regions.
         let place = chosen(&event).checked_sub(1);
@@ -34,14 +34,14 @@ pub fn arrangements(state: &State) -> Html {
 }
 
 /// The region and the zone of each member, and all distances. `wrong`: an invalid distance, and why it is invalid.
-pub fn placement(plan: &Plan, wrong: Option<(Pair, String)>) -> Html {
+pub fn placement(plan: &Placement, wrong: Option<(RegionPair, String)>) -> Html {
     let members = (1..).map(NodeId).zip(&plan.members).enumerate();
     let members = members.map(|(at, (id, place))| {
-        let name = names::simulated(id);
+        let name = names::default_member_name(id);
         let regions = Region::ALL.map(|region| (tr(region.name()), region == place.region));
         let zones = Zone::ALL.map(|zone| (zone.letter(), zone == place.zone));
-        let region = move |chosen| Message::Place(PlanChange::Region(at, Region::ALL[chosen]));
-        let zone = move |chosen| Message::Place(PlanChange::Zone(at, Zone::ALL[chosen]));
+        let region = move |chosen| Message::Place(PlacementChange::Region(at, Region::ALL[chosen]));
+        let zone = move |chosen| Message::Place(PlacementChange::Zone(at, Zone::ALL[chosen]));
         html! {
             <>
                 <span>{name.clone()}</span>
@@ -51,7 +51,7 @@ pub fn placement(plan: &Plan, wrong: Option<(Pair, String)>) -> Html {
         }
     });
     let trips = plan
-        .pairs()
+        .region_pairs()
         .into_iter()
         .map(|pair| trip(plan, pair, &wrong));
     let trips: Vec<Html> = trips.collect();
@@ -70,16 +70,16 @@ pub fn placement(plan: &Plan, wrong: Option<(Pair, String)>) -> Html {
 }
 
 /// The round trip between two regions.
-fn trip(plan: &Plan, pair: Pair, wrong: &Option<(Pair, String)>) -> Html {
+fn trip(plan: &Placement, pair: RegionPair, wrong: &Option<(RegionPair, String)>) -> Html {
     let id = format!("trip-{}-{}", pair.0.slug(), pair.1.slug());
     let refused = wrong.as_ref().filter(|(known, _)| *known == pair);
     let refused = refused.map(|(_, sentence)| sentence.clone());
-    let change = move |text| Message::Place(PlanChange::RoundTrip(pair, text));
+    let change = move |text| Message::Place(PlacementChange::RoundTrip(pair, text));
     html! {
         <div class="trip">
             <label for={id.clone()}>{format!("{} – {}", tr(pair.0.name()), tr(pair.1.name()))}</label>
-            {field(id.clone(), "decimal", plan.text(pair), refused.is_some(), change)}
-            <span>{Unit::Millis.sign()}</span>
+            {field(id.clone(), "decimal", plan.rtt_text(pair), refused.is_some(), change)}
+            <span>{Unit::Millis.symbol()}</span>
             {error(format!("{id}-error"), refused)}
         </div>
     }

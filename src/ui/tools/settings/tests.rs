@@ -175,10 +175,13 @@ fn members_stand_where_they_were_arranged_and_elect_a_leader_over_any_distance()
         let (options, _) = page.state.options();
         let warnings = page.state.warnings(&options);
         assert!(warnings.is_empty(), "{arrangement:?}: {warnings:?}");
-        assert_ne!(page.state.plan, Plan::of(&page.run.session));
+        assert_ne!(page.state.plan, Placement::from_session(&page.run.session));
         page.send(Message::Start);
-        assert_eq!(page.state.plan, Some(Plan::arranged(arrangement, 5)));
-        assert_eq!(page.state.plan, Plan::of(&page.run.session));
+        assert_eq!(
+            page.state.plan,
+            Some(Placement::from_arrangement(arrangement, 5))
+        );
+        assert_eq!(page.state.plan, Placement::from_session(&page.run.session));
         page.run.session.advance(30_000_000);
         assert!(
             page.run.session.world().leader().is_some(),
@@ -208,8 +211,8 @@ fn timers_of_a_preset_are_too_short_for_three_continents_until_they_are_set() {
 fn a_distance_that_makes_no_sense_is_named_and_nothing_starts() {
     let mut page = Page::open(3);
     page.send(Message::Arrange(Some(Arrangement::World)));
-    let pair = page.state.plan.as_ref().unwrap().pairs()[0];
-    let change = |text: &str| Message::Place(PlanChange::RoundTrip(pair, text.to_owned()));
+    let pair = page.state.plan.as_ref().unwrap().region_pairs()[0];
+    let change = |text: &str| Message::Place(PlacementChange::RoundTrip(pair, text.to_owned()));
     page.send(change("far"));
     page.send(Message::Seed("99".to_owned()));
     let focus = page.send(Message::Start);

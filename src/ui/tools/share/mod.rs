@@ -15,7 +15,7 @@ use crate::timeline::{
 use crate::ui::browser::read_file;
 use crate::ui::run::{Chunk, Effect, Navigation, Run, Tool, ViewId, ask};
 use crate::view::Wording;
-use crate::view::embed::{Lesson, Subject};
+use crate::view::embed::{EmbedContent, ShareableLesson};
 use crate::words::tr;
 pub use dialogs::dialogs;
 pub use panel::{button, panel};
@@ -66,11 +66,11 @@ enum Origin {
 #[derive(Default)]
 pub struct State {
     /// What the link leads to, or why there is none.
-    link: Option<Result<Subject, String>>,
+    link: Option<Result<EmbedContent, String>>,
     /// Whether the browser has copied the link, once that is known.
     copied: Option<bool>,
     /// The open lesson, if there is one.
-    lesson: Option<Lesson>,
+    lesson: Option<ShareableLesson>,
     /// Whether the run is shared, although a lesson is open.
     shares_moment: bool,
     /// Why something could not be opened.
@@ -231,7 +231,7 @@ impl State {
 
     /// Must be called when the panel opens. `lesson`: the open one. `explores`: whether its learner has left it to
     /// explore.
-    pub fn present(&mut self, run: &Run, lesson: Option<Lesson>, explores: bool) {
+    pub fn present(&mut self, run: &Run, lesson: Option<ShareableLesson>, explores: bool) {
         (self.lesson, self.shares_moment) = (lesson, explores);
         self.make_link(run);
     }
@@ -242,15 +242,15 @@ impl State {
     }
 
     /// The lesson, if that is what is shared.
-    fn lesson(&self) -> Option<&Lesson> {
+    fn lesson(&self) -> Option<&ShareableLesson> {
         self.lesson.as_ref().filter(|_| !self.shares_moment)
     }
 
     fn make_link(&mut self, run: &Run) {
         self.copied = None;
         self.link = Some(match self.lesson() {
-            Some(lesson) => lesson.from_step(1),
-            None => run.link().map(Subject::Run),
+            Some(lesson) => lesson.content_at_step(1),
+            None => run.link().map(EmbedContent::Run),
         });
     }
 

@@ -7,7 +7,7 @@ use crate::ui::elements::{
     self, LinkField, click, close_button, copied_words, file_button, segment,
 };
 use crate::ui::run::{Navigation, ViewId, ask};
-use crate::view::embed::{Lesson, Subject};
+use crate::view::embed::{EmbedContent, ShareableLesson};
 use crate::view::lesson::page_of;
 use crate::words::{key, tr};
 use yew::prelude::*;
@@ -62,7 +62,7 @@ pub fn panel(state: &State, pictures: Html) -> Html {
 
 /// The button that saves the lesson as a page of its own, for a class without a server.
 fn page(state: &State) -> Html {
-    let Some(Lesson {
+    let Some(ShareableLesson {
         name: Ok(name),
         title,
         ..
@@ -70,7 +70,7 @@ fn page(state: &State) -> Html {
     else {
         return Html::default();
     };
-    let address = Subject::Lesson(name.clone(), 1).address("", &[("alone", String::new())]);
+    let address = EmbedContent::Lesson(name.clone(), 1).url("", &[("alone", String::new())]);
     let title = title.clone();
     let onclick = Callback::from(move |_: MouseEvent| save_page(&title, &address));
     html! { <button type="button" class="btn" {onclick}>{tr!("share.page")}</button> }
@@ -92,8 +92,8 @@ fn save_page(title: &str, address: &str) {
 }
 
 /// The address of the page that a lesson has of its own. Unlike the program, it has a preview wherever the link is pasted.
-fn page_link(to: &Subject) -> Option<String> {
-    let Subject::Lesson(name, 1) = to else {
+fn page_link(to: &EmbedContent) -> Option<String> {
+    let EmbedContent::Lesson(name, 1) = to else {
         return None;
     };
     let mut link = site()? + &page_of(name)?;
@@ -115,7 +115,7 @@ fn link(state: &State) -> Html {
     match link {
         Ok(to) => {
             let home = home();
-            let link = page_link(to).unwrap_or_else(|| to.address(&home, &[]));
+            let link = page_link(to).unwrap_or_else(|| to.url(&home, &[]));
             let length = tr!("recording.length", n = link.len());
             html! {
                 <>

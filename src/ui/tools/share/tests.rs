@@ -94,7 +94,7 @@ impl Page {
     fn link(&mut self) -> String {
         self.state.present(&self.run, None, false);
         match self.state.link.clone().unwrap().unwrap() {
-            Subject::Run(link) => link,
+            EmbedContent::Run(link) => link,
             other => panic!("{other:?} is no run"),
         }
     }

@@ -5,8 +5,8 @@ use crate::cluster::Address;
 use crate::ui::elements::click;
 use crate::ui::pace::{Memo, Moving, Shared, mover};
 use crate::ui::run::{Navigation, ask};
-use crate::view::commands::Target;
-use crate::view::stage::geometry::{tenths, translate};
+use crate::view::commands::CommandTarget;
+use crate::view::stage::geometry::{format_coord, translate};
 use crate::view::{ClientView, Names, OperationView, OutcomeView, names};
 use crate::words::tr;
 use yew::prelude::*;
@@ -27,7 +27,7 @@ impl Memo for ClientCard {
             return Html::default();
         };
         let end = member.towards(at, rim / member.distance(at).max(1.0));
-        let target = Target::Client(client.id);
+        let target = CommandTarget::Client(client.id);
         let onkeydown = move |event: KeyboardEvent| {
             if event.key() == "Enter" {
                 event.prevent_default();
@@ -36,12 +36,12 @@ impl Memo for ClientCard {
         };
         html! {
             <g class="client" data-client={client.id.to_string()}>
-                <line class={classes!("client-wire", (client.pending > 0).then_some("active"))} x1={tenths(at.x)} y1={tenths(at.y)} x2={tenths(end.x)}
-                    y2={tenths(end.y)} />
+                <line class={classes!("client-wire", (client.pending > 0).then_some("active"))} x1={format_coord(at.x)} y1={format_coord(at.y)} x2={format_coord(end.x)}
+                    y2={format_coord(end.y)} />
                 <g transform={translate(at)} role="button" tabindex="0" {onkeydown}
                     onclick={click(Navigation::Select(target, false))} aria-label={name(client, &self.names)}>
-                    <rect x={tenths(-width / 2.0)} y={tenths(-height / 2.0)} width={tenths(width)}
-                        height={tenths(height)} rx="6" />
+                    <rect x={format_coord(-width / 2.0)} y={format_coord(-height / 2.0)} width={format_coord(width)}
+                        height={format_coord(height)} rx="6" />
                 </g>
                 <g class="card-text" aria-hidden="true" transform={translate(at)}>
                     <text class="name" y="-4">{client.name.clone()}</text>
@@ -117,7 +117,7 @@ fn last_response(client: &ClientView) -> Html {
         _ => tr!("client.unknown"),
     };
     html! {
-        <text class={classes!("operation", names::outcome(&last.outcome))} y="11">
+        <text class={classes!("operation", names::outcome_class(&last.outcome))} y="11">
             {format!("{} {sign}", verb(last))}
         </text>
     }

@@ -8,8 +8,8 @@ use crate::ui::elements::{
     be_button, button, click, close_button, command_bar, error, is_in_bar, target_name,
 };
 use crate::ui::run::{Navigation, Permission, Run, Selection, SharedFrame, ViewId};
-use crate::view::commands::Target;
-use crate::view::stage::geometry::{Point, tenths};
+use crate::view::commands::CommandTarget;
+use crate::view::stage::geometry::{Point, format_coord};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -20,7 +20,7 @@ pub fn corner(props: &RingProps) -> Html {
         <div class="stagebar">
             if has_network && !props.is_embedded {
                 <button type="button" class="btn" id="network"
-                    onclick={click(Navigation::Select(Target::Network, true))}>{tr!("network.button")}</button>
+                    onclick={click(Navigation::Select(CommandTarget::Network, true))}>{tr!("network.button")}</button>
             }
             if has_network { {cut_button(props.cuts)} }
             {join(&props.frame)}
@@ -110,13 +110,13 @@ pub fn action_bar(props: &RingProps, places: &Places, grown: f64) -> Html {
     };
     let commands = selection.commands.iter();
     let buttons = commands.filter(|view| is_in_bar(view)).count();
-    let can_be = props.can_be && matches!(selection.target, Target::Member(_));
+    let can_be = props.can_be && matches!(selection.target, CommandTarget::Member(_));
     let size = size(selection.target, buttons, can_be);
     // Those of a worker lie on the border, and have its name: they must not seem to be those of a member.
     let shop = places
         .shop
         .as_ref()
-        .filter(|_| selection.target.is_worker());
+        .filter(|_| selection.target.is_worker_node());
     let at = match shop {
         Some(shop) => {
             let x = what
@@ -126,12 +126,12 @@ pub fn action_bar(props: &RingProps, places: &Places, grown: f64) -> Html {
                 .max(size.0 / 2.0);
             Point::new(x, size.1 / 2.0 / grown - shop.border)
         }
-        None => places.layout.box_among(what, size, &places.taken),
+        None => places.layout.place_box_avoiding(what, size, &places.taken),
     };
     let (left, top, width) = (
-        tenths(at.x * grown),
-        tenths((at.y + places.top()) * grown),
-        tenths(size.0),
+        format_coord(at.x * grown),
+        format_coord((at.y + places.top()) * grown),
+        format_coord(size.0),
     );
     html! {
         <div class="action-bar" style={format!("left:{left}px;top:{top}px;max-width:{width}px")}>
@@ -147,7 +147,7 @@ pub fn action_bar(props: &RingProps, places: &Places, grown: f64) -> Html {
 }
 
 /// The size of the bar with this many buttons, in pixels, as the style sheet has it. *Be this member* has a row of its own.
-fn size(target: Target, buttons: usize, can_be: bool) -> (f64, f64) {
+fn size(target: CommandTarget, buttons: usize, can_be: bool) -> (f64, f64) {
     // One more button opens the inspector. On a touch screen, buttons are larger.
     let buttons = buttons + 1;
     let row = match media_matches("(pointer: coarse)") {
@@ -155,8 +155,8 @@ fn size(target: Target, buttons: usize, can_be: bool) -> (f64, f64) {
         false => 36.0,
     };
     let (width, rows) = match target {
-        Target::Link(..) => (276.0, 3.0),
-        _ if target.is_worker() => (256.0, 1.0),
+        CommandTarget::Link(..) => (276.0, 3.0),
+        _ if target.is_worker_node() => (256.0, 1.0),
         _ if buttons <= 2 => (160.0, 1.0),
         _ if buttons == 3 => (236.0, 1.0),
         _ => (236.0, 2.0),

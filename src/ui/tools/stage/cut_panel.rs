@@ -4,7 +4,7 @@ use super::network::side_letter;
 use super::{Fault, Message, State};
 use crate::ui::elements::{button, click, close_button, define, error, segment};
 use crate::ui::run::{Navigation, Run, ViewId};
-use crate::view::commands::Way;
+use crate::view::commands::Direction;
 use crate::words::{key, tr};
 use yew::prelude::*;
 
@@ -27,9 +27,13 @@ pub fn cut_panel(state: &State, run: &Run) -> Html {
             </button>
         }
     });
-    let ways = [(Way::Both, "X ⇄"), (Way::There, "X →"), (Way::Back, "X ←")];
+    let ways = [
+        (Direction::Both, "X ⇄"),
+        (Direction::There, "X →"),
+        (Direction::Back, "X ←"),
+    ];
     let ways = ways.map(|(way, sign)| segment(sign, way == chosen, Message::Way(way)));
-    let sizes: Vec<String> = draft.sizes().iter().map(usize::to_string).collect();
+    let sizes: Vec<String> = draft.voter_counts().iter().map(usize::to_string).collect();
     let cut = tr!("cut.do", sizes = sizes.join(" | "));
     let groups = draft.groups;
     html! {

@@ -3,7 +3,7 @@
 use crate::cluster::{Action, ActionError, Address, LinkFault, Links};
 use crate::raft::NodeId;
 use crate::ui::run::{Run, ViewId};
-use crate::view::commands::{Parameter, Way};
+use crate::view::commands::{Direction, Parameter};
 use crate::view::stage::{CutDraft, cut};
 
 /// Cuts the network into these groups, as they were prepared in the panel. `false` if that is impossible.
@@ -27,7 +27,7 @@ pub enum Fault {
 }
 
 /// Applies a fault to the links between the prepared groups, as one action. `false` if that is impossible.
-pub fn disturb(draft: &CutDraft, way: Way, fault: Fault, run: &mut Run) -> bool {
+pub fn disturb(draft: &CutDraft, way: Direction, fault: Fault, run: &mut Run) -> bool {
     let links = draft.links(way);
     if links.is_empty() {
         run.refuse(&ActionError::OneSided, ViewId::Cut);
@@ -53,9 +53,9 @@ pub fn cut_off(members: &[NodeId], run: &mut Run) {
     if members.is_empty() || !anybody_else {
         return run.refuse(&ActionError::OneSided, ViewId::Stage);
     }
-    let groups = cut::refined(&frame.sides, members);
+    let groups = cut::split_groups(&frame.sides, members);
     let is_new = groups.len() > frame.sides.len();
-    if !is_new && !cut::has_single_links(&frame.groups, &frame.links) {
+    if !is_new && !cut::has_partial_cuts(&frame.groups, &frame.links) {
         return run.refuse(&ActionError::AlreadyCut, ViewId::Stage);
     }
     regroup(groups, run);
@@ -68,7 +68,7 @@ pub fn move_cut(around: &[NodeId], to: &[NodeId], run: &mut Run) {
 
 /// Cuts and mends links so that these are the groups. Links that were cut one by one stay cut.
 fn regroup(groups: Vec<Vec<NodeId>>, run: &mut Run) {
-    if !cut::has_single_links(&run.frame.groups, &run.frame.links) {
+    if !cut::has_partial_cuts(&run.frame.groups, &run.frame.links) {
         let action = match groups.len() {
             0 | 1 => Action::Heal,
             _ => Action::Partition { groups },

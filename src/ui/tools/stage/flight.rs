@@ -3,12 +3,13 @@
 use crate::ui::elements::{click, term_style};
 use crate::ui::pace::{FlightPath, Memo, Moving, Shared, mover};
 use crate::ui::run::Navigation;
-use crate::view::commands::Target;
-use crate::view::replication::columns;
+use crate::view::commands::CommandTarget;
+use crate::view::replication::display_width;
+use crate::view::stage::aria_labels::loss_label;
 use crate::view::stage::geometry::{
-    LargeSizes, Mark, NAME_OFF, Point, Side, flight_fraction, tenths, translate,
+    LabelSide, MemberMetrics, NAME_OFFSET, Point, StageMarker, flight_fraction, format_coord,
+    translate,
 };
-use crate::view::stage::wording::loss_label;
 use crate::view::{FlightView, LossView, MessageShape};
 use yew::prelude::*;
 
@@ -22,7 +23,7 @@ pub struct Flight {
     pub highlighted: Option<bool>,
     /// The path of its label, while that can be read.
     pub label: Option<FlightPath>,
-    pub sizes: LargeSizes,
+    pub sizes: MemberMetrics,
     /// The scale of small shapes, from 0 to 1.
     pub scale: f64,
 }
@@ -42,16 +43,16 @@ fn hue(flight: &FlightView) -> &'static str {
 impl Memo for Flight {
     fn view(&self) -> Html {
         let flight = &self.flight;
-        let onclick = click(Navigation::Select(Target::Message(flight.id), false));
+        let onclick = click(Navigation::Select(CommandTarget::Message(flight.id), false));
         if flight.label.is_empty() {
-            let dot = html! { <circle r={tenths(2.0 + 2.0 * self.scale)} /> };
+            let dot = html! { <circle r={format_coord(2.0 + 2.0 * self.scale)} /> };
             return html! {
                 <div class="flight dot" style={hue(flight)} aria-hidden="true" data-flight={flight.id.0.to_string()} {onclick}>
                     {mover("svg", "", Moving::Flight(self.way), dot)}
                 </div>
             };
         }
-        let card = self.sizes.card(columns(&flight.label));
+        let card = self.sizes.card_size(display_width(&flight.label));
         let bare = (BARE.0 * self.scale, BARE.1 * self.scale);
         let (shape, corner) = match flight.shape {
             MessageShape::Request => ("request", 0.2),
@@ -69,8 +70,8 @@ impl Memo for Flight {
             .map(|itself| if itself { "itself" } else { "end" });
         let frame = |(width, height): (f64, f64), grow: f64| {
             html! {
-                <rect x={tenths(-width / 2.0 - grow)} y={tenths(-height / 2.0 - grow)}
-                    width={tenths(width + 2.0 * grow)} height={tenths(height + 2.0 * grow)} rx={tenths(corner * (height + 2.0 * grow))} />
+                <rect x={format_coord(-width / 2.0 - grow)} y={format_coord(-height / 2.0 - grow)}
+                    width={format_coord(width + 2.0 * grow)} height={format_coord(height + 2.0 * grow)} rx={format_coord(corner * (height + 2.0 * grow))} />
             }
         };
         let shape = |size: (f64, f64)| {
@@ -78,13 +79,13 @@ impl Memo for Flight {
                 <>
                     if self.selected || self.highlighted == Some(true) { <g class="frame">{frame(size, 4.0)}</g> }
                     {frame(size, 0.0)}
-                    if held { <path class="bars" d={format!("M{0} -6v12m4 -12v12", tenths(size.0 / 2.0 + 4.0))} /> }
+                    if held { <path class="bars" d={format!("M{0} -6v12m4 -12v12", format_coord(size.0 / 2.0 + 4.0))} /> }
                 </>
             }
         };
         let label = self.label.map(|path| {
             let text = html! {
-                <>{shape(card)}<g font-size={tenths(self.sizes.chip_font)}><text dy="0.34em">{flight.label.clone()}</text></g></>
+                <>{shape(card)}<g font-size={format_coord(self.sizes.chip_font)}><text dy="0.34em">{flight.label.clone()}</text></g></>
             };
             mover("svg", "label", Moving::Flight(path), text)
         });
@@ -105,19 +106,19 @@ pub struct Loss {
     pub loss: Shared<LossView>,
     pub at: Point,
     /// The side with room for the name; `None` if there is no room.
-    pub side: Option<Side>,
+    pub side: Option<LabelSide>,
 }
 
 impl Loss {
     /// The place where a message was lost, and its name, which prefers the side that the message came from.
-    pub fn mark(loss: &LossView, way: &FlightPath) -> Mark {
+    pub fn mark(loss: &LossView, way: &FlightPath) -> StageMarker {
         let fraction = flight_fraction(way.sent.0, way.arrives.0, loss.at.0).min(way.stop);
-        Mark {
+        StageMarker {
             at: way.start.towards(way.end, fraction),
             name: width(&loss.flight.label),
             side: match way.start.x <= way.end.x {
-                true => Side::Left,
-                false => Side::Right,
+                true => LabelSide::Left,
+                false => LabelSide::Right,
             },
         }
     }
@@ -128,10 +129,10 @@ impl Memo for Loss {
         let flight = &self.loss.flight;
         let name = self.side.map(|side| {
             let (x, anchor) = match side {
-                Side::Left => (-NAME_OFF, "end"),
-                Side::Right => (NAME_OFF, "start"),
+                LabelSide::Left => (-NAME_OFFSET, "end"),
+                LabelSide::Right => (NAME_OFFSET, "start"),
             };
-            html! { <text x={tenths(x)} y="4" text-anchor={anchor}>{flight.label.clone()}</text> }
+            html! { <text x={format_coord(x)} y="4" text-anchor={anchor}>{flight.label.clone()}</text> }
         });
         html! {
             <g class="loss" transform={translate(self.at)} style={hue(flight)} role="img" data-testid="loss"

@@ -3,8 +3,8 @@
 use super::RingProps;
 use crate::raft::NodeId;
 use crate::view::stage::cut;
-use crate::view::stage::geometry::{Area, ShopLayout, StageLayout, is_roomy};
-use crate::view::stage::regions::{self, Division, Wired};
+use crate::view::stage::geometry::{KubernetesLayout, Rect, StageLayout, fits_full_cards};
+use crate::view::stage::regions::{self, ConnectedCard, PartitionLayout};
 
 /// The width below which the controls in the corners are stacked. `styles/stage/controls.css` agrees.
 const NARROW: f64 = 520.0;
@@ -32,17 +32,17 @@ impl Surroundings {
     }
 
     /// Returns the covered corners of a stage that is enlarged by `zoom`. The style sheets agree.
-    fn corners(self, size: (f64, f64), zoom: f64) -> Vec<Area> {
+    fn corners(self, size: (f64, f64), zoom: f64) -> Vec<Rect> {
         let (inset, [left, right]) = match self {
             Surroundings::Lesson => return Vec::new(),
-            Surroundings::Playground if is_roomy(size) => (14.0, [(188.0, 128.0); 2]),
+            Surroundings::Playground if fits_full_cards(size) => (14.0, [(188.0, 128.0); 2]),
             Surroundings::Playground => (8.0, [(112.0, 82.0); 2]),
             Surroundings::Embed if size.0 < NARROW => (4.0, [(0.0, 0.0), (108.0, 44.0)]),
             Surroundings::Embed => (8.0, [(0.0, 0.0), (144.0, 50.0)]),
             Surroundings::Workbench if size.0 < NARROW => (4.0, [(92.0, 46.0), (132.0, 88.0)]),
             Surroundings::Workbench => (8.0, [(160.0, 70.0), (272.0, 50.0)]),
         };
-        let area = |start: f64, (width, height): (f64, f64)| Area {
+        let area = |start: f64, (width, height): (f64, f64)| Rect {
             left: start,
             top: 0.0,
             right: start + width / zoom,
@@ -60,7 +60,7 @@ pub(crate) fn layout(
     zoom: f64,
     page: Surroundings,
 ) -> StageLayout {
-    StageLayout::large(ids, size, &page.corners(size, zoom))
+    StageLayout::with_large_members(ids, size, &page.corners(size, zoom))
 }
 
 /// Everything that a [`Ground`] depends on.
@@ -81,7 +81,7 @@ impl Inputs {
     pub fn new(size: (f64, f64), zoom: f64, props: &RingProps) -> Inputs {
         let frame = &props.frame;
         // Beside one-way cuts, only the groups that are completely cut off get a line.
-        let mut sides = cut::cut_off(&frame.groups, &frame.links);
+        let mut sides = cut::isolated_groups(&frame.groups, &frame.links);
         sides.retain(|side| !side.is_empty());
         let rest = frame
             .ids
@@ -106,11 +106,11 @@ impl Inputs {
 pub struct Ground {
     pub inputs: Inputs,
     /// The positions in the shop, if there is one. The origin is below it.
-    pub shop: Option<ShopLayout>,
+    pub shop: Option<KubernetesLayout>,
     pub layout: StageLayout,
     /// The areas in the upper corners that something else covers.
-    pub corners: Vec<Area>,
-    pub division: Division,
+    pub corners: Vec<Rect>,
+    pub division: PartitionLayout,
 }
 
 impl Ground {
@@ -119,15 +119,16 @@ impl Ground {
         let in_lesson = page == Surroundings::Lesson;
         let shop = inputs
             .workers
-            .map(|it| ShopLayout::new(it, size, in_lesson));
+            .map(|it| KubernetesLayout::new(it, size, in_lesson));
         let (corners, size) = match &shop {
             Some(shop) => (shop.cards.to_vec(), (size.0, size.1 - shop.height)),
             None => (page.corners(size, inputs.zoom), size),
         };
-        let layout = StageLayout::large(ids, size, &corners);
+        let layout = StageLayout::with_large_members(ids, size, &corners);
         let wired = corners.iter().copied().zip(inputs.wired.iter().copied());
-        let wired: Vec<Wired> = wired.collect();
-        let division = regions::divide(&layout, &inputs.sides, &wired, &corners[wired.len()..]);
+        let wired: Vec<ConnectedCard> = wired.collect();
+        let division =
+            regions::layout_partition(&layout, &inputs.sides, &wired, &corners[wired.len()..]);
         Ground {
             inputs,
             shop,

@@ -4,23 +4,23 @@ use crate::base::SharedSort;
 use crate::cluster::Address;
 use crate::sim::FlightId;
 use crate::ui::run::Run;
-use crate::view::commands::Target;
+use crate::view::commands::CommandTarget;
 
 /// The message under way that was sent after the selected one; after the last one, the first.
-pub fn next_message(run: &Run) -> Option<Target> {
+pub fn next_message(run: &Run) -> Option<CommandTarget> {
     let now = run.session.now();
     let sent = run.frame.flights.iter().filter(|flight| flight.sent <= now);
     let mut ids: Vec<FlightId> = sent.map(|flight| flight.id).collect();
     ids.shared_sort();
     let next = match run.selection.target {
-        Target::Message(selected) => ids.iter().find(|id| **id > selected),
+        CommandTarget::Message(selected) => ids.iter().find(|id| **id > selected),
         _ => None,
     };
-    next.or(ids.first()).map(|id| Target::Message(*id))
+    next.or(ids.first()).map(|id| CommandTarget::Message(*id))
 }
 
 /// The link of the selected member after the selected one: to the other members, then to its clients.
-pub fn next_link(run: &Run) -> Option<Target> {
+pub fn next_link(run: &Run) -> Option<CommandTarget> {
     let own = Address::Member(run.member);
     let members = run.frame.ids.iter().map(|id| Address::Member(*id));
     let clients = run.frame.clients.iter();
@@ -30,9 +30,13 @@ pub fn next_link(run: &Run) -> Option<Target> {
         .filter(|other| *other != own)
         .collect();
     let selected = match run.selection.target {
-        Target::Link(from, to) if from == own => others.iter().position(|other| *other == to),
+        CommandTarget::Link(from, to) if from == own => {
+            others.iter().position(|other| *other == to)
+        }
         _ => None,
     };
     let next = selected.map_or(0, |selected| (selected + 1) % others.len());
-    others.get(next).map(|other| Target::Link(own, *other))
+    others
+        .get(next)
+        .map(|other| CommandTarget::Link(own, *other))
 }

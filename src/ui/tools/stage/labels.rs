@@ -4,8 +4,8 @@ use super::places::Places;
 use crate::sim::{FlightId, SimTime};
 use crate::ui::pace::{FlightPath, Shared};
 use crate::view::FlightView;
-use crate::view::replication::columns;
-use crate::view::stage::geometry::{Area, Course, Shown};
+use crate::view::replication::display_width;
+use crate::view::stage::geometry::{LabelInterval, Rect, Trajectory};
 
 /// The area of the stage per message with a label, in square pixels. If there are more messages, only their shapes are
 /// drawn.
@@ -16,7 +16,7 @@ const ROOM: f64 = 19_000.0;
 pub struct Labels {
     /// Whether messages stay in the middle of their way, since the person prefers reduced motion.
     still: bool,
-    known: Vec<(FlightId, Course, Option<Shown>)>,
+    known: Vec<(FlightId, Trajectory, Option<LabelInterval>)>,
 }
 
 impl Labels {
@@ -34,7 +34,10 @@ impl Labels {
         let most = (places.area() / ROOM).max(6.0) as usize;
         let before = std::mem::take(&mut self.known);
         let course = |flight: &Shared<FlightView>| {
-            let card = places.layout.large_sizes().card(columns(&flight.label));
+            let card = places
+                .layout
+                .metrics()
+                .card_size(display_width(&flight.label));
             let course = course(&places.way(flight)?, card, self.still);
             let known = before
                 .iter()
@@ -43,7 +46,8 @@ impl Labels {
         };
         let labelled = flights.iter().filter(|flight| !flight.label.is_empty());
         let courses: Vec<_> = labelled.filter_map(course).collect();
-        let mut decided: Vec<Option<Option<Shown>>> = courses.iter().map(|it| it.2).collect();
+        let mut decided: Vec<Option<Option<LabelInterval>>> =
+            courses.iter().map(|it| it.2).collect();
         for (place, (_, course, _)) in courses.iter().enumerate() {
             if decided[place].is_some() {
                 continue;
@@ -54,12 +58,12 @@ impl Labels {
             let sent = course.from.1;
             let beside =
                 others.filter(|(other, _)| other.from.1 <= course.to.1 && sent <= other.to.1);
-            let beside: Vec<(Course, Option<Shown>)> = beside.collect();
+            let beside: Vec<(Trajectory, Option<LabelInterval>)> = beside.collect();
             let has_room = beside.len() < most;
             decided[place] = Some(match has_room {
                 true => places
                     .layout
-                    .label_times_among(course, &beside, &places.taken),
+                    .label_times_avoiding(course, &beside, &places.taken),
                 false => None,
             });
         }
@@ -69,12 +73,12 @@ impl Labels {
     }
 
     /// Returns whether the label of a message covers one of the `areas` at this moment.
-    pub fn covers(&self, id: FlightId, now: SimTime, areas: &[Area]) -> bool {
+    pub fn covers(&self, id: FlightId, now: SimTime, areas: &[Rect]) -> bool {
         let mut known = self.known.iter().filter(|(known, ..)| *known == id);
         known.any(|(_, course, _)| {
             let label = course
                 .at(now.0)
-                .map(|at| Area::around(at, course.card.0, course.card.1));
+                .map(|at| Rect::around(at, course.card.0, course.card.1));
             label.is_some_and(|label| areas.iter().any(|area| area.overlap(&label) > 0.0))
         })
     }
@@ -98,7 +102,7 @@ impl Labels {
     }
 }
 
-fn course(way: &FlightPath, card: (f64, f64), still: bool) -> Course {
+fn course(way: &FlightPath, card: (f64, f64), still: bool) -> Trajectory {
     let stops = way.start.towards(way.end, way.stop);
     let whole = way.arrives.since(way.sent) as f64;
     let ends = way.sent.0 + (whole * way.stop) as u64;
@@ -106,7 +110,7 @@ fn course(way: &FlightPath, card: (f64, f64), still: bool) -> Course {
         true => [way.start.towards(stops, 0.5); 2].into(),
         false => (way.start, stops),
     };
-    Course {
+    Trajectory {
         from: (start, way.sent.0),
         to: (end, ends),
         card,

@@ -1,6 +1,6 @@
 //! The faults of a member's machine, drawn at its circle: process, clock and disk.
 
-use crate::view::stage::geometry::{Point, tenths, translate};
+use crate::view::stage::geometry::{Point, format_coord, translate};
 use crate::view::{MachineView, names};
 use crate::words::tr;
 use yew::prelude::*;
@@ -20,7 +20,7 @@ pub fn patterns() -> Html {
 pub fn badges(machine: &MachineView, radius: f64, scale: f64) -> Html {
     let far = radius * 0.78 + 4.0 * scale;
     // On a small member they would cover all of it.
-    let size = tenths(scale.max(0.7));
+    let size = format_coord(scale.max(0.7));
     let place = |x: f64, y: f64| format!("{}scale({size})", translate(Point::new(x, y)));
     let at = |x: f64, y: f64| place(x * far, y * far);
     html! {
@@ -104,7 +104,7 @@ fn process(machine: &MachineView, at: String) -> Html {
     html! {
         <g class="badge process" transform={at} data-badge="process">
             <title>{tr!("badge.inbox", n = machine.inbox)}</title>
-            <rect class="back" x={tenths(8.0 - width)} y="-8" width={tenths(width)} height="16" rx="3" />
+            <rect class="back" x={format_coord(8.0 - width)} y="-8" width={format_coord(width)} height="16" rx="3" />
             <text x="2" y="4" text-anchor="end">{text}</text>
         </g>
     }

@@ -6,10 +6,10 @@ use super::value::{ValueMark, power_button};
 use crate::ui::elements::{click, crown, role_name, term_style, timer};
 use crate::ui::pace::{Memo, Shared};
 use crate::ui::run::{Control, Navigation, Request, ask};
-use crate::view::commands::{Command, Target};
+use crate::view::commands::{Command, CommandTarget};
 use crate::view::replication::{truncate, truncate_key};
-use crate::view::stage::geometry::{LabelPlace, MemberPlace, StageLayout, tenths, translate};
-use crate::view::stage::wording::member_label;
+use crate::view::stage::aria_labels::member_label;
+use crate::view::stage::geometry::{LabelPlace, MemberPlace, StageLayout, format_coord, translate};
 use crate::view::{MemberView, RoleView, names};
 use crate::words::tr;
 use yew::prelude::*;
@@ -47,12 +47,12 @@ impl Memo for MemberMark {
             return Html::default();
         };
         let (radius, arc) = (layout.radius, layout.timer_radius());
-        let (scale, decoration) = (layout.scale(), layout.large_sizes().decoration);
+        let (scale, decoration) = (layout.scale(), layout.metrics().decoration_scale);
         let is_playground = self.places.is_playground;
         let (onclick, onkeydown) = match is_playground {
             true => handlers(Control::Switch(Command::Crash, member.id), false),
             false => handlers(
-                Navigation::Select(Target::Member(member.id), false),
+                Navigation::Select(CommandTarget::Member(member.id), false),
                 self.selected,
             ),
         };
@@ -71,7 +71,7 @@ impl Memo for MemberMark {
                     aria-label={self.accessible_name()} onclick={onclick.clone()} {onkeydown}>
                     if is_playground { <title>{self.action()}</title> }
                     {disc(member.learner, "focus-ring", arc + 6.0 * scale)}
-                    if self.highlighted { <circle class="spoken-ring" r={tenths(arc + 5.0 * scale)} /> }
+                    if self.highlighted { <circle class="spoken-ring" r={format_coord(arc + 5.0 * scale)} /> }
                     if self.selected { {brackets(arc + 2.0 * scale, scale)} }
                     if let Some(running) = member.timer {
                         <g data-steady={self.has_steady_timer.to_string()}>
@@ -109,10 +109,10 @@ fn hue(member: &MemberView) -> &'static str {
 /// The shape of a member: a circle, or a square for a learner.
 fn disc(learner: bool, class: &'static str, radius: f64) -> Html {
     if !learner {
-        return html! { <circle {class} r={tenths(radius)} /> };
+        return html! { <circle {class} r={format_coord(radius)} /> };
     }
     let half = radius * 0.86;
-    let (start, side) = (tenths(-half), tenths(2.0 * half));
+    let (start, side) = (format_coord(-half), format_coord(2.0 * half));
     html! { <rect {class} x={start.clone()} y={start} width={side.clone()} height={side} rx="3" /> }
 }
 
@@ -133,7 +133,7 @@ fn handlers<R: Request + Copy>(
 }
 
 fn cross(reach: f64) -> String {
-    let r = tenths(reach);
+    let r = format_coord(reach);
     format!("M-{r} -{r}L{r} {r}M{r} -{r}L-{r} {r}")
 }
 
@@ -149,7 +149,7 @@ impl MemberMark {
     /// Returns the value for the circle, if there is one and it has room.
     fn shown_value(&self) -> Option<&ValueMark> {
         let value = self.value.as_ref().filter(|mark| !mark.key.is_empty());
-        value.filter(|_| self.places.layout.has_values())
+        value.filter(|_| self.places.layout.fits_values())
     }
 
     /// Returns the effect of a click in the playground.
@@ -178,7 +178,7 @@ impl MemberMark {
         let (member, radius, value) = (&self.member, layout.radius, self.shown_value());
         let font = (radius * 0.28).clamp(10.0, 12.0);
         let heading = match value {
-            Some(mark) if layout.has_key_line() => {
+            Some(mark) if layout.fits_key_line() => {
                 let columns = (radius * 1.5 / (font * 0.56)) as usize - 1;
                 Some((
                     "applied-key",
@@ -187,7 +187,7 @@ impl MemberMark {
             }
             Some(_) if place.label == LabelPlace::Hidden => Some(("number", self.sign.clone())),
             // The label has the term.
-            _ if layout.has_key_line() => None,
+            _ if layout.fits_key_line() => None,
             _ => (radius >= TWO_LINES && member.knows_term())
                 .then(|| ("term-number", format!("T{}", member.term))),
         };
@@ -196,12 +196,12 @@ impl MemberMark {
         html! {
             <>
                 if let Some((class, text)) = heading {
-                    <text {class} y={tenths((-radius * 0.28).min(-4.0))} font-size={tenths(font)}>{text}</text>
+                    <text {class} y={format_coord((-radius * 0.28).min(-4.0))} font-size={format_coord(font)}>{text}</text>
                 }
                 if let Some(mark) = value {
                     {mark.applied(layout, drop)}
                 } else {
-                    <text class="number" font-size={tenths(number)} y={tenths(number * 0.35 + drop)}>{self.sign.clone()}</text>
+                    <text class="number" font-size={format_coord(number)} y={format_coord(number * 0.35 + drop)}>{self.sign.clone()}</text>
                 }
             </>
         }
@@ -209,7 +209,7 @@ impl MemberMark {
 
     /// Renders the name, and the role and the term below it.
     fn label(&self, place: &MemberPlace, layout: &StageLayout) -> Html {
-        let (member, sizes) = (&self.member, layout.large_sizes());
+        let (member, sizes) = (&self.member, layout.metrics());
         let name = match self.is_you {
             true => tr!("know.you").to_owned(),
             // Learners have to find themselves, however small the ring is.
@@ -240,11 +240,11 @@ impl MemberMark {
         };
         let quorum = self.side_has_quorum.map(|has| has.to_string());
         html! {
-            <g class="member-label" data-quorum={quorum} font-size={tenths(sizes.name_font)}>
+            <g class="member-label" data-quorum={quorum} font-size={format_coord(sizes.name_font)}>
                 if self.highlighted { {tag(&name, baseline, sizes.name_font)} }
-                <text class="name" y={tenths(baseline)}>{name}</text>
+                <text class="name" y={format_coord(baseline)}>{name}</text>
                 if place.label == LabelPlace::Below {
-                    <text class="note" y={tenths(sizes.role_baseline + lower)}>
+                    <text class="note" y={format_coord(sizes.role_baseline + lower)}>
                         {role}
                         if member.role != RoleView::Crashed && member.knows_term() {
                             {" · "}
@@ -261,14 +261,14 @@ impl MemberMark {
 fn tag(name: &str, baseline: f64, font: f64) -> Html {
     let (width, height) = (name.chars().count() as f64 * font * 0.52 + 14.0, font + 5.0);
     html! {
-        <rect class="tag" x={tenths(-width / 2.0)} y={tenths(baseline - font * 0.35 - height / 2.0)} width={tenths(width)}
-            height={tenths(height)} rx={tenths(height / 2.0)} />
+        <rect class="tag" x={format_coord(-width / 2.0)} y={format_coord(baseline - font * 0.35 - height / 2.0)} width={format_coord(width)}
+            height={format_coord(height)} rx={format_coord(height / 2.0)} />
     }
 }
 
 /// The mark of the selected member: four corners.
 fn brackets(reach: f64, scale: f64) -> Html {
-    let (r, s) = (tenths(reach), tenths(reach - 9.0 * scale));
+    let (r, s) = (format_coord(reach), format_coord(reach - 9.0 * scale));
     let d = format!("M-{r} -{s}V-{r}H-{s}M{s} -{r}H{r}V-{s}M{r} {s}V{r}H{s}M-{s} {r}H-{r}V{s}");
     html! { <path class="brackets" {d} /> }
 }

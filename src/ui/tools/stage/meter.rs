@@ -3,9 +3,9 @@
 use crate::ui::elements::term_style;
 use crate::ui::pace::{Memo, Shared};
 use crate::view::replication::{Meter, MeterState, Tally, truncate};
-use crate::view::stage::geometry::{MeterSize, Point, tenths, translate};
-use crate::view::stage::regions::Division;
-use crate::view::{Names, Span};
+use crate::view::stage::geometry::{MeterSize, Point, format_coord, translate};
+use crate::view::stage::regions::PartitionLayout;
+use crate::view::{Names, TextSpan};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -19,7 +19,7 @@ const NUMBERED_SLOT: f64 = 12.0;
 pub struct Meters(Vec<Option<(Meter, bool)>>);
 
 impl Meters {
-    pub fn refresh(&mut self, meters: &[Meter], division: &Division) {
+    pub fn refresh(&mut self, meters: &[Meter], division: &PartitionLayout) {
         let regions = division.regions.len();
         if self.0.len() != regions {
             self.0 = vec![None; regions];
@@ -27,7 +27,7 @@ impl Meters {
         self.0.iter_mut().flatten().for_each(|it| it.1 = false);
         // Several groups can share a region, and the meter of the largest group comes first.
         for meter in meters.iter().rev() {
-            let region = division.region_of(meter.member).unwrap_or(0);
+            let region = division.region_index(meter.member).unwrap_or(0);
             self.0[region] = Some((meter.clone(), true));
         }
     }
@@ -61,30 +61,31 @@ impl Memo for MeterCard {
             (31.0, 11.0)
         } else {
             // A tighter card has less room above its slots and below its caption.
-            let spare = size.height - meter.tallies.len() as f64 * (size.slot + 6.0);
+            let spare = size.height - meter.tallies.len() as f64 * (size.slot_diameter + 6.0);
             (spare / 2.0 - 5.0, spare / 3.0 - 1.7)
         };
         let rows = meter.tallies.iter().enumerate().map(|(row, tally)| {
-            let y = top + heading + size.slot / 2.0 + row as f64 * (size.slot + 6.0);
+            let y =
+                top + heading + size.slot_diameter / 2.0 + row as f64 * (size.slot_diameter + 6.0);
             slots(tally, size, y)
         });
         let title = meter.title(|value| truncate(value, VALUE_COLUMNS));
-        let label = format!("{} {}", self.names.plain(&title), meter.caption(true));
+        let label = format!("{} {}", self.names.plain_text(&title), meter.caption(true));
         let title = title.iter().map(|span| match span {
-            Span::Text(text) => html! { {text.clone()} },
-            Span::Code(value) => html! { <tspan class="meter-value">{value.clone()}</tspan> },
-            Span::Member(id, _) => html! { {self.names.member(*id)} },
+            TextSpan::Text(text) => html! { {text.clone()} },
+            TextSpan::Code(value) => html! { <tspan class="meter-value">{value.clone()}</tspan> },
+            TextSpan::Member(id, _) => html! { {self.names.member(*id)} },
         });
         html! {
             <g class={classes!("meter", (!size.has_heading).then_some("small"))} transform={translate(self.at)}
                 style={term_style(meter.term)} data-state={state} data-shown={self.is_shown.to_string()}
                 role="img" aria-label={label} aria-hidden={(!self.is_shown).then_some("true")}>
                 <title>{tr!("word.quorum")}</title>
-                <rect class="meter-card" x={tenths(-size.width / 2.0)} y={tenths(top)} width={tenths(size.width)}
-                    height={tenths(size.height)} rx="10" />
-                if size.has_heading { <text class="meter-title" y={tenths(top + 21.0)}>{for title}</text> }
+                <rect class="meter-card" x={format_coord(-size.width / 2.0)} y={format_coord(top)} width={format_coord(size.width)}
+                    height={format_coord(size.height)} rx="10" />
+                if size.has_heading { <text class="meter-title" y={format_coord(top + 21.0)}>{for title}</text> }
                 {for rows}
-                <text class="meter-caption" y={tenths(bottom - caption)}>{meter.caption(size.has_heading)}</text>
+                <text class="meter-caption" y={format_coord(bottom - caption)}>{meter.caption(size.has_heading)}</text>
             </g>
         }
     }
@@ -92,24 +93,24 @@ impl Memo for MeterCard {
 
 /// Renders a row of slots, which fill from the left with the numbers of the members.
 fn slots(tally: &Tally, size: MeterSize, y: f64) -> Html {
-    let (pitch, tick) = (size.slot + size.gap, size.gap + 2.0);
+    let (pitch, tick) = (size.slot_diameter + size.gap, size.gap + 2.0);
     let left = -(tally.voters as f64 * pitch - size.gap + tick) / 2.0;
     let slots = (0..tally.voters).map(|place| {
         let after_tick = if place < tally.quorum { 0.0 } else { tick };
-        let x = left + place as f64 * pitch + size.slot / 2.0 + after_tick;
+        let x = left + place as f64 * pitch + size.slot_diameter / 2.0 + after_tick;
         let member = tally.counted.get(place);
         html! {
             <g class="slot" transform={translate(Point::new(x, y))} data-filled={member.is_some().to_string()}>
-                <circle r={tenths(size.slot / 2.0 - 0.5)} />
-                if let Some(member) = member.filter(|_| size.slot >= NUMBERED_SLOT) { <text dy="0.36em">{member.to_string()}</text> }
+                <circle r={format_coord(size.slot_diameter / 2.0 - 0.5)} />
+                if let Some(member) = member.filter(|_| size.slot_diameter >= NUMBERED_SLOT) { <text dy="0.36em">{member.to_string()}</text> }
             </g>
         }
     });
     html! {
         <>
             {for slots}
-            <rect class="meter-tick" x={tenths(left + tally.quorum as f64 * pitch)} y={tenths(y - size.slot / 2.0 - 3.0)}
-                width="2" height={tenths(size.slot + 6.0)} />
+            <rect class="meter-tick" x={format_coord(left + tally.quorum as f64 * pitch)} y={format_coord(y - size.slot_diameter / 2.0 - 3.0)}
+                width="2" height={format_coord(size.slot_diameter + 6.0)} />
         </>
     }
 }

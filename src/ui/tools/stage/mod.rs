@@ -32,9 +32,9 @@ use crate::ui::pace::{Shared, StillAt};
 use crate::ui::run::{
     Chunk, Highlights, Navigation, Permission, Priority, Run, Selection, SharedFrame, Tool, ViewId,
 };
-use crate::view::commands::{Target, Way};
+use crate::view::commands::{CommandTarget, Direction};
+use crate::view::kubernetes::KubernetesView;
 use crate::view::replication::Replication;
-use crate::view::shop::ShopView;
 use crate::view::stage::CutDraft;
 pub(crate) use controls::has_action_bar;
 pub use controls::{notice, tools};
@@ -65,7 +65,7 @@ pub enum Message {
     /// Prepare a cut into this many groups.
     Groups(usize),
     /// Prepare a cut in these directions between the first group and the others.
-    Way(Way),
+    Way(Direction),
     /// Cut the network as it was prepared.
     Cut,
     /// Apply a fault to the links between the prepared groups.
@@ -84,7 +84,7 @@ pub struct State {
     /// The cut that is being prepared.
     pub cut: Shared<CutDraft>,
     /// The directions in which the prepared cut works.
-    pub way: Way,
+    pub way: Direction,
 }
 
 impl Tool for State {
@@ -101,11 +101,11 @@ impl Tool for State {
             Message::NextLink => next = keys::next_link(run),
             Message::CutOff(members) => cuts::cut_off(&members, run),
             Message::MoveCut { around, to } => cuts::move_cut(&around, &to, run),
-            Message::NextGroup(member) => self.change_cut(run, |cut| cut.move_on(member)),
+            Message::NextGroup(member) => self.change_cut(run, |cut| cut.cycle_group(member)),
             Message::Groups(groups) => self.change_cut(run, |cut| cut.set_groups(groups)),
             Message::Way(way) => self.way = way,
             Message::Disturb(fault) => is_done = cuts::disturb(&self.cut, self.way, fault, run),
-            Message::Cut if self.way == Way::Both => {
+            Message::Cut if self.way == Direction::Both => {
                 is_done = cuts::cut_into(self.cut.sides(), run);
             }
             Message::Cut => is_done = cuts::disturb(&self.cut, self.way, Fault::Cut, run),
@@ -140,8 +140,8 @@ impl Tool for State {
 impl State {
     /// Must be called when something was selected, here or elsewhere. Opens the action bar, if the selected thing is on
     /// the stage.
-    pub fn select(&mut self, target: Target) {
-        self.bar = target != Target::Network;
+    pub fn select(&mut self, target: CommandTarget) {
+        self.bar = target != CommandTarget::Network;
     }
 
     /// Closes the action bar. Returns `false` if it was not open.
@@ -155,7 +155,7 @@ impl State {
         let learners: Vec<NodeId> = learners.map(|member| member.id).collect();
         let proposed = CutDraft::proposed(&run.frame.ids, &learners, &run.frame.sides);
         self.cut.refresh(proposed);
-        self.way = Way::Both;
+        self.way = Direction::Both;
     }
 
     fn change_cut(&mut self, run: &mut Run, change: impl FnOnce(&mut CutDraft)) {
@@ -170,7 +170,7 @@ impl State {
 #[derive(Properties, PartialEq)]
 pub struct RingProps {
     pub frame: SharedFrame,
-    pub shop: Option<Shared<ShopView>>,
+    pub shop: Option<Shared<KubernetesView>>,
     /// The member that was selected last, even if something else is selected now.
     pub member: NodeId,
     pub selection: Shared<Selection>,

@@ -6,9 +6,9 @@ use crate::cluster::Address;
 use crate::raft::NodeId;
 use crate::ui::pace::{Memo, Shared};
 use crate::ui::run::{Highlights, ask};
-use crate::view::commands::Target;
+use crate::view::commands::CommandTarget;
 use crate::view::stage::cut::{self, polyline};
-use crate::view::stage::geometry::{Point, tenths, translate, wave};
+use crate::view::stage::geometry::{Point, format_coord, translate, wave};
 use crate::view::{LinkView, Names};
 use crate::words::tr;
 use yew::prelude::*;
@@ -37,11 +37,11 @@ pub fn side_letter(side: usize) -> char {
 #[derive(PartialEq)]
 pub struct Links {
     pub places: Shared<Places>,
-    pub selected: Option<Target>,
+    pub selected: Option<CommandTarget>,
     pub highlights: Shared<Highlights>,
     pub names: Shared<Names>,
     /// The link under the pointer.
-    pub hover: Option<Target>,
+    pub hover: Option<CommandTarget>,
     /// The links that carry heartbeats, and whether they glow.
     pub heartbeats: (Vec<(NodeId, NodeId)>, bool),
 }
@@ -78,7 +78,7 @@ impl Memo for Links {
                 {for lines}
                 {for self.highlights.links().filter_map(|(from, to)| {
                     let ends = (Address::Member(from), Address::Member(to));
-                    self.mark("link spoken", Some(Target::Link(ends.0, ends.1)))
+                    self.mark("link spoken", Some(CommandTarget::Link(ends.0, ends.1)))
                 })}
                 {self.mark("link hover", self.hover)}
                 {self.mark("link selected", self.selected)}
@@ -93,14 +93,14 @@ impl Memo for Links {
 
 pub fn line(class: &'static str, from: Point, to: Point) -> Html {
     html! {
-        <line {class} x1={tenths(from.x)} y1={tenths(from.y)} x2={tenths(to.x)} y2={tenths(to.y)} />
+        <line {class} x1={format_coord(from.x)} y1={format_coord(from.y)} x2={format_coord(to.x)} y2={format_coord(to.y)} />
     }
 }
 
 impl Links {
     /// A line along a link, to highlight it.
-    fn mark(&self, class: &'static str, target: Option<Target>) -> Option<Html> {
-        let Some(Target::Link(from, to)) = target else {
+    fn mark(&self, class: &'static str, target: Option<CommandTarget>) -> Option<Html> {
+        let Some(CommandTarget::Link(from, to)) = target else {
             return None;
         };
         let from = self.places.actor(from)?.0;
@@ -201,7 +201,7 @@ fn trouble(places: &Places, link: &LinkView, written: bool, names: &Names) -> Op
             if link.held { <path d={held(3.0)} /><path d={held(8.0)} /> }
             if is_cut { {cross(middle)} }
             if written && says_more {
-                <text x={tenths(middle.x - y * 12.0)} y={tenths(middle.y + x * 12.0 + 3.0)}>{link.label.clone()}</text>
+                <text x={format_coord(middle.x - y * 12.0)} y={format_coord(middle.y + x * 12.0 + 3.0)}>{link.label.clone()}</text>
             }
         </g>
     })

@@ -5,10 +5,10 @@ use super::{RingProps, flight};
 use crate::cluster::Address;
 use crate::raft::NodeId;
 use crate::ui::pace::{FlightPath, Shared};
-use crate::view::commands::Target;
-use crate::view::replication::columns;
+use crate::view::commands::CommandTarget;
+use crate::view::replication::display_width;
 use crate::view::stage::cut::{self, Cut};
-use crate::view::stage::geometry::{Area, Point, lane, off_the_way};
+use crate::view::stage::geometry::{Point, Rect, distance_to_segment, message_path};
 use crate::view::stage::regions;
 use crate::view::{FlightView, LinkView};
 use std::ops::Deref;
@@ -41,7 +41,7 @@ pub struct Places {
     /// The position of the caption that names the shown key, if the members have no room for it.
     pub caption: Option<Point>,
     /// The areas that labels and buttons must not cover: members, clients and controls.
-    pub taken: Vec<Area>,
+    pub taken: Vec<Rect>,
     pub is_playground: bool,
 }
 
@@ -85,20 +85,20 @@ impl Places {
             false => division.place_cards(layout, &members, &counting, CLIENT_CARD),
         };
         let cards = clients.iter().filter(|_| !is_playground);
-        let cards = cards.map(|at| Area::around(*at, CLIENT_CARD.0, CLIENT_CARD.1));
-        let cards: Vec<Area> = cards.collect();
-        let needs_caption = !is_playground && !layout.has_key_line();
+        let cards = cards.map(|at| Rect::around(*at, CLIENT_CARD.0, CLIENT_CARD.1));
+        let cards: Vec<Rect> = cards.collect();
+        let needs_caption = !is_playground && !layout.fits_key_line();
         Places {
             groups: props.frame.groups.clone(),
             links: props.frame.links.clone(),
             talks_to,
             counting,
-            cut_off: cut::cut_off(&props.frame.groups, &props.frame.links),
+            cut_off: cut::isolated_groups(&props.frame.groups, &props.frame.links),
             clients,
             caption: needs_caption
                 .then(|| division.place_caption(layout, CAPTION, &cards))
                 .flatten(),
-            taken: [layout.member_areas(), ground.corners.clone(), cards].concat(),
+            taken: [layout.large_member_areas(), ground.corners.clone(), cards].concat(),
             is_playground,
             ground,
         }
@@ -120,7 +120,7 @@ impl Places {
     /// The centre of a member or a client, and how far from it messages start and end.
     pub fn actor(&self, actor: Address) -> Option<(Point, f64)> {
         match actor {
-            Address::Member(id) => Some((self.layout.member(id)?.at, self.layout.rim())),
+            Address::Member(id) => Some((self.layout.member(id)?.at, self.layout.outer_radius())),
             Address::Client(_) => {
                 let i = self.talks_to.iter().position(|(id, _)| *id == actor)?;
                 // The position of a corner card is on its edge.
@@ -139,7 +139,7 @@ impl Places {
             }
             _ => self.actor(own),
         };
-        Some(lane(end(from, to)?, end(to, from)?, card))
+        Some(message_path(end(from, to)?, end(to, from)?, card))
     }
 
     /// How far below the upper edge of the stage the origin is.
@@ -157,11 +157,11 @@ impl Places {
         let layout = &self.layout;
         // Elsewhere, a label appears only where it has room.
         let card = match self.is_playground {
-            true => layout.large_sizes().card(columns(&flight.label)),
+            true => layout.metrics().card_size(display_width(&flight.label)),
             false => flight::BARE,
         };
         let (start, full_end) = self.lane(flight.from, flight.to, card)?;
-        let beyond_names = |from, to| layout.beyond_large_labels(from, to, card);
+        let beyond_names = |from, to| layout.first_point_past_labels(from, to, card);
         let (start, end) = (beyond_names(start, full_end), beyond_names(full_end, start));
         let ends = (flight.from, flight.to);
         let mut links = self.links.iter();
@@ -169,7 +169,7 @@ impl Places {
         // The cut may lie behind a name, where other messages end early.
         let end = if is_cut { full_end } else { end };
         let stop = match is_cut {
-            true => cut::meets_cut(self.cuts(), start, end).unwrap_or(CUT_AT),
+            true => cut::first_crossing(self.cuts(), start, end).unwrap_or(CUT_AT),
             false => 1.0,
         };
         Some(FlightPath {
@@ -183,7 +183,7 @@ impl Places {
     }
 
     /// The nearest link within reach of a point.
-    pub fn link_at(&self, point: Point, reach: f64) -> Option<Target> {
+    pub fn link_at(&self, point: Point, reach: f64) -> Option<CommandTarget> {
         let members = &self.layout.members;
         let pairs = members.iter().enumerate().flat_map(|(i, a)| {
             let others = members[i + 1..].iter();
@@ -199,32 +199,36 @@ impl Places {
         });
         let mut best = (reach, None);
         for (from, to, start, end) in pairs.chain(wires) {
-            let off = off_the_way(point, start, end);
+            let off = distance_to_segment(point, start, end);
             if off < best.0 {
-                best = (off, Some(Target::Link(from, to)));
+                best = (off, Some(CommandTarget::Link(from, to)));
             }
         }
         best.1
     }
 
     /// The centre and the radius of the selected thing.
-    pub fn target(&self, target: Target, flights: &[Shared<FlightView>]) -> Option<(Point, f64)> {
+    pub fn target(
+        &self,
+        target: CommandTarget,
+        flights: &[Shared<FlightView>],
+    ) -> Option<(Point, f64)> {
         match target {
-            Target::Network => None,
-            Target::Client(id) => match id.worker_number() {
+            CommandTarget::Network => None,
+            CommandTarget::Client(id) => match id.worker_number() {
                 Some(number) => {
                     let slab = self.shop.as_ref()?.slabs.get(usize::from(number) - 1)?;
                     Some((Point::new((slab.left + slab.right) / 2.0, 0.0), 0.0))
                 }
                 None => self.actor(Address::Client(id)),
             },
-            Target::Member(id) => self.actor(Address::Member(id)),
-            Target::Link(from, to) => {
+            CommandTarget::Member(id) => self.actor(Address::Member(id)),
+            CommandTarget::Link(from, to) => {
                 let (from, _) = self.actor(from)?;
                 let (to, _) = self.actor(to)?;
                 Some((from.towards(to, 0.5), 14.0))
             }
-            Target::Message(id) => {
+            CommandTarget::Message(id) => {
                 let flight = flights.iter().find(|flight| flight.id == id)?;
                 let way = self.way(flight)?;
                 Some((way.start.towards(way.end, 0.5), 20.0))

@@ -5,7 +5,7 @@ use super::places::Places;
 use crate::raft::NodeId;
 use crate::ui::run::{Navigation, ask};
 use crate::view::stage::cut::{self, polyline};
-use crate::view::stage::geometry::{Point, tenths};
+use crate::view::stage::geometry::{Point, format_coord};
 use yew::prelude::*;
 
 /// A pointer that has moved less than this has clicked, in CSS pixels.
@@ -23,7 +23,7 @@ pub enum Gesture {
 
 /// The larger and the smaller side of a stroke.
 fn sides(places: &Places, stroke: &[Point]) -> Option<(Vec<NodeId>, Vec<NodeId>)> {
-    let (near, far) = cut::sides(&places.layout, stroke)?;
+    let (near, far) = cut::split_by_stroke(&places.layout, stroke)?;
     Some(if far.len() <= near.len() {
         (near, far)
     } else {
@@ -71,7 +71,7 @@ impl Gesture {
         match self {
             Gesture::Stroke(stroke) => stroke.clone(),
             Gesture::Cut(place, from, to) => match places.cuts().get(*place) {
-                Some(cut) => cut::dragged(&cut.points, *from, *to),
+                Some(cut) => cut::drag_line(&cut.points, *from, *to),
                 None => Vec::new(),
             },
         }
@@ -80,7 +80,7 @@ impl Gesture {
     /// The members that a dragged cut would be around: the side that has more of those that it is around
     /// now.
     fn behind(places: &Places, around: &[NodeId], line: &[Point]) -> Option<Vec<NodeId>> {
-        let (near, far) = cut::sides(&places.layout, line)?;
+        let (near, far) = cut::split_by_stroke(&places.layout, line)?;
         let kept = |side: &[NodeId]| around.iter().filter(|id| side.contains(id)).count();
         let (a, b) = (kept(&near), kept(&far));
         let smaller = if near.len() < far.len() { &near } else { &far };
@@ -139,7 +139,7 @@ impl Gesture {
         html! {
             <g class="stroke">
                 <path d={polyline(&line)} />
-                <text x={tenths(x)} y={tenths(y)}>{format!("{larger} | {smaller}")}</text>
+                <text x={format_coord(x)} y={format_coord(y)}>{format!("{larger} | {smaller}")}</text>
             </g>
         }
     }

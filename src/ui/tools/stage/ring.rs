@@ -16,9 +16,9 @@ use crate::ui::browser::{SizeWatch, first_size, media_matches};
 use crate::ui::elements::error;
 use crate::ui::pace::{Shared, keyed_memo, memo};
 use crate::ui::run::ask;
-use crate::view::commands::Target;
-use crate::view::replication::{Side, truncate_key};
-use crate::view::stage::geometry::{Area, Point, tenths};
+use crate::view::commands::CommandTarget;
+use crate::view::replication::{PartitionSide, truncate_key};
+use crate::view::stage::geometry::{Point, Rect, format_coord};
 use crate::view::{FlightView, MessageShape, names};
 use crate::words::tr;
 use web_sys::Element;
@@ -64,7 +64,7 @@ pub struct Ring {
     labels: Labels,
     meters: Meters,
     gesture: Option<Gesture>,
-    hover: Option<Target>,
+    hover: Option<CommandTarget>,
     watch: Option<SizeWatch>,
 }
 
@@ -132,17 +132,20 @@ impl Component for Ring {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         // In pixels: with percentages every moving part would have the browser lay out the whole picture again.
-        let (width, height) = (tenths(self.size.0), tenths(self.size.1));
+        let (width, height) = (format_coord(self.size.0), format_coord(self.size.1));
         let grown = self.grown();
         let top = self.places.as_ref().map_or(0.0, |places| places.top());
         let (view_box, scaled) = match grown > 1.0 || top > 0.0 {
             true => {
-                let size = (tenths(self.size.0 / grown), tenths(self.size.1 / grown));
+                let size = (
+                    format_coord(self.size.0 / grown),
+                    format_coord(self.size.1 / grown),
+                );
                 let scaled = format!(
                     "transform:scale({grown:.4}) translateY({top:.1}px);transform-origin:0 0"
                 );
                 (
-                    Some(format!("0 {} {} {}", tenths(-top), size.0, size.1)),
+                    Some(format!("0 {} {} {}", format_coord(-top), size.0, size.1)),
                     Some(scaled),
                 )
             }
@@ -263,7 +266,7 @@ impl Ring {
             names: props.frame.names.clone(),
             hover: self.hover.filter(|_| self.gesture.is_none()),
             heartbeats: (
-                props.replication.heartbeats.clone(),
+                props.replication.heartbeat_links.clone(),
                 props.has_steady_heartbeats,
             ),
         };
@@ -315,7 +318,7 @@ impl Ring {
             let card = MeterCard {
                 meter: meter.clone(),
                 is_shown,
-                at: places.division.regions.get(region)?.meter?,
+                at: places.division.regions.get(region)?.meter_centre?,
                 size: places.layout.meter_size(meter.tallies.len()),
                 names: props.frame.names.clone(),
             };
@@ -324,10 +327,10 @@ impl Ring {
     }
 
     /// Returns the areas of the meters that are shown.
-    fn meter_areas(&self, props: &RingProps, places: &Places) -> Vec<Area> {
+    fn meter_areas(&self, props: &RingProps, places: &Places) -> Vec<Rect> {
         self.meters(props, places)
             .filter(|(_, card)| card.is_shown)
-            .map(|(_, card)| Area::around(card.at, card.size.width, card.size.height))
+            .map(|(_, card)| Rect::around(card.at, card.size.width, card.size.height))
             .collect()
     }
 
@@ -347,7 +350,7 @@ impl Ring {
             .iter()
             .filter(is_drawn)
             .filter_map(|flight| {
-                let selected = props.selection.target == Target::Message(flight.id);
+                let selected = props.selection.target == CommandTarget::Message(flight.id);
                 let way = places.way(flight)?;
                 // A label may pass over a meter, but must not rest on it.
                 let rests_on_meter =
@@ -367,7 +370,7 @@ impl Ring {
                     // A text that speaks of messages means the questions, and not the answers to them.
                     highlighted: highlighted.filter(|itself| !itself || asks(flight)),
                     label,
-                    sizes: places.layout.large_sizes(),
+                    sizes: places.layout.metrics(),
                     scale: places.layout.scale(),
                 };
                 Some(keyed_memo(flight.id.0, part))
@@ -377,7 +380,7 @@ impl Ring {
 }
 
 /// Returns the sides of a partition, unless a question is open.
-fn tinted_sides(props: &RingProps) -> &[Side] {
+fn tinted_sides(props: &RingProps) -> &[PartitionSide] {
     match props.hides_verdicts {
         true => &[],
         false => &props.replication.sides,
@@ -388,7 +391,7 @@ fn tinted_sides(props: &RingProps) -> &[Side] {
 fn caption(key: &str, places: &Places) -> Html {
     let Some(at) = places
         .caption
-        .filter(|_| !key.is_empty() && places.layout.has_values())
+        .filter(|_| !key.is_empty() && places.layout.fits_values())
     else {
         return Html::default();
     };
@@ -399,7 +402,7 @@ fn caption(key: &str, places: &Places) -> Html {
         false => (at.x - half, "start"),
     };
     html! {
-        <text class="key-caption" text-anchor={anchor} x={tenths(x)} y={tenths(at.y + 3.0)}>
+        <text class="key-caption" text-anchor={anchor} x={format_coord(x)} y={format_coord(at.y + 3.0)}>
             {tr!("value.caption", key = truncate_key(key, 8))}
         </text>
     }
@@ -408,14 +411,14 @@ fn caption(key: &str, places: &Places) -> Html {
 fn members(props: &RingProps, places: &Shared<Places>) -> Html {
     let (members, replication) = (&props.frame.members, &props.replication);
     let names: Vec<&str> = members.iter().map(|member| &member.name[..]).collect();
-    let members = members.iter().zip(names::signs(&names));
+    let members = members.iter().zip(names::monograms(&names));
     let members = members.map(|(member, sign)| {
         let is_you = props.highlights.you == Some(member.id);
         let mark = MemberMark {
             member: member.clone(),
             sign,
             places: places.clone(),
-            selected: props.member == member.id && !props.selection.target.is_worker(),
+            selected: props.member == member.id && !props.selection.target.is_worker_node(),
             highlighted: is_you || props.highlights.member(member.id),
             is_you,
             side: side_of(&props.frame.sides, member.id),
@@ -429,7 +432,7 @@ fn members(props: &RingProps, places: &Shared<Places>) -> Html {
             hides_verdicts: props.hides_verdicts,
             has_steady_timer: props.has_steady_heartbeats
                 && replication
-                    .heartbeats
+                    .heartbeat_links
                     .iter()
                     .any(|(_, to)| *to == member.id),
         };
@@ -471,7 +474,7 @@ fn clients(props: &RingProps, places: &Shared<Places>) -> Html {
 }
 
 /// The crosses where messages were lost, with their names where there is room beside the `meters`.
-fn losses(props: &RingProps, places: &Places, meters: Vec<Area>) -> Html {
+fn losses(props: &RingProps, places: &Places, meters: Vec<Rect>) -> Html {
     if props.frame.losses.is_empty() {
         return Html::default();
     }
@@ -480,7 +483,7 @@ fn losses(props: &RingProps, places: &Places, meters: Vec<Area>) -> Html {
         .filter_map(|loss| Some((loss, Loss::mark(loss, &places.way(&loss.flight)?))))
         .unzip();
     let taken = [places.taken.clone(), meters].concat();
-    let sides = places.layout.sides_among(&marks, taken);
+    let sides = places.layout.label_sides_avoiding(&marks, taken);
     let losses = losses.into_iter().zip(marks.iter().zip(sides));
     let losses = losses.map(|(loss, (mark, side))| {
         let (loss, at) = (loss.clone(), mark.at);

@@ -8,9 +8,11 @@ use crate::lessons::UiPart;
 use crate::ui::elements::{click, customer, pod};
 use crate::ui::pace::{Memo, Shared, keyed_memo, memo};
 use crate::ui::run::{Highlights, Navigation, ask};
-use crate::view::commands::Target;
-use crate::view::shop::{ShopView, Status, Tone, worker_words};
-use crate::view::stage::geometry::{Area, POD, Point, ShopLayout, tenths, translate};
+use crate::view::commands::CommandTarget;
+use crate::view::kubernetes::{ComponentHealth, ComponentStatus, KubernetesView, describe_worker};
+use crate::view::stage::geometry::{
+    KubernetesLayout, POD_SIZE, Point, Rect, format_coord, translate,
+};
 use crate::view::{RoleView, client_name};
 use crate::words::tr;
 use yew::prelude::*;
@@ -27,7 +29,7 @@ pub fn view(props: &RingProps, places: &Shared<Places>) -> Html {
             worker: worker.clone(),
             place,
             places: places.clone(),
-            selected: props.selection.target == Target::Client(worker.client),
+            selected: props.selection.target == CommandTarget::Client(worker.client),
             highlighted: highlights.part(UiPart::Worker(worker.client)),
             names_pod: highlights.part(UiPart::Pods) && first_pod == Some(place),
         };
@@ -44,7 +46,7 @@ pub fn view(props: &RingProps, places: &Shared<Places>) -> Html {
         runs: runs.collect(),
         highlighted: [UiPart::ApiServer, UiPart::Controllers].map(|part| highlights.part(part)),
     };
-    let letters = format!("font-size:{}px", tenths(layout.letters));
+    let letters = format!("font-size:{}px", format_coord(layout.letters));
     html! {
         <g class="shop" style={letters} data-testid="shop">
             {memo(border)}
@@ -56,7 +58,7 @@ pub fn view(props: &RingProps, places: &Shared<Places>) -> Html {
 /// The border, the wires that cross it, and the two cards below it.
 #[derive(PartialEq)]
 struct Border {
-    shop: Shared<ShopView>,
+    shop: Shared<KubernetesView>,
     places: Shared<Places>,
     /// Whether each member runs.
     runs: Vec<bool>,
@@ -70,21 +72,27 @@ impl Memo for Border {
         let Some(layout) = &self.places.shop else {
             return Html::default();
         };
-        let answers = shop.api_server.tone == Tone::Well;
+        let answers = shop.api_server.tone == ComponentHealth::Well;
         let wire = |x: f64, (from, to): (f64, f64), runs: bool| {
-            let d = format!("M{} {}V{}", tenths(x), tenths(from), tenths(to));
+            let d = format!(
+                "M{} {}V{}",
+                format_coord(x),
+                format_coord(from),
+                format_coord(to)
+            );
             html! { <path class="shop-wire" data-idle={(!runs || !answers).to_string()} {d} /> }
         };
-        let middle = |area: &Area| (area.left + area.right) / 2.0;
+        let middle = |area: &Rect| (area.left + area.right) / 2.0;
         let workers = layout.slabs.iter().zip(&shop.workers);
         let workers =
             workers.map(|(slab, it)| wire(middle(slab), (slab.bottom, -layout.border), it.runs));
         let members = ring.members.iter().zip(&self.runs);
-        let members = members.map(|(it, runs)| wire(it.at.x, (0.0, it.at.y - ring.rim()), *runs));
+        let members =
+            members.map(|(it, runs)| wire(it.at.x, (0.0, it.at.y - ring.outer_radius()), *runs));
         let cards = layout
             .cards
             .map(|card| wire(middle(&card), (0.0, card.top), true));
-        let whole = |top: f64, bottom: f64| Area {
+        let whole = |top: f64, bottom: f64| Rect {
             left: -2.0,
             right: ring.width + 2.0,
             top,
@@ -109,13 +117,13 @@ impl Memo for Border {
     }
 }
 
-fn card(client: ClientId, status: &Status, area: &Area, highlighted: bool) -> Html {
-    let x = tenths((area.left + area.right) / 2.0);
+fn card(client: ClientId, status: &ComponentStatus, area: &Rect, highlighted: bool) -> Html {
+    let x = format_coord((area.left + area.right) / 2.0);
     html! {
         <g class="shop-card" data-of={client.to_string()} data-tone={status.tone.name()} data-spoken={highlighted.to_string()}>
             {rect("", area, 8.0)}
-            <text class="shop-name" x={x.clone()} y={tenths(area.top + 17.5)}>{client_name(client)}</text>
-            <text class="shop-note" {x} y={tenths(area.bottom - 7.5)}>{status.text.clone()}</text>
+            <text class="shop-name" x={x.clone()} y={format_coord(area.top + 17.5)}>{client_name(client)}</text>
+            <text class="shop-note" {x} y={format_coord(area.bottom - 7.5)}>{status.text.clone()}</text>
         </g>
     }
 }
@@ -140,7 +148,7 @@ impl Memo for WorkerMark {
         else {
             return Html::default();
         };
-        let select = Navigation::Select(Target::Client(worker.client), false);
+        let select = Navigation::Select(CommandTarget::Client(worker.client), false);
         let onkeydown = move |event: KeyboardEvent| {
             if event.key() == "Enter" {
                 event.prevent_default();
@@ -148,7 +156,7 @@ impl Memo for WorkerMark {
             }
         };
         let (corners, width) = layout.pods(slab, worker.pods.len());
-        let scale = width / POD.0;
+        let scale = width / POD_SIZE.0;
         let pods = worker.pods.iter().zip(&corners).map(|(one, at)| {
             let transform = format!("{} scale({scale:.3})", translate(*at));
             html! {
@@ -169,11 +177,11 @@ impl Memo for WorkerMark {
             let x = (lefts.first()? + lefts.last()? + width) / 2.0;
             Some(Point::new(
                 x,
-                slab.top - POD.1 * scale - layout.letters * 0.7,
+                slab.top - POD_SIZE.1 * scale - layout.letters * 0.7,
             ))
         };
         let note = |class: &'static str, text: &'static str, at: Point| {
-            html! { <text {class} x={tenths(at.x)} y={tenths(at.y)}>{text}</text> }
+            html! { <text {class} x={format_coord(at.x)} y={format_coord(at.y)}>{text}</text> }
         };
         let first = |one: &Pod| self.names_pod && Some(one) == worker.pods.first();
         let word = None
@@ -200,15 +208,15 @@ impl Memo for WorkerMark {
         html! {
             <g class="worker" data-worker={worker.client.to_string()} data-runs={worker.runs.to_string()}
                 data-spoken={self.highlighted.to_string()}>
-                <g role="button" tabindex="0" aria-label={worker_words(worker)} aria-pressed={self.selected.to_string()}
+                <g role="button" tabindex="0" aria-label={describe_worker(worker)} aria-pressed={self.selected.to_string()}
                     onclick={click(select)} {onkeydown}>
-                    {rect("worker-frame", &layout.worker(slab), 8.0)}
+                    {rect("worker-frame", &layout.worker_area(slab), 8.0)}
                     {for pods}
                     {rect("slab", slab, (slab.bottom - slab.top) / 2.0)}
                 </g>
                 <g class="card-text" aria-hidden="true">
                     {word}
-                    {name(&title, layout.name(slab), layout, self.highlighted)}
+                    {name(&title, layout.name_position(slab), layout, self.highlighted)}
                 </g>
             </g>
         }
@@ -216,19 +224,19 @@ impl Memo for WorkerMark {
 }
 
 /// A name. If the text of a lesson refers to it, it stands in a tag.
-fn name(text: &str, at: Point, layout: &ShopLayout, highlighted: bool) -> Html {
+fn name(text: &str, at: Point, layout: &KubernetesLayout, highlighted: bool) -> Html {
     let letters = layout.letters;
     let width = (text.chars().count() as f64 * 0.6 + 1.4) * letters;
-    let tag = Area::around(at.moved(0.0, -0.35 * letters), width, 1.5 * letters);
+    let tag = Rect::around(at.moved(0.0, -0.35 * letters), width, 1.5 * letters);
     html! {
         <>
             if highlighted { {rect("tag", &tag, 0.75 * letters)} }
-            <text class="shop-name" x={tenths(at.x)} y={tenths(at.y)}>{text.to_owned()}</text>
+            <text class="shop-name" x={format_coord(at.x)} y={format_coord(at.y)}>{text.to_owned()}</text>
         </>
     }
 }
 
-fn rect(class: &'static str, area: &Area, corner: f64) -> Html {
+fn rect(class: &'static str, area: &Rect, corner: f64) -> Html {
     let (width, height) = (area.right - area.left, area.bottom - area.top);
-    html! { <rect {class} x={tenths(area.left)} y={tenths(area.top)} width={tenths(width)} height={tenths(height)} rx={tenths(corner)} /> }
+    html! { <rect {class} x={format_coord(area.left)} y={format_coord(area.top)} width={format_coord(width)} height={format_coord(height)} rx={format_coord(corner)} /> }
 }

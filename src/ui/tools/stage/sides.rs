@@ -1,7 +1,7 @@
 //! The tinted sides of a partition, with their labels.
 
 use super::places::Places;
-use crate::view::replication::Side;
+use crate::view::replication::PartitionSide;
 use crate::view::stage::cut::polyline;
 use crate::view::stage::geometry::translate;
 use crate::view::stage::regions::Region;
@@ -9,13 +9,13 @@ use yew::prelude::*;
 
 fn with_regions<'a>(
     places: &'a Places,
-    sides: &'a [Side],
-) -> impl Iterator<Item = (&'a Side, &'a Region)> {
+    sides: &'a [PartitionSide],
+) -> impl Iterator<Item = (&'a PartitionSide, &'a Region)> {
     sides.iter().zip(&places.division.regions)
 }
 
 /// Renders the tints, which lie behind everything else.
-pub fn tints(places: &Places, sides: &[Side]) -> Html {
+pub fn tints(places: &Places, sides: &[PartitionSide]) -> Html {
     let tints = with_regions(places, sides).map(|(side, region)| {
         let polygons = region.polygons.iter();
         let d: String = polygons.map(|points| polyline(points) + "Z").collect();
@@ -24,13 +24,21 @@ pub fn tints(places: &Places, sides: &[Side]) -> Html {
     html! { <g>{for tints}</g> }
 }
 
-pub fn labels(places: &Places, sides: &[Side]) -> Html {
+pub fn labels(places: &Places, sides: &[PartitionSide]) -> Html {
     let labels = with_regions(places, sides).filter_map(|(side, region)| {
         let (at, is_full) = region.label?;
         let (title, detail, class) = if is_full {
-            (side.title(), side.verdict().to_owned(), "side-label")
+            (
+                side.title(),
+                side.can_commit_text().to_owned(),
+                "side-label",
+            )
         } else {
-            (side.name().to_owned(), side.count(), "side-label small")
+            (
+                side.name().to_owned(),
+                side.count_text(),
+                "side-label small",
+            )
         };
         Some(html! {
             <g {class} transform={translate(at)} data-quorum={side.has_quorum.to_string()}>

@@ -47,7 +47,7 @@ impl Stage {
         self.state.refresh(&self.run);
     }
 
-    fn select(&mut self, target: Target) {
+    fn select(&mut self, target: CommandTarget) {
         assert!(self.run.select(target));
         self.state.select(target);
     }
@@ -66,8 +66,8 @@ fn ids<const N: usize>(ids: [u64; N]) -> Vec<NodeId> {
     ids.map(NodeId).into()
 }
 
-fn link(from: u64, to: u64) -> Target {
-    Target::Link(Address::Member(NodeId(from)), Address::Member(NodeId(to)))
+fn link(from: u64, to: u64) -> CommandTarget {
+    CommandTarget::Link(Address::Member(NodeId(from)), Address::Member(NodeId(to)))
 }
 
 fn heal<const N: usize>(around: [u64; N]) -> Message {
@@ -90,7 +90,7 @@ fn the_network_is_cut_as_it_was_prepared_and_the_panel_closes() {
     assert_eq!(stage.groups(), [ids([1, 3, 4]), ids([2, 5])]);
     stage.send(Message::Groups(3));
     stage.state.prepare_cut(&stage.run);
-    assert_eq!(stage.state.cut.sizes(), [3, 2], "the present cut");
+    assert_eq!(stage.state.cut.voter_counts(), [3, 2], "the present cut");
     assert!(stage.send(Message::Heal(ViewId::Stage)).is_empty());
     assert_eq!(stage.groups().len(), 1);
 }
@@ -99,7 +99,7 @@ fn the_network_is_cut_as_it_was_prepared_and_the_panel_closes() {
 fn links_between_groups_are_disturbed_each_way_by_itself_and_undone_at_once() {
     let mut stage = stage(3);
     // infra1 is alone in the second group.
-    stage.send(Message::Way(Way::There));
+    stage.send(Message::Way(Direction::There));
     let effects = stage.send(Message::Cut);
     assert!(matches!(
         effects[..],
@@ -109,7 +109,7 @@ fn links_between_groups_are_disturbed_each_way_by_itself_and_undone_at_once() {
     assert!(stage.is_connected(1, 2) && stage.is_connected(1, 3) && stage.is_connected(2, 3));
     assert!(stage.run.session.undo());
     assert!(stage.is_connected(2, 1) && stage.is_connected(3, 1));
-    stage.send(Message::Way(Way::Both));
+    stage.send(Message::Way(Direction::Both));
     for fault in [Fault::Slow, Fault::Lossy] {
         stage.send(Message::Disturb(fault));
         let links = stage.run.session.world().links();
@@ -138,10 +138,10 @@ fn a_cut_that_was_prepared_for_other_members_is_proposed_anew() {
     let mut run = stage(3).run;
     run.views.clear();
     state.refresh(&run);
-    assert_eq!(state.cut.sizes(), [3, 2], "nobody sees it");
+    assert_eq!(state.cut.voter_counts(), [3, 2], "nobody sees it");
     run.views.push(ViewId::Cut);
     state.refresh(&run);
-    assert_eq!(state.cut.sizes(), [2, 1]);
+    assert_eq!(state.cut.voter_counts(), [2, 1]);
 }
 
 #[test]
@@ -180,7 +180,7 @@ fn a_stroke_beside_the_members_is_refused_on_the_stage() {
 fn strokes_leave_links_alone_that_were_cut_one_by_one() {
     let mut stage = stage(5);
     stage.select(link(1, 2));
-    stage.control(Control::Direction(Way::There));
+    stage.control(Control::Direction(Direction::There));
     stage.control(Control::Do(Command::Cut, ViewId::Stage));
     assert!(!stage.is_connected(1, 2) && stage.is_connected(2, 1));
     stage.send(Message::CutOff(ids([5])));
@@ -231,7 +231,7 @@ fn a_key_goes_from_message_to_message() {
 #[test]
 fn a_key_goes_through_the_links_of_the_selected_member() {
     let mut stage = stage(3);
-    stage.select(Target::Member(NodeId(2)));
+    stage.select(CommandTarget::Member(NodeId(2)));
     let mut seen = Vec::new();
     for _ in 0..3 {
         stage.send(Message::NextLink);
@@ -243,10 +243,10 @@ fn a_key_goes_through_the_links_of_the_selected_member() {
 #[test]
 fn the_buttons_stand_beside_everything_but_the_network() {
     let mut stage = stage(3);
-    stage.select(Target::Member(NodeId(3)));
+    stage.select(CommandTarget::Member(NodeId(3)));
     assert!(stage.state.bar);
     stage.send(Message::CloseBar);
     assert!(!stage.state.close_bar());
-    stage.select(Target::Network);
+    stage.select(CommandTarget::Network);
     assert!(!stage.state.bar);
 }

@@ -2,9 +2,9 @@
 //! badge.
 
 use crate::ui::elements::term_style;
-use crate::view::replication::{MemberValue, columns, truncate};
+use crate::view::replication::{MemberValue, display_width, truncate};
 use crate::view::stage::geometry::{
-    LabelPlace, MemberPlace, Point, StageLayout, tenths, translate,
+    LabelPlace, MemberPlace, Point, StageLayout, format_coord, translate,
 };
 use crate::words::tr;
 use yew::prelude::*;
@@ -27,7 +27,7 @@ impl ValueMark {
     pub fn around(&self, place: &MemberPlace, layout: &StageLayout, hides_verdicts: bool) -> Html {
         html! {
             <>
-                if layout.has_chips() { {self.chip(place, layout)} }
+                if layout.fits_chips() { {self.chip(place, layout)} }
                 if !hides_verdicts && place.label != LabelPlace::Hidden { {self.stale_badge(place, layout)} }
             </>
         }
@@ -35,15 +35,15 @@ impl ValueMark {
 
     /// Renders the applied value, with its middle `drop` pixels below that of the circle.
     pub fn applied(&self, layout: &StageLayout, drop: f64) -> Html {
-        let sizes = layout.large_sizes();
+        let sizes = layout.metrics();
         let full = self.value.applied.as_deref().unwrap_or("–");
         let shown = truncate(full, sizes.value_columns());
-        let font = sizes.value_font(columns(&shown));
+        let font = sizes.value_font(display_width(&shown));
         let full = truncate(full, TOOLTIP_COLUMNS);
         // With a new key the element is new, and the style sheet moves it in from the place of the chip.
         let value = html! {
-            <text key={&full[..]} class={classes!("applied", self.value.is_new.then_some("merging"))}
-                y={tenths(font * 0.33 + drop)} font-size={tenths(font)}>
+            <text key={&full[..]} class={classes!("applied", self.value.is_just_applied.then_some("merging"))}
+                y={format_coord(font * 0.33 + drop)} font-size={format_coord(font)}>
                 if shown != full { <title>{full.clone()}</title> }
                 {shown}
             </text>
@@ -56,21 +56,21 @@ impl ValueMark {
             return Html::default();
         };
         let (sizes, text) = (
-            layout.large_sizes(),
+            layout.metrics(),
             format!("+{}", truncate(&write.value, CHIP_COLUMNS)),
         );
-        let size = sizes.card(columns(&text));
+        let size = sizes.card_size(display_width(&text));
         let title = tr!(
             "value.unapplied",
             value = truncate(&write.value, TOOLTIP_COLUMNS)
         );
-        let at = sizes.chip(size.0, layout.width - place.at.x);
+        let at = sizes.chip_centre(size.0, layout.width - place.at.x);
         html! {
             <g class="unapplied" transform={translate(at)} style={term_style(write.term)}
                 data-discarded={write.is_discarded.to_string()}>
                 <title>{title}</title>
                 {centred_rect(size, 5.0)}
-                <text dy="0.34em" font-size={tenths(sizes.chip_font)}>{text}</text>
+                <text dy="0.34em" font-size={format_coord(sizes.chip_font)}>{text}</text>
             </g>
         }
     }
@@ -111,7 +111,7 @@ pub fn power_button(radius: f64) -> Html {
 
 fn centred_rect((width, height): (f64, f64), corner: f64) -> Html {
     html! {
-        <rect x={tenths(-width / 2.0)} y={tenths(-height / 2.0)} width={tenths(width)} height={tenths(height)}
-            rx={tenths(corner)} />
+        <rect x={format_coord(-width / 2.0)} y={format_coord(-height / 2.0)} width={format_coord(width)} height={format_coord(height)}
+            rx={format_coord(corner)} />
     }
 }

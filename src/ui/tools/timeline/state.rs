@@ -11,7 +11,7 @@ use crate::ui::pace::Shared;
 use crate::ui::run::{Chunk, Effect, Navigation, Permission, Run, Speed, Tool, ViewId};
 use crate::view::inspector::why::Topic;
 use crate::view::stage::geometry::Point;
-use crate::view::timeline::{self, RequestMark, TimelineView, Window, landing};
+use crate::view::timeline::{self, RequestMark, TimelineView, Window, seek_target};
 use crate::words::tr;
 
 /// As near as this to the pointer counts as under it, in pixels.
@@ -149,7 +149,7 @@ impl Tool for State {
             branch: run.session.current_branch(),
             changes: scene.outline().change_count(),
             edits: run.session.edits(),
-            end: timeline::grows(scene.outline(), end).then_some(end.0 / every_us),
+            end: timeline::changes_with_time(scene.outline(), end).then_some(end.0 / every_us),
             window,
             width,
         };
@@ -269,8 +269,8 @@ impl State {
         let (window, width) = (self.window(run), self.lens.width);
         let scene = run.scene_mut();
         let place = match is_down {
-            true => landing(scene.outline(), window, width, x),
-            false => Err(window.moment(x, width)),
+            true => seek_target(scene.outline(), window, width, x),
+            false => Err(window.time_at(x, width)),
         };
         match place {
             Ok(position) => scene.seek_position(position),

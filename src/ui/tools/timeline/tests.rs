@@ -86,24 +86,24 @@ fn a_drag_moves_the_playhead_and_holds_time_meanwhile() {
     page.send(Message::Play);
     page.touch(Gesture::Down(1, at(300)));
     let window = page.window();
-    assert!(page.now().0.abs_diff(window.moment(300, 1000).0) < window.span_us / 100);
+    assert!(page.now().0.abs_diff(window.time_at(300, 1000).0) < window.span_us / 100);
     page.run.pass(50_000);
     let held = page.now();
     page.touch(Gesture::Move(1, at(500)));
-    assert_eq!(page.now(), window.moment(500, 1000));
+    assert_eq!(page.now(), window.time_at(500, 1000));
     assert_ne!(page.now(), held);
     page.run.pass(50_000);
-    assert_eq!(page.now(), window.moment(500, 1000));
+    assert_eq!(page.now(), window.time_at(500, 1000));
     page.touch(Gesture::Cancel(1));
     page.run.pass(50_000);
-    assert!(page.now() > window.moment(500, 1000), "it goes on");
+    assert!(page.now() > window.time_at(500, 1000), "it goes on");
 }
 
 #[test]
 fn a_click_on_a_tick_goes_to_its_step() {
     let mut page = Page::new();
     let election = page.run.session.summary().markers()[0].at;
-    let x = page.window().place(election.time, 1000);
+    let x = page.window().x_at(election.time, 1000);
     page.touch(Gesture::Down(1, at(x + 2)));
     page.touch(Gesture::Cancel(1));
     assert_eq!(page.run.session.steps(), election.step);
@@ -115,7 +115,7 @@ fn a_click_on_a_tick_goes_to_its_step() {
 fn the_pointer_names_what_lies_under_it_as_long_as_it_is_there() {
     let mut page = Page::new();
     page.touch(Gesture::Move(1, at(900)));
-    let under = page.window().moment(900, 1000).to_string();
+    let under = page.window().time_at(900, 1000).to_string();
     assert_eq!(page.time.tip, Some((900, under)));
     page.touch(Gesture::Out);
     assert_eq!(page.time.tip, None);
@@ -143,14 +143,14 @@ fn two_fingers_zoom_and_do_not_seek() {
 fn the_wheel_zooms_around_the_pointer_and_pans() {
     let mut page = Page::new();
     let whole = page.window();
-    let under = whole.moment(800, 1000);
+    let under = whole.time_at(800, 1000);
     let wheel = |dx, dy| Message::Gesture(Gesture::Wheel(at(800), dx, dy));
     for _ in 0..5 {
         page.send(wheel(0.0, -100.0));
     }
     let near = page.window();
     assert!(near.span_us < whole.span_us / 2);
-    assert!(near.place(under, 1000).abs_diff(800) <= 2);
+    assert!(near.x_at(under, 1000).abs_diff(800) <= 2);
     page.send(wheel(-200.0, 0.0));
     assert!(page.window().from < near.from);
     assert_eq!(page.window().span_us, near.span_us);
@@ -382,7 +382,7 @@ fn whoever_drags_from_a_mark_moves_the_playhead() {
     let there = Point::new(300.0, mark.y);
     page.touch(Gesture::Move(1, there));
     page.touch(Gesture::Up(1, there));
-    assert_eq!(page.now(), page.window().moment(300, 1000));
+    assert_eq!(page.now(), page.window().time_at(300, 1000));
     assert!(page.run.effects.is_empty());
 }
 

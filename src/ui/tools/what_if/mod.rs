@@ -7,8 +7,8 @@ use crate::cluster::WorldOptions;
 use crate::timeline::Session;
 use crate::ui::browser::Crew;
 use crate::ui::run::{Allowed, Effect, Navigation, Priority, Run, Tool, ViewId};
-use crate::view::aside;
-use crate::view::what_if::{BrokenMoment, MANY, WhatIf};
+use crate::view::what_if::{MAX_SEEDS, ViolationMoment, WhatIf};
+use crate::view::worker_tasks;
 use crate::words::tr;
 pub use both::both;
 use yew::Html;
@@ -31,7 +31,7 @@ pub enum Message {
     /// Return from another run of the comparison to the original one.
     Back,
     /// Go to the moment at which a run broke a promise.
-    Go(BrokenMoment),
+    Go(ViolationMoment),
     /// Watch both runs side by side.
     Both,
     /// Make a link to the comparison.
@@ -69,7 +69,7 @@ impl Tool for State {
 
     fn update(&mut self, message: Message, run: &mut Run) {
         if let Message::Open(code) = message {
-            self.compare(WhatIf::open(&run.session, &code), run);
+            self.compare(WhatIf::decode(&run.session, &code), run);
             return run.ask(Navigation::Open(ViewId::WhatIf));
         }
         let Some(what_if) = &mut self.what_if else {
@@ -78,27 +78,27 @@ impl Tool for State {
         match message {
             Message::Open(_) => {}
             Message::GoOn => {
-                let had_first = what_if.has_first();
+                let had_first = what_if.is_first_seed_done();
                 self.go_on();
                 // If somebody has acted while watching both, the actions are now in the other run, too.
                 if !had_first && self.has_first() && self.other.is_some() {
                     self.bring_other(run);
                 }
             }
-            Message::Many => what_if.want(MANY),
-            Message::Stop => what_if.want(0),
+            Message::Many => what_if.set_seed_count(MAX_SEEDS),
+            Message::Stop => what_if.set_seed_count(0),
             Message::Watch => {
-                if let Some(other) = what_if.other(&run.session) {
+                if let Some(other) = what_if.variant_session(&run.session) {
                     self.visit(other, tr!("what-if.watched"), run);
                 }
             }
             Message::Back => self.go_back(run),
             Message::Go(moment) => {
                 let original = self.original.as_deref().unwrap_or(&run.session);
-                if let Some(position) = moment.in_run(original) {
+                if let Some(position) = moment.position_in(original) {
                     self.go_back(run);
                     run.ask(Navigation::Go(position));
-                } else if let Some(other) = what_if.run_at(moment) {
+                } else if let Some(other) = what_if.session_at(moment) {
                     self.visit(other, tr!("what-if.watched-broken"), run);
                 }
             }
@@ -156,7 +156,9 @@ impl State {
     }
 
     fn has_first(&self) -> bool {
-        self.what_if.as_ref().is_some_and(|it| it.has_first())
+        self.what_if
+            .as_ref()
+            .is_some_and(|it| it.is_first_seed_done())
     }
 
     pub fn other(&self) -> Option<&Run> {
@@ -203,21 +205,28 @@ impl State {
             (self.crew, self.is_alone) = (None, true);
         }
         if let Some(crew) = &self.crew {
-            crew.take().iter().for_each(|(_, told)| what_if.take(told));
+            crew.take()
+                .iter()
+                .for_each(|(_, told)| what_if.add_result(told));
             return;
         }
-        if what_if.has_first() && !self.is_alone {
-            let parts = what_if.parts(Crew::size());
-            self.crew = Crew::new(parts.iter().map(|part| aside::compare(part)).collect());
+        if what_if.is_first_seed_done() && !self.is_alone {
+            let parts = what_if.worker_tasks(Crew::size());
+            self.crew = Crew::new(
+                parts
+                    .iter()
+                    .map(|part| worker_tasks::comparison_task(part))
+                    .collect(),
+            );
             self.is_alone = self.crew.is_none();
             return;
         }
-        what_if.go_on(SLICE);
+        what_if.advance(SLICE);
     }
 
     fn bring_other(&mut self, run: &Run) {
         let what_if = self.what_if.as_ref();
-        let session = what_if.and_then(|what_if| what_if.other(&run.session));
+        let session = what_if.and_then(|what_if| what_if.variant_session(&run.session));
         self.other = session.map(|session| {
             let mut other = Run::new(session);
             // The actions of this run are repeated in the other one, which accepts no others.
@@ -244,7 +253,7 @@ impl State {
         }
         let what_if = self.what_if.as_ref();
         let what_if = what_if.filter(|_| self.compared != run.session.edits());
-        if let Some(again) = what_if.and_then(|what_if| what_if.again(&run.session)) {
+        if let Some(again) = what_if.and_then(|what_if| what_if.rebuild_for(&run.session)) {
             self.compare(Ok(again), run);
         }
     }

@@ -4,13 +4,13 @@ use super::{Message, State};
 use crate::ui::browser::home;
 use crate::ui::elements::{LinkField, broken_promise, button, copied_words, error};
 use crate::ui::run::ask;
-use crate::view::what_if::{BrokenPromise, Figure, Found, MANY, Row};
+use crate::view::what_if::{ComparisonReport, ComparisonRow, MAX_SEEDS, Metric, ViolationReport};
 use crate::words::tr;
 use yew::prelude::*;
 
 pub fn view(state: &State) -> Html {
     let what_if = state.what_if.as_ref();
-    let found = what_if.map(|what_if| what_if.found()).unwrap_or_default();
+    let found = what_if.map(|what_if| what_if.report()).unwrap_or_default();
     let plays = state.has_more();
     let (done, wanted) = found.runs;
     let changes = found
@@ -34,7 +34,7 @@ pub fn view(state: &State) -> Html {
                 }
                 if !found.sentence.is_empty() { <p><b>{found.sentence.clone()}</b></p> }
             </div>
-            if let Some(safety) = what_if.and_then(|it| it.safety()) { <p data-testid="what-if-safety">{safety}</p> }
+            if let Some(safety) = what_if.and_then(|it| it.safety_summary()) { <p data-testid="what-if-safety">{safety}</p> }
             if !found.rows.is_empty() { {table(&found)} }
             {for found.executed.iter().chain(&found.refused).chain(&found.delayed).map(|remark| html! { <p class="small">{remark.clone()}</p> })}
             if plays {
@@ -46,8 +46,8 @@ pub fn view(state: &State) -> Html {
             }
             if state.has_first() && state.original.is_none() {
                 <div class="row">
-                    if !plays && done < MANY {
-                        {button("btn primary", tr!("what-if.many", n = MANY), Message::Many)}
+                    if !plays && done < MAX_SEEDS {
+                        {button("btn primary", tr!("what-if.many", n = MAX_SEEDS), Message::Many)}
                     }
                     {button("btn", tr!("what-if.both"), Message::Both)}
                     {button("btn", tr!("what-if.watch"), Message::Watch)}
@@ -59,7 +59,7 @@ pub fn view(state: &State) -> Html {
     }
 }
 
-fn broken(promise: &BrokenPromise) -> Html {
+fn broken(promise: &ViolationReport) -> Html {
     let places = promise.places.iter().enumerate().map(|(number, place)| {
         let comma = if number > 0 { ", " } else { " " };
         let link = button("moment", place.text.clone(), Message::Go(place.moment));
@@ -82,11 +82,11 @@ fn link(state: &State) -> Html {
     }
 }
 
-fn table(found: &Found) -> Html {
+fn table(found: &ComparisonReport) -> Html {
     let (done, _) = found.runs;
     // The broken promises stand above it.
     let rows = found.rows.iter();
-    let rows = rows.filter(|row| row.figure != Figure::Violated).map(|row| {
+    let rows = rows.filter(|row| row.figure != Metric::Violated).map(|row| {
         let values = row.written.iter();
         let values = values.map(|text| html! { <td class="num">{text.clone()}</td> });
         html! {
@@ -121,7 +121,7 @@ fn table(found: &Found) -> Html {
 }
 
 /// A stroke for each seed, from 0 to the highest value: those of the run above, those of the other one below.
-fn spread(row: &Row) -> Html {
+fn spread(row: &ComparisonRow) -> Html {
     let strokes = |places: &[u32], top: u32| {
         let strokes = places.iter().map(|place| format!("M{place} {top}v7"));
         strokes.collect::<String>()

@@ -8,7 +8,7 @@ use crate::ui::pace::{Memo, Moving, Shared, keyed_memo, mover};
 use crate::ui::run::Navigation;
 use crate::view::inspector::why::Topic;
 use crate::view::playground::WriteView;
-use crate::view::write::{Answer, Answers, WriteStates};
+use crate::view::request_form::{ResponseList, ResponseRow, WriteStates};
 use crate::view::{Names, OperationView, OutcomeView, names};
 use crate::words::tr;
 use yew::prelude::*;
@@ -22,7 +22,7 @@ const MAX_DOTS: usize = 9;
 
 #[derive(PartialEq)]
 pub struct AnswerList {
-    pub answers: Shared<Answers>,
+    pub answers: Shared<ResponseList>,
     pub states: Option<Shared<WriteStates>>,
     /// Whether somebody can follow what happens.
     pub followed: bool,
@@ -44,7 +44,7 @@ impl Memo for AnswerList {
             let pending = answer.operation.outcome == OutcomeView::Pending;
             let late = self.now.since(answer.operation.called) >= LATE_US;
             let (id, states) = (answer.operation.id, self.states.as_ref());
-            let retry = states.and_then(|it| it.retry).filter(|it| it.0 == id);
+            let retry = states.and_then(|it| it.retry_offer).filter(|it| it.0 == id);
             let line = Line {
                 state: states.and_then(|it| it.get(id)).cloned(),
                 retry_at: retry.map(|(_, leader)| leader),
@@ -80,7 +80,7 @@ enum Delay {
 /// An answer with the question that can be asked about it.
 #[derive(PartialEq)]
 struct Line {
-    answer: Answer,
+    answer: ResponseRow,
     state: Option<WriteView>,
     /// The leader that would commit this lost write now.
     retry_at: Option<NodeId>,
@@ -90,14 +90,14 @@ struct Line {
 
 impl Memo for Line {
     fn view(&self) -> Html {
-        let Answer {
+        let ResponseRow {
             member,
             client,
             operation,
         } = &self.answer;
         let why = Navigation::Why(Some(Topic::Operation(operation.id)));
         html! {
-            <li data-testid="answer" data-outcome={names::outcome(&operation.outcome)}
+            <li data-testid="answer" data-outcome={names::outcome_class(&operation.outcome)}
                 data-member={member.to_string()}>
                 <span class="prompt">{format!("{} $", self.names.member(*member))}</span>
                 {" "}<span class="command">{operation.command.clone()}</span>

@@ -3,16 +3,16 @@
 mod answers;
 mod form;
 
-pub use crate::view::write::Verb;
+pub use crate::view::request_form::Verb;
 
 use crate::cluster::{Action, OperationId};
 use crate::sim::SimTime;
 use crate::timeline::BranchId;
 use crate::ui::pace::{Shared, memo};
 use crate::ui::run::{Chunk, Effect, Goal, Run, Tool, ViewId};
-use crate::view::playground::Outcomes;
-use crate::view::write::WriteStates;
-use crate::view::write::{Answers, choose_client, request, request_error};
+use crate::view::playground::WriteTracker;
+use crate::view::request_form::WriteStates;
+use crate::view::request_form::{ResponseList, choose_client, request, request_error};
 use crate::view::{OutcomeView, client_views};
 use answers::AnswerList;
 use form::Form;
@@ -40,10 +40,10 @@ pub struct State {
     /// Whether reads are answered from the member's own store.
     pub local: bool,
     /// The latest operations.
-    pub answers: Shared<Answers>,
+    pub answers: Shared<ResponseList>,
     states: Shared<WriteStates>,
     /// The cached outcomes, with the run and the branch that they belong to.
-    outcomes: (Option<(u64, BranchId)>, Outcomes),
+    outcomes: (Option<(u64, BranchId)>, WriteTracker),
 }
 
 impl Default for State {
@@ -75,12 +75,12 @@ impl Tool for State {
 
     fn refresh(&mut self, run: &Run) {
         let operations = run.session.operations();
-        if !self.answers.are_latest(operations) {
-            self.answers = Shared::new(Answers::latest(operations));
+        if !self.answers.is_up_to_date(operations) {
+            self.answers = Shared::new(ResponseList::latest(operations));
         }
         let branch = Some((run.number, run.session.current_branch()));
         if self.outcomes.0 != branch {
-            self.outcomes = (branch, Outcomes::default());
+            self.outcomes = (branch, WriteTracker::default());
         }
         // The playground has a list of its own.
         if run.key.is_none() {

@@ -1,18 +1,18 @@
 //! The line of certainty: the moment from which nothing can undo a write. The leader learns of it later, and the client last.
 
-mod futures;
+mod scenarios;
 #[cfg(test)]
 mod tests;
 
-pub use futures::{Future, Share, actions};
+pub use scenarios::{FailureScenario, SurvivalCount, scenario_actions};
 
-use crate::attempts::operation;
-use crate::frame::Span;
-use crate::inspector::why::{Life, life_until_answer};
+use crate::frame::TextSpan;
+use crate::inspector::why::{EntryHistory, entry_history_until_response};
 use crate::member_names::Names;
-use crate::wording::labels::{call_line, client_name};
+use crate::retries::find_operation;
+use crate::wording::labels::{client_name, format_call};
 use crate::wording::names::{duration, seconds};
-use crate::wording::phrase::{phrase, word};
+use crate::wording::spans::{text_span, tr_spans};
 use quorum_base::SharedSort;
 use quorum_cluster::{Operation, OperationId, Outcome};
 use quorum_raft::{Index, NodeId, Term};
@@ -29,27 +29,27 @@ pub struct Certainty {
     pub is_empty: bool,
     /// `client A through infra1 at 2.863 s · entry 48`
     pub about: String,
-    pub verdict: Verdict,
+    pub verdict: CertaintyStatus,
     /// The verdict in words: `Certain after 20 ms`.
     pub answer: String,
     /// Who learned of it, and when.
     pub remark: String,
     /// A row for each future; none if there are too many, or if the voters change meanwhile.
-    pub futures: Vec<Future>,
+    pub futures: Vec<FailureScenario>,
     /// In how many futures the entry stays, oldest first.
-    pub shares: Vec<Share>,
+    pub shares: Vec<SurvivalCount>,
     /// The moments that the picture names, oldest first.
-    pub marks: Vec<Mark>,
-    pub axis: Axis,
+    pub marks: Vec<Milestone>,
+    pub axis: LogTimeAxis,
     /// What happened, oldest first.
-    pub told: Vec<Told>,
+    pub told: Vec<EntryEvent>,
     /// Whether nothing more will be told, however the run goes on.
     pub is_over: bool,
 }
 
 /// What becomes of an entry.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Verdict {
+pub enum CertaintyStatus {
     Certain,
     Open,
     Gone,
@@ -57,7 +57,7 @@ pub enum Verdict {
 
 /// A moment that the picture names.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Mark {
+pub struct Milestone {
     pub at_us: u64,
     /// Whether it is the moment from which the entry is certain.
     pub is_certain: bool,
@@ -67,69 +67,69 @@ pub struct Mark {
 
 /// Something that happened to the entry.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Told {
+pub struct EntryEvent {
     pub at: SimTime,
     /// The milliseconds since the beginning: `19.7`.
     pub ms: String,
-    pub sentence: Vec<Span>,
+    pub sentence: Vec<TextSpan>,
 }
 
 /// The time of the picture. What happens until the entry is certain takes much of it, although the leader may learn of that
 /// seconds later.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Axis {
+pub struct LogTimeAxis {
     pub begin: SimTime,
     pub span_us: u64,
     /// Times that are shorter than this are nearly to scale.
-    near_us: u64,
+    linear_range_us: u64,
 }
 
-impl Axis {
+impl LogTimeAxis {
     /// The place of a time after the beginning, from 0 to 1.
-    pub fn place(&self, us: u64) -> f64 {
-        let stretched = |us: u64| (1.0 + us as f64 / self.near_us as f64).ln();
+    pub fn fraction_at(&self, us: u64) -> f64 {
+        let stretched = |us: u64| (1.0 + us as f64 / self.linear_range_us as f64).ln();
         (stretched(us) / stretched(self.span_us)).min(1.0)
     }
 
     /// The time at a place.
-    pub fn moment(&self, place: f64) -> SimTime {
-        let whole = (1.0 + self.span_us as f64 / self.near_us as f64).ln();
-        let us = ((place.clamp(0.0, 1.0) * whole).exp() - 1.0) * self.near_us as f64;
+    pub fn time_at(&self, fraction: f64) -> SimTime {
+        let total = (1.0 + self.span_us as f64 / self.linear_range_us as f64).ln();
+        let us = ((fraction.clamp(0.0, 1.0) * total).exp() - 1.0) * self.linear_range_us as f64;
         self.begin.after(us as u64)
     }
 }
 
 /// The entry of the latest write that a leader has put into its log until the playhead.
 pub fn latest_write(session: &Session) -> Option<(Index, Term)> {
-    let chronicle = session.summary();
+    let summary = session.summary();
     let mut writes = (1..=session.operations().len() as u64)
         .rev()
         .map(OperationId);
-    let is_logged = |id: &OperationId| chronicle.write_outcome(*id, session.position()).is_some();
-    chronicle.entry_for_write(writes.find(is_logged)?)
+    let is_logged = |id: &OperationId| summary.write_outcome(*id, session.position()).is_some();
+    summary.entry_for_write(writes.find(is_logged)?)
 }
 
 /// `None` if the run no longer tells when the entry was made, or if there is none.
 pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certainty> {
     let write = session.summary().write_for_entry(index, term);
-    let request = write.and_then(|id| operation(session.operations(), id));
-    let mut life = life_until_answer(session, (index, term), request);
+    let request = write.and_then(|id| find_operation(session.operations(), id));
+    let mut life = entry_history_until_response(session, (index, term), request);
     // Of an entry in a snapshot nobody knows the term.
     let (leader, proposed) = life.proposed.filter(|_| term > Term(0))?;
     if let Some(request) = request {
-        life.command = call_line(&request.call);
+        life.command = format_call(&request.call);
     }
-    let begin = request.map_or(proposed.time, |request| request.called);
-    let fate = life.fate(session);
+    let start = request.map_or(proposed.time, |request| request.called);
+    let fate = life.outcome(session);
     let answered = request.and_then(|request| match request.returned.as_ref()? {
         (at, Outcome::Answered(_)) => Some(*at),
         _ => None,
     });
-    let names = Names::of(session.world());
-    let mut marks: Vec<Mark> = Vec::new();
+    let names = Names::from_world(session.world());
+    let mut marks: Vec<Milestone> = Vec::new();
     let mut mark = |at: SimTime, is_certain: bool, name: String| {
-        let at_us = at.since(begin);
-        marks.push(Mark {
+        let at_us = at.since(start);
+        marks.push(Milestone {
             at_us,
             is_certain,
             name,
@@ -151,16 +151,16 @@ pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certaint
         EntryOutcome::Certain(at) | EntryOutcome::Gone(at) => at,
     };
     let last = marks.last().map_or(0, |mark| mark.at_us);
-    let span_us = (end.time.since(begin).max(last) * 5 / 4).max(1_000);
+    let span_us = (end.time.since(start).max(last) * 5 / 4).max(1_000);
     let certain_us = marks.iter().find(|mark| mark.is_certain);
     let near_us = certain_us.map_or(span_us / 4, |mark| mark.at_us).max(1_000);
     let from = Position {
-        time: begin,
+        time: start,
         ..proposed
     };
-    let futures = futures::futures(session, (index, term), [from, end]);
-    let share = futures.shares.last().copied().unwrap_or_default();
-    let (verdict, answer) = verdict(fate, begin, share);
+    let analysis = scenarios::analyze(session, (index, term), [from, end]);
+    let share = analysis.survival_counts.last().copied().unwrap_or_default();
+    let (verdict, answer) = describe_outcome(fate, start, share);
     let is_over = match fate {
         EntryOutcome::Open => false,
         EntryOutcome::Gone(_) => true,
@@ -171,27 +171,33 @@ pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certaint
     };
     Some(Certainty {
         is_over,
-        about: about(session, &life, request, &names, leader),
-        remark: remark(&marks, verdict, share),
-        told: told(&life, fate, &futures.stored, (request, answered), begin),
+        about: describe_origin(session, &life, request, &names, leader),
+        remark: describe_knowledge(&marks, verdict, share),
+        told: entry_events(
+            &life,
+            fate,
+            &analysis.persisted_at,
+            (request, answered),
+            start,
+        ),
         command: life.command,
         is_empty: life.is_empty,
         verdict,
         answer,
-        futures: futures.rows,
-        shares: futures.shares,
+        futures: analysis.scenarios,
+        shares: analysis.survival_counts,
         marks,
-        axis: Axis {
-            begin,
+        axis: LogTimeAxis {
+            begin: start,
             span_us,
-            near_us,
+            linear_range_us: near_us,
         },
     })
 }
 
-fn about(
+fn describe_origin(
     session: &Session,
-    life: &Life,
+    life: &EntryHistory,
     request: Option<&Operation>,
     names: &Names,
     leader: NodeId,
@@ -215,25 +221,33 @@ fn about(
     }
 }
 
-fn verdict(fate: EntryOutcome, begin: SimTime, share: Share) -> (Verdict, String) {
+fn describe_outcome(
+    fate: EntryOutcome,
+    start: SimTime,
+    share: SurvivalCount,
+) -> (CertaintyStatus, String) {
     match fate {
         EntryOutcome::Certain(at) => {
-            let after = duration(at.time.since(begin));
-            (Verdict::Certain, tr!("certain.after", time = after))
+            let after = duration(at.time.since(start));
+            (CertaintyStatus::Certain, tr!("certain.after", time = after))
         }
         EntryOutcome::Gone(at) => {
-            let after = duration(at.time.since(begin));
-            (Verdict::Gone, tr!("certain.gone", time = after))
+            let after = duration(at.time.since(start));
+            (CertaintyStatus::Gone, tr!("certain.gone", time = after))
         }
         EntryOutcome::Open => {
-            let told = tr!("certain.open", kept = share.kept, all = share.all);
-            (Verdict::Open, told)
+            let text = tr!("certain.open", kept = share.kept, all = share.all);
+            (CertaintyStatus::Open, text)
         }
     }
 }
 
 /// Who learned of it, and how much later: `infra1 knew it 10 ms later, client B 15 ms later.`
-fn remark(marks: &[Mark], verdict: Verdict, share: Share) -> String {
+fn describe_knowledge(
+    marks: &[Milestone],
+    verdict: CertaintyStatus,
+    share: SurvivalCount,
+) -> String {
     let certain = marks.iter().find(|mark| mark.is_certain);
     let since = certain.map_or(u64::MAX, |mark| mark.at_us);
     // Only without a rule of Raft somebody relies on a write that can still be lost.
@@ -246,74 +260,86 @@ fn remark(marks: &[Mark], verdict: Verdict, share: Share) -> String {
         );
     }
     let mut later = marks.iter().filter(|mark| !mark.is_certain);
-    let after = |mark: &Mark| duration(mark.at_us - since);
+    let after = |mark: &Milestone| duration(mark.at_us - since);
     match (verdict, later.next(), later.next()) {
-        (Verdict::Gone, ..) => tr!("certain.never").to_owned(),
-        (Verdict::Open, ..) if share.kept == 0 => tr!("certain.would-be-lost").to_owned(),
-        (Verdict::Open, ..) if share.kept == share.all => tr!("certain.may-be-replaced").to_owned(),
-        (Verdict::Open, ..) => tr!("certain.may-be-lost").to_owned(),
+        (CertaintyStatus::Gone, ..) => tr!("certain.never").to_owned(),
+        (CertaintyStatus::Open, ..) if share.kept == 0 => tr!("certain.would-be-lost").to_owned(),
+        (CertaintyStatus::Open, ..) if share.kept == share.all => {
+            tr!("certain.may-be-replaced").to_owned()
+        }
+        (CertaintyStatus::Open, ..) => tr!("certain.may-be-lost").to_owned(),
         (_, None, _) => tr!("certain.unheard").to_owned(),
-        (_, Some(one), None) => tr!("certain.knew", who = one.name, time = after(one)),
-        (_, Some(one), Some(other)) => tr!(
+        (_, Some(first), None) => tr!("certain.knew", who = first.name, time = after(first)),
+        (_, Some(first), Some(second)) => tr!(
             "certain.knew-both",
-            who = one.name,
-            time = after(one),
-            other = other.name,
-            later = after(other)
+            who = first.name,
+            time = after(first),
+            other = second.name,
+            later = after(second)
         ),
     }
 }
 
 /// What happened until the client heard of it.
-fn told(
-    life: &Life,
+fn entry_events(
+    life: &EntryHistory,
     fate: EntryOutcome,
     stored: &[(NodeId, Position)],
     (request, answered): (Option<&Operation>, Option<SimTime>),
-    begin: SimTime,
-) -> Vec<Told> {
-    let member = |id: NodeId| [("member", Span::Member(id, life.term))];
-    let mut told: Vec<(SimTime, Vec<Span>)> = Vec::new();
+    start: SimTime,
+) -> Vec<EntryEvent> {
+    let member = |id: NodeId| [("member", TextSpan::Member(id, life.term))];
+    let mut events: Vec<(SimTime, Vec<TextSpan>)> = Vec::new();
     if let Some(request) = request {
-        let fills = [
-            ("client", word(client_name(request.client))),
-            ("member", Span::Member(request.member, life.term)),
+        let args = [
+            ("client", text_span(client_name(request.client))),
+            ("member", TextSpan::Member(request.member, life.term)),
         ];
-        told.push((request.called, phrase(key!("certain.sends"), &fills)));
+        events.push((request.called, tr_spans(key!("certain.sends"), &args)));
     } else if let Some((leader, at)) = life.proposed {
-        told.push((at.time, phrase(key!("certain.writes"), &member(leader))));
+        events.push((at.time, tr_spans(key!("certain.writes"), &member(leader))));
     }
     for (id, at) in stored {
         let key = match fate == EntryOutcome::Certain(*at) {
             true => key!("certain.stores-last"),
             false => key!("certain.stores"),
         };
-        told.push((at.time, phrase(key, &member(*id))));
+        events.push((at.time, tr_spans(key, &member(*id))));
     }
-    let is_own = |at: Position| stored.iter().any(|(_, stored)| *stored == at);
+    let is_persist_step = |at: Position| stored.iter().any(|(_, stored)| *stored == at);
     if let EntryOutcome::Certain(at) = fate
-        && !is_own(at)
+        && !is_persist_step(at)
     {
-        told.push((at.time, phrase(key!("certain.with-later"), &[])));
+        events.push((at.time, tr_spans(key!("certain.with-later"), &[])));
     }
     if let EntryOutcome::Gone(at) = fate {
-        told.push((at.time, phrase(key!("certain.replaced"), &[])));
+        events.push((at.time, tr_spans(key!("certain.replaced"), &[])));
     }
     if let Some((leader, at)) = life.committed {
-        told.push((at.time, phrase(key!("certain.commits"), &member(leader))));
+        events.push((at.time, tr_spans(key!("certain.commits"), &member(leader))));
     }
     if let (Some(request), Some(at)) = (request, answered) {
-        let client = [("client", word(client_name(request.client)))];
-        told.push((at, phrase(key!("certain.hears"), &client)));
+        let client = [("client", text_span(client_name(request.client)))];
+        events.push((at, tr_spans(key!("certain.hears"), &client)));
     }
-    told.shared_sort_by_key(|(at, _)| *at);
-    let told = told.into_iter().map(|(at, sentence)| {
-        let us = at.since(begin);
-        Told {
+    events.shared_sort_by_key(|(at, _)| *at);
+    let events = events.into_iter().map(|(at, sentence)| {
+        let us = at.since(start);
+        EntryEvent {
             at,
             ms: format!("{}.{}", us / 1_000, us / 100 % 10),
             sentence,
         }
     });
-    told.collect()
+    events.collect()
+}
+
+quorum_base::deprecated_aliases! {
+    "CertaintyStatus" => pub use self::CertaintyStatus as Verdict;
+    "EntryEvent" => pub type Told = EntryEvent;
+    "FailureScenario" => pub type Future = FailureScenario;
+    "LogTimeAxis" => pub type Axis = LogTimeAxis;
+    "Milestone" => pub type Mark = Milestone;
+    "SurvivalCount" => pub type Share = SurvivalCount;
+    "scenario_actions" => pub fn actions(world: &quorum_cluster::World, without: &[quorum_raft::NodeId]) -> Vec<quorum_cluster::Action> { scenario_actions(world, without) }
 }

@@ -1,106 +1,106 @@
 use super::*;
-use crate::trial::{ask, three};
+use crate::test_support::{send, three_members};
 use quorum_cluster::{Action, OperationId, World, WorldOptions};
 use quorum_kv::Request;
 use quorum_script::{Runner, SCENARIOS, Script};
 use quorum_sim::DiskOptions;
 
 /// Five members with a leader, and a write that has just been sent to it.
-fn written(options: WorldOptions) -> Session {
+fn session_with_write(options: WorldOptions) -> Session {
     let mut session = Session::new(options, 6).unwrap();
     while session.world().leader().is_none() {
         session.step();
     }
     session.advance(200_000);
     let leader = session.world().leader().unwrap().id();
-    ask(&mut session, 0, leader, Request::put("colour", "red"));
+    send(&mut session, 0, leader, Request::put("colour", "red"));
     session
 }
 
-fn latest(session: &Session) -> Certainty {
+fn latest_certainty(session: &Session) -> Certainty {
     let write = OperationId(session.operations().len() as u64);
     let (index, term) = session.summary().entry_for_write(write).unwrap();
     certainty(session, index, term).unwrap()
 }
 
 #[test]
-fn a_write_is_certain_before_the_leader_knows_it_and_the_client_is_the_last() {
-    let mut session = written(WorldOptions::with_members(5));
+fn write_is_certain_before_leader_and_client_know() {
+    let mut session = session_with_write(WorldOptions::with_members(5));
     session.advance(100_000);
-    let told = latest(&session);
-    assert_eq!(told.verdict, Verdict::Certain);
-    assert_eq!(told.command, "put colour red");
-    let marks: Vec<bool> = told.marks.iter().map(|mark| mark.is_certain).collect();
+    let view = latest_certainty(&session);
+    assert_eq!(view.verdict, CertaintyStatus::Certain);
+    assert_eq!(view.command, "put colour red");
+    let marks: Vec<bool> = view.marks.iter().map(|mark| mark.is_certain).collect();
     assert_eq!(marks, [true, false, false]);
     assert!(
-        told.marks
+        view.marks
             .is_sorted_by(|one, other| one.at_us < other.at_us)
     );
-    assert_eq!(told.futures.len(), 10);
-    let certain = told.marks[0].at_us;
-    assert!(told.futures.iter().all(|it| {
-        it.kept
+    assert_eq!(view.futures.len(), 10);
+    let certain = view.marks[0].at_us;
+    assert!(view.futures.iter().all(|row| {
+        row.kept
             .last()
             .is_some_and(|(from, to)| *from <= certain && to.is_none())
     }));
-    let last = told.shares.last().unwrap();
+    let last = view.shares.last().unwrap();
     assert_eq!((last.kept, last.all, last.from_us), (10, 10, certain));
-    assert!(told.is_over);
+    assert!(view.is_over);
 }
 
 /// The most thorough check of the picture: the futures are played.
 #[test]
-fn what_a_row_promises_comes_true() {
-    let mut session = written(WorldOptions::with_members(5));
+fn predicted_survival_matches_simulated_scenario() {
+    let mut session = session_with_write(WorldOptions::with_members(5));
     session.advance(100_000);
-    let told = latest(&session);
+    let view = latest_certainty(&session);
     let (index, term) = session.summary().entry_for_write(OperationId(1)).unwrap();
-    let has_it = |world: &World| {
+    let has_entry = |world: &World| {
         let leader = world.leader()?.server()?.node();
-        let own = leader.term_at(leader.commit_index()) == Some(leader.term());
-        own.then(|| leader.term_at(index) == Some(term))
+        let is_current = leader.term_at(leader.commit_index()) == Some(leader.term());
+        is_current.then(|| leader.term_at(index) == Some(term))
     };
-    let mut fates = [0, 0];
-    for future in &told.futures {
-        for us in (2_000..told.axis.span_us).step_by(4_000) {
-            let mut there = session.clone();
-            there.seek(told.axis.begin.after(us));
-            for action in actions(there.world(), &future.without) {
-                let _ = there.act(action);
+    let mut outcomes = [0, 0];
+    for future in &view.futures {
+        for us in (2_000..view.axis.span_us).step_by(4_000) {
+            let mut fork = session.clone();
+            fork.seek(view.axis.begin.after(us));
+            for action in scenario_actions(fork.world(), &future.without) {
+                let _ = fork.act(action);
             }
             let mut left = 200_000;
-            while has_it(there.world()).is_none() {
-                assert!(there.step() && left > 0, "{future:?} finds no leader");
+            while has_entry(fork.world()).is_none() {
+                assert!(fork.step() && left > 0, "{future:?} finds no leader");
                 left -= 1;
             }
             let kept = future
                 .kept
                 .iter()
                 .any(|(from, to)| *from <= us && to.is_none_or(|to| us < to));
-            assert_eq!(has_it(there.world()), Some(kept), "{us} µs, {future:?}");
-            fates[usize::from(kept)] += 1;
+            assert_eq!(has_entry(fork.world()), Some(kept), "{us} µs, {future:?}");
+            outcomes[usize::from(kept)] += 1;
         }
     }
-    assert!(fates.iter().all(|times| *times > 10), "{fates:?}");
+    assert!(outcomes.iter().all(|times| *times > 10), "{outcomes:?}");
 }
 
 #[test]
-fn a_write_is_open_until_it_is_certain_or_another_is_in_its_place() {
-    let (mut session, leader) = three();
+fn write_stays_open_until_certain_or_overwritten() {
+    let (mut session, leader) = three_members();
     let groups = vec![vec![leader]];
     session.act(Action::Partition { groups }).unwrap();
-    ask(&mut session, 0, leader, Request::put("name", "lost"));
+    send(&mut session, 0, leader, Request::put("name", "lost"));
     session.advance(50_000);
     let (index, term) = session.summary().entry_for_write(OperationId(1)).unwrap();
     let open = certainty(&session, index, term).unwrap();
-    assert_eq!(open.verdict, Verdict::Open);
+    assert_eq!(open.verdict, CertaintyStatus::Open);
     assert!(!open.is_over);
     let then = session.now();
     session.advance(1_000_000);
     session.act(Action::Heal).unwrap();
     session.advance(3_000_000);
     let gone = certainty(&session, index, term).unwrap();
-    assert_eq!(gone.verdict, Verdict::Gone);
+    assert_eq!(gone.verdict, CertaintyStatus::Gone);
     assert_eq!(
         gone.command, "put name lost",
         "although no log has it any more"
@@ -114,25 +114,25 @@ fn a_write_is_open_until_it_is_certain_or_another_is_in_its_place() {
 }
 
 #[test]
-fn what_happens_early_has_room_however_late_the_leader_learns_of_it() {
-    let axis = Axis {
+fn log_axis_gives_early_events_space_and_is_invertible() {
+    let axis = LogTimeAxis {
         begin: SimTime(5),
         span_us: 2_000_000,
-        near_us: 20_000,
+        linear_range_us: 20_000,
     };
-    assert!(axis.place(20_000) > 0.1);
-    assert!((axis.place(2_000_000) - 1.0).abs() < 1e-9);
+    assert!(axis.fraction_at(20_000) > 0.1);
+    assert!((axis.fraction_at(2_000_000) - 1.0).abs() < 1e-9);
     for us in [0, 7_000, 300_000, 2_000_000] {
-        assert!(axis.moment(axis.place(us)).0.abs_diff(us + 5) <= 1);
+        assert!(axis.time_at(axis.fraction_at(us)).0.abs_diff(us + 5) <= 1);
     }
 }
 
 /// Figure 8 of the Raft paper: a new leader brings an old entry to a majority, and then one of its own.
 #[test]
-fn an_entry_of_an_older_term_is_certain_with_a_later_one() {
-    let mut stories = SCENARIOS.iter();
-    let story = stories.find(|it| it.name == "figure-8").unwrap().script;
-    let (copied, _) = story.split_once("# That is a majority").unwrap();
+fn old_term_entry_becomes_certain_with_later_entry() {
+    let mut scenarios = SCENARIOS.iter();
+    let source = scenarios.find(|it| it.name == "figure-8").unwrap().script;
+    let (copied, _) = source.split_once("# That is a majority").unwrap();
     let script = format!("{copied}put v 1 via infra1\nwait until entry 3 is committed at infra1");
     let script = Script::parse(&script).unwrap();
     let mut session = script.session(None).unwrap();
@@ -140,26 +140,26 @@ fn an_entry_of_an_older_term_is_certain_with_a_later_one() {
         Runner::new(script).run(&mut session),
         quorum_script::Verdict::Passed
     );
-    let told = certainty(&session, Index(2), Term(2)).unwrap();
-    assert_eq!(told.verdict, Verdict::Certain);
-    let names = Names::of(session.world());
-    let told = told.told.iter().map(|it| names.plain(&it.sentence));
-    let told: Vec<String> = told.collect();
+    let view = certainty(&session, Index(2), Term(2)).unwrap();
+    assert_eq!(view.verdict, CertaintyStatus::Certain);
+    let names = Names::from_world(session.world());
+    let view = view.told.iter().map(|it| names.plain_text(&it.sentence));
+    let view: Vec<String> = view.collect();
     let later = "a quorum persists a later entry, which makes this one durable";
-    assert!(told.iter().any(|it| it == later), "{told:?}");
+    assert!(view.iter().any(|it| it == later), "{view:?}");
 }
 
 #[test]
-fn what_happens_later_does_not_change_the_line() {
-    let mut session = written(WorldOptions::with_members(3));
+fn later_faults_do_not_change_certainty() {
+    let mut session = session_with_write(WorldOptions::with_members(3));
     session.advance(100_000);
-    let then = latest(&session);
+    let then = latest_certainty(&session);
     for member in [1, 2].map(NodeId) {
         session.act(Action::Crash { member }).unwrap();
         session.act(Action::WipeDisk { member }).unwrap();
     }
     session.advance(100_000);
-    let later = latest(&session);
+    let later = latest_certainty(&session);
     assert_eq!(
         (later.futures, later.shares, later.told),
         (then.futures, then.shares, then.told)
@@ -167,18 +167,18 @@ fn what_happens_later_does_not_change_the_line() {
 }
 
 #[test]
-fn a_future_is_played_with_usual_disks() {
-    let mut session = written(WorldOptions::with_members(3));
-    let usual = session.options().disk;
+fn scenario_actions_restore_default_disks() {
+    let mut session = session_with_write(WorldOptions::with_members(3));
+    let default = session.options().disk;
     let (member, disk) = (
         NodeId(1),
         DiskOptions {
             sync_us: 5_000_000,
-            ..usual
+            ..default
         },
     );
     session.act(Action::SetDisk { member, disk }).unwrap();
-    for action in actions(session.world(), &[NodeId(3)]) {
+    for action in scenario_actions(session.world(), &[NodeId(3)]) {
         let _ = session.act(action);
     }
     session.advance(2_000_000);

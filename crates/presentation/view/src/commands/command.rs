@@ -2,10 +2,10 @@
 
 use super::Parameter::{self, *};
 use super::Section::{self, *};
-use super::order::Order;
-use super::{Target, Way, is_isolated, usual};
-use crate::members::leading;
-use crate::table::table;
+use super::action_builder::ActionBuilder;
+use super::{CommandTarget, Direction, is_isolated, reset_values};
+use crate::enum_table::enum_table;
+use crate::members::leader_node;
 use quorum_cluster::{
     Action, ClientId, LinkFault, Member, MemberFault, MessageFault, Signal, World,
 };
@@ -14,68 +14,73 @@ use quorum_sim::{FlightId, HeldBy};
 use quorum_words::{Key, key};
 
 /// The key of its name in the catalogue, its section, the numbers that it needs, and the action.
-type Row = (Key, Section, &'static [Parameter], fn(&Order) -> Action);
+type CommandSpec = (
+    Key,
+    Section,
+    &'static [Parameter],
+    fn(&ActionBuilder) -> Action,
+);
 
-table! {
+enum_table! {
     /// Something that a person can do.
     ///
     /// Later versions may add variants, so match it with a `_` arm.
-    enum Command, row: Row {
-        Crash: (key!("command.crash"), Main, &[], |it| it.crash());
-        Restart: (key!("command.restart"), Main, &[], |it| it.restart());
-        Stop: (key!("command.stop"), Process, &[], |it| it.member(MemberFault::Stop));
-        Alone: (key!("command.alone"), Process, &[], |it| it.start_alone());
-        Pause: (key!("command.pause"), Main, &[], |it| it.process(MemberFault::Pause, Signal::Stop));
-        Resume: (key!("command.resume"), Main, &[], |it| it.process(MemberFault::Resume, Signal::Continue));
-        Isolate: (key!("command.isolate"), Main, &[], |it| it.links(LinkFault::Cut));
-        Rejoin: (key!("command.rejoin"), Main, &[], |it| it.links(LinkFault::Mend));
-        TimeOut: (key!("command.time-out"), Main, &[], |it| it.member(MemberFault::TimeOut));
-        Transfer: (key!("command.transfer"), Process, &[], |it| it.transfer());
-        Slow: (key!("command.slow"), Process, &[MessageDelay], |it| {
-            it.member(MemberFault::Slow(it.number(MessageDelay)))
+    enum Command, spec: CommandSpec {
+        Crash: (key!("command.crash"), Main, &[], |b| b.crash());
+        Restart: (key!("command.restart"), Main, &[], |b| b.restart());
+        Stop: (key!("command.stop"), Process, &[], |b| b.member_fault(MemberFault::Stop));
+        Alone: (key!("command.alone"), Process, &[], |b| b.force_new_cluster());
+        Pause: (key!("command.pause"), Main, &[], |b| b.fault_or_signal(MemberFault::Pause, Signal::Stop));
+        Resume: (key!("command.resume"), Main, &[], |b| b.fault_or_signal(MemberFault::Resume, Signal::Continue));
+        Isolate: (key!("command.isolate"), Main, &[], |b| b.link_fault(LinkFault::Cut));
+        Rejoin: (key!("command.rejoin"), Main, &[], |b| b.link_fault(LinkFault::Mend));
+        TimeOut: (key!("command.time-out"), Main, &[], |b| b.member_fault(MemberFault::TimeOut));
+        Transfer: (key!("command.transfer"), Process, &[], |b| b.transfer_leadership());
+        Slow: (key!("command.slow"), Process, &[MessageDelay], |b| {
+            b.member_fault(MemberFault::Slow(b.arg(MessageDelay)))
         });
-        Stall: (key!("command.stall"), Disk, &[], |it| it.member(MemberFault::Stall));
-        ResumeDisk: (key!("command.resume-disk"), Disk, &[], |it| it.member(MemberFault::Unstall));
-        SlowDisk: (key!("command.slow-disk"), Disk, &[DiskWrite, DiskSync, DiskJitter], |it| it.slow_disk());
-        Tear: (key!("command.tear"), Disk, &[], |it| it.member(MemberFault::Tear));
-        Damage: (key!("command.damage"), Disk, &[RecordsBack], |it| {
-            it.member(MemberFault::Damage(it.number(RecordsBack)))
+        Stall: (key!("command.stall"), Disk, &[], |b| b.member_fault(MemberFault::Stall));
+        ResumeDisk: (key!("command.resume-disk"), Disk, &[], |b| b.member_fault(MemberFault::Unstall));
+        SlowDisk: (key!("command.slow-disk"), Disk, &[DiskWrite, DiskSync, DiskJitter], |b| b.slow_disk());
+        Tear: (key!("command.tear"), Disk, &[], |b| b.member_fault(MemberFault::Tear));
+        Damage: (key!("command.damage"), Disk, &[RecordsBack], |b| {
+            b.member_fault(MemberFault::Damage(b.arg(RecordsBack)))
         });
-        Wipe: (key!("command.wipe"), Disk, &[], |it| it.member(MemberFault::Wipe));
-        Expire: (key!("command.expire"), Disk, &[], |it| MemberFault::Expire.action(it.machine()));
-        Renew: (key!("command.renew"), Disk, &[], |it| MemberFault::Renew.action(it.machine()));
-        ClockRate: (key!("command.clock-rate"), Clock, &[ClockRate], |it| it.clock_rate());
-        ClockJump: (key!("command.clock-jump"), Clock, &[ClockJump], |it| {
-            it.member(MemberFault::ClockJump(it.number(ClockJump)))
+        Wipe: (key!("command.wipe"), Disk, &[], |b| b.member_fault(MemberFault::Wipe));
+        Expire: (key!("command.expire"), Disk, &[], |b| MemberFault::Expire.action(b.machine_id()));
+        Renew: (key!("command.renew"), Disk, &[], |b| MemberFault::Renew.action(b.machine_id()));
+        ClockRate: (key!("command.clock-rate"), Clock, &[ClockRate], |b| b.set_clock_rate());
+        ClockJump: (key!("command.clock-jump"), Clock, &[ClockJump], |b| {
+            b.member_fault(MemberFault::ClockJump(b.arg(ClockJump)))
         });
-        Cut: (key!("command.cut"), Main, &[], |it| it.links(LinkFault::Cut));
-        Mend: (key!("command.mend"), Main, &[], |it| it.links(LinkFault::Mend));
-        SlowLink: (key!("command.slow"), Main, &[], |it| it.slower_than_usual(it.number(Latency)));
-        UsualSpeed: (key!("command.usual-speed"), Main, &[], |it| it.slower_than_usual(0));
-        Hold: (key!("command.hold"), Main, &[], |it| it.links(LinkFault::Hold));
-        Release: (key!("command.release"), Main, &[], |it| it.links(LinkFault::Release));
-        Delay: (key!("command.delay"), Traffic, &[Latency, Jitter], |it| {
-            it.links(LinkFault::Delay(it.number(Latency), it.number(Jitter)))
+        Cut: (key!("command.cut"), Main, &[], |b| b.link_fault(LinkFault::Cut));
+        Mend: (key!("command.mend"), Main, &[], |b| b.link_fault(LinkFault::Mend));
+        SlowLink: (key!("command.slow"), Main, &[], |b| b.set_extra_latency(b.arg(Latency)));
+        UsualSpeed: (key!("command.usual-speed"), Main, &[], |b| b.set_extra_latency(0));
+        Hold: (key!("command.hold"), Main, &[], |b| b.link_fault(LinkFault::Hold));
+        Release: (key!("command.release"), Main, &[], |b| b.link_fault(LinkFault::Release));
+        Delay: (key!("command.delay"), Traffic, &[Latency, Jitter], |b| {
+            b.link_fault(LinkFault::Delay(b.arg(Latency), b.arg(Jitter)))
         });
-        Loss: (key!("command.loss"), Traffic, &[Loss], |it| it.links(LinkFault::Lose(it.number(Loss))));
-        Duplication: (key!("command.duplication"), Traffic, &[Duplication], |it| {
-            it.links(LinkFault::Duplicate(it.number(Duplication)))
+        Loss: (key!("command.loss"), Traffic, &[Loss], |b| b.link_fault(LinkFault::Lose(b.arg(Loss))));
+        Duplication: (key!("command.duplication"), Traffic, &[Duplication], |b| {
+            b.link_fault(LinkFault::Duplicate(b.arg(Duplication)))
         });
         Heal: (key!("command.heal"), Main, &[], |_| Action::Heal);
         Reset: (key!("command.reset"), Main, &[], |_| Action::ResetNetwork);
-        Drop: (key!("command.drop"), Main, &[], |it| it.message(MessageFault::Drop));
-        HoldMessage: (key!("command.hold"), Main, &[], |it| it.message(MessageFault::Hold));
-        ReleaseMessage: (key!("command.release"), Main, &[], |it| it.message(MessageFault::Release));
-        Duplicate: (key!("command.duplicate"), Main, &[], |it| it.message(MessageFault::Duplicate));
-        Deliver: (key!("command.deliver"), Main, &[], |it| it.message(MessageFault::Deliver));
-        Kill: (key!("command.kill"), Main, &[], |it| it.signal(Signal::Kill));
+        Drop: (key!("command.drop"), Main, &[], |b| b.message_fault(MessageFault::Drop));
+        HoldMessage: (key!("command.hold"), Main, &[], |b| b.message_fault(MessageFault::Hold));
+        ReleaseMessage: (key!("command.release"), Main, &[], |b| b.message_fault(MessageFault::Release));
+        Duplicate: (key!("command.duplicate"), Main, &[], |b| b.message_fault(MessageFault::Duplicate));
+        Deliver: (key!("command.deliver"), Main, &[], |b| b.message_fault(MessageFault::Deliver));
+        Kill: (key!("command.kill"), Main, &[], |b| b.signal_client(Signal::Kill));
         StartLoad: (
             key!("command.start-workload"),
             Section::Workload,
             &[RequestRate, Keys, Reads, Swaps, StaleReads, LeasedPuts],
-            |it| it.start_load(),
+            |b| b.start_workload(),
         );
-        StopLoad: (key!("command.stop-workload"), Main, &[], |it| it.load(None));
+        StopLoad: (key!("command.stop-workload"), Main, &[], |b| b.set_workload(None));
     }
 }
 
@@ -95,68 +100,72 @@ impl Command {
     }
 
     pub fn name(self) -> Key {
-        self.row().0
+        self.spec().0
     }
 
     pub fn section(self) -> Section {
-        self.row().1
+        self.spec().1
     }
 
     /// The numbers that it needs.
     pub fn parameters(self) -> &'static [Parameter] {
-        self.row().2
+        self.spec().2
     }
 
-    pub(super) fn action(self, order: &Order) -> Action {
-        self.row().3(order)
+    pub(super) fn to_action(self, builder: &ActionBuilder) -> Action {
+        self.spec().3(builder)
     }
 
     /// The commands for the target, the most useful first. Of two opposites only the one that makes sense now is there.
-    pub(super) fn offered(world: &World, target: Target, way: Way) -> Vec<Command> {
+    pub(super) fn available_for(
+        world: &World,
+        target: CommandTarget,
+        way: Direction,
+    ) -> Vec<Command> {
         use Command::*;
         match target {
-            Target::Network => vec![Hold, Release, Heal, Reset, Delay, Loss, Duplication],
-            Target::Link(..) => {
-                let speed = match usual(world, target, way, Delay) {
+            CommandTarget::Network => vec![Hold, Release, Heal, Reset, Delay, Loss, Duplication],
+            CommandTarget::Link(..) => {
+                let speed = match reset_values(world, target, way, Delay) {
                     None => SlowLink,
                     Some(_) => UsualSpeed,
                 };
                 vec![Cut, Mend, speed, Hold, Release, Delay, Loss, Duplication]
             }
-            Target::Message(id) => of_message(world, id),
-            Target::Client(id) => of_client(world, id),
-            Target::Member(id) => world
+            CommandTarget::Message(id) => message_commands(world, id),
+            CommandTarget::Client(id) => client_commands(world, id),
+            CommandTarget::Member(id) => world
                 .member(id)
-                .map_or_else(Vec::new, |m| of_member(world, m)),
+                .map_or_else(Vec::new, |m| member_commands(world, m)),
         }
     }
 }
 
 /// The commands that make sense.
-fn sensible<const N: usize>(commands: [(Command, bool); N]) -> Vec<Command> {
-    let sensible = commands.into_iter().filter(|(_, makes_sense)| *makes_sense);
-    sensible.map(|(command, _)| command).collect()
+fn filter_applicable<const N: usize>(commands: [(Command, bool); N]) -> Vec<Command> {
+    let applicable = commands.into_iter().filter(|(_, applies)| *applies);
+    applicable.map(|(command, _)| command).collect()
 }
 
-fn of_client(world: &World, id: ClientId) -> Vec<Command> {
-    let (runs, is_stopped) = (world.has_process(id), world.is_stopped(id));
+fn client_commands(world: &World, id: ClientId) -> Vec<Command> {
+    let (is_up, is_stopped) = (world.has_process(id), world.is_stopped(id));
     if id.is_kubernetes_client() {
         let is_worker = id.worker_number().is_some();
-        return sensible([
-            (Command::Crash, is_worker && runs),
-            (Command::Restart, is_worker && !runs),
+        return filter_applicable([
+            (Command::Crash, is_worker && is_up),
+            (Command::Restart, is_worker && !is_up),
         ]);
     }
-    sensible([
+    filter_applicable([
         (Command::StopLoad, world.workload_of(id).is_some()),
-        (Command::Resume, runs && is_stopped),
-        (Command::Pause, runs && !is_stopped),
-        (Command::Kill, runs),
+        (Command::Resume, is_up && is_stopped),
+        (Command::Pause, is_up && !is_stopped),
+        (Command::Kill, is_up),
         (Command::StartLoad, true),
     ])
 }
 
-fn of_message(world: &World, id: FlightId) -> Vec<Command> {
+fn message_commands(world: &World, id: FlightId) -> Vec<Command> {
     let mut flights = world.messages_in_flight();
     let Some((_, flight)) = flights.find(|(other, _)| *other == id) else {
         return Vec::new();
@@ -168,35 +177,35 @@ fn of_message(world: &World, id: FlightId) -> Vec<Command> {
     vec![Command::Drop, hold, Command::Deliver, Command::Duplicate]
 }
 
-fn of_member(world: &World, member: &Member) -> Vec<Command> {
+fn member_commands(world: &World, member: &Member) -> Vec<Command> {
     let (settings, server) = (member.settings(), member.server());
-    let runs = server.is_some();
+    let is_up = server.is_some();
     let can_be_elected = server.is_some_and(|server| server.node().role() != Role::Leader);
     let has_others = world.members().count() > 1;
     let is_isolated = is_isolated(world, member.id());
     let is_secured = member.client_url().starts_with("https");
     let has_expired = world.has_expired_certificates(member.machine());
-    sensible([
-        (Command::Restart, !runs),
-        (Command::Alone, !runs),
-        (Command::Crash, runs),
-        (Command::Resume, runs && settings.paused),
-        (Command::Pause, runs && !settings.paused),
+    filter_applicable([
+        (Command::Restart, !is_up),
+        (Command::Alone, !is_up),
+        (Command::Crash, is_up),
+        (Command::Resume, is_up && settings.paused),
+        (Command::Pause, is_up && !settings.paused),
         (Command::Rejoin, has_others && is_isolated),
         (Command::Isolate, has_others && !is_isolated),
         (Command::TimeOut, can_be_elected),
         (
             Command::Transfer,
-            can_be_elected && leading(world).is_some(),
+            can_be_elected && leader_node(world).is_some(),
         ),
-        (Command::Slow, runs),
-        (Command::Stop, runs),
+        (Command::Slow, is_up),
+        (Command::Stop, is_up),
         (Command::ResumeDisk, settings.stalled),
         (Command::Stall, !settings.stalled),
         (Command::SlowDisk, true),
         (Command::Damage, true),
-        (Command::Tear, runs),
-        (Command::Wipe, !runs),
+        (Command::Tear, is_up),
+        (Command::Wipe, !is_up),
         (Command::Renew, is_secured && has_expired),
         (Command::Expire, is_secured && !has_expired),
         (Command::ClockRate, true),

@@ -1,18 +1,18 @@
 //! Everything that a person can do to what is selected, as data: a name, numbers to enter, whether it can end by
 //! itself, and why it is impossible now. The code that draws it needs no special case for any of them.
 
+mod action_builder;
 mod command;
-mod knobs;
-mod order;
+mod number_input;
 mod parameters;
 
 pub use command::Command;
-pub use knobs::{Knob, KnobError, Unit, parse_knob};
+pub use number_input::{NumberError, NumberSpec, Unit, parse_number};
 pub use parameters::Parameter;
 
+use crate::enum_table::enum_table;
 use crate::member_names::Names;
-use crate::table::table;
-use order::Order;
+use action_builder::ActionBuilder;
 use quorum_cluster::{Action, Address, ClientId, Links, Member, World};
 use quorum_raft::NodeId;
 use quorum_sim::FlightId;
@@ -20,7 +20,7 @@ use quorum_words::{Key, key};
 
 /// What is selected.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Target {
+pub enum CommandTarget {
     /// All links between members.
     Network,
     Member(NodeId),
@@ -31,16 +31,16 @@ pub enum Target {
     Client(ClientId),
 }
 
-impl Target {
+impl CommandTarget {
     /// Whether it is a worker of a shop.
-    pub fn is_worker(self) -> bool {
-        matches!(self, Target::Client(id) if id.worker_number().is_some())
+    pub fn is_worker_node(self) -> bool {
+        matches!(self, CommandTarget::Client(id) if id.worker_number().is_some())
     }
 }
 
 /// Which of the two links between two actors is meant.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum Way {
+pub enum Direction {
     #[default]
     Both,
     /// From the first to the second.
@@ -49,7 +49,7 @@ pub enum Way {
     Back,
 }
 
-table! {
+enum_table! {
     /// The part of a form that a command belongs to.
     enum Section, pub title: Key {
         /// The most used commands: the buttons beside the selected thing, on the stage and in the inspector.
@@ -86,8 +86,8 @@ pub struct CommandView {
 
 /// The commands for the target, the most useful first. Of two opposites only the one that makes sense now is listed.
 /// What is impossible for another reason is listed with the reason.
-pub fn commands(world: &World, target: Target, way: Way) -> Vec<CommandView> {
-    let names = Names::of(world);
+pub fn commands(world: &World, target: CommandTarget, way: Direction) -> Vec<CommandView> {
+    let names = Names::from_world(world);
     let view = |command: Command| {
         let action = action(world, target, way, command, &[]);
         CommandView {
@@ -95,12 +95,12 @@ pub fn commands(world: &World, target: Target, way: Way) -> Vec<CommandView> {
             refused: world
                 .check(&action)
                 .err()
-                .map(|error| names.wording(&error)),
+                .map(|error| names.localize(&error)),
             can_end: action.can_end(),
-            changed: usual(world, target, way, command).is_some(),
+            changed: reset_values(world, target, way, command).is_some(),
         }
     };
-    let offered = Command::offered(world, target, way).into_iter();
+    let offered = Command::available_for(world, target, way).into_iter();
     offered.map(view).collect()
 }
 
@@ -110,13 +110,15 @@ pub fn is_isolated(world: &World, id: NodeId) -> bool {
     others.all(|other| !world.connected(id, other) && !world.connected(other, id))
 }
 
-fn links(target: Target, way: Way) -> Links {
+fn selected_links(target: CommandTarget, way: Direction) -> Links {
     match (target, way) {
-        (Target::Member(id), _) => Links::Of(id),
-        (Target::Link(a, b), Way::Both) => Links::between(a, b),
-        (Target::Link(a, b), Way::There) => Links::List(vec![(a, b)]),
-        (Target::Link(a, b), Way::Back) => Links::List(vec![(b, a)]),
-        (Target::Network | Target::Message(_) | Target::Client(_), _) => Links::BetweenMembers,
+        (CommandTarget::Member(id), _) => Links::Of(id),
+        (CommandTarget::Link(a, b), Direction::Both) => Links::between(a, b),
+        (CommandTarget::Link(a, b), Direction::There) => Links::List(vec![(a, b)]),
+        (CommandTarget::Link(a, b), Direction::Back) => Links::List(vec![(b, a)]),
+        (CommandTarget::Network | CommandTarget::Message(_) | CommandTarget::Client(_), _) => {
+            Links::BetweenMembers
+        }
     }
 }
 
@@ -124,37 +126,37 @@ fn links(target: Target, way: Way) -> Links {
 /// missing, its default is used.
 pub fn action(
     world: &World,
-    target: Target,
-    way: Way,
+    target: CommandTarget,
+    way: Direction,
     command: Command,
     values: &[(Parameter, i64)],
 ) -> Action {
-    command.action(&Order {
+    command.to_action(&ActionBuilder {
         world,
         target,
-        way,
-        values,
+        direction: way,
+        arguments: values,
     })
 }
 
 /// The values with which a command sets everything back to how it was at the start of the run. `None` if nothing
 /// differs, or if the command changes no setting.
-pub fn usual(
+pub fn reset_values(
     world: &World,
-    target: Target,
-    way: Way,
+    target: CommandTarget,
+    way: Direction,
     command: Command,
 ) -> Option<Vec<(Parameter, i64)>> {
-    // `of` has the value of a parameter now, and that at the start.
-    let changed = |of: &dyn Fn(Parameter) -> Option<(u64, u64)>| {
+    // `get` has the value of a parameter now, and that at the start.
+    let changed = |get: &dyn Fn(Parameter) -> Option<(u64, u64)>| {
         let parameters = command.parameters().iter();
-        let values: Option<Vec<_>> = parameters.map(|it| Some((*it, of(*it)?))).collect();
+        let values: Option<Vec<_>> = parameters.map(|p| Some((*p, get(*p)?))).collect();
         let values = values?;
         let is_changed = values.iter().any(|(_, (now, start))| now != start);
-        let start = values.iter().map(|(it, (_, start))| (*it, *start as i64));
+        let start = values.iter().map(|(p, (_, start))| (*p, *start as i64));
         is_changed.then(|| start.collect())
     };
-    if let Target::Member(id) = target {
+    if let CommandTarget::Member(id) = target {
         let settings = world.member(id)?.settings();
         let (disk, start) = (settings.disk, world.options().disk);
         return changed(&|parameter| match parameter {
@@ -166,8 +168,8 @@ pub fn usual(
             _ => None,
         });
     }
-    let meant = links(target, way);
-    let mut links = world.links().filter(|((from, to), _)| match &meant {
+    let selected = selected_links(target, way);
+    let mut links = world.links().filter(|((from, to), _)| match &selected {
         Links::List(list) => list.contains(&(*from, *to)),
         _ => matches!((from, to), (Address::Member(_), Address::Member(_))),
     });
@@ -185,3 +187,12 @@ pub fn usual(
 
 #[cfg(test)]
 mod tests;
+
+quorum_base::deprecated_aliases! {
+    "CommandTarget" => pub use self::CommandTarget as Target;
+    "Direction" => pub use self::Direction as Way;
+    "NumberError" => pub use self::NumberError as KnobError;
+    "NumberSpec" => pub type Knob = NumberSpec;
+    "parse_number" => pub fn parse_knob(text: &str, spec: &crate::commands::NumberSpec) -> Result<i64, crate::commands::NumberError> { parse_number(text, spec) }
+    "reset_values" => pub fn usual(world: &quorum_cluster::World, target: crate::commands::CommandTarget, way: crate::commands::Direction, command: crate::commands::Command) -> Option<Vec<(Parameter, i64)>> { reset_values(world, target, way, command) }
+}

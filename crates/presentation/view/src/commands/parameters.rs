@@ -1,6 +1,6 @@
 //! The numbers that commands need.
 
-use super::{Knob, Unit};
+use super::{NumberSpec, Unit};
 use quorum_cluster::{MAX_DELAY_US, MAX_JUMP_US, Workload};
 use quorum_sim::{ClockRate, PPM};
 use quorum_words::key;
@@ -18,33 +18,33 @@ macro_rules! parameters {
         impl Parameter {
             pub const ALL: &[Parameter] = &[$(Parameter::$parameter),*];
 
-            pub const fn knob(self) -> Knob {
+            pub const fn knob(self) -> NumberSpec {
                 match self {
-                    $(Parameter::$parameter => Knob::new(key!($name), Unit::$unit, $usual, $least, $most),)*
+                    $(Parameter::$parameter => NumberSpec::new(key!($name), Unit::$unit, $usual, $least, $most),)*
                 }
             }
         }
     };
 }
 
-const MINUTE: i64 = MAX_DELAY_US as i64;
-const DAY: i64 = MAX_JUMP_US as i64;
-const ALWAYS: i64 = PPM as i64;
-const SLOWEST: i64 = ClockRate::SLOWEST.0 as i64;
-const FASTEST: i64 = ClockRate::FASTEST.0 as i64;
+const DELAY_LIMIT_US: i64 = MAX_DELAY_US as i64;
+const JUMP_LIMIT_US: i64 = MAX_JUMP_US as i64;
+const MAX_PPM: i64 = PPM as i64;
+const MIN_CLOCK_RATE_PPM: i64 = ClockRate::SLOWEST.0 as i64;
+const MAX_CLOCK_RATE_PPM: i64 = ClockRate::FASTEST.0 as i64;
 
 parameters! {
-    MessageDelay: "knob.each", Millis, 20_000, 0, MINUTE;
-    DiskWrite: "knob.write", Millis, 10_000, 0, MINUTE;
-    DiskSync: "knob.sync", Millis, 50_000, 0, MINUTE;
-    DiskJitter: "knob.jitter", Millis, 10_000, 0, MINUTE;
+    MessageDelay: "knob.each", Millis, 20_000, 0, DELAY_LIMIT_US;
+    DiskWrite: "knob.write", Millis, 10_000, 0, DELAY_LIMIT_US;
+    DiskSync: "knob.sync", Millis, 50_000, 0, DELAY_LIMIT_US;
+    DiskJitter: "knob.jitter", Millis, 10_000, 0, DELAY_LIMIT_US;
     RecordsBack: "knob.back", Count, 0, 0, 1_000_000;
-    ClockRate: "knob.faster", Percent, 100_000, SLOWEST, FASTEST;
-    ClockJump: "knob.by", Millis, 500_000, -DAY, DAY;
-    Latency: "knob.latency", Millis, 100_000, 0, MINUTE;
-    Jitter: "knob.jitter", Millis, 20_000, 0, MINUTE;
-    Loss: "knob.loss", Percent, 200_000, 0, ALWAYS;
-    Duplication: "knob.twice", Percent, 200_000, 0, ALWAYS;
+    ClockRate: "knob.faster", Percent, 100_000, MIN_CLOCK_RATE_PPM, MAX_CLOCK_RATE_PPM;
+    ClockJump: "knob.by", Millis, 500_000, -JUMP_LIMIT_US, JUMP_LIMIT_US;
+    Latency: "knob.latency", Millis, 100_000, 0, DELAY_LIMIT_US;
+    Jitter: "knob.jitter", Millis, 20_000, 0, DELAY_LIMIT_US;
+    Loss: "knob.loss", Percent, 200_000, 0, MAX_PPM;
+    Duplication: "knob.twice", Percent, 200_000, 0, MAX_PPM;
     RequestRate: "knob.rate", Count, 20, 1, Workload::MAX_PER_SECOND as i64;
     Keys: "knob.keys", Count, 10, 1, Workload::MAX_KEYS as i64;
     Reads: "knob.reads", Count, 50, 0, 100;

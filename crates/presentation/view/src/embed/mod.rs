@@ -2,7 +2,7 @@
 
 mod poster;
 
-pub use poster::{letters, picture};
+pub use poster::{poster_svg, role_letters};
 
 use crate::wording::Wording;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
@@ -12,7 +12,7 @@ use std::fmt::Write;
 
 /// A lesson that can be shared.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Lesson {
+pub struct ShareableLesson {
     /// The name of the lesson in an address: `keys`, `mine/first.md` or, if it is on no server, a link that holds all
     /// of it: `#l=…`. The error says why the lesson cannot be shared.
     pub name: Result<String, String>,
@@ -23,15 +23,15 @@ pub struct Lesson {
     pub files: Vec<(String, String)>,
 }
 
-impl Lesson {
+impl ShareableLesson {
     /// The lesson from this step on.
     ///
     /// # Errors
     /// If the lesson cannot be shared, or is too long for an address.
-    pub fn from_step(&self, step: usize) -> Result<Subject, String> {
+    pub fn content_at_step(&self, step: usize) -> Result<EmbedContent, String> {
         let name = self.name.clone()?;
         match name.len() {
-            ..=MAX_LINK => Ok(Subject::Lesson(name, step)),
+            ..=MAX_LINK => Ok(EmbedContent::Lesson(name, step)),
             length => Err(quorum_words::lesson_link_too_long(length, MAX_LINK).wording()),
         }
     }
@@ -39,54 +39,54 @@ impl Lesson {
 
 /// What the embedded cluster shows.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Subject {
+pub enum EmbedContent {
     /// A run, at its moment: the end of a link to it, from the `#` on.
     Run(String),
     /// A lesson as [`Lesson::name`] has it, from this step on, counted from 1.
     Lesson(String, usize),
 }
 
-impl Subject {
+impl EmbedContent {
     fn parameters(&self) -> Vec<(&'static str, String)> {
-        let Subject::Lesson(name, step) = self else {
+        let EmbedContent::Lesson(name, step) = self else {
             return Vec::new();
         };
-        let mut all = vec![("lesson", name.clone())];
+        let mut parameters = vec![("lesson", name.clone())];
         if *step > 1 {
-            all.push(("step", step.to_string()));
+            parameters.push(("step", step.to_string()));
         }
-        all
+        parameters
     }
 
     /// The part of the address behind the `#`.
     fn fragment(&self) -> &str {
         match self {
-            Subject::Run(link) => link,
-            Subject::Lesson(name, _) if name.starts_with('#') => name,
-            Subject::Lesson(..) => "",
+            EmbedContent::Run(link) => link,
+            EmbedContent::Lesson(name, _) if name.starts_with('#') => name,
+            EmbedContent::Lesson(..) => "",
         }
     }
 
     /// The address that shows the subject, with these parameters. `home` is the address of the page.
-    pub fn address(&self, home: &str, parameters: &[(&'static str, String)]) -> String {
-        let (mut address, fragment) = (home.to_owned(), self.fragment());
-        let own = self.parameters();
-        for (place, (name, value)) in own.iter().chain(parameters).enumerate() {
-            address.push(if place == 0 { '?' } else { '&' });
-            address += name;
+    pub fn url(&self, home: &str, parameters: &[(&'static str, String)]) -> String {
+        let (mut url, fragment) = (home.to_owned(), self.fragment());
+        let subject_parameters = self.parameters();
+        for (index, (name, value)) in subject_parameters.iter().chain(parameters).enumerate() {
+            url.push(if index == 0 { '?' } else { '&' });
+            url += name;
             // A long link stands in the fragment, which is never sent to a server.
             if !value.is_empty() && value != fragment {
-                address.push('=');
-                address.extend(utf8_percent_encode(value, ESCAPED));
+                url.push('=');
+                url.extend(utf8_percent_encode(value, QUERY_ESCAPE_SET));
             }
         }
-        address + fragment
+        url + fragment
     }
 }
 
 /// The form in which a cluster is embedded.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub enum Form {
+pub enum EmbedFormat {
     /// An `<iframe>`.
     #[default]
     Frame,
@@ -99,7 +99,7 @@ pub enum Form {
 /// A cluster that is embedded in another page.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Embedding {
-    pub subject: Subject,
+    pub subject: EmbedContent,
     /// The title in that page.
     pub title: String,
     /// Parameters of the address other than those of the subject, with their values.
@@ -112,36 +112,36 @@ pub struct Embedding {
 
 impl Embedding {
     /// The address that shows the cluster. `home` is the address of the page.
-    pub fn address(&self, home: &str) -> String {
+    pub fn url(&self, home: &str) -> String {
         let mut parameters = self.parameters.clone();
         // Until the program has loaded, only the titles of the course are known.
         let has_poster = parameters.iter().any(|(name, _)| *name == "poster");
-        if let Subject::Lesson(name, _) = &self.subject
+        if let EmbedContent::Lesson(name, _) = &self.subject
             && has_poster
             && name.contains(['#', '.', '/'])
         {
             parameters.push(("title", self.title.clone()));
         }
-        self.subject.address(home, &parameters)
+        self.subject.url(home, &parameters)
     }
 
     /// The text to write into the other page.
-    pub fn write(&self, form: Form, home: &str) -> String {
-        let address = escape_markup(&self.address(home));
+    pub fn to_snippet(&self, format: EmbedFormat, home: &str) -> String {
+        let url = escape_markup(&self.url(home));
         let title = escape_markup(&self.title);
         let (width, height) = (self.width, self.height);
-        match form {
-            Form::Frame => {
+        match format {
+            EmbedFormat::Frame => {
                 let width = match width {
                     0 => "100%".to_owned(),
                     width => width.to_string(),
                 };
                 // Pages that are made with React, as those of Docusaurus, refuse a `style`.
                 format!(
-                    r#"<iframe src="{address}" title="{title}" width="{width}" height="{height}" frameborder="0"></iframe>"#
+                    r#"<iframe src="{url}" title="{title}" width="{width}" height="{height}" frameborder="0"></iframe>"#
                 )
             }
-            Form::Element => {
+            EmbedFormat::Element => {
                 let (folder, file) = home.split_at(home.rfind('/').map_or(0, |slash| slash + 1));
                 let mut text = format!(
                     "<script type=\"module\" src=\"{}quorum-cluster.js\"></script>\n<quorum-cluster title=\"{title}\"",
@@ -155,7 +155,7 @@ impl Embedding {
                     // Writing to a string cannot fail.
                     let _ = write!(text, " {name}=\"{}\"", escape_markup(value));
                 }
-                if let Subject::Run(link) = &self.subject {
+                if let EmbedContent::Run(link) = &self.subject {
                     let _ = write!(text, " recording=\"{}\"", escape_markup(link));
                 }
                 let width = match width {
@@ -164,33 +164,42 @@ impl Embedding {
                 };
                 text + &format!(" style=\"{width}height: {height}px\"></quorum-cluster>")
             }
-            Form::Markdown => {
+            EmbedFormat::Markdown => {
                 let title = self.title.replace(['[', ']'], "");
-                let address = self.address(home).replace(')', "%29");
-                format!("[![{title}]({PICTURE})]({address})")
+                let url = self.url(home).replace(')', "%29");
+                format!("[![{title}]({POSTER_FILE_NAME})]({url})")
             }
         }
     }
 }
 
 /// The file name of the picture in Markdown.
-pub const PICTURE: &str = "quorum.svg";
+pub const POSTER_FILE_NAME: &str = "quorum.svg";
 
 /// What is encoded in the value of a parameter.
-const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+const QUERY_ESCAPE_SET: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'_')
     .remove(b'.')
     .remove(b',')
     .remove(b'/');
 
+quorum_base::deprecated_aliases! {
+    "EmbedContent" => pub use self::EmbedContent as Subject;
+    "EmbedFormat" => pub use self::EmbedFormat as Form;
+    "POSTER_FILE_NAME" => pub const PICTURE: &str = POSTER_FILE_NAME;
+    "ShareableLesson" => pub type Lesson = ShareableLesson;
+    "poster_svg" => pub fn picture(frame: &crate::Frame) -> String { poster_svg(frame) }
+    "role_letters" => pub fn letters(members: &[crate::MemberView]) -> String { role_letters(members) }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn lesson() -> Embedding {
+    fn lesson_embedding() -> Embedding {
         Embedding {
-            subject: Subject::Lesson("mine/a b.md".to_owned(), 2),
+            subject: EmbedContent::Lesson("mine/a b.md".to_owned(), 2),
             title: "\"Who\" leads & why?".to_owned(),
             parameters: vec![("allow", "crash,cut".to_owned())],
             width: 0,
@@ -199,8 +208,8 @@ mod tests {
     }
 
     #[test]
-    fn a_frame_shows_the_lesson_and_keeps_its_quotes() {
-        let text = lesson().write(Form::Frame, "https://x.example/q/");
+    fn iframe_has_lesson_url_and_escaped_title() {
+        let text = lesson_embedding().to_snippet(EmbedFormat::Frame, "https://x.example/q/");
         assert_eq!(
             text,
             "<iframe src=\"https://x.example/q/?lesson=mine/a%20b.md&amp;step=2&amp;allow=crash,cut\" \
@@ -209,42 +218,42 @@ mod tests {
     }
 
     #[test]
-    fn a_lesson_that_is_on_no_server_is_in_the_address() {
+    fn inline_lesson_is_in_the_url_fragment() {
         let mut embedding = Embedding {
-            subject: Subject::Lesson("#l=abc".to_owned(), 1),
+            subject: EmbedContent::Lesson("#l=abc".to_owned(), 1),
             parameters: vec![("poster", "fLf".to_owned())],
-            ..lesson()
+            ..lesson_embedding()
         };
-        let address = "q/?lesson&poster=fLf&title=%22Who%22%20leads%20%26%20why%3F#l=abc";
-        assert_eq!(embedding.address("q/"), address);
-        let element = embedding.write(Form::Element, "q/");
+        let url = "q/?lesson&poster=fLf&title=%22Who%22%20leads%20%26%20why%3F#l=abc";
+        assert_eq!(embedding.url("q/"), url);
+        let element = embedding.to_snippet(EmbedFormat::Element, "q/");
         assert!(
             element.contains(r##" lesson="#l=abc" poster="fLf" style"##),
             "{element}"
         );
         embedding.parameters.clear();
-        assert_eq!(embedding.address("q/"), "q/?lesson#l=abc");
+        assert_eq!(embedding.url("q/"), "q/?lesson#l=abc");
     }
 
     #[test]
-    fn the_poster_of_a_question_has_its_title_since_the_course_lacks_it() {
+    fn poster_url_has_title_only_for_lessons_outside_the_course() {
         let poster = |name: &str| Embedding {
-            subject: Subject::Lesson(name.to_owned(), 1),
+            subject: EmbedContent::Lesson(name.to_owned(), 1),
             title: "Why?".to_owned(),
             parameters: vec![("poster", "fLf".to_owned())],
-            ..lesson()
+            ..lesson_embedding()
         };
-        let question = poster("questions/why-odd").address("q/");
+        let question = poster("questions/why-odd").url("q/");
         assert_eq!(
             question,
             "q/?lesson=questions/why-odd&poster=fLf&title=Why%3F"
         );
-        assert_eq!(poster("keys").address("q/"), "q/?lesson=keys&poster=fLf");
+        assert_eq!(poster("keys").url("q/"), "q/?lesson=keys&poster=fLf");
     }
 
     #[test]
-    fn a_lesson_that_is_too_long_for_a_link_says_so() {
-        let mut lesson = Lesson {
+    fn lesson_too_long_for_a_link_is_rejected() {
+        let mut lesson = ShareableLesson {
             name: Ok("#l=".to_owned() + &"a".repeat(MAX_LINK)),
             title: String::new(),
             step: 2,
@@ -252,39 +261,39 @@ mod tests {
         };
         assert!(
             lesson
-                .from_step(1)
+                .content_at_step(1)
                 .unwrap_err()
                 .contains("too long for a link")
         );
         lesson.name = Ok("keys".to_owned());
         assert_eq!(
-            lesson.from_step(2),
-            Ok(Subject::Lesson("keys".to_owned(), 2))
+            lesson.content_at_step(2),
+            Ok(EmbedContent::Lesson("keys".to_owned(), 2))
         );
     }
 
     #[test]
-    fn an_element_has_the_parameters_as_attributes() {
+    fn custom_element_has_parameters_as_attributes() {
         let embedding = Embedding {
-            subject: Subject::Run("#r=abc".to_owned()),
+            subject: EmbedContent::Run("#r=abc".to_owned()),
             width: 640,
-            ..lesson()
+            ..lesson_embedding()
         };
-        let text = embedding.write(Form::Element, "q/");
+        let text = embedding.to_snippet(EmbedFormat::Element, "q/");
         assert!(text.contains(r#"src="q/quorum-cluster.js""#), "{text}");
         assert!(
             text.contains(r##" allow="crash,cut" recording="#r=abc""##),
             "{text}"
         );
         assert!(text.contains("width: 640px; height: 500px"), "{text}");
-        let text = embedding.write(Form::Element, "q/index.html");
+        let text = embedding.to_snippet(EmbedFormat::Element, "q/index.html");
         assert!(text.contains(r#"src="q/quorum-cluster.js""#), "{text}");
         assert!(text.contains(r#" home="q/index.html""#), "{text}");
     }
 
     #[test]
-    fn markdown_has_a_picture_that_leads_there() {
-        let text = lesson().write(Form::Markdown, "q/");
+    fn markdown_is_an_image_linking_to_the_lesson() {
+        let text = lesson_embedding().to_snippet(EmbedFormat::Markdown, "q/");
         assert!(text.starts_with("[![\"Who\" leads & why?](quorum.svg)](q/?lesson="));
     }
 }

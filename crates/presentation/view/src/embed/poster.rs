@@ -1,19 +1,22 @@
 //! The poster: a moment as a picture that needs no program.
 
 use crate::frame::{Frame, MemberView, RoleView};
-use crate::sequence::hue;
+use crate::sequence::term_colour;
 use crate::stage::cut::polyline;
-use crate::stage::geometry::{LabelPlace, StageLayout, tenths, translate};
+use crate::stage::geometry::{LabelPlace, StageLayout, format_coord, translate};
 use quorum_raft::{NodeId, Term};
 
 /// The size of the picture, in pixels.
-const SIZE: (f64, f64) = (800.0, 500.0);
+const SIZE_PX: (f64, f64) = (800.0, 500.0);
 /// The members as the parameter `poster` has them: a letter for each.
-pub fn letters(members: &[MemberView]) -> String {
-    members.iter().map(|member| letter(member.role)).collect()
+pub fn role_letters(members: &[MemberView]) -> String {
+    members
+        .iter()
+        .map(|member| role_letter(member.role))
+        .collect()
 }
 
-fn letter(role: RoleView) -> char {
+fn role_letter(role: RoleView) -> char {
     match role {
         RoleView::Leader => 'L',
         RoleView::Follower => 'f',
@@ -23,38 +26,38 @@ fn letter(role: RoleView) -> char {
 }
 
 /// The moment as an SVG file, with a play button.
-pub fn picture(frame: &Frame) -> String {
+pub fn poster_svg(frame: &Frame) -> String {
     let ids: Vec<NodeId> = frame.members.iter().map(|member| member.id).collect();
-    let layout = StageLayout::new(&ids, SIZE.0, SIZE.1);
+    let layout = StageLayout::new(&ids, SIZE_PX.0, SIZE_PX.1);
     let side = |id: NodeId| frame.groups.iter().position(|group| group.contains(&id));
     let mut links = String::new();
-    for (place, from) in layout.members.iter().enumerate() {
-        for to in &layout.members[place + 1..] {
+    for (slot, from) in layout.members.iter().enumerate() {
+        for to in &layout.members[slot + 1..] {
             if side(from.id) == side(to.id) {
                 links += &polyline(&[from.at, to.at]);
             }
         }
     }
-    let places = layout.members.iter();
-    let members = frame.members.iter().zip(places);
+    let slots = layout.members.iter();
+    let members = frame.members.iter().zip(slots);
     let members: String = members
-        .map(|(member, place)| {
-            let name = match place.label {
+        .map(|(member, slot)| {
+            let name = match slot.label {
                 LabelPlace::Hidden => String::new(),
                 _ => format!(
                     "<text y=\"{}\">{}</text>",
-                    tenths(layout.radius + 22.0),
+                    format_coord(layout.radius + 22.0),
                     member.name
                 ),
             };
             format!(
                 "<g transform=\"{}\">{}{name}</g>",
-                translate(place.at),
-                disc(member, layout.radius)
+                translate(slot.at),
+                member_svg(member, layout.radius)
             )
         })
         .collect();
-    let (width, height) = SIZE;
+    let (width, height) = SIZE_PX;
     let middle = translate(layout.centre);
     format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {width} {height}\" font-family=\"system-ui, sans-serif\" \
@@ -64,8 +67,8 @@ pub fn picture(frame: &Frame) -> String {
     )
 }
 
-fn disc(member: &MemberView, radius: f64) -> String {
-    let hue = hue(match member.role {
+fn member_svg(member: &MemberView, radius: f64) -> String {
+    let hue = term_colour(match member.role {
         RoleView::Crashed => Some(Term(0)),
         _ => Some(member.term),
     });
@@ -81,11 +84,11 @@ fn disc(member: &MemberView, radius: f64) -> String {
     let crown = match member.role {
         RoleView::Leader => format!(
             "<path d=\"M-11 0l4-11 7 7 7-7 4 11z\" transform=\"translate(0 {})\" fill=\"{hue}\"/>",
-            tenths(-radius - 6.0)
+            format_coord(-radius - 6.0)
         ),
         _ => String::new(),
     };
-    let (r, id) = (tenths(radius), member.id);
+    let (r, id) = (format_coord(radius), member.id);
     format!(
         "{crown}<circle r=\"{r}\" fill=\"{fill}\" stroke=\"{hue}\" stroke-width=\"2.5\"{dashes}/>\
          <text y=\"5\" fill=\"{ink}\" font-weight=\"650\">{id}</text>"
@@ -96,19 +99,22 @@ fn disc(member: &MemberView, radius: f64) -> String {
 mod tests {
     use super::*;
     use crate::frame;
-    use crate::trial::three;
+    use crate::test_support::three_members;
     use quorum_cluster::Action;
 
     #[test]
-    fn the_picture_has_the_leader_the_crashed_one_and_no_link_across_a_cut() {
-        let (mut session, leader) = three();
+    fn poster_shows_roles_and_no_link_across_a_partition() {
+        let (mut session, leader) = three_members();
         let others: Vec<NodeId> = (1..=3).map(NodeId).filter(|id| *id != leader).collect();
         session.act(Action::Crash { member: others[0] }).unwrap();
-        let whole = frame(&session);
+        let connected = frame(&session);
         let mut expected = ['f'; 3];
         expected[leader.0 as usize - 1] = 'L';
         expected[others[0].0 as usize - 1] = 'x';
-        assert_eq!(letters(&whole.members), expected.iter().collect::<String>());
+        assert_eq!(
+            role_letters(&connected.members),
+            expected.iter().collect::<String>()
+        );
         let groups = vec![vec![leader], others];
         session.act(Action::Partition { groups }).unwrap();
         let links = |picture: &str| {
@@ -119,7 +125,7 @@ mod tests {
                 .matches('L')
                 .count()
         };
-        let picture = picture(&frame(&session));
+        let picture = poster_svg(&frame(&session));
         assert_eq!(
             (links(&picture), picture.matches("<circle").count()),
             (1, 4)

@@ -1,8 +1,8 @@
 //! The page of a member: how it describes the log, and what the disk holds while the member is down.
 
 use crate::frame::KeyView;
-use crate::wording::labels::{glimpse, text};
-use crate::wording::names::range;
+use crate::wording::labels::{lossy_text, preview_value};
+use crate::wording::names::format_index_range;
 use quorum_cluster::{Member, TraceEventKind};
 use quorum_kv::Store;
 use quorum_raft::{Index, NodeId};
@@ -12,7 +12,7 @@ use quorum_words::{key, tr, tr_with};
 use std::cmp::Ordering;
 
 /// How many keys of a member are shown; `view::inspector::keys` has all.
-const KEYS_SHOWN: usize = 12;
+const MAX_KEYS_SHOWN: usize = 12;
 
 /// What is on the disk of a member that is down. It starts again from that.
 #[derive(Clone, PartialEq, Debug)]
@@ -29,7 +29,7 @@ pub struct DiskView {
 }
 
 /// Reads the disk of a member that is down; `None` if it runs. Takes time in proportion to its log.
-pub fn disk(session: &Session, member: NodeId) -> Option<DiskView> {
+pub fn disk_view(session: &Session, member: NodeId) -> Option<DiskView> {
     let world = session.world();
     let down = world
         .member(member)
@@ -41,15 +41,15 @@ pub fn disk(session: &Session, member: NodeId) -> Option<DiskView> {
         revision: store.revision().0,
         more_keys: store.iter().count() - keys.len(),
         keys,
-        lost_writes: lost_writes(session, down),
+        lost_writes: count_lost_writes(session, down),
     })
 }
 
 pub(crate) fn first_keys(store: &Store) -> Vec<KeyView> {
-    let first = store.iter().take(KEYS_SHOWN);
+    let first = store.iter().take(MAX_KEYS_SHOWN);
     let keys = first.map(|kv| KeyView {
-        key: text(&kv.key),
-        value: glimpse(&kv.value),
+        key: lossy_text(&kv.key),
+        value: preview_value(&kv.value),
         mod_revision: kv.mod_revision.0,
         version: kv.version,
     });
@@ -57,14 +57,14 @@ pub(crate) fn first_keys(store: &Store) -> Vec<KeyView> {
 }
 
 /// How many writes the latest crash of a member has lost. The outline of the run knows when that was.
-fn lost_writes(session: &Session, member: &Member) -> usize {
-    let marks = session.summary().markers().iter().rev();
-    let mut past = marks.filter(|mark| mark.at.step <= session.steps());
-    let crash = past.find(|mark| mark.what == MarkerKind::Crashed(member.id()));
+fn count_lost_writes(session: &Session, member: &Member) -> usize {
+    let markers = session.summary().markers().iter().rev();
+    let mut past = markers.filter(|marker| marker.at.step <= session.steps());
+    let crash = past.find(|marker| marker.what == MarkerKind::Crashed(member.id()));
     let lost = crash.and_then(|crash| {
         let time = crash.at.time;
-        let mut facts = session.trace().between(time, SimTime(time.0 + 1)).rev();
-        facts.find_map(|event| match event.fact {
+        let mut events = session.trace().between(time, SimTime(time.0 + 1)).rev();
+        events.find_map(|event| match event.fact {
             TraceEventKind::Crashed {
                 member: crashed,
                 lost_writes,
@@ -76,7 +76,7 @@ fn lost_writes(session: &Session, member: &Member) -> usize {
 }
 
 /// What a crash has lost; `None` if that is nothing.
-pub fn lost(writes: usize) -> Option<String> {
+pub fn lost_writes_text(writes: usize) -> Option<String> {
     match writes {
         0 => None,
         1 => Some(tr!("look.lost-one").to_owned()),
@@ -85,72 +85,86 @@ pub fn lost(writes: usize) -> Option<String> {
 }
 
 /// The log of a member that does not run: `1–8, on its disk`. Only the others know how much of it is committed.
-pub fn log_on_disk(log: Option<(Index, Index)>) -> String {
+pub fn log_on_disk_text(log: Option<(Index, Index)>) -> String {
     match log {
-        Some((first, last)) => tr!("look.log-on-disk", range = range(first, last)),
+        Some((first, last)) => tr!("look.log-on-disk", range = format_index_range(first, last)),
         None => tr!("look.log-empty").to_owned(),
     }
 }
 
 /// The log: `1–8 (entry 8 not committed)`.
-pub fn log_range(log: Option<(Index, Index)>, commit: Index) -> String {
+pub fn log_range_text(log: Option<(Index, Index)>, commit: Index) -> String {
     let Some((first, last)) = log else {
         return tr!("look.log-empty").to_owned();
     };
-    let all = range(first, last);
-    let open = Index(commit.0.max(first.0.saturating_sub(1))).next();
-    let key = match open.cmp(&last) {
+    let all = format_index_range(first, last);
+    let uncommitted = Index(commit.0.max(first.0.saturating_sub(1))).next();
+    let key = match uncommitted.cmp(&last) {
         Ordering::Greater => return all,
         Ordering::Equal => key!("look.log-open"),
         Ordering::Less => key!("look.log-open-many"),
     };
-    tr_with(key, &[("range", &all), ("open", &range(open, last))])
+    tr_with(
+        key,
+        &[
+            ("range", &all),
+            ("open", &format_index_range(uncommitted, last)),
+        ],
+    )
 }
 
 /// How much of the log is on the disk.
-pub fn synced(synced: Index) -> String {
+pub fn synced_index_text(synced: Index) -> String {
     match synced.0 {
         0 => tr!("look.nothing-synced").to_owned(),
         _ => tr!("look.synced", index = synced),
     }
 }
 
+quorum_base::deprecated_aliases! {
+    "disk_view" => pub fn disk(session: &quorum_timeline::Session, member: quorum_raft::NodeId) -> Option<crate::inspector::member::DiskView> { disk_view(session, member) }
+    "log_on_disk_text" => pub fn log_on_disk(log: Option<(quorum_raft::Index, quorum_raft::Index)>) -> String { log_on_disk_text(log) }
+    "log_range_text" => pub fn log_range(log: Option<(quorum_raft::Index, quorum_raft::Index)>, commit: quorum_raft::Index) -> String { log_range_text(log, commit) }
+    "lost_writes_text" => pub fn lost(writes: usize) -> Option<String> { lost_writes_text(writes) }
+    "synced_index_text" => pub fn synced(synced: quorum_raft::Index) -> String { synced_index_text(synced) }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::trial::{ask, three};
+    use crate::test_support::{send, three_members};
     use quorum_cluster::Action;
     use quorum_kv::Request;
 
     #[test]
-    fn a_member_that_does_not_run_does_not_say_what_is_committed() {
-        assert_eq!(log_on_disk(Some((Index(1), Index(3)))), "1–3, on disk");
-        assert_eq!(log_on_disk(None), "empty");
+    fn log_of_stopped_member_omits_commit_index() {
+        assert_eq!(log_on_disk_text(Some((Index(1), Index(3)))), "1–3, on disk");
+        assert_eq!(log_on_disk_text(None), "empty");
     }
 
     /// A member that crashed after two writes, while a third was not synced; and what its process had before.
-    fn crashed() -> (Session, NodeId, (Index, u64)) {
-        let (mut session, leader) = three();
+    fn crash_with_unsynced_write() -> (Session, NodeId, (Index, u64)) {
+        let (mut session, leader) = three_members();
         for (key, value) in [("a", "1"), ("b", "2")] {
-            ask(&mut session, 0, leader, Request::put(key, value));
+            send(&mut session, 0, leader, Request::put(key, value));
             session.advance(500_000);
         }
         let world = session.world();
         let follower = world.members().find(|member| member.id() != leader);
         let member = follower.unwrap().id();
         let server = follower.unwrap().server().unwrap();
-        let had = (server.node().commit_index(), server.store().revision().0);
+        let before = (server.node().commit_index(), server.store().revision().0);
         session.act(Action::StallDisk { member }).unwrap();
-        ask(&mut session, 0, leader, Request::put("c", "3"));
+        send(&mut session, 0, leader, Request::put("c", "3"));
         session.advance(50_000);
         session.act(Action::Crash { member }).unwrap();
-        (session, member, had)
+        (session, member, before)
     }
 
     #[test]
-    fn a_member_that_is_down_shows_what_its_disk_holds_and_what_it_has_lost() {
-        let (mut session, member, (commit, revision)) = crashed();
-        let on_disk = disk(&session, member).unwrap();
+    fn crashed_member_shows_disk_contents_and_lost_writes() {
+        let (mut session, member, (commit, revision)) = crash_with_unsynced_write();
+        let on_disk = disk_view(&session, member).unwrap();
         assert_eq!((on_disk.revision, revision), (3, 3));
         let keys = on_disk.keys.iter().map(|key| (&*key.key, &*key.value));
         assert!(keys.eq([("a", "1"), ("b", "2")]));
@@ -159,32 +173,39 @@ mod tests {
         let view = frame.members.iter().find(|view| view.id == member);
         assert_eq!(view.unwrap().commit, commit);
         session.advance(60_000_000);
-        assert_eq!(disk(&session, member), Some(on_disk), "nothing changes it");
+        assert_eq!(
+            disk_view(&session, member),
+            Some(on_disk),
+            "nothing changes it"
+        );
         session.act(Action::Restart { member }).unwrap();
-        assert_eq!(disk(&session, member), None);
+        assert_eq!(disk_view(&session, member), None);
     }
 
     #[test]
-    fn a_disk_that_was_replaced_is_empty() {
-        let (mut session, member, _) = crashed();
+    fn wiped_disk_is_empty() {
+        let (mut session, member, _) = crash_with_unsynced_write();
         session.act(Action::WipeDisk { member }).unwrap();
-        let on_disk = disk(&session, member).unwrap();
+        let on_disk = disk_view(&session, member).unwrap();
         assert_eq!((on_disk.revision, on_disk.keys.len()), (1, 0));
     }
 
     #[test]
-    fn log_lines_name_what_is_not_committed() {
+    fn log_range_names_uncommitted_entries() {
         let log = |first, last| Some((Index(first), Index(last)));
-        assert_eq!(log_range(None, Index(0)), "empty");
-        assert_eq!(log_range(log(1, 8), Index(8)), "1–8");
+        assert_eq!(log_range_text(None, Index(0)), "empty");
+        assert_eq!(log_range_text(log(1, 8), Index(8)), "1–8");
         assert_eq!(
-            log_range(log(1, 8), Index(7)),
+            log_range_text(log(1, 8), Index(7)),
             "1–8 (entry 8 not committed)"
         );
         assert_eq!(
-            log_range(log(1, 8), Index(5)),
+            log_range_text(log(1, 8), Index(5)),
             "1–8 (entries 6–8 not committed)"
         );
-        assert_eq!(log_range(log(1, 1), Index(0)), "1 (entry 1 not committed)");
+        assert_eq!(
+            log_range_text(log(1, 1), Index(0)),
+            "1 (entry 1 not committed)"
+        );
     }
 }

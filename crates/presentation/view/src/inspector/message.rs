@@ -3,8 +3,8 @@
 
 use crate::frame::MessageShape;
 use crate::member_names::Names;
-use crate::packets::{ends_of, flight_of};
-use crate::wording::labels::{call_line, response_lines};
+use crate::packets::{endpoints_of, packet_of};
+use crate::wording::labels::{format_call, response_lines};
 use quorum_cluster::{Address, LossReason, Packet, StateSnapshot, TraceEventKind, World};
 use quorum_raft::{Entry, Envelope, Message, ReadRound, SnapshotData, Term, VoteVerdict};
 use quorum_sim::{FlightId, HeldBy, SimTime};
@@ -45,17 +45,17 @@ pub enum MessageState {
 }
 
 /// How many facts before the playhead are searched for a message that is not in flight any more.
-const LOOK_BACK: usize = 20_000;
+const MAX_EVENTS_SCANNED: usize = 20_000;
 
 /// A message that is in flight, or was not long ago.
 pub fn message_view(session: &Session, id: FlightId) -> Option<MessageView> {
-    let names = Names::of(session.world());
-    if let Some(view) = flying(session.world(), id, &names) {
+    let names = Names::from_world(session.world());
+    if let Some(view) = in_flight_view(session.world(), id, &names) {
         return Some(view);
     }
     let trace = session.trace();
-    let mut facts = trace.iter().rev().take(LOOK_BACK);
-    facts.find_map(|event| {
+    let mut events = trace.iter().rev().take(MAX_EVENTS_SCANNED);
+    events.find_map(|event| {
         let (sent, state) = match event.fact {
             TraceEventKind::Delivered { sent, .. } => (sent, MessageState::Arrived(event.time)),
             TraceEventKind::Lost { sent, reason, .. } => {
@@ -63,10 +63,10 @@ pub fn message_view(session: &Session, id: FlightId) -> Option<MessageView> {
             }
             _ => return None,
         };
-        let (_, packet) = flight_of(&event.fact).filter(|(flight, _)| *flight == id)?;
-        Some(view(
+        let (_, packet) = packet_of(&event.fact).filter(|(flight, _)| *flight == id)?;
+        Some(build_view(
             id,
-            ends_of(&event.fact)?,
+            endpoints_of(&event.fact)?,
             sent,
             (packet, state),
             &names,
@@ -74,17 +74,23 @@ pub fn message_view(session: &Session, id: FlightId) -> Option<MessageView> {
     })
 }
 
-fn flying(world: &World, id: FlightId, names: &Names) -> Option<MessageView> {
+fn in_flight_view(world: &World, id: FlightId, names: &Names) -> Option<MessageView> {
     let (_, flight) = world.messages_in_flight().find(|(other, _)| *other == id)?;
     let state = match flight.held {
         Some(hold) => MessageState::Held(hold.since, hold.by == HeldBy::Hand),
         None => MessageState::Flying(flight.arrives),
     };
     let ends = (flight.from, flight.to);
-    Some(view(id, ends, flight.sent, (&flight.payload, state), names))
+    Some(build_view(
+        id,
+        ends,
+        flight.sent,
+        (&flight.payload, state),
+        names,
+    ))
 }
 
-fn view(
+fn build_view(
     id: FlightId,
     (from, to): (Address, Address),
     sent: SimTime,
@@ -99,15 +105,15 @@ fn view(
         label: label.label,
         shape: label.shape,
         term: label.term,
-        kind: kind(packet),
-        fields: fields(packet, names),
+        kind: rpc_name(packet),
+        fields: packet_fields(packet, names),
         sent,
         state,
     }
 }
 
 /// The paper's name for a message.
-fn kind(packet: &Packet) -> &'static str {
+fn rpc_name(packet: &Packet) -> &'static str {
     let envelope = match packet {
         Packet::Raft(envelope) => envelope,
         Packet::Request { .. } => return tr!("kind.request"),
@@ -135,7 +141,7 @@ fn kind(packet: &Packet) -> &'static str {
 /// The names and values of a message's fields.
 type Fields = Vec<(&'static str, String)>;
 
-fn fields(packet: &Packet, names: &Names) -> Fields {
+fn packet_fields(packet: &Packet, names: &Names) -> Fields {
     match packet {
         Packet::Raft(envelope) => {
             let term = envelope.term.map(|term| ("term", term.to_string()));
@@ -143,7 +149,7 @@ fn fields(packet: &Packet, names: &Names) -> Fields {
                 .chain(raft_fields(envelope, names))
                 .collect()
         }
-        Packet::Request { call, .. } => vec![("command", call_line(call))],
+        Packet::Request { call, .. } => vec![("command", format_call(call))],
         Packet::Response { result, .. } => match result {
             Ok(response) => vec![
                 ("revision", response.revision().0.to_string()),
@@ -172,7 +178,7 @@ fn raft_fields(envelope: &Envelope, names: &Names) -> Fields {
             ("leaderId", from()),
             ("prevLogIndex", text(prev_index)),
             ("prevLogTerm", text(prev_term)),
-            ("entries[]", list(entries, names)),
+            ("entries[]", format_entries(entries, names)),
             ("leaderCommit", text(commit)),
         ],
         Message::AppendAccepted { match_index } => {
@@ -189,16 +195,16 @@ fn raft_fields(envelope: &Envelope, names: &Names) -> Fields {
             ("hintTerm", text(hint_term)),
         ],
         Message::Heartbeat {
-            commit, round: of, ..
+            commit, round: id, ..
         } => {
             let mut fields = vec![("leaderId", from()), ("entries[]", text("[]"))];
             fields.push(("leaderCommit", text(commit)));
-            fields.extend(round(of));
+            fields.extend(round(id));
             fields
         }
-        Message::HeartbeatResponse { round: of, .. } => {
+        Message::HeartbeatResponse { round: id, .. } => {
             let success = Some(("success", text(true)));
-            success.into_iter().chain(round(of)).collect()
+            success.into_iter().chain(round(id)).collect()
         }
         Message::VoteRequest {
             last_index,
@@ -219,10 +225,10 @@ fn raft_fields(envelope: &Envelope, names: &Names) -> Fields {
             ("lastLogTerm", text(last_term)),
         ],
         Message::VoteResponse { verdict } | Message::PreVoteResponse { verdict } => {
-            granted(verdict, names)
+            vote_fields(verdict, names)
         }
         Message::SnapshotRequest { snapshot } => {
-            let bytes = tr!("field.bytes", n = size(&snapshot.data));
+            let bytes = tr!("field.bytes", n = snapshot_bytes(&snapshot.data));
             vec![
                 ("leaderId", from()),
                 ("lastIncludedIndex", text(snapshot.index)),
@@ -231,7 +237,7 @@ fn raft_fields(envelope: &Envelope, names: &Names) -> Fields {
             ]
         }
         Message::TimeoutNow => Vec::new(),
-        Message::Propose { entries } => vec![("entries[]", list(entries, names))],
+        Message::Propose { entries } => vec![("entries[]", format_entries(entries, names))],
         Message::ReadIndexRequest { read } => vec![("read", text(read.id))],
         Message::ReadIndexResponse { read, index } => {
             vec![("read", text(read.id)), ("readIndex", text(index))]
@@ -243,7 +249,7 @@ fn raft_fields(envelope: &Envelope, names: &Names) -> Fields {
     }
 }
 
-fn granted(verdict: &VoteVerdict, names: &Names) -> Fields {
+fn vote_fields(verdict: &VoteVerdict, names: &Names) -> Fields {
     let is_granted = *verdict == VoteVerdict::Granted;
     let mut fields = vec![("voteGranted", is_granted.to_string())];
     if let VoteVerdict::Refused(refusal) = verdict {
@@ -253,10 +259,10 @@ fn granted(verdict: &VoteVerdict, names: &Names) -> Fields {
 }
 
 /// `[8 (term 3): name=joe, …]`
-fn list(entries: &[Entry], names: &Names) -> String {
+fn format_entries(entries: &[Entry], names: &Names) -> String {
     /// How many entries are shown; more are only counted.
-    const SHOWN: usize = 8;
-    let shown = entries.iter().take(SHOWN).map(|entry| {
+    const MAX_ENTRIES: usize = 8;
+    let shown = entries.iter().take(MAX_ENTRIES).map(|entry| {
         let label = names.entry_label(entry);
         match entry.index.0 {
             0 => label,
@@ -269,14 +275,14 @@ fn list(entries: &[Entry], names: &Names) -> String {
         }
     });
     let mut shown: Vec<String> = shown.collect();
-    if entries.len() > SHOWN {
-        shown.push(tr!("field.more", n = (entries.len() - SHOWN)));
+    if entries.len() > MAX_ENTRIES {
+        shown.push(tr!("field.more", n = (entries.len() - MAX_ENTRIES)));
     }
     format!("[{}]", shown.join(", "))
 }
 
 /// The size of a snapshot: etcd sends the file of its database.
-fn size(data: &SnapshotData) -> u64 {
+fn snapshot_bytes(data: &SnapshotData) -> u64 {
     StateSnapshot::from_snapshot_data(data).map_or(0, |state| state.store().size_in_use())
 }
 
@@ -286,12 +292,12 @@ mod tests {
     use quorum_cluster::{Action, WorldOptions};
     use quorum_raft::NodeId;
 
-    fn session() -> Session {
+    fn new_session() -> Session {
         Session::new(WorldOptions::with_members(3), 7).unwrap()
     }
 
     /// The first message of this kind that is sent.
-    fn first(session: &mut Session, kind: &str) -> MessageView {
+    fn first_message(session: &mut Session, kind: &str) -> MessageView {
         for _ in 0..2_000 {
             let flights: Vec<FlightId> = session
                 .world()
@@ -309,24 +315,24 @@ mod tests {
         panic!("no {kind}");
     }
 
-    fn names(view: &MessageView) -> Vec<&'static str> {
+    fn field_names(view: &MessageView) -> Vec<&'static str> {
         view.fields.iter().map(|(name, _)| *name).collect()
     }
 
     #[test]
     fn fields_have_the_names_of_figure_2() {
-        let mut session = session();
+        let mut session = new_session();
         assert_eq!(
-            names(&first(&mut session, "RequestVote RPC"))[..4],
+            field_names(&first_message(&mut session, "RequestVote RPC"))[..4],
             ["term", "candidateId", "lastLogIndex", "lastLogTerm"]
         );
         assert_eq!(
-            names(&first(&mut session, "RequestVote reply")),
+            field_names(&first_message(&mut session, "RequestVote reply")),
             ["term", "voteGranted"]
         );
-        let append = first(&mut session, "AppendEntries RPC");
+        let append = first_message(&mut session, "AppendEntries RPC");
         assert_eq!(
-            names(&append),
+            field_names(&append),
             [
                 "term",
                 "leaderId",
@@ -337,14 +343,14 @@ mod tests {
             ]
         );
         assert_eq!(append.fields[4].1, "[1 (term 1): ∅]");
-        let reply = first(&mut session, "AppendEntries reply");
-        assert_eq!(names(&reply), ["term", "success", "matchIndex"]);
+        let reply = first_message(&mut session, "AppendEntries reply");
+        assert_eq!(field_names(&reply), ["term", "success", "matchIndex"]);
     }
 
     #[test]
-    fn a_message_is_followed_to_its_end() {
-        let mut session = session();
-        let view = first(&mut session, "PreVote RPC");
+    fn state_goes_from_in_flight_to_held_to_arrived() {
+        let mut session = new_session();
+        let view = first_message(&mut session, "PreVote RPC");
         let MessageState::Flying(arrives) = view.state else {
             panic!("{view:?}");
         };
@@ -364,9 +370,9 @@ mod tests {
     }
 
     #[test]
-    fn a_message_that_is_dropped_says_so() {
-        let mut session = session();
-        let view = first(&mut session, "PreVote RPC");
+    fn dropped_message_is_shown_as_lost() {
+        let mut session = new_session();
+        let view = first_message(&mut session, "PreVote RPC");
         session
             .act(Action::DropMessage { flight: view.id })
             .unwrap();

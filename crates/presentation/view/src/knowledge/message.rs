@@ -2,7 +2,7 @@
 
 use crate::frame::MessageShape;
 use crate::member_names::Names;
-use crate::wording::labels::call_line;
+use crate::wording::labels::format_call;
 use crate::wording::names::duration;
 use quorum_cluster::{Address, Packet, TraceEvent, TraceEventKind};
 use quorum_raft::{Envelope, Index, Message, Payload, Term, VoteVerdict};
@@ -11,94 +11,98 @@ use quorum_words::{Key, key, tr, tr_with};
 
 /// A message that has come.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Received {
+pub struct ReceivedMessage {
     pub from: Address,
     pub sender: String,
     /// What kind of message it is; and its age, unless it has come just now.
     pub label: String,
     /// The term that it carries.
     pub term: Option<Term>,
-    pub lines: Vec<Line>,
+    pub lines: Vec<TermSentence>,
 }
 
 /// A sentence, in three pieces. The one in the middle names a term, and has its hue.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Line {
+pub struct TermSentence {
     pub before: String,
     pub term: Option<(Term, String)>,
     pub after: String,
 }
 
-impl Line {
+impl TermSentence {
     /// A sentence of the catalogue, in which `{term}` stands for `term 3`, and `{what}` for something else.
-    pub(super) fn of(key: Key, term: Term, what: &dyn std::fmt::Display) -> Line {
-        const PLACE: char = '\0';
-        let text = tr_with(key, &[("term", &PLACE), ("what", what)]);
+    pub(super) fn from_key(key: Key, term: Term, arg: &dyn std::fmt::Display) -> TermSentence {
+        const TERM_PLACEHOLDER: char = '\0';
+        let text = tr_with(key, &[("term", &TERM_PLACEHOLDER), ("what", arg)]);
         match text
-            .rsplit_once(PLACE)
+            .rsplit_once(TERM_PLACEHOLDER)
             .filter(|_| tr(key).contains("{term}"))
         {
-            Some((before, after)) => Line {
+            Some((before, after)) => TermSentence {
                 before: before.to_owned(),
                 term: Some((term, tr!("know.term", n = term))),
                 after: after.to_owned(),
             },
-            None => Line::plain(text),
+            None => TermSentence::plain(text),
         }
     }
 
-    pub(super) fn plain(before: String) -> Line {
-        Line {
+    pub(super) fn plain(before: String) -> TermSentence {
+        TermSentence {
             before,
-            ..Line::default()
+            ..TermSentence::default()
         }
     }
 }
 
-impl std::fmt::Display for Line {
+impl std::fmt::Display for TermSentence {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let term = self.term.as_ref().map_or("", |(_, words)| words);
+        let term = self.term.as_ref().map_or("", |(_, label)| label);
         write!(f, "{}{term}{}", self.before, self.after)
     }
 }
 
-pub(super) fn received(arrival: &TraceEvent, now: SimTime, names: &Names) -> Option<Received> {
+pub(super) fn describe_delivery(
+    arrival: &TraceEvent,
+    now: SimTime,
+    names: &Names,
+) -> Option<ReceivedMessage> {
     let TraceEventKind::Delivered { from, packet, .. } = &arrival.fact else {
         return None;
     };
     let label = names.packet_label(packet);
     let lines = match &**packet {
-        Packet::Raft(envelope) => says(envelope, names),
-        Packet::Request { call, .. } => vec![Line::plain(call_line(call))],
+        Packet::Raft(envelope) => describe_raft_message(envelope, names),
+        Packet::Request { call, .. } => vec![TermSentence::plain(format_call(call))],
         _ => Vec::new(),
     };
-    let what = match (from, label.shape) {
+    let kind = match (from, label.shape) {
         (Address::Client(_), _) => tr!("know.request").to_owned(),
         (_, MessageShape::Request) => label.label,
         _ => tr!("know.answer").to_owned(),
     };
-    Some(Received {
+    Some(ReceivedMessage {
         from: *from,
         sender: names.address_name(*from),
         label: match now.since(arrival.time) {
-            ..500 => what,
-            us => tr!("know.ago", what = what, time = duration(us)),
+            ..500 => kind,
+            us => tr!("know.ago", what = kind, time = duration(us)),
         },
         term: label.term,
         lines: match lines.is_empty() {
-            true => vec![Line::plain(label.description)],
+            true => vec![TermSentence::plain(label.description)],
             false => lines,
         },
     })
 }
 
 /// What the messages of the paper say. The others have no words here.
-fn says(envelope: &Envelope, names: &Names) -> Vec<Line> {
+fn describe_raft_message(envelope: &Envelope, names: &Names) -> Vec<TermSentence> {
     let term = envelope.term.unwrap_or_default();
-    let in_term = |key: Key| Line::of(key, term, &"");
-    let log = |last: Index, of: Term| match last {
+    let in_term = |key: Key| TermSentence::from_key(key, term, &"");
+    let log = |last: Index, last_term: Term| match last {
         Index(0) => in_term(key!("know.says.empty")),
-        _ => Line::of(key!("know.says.last"), of, &last),
+        _ => TermSentence::from_key(key!("know.says.last"), last_term, &last),
     };
     let (leads, is_term) = (
         in_term(key!("know.says.lead")),
@@ -135,22 +139,22 @@ fn says(envelope: &Envelope, names: &Names) -> Vec<Line> {
             commit,
         } => {
             let store = match &entries[..] {
-                [] => Line::of(key!("know.says.commit"), term, commit),
-                [one] => {
-                    let label = match one.payload {
+                [] => TermSentence::from_key(key!("know.says.commit"), term, commit),
+                [entry] => {
+                    let label = match entry.payload {
                         Payload::Noop => tr!("value.no-op").to_owned(),
-                        _ => names.entry_label(one),
+                        _ => names.entry_label(entry),
                     };
-                    let index = one.index;
-                    Line::plain(tr!("know.says.store", index = index, label = label))
+                    let index = entry.index;
+                    TermSentence::plain(tr!("know.says.store", index = index, label = label))
                 }
-                [first, .., last] => Line::plain(tr!(
+                [first, .., last] => TermSentence::plain(tr!(
                     "know.says.store-many",
                     first = first.index,
                     last = last.index
                 )),
             };
-            let before = Line::of(key!("know.says.before"), *prev_term, prev_index);
+            let before = TermSentence::from_key(key!("know.says.before"), *prev_term, prev_index);
             let before = (*prev_index > Index(0)).then_some(before);
             [leads, store].into_iter().chain(before).collect()
         }
@@ -158,7 +162,10 @@ fn says(envelope: &Envelope, names: &Names) -> Vec<Line> {
             commit: Index(0), ..
         } => vec![leads],
         Message::Heartbeat { commit, .. } => {
-            vec![leads, Line::of(key!("know.says.commit"), term, commit)]
+            vec![
+                leads,
+                TermSentence::from_key(key!("know.says.commit"), term, commit),
+            ]
         }
         Message::AppendAccepted {
             match_index: Index(0),
@@ -167,7 +174,7 @@ fn says(envelope: &Envelope, names: &Names) -> Vec<Line> {
         Message::AppendAccepted { match_index } => {
             vec![
                 is_term,
-                Line::of(key!("know.says.stored"), term, match_index),
+                TermSentence::from_key(key!("know.says.stored"), term, match_index),
             ]
         }
         Message::AppendRejected {
@@ -177,7 +184,7 @@ fn says(envelope: &Envelope, names: &Names) -> Vec<Line> {
         Message::AppendRejected { prev_index, .. } => {
             vec![
                 is_term,
-                Line::of(key!("know.says.misfit"), term, prev_index),
+                TermSentence::from_key(key!("know.says.misfit"), term, prev_index),
             ]
         }
         _ => Vec::new(),

@@ -1,16 +1,16 @@
 use super::*;
-use crate::trial::{ask, elected, three};
+use crate::test_support::{run_with_leader, send, three_members};
 use quorum_chaos::{Case, Profile};
 use quorum_cluster::{Action, WorldOptions};
 use quorum_kv::{LeaseGrantRequest, LeaseId, Request};
 use quorum_raft::rules::Rules;
 use quorum_sim::SimTime;
 
-fn known(session: &Session, member: NodeId) -> Knowledge {
-    knowledge(session, &Mailbox::of(session, member), None).unwrap()
+fn knowledge_of(session: &Session, member: NodeId) -> Knowledge {
+    knowledge(session, &MessageHistory::new(session, member), None).unwrap()
 }
 
-fn facts(known: &Knowledge) -> Vec<String> {
+fn own_state_lines(known: &Knowledge) -> Vec<String> {
     known
         .facts
         .iter()
@@ -19,7 +19,7 @@ fn facts(known: &Knowledge) -> Vec<String> {
 }
 
 /// The sender of the last message, and what it says.
-fn message(known: &Knowledge) -> String {
+fn message_text(known: &Knowledge) -> String {
     match &known.message {
         Ok(message) => {
             let lines: Vec<String> = message.lines.iter().map(ToString::to_string).collect();
@@ -29,12 +29,12 @@ fn message(known: &Knowledge) -> String {
     }
 }
 
-fn follower(leader: NodeId) -> NodeId {
+fn follower_of(leader: NodeId) -> NodeId {
     NodeId(leader.0 % 3 + 1)
 }
 
 /// Random runs of five members with all kinds of faults, each at its beginning.
-fn storms() -> impl Iterator<Item = Session> {
+fn chaos_sessions() -> impl Iterator<Item = Session> {
     let profiles = Profile::ALL.into_iter().zip(1..);
     profiles.map(|(profile, seed)| {
         let (members, events, rules) = (5, 1_500, Rules::all());
@@ -55,9 +55,9 @@ fn storms() -> impl Iterator<Item = Session> {
 }
 
 #[test]
-fn whatever_happens_to_the_others_a_member_knows_the_same_until_a_message_comes() {
+fn faults_of_peers_do_not_change_knowledge() {
     let mut compared = 0;
-    for mut session in storms() {
+    for mut session in chaos_sessions() {
         for step in (0..session.end().step).step_by(97) {
             session.seek_step(step);
             let ids: Vec<NodeId> = session.world().visible_members().map(Member::id).collect();
@@ -74,7 +74,11 @@ fn whatever_happens_to_the_others_a_member_knows_the_same_until_a_message_comes(
                 });
             }
             assert_ne!(crate::frame(&other).links, []);
-            assert_eq!(known(&other, me), known(&session, me), "step {step}");
+            assert_eq!(
+                knowledge_of(&other, me),
+                knowledge_of(&session, me),
+                "step {step}"
+            );
             compared += 1;
         }
     }
@@ -82,10 +86,10 @@ fn whatever_happens_to_the_others_a_member_knows_the_same_until_a_message_comes(
 }
 
 #[test]
-fn a_mailbox_that_follows_the_run_has_what_a_new_one_has() {
-    for mut session in storms() {
+fn synced_history_matches_rebuilt_history() {
+    for mut session in chaos_sessions() {
         let me = NodeId(2);
-        let mut mailbox = Mailbox::of(&session, me);
+        let mut history = MessageHistory::new(&session, me);
         let end = session.end().step;
         for step in
             (0..end)
@@ -93,145 +97,162 @@ fn a_mailbox_that_follows_the_run_has_what_a_new_one_has() {
                 .chain([end / 2, end / 2 - 1, end / 2 - 20, 3, end, end - 5])
         {
             session.seek_step(step);
-            mailbox.follow(&session);
-            let new = knowledge(&session, &Mailbox::of(&session, me), None);
-            assert_eq!(knowledge(&session, &mailbox, None), new, "step {step}");
+            history.sync_to_playhead(&session);
+            let new = knowledge(&session, &MessageHistory::new(&session, me), None);
+            assert_eq!(knowledge(&session, &history, None), new, "step {step}");
         }
     }
 }
 
 #[test]
-fn a_leader_that_is_cut_off_knows_only_that_it_hears_nothing() {
+fn isolated_leader_only_observes_silence() {
     let mut options = WorldOptions::with_members(3);
     options.raft.check_quorum = false;
-    let (mut session, old) = elected(options);
-    let term = known(&session, old).term;
+    let (mut session, old) = run_with_leader(options);
+    let term = knowledge_of(&session, old).term;
     session
         .act(Action::Partition {
-            groups: vec![vec![old], vec![follower(old), follower(follower(old))]],
+            groups: vec![
+                vec![old],
+                vec![follower_of(old), follower_of(follower_of(old))],
+            ],
         })
         .unwrap();
     session.advance(2_000_000);
     assert_ne!(session.world().leader().unwrap().id(), old);
-    let alone = known(&session, old);
+    let isolated = knowledge_of(&session, old);
     assert_eq!(
-        (alone.role, &facts(&alone)[0]),
+        (isolated.role, &own_state_lines(&isolated)[0]),
         (
             RoleView::Leader,
             &format!("You are the leader of term {term}.")
         )
     );
-    assert_eq!(message(&alone), "No messages for 2.0 s.");
-    let other = alone.ring.iter().find(|peer| peer.id != old).unwrap();
+    assert_eq!(message_text(&isolated), "No messages for 2.0 s.");
+    let other = isolated.ring.iter().find(|peer| peer.id != old).unwrap();
     assert_eq!(
         (other.term, other.led, &other.heard[..]),
         (Some(term), false, "last contact 2.0 s ago")
     );
     assert_eq!(other.stored, Some(Index(1)));
-    session.advance(MEMORY_US);
-    assert_eq!(message(&known(&session, old)), "No messages for over 10 s.");
+    session.advance(LOOKBACK_US);
+    assert_eq!(
+        message_text(&knowledge_of(&session, old)),
+        "No messages for over 10 s."
+    );
 }
 
 #[test]
-fn the_others_stay_what_they_were_when_they_were_last_heard() {
-    let (mut session, leader) = three();
-    let me = follower(leader);
+fn peers_keep_their_last_known_role() {
+    let (mut session, leader) = three_members();
+    let me = follower_of(leader);
     session.act(Action::Crash { member: leader }).unwrap();
     session.advance(20_000);
-    let known = known(&session, me);
+    let known = knowledge_of(&session, me);
     let dead = known.ring.iter().find(|peer| peer.id == leader).unwrap();
     assert!(dead.led && dead.stored.is_none() && dead.heard.starts_with("was leader "));
-    let said = format!(
+    let expected = format!(
         "infra{leader}: I am the leader of term {}. Entries up to index 1 are committed.",
         known.term
     );
-    assert_eq!(message(&known), said);
-    assert!(facts(&known)[0].starts_with(&format!("You are following infra{leader}")));
+    assert_eq!(message_text(&known), expected);
+    assert!(own_state_lines(&known)[0].starts_with(&format!("You are following infra{leader}")));
 }
 
 #[test]
-fn a_crash_takes_the_messages_and_leaves_the_disk() {
-    let (mut session, leader) = three();
-    let member = follower(leader);
-    let before = known(&session, member);
+fn crash_clears_messages_but_keeps_persistent_state() {
+    let (mut session, leader) = three_members();
+    let member = follower_of(leader);
+    let before = knowledge_of(&session, member);
     session.act(Action::Crash { member }).unwrap();
-    let down = known(&session, member);
+    let down = knowledge_of(&session, member);
     assert_eq!(
         (down.role, down.timer, down.ring.len()),
         (RoleView::Crashed, None, 3)
     );
-    assert_eq!((down.log.len(), &facts(&down)[2]), (1, &facts(&before)[2]));
-    assert_eq!(message(&down), "You are down and receive no messages.");
+    assert_eq!(
+        (down.log.len(), &own_state_lines(&down)[2]),
+        (1, &own_state_lines(&before)[2])
+    );
+    assert_eq!(message_text(&down), "You are down and receive no messages.");
     session.act(Action::Restart { member }).unwrap();
-    let back = known(&session, member);
+    let back = knowledge_of(&session, member);
     assert!(
         back.ring
             .iter()
             .all(|peer| !peer.led && peer.heard == "no contact yet")
     );
-    assert_eq!(message(&back), "No messages since you started.");
+    assert_eq!(message_text(&back), "No messages since you started.");
 }
 
 #[test]
-fn a_follower_does_not_know_how_long_a_lease_lives() {
-    let (mut session, leader) = three();
+fn follower_does_not_know_remaining_lease_ttl() {
+    let (mut session, leader) = three_members();
     let (ttl, id) = (5, LeaseId(7));
-    ask(
+    send(
         &mut session,
         0,
         leader,
         Request::LeaseGrant(LeaseGrantRequest { ttl, id }),
     );
     session.advance(1_000_000);
-    let label = |session: &Session| known(session, follower(leader)).log.pop().unwrap().1.label;
+    let label = |session: &Session| {
+        knowledge_of(session, follower_of(leader))
+            .log
+            .pop()
+            .unwrap()
+            .1
+            .label
+    };
     let early = label(&session);
     session.advance(2_000_000);
     assert_eq!(label(&session), early);
 }
 
 #[test]
-fn at_its_vote_a_member_has_the_request_and_the_log_that_it_had_then() {
-    let (mut session, leader) = three();
-    let has_voted =
-        |id: &NodeId| facts(&known(&session, *id))[2].starts_with("You voted for infra");
+fn vote_position_shows_request_and_log_at_that_time() {
+    let (mut session, leader) = three_members();
+    let has_voted = |id: &NodeId| {
+        own_state_lines(&knowledge_of(&session, *id))[2].starts_with("You voted for infra")
+    };
     let me = (1..=3).map(NodeId).find(has_voted).unwrap();
-    let vote = vote_moment(&session, me).unwrap();
+    let vote = vote_position(&session, me).unwrap();
     session.seek_position(vote);
-    let then = known(&session, me);
+    let then = knowledge_of(&session, me);
     assert_eq!(
-        message(&then),
+        message_text(&then),
         format!(
             "infra{leader}: Vote for me in term {}. My log is empty.",
             then.term
         )
     );
-    assert_eq!(facts(&then)[1], "Your log is empty.");
+    assert_eq!(own_state_lines(&then)[1], "Your log is empty.");
     assert!(
         then.deed
             .unwrap()
             .starts_with(&format!("infra{me} votes for infra{leader}"))
     );
     session.seek(SimTime::ZERO);
-    assert_eq!(vote_moment(&session, me), None);
+    assert_eq!(vote_position(&session, me), None);
 }
 
 #[test]
 fn vote_link_leads_to_the_vote_that_is_shown() {
     let mut own_votes = 0;
-    for mut session in storms() {
+    for mut session in chaos_sessions() {
         let end = session.end().step;
         for step in (0..end).step_by(250) {
             session.seek_step(step);
             for member in session.world().visible_members().map(Member::id) {
-                let shown = facts(&known(&session, member))[2].clone();
-                let moment = vote_moment(&session, member);
+                let shown = own_state_lines(&knowledge_of(&session, member))[2].clone();
+                let moment = vote_position(&session, member);
                 let Some(moment) = moment.filter(|_| shown.starts_with("You voted")) else {
                     assert!(!shown.contains("yourself"), "{shown}");
                     continue;
                 };
                 let mut then = session.clone();
                 then.seek_position(moment);
-                assert_eq!(facts(&known(&then, member))[2], shown);
+                assert_eq!(own_state_lines(&knowledge_of(&then, member))[2], shown);
                 own_votes += usize::from(shown.contains("yourself"));
             }
         }
@@ -240,23 +261,26 @@ fn vote_link_leads_to_the_vote_that_is_shown() {
 }
 
 #[test]
-fn steps_lead_from_one_message_of_the_member_to_the_next_and_back() {
-    let (mut session, leader) = three();
-    let (me, end) = (follower(leader), session.position());
+fn seeking_steps_between_member_messages() {
+    let (mut session, leader) = three_members();
+    let (me, end) = (follower_of(leader), session.position());
     let mut moments = Vec::new();
     for _ in 0..3 {
-        assert!(next_moment(&mut session, me, true));
-        assert_eq!(known(&session, me).message.unwrap().label, "heartbeat");
+        assert!(seek_member_event(&mut session, me, true));
+        assert_eq!(
+            knowledge_of(&session, me).message.unwrap().label,
+            "heartbeat"
+        );
         moments.push(session.position());
     }
     assert!(end < moments[0] && moments[0].step + 1 < moments[1].step);
-    assert!(next_moment(&mut session, me, false));
+    assert!(seek_member_event(&mut session, me, false));
     assert_eq!(session.position(), moments[1]);
-    assert!(next_moment(&mut session, me, true));
+    assert!(seek_member_event(&mut session, me, true));
     assert_eq!(session.position(), moments[2]);
     // Nothing will ever come, so the run does not go on.
     session.act(Action::Crash { member: me }).unwrap();
     let crashed = session.position();
-    assert!(!next_moment(&mut session, me, true));
+    assert!(!seek_member_event(&mut session, me, true));
     assert_eq!((session.position(), session.end()), (crashed, crashed));
 }

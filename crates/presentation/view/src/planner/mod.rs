@@ -5,7 +5,7 @@
 
 mod zones;
 
-pub use zones::{MOST_ZONES, ZoneLoss, lose_zone, zones};
+pub use zones::{MAX_ZONES, ZoneLoss, cluster_with_lost_zone, zone_losses};
 
 use crate::settings::Preset;
 use quorum_cluster::{Action, Member, WorldOptionsError};
@@ -14,24 +14,24 @@ use quorum_raft::quorum::majority;
 use quorum_timeline::Session;
 
 /// The most members that are planned for.
-pub const MOST: usize = 9;
+pub const MAX_CLUSTER_SIZE: usize = 9;
 
 /// The chances of a member's failure that can be chosen, in ten-thousandths.
-pub const CHANCES: [u32; 14] = [
+pub const FAILURE_RATES_PER_10K: [u32; 14] = [
     1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 3000, 4000, 5000,
 ];
 
-/// The place in [`CHANCES`] that is chosen at first: one percent.
-pub const USUAL_CHANCE: usize = 6;
+/// The place in [`FAILURE_RATES_PER_10K`] that is chosen at first: one percent.
+pub const DEFAULT_RATE_INDEX: usize = 6;
 
 /// The seed of the clusters that are tried.
 const SEED: u64 = 7;
 
 /// Seconds of a year (365¼ days).
-const YEAR: u128 = 31_557_600;
+const SECONDS_PER_YEAR: u128 = 31_557_600;
 
 /// How many members of a cluster of this size may fail.
-pub fn tolerated(members: usize) -> usize {
+pub fn fault_tolerance(members: usize) -> usize {
     members - majority(members)
 }
 
@@ -50,21 +50,21 @@ pub struct Split {
 pub fn splits(members: usize, sides: usize) -> Vec<Split> {
     let mut found = Vec::new();
     let mut chosen = Vec::new();
-    choose(members, sides, members, &mut chosen, &mut found);
+    collect_integer_partitions(members, sides, members, &mut chosen, &mut found);
     let split = |sides: Vec<usize>| Split {
-        ways: ways(&sides),
+        ways: count_groupings(&sides),
         spare: sides[0].checked_sub(majority(members)),
         sides,
     };
     found.into_iter().map(split).collect()
 }
 
-/// Fills `found` with all lists of `sides` numbers that add up to `left`, none larger than `most` or than the one
+/// Fills `found` with all lists of `sides` numbers that add up to `left`, none larger than `max_size` or than the one
 /// before.
-fn choose(
+fn collect_integer_partitions(
     left: usize,
     sides: usize,
-    most: usize,
+    max_size: usize,
     chosen: &mut Vec<usize>,
     found: &mut Vec<Vec<usize>>,
 ) {
@@ -74,22 +74,22 @@ fn choose(
         }
         return;
     }
-    for size in (1..=most.min(left)).rev() {
+    for size in (1..=max_size.min(left)).rev() {
         chosen.push(size);
-        choose(left - size, sides - 1, size, chosen, found);
+        collect_integer_partitions(left - size, sides - 1, size, chosen, found);
         chosen.pop();
     }
 }
 
 /// In how many ways members can be put into groups of these sizes, the largest first.
-fn ways(sides: &[usize]) -> u64 {
+fn count_groupings(sides: &[usize]) -> u64 {
     let mut left = sides.iter().sum::<usize>() as u64;
     let (mut ways, mut alike) = (1, 1);
-    for (place, size) in sides.iter().enumerate() {
+    for (index, size) in sides.iter().enumerate() {
         ways *= binomial(left, *size as u64);
         left -= *size as u64;
         // Groups of the same size can be swapped, and it is the same split.
-        alike = match place > 0 && sides[place - 1] == *size {
+        alike = match index > 0 && sides[index - 1] == *size {
             true => alike + 1,
             false => 1,
         };
@@ -105,10 +105,10 @@ fn binomial(all: u64, chosen: u64) -> u64 {
 
 /// The probability that a cluster has no quorum, out of 10 000ⁿ. Each member fails with this chance (in
 /// ten-thousandths), independently of the others.
-pub fn outage(members: usize, chance: u32) -> u128 {
+pub fn outage_probability(members: usize, chance: u32) -> u128 {
     let (fails, works) = (u128::from(chance), u128::from(10_000 - chance));
     let all = members as u32;
-    let too_many = tolerated(members) as u32 + 1..=all;
+    let too_many = fault_tolerance(members) as u32 + 1..=all;
     too_many
         .map(|failed| {
             let ways = binomial(all.into(), failed.into());
@@ -119,11 +119,14 @@ pub fn outage(members: usize, chance: u32) -> u128 {
 
 /// The probability that a cluster has a quorum, in percent, rounded down to two decimals, or to the second digit that
 /// differs from 100 %.
-pub fn available(members: usize, chance: u32) -> String {
-    let (whole, out) = (10_000u128.pow(members as u32), outage(members, chance));
+pub fn availability_percent(members: usize, chance: u32) -> String {
+    let (total, out) = (
+        10_000u128.pow(members as u32),
+        outage_probability(members, chance),
+    );
     // How many decimals the exact percentage has.
     let decimals = 4 * members - 2;
-    let digits = format!("{:0>width$}", whole - out, width = decimals + 1);
+    let digits = format!("{:0>width$}", total - out, width = decimals + 1);
     let (percent, rest) = digits.split_at(digits.len() - decimals);
     // The first digit of the outage stands at this decimal; 0 if it is a whole percent.
     let first = (decimals + 1).saturating_sub(out.to_string().len());
@@ -134,7 +137,7 @@ pub fn available(members: usize, chance: u32) -> String {
 
 /// A span of time, in the unit in which it is a small whole number.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Span {
+pub enum Downtime {
     Days(u64),
     Hours(u64),
     Minutes(u64),
@@ -143,40 +146,43 @@ pub enum Span {
 }
 
 /// How long a cluster has no quorum in a year, rounded down.
-pub fn yearly_outage(members: usize, chance: u32) -> Span {
-    let (mut whole, mut out) = (10_000u128.pow(members as u32), outage(members, chance));
-    while whole > 10_u128.pow(28) {
-        whole /= 10;
+pub fn yearly_downtime(members: usize, chance: u32) -> Downtime {
+    let (mut total, mut out) = (
+        10_000u128.pow(members as u32),
+        outage_probability(members, chance),
+    );
+    while total > 10_u128.pow(28) {
+        total /= 10;
         out /= 10;
     }
-    let seconds = (out * YEAR / whole) as u64;
+    let seconds = (out * SECONDS_PER_YEAR / total) as u64;
     match seconds {
-        0..120 => Span::Seconds(seconds),
-        120..7_200 => Span::Minutes(seconds / 60),
-        7_200..172_800 => Span::Hours(seconds / 3_600),
-        _ => Span::Days(seconds / 86_400),
+        0..120 => Downtime::Seconds(seconds),
+        120..7_200 => Downtime::Minutes(seconds / 60),
+        7_200..172_800 => Downtime::Hours(seconds / 3_600),
+        _ => Downtime::Days(seconds / 86_400),
     }
 }
 
 /// How many nines the availability has, in hundredths: −log₁₀ of the outage. 99 % has 200.
 pub fn nines(members: usize, chance: u32) -> u32 {
-    let share = outage(members, chance) as f64 / 10_000f64.powi(members as i32);
+    let share = outage_probability(members, chance) as f64 / 10_000f64.powi(members as i32);
     // Rounding must take nothing from a whole number of nines.
     (-100.0 * share.log10() + 1e-6) as u32
 }
 
 /// How many steps a new cluster may take until all members know a leader.
-const PATIENCE_STEPS: u64 = 100_000;
+const MAX_ELECTION_STEPS: u64 = 100_000;
 
 /// Lets a new cluster run until all members know a leader, and returns that.
-fn elect(session: &mut Session) -> Option<NodeId> {
+fn run_until_leader(session: &mut Session) -> Option<NodeId> {
     let leader = |session: &Session| {
         let leader = session.world().leader()?.id();
         let mut servers = session.world().members().filter_map(Member::server);
         let known = servers.all(|server| server.node().leader() == Some(leader));
         known.then_some(leader)
     };
-    for _ in 0..PATIENCE_STEPS {
+    for _ in 0..MAX_ELECTION_STEPS {
         if leader(session).is_some() || !session.step() {
             break;
         }
@@ -192,7 +198,7 @@ fn elect(session: &mut Session) -> Option<NodeId> {
 pub fn split_cluster(sides: &[usize]) -> Result<Session, WorldOptionsError> {
     let members = sides.iter().sum();
     let mut session = Session::new(Preset::default().with_members(members), SEED)?;
-    if let (Some(leader), 2..) = (elect(&mut session), sides.len()) {
+    if let (Some(leader), 2..) = (run_until_leader(&mut session), sides.len()) {
         let mut ids: Vec<NodeId> = session.options().member_ids().collect();
         ids.retain(|id| *id != leader);
         ids.insert(0, leader);
@@ -206,13 +212,27 @@ pub fn split_cluster(sides: &[usize]) -> Result<Session, WorldOptionsError> {
     Ok(session)
 }
 
+quorum_base::deprecated_aliases! {
+    "DEFAULT_RATE_INDEX" => pub const USUAL_CHANCE: usize = DEFAULT_RATE_INDEX;
+    "Downtime" => pub use self::Downtime as Span;
+    "FAILURE_RATES_PER_10K" => pub const CHANCES: [u32; 14] = FAILURE_RATES_PER_10K;
+    "MAX_CLUSTER_SIZE" => pub const MOST: usize = MAX_CLUSTER_SIZE;
+    "MAX_ZONES" => pub const MOST_ZONES: usize = MAX_ZONES;
+    "availability_percent" => pub fn available(members: usize, chance: u32) -> String { availability_percent(members, chance) }
+    "cluster_with_lost_zone" => pub fn lose_zone(members: usize, zones: usize, lost: crate::topology::Zone) -> Option<quorum_timeline::Session> { cluster_with_lost_zone(members, zones, lost) }
+    "fault_tolerance" => pub fn tolerated(members: usize) -> usize { fault_tolerance(members) }
+    "outage_probability" => pub fn outage(members: usize, chance: u32) -> u128 { outage_probability(members, chance) }
+    "yearly_downtime" => pub fn yearly_outage(members: usize, chance: u32) -> crate::planner::Downtime { yearly_downtime(members, chance) }
+    "zone_losses" => pub fn zones(members: usize, zones: usize) -> Vec<crate::planner::ZoneLoss> { zone_losses(members, zones) }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
     use std::collections::BTreeMap;
 
     /// Every way to put each member into one of some sides, none of which is empty.
-    fn all_splits(members: usize, sides: usize) -> Vec<Vec<usize>> {
+    fn brute_force_splits(members: usize, sides: usize) -> Vec<Vec<usize>> {
         let mut found = Vec::new();
         for code in 0..sides.pow(members as u32) {
             let mut sizes = vec![0; sides];
@@ -230,11 +250,11 @@ mod tests {
     }
 
     #[test]
-    fn splits_are_those_that_counting_finds() {
-        for members in 1..=MOST {
+    fn splits_match_brute_force() {
+        for members in 1..=MAX_CLUSTER_SIZE {
             for sides in 2..=3 {
                 let mut counted: BTreeMap<Vec<usize>, u64> = BTreeMap::new();
-                for sizes in all_splits(members, sides) {
+                for sizes in brute_force_splits(members, sides) {
                     *counted.entry(sizes).or_default() += 1;
                 }
                 let orders = if sides == 2 { 2 } else { 6 };
@@ -246,8 +266,8 @@ mod tests {
                 let ways = found.iter().map(|split| (split.sides.clone(), split.ways));
                 assert_eq!(ways.collect::<BTreeMap<_, _>>(), expected);
                 for split in found {
-                    let standing = split.sides.iter().find(|size| **size * 2 > members);
-                    let spare = standing.map(|size| size - (members / 2 + 1));
+                    let majority_side = split.sides.iter().find(|size| **size * 2 > members);
+                    let spare = majority_side.map(|size| size - (members / 2 + 1));
                     assert_eq!(split.spare, spare, "{:?}", split.sides);
                 }
             }
@@ -255,9 +275,9 @@ mod tests {
     }
 
     #[test]
-    fn outages_are_those_that_counting_finds() {
-        for members in 1..=MOST {
-            for chance in CHANCES {
+    fn outage_probability_matches_brute_force() {
+        for members in 1..=MAX_CLUSTER_SIZE {
+            for chance in FAILURE_RATES_PER_10K {
                 let (fails, works) = (u128::from(chance), u128::from(10_000 - chance));
                 let mut out = 0;
                 for running in 0..1u32 << members {
@@ -266,20 +286,32 @@ mod tests {
                         out += works.pow(up) * fails.pow(members as u32 - up);
                     }
                 }
-                assert_eq!(outage(members, chance), out, "{members} members, {chance}");
+                assert_eq!(
+                    outage_probability(members, chance),
+                    out,
+                    "{members} members, {chance}"
+                );
             }
         }
     }
 
     #[test]
-    fn an_even_number_buys_nothing() {
-        for odd in (1..MOST).step_by(2) {
-            assert_eq!(tolerated(odd + 1), tolerated(odd));
+    fn even_cluster_size_adds_no_fault_tolerance() {
+        for odd in (1..MAX_CLUSTER_SIZE).step_by(2) {
+            assert_eq!(fault_tolerance(odd + 1), fault_tolerance(odd));
             // Up to the chance at which more members make things worse anyway.
-            for chance in CHANCES.into_iter().filter(|chance| *chance < 5000) {
-                assert!(outage(odd + 1, chance) > outage(odd, chance) * 10_000);
+            for chance in FAILURE_RATES_PER_10K
+                .into_iter()
+                .filter(|chance| *chance < 5000)
+            {
+                assert!(
+                    outage_probability(odd + 1, chance) > outage_probability(odd, chance) * 10_000
+                );
                 if odd > 1 {
-                    assert!(outage(odd, chance) < outage(odd - 2, chance) * 100_000_000);
+                    assert!(
+                        outage_probability(odd, chance)
+                            < outage_probability(odd - 2, chance) * 100_000_000
+                    );
                 }
             }
             let halves = splits(odd + 1, 2).pop().unwrap();
@@ -290,19 +322,20 @@ mod tests {
     }
 
     #[test]
-    fn availability_is_written_with_the_digits_that_matter() {
-        assert_eq!(available(1, 100), "99");
-        assert_eq!(available(1, 1), "99.99");
-        assert_eq!(available(2, 100), "98.01");
-        assert_eq!(available(3, 100), "99.97");
-        assert_eq!(available(5, 100), "99.99901");
-        assert_eq!(available(5, 200), "99.9922");
-        assert_eq!(available(3, 5000), "50");
-        assert_eq!(available(2, 5000), "25");
-        for members in 1..=MOST {
-            for chance in CHANCES {
-                let written: f64 = available(members, chance).parse().unwrap();
-                let out = outage(members, chance) as f64 / 10_000f64.powi(members as i32);
+    fn availability_is_formatted_with_significant_digits() {
+        assert_eq!(availability_percent(1, 100), "99");
+        assert_eq!(availability_percent(1, 1), "99.99");
+        assert_eq!(availability_percent(2, 100), "98.01");
+        assert_eq!(availability_percent(3, 100), "99.97");
+        assert_eq!(availability_percent(5, 100), "99.99901");
+        assert_eq!(availability_percent(5, 200), "99.9922");
+        assert_eq!(availability_percent(3, 5000), "50");
+        assert_eq!(availability_percent(2, 5000), "25");
+        for members in 1..=MAX_CLUSTER_SIZE {
+            for chance in FAILURE_RATES_PER_10K {
+                let written: f64 = availability_percent(members, chance).parse().unwrap();
+                let out =
+                    outage_probability(members, chance) as f64 / 10_000f64.powi(members as i32);
                 let exact = 100.0 - out * 100.0;
                 assert!(written <= exact + 1e-12, "{members}, {chance}: {written}");
                 assert!(exact - written <= out * 10.0 + 1e-12, "{members}, {chance}");
@@ -314,31 +347,31 @@ mod tests {
     }
 
     #[test]
-    fn a_year_has_its_outages() {
-        assert_eq!(yearly_outage(1, 100), Span::Days(3));
-        assert_eq!(yearly_outage(3, 100), Span::Hours(2));
-        assert_eq!(yearly_outage(5, 100), Span::Minutes(5));
-        assert_eq!(yearly_outage(9, 1), Span::Seconds(0));
-        assert_eq!(yearly_outage(9, 5000), Span::Days(182));
+    fn yearly_downtime_uses_a_fitting_unit() {
+        assert_eq!(yearly_downtime(1, 100), Downtime::Days(3));
+        assert_eq!(yearly_downtime(3, 100), Downtime::Hours(2));
+        assert_eq!(yearly_downtime(5, 100), Downtime::Minutes(5));
+        assert_eq!(yearly_downtime(9, 1), Downtime::Seconds(0));
+        assert_eq!(yearly_downtime(9, 5000), Downtime::Days(182));
     }
 
     #[test]
-    fn what_is_tried_leaves_standing_what_was_said() {
+    fn split_cluster_has_leader_exactly_when_predicted() {
         assert!(split_cluster(&[0]).is_err());
-        for members in 1..=MOST {
-            let alone = Split {
+        for members in 1..=MAX_CLUSTER_SIZE {
+            let unsplit = Split {
                 sides: vec![members],
                 ways: 1,
-                spare: Some(tolerated(members)),
+                spare: Some(fault_tolerance(members)),
             };
-            let shapes = [vec![alone], splits(members, 2), splits(members, 3)];
+            let shapes = [vec![unsplit], splits(members, 2), splits(members, 3)];
             for split in shapes.into_iter().flatten() {
                 let mut session = split_cluster(&split.sides).unwrap();
                 let leader = session.world().leader().unwrap().id();
                 let vitals = crate::frame(&session).vitals;
                 assert_eq!(vitals.leader, Some(leader));
                 if let Some(Action::Partition { groups }) =
-                    session.last_action().map(|done| done.action)
+                    session.last_action().map(|recorded| recorded.action)
                 {
                     assert!(groups[0].contains(&leader), "it is on the smallest side");
                     let sizes: Vec<usize> = groups.iter().rev().map(Vec::len).collect();

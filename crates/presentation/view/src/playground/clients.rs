@@ -1,8 +1,8 @@
 //! The two clients: the member that each is connected to, and the value in its field.
 
 use super::KEY;
-use super::writes::{Response, Tone, WriteState, WriteView};
-use crate::members::groups;
+use super::writes::{Response, WriteState, WriteTone, WriteView};
+use crate::members::connected_groups;
 use quorum_cluster::{Action, ClientId, OperationId, World};
 use quorum_kv::Request;
 use quorum_raft::NodeId;
@@ -15,7 +15,7 @@ pub const CLIENTS: [ClientId; 2] = [ClientId(0), ClientId(1)];
 pub const MAX_VALUE_CHARS: usize = 1_000;
 
 /// The prefilled values of each client.
-const SUGGESTIONS: [[&str; 6]; 2] = [
+const SUGGESTED_VALUES: [[&str; 6]; 2] = [
     ["ann", "eve", "max", "liz", "sam", "ida"],
     ["bob", "kim", "tom", "zoe", "lee", "ben"],
 ];
@@ -23,12 +23,12 @@ const SUGGESTIONS: [[&str; 6]; 2] = [
 /// The settings of both clients.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub struct Clients {
-    via: [NodeId; 2],
+pub struct ClientSettings {
+    endpoints: [NodeId; 2],
     /// The text that was typed since the client's last write.
-    typed: [Option<String>; 2],
+    typed_values: [Option<String>; 2],
     /// The last operation before the visitor took over.
-    setup: OperationId,
+    last_setup_op: OperationId,
 }
 
 /// A client, ready to be drawn.
@@ -40,7 +40,7 @@ pub struct ClientCard {
     /// The content of the field.
     pub value: String,
     /// The result of the latest write, and its colour.
-    pub response: Option<(Response, Tone)>,
+    pub response: Option<(Response, WriteTone)>,
 }
 
 impl ClientCard {
@@ -65,55 +65,55 @@ pub(super) fn letter(client: ClientId) -> char {
     char::from(b'A'.saturating_add(client.0))
 }
 
-fn slot(client: ClientId) -> usize {
+fn client_index(client: ClientId) -> usize {
     usize::from(client == CLIENTS[1])
 }
 
-impl Clients {
+impl ClientSettings {
     /// Connects the clients to the two neighbours of the top member, which are nearest to their corners.
-    pub fn new(members: usize) -> Clients {
+    pub fn new(members: usize) -> ClientSettings {
         let via = match members {
             ..=1 => [1, 1],
             2 => [1, 2],
             _ => [members as u64, 2],
         };
-        Clients {
-            via: via.map(NodeId),
-            typed: [None, None],
-            setup: OperationId(1),
+        ClientSettings {
+            endpoints: via.map(NodeId),
+            typed_values: [None, None],
+            last_setup_op: OperationId(1),
         }
     }
 
-    /// Like [`Clients::new`], for a run that the visitor takes over at its playhead.
-    pub fn of(session: &Session) -> Clients {
+    /// Like [`ClientSettings::new`], for a run that the visitor takes over at its playhead.
+    pub fn from_session(session: &Session) -> ClientSettings {
         let finished = session
             .operations()
             .iter()
-            .take_while(|it| it.returned.is_some());
-        Clients {
-            setup: finished.last().map(|it| it.id).unwrap_or_default(),
-            ..Clients::new(session.options().members)
+            .take_while(|op| op.returned.is_some());
+        ClientSettings {
+            last_setup_op: finished.last().map(|op| op.id).unwrap_or_default(),
+            ..ClientSettings::new(session.options().members)
         }
     }
 
-    pub fn via(&self, client: ClientId) -> NodeId {
-        self.via[slot(client)]
+    pub fn endpoint(&self, client: ClientId) -> NodeId {
+        self.endpoints[client_index(client)]
     }
 
     pub fn connect(&mut self, client: ClientId, member: NodeId) {
-        self.via[slot(client)] = member;
+        self.endpoints[client_index(client)] = member;
     }
 
-    pub fn type_value(&mut self, client: ClientId, text: String) {
-        self.typed[slot(client)] = Some(text);
+    pub fn set_value(&mut self, client: ClientId, text: String) {
+        self.typed_values[client_index(client)] = Some(text);
     }
 
     /// Connects each client to the member that its pending write went to. A replay can differ from the present settings.
-    pub fn follow_replay(&mut self, writes: &[WriteView]) {
+    pub fn sync_endpoints(&mut self, writes: &[WriteView]) {
         let pending = writes
             .iter()
             .rev()
-            .filter(|it| it.response == Response::Waiting);
+            .filter(|write| write.response == Response::Waiting);
         for write in pending.filter(|write| CLIENTS.contains(&write.client)) {
             self.connect(write.client, write.via);
         }
@@ -122,26 +122,30 @@ impl Clients {
     /// Moves a client whose member is down to the nearest running member on the same side, if there is one. It prefers a
     /// member that the other client does not use.
     pub fn fail_over(&mut self, world: &World) {
-        for (own, other) in [(0, 1), (1, 0)] {
-            let from = self.via[own];
+        for (index, other) in [(0, 1), (1, 0)] {
+            let from = self.endpoints[index];
             if is_running(world, from) {
                 continue;
             }
             let size = world.members().count() as u64;
             let distance = |id: &NodeId| id.0.abs_diff(from.0).min(size - id.0.abs_diff(from.0));
-            let side = groups(world).into_iter().find(|it| it.contains(&from));
+            let side = connected_groups(world)
+                .into_iter()
+                .find(|group| group.contains(&from));
             let running = side.into_iter().flatten();
             let nearest = running
                 .filter(|id| is_running(world, *id))
-                .min_by_key(|id| (*id == self.via[other], distance(id)));
-            self.via[own] = nearest.unwrap_or(from);
+                .min_by_key(|id| (*id == self.endpoints[other], distance(id)));
+            self.endpoints[index] = nearest.unwrap_or(from);
         }
     }
 
     /// Returns the card of a client. `writes` has the newest first.
     pub fn card(&self, client: ClientId, writes: &[WriteView]) -> ClientCard {
-        let own = || writes.iter().filter(|write| write.client == client);
-        let latest = own().next().filter(|write| write.operation > self.setup);
+        let sent = || writes.iter().filter(|write| write.client == client);
+        let latest = sent()
+            .next()
+            .filter(|write| write.operation > self.last_setup_op);
         let waiting = latest.filter(|write| write.response == Response::Waiting);
         let suggestion = || {
             let rounds = (1..).map(|round: u32| {
@@ -151,24 +155,25 @@ impl Clients {
                     round.to_string()
                 }
             });
-            let mut values = rounds
-                .flat_map(|suffix| SUGGESTIONS[slot(client)].map(|name| format!("{name}{suffix}")));
-            values.find(|value| own().all(|write| write.value != *value))
+            let mut values = rounds.flat_map(|suffix| {
+                SUGGESTED_VALUES[client_index(client)].map(|name| format!("{name}{suffix}"))
+            });
+            values.find(|value| sent().all(|write| write.value != *value))
         };
-        let typed = self.typed[slot(client)].clone();
+        let typed = self.typed_values[client_index(client)].clone();
         ClientCard {
             id: client,
-            via: self.via(client),
+            via: self.endpoint(client),
             value: typed
                 .or_else(|| Some(waiting?.value.clone()))
                 .or_else(suggestion)
                 .unwrap_or_default(),
             response: latest.map(|write| {
                 let tone = match (write.response, write.state) {
-                    (Response::Ok(_), _) => Tone::Good,
-                    (Response::Waiting, WriteState::Committed) => Tone::Neutral,
+                    (Response::Ok(_), _) => WriteTone::Good,
+                    (Response::Waiting, WriteState::Committed) => WriteTone::Neutral,
                     (Response::Waiting, state) => state.tone(),
-                    _ => Tone::Warning,
+                    _ => WriteTone::Warning,
                 };
                 (write.response, tone)
             }),
@@ -179,7 +184,7 @@ impl Clients {
     ///
     /// # Errors
     /// A sentence that says what to change: the value is empty or too long, or the client reaches no running member.
-    pub fn write(&mut self, card: &ClientCard, world: &World) -> Result<Action, String> {
+    pub fn write_action(&mut self, card: &ClientCard, world: &World) -> Result<Action, String> {
         if card.value.trim().is_empty() {
             return Err(tr!("playground.empty-value", client = card.letter()));
         }
@@ -192,7 +197,7 @@ impl Clients {
         if !is_running(world, card.via) {
             return Err(tr!("playground.side-down", client = card.letter()));
         }
-        self.typed[slot(card.id)] = None;
+        self.typed_values[client_index(card.id)] = None;
         Ok(Action::Request {
             client: card.id,
             member: card.via,

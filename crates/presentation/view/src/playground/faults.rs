@@ -1,9 +1,9 @@
 //! The two fault buttons: *Crash the leader* and *Partition the network*.
 
-use super::clients::{CLIENTS, Clients, is_running};
-use crate::members::{groups, leading};
-use crate::reach::is_quorum;
-use crate::replication::entries::past_marks;
+use super::clients::{CLIENTS, ClientSettings, is_running};
+use crate::members::{connected_groups, leader_node};
+use crate::reachability::is_quorum;
+use crate::replication::entries::past_markers;
 use quorum_cluster::{Action, Member, World};
 use quorum_raft::NodeId;
 use quorum_timeline::{MarkerKind, MemberStatus, Session};
@@ -24,13 +24,13 @@ pub enum CrashButton {
 /// the leader.
 pub fn crash_button(session: &Session) -> CrashButton {
     let world = session.world();
-    let mut down = past_marks(session).filter_map(|mark| match mark.what {
+    let mut down = past_markers(session).filter_map(|mark| match mark.what {
         MarkerKind::Crashed(id) if !is_running(world, id) => Some(id),
         _ => None,
     });
     let running = world.members().map(Member::id);
     let running: Vec<NodeId> = running.filter(|id| is_running(world, *id)).collect();
-    let leader = leading(world).filter(|_| is_quorum(&world.conf_state(), &running));
+    let leader = leader_node(world).filter(|_| is_quorum(&world.conf_state(), &running));
     let restart = down.find(|id| leader.is_none() || crashed_as_leader(session, *id));
     match (restart, leader) {
         (Some(id), _) => CrashButton::Restart(id),
@@ -53,15 +53,15 @@ pub(super) fn crashed_as_leader(session: &Session, member: NodeId) -> bool {
 }
 
 pub fn is_partitioned(world: &World) -> bool {
-    groups(world).len() > 1
+    connected_groups(world).len() > 1
 }
 
 /// Returns the partition that puts the leader into the largest possible minority, or into one half, with a client on each
 /// side. A client moves if the partition would not separate the two. `None` for a single member.
-pub fn partition(world: &World, clients: &mut Clients) -> Option<Action> {
+pub fn partition_action(world: &World, clients: &mut ClientSettings) -> Option<Action> {
     let ids: Vec<NodeId> = world.visible_members().map(Member::id).collect();
     let size = Some(ids.len() / 2).filter(|size| *size > 0)?;
-    let leader = leading(world).map(|leader| leader.id());
+    let leader = leader_node(world).map(|leader| leader.id());
     // Neighbours on the ring, so that one line separates the sides.
     let splits = (0..ids.len()).map(|start| {
         let mut ring = ids.clone();
@@ -70,7 +70,7 @@ pub fn partition(world: &World, clients: &mut Clients) -> Option<Action> {
         [ring, rest]
     });
     let running = |side: &[NodeId]| side.iter().filter(|id| is_running(world, **id)).count();
-    let [a, b] = CLIENTS.map(|client| clients.via(client));
+    let [a, b] = CLIENTS.map(|client| clients.endpoint(client));
     let [minority, rest] = splits
         .filter(|[minority, _]| leader.is_none_or(|leader| minority.contains(&leader)))
         .min_by_key(|[minority, rest]| {

@@ -13,13 +13,13 @@ mod tests;
 mod tour;
 mod writes;
 
-pub use clients::{CLIENTS, ClientCard, Clients, MAX_VALUE_CHARS};
-pub use faults::{CrashButton, crash_button, is_partitioned, partition};
-pub use outcomes::Outcomes;
-pub use rewind::{Band, Rewind};
-pub use status::{Status, status};
-pub use tour::{Control, Prompt, TOUR_MEMBERS, TOUR_STEPS, Tour};
-pub use writes::{LossCause, Response, Tone, WriteState, WriteView};
+pub use clients::{CLIENTS, ClientCard, ClientSettings, MAX_VALUE_CHARS};
+pub use faults::{CrashButton, crash_button, is_partitioned, partition_action};
+pub use outcomes::WriteTracker;
+pub use rewind::{RewindTrack, TrackSegment};
+pub use status::{PlaygroundStatus, status_line};
+pub use tour::{Prompt, TOUR_MEMBERS, TOUR_STEPS, Tour, TourButton};
+pub use writes::{LossCause, Response, WriteState, WriteTone, WriteView};
 
 use crate::auto_speed::has_workload;
 use crate::frame::MemberView;
@@ -35,29 +35,29 @@ use std::ops::RangeInclusive;
 /// The key that both clients write.
 pub const KEY: &str = "name";
 /// The possible numbers of members.
-pub const SIZES: RangeInclusive<usize> = 1..=9;
+pub const CLUSTER_SIZES: RangeInclusive<usize> = 1..=9;
 
 /// With five members, this seed starts both clients on followers, and the tour's elections need one round each.
 const SEED: u64 = 11;
 const FIRST_VALUE: &str = "joe";
 
-/// Returns a cluster that has elected a leader and replicated a first value. The size is clamped to [`SIZES`].
+/// Returns a cluster that has elected a leader and replicated a first value. The size is clamped to [`CLUSTER_SIZES`].
 pub fn new_cluster(members: usize) -> Session {
-    let members = members.clamp(*SIZES.start(), *SIZES.end());
+    let members = members.clamp(*CLUSTER_SIZES.start(), *CLUSTER_SIZES.end());
     let options = Preset::default().with_members(members);
     let mut session = Session::new(options, SEED).expect("the default options are valid");
     let settle = |session: &mut Session| {
         /// Long enough for all replies to arrive, so that the first frame shows no count in progress.
-        const QUIET_US: u64 = 200_000;
+        const SETTLE_US: u64 = 200_000;
         let is_busy =
             |world: &World| !has_settled(world) || world.pending_operations().next().is_some();
         while is_busy(session.world()) && session.step() {}
-        session.advance(QUIET_US);
+        session.advance(SETTLE_US);
     };
     settle(&mut session);
     let first = Action::Request {
         client: CLIENTS[0],
-        member: Clients::new(members).via(CLIENTS[0]),
+        member: ClientSettings::new(members).endpoint(CLIENTS[0]),
         request: Request::put(KEY, FIRST_VALUE),
     };
     session.act(first).expect("the first write is valid");
@@ -66,8 +66,8 @@ pub fn new_cluster(members: usize) -> Session {
 }
 
 /// Returns whether the playground can continue a run. It has no controls or sentences for anything but crashes and partitions.
-pub fn can_continue(session: &Session) -> bool {
-    let (world, frame) = (session.world(), crate::compose::compose(session));
+pub fn supports_session(session: &Session) -> bool {
+    let (world, frame) = (session.world(), crate::frame_builder::build_frame(session));
     let size = session.options().members;
     let ids: Vec<NodeId> = (1..=size as u64).map(NodeId).collect();
     let is_plain =
@@ -75,7 +75,7 @@ pub fn can_continue(session: &Session) -> bool {
     let is_partition = !Replication::new(session, "", &mut Cache::default())
         .sides
         .is_empty();
-    SIZES.contains(&size)
+    CLUSTER_SIZES.contains(&size)
         && world.conf_state() == ConfState::from_voters(ids.clone())
         && world.members().map(Member::id).eq(ids)
         && !world.has_kubernetes()
@@ -92,7 +92,7 @@ pub fn can_continue(session: &Session) -> bool {
 
 /// Returns whether there is a leader, and all running members have applied its whole log.
 fn has_settled(world: &World) -> bool {
-    let leader = crate::members::leading(world);
+    let leader = crate::members::leader_node(world);
     leader.is_some_and(|leader| leader.applied_index() == leader.last_index())
         && world.is_converged()
 }

@@ -2,11 +2,11 @@
 
 use super::KEY;
 use super::writes::{LossCause, Response, WriteState, WriteView};
-use crate::members::{entry, last_index, nodes, stored_index};
-use crate::reach::reaches_quorum;
-use crate::replication::entries::{commit_of, committed_index, newest_entries, written_value};
-use crate::replication::meter::{acknowledged, can_commit};
-use crate::wording::labels::text;
+use crate::members::{last_index, log_entry, persisted_index, running_nodes};
+use crate::reachability::reaches_quorum;
+use crate::replication::entries::{committed_index, find_commit, newest_entries, written_value};
+use crate::replication::meter::{acked_members, can_commit};
+use crate::wording::labels::lossy_text;
 use quorum_cluster::{
     Address, ClientError, LossReason, Member, Operation, OperationId, Outcome, Packet,
     TraceEventKind, World,
@@ -16,57 +16,57 @@ use quorum_raft::{Entry, Event, Index, Message, Node, NodeId, Role, Term};
 use quorum_timeline::{EntryOutcome, Session};
 
 /// The number of writes in the list.
-const LISTED: usize = 100;
+const MAX_LISTED_WRITES: usize = 100;
 /// The number of entries at the end of a log that are searched for those writes.
-const SEARCHED: usize = 400;
+const MAX_SCAN_ENTRIES: usize = 400;
 
 /// The writes of one branch that can never be committed. Finding out why reads the trace, so the result is cached.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
-pub struct Outcomes {
+pub struct WriteTracker {
     /// The write, a step at which its failure was known, and its state from then on.
-    failed: Vec<(OperationId, u64, WriteState)>,
+    failed_writes: Vec<(OperationId, u64, WriteState)>,
 }
 
-impl Outcomes {
-    /// Returns the playground's writes before the playhead, newest first. Another branch needs another `Outcomes`.
-    pub fn writes(&mut self, session: &Session) -> Vec<WriteView> {
-        let newest = session.operations().iter().rev().take(LISTED);
+impl WriteTracker {
+    /// Returns the playground's writes before the playhead, newest first. Another branch needs another `WriteTracker`.
+    pub fn recent_writes(&mut self, session: &Session) -> Vec<WriteView> {
+        let newest = session.operations().iter().rev().take(MAX_LISTED_WRITES);
         let writes =
             newest.filter(|it| it.request().and_then(|it| written_value(it, KEY)).is_some());
-        self.of(session, writes.collect())
+        self.write_views(session, writes.collect())
     }
 
     /// Returns the states of these operations, which must be writes. Only a put has a value.
-    pub fn of(&mut self, session: &Session, writes: Vec<&Operation>) -> Vec<WriteView> {
+    pub fn write_views(&mut self, session: &Session, writes: Vec<&Operation>) -> Vec<WriteView> {
         if writes.is_empty() {
             return Vec::new();
         }
-        let (world, logs) = (session.world(), Logs::of(session));
+        let (world, logs) = (session.world(), ClusterLogs::new(session));
         let voters = world.conf_state().voters;
         let view = |operation: &Operation| {
             let value = match operation.request()? {
-                Request::Put(put) => text(&put.value),
+                Request::Put(put) => lossy_text(&put.value),
                 _ => String::new(),
             };
             let proposal = logs
                 .proposals
                 .iter()
                 .find(|proposal| proposal.operation == operation.id);
-            let state = self.state(session, &logs, operation, proposal);
+            let state = self.write_state(session, &logs, operation, proposal);
             let is_failed = matches!(state, WriteState::Discarded | WriteState::Lost(_));
             let proposal = proposal.filter(|_| !is_failed);
-            let mut copies = proposal.map_or_else(Vec::new, |proposal| copies(world, proposal));
+            let mut copies = proposal.map_or_else(Vec::new, |proposal| replicas(world, proposal));
             copies.retain(|id| voters.contains(id));
             Some(WriteView {
                 operation: operation.id,
                 client: operation.client,
                 via: operation.member,
                 value,
-                called: operation.called,
+                sent_at: operation.called,
                 state,
-                response: Response::of(operation),
-                copies: copies.len(),
+                response: Response::from_operation(operation),
+                replicas: copies.len(),
                 voters: voters.len(),
                 term: proposal.map(|proposal| proposal.term),
             })
@@ -74,22 +74,22 @@ impl Outcomes {
         writes.into_iter().filter_map(view).collect()
     }
 
-    fn state(
+    fn write_state(
         &mut self,
         session: &Session,
-        logs: &Logs,
+        logs: &ClusterLogs,
         operation: &Operation,
         proposal: Option<&Proposal>,
     ) -> WriteState {
         let (id, world, step) = (operation.id, session.world(), session.steps());
-        let mut failed = self.failed.iter();
+        let mut failed = self.failed_writes.iter();
         if let Some((.., state)) = failed.find(|(other, since, _)| *other == id && *since <= step) {
             return *state;
         }
         let state = match (proposal, &operation.returned) {
             (_, Some((_, Outcome::Answered(_)))) => return WriteState::Committed,
             (Some(proposal), returned) if logs.is_committed(proposal) => {
-                let at = commit_of(session, proposal.index).map(|(_, at)| at);
+                let at = find_commit(session, proposal.index).map(|(_, at)| at);
                 return match returned {
                     Some((gave_up, _)) if at > Some(*gave_up) => WriteState::CommittedLate,
                     _ => WriteState::Committed,
@@ -97,21 +97,22 @@ impl Outcomes {
             }
             // A running member has yet to overwrite its copy, which is worth watching.
             (Some(proposal), _)
-                if logs.rules_out(proposal) && holders(world, proposal).next().is_none() =>
+                if logs.can_never_commit(proposal)
+                    && nodes_with_entry(world, proposal).next().is_none() =>
             {
                 WriteState::Discarded
             }
-            (Some(proposal), None) => return in_log(world, proposal),
+            (Some(proposal), None) => return state_in_log(world, proposal),
             (Some(_), Some(_)) => return WriteState::Unknown,
             // Its entry is in a snapshot, or far back in the log.
             (None, _) if is_certain(session, id) => return WriteState::Committed,
-            (None, returned) => match before_log(world, id) {
+            (None, returned) => match state_before_append(world, id) {
                 Some(state) if returned.is_none() => return state,
                 Some(_) => return WriteState::Unknown,
-                None => failure(session, operation),
+                None => failure_from_trace(session, operation),
             },
         };
-        self.failed.push((id, step, state));
+        self.failed_writes.push((id, step, state));
         state
     }
 }
@@ -124,7 +125,7 @@ struct Proposal {
 }
 
 impl Proposal {
-    fn of(entry: &Entry) -> Option<Proposal> {
+    fn from_entry(entry: &Entry) -> Option<Proposal> {
         Some(Proposal {
             operation: OperationId::from_payload(&entry.payload)?,
             index: entry.index,
@@ -134,36 +135,39 @@ impl Proposal {
 
     /// Returns whether the member's log contains this entry. By Log Matching, index and term identify it.
     fn is_in_log_of(&self, member: &Member) -> bool {
-        entry(member, self.index).is_some_and(|entry| entry.term == self.term)
+        log_entry(member, self.index).is_some_and(|entry| entry.term == self.term)
     }
 }
 
 fn is_certain(session: &Session, write: OperationId) -> bool {
-    let fate = session.summary().write_outcome(write, session.position());
-    matches!(fate, Some(EntryOutcome::Certain(_)))
+    let outcome = session.summary().write_outcome(write, session.position());
+    matches!(outcome, Some(EntryOutcome::Certain(_)))
 }
 
 /// The writes in the logs of all members and in the appends between them.
-struct Logs<'a> {
+struct ClusterLogs<'a> {
     proposals: Vec<Proposal>,
-    committed: Index,
+    commit_index: Index,
     /// The member with the most up-to-date log, which contains every committed entry.
-    reference: Option<&'a Member>,
+    most_up_to_date: Option<&'a Member>,
 }
 
-impl<'a> Logs<'a> {
-    fn of(session: &'a Session) -> Logs<'a> {
+impl<'a> ClusterLogs<'a> {
+    fn new(session: &'a Session) -> ClusterLogs<'a> {
         let world = session.world();
         let last = |member: &&Member| {
             let index = last_index(member);
             let snapshot = member.persistent_state().snapshot.term;
-            (entry(member, index).map_or(snapshot, |it| it.term), index)
+            (
+                log_entry(member, index).map_or(snapshot, |it| it.term),
+                index,
+            )
         };
         let reference = world.members().max_by_key(last);
-        let term_in_reference = |index| Some(entry(reference?, index)?.term);
+        let term_in_reference = |index| Some(log_entry(reference?, index)?.term);
         // By Log Matching, another log equals the reference up to the last entry that both have.
         let diverging = world.members().flat_map(|member| {
-            let entries = newest_entries(member).take(SEARCHED);
+            let entries = newest_entries(member).take(MAX_SCAN_ENTRIES);
             entries.take_while(|it| term_in_reference(it.index) != Some(it.term))
         });
         let in_flight = world
@@ -178,54 +182,64 @@ impl<'a> Logs<'a> {
         let entries = reference
             .into_iter()
             .flat_map(newest_entries)
-            .take(SEARCHED);
+            .take(MAX_SCAN_ENTRIES);
         let entries = entries.chain(diverging).chain(in_flight);
-        Logs {
-            proposals: entries.filter_map(Proposal::of).collect(),
-            committed: committed_index(session),
-            reference,
+        ClusterLogs {
+            proposals: entries.filter_map(Proposal::from_entry).collect(),
+            commit_index: committed_index(session),
+            most_up_to_date: reference,
         }
     }
 
     fn is_committed(&self, proposal: &Proposal) -> bool {
-        proposal.index <= self.committed
-            && self.reference.is_some_and(|it| proposal.is_in_log_of(it))
+        proposal.index <= self.commit_index
+            && self
+                .most_up_to_date
+                .is_some_and(|it| proposal.is_in_log_of(it))
     }
 
     /// Returns whether the committed log leaves no place for an uncommitted entry: its index is taken, or its term is over.
-    fn rules_out(&self, proposal: &Proposal) -> bool {
-        let last = self.reference.and_then(|it| entry(it, self.committed));
-        proposal.index <= self.committed || last.is_some_and(|last| last.term > proposal.term)
+    fn can_never_commit(&self, proposal: &Proposal) -> bool {
+        let last = self
+            .most_up_to_date
+            .and_then(|it| log_entry(it, self.commit_index));
+        proposal.index <= self.commit_index || last.is_some_and(|last| last.term > proposal.term)
     }
 }
 
 /// Returns the running members that have the entry.
-fn holders<'a>(world: &'a World, proposal: &'a Proposal) -> impl Iterator<Item = &'a Node> {
-    nodes(world).filter(|node| node.term_at(proposal.index) == Some(proposal.term))
+fn nodes_with_entry<'a>(
+    world: &'a World,
+    proposal: &'a Proposal,
+) -> impl Iterator<Item = &'a Node> {
+    running_nodes(world).filter(|node| node.term_at(proposal.index) == Some(proposal.term))
 }
 
 /// Returns the leader of the highest term among the members that have the entry.
-fn counting_leader<'a>(world: &'a World, proposal: &'a Proposal) -> Option<&'a Node> {
-    let leaders = holders(world, proposal).filter(|node| node.role() == Role::Leader);
+fn leader_with_entry<'a>(world: &'a World, proposal: &'a Proposal) -> Option<&'a Node> {
+    let leaders = nodes_with_entry(world, proposal).filter(|node| node.role() == Role::Leader);
     leaders.max_by_key(|node| node.term())
 }
 
-fn copies(world: &World, proposal: &Proposal) -> Vec<NodeId> {
-    if let Some(leader) = counting_leader(world, proposal).filter(|it| it.term() == proposal.term) {
-        return acknowledged(leader, proposal.index);
+fn replicas(world: &World, proposal: &Proposal) -> Vec<NodeId> {
+    if let Some(leader) =
+        leader_with_entry(world, proposal).filter(|node| node.term() == proposal.term)
+    {
+        return acked_members(leader, proposal.index);
     }
-    let has_it =
-        |member: &&Member| proposal.is_in_log_of(member) && proposal.index <= stored_index(member);
-    world.members().filter(has_it).map(Member::id).collect()
+    let has_entry = |member: &&Member| {
+        proposal.is_in_log_of(member) && proposal.index <= persisted_index(member)
+    };
+    world.members().filter(has_entry).map(Member::id).collect()
 }
 
 /// Returns the state of an uncommitted write that has a log entry.
-fn in_log(world: &World, proposal: &Proposal) -> WriteState {
+fn state_in_log(world: &World, proposal: &Proposal) -> WriteState {
     let awaits_election = || {
         !world.is_write_available()
-            && holders(world, proposal).any(|node| reaches_quorum(world, node))
+            && nodes_with_entry(world, proposal).any(|node| reaches_quorum(world, node))
     };
-    match counting_leader(world, proposal) {
+    match leader_with_entry(world, proposal) {
         Some(leader) if can_commit(world, leader, proposal.index) => WriteState::Replicating,
         None if awaits_election() => WriteState::NoLeader,
         _ => WriteState::NoMajority,
@@ -233,9 +247,9 @@ fn in_log(world: &World, proposal: &Proposal) -> WriteState {
 }
 
 /// Returns the state of a write without a log entry; `None` if it will never get one.
-fn before_log(world: &World, id: OperationId) -> Option<WriteState> {
-    let in_flight = |is_it: &dyn Fn(&Packet) -> bool| {
-        world.messages_in_flight().any(|(_, it)| is_it(&it.payload))
+fn state_before_append(world: &World, id: OperationId) -> Option<WriteState> {
+    let in_flight = |test: &dyn Fn(&Packet) -> bool| {
+        world.messages_in_flight().any(|(_, it)| test(&it.payload))
     };
     let is_refusal = |packet: &Packet| {
         let refused = ClientError::ConnectionRefused;
@@ -245,7 +259,7 @@ fn before_log(world: &World, id: OperationId) -> Option<WriteState> {
         let mut unsent = node.unsent().iter().cloned();
         unsent.any(|envelope| Packet::Raft(envelope).carries_request(id))
     };
-    if in_flight(&|packet| packet.carries_request(id)) || nodes(world).any(is_unsent) {
+    if in_flight(&|packet| packet.carries_request(id)) || running_nodes(world).any(is_unsent) {
         Some(WriteState::Sending)
     } else if world.next_retry_time(id).is_some() || in_flight(&is_refusal) {
         Some(WriteState::MemberDown)
@@ -255,9 +269,9 @@ fn before_log(world: &World, id: OperationId) -> Option<WriteState> {
 }
 
 /// Reads from the trace how a write has ended that no log has and no message carries.
-fn failure(session: &Session, operation: &Operation) -> WriteState {
-    let last_chance = operation.called.after(session.options().request_timeout_us);
-    let events = session.trace().between(operation.called, last_chance);
+fn failure_from_trace(session: &Session, operation: &Operation) -> WriteState {
+    let deadline = operation.called.after(session.options().request_timeout_us);
+    let events = session.trace().between(operation.called, deadline);
     let mut state = WriteState::Lost(LossCause::Other);
     let mut receiver = None;
     for event in events {

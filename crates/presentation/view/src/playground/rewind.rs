@@ -5,22 +5,22 @@ use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Session};
 
 /// The shortest time that the track stands for, in microseconds. Until the run is that long, it fills the track.
-const SHORTEST_US: u64 = 6_000_000;
+const MIN_TRACK_US: u64 = 6_000_000;
 
 /// The slider's range, and the history on its track.
 #[derive(Clone, PartialEq, Debug, Default)]
 #[non_exhaustive]
-pub struct Rewind {
+pub struct RewindTrack {
     pub from: SimTime,
     pub to: SimTime,
     /// In drawing order: the terms, then the outages.
-    pub bands: Vec<Band>,
+    pub segments: Vec<TrackSegment>,
 }
 
 /// A time range on the track.
 #[derive(Clone, Copy, PartialEq, Debug)]
 #[non_exhaustive]
-pub struct Band {
+pub struct TrackSegment {
     /// The start and the length, in percent of the track.
     pub start: f64,
     pub length: f64,
@@ -28,38 +28,38 @@ pub struct Band {
     pub term: Option<Term>,
 }
 
-impl Rewind {
+impl RewindTrack {
     /// Returns the track of the current branch, from the first write on.
-    pub fn of(session: &Session) -> Rewind {
+    pub fn new(session: &Session) -> RewindTrack {
         let first = session.branch_operations().iter().next();
         let (from, end) = (
-            first.map_or(SimTime::ZERO, |it| it.called),
+            first.map_or(SimTime::ZERO, |op| op.called),
             session.end().time,
         );
-        let to = end.max(from.after(SHORTEST_US));
+        let to = end.max(from.after(MIN_TRACK_US));
         let percent = |at: SimTime| 100.0 * at.since(from) as f64 / to.since(from) as f64;
-        let band = |start: SimTime, until: SimTime, term| Band {
+        let segment = |start: SimTime, until: SimTime, term| TrackSegment {
             start: percent(start),
             length: percent(until) - percent(start),
             term,
         };
-        let chronicle = session.summary();
-        let terms = chronicle
+        let summary = session.summary();
+        let terms = summary
             .non_commit_markers()
             .iter()
             .filter_map(|mark| match mark.what {
-                MarkerKind::Elected(_, term) => Some(band(mark.at.time, end, Some(term))),
+                MarkerKind::Elected(_, term) => Some(segment(mark.at.time, end, Some(term))),
                 _ => None,
             });
-        let outages = chronicle
+        let outages = summary
             .outages()
             .iter()
-            .map(|outage| band(outage.from.time, outage.to.map_or(end, |to| to.time), None));
-        let bands = terms.chain(outages).filter(|band| band.length > 0.0);
-        Rewind {
+            .map(|outage| segment(outage.from.time, outage.to.map_or(end, |to| to.time), None));
+        let bands = terms.chain(outages).filter(|segment| segment.length > 0.0);
+        RewindTrack {
             from,
             to,
-            bands: bands.collect(),
+            segments: bands.collect(),
         }
     }
 }

@@ -1,16 +1,16 @@
 //! The status line: one sentence about the event that matters most at the playhead.
 
 use super::KEY;
-use super::clients::{CLIENTS, Clients, is_running};
+use super::clients::{CLIENTS, ClientSettings, is_running};
 use super::faults::crashed_as_leader;
-use super::writes::{LossCause, Response, Tone, WriteState, WriteView};
-use crate::frame::Span;
+use super::writes::{LossCause, Response, WriteState, WriteTone, WriteView};
+use crate::frame::TextSpan;
 use crate::inspector::why::Topic;
-use crate::members::{leading, nodes, term_of};
-use crate::reach::reaches_quorum;
-use crate::replication::entries::past_marks;
-use crate::replication::{Meter, MeterState, Replication, Subject, truncate};
-use crate::wording::phrase::{phrase, word};
+use crate::members::{leader_node, running_nodes, term_of};
+use crate::reachability::reaches_quorum;
+use crate::replication::entries::past_markers;
+use crate::replication::{Meter, MeterState, MeterSubject, Replication, truncate};
+use crate::wording::spans::{text_span, tr_spans};
 use quorum_cluster::{Action, ClientId, Member, World};
 use quorum_raft::quorum::majority;
 use quorum_raft::{Node, NodeId, Role};
@@ -22,50 +22,50 @@ const VALUE_COLUMNS: usize = 12;
 
 #[derive(Clone, PartialEq, Debug, Default)]
 #[non_exhaustive]
-pub struct Status {
+pub struct PlaygroundStatus {
     /// Text between two `**` is emphasized.
-    pub sentence: Vec<Span>,
+    pub text: Vec<TextSpan>,
     /// The question that *Why?* asks; `None` for the one about the leader.
-    pub topic: Option<Topic>,
+    pub why_topic: Option<Topic>,
     /// The client whose write was lost, and would commit if it were sent again.
-    pub retry: Option<ClientId>,
+    pub retry_client: Option<ClientId>,
     /// The colour of the emphasized text.
-    pub tone: Tone,
+    pub tone: WriteTone,
     /// Whether the sentence only describes a cluster in which nothing is happening.
     pub is_steady: bool,
 }
 
 /// Returns the status at the playhead. `writes` has the newest first.
-pub fn status(
+pub fn status_line(
     session: &Session,
     replication: &Replication,
     writes: &[WriteView],
-    clients: &Clients,
-) -> Status {
+    clients: &ClientSettings,
+) -> PlaygroundStatus {
     let world = session.world();
-    let situation = Situation {
+    let context = StatusContext {
         session,
         world,
         replication,
         writes,
-        leader: leading(world).filter(|leader| reaches_quorum(world, leader)),
+        leader: leader_node(world).filter(|leader| reaches_quorum(world, leader)),
         voters: world.conf_state().voters.len(),
     };
-    None.or_else(|| situation.commit())
-        .or_else(|| situation.retry(clients))
-        .or_else(|| situation.election())
-        .or_else(|| situation.lost_write())
-        .or_else(|| situation.pending_write())
-        .unwrap_or_else(|| match situation.leader {
-            Some(leader) => situation.available(leader),
-            None => Status {
-                tone: Tone::Warning,
-                ..situation.unavailable()
+    None.or_else(|| context.commit_status())
+        .or_else(|| context.retry_status(clients))
+        .or_else(|| context.election_status())
+        .or_else(|| context.lost_write_status())
+        .or_else(|| context.pending_write_status())
+        .unwrap_or_else(|| match context.leader {
+            Some(leader) => context.available_status(leader),
+            None => PlaygroundStatus {
+                tone: WriteTone::Warning,
+                ..context.unavailable_status()
             },
         })
 }
 
-struct Situation<'a> {
+struct StatusContext<'a> {
     session: &'a Session,
     world: &'a World,
     replication: &'a Replication,
@@ -75,35 +75,43 @@ struct Situation<'a> {
     voters: usize,
 }
 
-impl Situation<'_> {
+impl StatusContext<'_> {
     /// Fills in a sentence. Every sentence can use `{quorum}` and `{total}`.
-    fn say(&self, text: Key, fills: &[(&str, Span)]) -> Status {
+    fn format(&self, text: Key, args: &[(&str, TextSpan)]) -> PlaygroundStatus {
         let sizes = [
-            ("quorum", word(majority(self.voters))),
-            ("total", word(self.voters)),
+            ("quorum", text_span(majority(self.voters))),
+            ("total", text_span(self.voters)),
         ];
-        Status {
-            sentence: phrase(text, &[fills, &sizes].concat()),
-            ..Status::default()
+        PlaygroundStatus {
+            text: tr_spans(text, &[args, &sizes].concat()),
+            ..PlaygroundStatus::default()
         }
     }
 
     /// Fills in a sentence about a write, which can also use `{value}`, `{client}` and `{via}`.
-    fn say_of(&self, write: &WriteView, text: Key, fills: &[(&str, Span)]) -> Status {
-        let own = [
-            ("value", Span::Code(truncate(&write.value, VALUE_COLUMNS))),
-            ("client", word(write.letter())),
-            ("via", self.member(write.via)),
+    fn format_write(
+        &self,
+        write: &WriteView,
+        text: Key,
+        args: &[(&str, TextSpan)],
+    ) -> PlaygroundStatus {
+        let common = [
+            (
+                "value",
+                TextSpan::Code(truncate(&write.value, VALUE_COLUMNS)),
+            ),
+            ("client", text_span(write.letter())),
+            ("via", self.member_span(write.via)),
         ];
-        Status {
-            topic: Some(Topic::Operation(write.operation)),
+        PlaygroundStatus {
+            why_topic: Some(Topic::Operation(write.operation)),
             tone: write.state.tone(),
-            ..self.say(text, &[fills, &own].concat())
+            ..self.format(text, &[args, &common].concat())
         }
     }
 
-    fn member(&self, id: NodeId) -> Span {
-        Span::Member(id, term_of(self.world, id))
+    fn member_span(&self, id: NodeId) -> TextSpan {
+        TextSpan::Member(id, term_of(self.world, id))
     }
 
     fn is_partitioned(&self) -> bool {
@@ -115,33 +123,37 @@ impl Situation<'_> {
         meters.find(|meter| meter.state == state)
     }
 
-    fn write_of(&self, meter: &Meter) -> Option<&WriteView> {
-        let Subject::Write { operation, .. } = meter.subject else {
+    fn metered_write(&self, meter: &Meter) -> Option<&WriteView> {
+        let MeterSubject::Write { operation, .. } = meter.subject else {
             return None;
         };
         self.writes.iter().find(|it| it.operation == operation)
     }
 
     /// Announces a commit while the meter shows it, unless the visitor has done something else since its client's answer.
-    fn commit(&self) -> Option<Status> {
+    fn commit_status(&self) -> Option<PlaygroundStatus> {
         if let Some(meter) = self.meter(MeterState::EarlierTerm) {
-            let fills = [("term", word(meter.term))];
-            return Some(self.say_of(self.write_of(meter)?, key!("status.earlier-term"), &fills));
+            let args = [("term", text_span(meter.term))];
+            return Some(self.format_write(
+                self.metered_write(meter)?,
+                key!("status.earlier-term"),
+                &args,
+            ));
         }
-        let write = self.write_of(self.meter(MeterState::Committed)?)?;
+        let write = self.metered_write(self.meter(MeterState::Committed)?)?;
         let acted = self.session.last_action()?.time;
         let is_superseded =
-            matches!(write.response, Response::Ok(us) if acted >= write.called.after(us));
+            matches!(write.response, Response::Ok(us) if acted >= write.sent_at.after(us));
         let text = match (write.state, self.voters) {
             (WriteState::CommittedLate, _) => key!("status.committed-late"),
             (_, 1) => key!("status.committed-alone"),
             _ => key!("status.committed"),
         };
-        (!is_superseded).then(|| self.say_of(write, text, &[]))
+        (!is_superseded).then(|| self.format_write(write, text, &[]))
     }
 
     /// Asks for another write if a client's last one was lost, and its member now reaches a leader.
-    fn retry(&self, clients: &Clients) -> Option<Status> {
+    fn retry_status(&self, clients: &ClientSettings) -> Option<PlaygroundStatus> {
         let leader = self.leader?.id();
         let is_settled = |write: &&WriteView| {
             let is_moving = matches!(write.state, WriteState::Sending | WriteState::Replicating);
@@ -150,27 +162,27 @@ impl Situation<'_> {
         let since_success = self.writes.iter().take_while(is_settled);
         let mut lost = since_success.filter(|it| matches!(it.state, WriteState::Lost(_)));
         let write = lost.find(|write| {
-            let via = clients.via(write.client);
+            let via = clients.endpoint(write.client);
             CLIENTS.contains(&write.client)
-                && self.replication.side_of(via) == self.replication.side_of(leader)
+                && self.replication.side_index(via) == self.replication.side_index(leader)
         })?;
         let text = if self.is_partitioned() {
             key!("status.retry-majority")
         } else {
             key!("status.retry")
         };
-        Some(Status {
-            retry: Some(write.client),
-            tone: Tone::Neutral,
-            ..self.say_of(write, text, &[("leader", self.member(leader))])
+        Some(PlaygroundStatus {
+            retry_client: Some(write.client),
+            tone: WriteTone::Neutral,
+            ..self.format_write(write, text, &[("leader", self.member_span(leader))])
         })
     }
 
     /// Follows an election that can succeed.
-    fn election(&self) -> Option<Status> {
+    fn election_status(&self) -> Option<PlaygroundStatus> {
         let mut meters = self.replication.meters.iter();
         let meter = meters.find(|meter| {
-            matches!(meter.subject, Subject::Votes | Subject::PreVotes)
+            matches!(meter.subject, MeterSubject::Votes | MeterSubject::PreVotes)
                 && meter.state != MeterState::NoQuorum
         })?;
         let is_candidate =
@@ -178,26 +190,28 @@ impl Situation<'_> {
         let text = match (meter.state, &meter.subject) {
             (MeterState::Elected, _) if self.has_acted_since_election() => return None,
             (MeterState::Elected, _) => key!("status.elected"),
-            (_, Subject::PreVotes) => key!("status.pre-vote"),
-            _ if nodes(self.world).filter(is_candidate).count() > 1 => key!("status.rivals"),
+            (_, MeterSubject::PreVotes) => key!("status.pre-vote"),
+            _ if running_nodes(self.world).filter(is_candidate).count() > 1 => {
+                key!("status.rivals")
+            }
             _ => key!("status.vote"),
         };
-        let fills = [
-            ("member", self.member(meter.member)),
-            ("term", word(meter.term)),
+        let args = [
+            ("member", self.member_span(meter.member)),
+            ("term", text_span(meter.term)),
         ];
-        Some(self.say(text, &fills))
+        Some(self.format(text, &args))
     }
 
     fn has_acted_since_election(&self) -> bool {
         let acted = self.session.last_action().map(|action| action.step);
         let elected =
-            past_marks(self.session).find(|mark| matches!(mark.what, MarkerKind::Elected(..)));
+            past_markers(self.session).find(|mark| matches!(mark.what, MarkerKind::Elected(..)));
         acted > elected.map(|mark| mark.at.step)
     }
 
     /// Explains a write that a member has forwarded to a leader that it cannot reach.
-    fn lost_write(&self) -> Option<Status> {
+    fn lost_write_status(&self) -> Option<PlaygroundStatus> {
         let waiting = self.writes.iter();
         let mut waiting = waiting.filter(|write| write.response == Response::Waiting);
         waiting.find_map(|write| {
@@ -209,14 +223,15 @@ impl Situation<'_> {
                 _ => return None,
             };
             let is_cut_off = self.leader.is_none_or(|leader| {
-                self.replication.side_of(leader.id()) != self.replication.side_of(write.via)
+                self.replication.side_index(leader.id()) != self.replication.side_index(write.via)
             });
-            is_cut_off.then(|| self.say_of(write, text, &[("leader", self.member(leader))]))
+            is_cut_off
+                .then(|| self.format_write(write, text, &[("leader", self.member_span(leader))]))
         })
     }
 
     /// Follows the oldest write that is making progress, or else the newest one that is stuck.
-    fn pending_write(&self) -> Option<Status> {
+    fn pending_write_status(&self) -> Option<PlaygroundStatus> {
         let oldest = |state| self.writes.iter().rev().find(|it| it.state == state);
         if let Some(write) = oldest(WriteState::Replicating).or(oldest(WriteState::Sending)) {
             let believed = self.world.member(write.via)?.server()?.node().leader();
@@ -228,7 +243,7 @@ impl Situation<'_> {
                 (WriteState::Sending, Some(_)) => (key!("status.forwarding"), believed?),
                 (_, Some(leader)) => (key!("status.replicating"), leader),
             };
-            return Some(self.say_of(write, text, &[("leader", self.member(leader))]));
+            return Some(self.format_write(write, text, &[("leader", self.member_span(leader))]));
         }
         // Once the majority has a leader, that is the news.
         let mut waiting = self.writes.iter();
@@ -237,83 +252,83 @@ impl Situation<'_> {
         let text = match write.state {
             _ if is_old_news => return None,
             // The general sentence says why.
-            WriteState::NoMajority if self.running() < majority(self.voters) => return None,
+            WriteState::NoMajority if self.running_count() < majority(self.voters) => return None,
             WriteState::NoMajority => key!("status.no-majority"),
             WriteState::NoLeader => key!("status.no-leader"),
             WriteState::MemberDown => key!("status.member-down"),
             _ => return None,
         };
-        Some(self.say_of(write, text, &[]))
+        Some(self.format_write(write, text, &[]))
     }
 
     /// Returns whether a write was sent in the present leader's term, and nothing was done since.
     fn is_latest_action(&self, write: &WriteView) -> bool {
         let outages = self.session.summary().outages().iter();
         let mut ends = outages.filter_map(|outage| outage.to);
-        let recovered = ends.any(|end| (write.called..=self.session.now()).contains(&end.time));
+        let recovered = ends.any(|end| (write.sent_at..=self.session.now()).contains(&end.time));
         !recovered
             && self
                 .session
                 .last_action()
-                .is_some_and(|it| it.time == write.called)
+                .is_some_and(|it| it.time == write.sent_at)
     }
 
-    fn running(&self) -> usize {
-        nodes(self.world).count()
+    fn running_count(&self) -> usize {
+        running_nodes(self.world).count()
     }
 
-    fn unavailable(&self) -> Status {
-        let running = [("running", word(self.running()))];
-        if self.running() == 0 {
-            return self.say(key!("status.all-down"), &[]);
+    fn unavailable_status(&self) -> PlaygroundStatus {
+        let running = [("running", text_span(self.running_count()))];
+        if self.running_count() == 0 {
+            return self.format(key!("status.all-down"), &[]);
         }
-        if self.running() < majority(self.voters) {
-            return self.say(key!("status.no-quorum"), &running);
+        if self.running_count() < majority(self.voters) {
+            return self.format(key!("status.no-quorum"), &running);
         }
-        if !nodes(self.world).any(|node| reaches_quorum(self.world, node)) {
-            return self.say(key!("status.no-side"), &[]);
+        if !running_nodes(self.world).any(|node| reaches_quorum(self.world, node)) {
+            return self.format(key!("status.no-side"), &[]);
         }
         let mut members = self.world.members().map(Member::id);
         let crashed = members.find(|id| crashed_as_leader(self.session, *id));
-        match (leading(self.world).map(Node::id), crashed) {
-            (Some(old), _) if self.is_partitioned() => self.say(
+        match (leader_node(self.world).map(Node::id), crashed) {
+            (Some(old), _) if self.is_partitioned() => self.format(
                 key!("status.leader-cut-off"),
-                &[("leader", self.member(old))],
+                &[("leader", self.member_span(old))],
             ),
-            (None, Some(old)) if !self.is_partitioned() => self.say(
+            (None, Some(old)) if !self.is_partitioned() => self.format(
                 key!("status.leader-crashed"),
-                &[("leader", self.member(old))],
+                &[("leader", self.member_span(old))],
             ),
-            _ => self.say(key!("status.awaiting-election"), &[]),
+            _ => self.format(key!("status.awaiting-election"), &[]),
         }
     }
 
-    fn available(&self, leader: &Node) -> Status {
+    fn available_status(&self, leader: &Node) -> PlaygroundStatus {
         let values = &self.replication.values;
-        let leads = ("leader", self.member(leader.id()));
+        let leader_arg = ("leader", self.member_span(leader.id()));
         if let Some(stale) = values.iter().find(|value| value.is_stale_leader) {
-            let fills = [leads, ("member", self.member(stale.member))];
-            return self.say(key!("status.stale-leader"), &fills);
+            let args = [leader_arg, ("member", self.member_span(stale.member))];
+            return self.format(key!("status.stale-leader"), &args);
         }
         if let Some(side) = self.replication.sides.iter().find(|side| side.has_quorum) {
-            let fills = [leads, ("running", word(side.running))];
-            return self.say(key!("status.partitioned"), &fills);
+            let args = [leader_arg, ("running", text_span(side.running_voters))];
+            return self.format(key!("status.partitioned"), &args);
         }
         let last_action = self.session.last_action().map(|recorded| recorded.action);
         let is_behind = |node: &Node| node.applied_index() < leader.commit_index();
         match last_action {
             Some(Action::Heal) if !self.world.is_converged() => {
-                return self.say(key!("status.healed"), &[leads]);
+                return self.format(key!("status.healed"), &[leader_arg]);
             }
             Some(Action::Restart { member })
-                if nodes(self.world).any(|node| node.id() == member && is_behind(node)) =>
+                if running_nodes(self.world).any(|node| node.id() == member && is_behind(node)) =>
             {
-                let fills = [leads, ("member", self.member(member))];
-                return self.say(key!("status.catching-up"), &fills);
+                let args = [leader_arg, ("member", self.member_span(member))];
+                return self.format(key!("status.catching-up"), &args);
             }
             Some(Action::Heal) => {
-                if let Some(write) = self.discarded_by_healing() {
-                    return self.say_of(write, key!("status.discarded"), &[]);
+                if let Some(write) = self.write_discarded_by_heal() {
+                    return self.format_write(write, key!("status.discarded"), &[]);
                 }
             }
             _ => {}
@@ -325,33 +340,33 @@ impl Situation<'_> {
             .and_then(|it| it.applied.as_ref());
         let agreeing = running.filter(|it| it.applied.as_ref() == applied).count();
         let value = truncate(applied.map_or("", String::as_str), VALUE_COLUMNS);
-        let fills = [
-            leads,
-            ("running", word(self.running())),
-            ("copies", word(agreeing)),
-            ("value", Span::Code(format!("{KEY} = {value}"))),
+        let args = [
+            leader_arg,
+            ("running", text_span(self.running_count())),
+            ("copies", text_span(agreeing)),
+            ("value", TextSpan::Code(format!("{KEY} = {value}"))),
         ];
-        let text = if applied.is_none() && self.running() == self.voters {
+        let text = if applied.is_none() && self.running_count() == self.voters {
             key!("status.no-value")
         } else if self.voters == 1 {
             key!("status.alone")
-        } else if self.running() < self.voters {
+        } else if self.running_count() < self.voters {
             key!("status.degraded")
         } else {
             key!("status.healthy")
         };
-        Status {
+        PlaygroundStatus {
             is_steady: true,
-            ..self.say(text, &fills)
+            ..self.format(text, &args)
         }
     }
 
     /// Returns the newest discarded write among those of the partition that has just healed.
-    fn discarded_by_healing(&self) -> Option<&WriteView> {
+    fn write_discarded_by_heal(&self) -> Option<&WriteView> {
         let earlier = self.session.past_actions().skip(1);
         let mut earlier = earlier.filter(|recorded| recorded.action == Action::Heal);
         let since = earlier.next().map(|recorded| recorded.time);
-        let mut recent = self.writes.iter().take_while(|it| Some(it.called) > since);
+        let mut recent = self.writes.iter().take_while(|it| Some(it.sent_at) > since);
         recent.find(|write| write.state == WriteState::Discarded)
     }
 }

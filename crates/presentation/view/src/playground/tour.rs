@@ -1,15 +1,15 @@
 //! The five-step tour. It suggests one action at a time, and a step is done when the run shows its result, in whatever
 //! order the visitor got there.
 
-use super::clients::{CLIENTS, Clients, is_running, letter};
+use super::clients::{CLIENTS, ClientSettings, is_running, letter};
 use super::faults::{CrashButton, crash_button, crashed_as_leader, is_partitioned};
 use super::has_settled;
 use super::writes::{Response, WriteState, WriteView};
-use crate::frame::Span;
-use crate::members::{leading, nodes};
-use crate::reach::reaches_quorum;
+use crate::frame::TextSpan;
+use crate::members::{leader_node, running_nodes};
+use crate::reachability::reaches_quorum;
 use crate::replication::{Replication, truncate};
-use crate::wording::phrase::{phrase, word};
+use crate::wording::spans::{text_span, tr_spans};
 use quorum_cluster::{Action, ClientId, Member, World};
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
@@ -19,11 +19,11 @@ use quorum_words::{Key, key};
 pub const TOUR_MEMBERS: usize = 5;
 pub const TOUR_STEPS: usize = 5;
 
-const WRITE: usize = 0;
-const FAILOVER: usize = 1;
-const MINORITY_WRITE: usize = 2;
-const MAJORITY_WRITE: usize = 3;
-const HEAL: usize = 4;
+const STEP_WRITE: usize = 0;
+const STEP_FAILOVER: usize = 1;
+const STEP_MINORITY: usize = 2;
+const STEP_MAJORITY: usize = 3;
+const STEP_HEAL: usize = 4;
 
 /// The visitor's progress.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -41,39 +41,44 @@ pub struct Prompt {
     /// The number of steps before this one; [`TOUR_STEPS`] at the end.
     pub step: usize,
     /// Text between two `**` is emphasized, and text between `[` and `]` links to the course.
-    pub text: Vec<Span>,
-    pub highlight: Option<Control>,
+    pub text: Vec<TextSpan>,
+    pub highlight: Option<TourButton>,
 }
 
 /// A button that can be highlighted.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub enum Control {
+pub enum TourButton {
     Write(ClientId),
     Crash,
-    Network,
+    Partition,
 }
 
 impl Tour {
-    fn step(&self) -> usize {
+    fn current_step(&self) -> usize {
         self.done.iter().take_while(|done| **done).count()
     }
 
     pub fn is_finished(&self) -> bool {
-        self.step() == TOUR_STEPS
+        self.current_step() == TOUR_STEPS
     }
 
     /// Records the results that the run shows at the playhead. `writes` has the newest first.
-    pub fn observe(&mut self, session: &Session, replication: &Replication, writes: &[WriteView]) {
+    pub fn update_progress(
+        &mut self,
+        session: &Session,
+        replication: &Replication,
+        writes: &[WriteView],
+    ) {
         let world = session.world();
-        let visitors = &writes[..writes.len().saturating_sub(1)];
+        let user_writes = &writes[..writes.len().saturating_sub(1)];
         let succeeded = |write: &WriteView| matches!(write.response, Response::Ok(_));
-        self.done[WRITE] |= visitors.iter().any(succeeded);
+        self.done[STEP_WRITE] |= user_writes.iter().any(succeeded);
 
         let mut members = world.members().map(Member::id);
         self.has_failed_over |=
-            working_leader(world).is_some() && members.any(|id| crashed_as_leader(session, id));
-        self.done[FAILOVER] |= self.has_failed_over
+            leader_with_quorum(world).is_some() && members.any(|id| crashed_as_leader(session, id));
+        self.done[STEP_FAILOVER] |= self.has_failed_over
             && world.members().all(|member| member.server().is_some())
             && world.is_converged();
 
@@ -82,23 +87,25 @@ impl Tour {
             _ => None,
         });
         if replication.sides.is_empty() {
-            self.done[HEAL] |= self.done[MAJORITY_WRITE] && has_settled(world);
+            self.done[STEP_HEAL] |= self.done[STEP_MAJORITY] && has_settled(world);
             return;
         }
-        let mut during = visitors.iter().filter(|it| Some(it.called) >= partitioned);
+        let mut during = user_writes
+            .iter()
+            .filter(|it| Some(it.sent_at) >= partitioned);
         let is_stuck = |write: &WriteView| {
             let side = replication
-                .side_of(write.via)
+                .side_index(write.via)
                 .map(|it| &replication.sides[it]);
             // Either all members of the minority have it, or it cannot even get there.
             side.is_some_and(|side| match write.state {
-                WriteState::NoMajority => write.copies >= side.running,
+                WriteState::NoMajority => write.replicas >= side.running_voters,
                 WriteState::Sending => false,
                 _ => !side.has_quorum,
             })
         };
-        self.done[MINORITY_WRITE] |= during.clone().any(is_stuck);
-        self.done[MAJORITY_WRITE] |= during.any(succeeded);
+        self.done[STEP_MINORITY] |= during.clone().any(is_stuck);
+        self.done[STEP_MAJORITY] |= during.any(succeeded);
     }
 
     /// Returns whether playback should wait for a write, right after the partition of step 3. The old leader would
@@ -106,9 +113,9 @@ impl Tour {
     pub fn awaits_write(&self, session: &Session) -> bool {
         let world = session.world();
         let last = session.last_action().filter(|it| it.time == session.now());
-        self.step() == MINORITY_WRITE
+        self.current_step() == STEP_MINORITY
             && last.is_some_and(|it| matches!(it.action, Action::Partition { .. }))
-            && leading(world).is_some_and(|leader| !reaches_quorum(world, leader))
+            && leader_node(world).is_some_and(|leader| !reaches_quorum(world, leader))
     }
 
     pub fn prompt(
@@ -116,48 +123,48 @@ impl Tour {
         session: &Session,
         replication: &Replication,
         writes: &[WriteView],
-        clients: &Clients,
+        clients: &ClientSettings,
     ) -> Prompt {
         let world = session.world();
-        let leader = working_leader(world);
-        let can_commit = nodes(world).any(|node| reaches_quorum(world, node));
+        let leader = leader_with_quorum(world);
+        let can_commit = running_nodes(world).any(|node| reaches_quorum(world, node));
         let client_on = |majority: bool| {
             CLIENTS.into_iter().find(|client| {
-                let via = clients.via(*client);
-                let side = replication.side_of(via).map(|it| &replication.sides[it]);
+                let via = clients.endpoint(*client);
+                let side = replication.side_index(via).map(|it| &replication.sides[it]);
                 is_running(world, via) && side.is_none_or(|side| side.has_quorum == majority)
             })
         };
         let (split, button) = (is_partitioned(world), crash_button(session));
         // A visitor who has partitioned the network early gets the steps about the partition first.
-        let step = match self.step() {
-            WRITE | FAILOVER if split => (MINORITY_WRITE..HEAL)
+        let step = match self.current_step() {
+            STEP_WRITE | STEP_FAILOVER if split => (STEP_MINORITY..STEP_HEAL)
                 .find(|step| !self.done[*step])
-                .unwrap_or(HEAL),
+                .unwrap_or(STEP_HEAL),
             step => step,
         };
         let is_writing = writes.iter().any(|write| match write.state {
             WriteState::Sending | WriteState::Replicating => true,
             WriteState::Committed => write.response == Response::Waiting,
-            WriteState::NoMajority => step == MINORITY_WRITE,
+            WriteState::NoMajority => step == STEP_MINORITY,
             _ => false,
         });
         let write_with =
-            |client: Option<ClientId>| client.filter(|_| !is_writing).map(Control::Write);
-        let (crash, network) = (Some(Control::Crash), Some(Control::Network));
+            |client: Option<ClientId>| client.filter(|_| !is_writing).map(TourButton::Write);
+        let (crash, network) = (Some(TourButton::Crash), Some(TourButton::Partition));
         let offers_restart = matches!(button, CrashButton::Restart(_));
         let mut client = None;
         let (text, highlight): (Key, _) = match step {
             _ if !can_commit && split => (key!("tour.heal-first"), network),
             _ if !can_commit => (key!("tour.restart-first"), crash),
-            WRITE => (key!("tour.write"), write_with(leader.and(client_on(true)))),
-            FAILOVER if self.has_failed_over => {
+            STEP_WRITE => (key!("tour.write"), write_with(leader.and(client_on(true)))),
+            STEP_FAILOVER if self.has_failed_over => {
                 (key!("tour.restart"), crash.filter(|_| offers_restart))
             }
-            FAILOVER if leader.is_none() => (key!("tour.watch-election"), None),
-            FAILOVER => (key!("tour.crash"), crash),
-            MINORITY_WRITE | MAJORITY_WRITE if !split => (key!("tour.partition"), network),
-            MINORITY_WRITE => {
+            STEP_FAILOVER if leader.is_none() => (key!("tour.watch-election"), None),
+            STEP_FAILOVER => (key!("tour.crash"), crash),
+            STEP_MINORITY | STEP_MAJORITY if !split => (key!("tour.partition"), network),
+            STEP_MINORITY => {
                 client = client_on(false);
                 let text = match (client, leader) {
                     (None, _) => key!("tour.connect-minority"),
@@ -166,33 +173,33 @@ impl Tour {
                 };
                 (text, write_with(client))
             }
-            MAJORITY_WRITE if leader.is_none() => (key!("tour.watch-majority"), None),
-            MAJORITY_WRITE => {
+            STEP_MAJORITY if leader.is_none() => (key!("tour.watch-majority"), None),
+            STEP_MAJORITY => {
                 client = client_on(true);
                 let text = client.map_or(key!("tour.connect-majority"), |_| {
                     key!("tour.write-majority")
                 });
                 (text, write_with(client))
             }
-            HEAL => (key!("tour.heal"), network.filter(|_| split)),
+            STEP_HEAL => (key!("tour.heal"), network.filter(|_| split)),
             _ => (key!("tour.end"), None),
         };
         let committed = writes.iter().find(|write| write.state.is_committed());
         let value = truncate(committed.map_or("", |write| &write.value), 8);
-        let fills = [
-            ("value", Span::Code(value)),
-            ("client", word(client.map(letter).unwrap_or_default())),
+        let args = [
+            ("value", TextSpan::Code(value)),
+            ("client", text_span(client.map(letter).unwrap_or_default())),
         ];
         Prompt {
-            step: self.step(),
-            text: phrase(text, &fills),
+            step: self.current_step(),
+            text: tr_spans(text, &args),
             highlight,
         }
     }
 }
 
 /// Returns the leader that reaches a quorum.
-fn working_leader(world: &World) -> Option<NodeId> {
-    let leader = leading(world).filter(|leader| reaches_quorum(world, leader));
+fn leader_with_quorum(world: &World) -> Option<NodeId> {
+    let leader = leader_node(world).filter(|leader| reaches_quorum(world, leader));
     leader.map(|leader| leader.id())
 }

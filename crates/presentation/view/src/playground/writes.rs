@@ -16,11 +16,11 @@ pub struct WriteView {
     /// The member that the client has sent it to.
     pub via: NodeId,
     pub value: String,
-    pub called: SimTime,
+    pub sent_at: SimTime,
     pub state: WriteState,
     pub response: Response,
     /// The number of voters that have it: as its leader counts them, or else by their disks.
-    pub copies: usize,
+    pub replicas: usize,
     pub voters: usize,
     /// The term of its log entry, if it has one.
     pub term: Option<Term>,
@@ -78,7 +78,7 @@ pub enum Response {
 /// The colour of a state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
-pub enum Tone {
+pub enum WriteTone {
     #[default]
     Neutral,
     Good,
@@ -90,11 +90,11 @@ impl WriteState {
         matches!(self, WriteState::Committed | WriteState::CommittedLate)
     }
 
-    pub fn tone(self) -> Tone {
+    pub fn tone(self) -> WriteTone {
         match self {
-            WriteState::Sending | WriteState::Replicating => Tone::Neutral,
-            WriteState::Committed | WriteState::CommittedLate => Tone::Good,
-            _ => Tone::Warning,
+            WriteState::Sending | WriteState::Replicating => WriteTone::Neutral,
+            WriteState::Committed | WriteState::CommittedLate => WriteTone::Good,
+            _ => WriteTone::Warning,
         }
     }
 }
@@ -135,7 +135,7 @@ impl WriteView {
 }
 
 impl Response {
-    pub(super) fn of(operation: &Operation) -> Response {
+    pub(super) fn from_operation(operation: &Operation) -> Response {
         match &operation.returned {
             None => Response::Waiting,
             Some((at, Outcome::Answered(_))) => Response::Ok(at.since(operation.called)),

@@ -1,7 +1,7 @@
 //! Finds the writes of a key in log entries, and the moments at which entries were committed.
 
-use crate::members::{entry, last_index};
-use crate::wording::labels::text;
+use crate::members::{last_index, log_entry};
+use crate::wording::labels::lossy_text;
 use quorum_cluster::{Command, Member, OperationId};
 use quorum_kv::Request;
 use quorum_raft::{Entry, Index, Payload, Term};
@@ -10,20 +10,20 @@ use quorum_timeline::{Marker, MarkerKind, Session};
 
 /// A log entry that writes the key.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct Put {
+pub(crate) struct PutEntry {
     pub operation: OperationId,
     pub index: Index,
     pub term: Term,
     pub value: String,
 }
 
-impl Put {
-    pub fn of(entry: &Entry, key: &str) -> Option<Put> {
+impl PutEntry {
+    pub fn from_entry(entry: &Entry, key: &str) -> Option<PutEntry> {
         let Payload::Command(data) = &entry.payload else {
             return None;
         };
         let command = Command::decode(data)?;
-        Some(Put {
+        Some(PutEntry {
             operation: command.operation,
             index: entry.index,
             term: entry.term,
@@ -35,7 +35,7 @@ impl Put {
 /// Returns the value that a request writes to the key.
 pub(crate) fn written_value(request: &Request, key: &str) -> Option<String> {
     match request {
-        Request::Put(put) if put.key == key.as_bytes() => Some(text(&put.value)),
+        Request::Put(put) if put.key == key.as_bytes() => Some(lossy_text(&put.value)),
         _ => None,
     }
 }
@@ -43,20 +43,20 @@ pub(crate) fn written_value(request: &Request, key: &str) -> Option<String> {
 /// Returns the entries of a member's log that are not compacted, newest first.
 pub(crate) fn newest_entries(member: &Member) -> impl Iterator<Item = &Entry> {
     let indexes = (1..=last_index(member).0).rev();
-    indexes.map_while(|index| entry(member, Index(index)))
+    indexes.map_while(|index| log_entry(member, Index(index)))
 }
 
 /// Returns the elections, crashes and commits before the playhead, newest first.
-pub(crate) fn past_marks(session: &Session) -> impl Iterator<Item = &Marker> {
-    let marks = session.summary().markers();
-    let past = marks.partition_point(|mark| mark.at.step <= session.steps());
-    marks[..past].iter().rev()
+pub(crate) fn past_markers(session: &Session) -> impl Iterator<Item = &Marker> {
+    let markers = session.summary().markers();
+    let past = markers.partition_point(|marker| marker.at.step <= session.steps());
+    markers[..past].iter().rev()
 }
 
 /// Returns each advance of a leader's commit index before the playhead, newest first.
 fn commits(session: &Session) -> impl Iterator<Item = (Index, SimTime)> {
-    past_marks(session).filter_map(|mark| match mark.what {
-        MarkerKind::Committed(index) => Some((index, mark.at.time)),
+    past_markers(session).filter_map(|marker| match marker.what {
+        MarkerKind::Committed(index) => Some((index, marker.at.time)),
         _ => None,
     })
 }
@@ -67,7 +67,7 @@ pub(crate) fn committed_index(session: &Session) -> Index {
 }
 
 /// Returns when the entry at `index` was committed, and the commit index that the leader reached then.
-pub(crate) fn commit_of(session: &Session, index: Index) -> Option<(Index, SimTime)> {
+pub(crate) fn find_commit(session: &Session, index: Index) -> Option<(Index, SimTime)> {
     let covering = commits(session).take_while(|(reached, _)| *reached >= index);
     covering.last()
 }

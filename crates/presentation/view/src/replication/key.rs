@@ -6,7 +6,7 @@ use quorum_sim::SimTime;
 use quorum_timeline::Session;
 
 /// The number of recent operations that are searched for a write.
-const WINDOW: usize = 200;
+const MAX_SCAN_OPS: usize = 200;
 
 /// The key that was last written or selected. A workload's writes count only until the user writes or selects a key.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -14,9 +14,9 @@ const WINDOW: usize = 200;
 pub struct ShownKey {
     key: String,
     /// Whether the user has written or selected `key`.
-    is_chosen: bool,
+    is_user_selected: bool,
     /// The user's latest write at the last update.
-    seen: Option<(OperationId, SimTime)>,
+    last_user_write: Option<(OperationId, SimTime)>,
 }
 
 impl ShownKey {
@@ -27,15 +27,15 @@ impl ShownKey {
 
     /// Shows this key until the user's next write.
     pub fn select(&mut self, key: &str) {
-        (self.key, self.is_chosen) = (key.to_owned(), true);
+        (self.key, self.is_user_selected) = (key.to_owned(), true);
     }
 
     /// Follows the writes before the playhead.
     pub fn update(&mut self, session: &Session) {
-        let has_workload = |it: &Operation| session.world().workload_of(it.client).is_some();
-        let recent = session.operations().iter().rev().take(WINDOW);
+        let has_workload = |op: &Operation| session.world().workload_of(op.client).is_some();
+        let recent = session.operations().iter().rev().take(MAX_SCAN_OPS);
         let writes = recent.filter(|operation| !operation.client.is_kubernetes_client());
-        let mut writes = writes.filter_map(|it| Some((it, written_key(it.request()?)?)));
+        let mut writes = writes.filter_map(|op| Some((op, written_key(op.request()?)?)));
         let Some(latest) = writes.next() else {
             return;
         };
@@ -43,11 +43,11 @@ impl ShownKey {
         match all.find(|(operation, _)| !has_workload(operation)) {
             Some((operation, key)) => {
                 let write = Some((operation.id, operation.called));
-                if std::mem::replace(&mut self.seen, write) != write {
+                if std::mem::replace(&mut self.last_user_write, write) != write {
                     self.select(key);
                 }
             }
-            None if !self.is_chosen => self.key = latest.1.to_owned(),
+            None if !self.is_user_selected => self.key = latest.1.to_owned(),
             None => {}
         }
     }

@@ -1,10 +1,10 @@
 //! The log matrix with values in its cells, and the entries that were just overwritten.
 
-use super::entries::Put;
+use super::entries::PutEntry;
 use crate::frame::{CellState, LogCell, LogRow};
-use crate::log::cell;
+use crate::log::build_cell;
 use crate::member_names::Names;
-use crate::members::entry;
+use crate::members::log_entry;
 use quorum_cluster::{Member, TraceEvent, TraceEventKind};
 use quorum_raft::{Entry, Event, Index, NodeId, Payload, Term};
 use quorum_timeline::{Position, Session};
@@ -18,7 +18,7 @@ const MAX_MEMBERS: usize = 9;
 /// An entry that a member has removed from its log, because it conflicted with the leader's.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub struct Overwritten {
+pub struct OverwrittenEntry {
     pub member: NodeId,
     pub index: Index,
     pub term: Term,
@@ -28,23 +28,23 @@ pub struct Overwritten {
 
 /// The entries that were overwritten a moment ago. Finding them replays part of the run, so they are cached.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Overwrites {
+pub(super) struct OverwriteCache {
     /// The positions of the truncations that `entries` was computed for.
     truncations: Vec<Position>,
     key: String,
-    entries: Vec<Overwritten>,
+    entries: Vec<OverwrittenEntry>,
 }
 
-impl Overwrites {
+impl OverwriteCache {
     /// Returns the entries that were overwritten just before the playhead.
-    pub(super) fn recent(&mut self, session: &Session, key: &str) -> &[Overwritten] {
+    pub(super) fn recent(&mut self, session: &Session, key: &str) -> &[OverwrittenEntry] {
         if key.is_empty() || session.world().visible_members().count() > MAX_MEMBERS {
             return &[];
         }
         let recent = session.trace().iter().rev();
         let truncations: Vec<(Position, NodeId, Index, Index)> = recent
             .take_while(|event| session.now().since(event.time) <= OVERWRITTEN_SHOWN_US)
-            .filter_map(truncation)
+            .filter_map(as_truncation)
             .collect();
         let positions: Vec<Position> = truncations.iter().map(|(at, ..)| *at).collect();
         if positions != self.truncations || key != self.key {
@@ -57,12 +57,12 @@ impl Overwrites {
                 };
                 session.visit_range(before, before, &mut |world| {
                     let old = (from.0..=to.0).map(Index);
-                    let old = old.filter_map(|index| entry(world.member(member)?, index));
-                    self.entries.extend(old.map(|entry| Overwritten {
+                    let old = old.filter_map(|index| log_entry(world.member(member)?, index));
+                    self.entries.extend(old.map(|entry| OverwrittenEntry {
                         member,
                         index: entry.index,
                         term: entry.term,
-                        value: Put::of(entry, key).map(|put| put.value),
+                        value: PutEntry::from_entry(entry, key).map(|put| put.value),
                     }));
                 });
             }
@@ -71,12 +71,12 @@ impl Overwrites {
     }
 }
 
-fn truncation(event: &TraceEvent) -> Option<(Position, NodeId, Index, Index)> {
+fn as_truncation(event: &TraceEvent) -> Option<(Position, NodeId, Index, Index)> {
     match event.fact {
         TraceEventKind::Learned {
             member,
             event: Event::Truncated { from, to },
-        } => Some((crate::packets::at(event), member, from, to)),
+        } => Some((crate::packets::position_of(event), member, from, to)),
         _ => None,
     }
 }
@@ -87,9 +87,9 @@ pub fn value_rows(
     session: &Session,
     key: &str,
     (first, last): (Index, Index),
-    overwritten: &[Overwritten],
+    overwritten: &[OverwrittenEntry],
 ) -> Vec<LogRow> {
-    let names = Names::of(session.world());
+    let names = Names::from_world(session.world());
     let value_cell = |member: &Member, index: Index| {
         let mut old = overwritten.iter();
         if let Some(old) = old.find(|old| (old.member, old.index) == (member.id(), index)) {
@@ -99,8 +99,8 @@ pub fn value_rows(
                 label: { old.value.clone() }.unwrap_or_else(|| tr!("value.no-op").to_owned()),
             };
         }
-        cell(member, index, |entry| {
-            label(entry, key).unwrap_or_else(|| names.entry_label(entry))
+        build_cell(member, index, |entry| {
+            cell_label(entry, key).unwrap_or_else(|| names.entry_label(entry))
         })
     };
     let row = |member: &Member| LogRow {
@@ -112,9 +112,9 @@ pub fn value_rows(
     session.world().visible_members().map(row).collect()
 }
 
-fn label(entry: &Entry, key: &str) -> Option<String> {
+fn cell_label(entry: &Entry, key: &str) -> Option<String> {
     match entry.payload {
         Payload::Noop => Some(tr!("value.no-op").to_owned()),
-        _ => Put::of(entry, key).map(|put| put.value),
+        _ => PutEntry::from_entry(entry, key).map(|put| put.value),
     }
 }

@@ -1,11 +1,11 @@
 //! Labels messages by their part in replication: a write travels as its value, and an acknowledgement as a check mark.
 //! Heartbeats, commit notifications, and replies that tell the leader nothing new, have no label.
 
-use super::entries::{Put, written_value};
+use super::entries::{PutEntry, written_value};
 use super::text::truncate;
-use crate::compose::compose_labelled;
-use crate::flights::label;
+use crate::flights::default_label;
 use crate::frame::Frame;
+use crate::frame_builder::build_frame_with_labeller;
 use crate::member_names::Names;
 use crate::packets::is_routine;
 use crate::stage::LookAhead;
@@ -22,20 +22,20 @@ const VALUE_COLUMNS: usize = 7;
 /// The labels of a stage that shows the values of a key.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
-pub struct Labelling<'a> {
+pub struct MessageLabels<'a> {
     key: &'a str,
-    labels_all: bool,
+    label_routine: bool,
 }
 
-impl<'a> Labelling<'a> {
-    /// With `labels_all`, heartbeats and other routine messages keep their labels too.
-    pub fn new(key: &'a str, labels_all: bool) -> Labelling<'a> {
-        Labelling { key, labels_all }
+impl<'a> MessageLabels<'a> {
+    /// With `label_routine`, heartbeats and other routine messages keep their labels too.
+    pub fn new(key: &'a str, label_routine: bool) -> MessageLabels<'a> {
+        MessageLabels { key, label_routine }
     }
 
     /// Like [`crate::frame()`], with these labels. Only labelled messages count as lost.
     pub fn frame(self, session: &Session) -> Frame {
-        let mut frame = compose_labelled(session, &self.labeller());
+        let mut frame = build_frame_with_labeller(session, &self.labeller());
         frame.losses.retain(|loss| !loss.flight.label.is_empty());
         // A held message waits for the user, who has to know what it is.
         let flights = frame
@@ -57,7 +57,7 @@ impl<'a> Labelling<'a> {
 
     fn labeller(self) -> impl Fn(&World, (Address, Address), &Packet, &Names) -> MessageLabel {
         move |world, ends, packet, names| {
-            let mut label = label(world, ends, packet, names);
+            let mut label = default_label(world, ends, packet, names);
             if label.label.is_empty() {
                 return label;
             }
@@ -65,7 +65,7 @@ impl<'a> Labelling<'a> {
                 true => Some(String::new()),
                 false => short_label(packet, self.key),
             };
-            if let Some(text) = short.filter(|text| !(self.labels_all && text.is_empty())) {
+            if let Some(text) = short.filter(|text| !(self.label_routine && text.is_empty())) {
                 label.label = text;
             }
             label
@@ -106,7 +106,10 @@ fn short_label(packet: &Packet, key: &str) -> Option<String> {
 
 /// Returns the newest value among the entries, and the number of other writes: `ann +2`.
 fn entries_label(entries: &[Entry], key: &str) -> Option<String> {
-    let mut puts = entries.iter().rev().filter_map(|it| Put::of(it, key));
+    let mut puts = entries
+        .iter()
+        .rev()
+        .filter_map(|it| PutEntry::from_entry(it, key));
     let Some(newest) = puts.next() else {
         let is_no_op = entries.iter().all(|entry| entry.payload == Payload::Noop);
         return is_no_op.then(|| tr!("value.no-op").to_owned());

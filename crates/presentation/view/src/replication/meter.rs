@@ -2,11 +2,11 @@
 //!
 //! The counts and the verdict come from the counting member's own state. The trace only supplies the order of arrival.
 
-use super::entries::{Put, commit_of, committed_index, past_marks};
-use crate::frame::{BallotView, MemberView, Span};
-use crate::members::nodes;
-use crate::reach::{is_quorum, reaches_quorum, supporters, voter_sets};
-use crate::wording::phrase::phrase;
+use super::entries::{PutEntry, committed_index, find_commit, past_markers};
+use crate::frame::{BallotView, MemberView, TextSpan};
+use crate::members::running_nodes;
+use crate::reachability::{is_quorum, reachable_members, reaches_quorum, voter_sets};
+use crate::wording::spans::tr_spans;
 use quorum_base::SharedSort;
 use quorum_cluster::{OperationId, TraceEventKind, World};
 use quorum_raft::quorum::majority;
@@ -20,9 +20,9 @@ const RESULT_SHOWN_US: u64 = 150_000;
 /// The same if the next write is already waiting.
 const RESULT_SHOWN_UNDER_LOAD_US: u64 = 5_000;
 /// The number of trace events that are searched for the order of arrival.
-const TRACE_WINDOW: usize = 3_000;
+const MAX_SCAN_EVENTS: usize = 3_000;
 /// The number of entries on each side of the commit index that are searched for a write.
-const LOG_WINDOW: u64 = 100;
+const MAX_SCAN_ENTRIES: u64 = 100;
 
 /// A count towards a quorum.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -31,7 +31,7 @@ pub struct Meter {
     /// The leader or candidate that counts, and its term.
     pub member: NodeId,
     pub term: Term,
-    pub subject: Subject,
+    pub subject: MeterSubject,
     /// One tally, or two in a joint configuration.
     pub tallies: Vec<Tally>,
     pub state: MeterState,
@@ -40,7 +40,7 @@ pub struct Meter {
 /// The thing that a meter counts.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub enum Subject {
+pub enum MeterSubject {
     /// The acknowledgements of a put of the key that is shown.
     Write {
         operation: OperationId,
@@ -77,16 +77,16 @@ pub enum MeterState {
 
 impl Meter {
     /// Returns the heading: `ann: acknowledged by`. `shorten` fits the value into the card.
-    pub fn title(&self, shorten: impl Fn(&str) -> String) -> Vec<Span> {
-        let member = [("member", Span::Member(self.member, self.term))];
+    pub fn title(&self, shorten: impl Fn(&str) -> String) -> Vec<TextSpan> {
+        let member = [("member", TextSpan::Member(self.member, self.term))];
         match &self.subject {
-            Subject::Write { value, .. } => phrase(
+            MeterSubject::Write { value, .. } => tr_spans(
                 key!("meter.write"),
-                &[("value", Span::Code(shorten(value)))],
+                &[("value", TextSpan::Code(shorten(value)))],
             ),
-            Subject::Entry(index) => vec![Span::Text(tr!("meter.entry", index = index))],
-            Subject::Votes => phrase(key!("meter.votes"), &member),
-            Subject::PreVotes => phrase(key!("meter.pre-votes"), &member),
+            MeterSubject::Entry(index) => vec![TextSpan::Text(tr!("meter.entry", index = index))],
+            MeterSubject::Votes => tr_spans(key!("meter.votes"), &member),
+            MeterSubject::PreVotes => tr_spans(key!("meter.pre-votes"), &member),
         }
     }
 
@@ -101,8 +101,8 @@ impl Meter {
             (MeterState::Committed, _) => tr!("meter.committed").to_owned(),
             (MeterState::Elected, _) => tr!("meter.elected").to_owned(),
             (MeterState::EarlierTerm, _) => tr!("meter.earlier-term").to_owned(),
-            (_, Subject::Votes) if !has_heading => tr!("meter.votes-short").to_owned(),
-            (_, Subject::PreVotes) if !has_heading => tr!("meter.pre-votes-short").to_owned(),
+            (_, MeterSubject::Votes) if !has_heading => tr!("meter.votes-short").to_owned(),
+            (_, MeterSubject::PreVotes) if !has_heading => tr!("meter.pre-votes-short").to_owned(),
             _ => tr!("meter.needs", quorum = quorums.join(" + ")),
         };
         format!("{} · {verdict}", counts.join(" + "))
@@ -110,9 +110,9 @@ impl Meter {
 }
 
 /// Returns the meter of a group of members that reach each other.
-pub(super) fn meter(session: &Session, key: &str, group: &[NodeId]) -> Option<Meter> {
+pub(super) fn group_meter(session: &Session, key: &str, group: &[NodeId]) -> Option<Meter> {
     let world = session.world();
-    let in_group = || nodes(world).filter(|node| group.contains(&node.id()));
+    let in_group = || running_nodes(world).filter(|node| group.contains(&node.id()));
     let leaders = in_group().filter(|node| node.role() == Role::Leader);
     let leader = leaders.max_by_key(|node| node.term());
     // A pre-vote does not disturb a leader, so it is only shown where there is none.
@@ -123,7 +123,7 @@ pub(super) fn meter(session: &Session, key: &str, group: &[NodeId]) -> Option<Me
     };
     let candidate = in_group().filter(campaigns).max_by_key(|node| {
         // Members without a quorum repeat their pre-votes in turns. The meter stays with one of them.
-        let votes = reaches_quorum(world, node).then(|| granted(node).len());
+        let votes = reaches_quorum(world, node).then(|| granted_voters(node).len());
         let next_term = node.term().0 + u64::from(node.role() == Role::PreCandidate);
         let is_candidate = node.role() == Role::Candidate;
         (next_term, is_candidate, votes, Reverse(node.id()))
@@ -141,9 +141,9 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<Meter> {
     let requested = |index: u64| {
         leader
             .entry(Index(index))
-            .filter(|it| is_of_user(session, it))
+            .filter(|it| is_user_entry(session, it))
     };
-    let pending = (commit.0 + 1..=leader.last_index().0.min(commit.0 + LOG_WINDOW))
+    let pending = (commit.0 + 1..=leader.last_index().0.min(commit.0 + MAX_SCAN_ENTRIES))
         .filter_map(requested)
         .find(|entry| entry.term == leader.term() || entry.index > committed);
     let shown_us = match pending {
@@ -151,15 +151,15 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<Meter> {
         None => RESULT_SHOWN_US,
     };
     let is_recent = |at| session.now().since(at) <= shown_us;
-    let newest = (commit.0.saturating_sub(LOG_WINDOW)..=commit.0)
+    let newest = (commit.0.saturating_sub(MAX_SCAN_ENTRIES)..=commit.0)
         .rev()
         .find_map(requested);
     let just_committed = newest.filter(|entry| {
-        commit_of(session, entry.index).is_some_and(|(reached, at)| {
+        find_commit(session, entry.index).is_some_and(|(reached, at)| {
             is_recent(at) && leader.term_at(reached) == Some(leader.term())
         })
     });
-    let just_elected = past_marks(session)
+    let just_elected = past_markers(session)
         .take_while(|mark| is_recent(mark.at.time))
         .any(|mark| mark.what == MarkerKind::Elected(leader.id(), leader.term()));
     match (just_committed, pending) {
@@ -170,15 +170,15 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<Meter> {
 }
 
 /// Returns whether a client has requested an entry. The Kubernetes demo's own components write all the time, and don't count.
-fn is_of_user(session: &Session, entry: &Entry) -> bool {
+fn is_user_entry(session: &Session, entry: &Entry) -> bool {
     OperationId::from_payload(&entry.payload).is_some_and(|id| {
-        let operation = crate::attempts::operation(session.operations(), id);
+        let operation = crate::retries::find_operation(session.operations(), id);
         operation.is_none_or(|operation| !operation.client.is_kube_component())
     })
 }
 
 /// Returns the members whose acknowledgement of the entry at `index` the leader has counted, including its own disk.
-pub(crate) fn acknowledged(leader: &Node, index: Index) -> Vec<NodeId> {
+pub(crate) fn acked_members(leader: &Node, index: Index) -> Vec<NodeId> {
     let mut members = leader.conf().members();
     members.retain(|id| { leader.progress(*id) }.is_some_and(|it| it.match_index >= index));
     members
@@ -186,13 +186,16 @@ pub(crate) fn acknowledged(leader: &Node, index: Index) -> Vec<NodeId> {
 
 /// Returns whether the acknowledgements so far and those that can still come make a quorum.
 pub(crate) fn can_commit(world: &World, leader: &Node, index: Index) -> bool {
-    let possible = [acknowledged(leader, index), supporters(world, leader)];
+    let possible = [
+        acked_members(leader, index),
+        reachable_members(world, leader),
+    ];
     is_quorum(leader.conf(), &possible.concat())
 }
 
 fn write_meter(session: &Session, leader: &Node, entry: &Entry, key: &str) -> Meter {
-    let mut counted = acknowledged(leader, entry.index);
-    let since_appended = events_of(session, leader.id()).take_while(
+    let mut counted = acked_members(leader, entry.index);
+    let since_appended = recent_events(session, leader.id()).take_while(
         |event| !matches!(event, Event::Appended { first, .. } if *first <= entry.index),
     );
     let newest_first: Vec<NodeId> = since_appended
@@ -214,13 +217,13 @@ fn write_meter(session: &Session, leader: &Node, entry: &Entry, key: &str) -> Me
     Meter {
         member: leader.id(),
         term: leader.term(),
-        subject: match Put::of(entry, key) {
-            Some(put) => Subject::Write {
+        subject: match PutEntry::from_entry(entry, key) {
+            Some(put) => MeterSubject::Write {
                 operation: put.operation,
                 index: put.index,
                 value: put.value,
             },
-            None => Subject::Entry(entry.index),
+            None => MeterSubject::Entry(entry.index),
         },
         tallies: tallies(leader.conf(), &counted),
         state,
@@ -230,9 +233,9 @@ fn write_meter(session: &Session, leader: &Node, entry: &Entry, key: &str) -> Me
 /// Counts the votes of a candidate, or those that have just elected a leader.
 fn campaign_meter(session: &Session, node: &Node) -> Meter {
     let is_pre_vote = node.role() == Role::PreCandidate;
-    let begins =
+    let is_start =
         |event: &Event| matches!(event, Event::RoleChanged { role, .. } if *role != Role::Leader);
-    let campaign = events_of(session, node.id()).take_while(|event| !begins(event));
+    let campaign = recent_events(session, node.id()).take_while(|event| !is_start(event));
     let newest_first: Vec<NodeId> = campaign
         .filter_map(|event| match event {
             Event::VoteCounted {
@@ -246,17 +249,17 @@ fn campaign_meter(session: &Session, node: &Node) -> Meter {
     // A leader has dropped its ballots.
     let (mut counted, state) = match node.role() {
         Role::Leader => (newest_first.clone(), MeterState::Elected),
-        _ if reaches_quorum(session.world(), node) => (granted(node), MeterState::Counting),
-        _ => (granted(node), MeterState::NoQuorum),
+        _ if reaches_quorum(session.world(), node) => (granted_voters(node), MeterState::Counting),
+        _ => (granted_voters(node), MeterState::NoQuorum),
     };
     counted.shared_sort_by_key(|id| Reverse(newest_first.iter().position(|other| other == id)));
     Meter {
         member: node.id(),
         term: node.term(),
         subject: if is_pre_vote {
-            Subject::PreVotes
+            MeterSubject::PreVotes
         } else {
-            Subject::Votes
+            MeterSubject::Votes
         },
         tallies: tallies(node.conf(), &counted),
         state,
@@ -264,13 +267,13 @@ fn campaign_meter(session: &Session, node: &Node) -> Meter {
 }
 
 /// Counts the ballots in a frame, for a scene without a trace.
-pub(super) fn of_ballots(candidate: &MemberView) -> Meter {
+pub(super) fn from_ballots(candidate: &MemberView) -> Meter {
     let ballots = &candidate.ballots;
     let granted = ballots.iter().filter(|it| it.1 == BallotView::Granted);
     Meter {
         member: candidate.id,
         term: candidate.term,
-        subject: Subject::Votes,
+        subject: MeterSubject::Votes,
         tallies: vec![Tally {
             counted: granted.map(|(voter, _)| *voter).collect(),
             voters: ballots.len(),
@@ -280,15 +283,15 @@ pub(super) fn of_ballots(candidate: &MemberView) -> Meter {
     }
 }
 
-fn granted(candidate: &Node) -> Vec<NodeId> {
+fn granted_voters(candidate: &Node) -> Vec<NodeId> {
     let ballots = candidate.ballots().into_iter();
     let granted = ballots.filter(|(_, ballot)| *ballot == Some(Ballot::Granted));
     granted.map(|(voter, _)| voter).collect()
 }
 
 /// Returns the recent Raft events of a member, newest first.
-fn events_of(session: &Session, id: NodeId) -> impl Iterator<Item = &Event> {
-    let recent = session.trace().iter().rev().take(TRACE_WINDOW);
+fn recent_events(session: &Session, id: NodeId) -> impl Iterator<Item = &Event> {
+    let recent = session.trace().iter().rev().take(MAX_SCAN_EVENTS);
     recent.filter_map(move |traced| match &traced.fact {
         TraceEventKind::Learned { member, event } if *member == id => Some(event),
         _ => None,

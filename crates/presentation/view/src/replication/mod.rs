@@ -15,15 +15,15 @@ mod text;
 mod values;
 
 pub use key::ShownKey;
-pub use log::{Overwritten, value_rows};
-pub use messages::Labelling;
-pub use meter::{Meter, MeterState, Subject, Tally};
-pub use sides::Side;
-pub use text::{columns, truncate, truncate_key};
-pub use values::{MemberValue, Unapplied};
+pub use log::{OverwrittenEntry, value_rows};
+pub use messages::MessageLabels;
+pub use meter::{Meter, MeterState, MeterSubject, Tally};
+pub use sides::PartitionSide;
+pub use text::{display_width, truncate, truncate_key};
+pub use values::{MemberValue, UnappliedWrite};
 
 use crate::frame::Frame;
-use crate::reach;
+use crate::reachability;
 use quorum_raft::{NodeId, Role};
 use quorum_timeline::Session;
 
@@ -38,19 +38,19 @@ pub struct Replication {
     /// At most one meter per side of the network.
     pub meters: Vec<Meter>,
     /// The sides of a partition, largest first. Empty if there is none, or if a cut is one-way or partial.
-    pub sides: Vec<Side>,
+    pub sides: Vec<PartitionSide>,
     /// The links that carry heartbeats, as leader and follower.
-    pub heartbeats: Vec<(NodeId, NodeId)>,
+    pub heartbeat_links: Vec<(NodeId, NodeId)>,
     /// The entries that members have overwritten a moment ago.
-    pub overwritten: Vec<Overwritten>,
+    pub overwritten: Vec<OverwrittenEntry>,
 }
 
 /// The results that are too expensive to compute for every frame.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Cache {
-    overwrites: log::Overwrites,
-    disks: values::Disks,
+    overwrites: log::OverwriteCache,
+    crashed_stores: values::CrashedStores,
 }
 
 impl Replication {
@@ -58,32 +58,39 @@ impl Replication {
     pub fn new(session: &Session, key: &str, cache: &mut Cache) -> Replication {
         let overwritten = cache.overwrites.recent(session, key).to_vec();
         let world = session.world();
-        let groups = crate::members::groups(world);
-        let leaders = crate::members::nodes(world).filter(|node| node.role() == Role::Leader);
+        let groups = crate::members::connected_groups(world);
+        let leaders =
+            crate::members::running_nodes(world).filter(|node| node.role() == Role::Leader);
         let heartbeats = leaders.flat_map(|leader| {
-            let followers = reach::supporters(world, leader).into_iter();
+            let followers = reachability::reachable_members(world, leader).into_iter();
             let followers = followers.filter(|id| *id != leader.id());
             followers.map(|follower| (leader.id(), follower))
         });
         Replication {
             key: key.to_owned(),
-            values: values::values(session, key, &groups, &overwritten, &mut cache.disks),
+            values: values::member_values(
+                session,
+                key,
+                &groups,
+                &overwritten,
+                &mut cache.crashed_stores,
+            ),
             meters: groups
                 .iter()
-                .filter_map(|group| meter::meter(session, key, group))
+                .filter_map(|group| meter::group_meter(session, key, group))
                 .collect(),
-            sides: sides::sides(world, &groups),
-            heartbeats: heartbeats.collect(),
+            sides: sides::partition_sides(world, &groups),
+            heartbeat_links: heartbeats.collect(),
             overwritten,
         }
     }
 
     /// Returns the little that a frame of a real cluster tells: the votes that its latest candidate is known to have.
-    pub fn of_incident(frame: &Frame) -> Replication {
+    pub fn from_incident(frame: &Frame) -> Replication {
         let candidates = frame.members.iter().filter(|it| !it.ballots.is_empty());
         let latest = candidates.max_by_key(|member| member.term);
         Replication {
-            meters: latest.map(meter::of_ballots).into_iter().collect(),
+            meters: latest.map(meter::from_ballots).into_iter().collect(),
             ..Replication::default()
         }
     }
@@ -93,7 +100,7 @@ impl Replication {
     }
 
     /// Returns the position in [`Replication::sides`] of the member's side.
-    pub fn side_of(&self, member: NodeId) -> Option<usize> {
+    pub fn side_index(&self, member: NodeId) -> Option<usize> {
         let mut sides = self.sides.iter();
         sides.position(|side| side.members.contains(&member))
     }

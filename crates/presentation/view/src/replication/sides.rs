@@ -1,7 +1,7 @@
 //! The sides of a network partition, and whether each has a quorum.
 
-use crate::members::is_awake;
-use crate::reach::is_quorum;
+use crate::members::is_active;
+use crate::reachability::is_quorum;
 use quorum_cluster::World;
 use quorum_raft::NodeId;
 use quorum_words::{key, tr};
@@ -9,30 +9,30 @@ use quorum_words::{key, tr};
 /// A group of members that reach each other and no other member.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub struct Side {
+pub struct PartitionSide {
     pub members: Vec<NodeId>,
     /// Whether its running voters are a quorum.
     pub has_quorum: bool,
     /// The number of voters on this side, and of those that are running.
     pub voters: usize,
-    pub running: usize,
+    pub running_voters: usize,
     /// The number of voters in the cluster.
-    pub total: usize,
+    pub total_voters: usize,
 }
 
-impl Side {
+impl PartitionSide {
     /// Returns the heading: `Majority: 3 of 5`.
     pub fn title(&self) -> String {
-        format!("{}: {}", self.name(), self.count())
+        format!("{}: {}", self.name(), self.count_text())
     }
 
     /// Returns `Majority` only for a side with a quorum.
     pub fn name(&self) -> &'static str {
         tr(if self.has_quorum {
             key!("side.majority")
-        } else if 2 * self.voters > self.total {
+        } else if 2 * self.voters > self.total_voters {
             key!("side.too-few")
-        } else if 2 * self.voters == self.total {
+        } else if 2 * self.voters == self.total_voters {
             key!("side.half")
         } else {
             key!("side.minority")
@@ -40,12 +40,16 @@ impl Side {
     }
 
     /// Returns the running voters as `3 of 5`.
-    pub fn count(&self) -> String {
-        tr!("meter.count", n = self.running, total = self.total)
+    pub fn count_text(&self) -> String {
+        tr!(
+            "meter.count",
+            n = self.running_voters,
+            total = self.total_voters
+        )
     }
 
     /// Returns `can commit` or `cannot commit`.
-    pub fn verdict(&self) -> &'static str {
+    pub fn can_commit_text(&self) -> &'static str {
         if self.has_quorum {
             tr!("side.can-commit")
         } else {
@@ -55,7 +59,7 @@ impl Side {
 }
 
 /// Returns a side for each group, or none unless exactly the links between different groups are cut.
-pub(super) fn sides(world: &World, groups: &[Vec<NodeId>]) -> Vec<Side> {
+pub(super) fn partition_sides(world: &World, groups: &[Vec<NodeId>]) -> Vec<PartitionSide> {
     let is_clean = |group: &Vec<NodeId>| {
         group.iter().all(|from| {
             let mut others = groups.iter().flatten().filter(|to| *to != from);
@@ -68,14 +72,14 @@ pub(super) fn sides(world: &World, groups: &[Vec<NodeId>]) -> Vec<Side> {
     let conf = world.conf_state();
     let side = |group: &Vec<NodeId>| {
         let voters = group.iter().copied().filter(|id| conf.is_voter(*id));
-        let is_running = |id: &NodeId| world.member(*id).is_some_and(is_awake);
+        let is_running = |id: &NodeId| world.member(*id).is_some_and(is_active);
         let running: Vec<NodeId> = voters.clone().filter(is_running).collect();
-        Side {
+        PartitionSide {
             members: group.clone(),
             has_quorum: is_quorum(&conf, &running),
             voters: voters.count(),
-            running: running.len(),
-            total: conf.voters.len(),
+            running_voters: running.len(),
+            total_voters: conf.voters.len(),
         }
     };
     groups.iter().map(side).collect()

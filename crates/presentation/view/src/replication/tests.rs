@@ -1,7 +1,7 @@
 //! Cases that the playground's actions do not reach. `playground/tests` has the others.
 
 use super::*;
-use crate::trial::{ask, elected};
+use crate::test_support::{run_with_leader, send};
 use quorum_cluster::{Action, WorldOptions};
 use quorum_kv::Request;
 use quorum_raft::ConfState;
@@ -18,13 +18,13 @@ fn joint_configuration_has_two_tallies_and_learners_have_no_slot() {
     let meter = Meter {
         member: NodeId(3),
         term: quorum_raft::Term(1),
-        subject: Subject::Votes,
+        subject: MeterSubject::Votes,
         tallies: meter::tallies(&conf, &counted),
         state: MeterState::Counting,
     };
     assert_eq!(meter.caption(true), "2 of 4 + 2 of 3 · needs 3 + 2");
-    assert!(!reach::is_quorum(&conf, &counted));
-    assert!(reach::is_quorum(&conf, &ids(&[2, 3, 4])));
+    assert!(!reachability::is_quorum(&conf, &counted));
+    assert!(reachability::is_quorum(&conf, &ids(&[2, 3, 4])));
 }
 
 #[test]
@@ -32,12 +32,12 @@ fn entry_of_an_earlier_term_on_a_majority_is_not_committed() {
     // With one entry per message, a follower acknowledges the old entry before the new leader's no-op.
     let mut options = WorldOptions::with_members(3);
     options.raft.max_bytes_per_message = 1;
-    let (mut session, leader) = elected(options);
+    let (mut session, leader) = run_with_leader(options);
     let followers = (1..=3).map(NodeId).filter(|id| *id != leader);
     for member in followers.clone() {
         session.act(Action::Crash { member }).unwrap();
     }
-    ask(&mut session, 0, leader, Request::put("name", "old"));
+    send(&mut session, 0, leader, Request::put("name", "old"));
     session.advance(1_000_000);
     let member = followers.min().unwrap();
     session.act(Action::Restart { member }).unwrap();
@@ -47,7 +47,7 @@ fn entry_of_an_earlier_term_on_a_majority_is_not_committed() {
         let meters = Replication::new(&session, "name", &mut Cache::default())
             .meters
             .into_iter();
-        let writes = meters.filter(|it| matches!(it.subject, Subject::Write { .. }));
+        let writes = meters.filter(|it| matches!(it.subject, MeterSubject::Write { .. }));
         captions.extend(writes.map(|meter| meter.caption(true)));
     }
     captions.dedup();

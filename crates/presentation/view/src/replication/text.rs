@@ -2,7 +2,7 @@
 
 /// Returns the approximate width of a character in a monospaced font. An exact table would add more to the download than
 /// the labels gain from it.
-fn width(character: char) -> usize {
+fn char_width(character: char) -> usize {
     match u32::from(character) {
         // Combining marks, joiners, variation selectors and skin tones.
         0x300..=0x36F | 0x200B..=0x200F | 0xFE00..=0xFE0F | 0x1_F3FB..=0x1_F3FF => 0,
@@ -13,20 +13,20 @@ fn width(character: char) -> usize {
 }
 
 /// Returns the width of a text in columns of a monospaced font.
-pub fn columns(text: &str) -> usize {
+pub fn display_width(text: &str) -> usize {
     // The check mark and the cross of replies are narrow, unlike their neighbours in Unicode.
     let narrow = text.matches(['✓', '✕']).count();
-    text.chars().map(width).sum::<usize>() - narrow
+    text.chars().map(char_width).sum::<usize>() - narrow
 }
 
 /// Shortens a text to `limit` columns, with an ellipsis at the end.
 pub fn truncate(text: &str, limit: usize) -> String {
-    if columns(text) <= limit {
+    if display_width(text) <= limit {
         return text.to_owned();
     }
     let mut used = 0;
     let fits = |character: &char| {
-        used += width(*character);
+        used += char_width(*character);
         used < limit
     };
     text.chars().take_while(fits).chain(['…']).collect()
@@ -35,7 +35,7 @@ pub fn truncate(text: &str, limit: usize) -> String {
 /// Shortens a key to `limit` columns. A path keeps its last segment, since the keys of Kubernetes all begin alike.
 pub fn truncate_key(key: &str, limit: usize) -> String {
     match key.rsplit_once('/') {
-        Some((_, name)) if columns(key) > limit && !name.is_empty() => {
+        Some((_, name)) if display_width(key) > limit && !name.is_empty() => {
             truncate(&format!("…/{name}"), limit)
         }
         _ => truncate(key, limit),

@@ -1,9 +1,9 @@
 //! The value that each member has for a key, and whether it is stale.
 
-use super::entries::{Put, newest_entries, written_value};
-use super::log::Overwritten;
-use crate::members::{last_index, stored_index};
-use crate::wording::labels::text;
+use super::entries::{PutEntry, newest_entries, written_value};
+use super::log::OverwrittenEntry;
+use crate::members::{last_index, persisted_index};
+use crate::wording::labels::lossy_text;
 use quorum_cluster::{Member, Outcome, TICK_US, TraceEventKind, World};
 use quorum_kv::{Revision, Store};
 use quorum_raft::{Index, NodeId, Role, Term};
@@ -12,7 +12,7 @@ use quorum_timeline::{MarkerKind, Session};
 use quorum_words::tr;
 
 /// The number of recent operations or entries that are searched for writes of the key.
-const WINDOW: usize = 200;
+const MAX_SCAN_ITEMS: usize = 200;
 
 /// One member's copy of the key.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -22,9 +22,9 @@ pub struct MemberValue {
     /// The applied value; for a crashed member, the last one. `None` if the member does not have the key.
     pub applied: Option<String>,
     /// Whether the member has applied a write a moment ago.
-    pub is_new: bool,
+    pub is_just_applied: bool,
     /// The newest write that the member has persisted but not applied.
-    pub unapplied: Option<Unapplied>,
+    pub unapplied: Option<UnappliedWrite>,
     /// Whether the member lacks an acknowledged write for longer than replication normally takes.
     pub is_stale: bool,
     /// Whether the member acts as leader although another one was elected in a later term.
@@ -34,7 +34,7 @@ pub struct MemberValue {
 /// A write in a member's log that is not applied yet.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub struct Unapplied {
+pub struct UnappliedWrite {
     pub value: String,
     pub term: Term,
     /// Whether the member has overwritten it a moment ago.
@@ -62,12 +62,12 @@ impl MemberValue {
 
 /// The stores of the crashed members. Each is rebuilt from the disk once, and again if the disk changes.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Disks(Vec<(DiskState, Store)>);
+pub(super) struct CrashedStores(Vec<(DiskCacheKey, Store)>);
 
 /// A member, with its applied index, its last index and the index of its snapshot.
-type DiskState = (NodeId, [Index; 3]);
+type DiskCacheKey = (NodeId, [Index; 3]);
 
-impl Disks {
+impl CrashedStores {
     fn update(&mut self, world: &World) {
         let mut known = std::mem::take(&mut self.0);
         for member in world
@@ -79,7 +79,7 @@ impl Disks {
             let state = (member.id(), indexes);
             self.0
                 .push(match known.iter().position(|it| it.0 == state) {
-                    Some(place) => known.swap_remove(place),
+                    Some(index) => known.swap_remove(index),
                     None => (state, member.clone_data_directory().store(world.options())),
                 });
         }
@@ -91,24 +91,30 @@ impl Disks {
     }
 }
 
-pub(super) fn values(
+pub(super) fn member_values(
     session: &Session,
     key: &str,
     groups: &[Vec<NodeId>],
-    overwritten: &[Overwritten],
-    disks: &mut Disks,
+    overwritten: &[OverwrittenEntry],
+    stores: &mut CrashedStores,
 ) -> Vec<MemberValue> {
     if !key.is_empty() {
-        disks.update(session.world());
+        stores.update(session.world());
     }
-    let (updated, acknowledged) = (just_applied(session), acknowledged_writes(session, key));
+    let (updated, acknowledged) = (
+        recently_applied_members(session),
+        acknowledged_writes(session, key),
+    );
     let value = |member: &Member| {
         let group = groups.iter().find(|group| group.contains(&member.id()));
         MemberValue {
             member: member.id(),
-            applied: disks.store(member).and_then(|it| applied(member, it, key)),
-            is_new: updated.contains(&member.id()),
-            unapplied: discarded(member.id(), overwritten).or_else(|| unapplied(member, key)),
+            applied: stores
+                .store(member)
+                .and_then(|it| applied_value(member, it, key)),
+            is_just_applied: updated.contains(&member.id()),
+            unapplied: discarded_write(member.id(), overwritten)
+                .or_else(|| unapplied_write(member, key)),
             is_stale: group.is_some_and(|it| is_stale(session, member, &acknowledged, it)),
             is_stale_leader: is_stale_leader(session, member),
         }
@@ -116,25 +122,25 @@ pub(super) fn values(
     session.world().visible_members().map(value).collect()
 }
 
-fn applied(member: &Member, store: &Store, key: &str) -> Option<String> {
+fn applied_value(member: &Member, store: &Store, key: &str) -> Option<String> {
     let pair = store.get(key.as_bytes())?;
     if member.server().is_some() || member.commit_index() == member.applied_index() {
-        return Some(text(&pair.value));
+        return Some(lossy_text(&pair.value));
     }
     // The store of a disk also has the entries that were committed, but not yet applied, when the process ended.
     let committed = newest_entries(member).filter(|entry| entry.index <= member.commit_index());
     let mut puts = committed
-        .take(WINDOW)
-        .filter_map(|entry| Put::of(entry, key))
+        .take(MAX_SCAN_ITEMS)
+        .filter_map(|entry| PutEntry::from_entry(entry, key))
         .peekable();
     let early =
         std::iter::from_fn(|| puts.next_if(|put| put.index > member.applied_index())).count();
     match early as u64 {
-        0 => Some(text(&pair.value)),
+        0 => Some(lossy_text(&pair.value)),
         early if early >= pair.version => None,
         _ => Some(
             puts.next()
-                .map_or_else(|| text(&pair.value), |put| put.value),
+                .map_or_else(|| lossy_text(&pair.value), |put| put.value),
         ),
     }
 }
@@ -168,10 +174,10 @@ fn is_stale_leader(session: &Session, member: &Member) -> bool {
 }
 
 /// Returns the members that have applied a write a moment ago.
-fn just_applied(session: &Session) -> Vec<NodeId> {
-    const JUST_US: u64 = 10_000;
+fn recently_applied_members(session: &Session) -> Vec<NodeId> {
+    const RECENT_US: u64 = 10_000;
     let events = session.trace().iter().rev();
-    let recent = events.take_while(|event| session.now().since(event.time) <= JUST_US);
+    let recent = events.take_while(|event| session.now().since(event.time) <= RECENT_US);
     let members = recent.filter_map(|event| match event.fact {
         TraceEventKind::Applied {
             member,
@@ -183,23 +189,23 @@ fn just_applied(session: &Session) -> Vec<NodeId> {
     members.collect()
 }
 
-fn unapplied(member: &Member, key: &str) -> Option<Unapplied> {
+fn unapplied_write(member: &Member, key: &str) -> Option<UnappliedWrite> {
     let put = newest_entries(member)
         .take_while(|entry| entry.index > member.applied_index())
-        .take(WINDOW)
-        .filter(|entry| entry.index <= stored_index(member))
-        .find_map(|entry| Put::of(entry, key))?;
-    Some(Unapplied {
+        .take(MAX_SCAN_ITEMS)
+        .filter(|entry| entry.index <= persisted_index(member))
+        .find_map(|entry| PutEntry::from_entry(entry, key))?;
+    Some(UnappliedWrite {
         value: put.value,
         term: put.term,
         is_discarded: false,
     })
 }
 
-fn discarded(member: NodeId, overwritten: &[Overwritten]) -> Option<Unapplied> {
-    let mut own = overwritten.iter().rev().filter(|it| it.member == member);
-    own.find_map(|entry| {
-        Some(Unapplied {
+fn discarded_write(member: NodeId, overwritten: &[OverwrittenEntry]) -> Option<UnappliedWrite> {
+    let mut entries = overwritten.iter().rev().filter(|it| it.member == member);
+    entries.find_map(|entry| {
+        Some(UnappliedWrite {
             value: entry.value.clone()?,
             term: entry.term,
             is_discarded: true,
@@ -209,7 +215,7 @@ fn discarded(member: NodeId, overwritten: &[Overwritten]) -> Option<Unapplied> {
 
 /// Returns the recent writes of the key whose clients got an OK: the time of each response, and its revision.
 fn acknowledged_writes(session: &Session, key: &str) -> Vec<(SimTime, Revision)> {
-    let recent = session.operations().iter().rev().take(WINDOW);
+    let recent = session.operations().iter().rev().take(MAX_SCAN_ITEMS);
     let writes = recent.filter_map(|operation| {
         let Some((at, Outcome::Answered(answer))) = &operation.returned else {
             return None;
@@ -229,12 +235,13 @@ fn is_stale(
 ) -> bool {
     let world = session.world();
     let revision = |member: &Member| Some(member.server()?.store().revision());
-    let Some(own) = revision(member) else {
+    let Some(current) = revision(member) else {
         return false;
     };
     let peers = || group.iter().filter_map(|id| revision(world.member(*id)?));
     let grace_us = world.options().raft.heartbeat_interval * TICK_US;
     acknowledged.iter().any(|(at, written)| {
-        *written > own && (session.now().since(*at) > grace_us || peers().all(|it| it < *written))
+        *written > current
+            && (session.now().since(*at) > grace_us || peers().all(|it| it < *written))
     })
 }

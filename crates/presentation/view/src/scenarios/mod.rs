@@ -7,10 +7,10 @@
 //! The page plays the recordings, and not the scripts. The tests play each script, judge its expectations and compare
 //! the run.
 
-mod found;
+mod keyword_search;
 
 #[expect(deprecated, reason = "a released name, for programs that use it")]
-pub use found::found;
+pub use keyword_search::found;
 
 use crate::wording::Wording;
 use quorum_script::{SCENARIOS, Scenario, Theme};
@@ -18,7 +18,7 @@ use quorum_timeline::{BranchId, Position, Saved, Session};
 use quorum_words::translation;
 
 /// The scenarios that the page lists. Lessons and questions tell what the others do: those open with the runs that name them.
-const LISTED: [&str; 9] = [
+const LISTED_NAMES: [&str; 9] = [
     "figure-7",
     "slow-disk-power-failure",
     "one-disk-lost",
@@ -31,10 +31,10 @@ const LISTED: [&str; 9] = [
 ];
 
 /// The scenarios that the page lists, by theme.
-pub fn listed() -> impl Iterator<Item = (Theme, Vec<&'static Scenario>)> {
+pub fn listed_by_theme() -> impl Iterator<Item = (Theme, Vec<&'static Scenario>)> {
     let themes = Theme::ALL.into_iter().map(|theme| {
-        let all = SCENARIOS.iter().filter(|one| one.theme == theme);
-        let listed = all.filter(|one| LISTED.contains(&one.name));
+        let all = SCENARIOS.iter().filter(|scenario| scenario.theme == theme);
+        let listed = all.filter(|scenario| LISTED_NAMES.contains(&scenario.name));
         (theme, listed.collect())
     });
     themes.filter(|(_, listed): &(_, Vec<_>)| !listed.is_empty())
@@ -51,7 +51,7 @@ pub struct Step {
 
 /// The run of a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Played {
+pub struct ScriptTimeline {
     /// The statements, in order, without `start`.
     pub steps: Vec<Step>,
     /// Where the run was at the end.
@@ -62,15 +62,15 @@ pub struct Played {
 ///
 /// # Errors
 /// Why what was recorded cannot be read or played again.
-pub fn open(scenario: &Scenario) -> Result<(Session, Played), String> {
+pub fn open(scenario: &Scenario) -> Result<(Session, ScriptTimeline), String> {
     let (code, _) = scenario.played.split_once('\n').unwrap_or_default();
     let saved = Saved::from_text(code).map_err(|error| error.wording())?;
     let session = saved.replay().map_err(|error| error.wording())?;
-    Ok((session, played(scenario)))
+    Ok((session, script_timeline(scenario)))
 }
 
 /// When each statement of a scenario begins.
-pub fn played(scenario: &Scenario) -> Played {
+pub fn script_timeline(scenario: &Scenario) -> ScriptTimeline {
     let (_, numbers) = scenario.played.split_once('\n').unwrap_or_default();
     let numbers = numbers.split_ascii_whitespace();
     let numbers: Vec<u64> = numbers.map_while(|number| number.parse().ok()).collect();
@@ -81,36 +81,36 @@ pub fn played(scenario: &Scenario) -> Played {
         end.time.0 += time_us;
         positions.push(end);
     }
-    let steps = statements(scenario.script).zip(positions);
+    let steps = statement_lines(scenario.script).zip(positions);
     let steps = steps.map(|(line, from)| Step { line, from });
-    Played {
+    ScriptTimeline {
         steps: steps.collect(),
         end,
     }
 }
 
 /// The lines of a script that are statements, without `start`; they count from 1.
-fn statements(script: &str) -> impl Iterator<Item = usize> {
+fn statement_lines(script: &str) -> impl Iterator<Item = usize> {
     let lines = script.lines().enumerate();
     let lines = lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
-    lines.map(|(at, _)| at + 1).skip(1)
+    lines.map(|(index, _)| index + 1).skip(1)
 }
 
 /// A comment of a script in the language of the page. Scripts are in English. `line` counts from 1.
-pub fn comment(scenario: &Scenario, line: usize, english: &'static str) -> &'static str {
+pub fn translate_comment(scenario: &Scenario, line: usize, english: &'static str) -> &'static str {
     translation(&format!("script.{}.{line}", scenario.name), english)
 }
 
-impl Played {
+impl ScriptTimeline {
     /// The same run in larger steps: one for each comment of the script, with all statements that the comment is about.
-    pub fn in_sentences(&self, scenario: &Scenario) -> Played {
+    pub fn grouped_by_comment(&self, scenario: &Scenario) -> ScriptTimeline {
         let lines: Vec<&str> = scenario.script.lines().collect();
         let mut steps: Vec<Step> = Vec::new();
         for step in &self.steps {
             let mut before = lines[..step.line].iter();
             let line = before
                 .rposition(|line| line.starts_with('#'))
-                .map_or(step.line, |at| at + 1);
+                .map_or(step.line, |index| index + 1);
             if steps.last().is_none_or(|last| last.line != line) {
                 steps.push(Step {
                     line,
@@ -118,35 +118,35 @@ impl Played {
                 });
             }
         }
-        Played {
+        ScriptTimeline {
             steps,
             end: self.end,
         }
     }
 
     /// How many statements are done at this position of the run.
-    pub fn done(&self, here: Position) -> usize {
-        let begun = self.steps.partition_point(|step| step.from <= here);
+    pub fn completed_steps(&self, position: Position) -> usize {
+        let started = self.steps.partition_point(|step| step.from <= position);
         // A statement is done where the next one begins.
-        begun.saturating_sub(usize::from(here < self.end))
+        started.saturating_sub(usize::from(position < self.end))
     }
 
     /// The nearest place before this one at which a statement begins.
-    pub fn before(&self, here: Position) -> Option<Position> {
+    pub fn previous_boundary(&self, position: Position) -> Option<Position> {
         let mut earlier = self.steps.iter().rev().map(|step| step.from);
-        earlier.find(|place| *place < here)
+        earlier.find(|boundary| *boundary < position)
     }
 
     /// The nearest place after this one at which a statement begins, or the script ends.
-    pub fn next(&self, here: Position) -> Option<Position> {
+    pub fn next_boundary(&self, position: Position) -> Option<Position> {
         let mut later = self.steps.iter().map(|step| step.from).chain([self.end]);
-        later.find(|place| *place > here)
+        later.find(|boundary| *boundary > position)
     }
 }
 
 /// How far along a script the playhead is, and whose run it is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Reached {
+pub struct ScriptProgress {
     /// How many statements are done. What the person did on a branch of their own does not count.
     pub done: usize,
     /// Whether the person has acted on the way: the run is on a branch of their own.
@@ -156,8 +156,12 @@ pub struct Reached {
 }
 
 /// How far along a script the playhead is. `branch` is the one on which it was played; it may be gone.
-pub fn reached(played: &Played, session: &Session, branch: BranchId) -> Reached {
-    let mut here = session.position();
+pub fn script_progress(
+    timeline: &ScriptTimeline,
+    session: &Session,
+    branch: BranchId,
+) -> ScriptProgress {
+    let mut position = session.position();
     let mut current = session.current_branch();
     let is_own = current != branch;
     while current != branch {
@@ -165,16 +169,28 @@ pub fn reached(played: &Played, session: &Session, branch: BranchId) -> Reached 
         let Some((parent, fork)) = parent.and_then(|info| Some((info.parent?, info.fork))) else {
             break;
         };
-        here = here.min(fork);
+        position = position.min(fork);
         current = parent;
     }
-    let ends = [played.before(here), played.next(here)];
-    let [back, on] = ends.map(|place| place.is_some());
-    Reached {
-        done: played.done(here),
+    let ends = [
+        timeline.previous_boundary(position),
+        timeline.next_boundary(position),
+    ];
+    let [back, forward] = ends.map(|boundary| boundary.is_some());
+    ScriptProgress {
+        done: timeline.completed_steps(position),
         is_own,
-        ends: (back, on),
+        ends: (back, forward),
     }
+}
+
+quorum_base::deprecated_aliases! {
+    "ScriptProgress" => pub type Reached = ScriptProgress;
+    "ScriptTimeline" => pub type Played = ScriptTimeline;
+    "listed_by_theme" => pub fn listed() -> impl Iterator<Item = (quorum_script::Theme, Vec<&'static quorum_script::Scenario>)> { listed_by_theme() }
+    "script_progress" => pub fn reached(timeline: &crate::scenarios::ScriptTimeline, session: &quorum_timeline::Session, branch: quorum_timeline::BranchId) -> crate::scenarios::ScriptProgress { script_progress(timeline, session, branch) }
+    "script_timeline" => pub fn played(scenario: &quorum_script::Scenario) -> crate::scenarios::ScriptTimeline { script_timeline(scenario) }
+    "translate_comment" => pub fn comment(scenario: &quorum_script::Scenario, line: usize, english: &'static str) -> &'static str { translate_comment(scenario, line, english) }
 }
 
 #[cfg(test)]
@@ -188,18 +204,18 @@ mod tests {
     use std::path::Path;
 
     /// Plays a script with the script language itself, and writes down when each statement begins.
-    fn play(script: &str) -> (Session, String) {
+    fn record_script(script: &str) -> (Session, String) {
         let mut runner = Runner::new(Script::parse(script).unwrap());
         let mut session = runner.script().session(None).unwrap();
         let mut numbers = String::new();
         let (mut lines, mut before) = (Vec::new(), Position::START);
         loop {
             let progress = runner.next(&mut session, SimTime(u64::MAX));
-            let here = session.position();
+            let position = session.position();
             if !matches!(progress, Progress::Moved | Progress::Paused) {
-                let (steps, time) = (here.step - before.step, here.time.0 - before.time.0);
+                let (steps, time) = (position.step - before.step, position.time.0 - before.time.0);
                 write!(numbers, "{steps} {time} ").unwrap();
-                before = here;
+                before = position;
             }
             match progress {
                 Progress::Began { line } => lines.push(line),
@@ -210,22 +226,22 @@ mod tests {
                 }
             }
         }
-        assert!(statements(script).eq(lines));
+        assert!(statement_lines(script).eq(lines));
         session.seek_step(0);
         let code = session.save_branch().to_base64url();
         (session, format!("{code}\n{}\n", numbers.trim_end()))
     }
 
-    fn named(name: &str) -> (Session, Played) {
+    fn open_by_name(name: &str) -> (Session, ScriptTimeline) {
         let mut all = SCENARIOS.iter();
         open(all.find(|scenario| scenario.name == name).unwrap()).unwrap()
     }
 
     /// `UPDATE_GOLDEN=1` writes the files again. That is necessary whenever a script leads to another run.
     #[test]
-    fn what_the_page_has_is_what_the_scripts_do() {
+    fn stored_recordings_match_scripts() {
         for scenario in SCENARIOS {
-            let (mut session, written) = play(scenario.script);
+            let (mut session, written) = record_script(scenario.script);
             let file = format!(
                 "crates/automation/script/src/scenarios/{}.played",
                 scenario.name
@@ -236,12 +252,12 @@ mod tests {
                 continue;
             }
             assert_eq!(std::fs::read_to_string(file).unwrap(), written);
-            let (mut shown, played) = open(scenario).unwrap();
+            let (mut shown, timeline) = open(scenario).unwrap();
             assert_eq!(shown.position(), Position::START);
             assert!(!shown.is_live(), "the whole story lies ahead");
             shown.go_live();
             session.go_live();
-            assert_eq!(played.end, session.position());
+            assert_eq!(timeline.end, session.position());
             assert_eq!(
                 shown.trace_hash(),
                 session.trace_hash(),
@@ -253,39 +269,56 @@ mod tests {
     }
 
     #[test]
-    fn every_place_can_be_gone_to_and_says_which_statements_are_done() {
+    fn every_boundary_is_seekable_and_counts_completed_steps() {
         for scenario in SCENARIOS {
-            let (mut session, played) = open(scenario).unwrap();
-            let mut here = Position::START;
-            while let Some(place) = played.next(here) {
-                session.seek_position(place);
-                assert_eq!(session.position(), place, "{}", scenario.name);
-                assert!(played.before(place).is_some_and(|before| before < place));
-                let done = played.steps.iter().filter(|step| step.from < place).count();
-                assert!(played.done(place) >= done, "{}", scenario.name);
-                here = place;
+            let (mut session, timeline) = open(scenario).unwrap();
+            let mut position = Position::START;
+            while let Some(boundary) = timeline.next_boundary(position) {
+                session.seek_position(boundary);
+                assert_eq!(session.position(), boundary, "{}", scenario.name);
+                assert!(
+                    timeline
+                        .previous_boundary(boundary)
+                        .is_some_and(|before| before < boundary)
+                );
+                let done = timeline
+                    .steps
+                    .iter()
+                    .filter(|step| step.from < boundary)
+                    .count();
+                assert!(
+                    timeline.completed_steps(boundary) >= done,
+                    "{}",
+                    scenario.name
+                );
+                position = boundary;
             }
             assert!(session.is_live(), "{}", scenario.name);
-            assert_eq!(played.done(here), played.steps.len(), "{}", scenario.name);
-            let all = statements(scenario.script).count();
-            assert_eq!(played.steps.len(), all, "{}", scenario.name);
+            assert_eq!(
+                timeline.completed_steps(position),
+                timeline.steps.len(),
+                "{}",
+                scenario.name
+            );
+            let all = statement_lines(scenario.script).count();
+            assert_eq!(timeline.steps.len(), all, "{}", scenario.name);
         }
     }
 
     #[test]
-    fn each_scenario_that_the_page_lists_is_there() {
-        let listed: Vec<&str> = listed()
+    fn every_listed_scenario_exists() {
+        let listed: Vec<&str> = listed_by_theme()
             .flat_map(|(_, all)| all)
-            .map(|one| one.name)
+            .map(|scenario| scenario.name)
             .collect();
-        assert_eq!(listed, LISTED);
+        assert_eq!(listed, LISTED_NAMES);
     }
 
     #[test]
-    fn a_statement_is_done_when_the_playhead_has_come_to_its_end() {
-        let (mut session, played) = named("leader-crash");
+    fn statement_completes_when_playhead_reaches_its_end() {
+        let (mut session, timeline) = open_by_name("leader-crash");
         let branch = session.current_branch();
-        assert_eq!(reached(&played, &session, branch).done, 0);
+        assert_eq!(script_progress(&timeline, &session, branch).done, 0);
         let next = session
             .branch_trace()
             .iter()
@@ -297,40 +330,43 @@ mod tests {
                 }
                 _ => None,
             });
-        let crash = played
+        let crash = timeline
             .steps
             .iter()
             .rposition(|step| step.from.step < next.unwrap())
             .unwrap();
-        session.seek_position(played.steps[crash].from);
+        session.seek_position(timeline.steps[crash].from);
         assert_eq!(
-            reached(&played, &session, branch).done,
+            script_progress(&timeline, &session, branch).done,
             crash,
             "it is about to crash"
         );
         session.step();
-        assert_eq!(reached(&played, &session, branch).done, crash + 1);
-        assert!(reached(&played, &session, branch).ends.0);
+        assert_eq!(script_progress(&timeline, &session, branch).done, crash + 1);
+        assert!(script_progress(&timeline, &session, branch).ends.0);
     }
 
     #[test]
-    fn whoever_acts_on_the_way_has_a_run_of_their_own() {
-        let (mut session, played) = named("leader-crash");
+    fn user_action_branches_off_the_scenario() {
+        let (mut session, timeline) = open_by_name("leader-crash");
         let branch = session.current_branch();
-        session.seek_position(played.steps[2].from);
-        let there = reached(&played, &session, branch);
-        assert!(!there.is_own);
+        session.seek_position(timeline.steps[2].from);
+        let before = script_progress(&timeline, &session, branch);
+        assert!(!before.is_own);
         session.act(Action::Crash { member: NodeId(1) }).unwrap();
         session.advance(5_000_000);
-        let own = reached(&played, &session, branch);
-        assert!(own.is_own);
-        assert_eq!(own.done, there.done, "what was true where the person left");
+        let branched = script_progress(&timeline, &session, branch);
+        assert!(branched.is_own);
+        assert_eq!(
+            branched.done, before.done,
+            "what was true where the person left"
+        );
         session.switch_branch(branch).unwrap();
-        assert!(!reached(&played, &session, branch).is_own);
+        assert!(!script_progress(&timeline, &session, branch).is_own);
     }
 
     #[test]
-    fn what_cannot_be_read_is_told() {
+    fn invalid_recording_is_an_error() {
         let broken = Scenario {
             played: "nonsense\n1 2 3",
             ..SCENARIOS[0]

@@ -1,15 +1,15 @@
 //! Searches for a run in which something goes wrong, and shrinks it. Several threads can take part; each reports its
 //! progress.
 
-mod hunt;
+mod shard;
 #[cfg(test)]
 mod tests;
 
-pub use hunt::{Hunt, LOST_WRITE, MOST, Report, Wanted};
+pub use shard::{LOST_WRITE, MAX_RUNS, SearchQuery, SearchShard, ShardReport};
 
 use super::rules;
 use super::wording::Wording;
-use super::wording::labels::{call_line, client_name};
+use super::wording::labels::{client_name, format_call};
 use crate::member_names::Names;
 use quorum_chaos::{Failure, Outcome, Profile, Stuck};
 use quorum_cluster::{Operation, OperationId};
@@ -20,11 +20,11 @@ use quorum_words::{Key, key, tr, tr_with};
 
 /// The name of a profile on the page.
 pub const fn profile_name(profile: Profile) -> Key {
-    words(profile).0
+    profile_keys(profile).0
 }
 
 /// The name of a profile, and what happens in its runs.
-const fn words(profile: Profile) -> (Key, Key) {
+const fn profile_keys(profile: Profile) -> (Key, Key) {
     match profile {
         Profile::Calm => (key!("search.calm"), key!("search.tried-calm")),
         Profile::Lossy => (key!("search.lossy"), key!("search.tried-lossy")),
@@ -40,7 +40,7 @@ const fn words(profile: Profile) -> (Key, Key) {
 }
 
 /// Conditions that people look for, each with its name.
-pub const SOUGHT: [(Key, &str); 5] = [
+pub const PRESET_CONDITIONS: [(Key, &str); 5] = [
     (key!("search.lost-write"), LOST_WRITE),
     (key!("search.overwritten"), "log has lost write at any"),
     (key!("search.old-value"), "answer of any was stale"),
@@ -50,16 +50,21 @@ pub const SOUGHT: [(Key, &str); 5] = [
 
 /// The conditions of an earlier release.
 #[deprecated(note = "now `SOUGHT`")]
-pub const OFTEN: [(Key, &str); 4] = [SOUGHT[4], SOUGHT[2], SOUGHT[3], SOUGHT[1]];
+pub const OFTEN: [(Key, &str); 4] = [
+    PRESET_CONDITIONS[4],
+    PRESET_CONDITIONS[2],
+    PRESET_CONDITIONS[3],
+    PRESET_CONDITIONS[1],
+];
 
 /// Reads the condition that must never hold. An empty text means that all properties are checked.
 ///
 /// # Errors
 /// What is wrong with it.
-pub fn condition(text: &str) -> Result<Option<Condition>, String> {
+pub fn parse_condition(text: &str) -> Result<Option<Condition>, String> {
     let text = text.trim();
     let read = (!text.is_empty()).then(|| match text {
-        // Whether it holds is decided by `Wanted::is_met`.
+        // Whether it holds is decided by `SearchQuery::condition_holds`.
         LOST_WRITE => Ok(Condition {
             text: text.to_owned(),
             tests: Vec::new(),
@@ -74,29 +79,29 @@ pub fn condition(text: &str) -> Result<Option<Condition>, String> {
 
 #[derive(Debug)]
 pub struct Search {
-    wanted: Wanted,
+    query: SearchQuery,
     /// The latest report of each thread.
-    reports: Vec<Report>,
+    reports: Vec<ShardReport>,
     /// The thread that has found a run, and the outcome of the run.
-    found: Option<(usize, Outcome)>,
+    counterexample: Option<(usize, Outcome)>,
     /// The acknowledged write that the run loses, if the search looks for one.
     lost_write: Option<Operation>,
-    stopped: bool,
+    is_stopped: bool,
 }
 
 /// The progress of a search.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Progress {
+pub struct SearchProgress {
     /// How many runs were tried.
     pub tried: u64,
     /// The steps of all these runs.
     pub steps: u64,
-    pub found: Option<Found>,
+    pub found: Option<CounterexampleView>,
 }
 
 /// A run that goes wrong, in words.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Found {
+pub struct CounterexampleView {
     /// What goes wrong.
     pub failure: String,
     /// The size of the run, and whether it may still get shorter.
@@ -109,59 +114,61 @@ pub struct Found {
 
 impl Search {
     /// A search with this many threads.
-    pub fn new(wanted: Wanted, threads: usize) -> Search {
+    pub fn new(query: SearchQuery, threads: usize) -> Search {
         Search {
-            wanted,
-            reports: vec![Report::default(); threads],
-            found: None,
+            query,
+            reports: vec![ShardReport::default(); threads],
+            counterexample: None,
             lost_write: None,
-            stopped: false,
+            is_stopped: false,
         }
     }
 
-    pub fn wanted(&self) -> &Wanted {
-        &self.wanted
+    pub fn query(&self) -> &SearchQuery {
+        &self.query
     }
 
     /// The task of each thread.
-    pub fn hunts(&self) -> impl Iterator<Item = Hunt> {
+    pub fn shards(&self) -> impl Iterator<Item = SearchShard> {
         let threads = self.reports.len() as u64;
-        (0..threads).map(move |first| Hunt::new(self.wanted.clone(), first, threads))
+        (0..threads).map(move |first| SearchShard::new(self.query.clone(), first, threads))
     }
 
     /// Whether there is more to be tried.
     pub fn has_more(&self) -> bool {
-        !self.stopped
-            && match self.best() {
+        !self.is_stopped
+            && match self.shortest_counterexample() {
                 Some(best) => !best.is_shortest,
-                None => self.reports.iter().any(|report| report.next < MOST),
+                None => self.reports.iter().any(|report| report.next < MAX_RUNS),
             }
     }
 
     pub fn stop(&mut self) {
-        self.stopped = true;
+        self.is_stopped = true;
     }
 
     /// The thread whose run is being shrunk. The others are not needed any more.
-    pub fn finder(&self) -> Option<usize> {
-        self.found.as_ref().map(|(thread, _)| *thread)
+    pub fn shrinking_thread(&self) -> Option<usize> {
+        self.counterexample.as_ref().map(|(thread, _)| *thread)
     }
 
-    fn best(&self) -> Option<&hunt::Found> {
-        self.reports[self.finder()?].found.as_ref()
+    fn shortest_counterexample(&self) -> Option<&shard::Counterexample> {
+        self.reports[self.shrinking_thread()?].found.as_ref()
     }
 
-    pub fn take(&mut self, thread: usize, report: Report) {
-        let is_news = self.reports[thread].found != report.found;
+    pub fn apply_report(&mut self, thread: usize, report: ShardReport) {
+        let is_new = self.reports[thread].found != report.found;
         self.reports[thread] = report;
-        let finder = self.finder().or_else(|| self.first_finder());
-        let is_news = is_news && finder == Some(thread) || finder != self.finder();
+        let finder = self
+            .shrinking_thread()
+            .or_else(|| self.lowest_seed_thread());
+        let is_new = is_new && finder == Some(thread) || finder != self.shrinking_thread();
         let best = finder.and_then(|finder| self.reports[finder].found.as_ref());
-        if let (Some(finder), Some(best), true) = (finder, best, is_news) {
-            self.found = Some((finder, self.wanted.replay(&best.story)));
-            let condition = self.wanted.condition.as_ref();
+        if let (Some(finder), Some(best), true) = (finder, best, is_new) {
+            self.counterexample = Some((finder, self.query.replay(&best.story)));
+            let condition = self.query.condition.as_ref();
             let session = condition
-                .filter(|it| it.text == LOST_WRITE)
+                .filter(|condition| condition.text == LOST_WRITE)
                 .and_then(|_| self.session());
             self.lost_write = session.and_then(|session| lost_write(session.moment()).cloned());
         }
@@ -169,34 +176,34 @@ impl Search {
 
     /// The thread that has found the lowest failing seed, once all others are past that seed. So a search finds the
     /// same run on any number of threads.
-    fn first_finder(&self) -> Option<usize> {
+    fn lowest_seed_thread(&self) -> Option<usize> {
         let reports = self.reports.iter().enumerate();
         let found = reports.filter_map(|(thread, report)| {
             let seed = report.found.as_ref()?.seed;
             Some((seed, thread))
         });
         let (seed, thread) = found.min()?;
-        let is_beyond = |report: &Report| report.found.is_some() || report.next > seed;
+        let is_beyond = |report: &ShardReport| report.found.is_some() || report.next > seed;
         self.reports.iter().all(is_beyond).then_some(thread)
     }
 
     /// Says that nothing was found, and what was tried.
-    pub fn nothing(&self) -> String {
-        let (_, tried) = words(self.wanted.profile);
+    pub fn no_result_text(&self) -> String {
+        let (_, tried) = profile_keys(self.query.profile);
         tr!("search.nothing", tried = tr(tried))
     }
 
-    pub fn progress(&self) -> Progress {
-        Progress {
+    pub fn progress(&self) -> SearchProgress {
+        SearchProgress {
             tried: self.reports.iter().map(|report| report.tried).sum(),
             steps: self.reports.iter().map(|report| report.steps).sum(),
-            found: self.told(),
+            found: self.counterexample_view(),
         }
     }
 
     /// The run that was found, at its end.
     pub fn session(&self) -> Option<Session> {
-        let (_, outcome) = self.found.as_ref()?;
+        let (_, outcome) = self.counterexample.as_ref()?;
         Saved::from(outcome.recording.clone()).replay().ok()
     }
 
@@ -205,33 +212,33 @@ impl Search {
         self.lost_write.as_ref().map(|lost| lost.id)
     }
 
-    fn told(&self) -> Option<Found> {
-        let (_, outcome) = self.found.as_ref()?;
-        let is_shortest = self.best()?.is_shortest;
-        let deeds = &outcome.story.deeds;
+    fn counterexample_view(&self) -> Option<CounterexampleView> {
+        let (_, outcome) = self.counterexample.as_ref()?;
+        let is_shortest = self.shortest_counterexample()?.is_shortest;
+        let actions = &outcome.story.deeds;
         let size: [(&str, &dyn std::fmt::Display); 2] = [
             ("members", &outcome.story.options.members),
-            ("n", &deeds.len()),
+            ("n", &actions.len()),
         ];
-        let size_key = match (is_shortest, self.stopped) {
+        let size_key = match (is_shortest, self.is_stopped) {
             (true, _) => key!("search.shortest"),
             (_, true) => key!("search.size"),
             _ => key!("search.shortens"),
         };
-        let steps = deeds.iter();
-        let steps = steps.map(|timed| (timed.time, Names::default().action_words(&timed.action)));
-        Some(Found {
-            failure: self.failure(outcome.failure.as_ref()?),
+        let steps = actions.iter();
+        let steps = steps.map(|timed| (timed.time, Names::default().action_text(&timed.action)));
+        Some(CounterexampleView {
+            failure: self.describe_failure(outcome.failure.as_ref()?),
             size: tr_with(size_key, &size),
             steps: steps.collect(),
             is_shortest,
         })
     }
 
-    fn failure(&self, failure: &Failure) -> String {
+    fn describe_failure(&self, failure: &Failure) -> String {
         let key = match failure {
             Failure::Violated(violation) => {
-                let demand = rules::demand(violation.property);
+                let demand = rules::property_description(violation.property);
                 return format!("{}. {demand}", violation.wording());
             }
             Failure::Met => {
@@ -239,10 +246,10 @@ impl Search {
                     return tr!(
                         "search.write-lost",
                         client = client_name(lost.client),
-                        command = call_line(&lost.call)
+                        command = format_call(&lost.call)
                     );
                 }
-                let condition = self.wanted.condition.as_ref();
+                let condition = self.query.condition.as_ref();
                 let condition = condition.map_or("", |condition| &condition.text);
                 return tr!("search.met", condition = condition);
             }
@@ -256,4 +263,15 @@ impl Search {
         };
         tr(key).to_owned()
     }
+}
+
+quorum_base::deprecated_aliases! {
+    "CounterexampleView" => pub type Found = CounterexampleView;
+    "MAX_RUNS" => pub const MOST: u64 = MAX_RUNS;
+    "PRESET_CONDITIONS" => pub const SOUGHT: [(quorum_words::Key, &str); 5] = PRESET_CONDITIONS;
+    "SearchProgress" => pub type Progress = SearchProgress;
+    "SearchQuery" => pub type Wanted = SearchQuery;
+    "SearchShard" => pub type Hunt = SearchShard;
+    "ShardReport" => pub type Report = ShardReport;
+    "parse_condition" => pub fn condition(text: &str) -> Result<Option<quorum_script::Condition>, String> { parse_condition(text) }
 }

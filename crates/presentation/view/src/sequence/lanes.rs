@@ -1,12 +1,12 @@
 //! The lanes with what happens on them, the cuts, the axis and the playhead.
 
-use super::labels::{Labels, Priority};
+use super::labels::{LabelPlacer, LabelPriority};
 use super::plot::Plot;
-use super::{Form, GUTTER, LETTERS, LaneView, Look, Picture, Wanted};
+use super::{Diagram, DiagramOptions, GUTTER, Geometry, LaneView, MAX_LANE_NAME_CHARS, ShapeStyle};
 use crate::member_names::Names;
 use crate::members::term_of;
-use crate::stage::geometry::{Point, tenths};
-use crate::wording::labels::{call_line, client_name};
+use crate::stage::geometry::{Point, format_coord};
+use crate::wording::labels::{client_name, format_call};
 use quorum_base::CollectByInsert;
 use quorum_cluster::{Address, ClientId, Outcome};
 use quorum_raft::{NodeId, Term};
@@ -16,196 +16,215 @@ use std::collections::BTreeSet;
 
 /// How far lines without an end reach beyond the right edge, so that the picture can move to the left for a while
 /// before it has to be drawn again.
-pub(crate) const BEYOND: f64 = 400.0;
+pub(crate) const OVERSCAN_PX: f64 = 400.0;
 /// Half the width of a moment on the axis: seconds since the beginning of a run.
-pub(crate) const HALF_MOMENT: f64 = 24.0;
+pub(crate) const TICK_LABEL_HALF_WIDTH: f64 = 24.0;
 
-pub(super) fn draw(picture: &mut Picture, session: &Session, wanted: &Wanted, plot: &Plot) {
-    picture.lanes = lanes(session, wanted, plot);
-    let (chronicle, now) = (session.summary(), session.now());
-    background(picture, chronicle, now, plot, HALF_MOMENT);
-    operations(picture, session, plot);
-    marks(picture, chronicle, session.position(), plot, true);
+pub(super) fn draw(
+    diagram: &mut Diagram,
+    session: &Session,
+    options: &DiagramOptions,
+    plot: &Plot,
+) {
+    diagram.lanes = lay_out_lanes(session, options, plot);
+    let (summary, now) = (session.summary(), session.now());
+    draw_background(diagram, summary, now, plot, TICK_LABEL_HALF_WIDTH);
+    draw_client_lanes(diagram, session, plot);
+    draw_markers(diagram, summary, session.position(), plot, true);
 }
 
 /// What every picture has: lines for the moments of its axis, the cuts, the lanes of the members, and the playhead. A
-/// moment is written only if half of it (`half_moment`) has room at the left edge: of 6.0 s that might leave 0 s.
-pub fn background(
-    picture: &mut Picture,
-    chronicle: &RunSummary,
+/// moment is written only if half of it (`half_label`) has room at the left edge: of 6.0 s that might leave 0 s.
+pub fn draw_background(
+    diagram: &mut Diagram,
+    summary: &RunSummary,
     now: SimTime,
     plot: &Plot,
-    half_moment: f64,
+    half_label: f64,
 ) {
-    let (top, bottom) = plot.edges();
-    for (x, _) in picture.axis.clone() {
-        picture.add(Look::Grid, vertical(x, top, bottom), None);
+    let (top, bottom) = plot.vertical_extent();
+    for (x, _) in diagram.axis.clone() {
+        diagram.add_shape(ShapeStyle::Grid, vertical_line(x, top, bottom), None);
     }
-    picture.axis.retain(|(x, _)| *x >= GUTTER + half_moment);
-    cuts(picture, chronicle, now, plot);
-    members(picture, chronicle, now, plot);
-    playhead(picture, plot);
+    diagram.axis.retain(|(x, _)| *x >= GUTTER + half_label);
+    draw_partitions(diagram, summary, now, plot);
+    draw_member_lanes(diagram, summary, now, plot);
+    draw_playhead(diagram, plot);
 }
 
 /// The playhead, and what has not happened yet.
-fn playhead(picture: &mut Picture, plot: &Plot) {
-    let (top, bottom) = plot.edges();
-    let x = picture.playhead;
+fn draw_playhead(diagram: &mut Diagram, plot: &Plot) {
+    let (top, bottom) = plot.vertical_extent();
+    let x = diagram.playhead;
     if x <= plot.width {
         let left = x.max(GUTTER);
-        let future = Form::Rect(
+        let future = Geometry::Rect(
             Point::new(left, top),
-            plot.width + BEYOND - left,
+            plot.width + OVERSCAN_PX - left,
             bottom - top,
         );
-        picture.add(Look::Future, future, None);
-        picture.add(Look::Playhead, vertical(x, top, bottom), None);
+        diagram.add_shape(ShapeStyle::Future, future, None);
+        diagram.add_shape(ShapeStyle::Playhead, vertical_line(x, top, bottom), None);
     }
 }
 
-fn vertical(x: f64, top: f64, bottom: f64) -> Form {
-    Form::Path(format!("M{} {}V{}", tenths(x), tenths(top), tenths(bottom)))
+fn vertical_line(x: f64, top: f64, bottom: f64) -> Geometry {
+    Geometry::Path(format!(
+        "M{} {}V{}",
+        format_coord(x),
+        format_coord(top),
+        format_coord(bottom)
+    ))
 }
 
 /// Clients above members, each in the order of their ids.
-fn lanes(session: &Session, wanted: &Wanted, plot: &Plot) -> Vec<LaneView> {
+fn lay_out_lanes(session: &Session, options: &DiagramOptions, plot: &Plot) -> Vec<LaneView> {
     let world = session.world();
     let clients: BTreeSet<ClientId> = session
         .operations()
         .iter()
-        .map(|it| it.client)
+        .map(|op| op.client)
         .collect_by_insert();
     let members: Vec<NodeId> = world.visible_members().map(|member| member.id()).collect();
-    let names = Names::of(world).short(&members, LETTERS);
+    let names = Names::from_world(world).abbreviated(&members, MAX_LANE_NAME_CHARS);
     let clients = clients
         .into_iter()
         .map(|id| (Address::Client(id), client_name(id)));
     let members = members.into_iter().map(Address::Member).zip(names);
     let all: Vec<(Address, String)> = clients.chain(members).collect();
     let count = all.len();
-    let lane = |(place, (of, name)): (usize, (Address, String))| LaneView {
+    let lane = |(index, (of, name)): (usize, (Address, String))| LaneView {
         of: Some(of),
         name,
-        y: plot.y(place, count),
+        y: plot.y(index, count),
         term: match of {
             Address::Member(id) => term_of(world, id),
             Address::Client(_) => Term(0),
         },
-        selected: matches!(of, Address::Member(id) if wanted.member == Some(id)),
+        selected: matches!(of, Address::Member(id) if options.member == Some(id)),
     };
     all.into_iter().enumerate().map(lane).collect()
 }
 
 /// Where something that is in sight ends. If it has not ended by now, it goes on beyond the right edge.
-fn end(now: SimTime, plot: &Plot, to: Option<SimTime>) -> f64 {
+fn end_x(now: SimTime, plot: &Plot, to: Option<SimTime>) -> f64 {
     match to.filter(|to| *to <= now) {
         Some(to) => plot.x_within(to),
-        None => plot.width + BEYOND,
+        None => plot.width + OVERSCAN_PX,
     }
 }
 
 /// Whether something has begun by now and can be seen.
-fn is_seen(now: SimTime, plot: &Plot, from: SimTime, to: Option<SimTime>) -> bool {
+fn is_visible(now: SimTime, plot: &Plot, from: SimTime, to: Option<SimTime>) -> bool {
     let ended_before = to.is_some_and(|to| to < plot.view.start());
     from <= plot.view.to().min(now) && !ended_before
 }
 
-fn cuts(picture: &mut Picture, chronicle: &RunSummary, now: SimTime, plot: &Plot) {
-    let (top, bottom) = plot.edges();
-    for cut in chronicle.partitions() {
+fn draw_partitions(diagram: &mut Diagram, summary: &RunSummary, now: SimTime, plot: &Plot) {
+    let (top, bottom) = plot.vertical_extent();
+    for cut in summary.partitions() {
         let (from, to) = (cut.from.time, cut.to.map(|to| to.time));
-        if !is_seen(now, plot, from, to) || to == Some(from) {
+        if !is_visible(now, plot, from, to) || to == Some(from) {
             continue;
         }
-        let (left, right) = (plot.x_within(from), end(now, plot, to));
-        let band = Form::Rect(Point::new(left, top), right - left, bottom - top);
-        picture.add(Look::Cut, band, None);
+        let (left, right) = (plot.x_within(from), end_x(now, plot, to));
+        let band = Geometry::Rect(Point::new(left, top), right - left, bottom - top);
+        diagram.add_shape(ShapeStyle::Cut, band, None);
     }
 }
 
 /// The stretches of a member's lane.
-fn members(picture: &mut Picture, chronicle: &RunSummary, now: SimTime, plot: &Plot) {
-    for lane in chronicle.member_timelines() {
-        let Some(y) = y_of(picture, lane.member) else {
+fn draw_member_lanes(diagram: &mut Diagram, summary: &RunSummary, now: SimTime, plot: &Plot) {
+    for lane in summary.member_timelines() {
+        let Some(y) = member_lane_y(diagram, lane.member) else {
             continue;
         };
         let after = lane
             .stretches
-            .partition_point(|stretch| stretch.from.time <= plot.view.start());
-        for place in after.saturating_sub(1)..lane.stretches.len() {
-            let stretch = lane.stretches[place];
-            let next = lane.stretches.get(place + 1).map(|next| next.from.time);
-            let from = stretch.from.time;
+            .partition_point(|interval| interval.from.time <= plot.view.start());
+        for index in after.saturating_sub(1)..lane.stretches.len() {
+            let interval = lane.stretches[index];
+            let next = lane.stretches.get(index + 1).map(|next| next.from.time);
+            let from = interval.from.time;
             if from > plot.view.to() || from > now {
                 break;
             }
             let left = plot.x_within(from);
-            let right = end(now, plot, next);
-            let look = match stretch.standing {
-                MemberStatus::Follower => Look::Follower,
-                MemberStatus::Candidate => Look::Candidate,
-                MemberStatus::Leader => Look::Leader,
-                MemberStatus::Paused => Look::Paused,
-                MemberStatus::Crashed => Look::Crashed,
+            let right = end_x(now, plot, next);
+            let style = match interval.standing {
+                MemberStatus::Follower => ShapeStyle::Follower,
+                MemberStatus::Candidate => ShapeStyle::Candidate,
+                MemberStatus::Leader => ShapeStyle::Leader,
+                MemberStatus::Paused => ShapeStyle::Paused,
+                MemberStatus::Crashed => ShapeStyle::Crashed,
             };
-            let term = (look != Look::Crashed).then_some(stretch.term);
-            picture.add(look, horizontal(left, right, y), term);
+            let term = (style != ShapeStyle::Crashed).then_some(interval.term);
+            diagram.add_shape(style, horizontal_line(left, right, y), term);
         }
     }
 }
 
-pub(crate) fn horizontal(left: f64, right: f64, y: f64) -> Form {
-    Form::Path(format!("M{} {}H{}", tenths(left), tenths(y), tenths(right)))
+pub(crate) fn horizontal_line(left: f64, right: f64, y: f64) -> Geometry {
+    Geometry::Path(format!(
+        "M{} {}H{}",
+        format_coord(left),
+        format_coord(y),
+        format_coord(right)
+    ))
 }
 
 /// The lanes of clients: a line, and a bar for each operation while it waits.
-fn operations(picture: &mut Picture, session: &Session, plot: &Plot) {
-    let mut labels = Labels::default();
-    for lane in picture.lanes.clone() {
+fn draw_client_lanes(diagram: &mut Diagram, session: &Session, plot: &Plot) {
+    let mut labels = LabelPlacer::default();
+    for lane in diagram.lanes.clone() {
         if let Some(Address::Client(_)) = lane.of {
-            let end = plot.width + BEYOND;
-            picture.add(Look::Client, horizontal(GUTTER, end, lane.y), None);
+            let end = plot.width + OVERSCAN_PX;
+            diagram.add_shape(
+                ShapeStyle::Client,
+                horizontal_line(GUTTER, end, lane.y),
+                None,
+            );
         }
     }
     let (operations, now) = (session.operations(), session.now());
     for operation in operations.iter().rev() {
         let returned = operation.returned.as_ref();
         let (from, to) = (operation.called, returned.map(|(at, _)| *at));
-        if !is_seen(now, plot, from, to) {
+        if !is_visible(now, plot, from, to) {
             continue;
         }
-        let Some(y) = picture.lane(Address::Client(operation.client)).map(|l| l.y) else {
+        let Some(y) = diagram.lane(Address::Client(operation.client)).map(|l| l.y) else {
             continue;
         };
-        let (left, right) = (plot.x_within(from), end(now, plot, to));
-        let bar = Form::Rect(Point::new(left, y - 4.0), (right - left).max(1.0), 8.0);
-        picture.add(Look::Operation, bar, None);
+        let (left, right) = (plot.x_within(from), end_x(now, plot, to));
+        let bar = Geometry::Rect(Point::new(left, y - 4.0), (right - left).max(1.0), 8.0);
+        diagram.add_shape(ShapeStyle::Operation, bar, None);
         let sign = match returned.map(|(_, outcome)| outcome) {
             None => "…",
             Some(Outcome::Answered(_)) => "✓",
             Some(Outcome::Failed(error)) if error.is_definite_failure() => "✕",
             Some(Outcome::Failed(_)) => "?",
         };
-        let words = format!("{} {sign}", call_line(&operation.call));
-        let room = words.chars().count() as f64 * 3.1;
-        let at = Point::new((left + room).max(GUTTER + room), y - 8.0);
-        labels.place(Priority::Mark, at, words, None, plot);
+        let text = format!("{} {sign}", format_call(&operation.call));
+        let half = text.chars().count() as f64 * 3.1;
+        let at = Point::new((left + half).max(GUTTER + half), y - 8.0);
+        labels.propose(LabelPriority::Marker, at, text, None, plot);
     }
-    labels.draw(picture, Look::Mark);
+    labels.draw(diagram, ShapeStyle::Mark);
 }
 
 /// Elections, crashes and violations, and commits if they are wanted.
-pub fn marks(
-    picture: &mut Picture,
-    chronicle: &RunSummary,
+pub fn draw_markers(
+    diagram: &mut Diagram,
+    summary: &RunSummary,
     now: Position,
     plot: &Plot,
     commits: bool,
 ) {
-    let marks = chronicle.markers();
+    let marks = summary.markers();
     let first = marks.partition_point(|mark| mark.at.time < plot.view.start());
-    let mut labels = Labels::default();
-    let (top, bottom) = plot.edges();
+    let mut labels = LabelPlacer::default();
+    let (top, bottom) = plot.vertical_extent();
     let known = |mark: &&quorum_timeline::Marker| mark.at.time <= plot.view.to() && mark.at <= now;
     // Who led at the left edge, and then who leads at each mark.
     let mut before = marks[..first].iter().rev();
@@ -218,62 +237,62 @@ pub fn marks(
         match mark.what {
             MarkerKind::Elected(member, term) => {
                 leader = Some((member, term));
-                let Some(y) = y_of(picture, member) else {
+                let Some(y) = member_lane_y(diagram, member) else {
                     continue;
                 };
-                picture.add(Look::Elected, crown(x, y), Some(term));
+                diagram.add_shape(ShapeStyle::Elected, crown_path(x, y), Some(term));
                 let at = Point::new(x, y - 15.0);
-                let words = format!("T{term}");
-                labels.place(Priority::Mark, at, words, Some(term), plot);
+                let text = format!("T{term}");
+                labels.propose(LabelPriority::Marker, at, text, Some(term), plot);
             }
             MarkerKind::Crashed(member) => {
-                if let Some(y) = y_of(picture, member) {
-                    picture.add(Look::Crash, cross(x, y, 6.0), None);
+                if let Some(y) = member_lane_y(diagram, member) {
+                    diagram.add_shape(ShapeStyle::Crash, cross_path(x, y, 6.0), None);
                 }
             }
             MarkerKind::Committed(_) if !commits => {}
             MarkerKind::Restarted(_) => {}
             MarkerKind::Committed(index) => {
                 let Some((y, (_, term))) =
-                    leader.and_then(|leader| Some((y_of(picture, leader.0)?, leader)))
+                    leader.and_then(|leader| Some((member_lane_y(diagram, leader.0)?, leader)))
                 else {
                     continue;
                 };
-                picture.add(Look::Commit, diamond(x, y), Some(term));
+                diagram.add_shape(ShapeStyle::Commit, diamond_path(x, y), Some(term));
                 let at = Point::new(x, y + 17.0);
-                let words = format!("✓ {index}");
-                labels.place(Priority::Mark, at, words, None, plot);
+                let text = format!("✓ {index}");
+                labels.propose(LabelPriority::Marker, at, text, None, plot);
             }
             MarkerKind::Violated => {
-                picture.add(Look::Violation, vertical(x, top, bottom), None);
+                diagram.add_shape(ShapeStyle::Violation, vertical_line(x, top, bottom), None);
             }
         }
     }
-    labels.draw(picture, Look::Mark);
+    labels.draw(diagram, ShapeStyle::Mark);
 }
 
-fn y_of(picture: &Picture, member: NodeId) -> Option<f64> {
-    picture.lane(Address::Member(member)).map(|lane| lane.y)
+fn member_lane_y(diagram: &Diagram, member: NodeId) -> Option<f64> {
+    diagram.lane(Address::Member(member)).map(|lane| lane.y)
 }
 
 /// A cross around a point.
-pub(super) fn cross(x: f64, y: f64, r: f64) -> Form {
-    let (left, right) = (tenths(x - r), tenths(x + r));
-    let (up, down) = (tenths(y - r), tenths(y + r));
-    Form::Path(format!(
+pub(super) fn cross_path(x: f64, y: f64, r: f64) -> Geometry {
+    let (left, right) = (format_coord(x - r), format_coord(x + r));
+    let (up, down) = (format_coord(y - r), format_coord(y + r));
+    Geometry::Path(format!(
         "M{left} {up}L{right} {down}M{right} {up}L{left} {down}"
     ))
 }
 
-fn crown(x: f64, y: f64) -> Form {
-    let (x, y) = (tenths(x - 7.0), tenths(y - 3.0));
-    Form::Path(format!("M{x} {y}v-8l4 4l3 -6l3 6l4 -4v8z"))
+fn crown_path(x: f64, y: f64) -> Geometry {
+    let (x, y) = (format_coord(x - 7.0), format_coord(y - 3.0));
+    Geometry::Path(format!("M{x} {y}v-8l4 4l3 -6l3 6l4 -4v8z"))
 }
 
-pub(super) fn diamond(x: f64, y: f64) -> Form {
-    Form::Path(format!(
+pub(super) fn diamond_path(x: f64, y: f64) -> Geometry {
+    Geometry::Path(format!(
         "M{} {}l5 5l-5 5l-5 -5z",
-        tenths(x),
-        tenths(y - 5.0)
+        format_coord(x),
+        format_coord(y - 5.0)
     ))
 }

@@ -1,12 +1,12 @@
 //! Messages as slanted lines.
 
-use super::labels::{Labels, Priority};
-use super::lanes::cross;
+use super::labels::{LabelPlacer, LabelPriority};
+use super::lanes::cross_path;
 use super::plot::{GUTTER, Plot};
-use super::{Form, Look, Picture, Spot, Thing, Wanted};
+use super::{Diagram, DiagramOptions, Geometry, HitTarget, Selectable, ShapeStyle};
 use crate::frame::MessageShape;
 use crate::member_names::Names;
-use crate::packets::{ends_of, flight_of};
+use crate::packets::{endpoints_of, packet_of};
 use crate::stage::cut::polyline;
 use crate::stage::geometry::Point;
 use crate::wording::labels::MessageLabel;
@@ -19,123 +19,136 @@ use quorum_words::{key, tr_with};
 use std::sync::Arc;
 
 /// How many messages are drawn: the most important ones.
-const MOST_MESSAGES: usize = 500;
+const MAX_MESSAGES: usize = 500;
 /// How far beyond the time in sight the arrival of a message is looked for at most, in microseconds: a message may be
 /// sent before the time in sight and arrive after it.
-const LONGEST_US: u64 = 2_000_000;
+const MAX_LATENCY_US: u64 = 2_000_000;
 
 /// How a message ended.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum End {
+pub enum DeliveryStatus {
     Delivered,
     Lost,
-    Flying,
+    InFlight,
 }
 
 /// A message in sight.
-pub struct Journey {
+pub struct MessageArrow {
     pub flight: FlightId,
     pub from: Address,
     pub to: Address,
-    pub sent: SimTime,
-    pub end: SimTime,
-    pub how: End,
+    pub sent_at: SimTime,
+    pub ended_at: SimTime,
+    pub status: DeliveryStatus,
 }
 
-pub(super) fn draw(picture: &mut Picture, session: &Session, wanted: &Wanted, plot: &Plot) {
-    let ways = ways(session, plot);
-    picture.left_out = ways.len().saturating_sub(MOST_MESSAGES);
+pub(super) fn draw(
+    diagram: &mut Diagram,
+    session: &Session,
+    options: &DiagramOptions,
+    plot: &Plot,
+) {
+    let arrows = visible_messages(session, plot);
+    diagram.left_out = arrows.len().saturating_sub(MAX_MESSAGES);
     // For each priority, how many messages come before its next one: all that matter more, and its own so far.
-    let mut before = [0; Priority::Minor as usize + 1];
-    for (way, packet) in &ways {
-        let less = priority(way, packet, wanted) as usize + 1;
+    let mut before = [0; LabelPriority::Minor as usize + 1];
+    for (arrow, packet) in &arrows {
+        let less = label_priority(arrow, packet, options) as usize + 1;
         before[less..].iter_mut().for_each(|count| *count += 1);
     }
-    let (names, mut labels) = (Names::of(session.world()), Labels::default());
-    for (way, packet) in &ways {
-        let priority = priority(way, packet, wanted);
+    let (names, mut labels) = (Names::from_world(session.world()), LabelPlacer::default());
+    for (arrow, packet) in &arrows {
+        let priority = label_priority(arrow, packet, options);
         let count = &mut before[priority as usize];
         *count += 1;
-        if *count <= MOST_MESSAGES {
+        if *count <= MAX_MESSAGES {
             let label = names.packet_label(packet);
-            way.draw(picture, label, priority, plot, &mut labels);
+            arrow.draw(diagram, label, priority, plot, &mut labels);
         }
     }
-    labels.draw(picture, Look::Label);
+    labels.draw(diagram, ShapeStyle::Label);
 }
 
 /// The messages of which a part is in sight, in the order of sending.
-fn ways(session: &Session, plot: &Plot) -> Vec<(Journey, Arc<Packet>)> {
+fn visible_messages(session: &Session, plot: &Plot) -> Vec<(MessageArrow, Arc<Packet>)> {
     let world = session.world();
     let (start, to) = (plot.view.start(), plot.view.to());
-    let last = SimTime(to.0.saturating_add(longest(world)));
-    let mut ways = Vec::new();
+    let last = SimTime(to.0.saturating_add(max_latency_us(world)));
+    let mut arrows = Vec::new();
     for event in session.trace().between(start, last) {
-        let (sent, how) = match event.fact {
-            TraceEventKind::Delivered { sent, .. } => (sent, End::Delivered),
-            TraceEventKind::Lost { sent, .. } => (sent, End::Lost),
+        let (sent, status) = match event.fact {
+            TraceEventKind::Delivered { sent, .. } => (sent, DeliveryStatus::Delivered),
+            TraceEventKind::Lost { sent, .. } => (sent, DeliveryStatus::Lost),
             _ => continue,
         };
-        let message = ends_of(&event.fact).zip(flight_of(&event.fact));
-        ways.extend(message.map(|((from, to), (flight, packet))| {
+        let message = endpoints_of(&event.fact).zip(packet_of(&event.fact));
+        arrows.extend(message.map(|((from, to), (flight, packet))| {
             let end = event.time;
-            let journey = Journey {
+            let arrow = MessageArrow {
                 flight,
                 from,
                 to,
-                sent,
-                end,
-                how,
+                sent_at: sent,
+                ended_at: end,
+                status,
             };
-            (journey, packet.clone())
+            (arrow, packet.clone())
         }));
     }
-    ways.extend(world.messages_in_flight().map(|(flight, way)| {
-        let journey = Journey {
+    arrows.extend(world.messages_in_flight().map(|(flight, message)| {
+        let arrow = MessageArrow {
             flight,
-            from: way.from,
-            to: way.to,
-            sent: way.sent,
-            end: way.arrives.max(world.now()),
-            how: End::Flying,
+            from: message.from,
+            to: message.to,
+            sent_at: message.sent,
+            ended_at: message.arrives.max(world.now()),
+            status: DeliveryStatus::InFlight,
         };
-        (journey, way.payload.clone())
+        (arrow, message.payload.clone())
     }));
-    ways.retain(|(way, _)| way.sent <= to && way.end >= start);
-    ways.shared_sort_by_key(|(way, _)| (way.sent, way.flight));
-    ways
+    arrows.retain(|(message, _)| message.sent_at <= to && message.ended_at >= start);
+    arrows.shared_sort_by_key(|(message, _)| (message.sent_at, message.flight));
+    arrows
 }
 
 /// The longest time that a message may need now.
-fn longest(world: &World) -> u64 {
+fn max_latency_us(world: &World) -> u64 {
     let times = world.links().map(|(_, link)| {
         let options = &link.settings().options;
         options.latency_us.saturating_add(options.jitter_us)
     });
-    times.max().unwrap_or(0).min(LONGEST_US)
+    times.max().unwrap_or(0).min(MAX_LATENCY_US)
 }
 
 /// How important a message is.
-fn priority(way: &Journey, packet: &Packet, wanted: &Wanted) -> Priority {
-    if wanted.message == Some(way.flight) || wanted.entry.is_some_and(|e| carries(packet, e)) {
-        return Priority::Selected;
+fn label_priority(
+    arrow: &MessageArrow,
+    packet: &Packet,
+    options: &DiagramOptions,
+) -> LabelPriority {
+    if options.message == Some(arrow.flight)
+        || options
+            .entry
+            .is_some_and(|e| carries_or_acks_entry(packet, e))
+    {
+        return LabelPriority::Selected;
     }
-    if way.how == End::Lost {
-        return Priority::Lost;
+    if arrow.status == DeliveryStatus::Lost {
+        return LabelPriority::Lost;
     }
     let Packet::Raft(envelope) = packet else {
-        return Priority::Major;
+        return LabelPriority::Major;
     };
     match &envelope.message {
-        Message::Heartbeat { .. } | Message::HeartbeatResponse { .. } => Priority::Minor,
-        Message::AppendRequest { entries, .. } if entries.is_empty() => Priority::Minor,
-        Message::AppendAccepted { .. } => Priority::Minor,
-        _ => Priority::Major,
+        Message::Heartbeat { .. } | Message::HeartbeatResponse { .. } => LabelPriority::Minor,
+        Message::AppendRequest { entries, .. } if entries.is_empty() => LabelPriority::Minor,
+        Message::AppendAccepted { .. } => LabelPriority::Minor,
+        _ => LabelPriority::Major,
     }
 }
 
 /// Whether a message brings an entry, or acknowledges it.
-fn carries(packet: &Packet, index: Index) -> bool {
+fn carries_or_acks_entry(packet: &Packet, index: Index) -> bool {
     let Packet::Raft(envelope) = packet else {
         return false;
     };
@@ -147,57 +160,57 @@ fn carries(packet: &Packet, index: Index) -> bool {
     }
 }
 
-impl Journey {
+impl MessageArrow {
     /// Draws it, and asks for its label.
     pub fn draw(
         &self,
-        picture: &mut Picture,
+        diagram: &mut Diagram,
         label: MessageLabel,
-        priority: Priority,
+        priority: LabelPriority,
         plot: &Plot,
-        labels: &mut Labels,
+        labels: &mut LabelPlacer,
     ) {
-        let lanes = (picture.lane(self.from), picture.lane(self.to));
+        let lanes = (diagram.lane(self.from), diagram.lane(self.to));
         let (Some(from), Some(to)) = lanes else {
             return;
         };
-        let start = Point::new(plot.x(self.sent), from.y);
-        let arrival = Point::new(plot.x(self.end), to.y);
+        let start = Point::new(plot.x(self.sent_at), from.y);
+        let arrival = Point::new(plot.x(self.ended_at), to.y);
         // A cross on the lane of the receiver would look as if that had crashed.
-        let end = match self.how {
-            End::Lost => start.towards(arrival, 0.88),
+        let end = match self.status {
+            DeliveryStatus::Lost => start.towards(arrival, 0.88),
             _ => arrival,
         };
-        let look = match (self.how, label.shape) {
-            (End::Flying, _) => Look::Flying,
-            (_, MessageShape::Request) => Look::Request,
-            _ => Look::Reply,
+        let style = match (self.status, label.shape) {
+            (DeliveryStatus::InFlight, _) => ShapeStyle::Flying,
+            (_, MessageShape::Request) => ShapeStyle::Request,
+            _ => ShapeStyle::Reply,
         };
-        let fate = match self.how {
-            End::Delivered => key!("sequence.delivered"),
-            End::Lost => key!("sequence.lost"),
-            End::Flying => key!("sequence.flying"),
+        let fate = match self.status {
+            DeliveryStatus::Delivered => key!("sequence.delivered"),
+            DeliveryStatus::Lost => key!("sequence.lost"),
+            DeliveryStatus::InFlight => key!("sequence.flying"),
         };
-        let fills: [(&str, &dyn std::fmt::Display); 4] = [
+        let args: [(&str, &dyn std::fmt::Display); 4] = [
             ("from", &from.name),
             ("to", &to.name),
             ("what", &label.description),
-            ("time", &self.end),
+            ("time", &self.ended_at),
         ];
-        let description = tr_with(fate, &fills);
-        let (left, right) = within(start, end, plot);
-        let selected = priority == Priority::Selected;
-        let arrow = self.how == End::Delivered;
-        let path = Form::Path(arrow_path(left, right, arrow && right == end));
-        picture.add(look, path, label.term).selected = selected;
-        if self.how == End::Lost && (GUTTER..=plot.width).contains(&end.x) {
-            picture.add(Look::Lost, cross(end.x, end.y, 4.5), None);
+        let description = tr_with(fate, &args);
+        let (left, right) = clip_to_plot(start, end, plot);
+        let selected = priority == LabelPriority::Selected;
+        let has_head = self.status == DeliveryStatus::Delivered;
+        let path = Geometry::Path(arrow_path(left, right, has_head && right == end));
+        diagram.add_shape(style, path, label.term).selected = selected;
+        if self.status == DeliveryStatus::Lost && (GUTTER..=plot.width).contains(&end.x) {
+            diagram.add_shape(ShapeStyle::Lost, cross_path(end.x, end.y, 4.5), None);
         }
         // Near the sender, so that the labels of one round stand apart.
         let at = left.towards(right, 0.36).moved(0.0, -3.0);
-        labels.place(priority, at, label.label, label.term, plot);
-        picture.spots.push(Spot {
-            thing: Thing::Message(self.flight),
+        labels.propose(priority, at, label.label, label.term, plot);
+        diagram.spots.push(HitTarget {
+            thing: Selectable::Message(self.flight),
             from: left,
             to: right,
             description,
@@ -206,7 +219,7 @@ impl Journey {
 }
 
 /// The part of a line that is in sight.
-fn within(start: Point, end: Point, plot: &Plot) -> (Point, Point) {
+fn clip_to_plot(start: Point, end: Point, plot: &Plot) -> (Point, Point) {
     let cut = |x: f64| {
         let width = (end.x - start.x).max(1e-9);
         start.towards(end, ((x - start.x) / width).clamp(0.0, 1.0))
@@ -229,6 +242,6 @@ fn arrow_path(from: Point, to: Point, head: bool) -> String {
     }
     let (x, y) = ((to.x - from.x) / length, (to.y - from.y) / length);
     let back = to.moved(-x * 7.0, -y * 7.0);
-    let (one, other) = (back.moved(-y * 3.0, x * 3.0), back.moved(y * 3.0, -x * 3.0));
-    path + &polyline(&[one, to, other])
+    let (left, right) = (back.moved(-y * 3.0, x * 3.0), back.moved(y * 3.0, -x * 3.0));
+    path + &polyline(&[left, to, right])
 }

@@ -1,8 +1,8 @@
 //! The sequence view: a space-time diagram. Time runs to the right, every client and every member
 //! has a lane, and a message is a slanted line from the lane of its sender to that of its receiver.
 //!
-//! [`sequence`] makes a [`Picture`] of the part of the run that is in sight: plain shapes with
-//! places, each with the look that it has on the page ([`Look`]) and on paper (module `paper`).
+//! [`sequence`] makes a [`Diagram`] of the part of the run that is in sight: plain shapes with
+//! places, each with the look that it has on the page ([`ShapeStyle`]) and on paper (module `paper`).
 //! Only what is in sight becomes a shape; labels thin out until none covers another.
 //!
 //! Units are CSS pixels, moments are microseconds.
@@ -10,19 +10,19 @@
 pub(super) mod labels;
 pub(super) mod lanes;
 pub(super) mod messages;
-mod paper;
 mod plot;
+mod svg_export;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use paper::hue;
-pub use paper::svg;
 #[doc(hidden)]
-pub use plot::LETTERS;
-pub use plot::{GUTTER, Plot, View};
+pub use plot::MAX_LANE_NAME_CHARS;
+pub use plot::{GUTTER, Plot, TimeWindow};
+pub use svg_export::svg;
+pub(crate) use svg_export::term_colour;
 
-use super::stage::geometry::{Point, off_the_way};
-use super::table::table;
+use super::enum_table::enum_table;
+use super::stage::geometry::{Point, distance_to_segment};
 use quorum_base::SharedSort;
 use quorum_cluster::{Address, OperationId};
 use quorum_raft::{Index, NodeId, Term};
@@ -31,9 +31,9 @@ use quorum_timeline::{Position, Session};
 
 /// What the picture shows.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Wanted {
+pub struct DiagramOptions {
     /// The time in sight.
-    pub view: View,
+    pub view: TimeWindow,
     /// The size of the picture.
     pub size: (f64, f64),
     /// The selected member.
@@ -46,7 +46,7 @@ pub struct Wanted {
 
 /// The part of a run that is in sight, as shapes.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Picture {
+pub struct Diagram {
     /// The lanes from the top.
     pub lanes: Vec<LaneView>,
     /// The marks of the axis: place and time.
@@ -54,7 +54,7 @@ pub struct Picture {
     /// The shapes, from the back to the front.
     pub shapes: Vec<Shape>,
     /// Everything that can be selected, in order of time.
-    pub spots: Vec<Spot>,
+    pub spots: Vec<HitTarget>,
     /// How many messages in sight are not drawn.
     pub left_out: usize,
     /// Where the playhead is.
@@ -64,9 +64,9 @@ pub struct Picture {
 }
 
 #[cfg(test)]
-impl Picture {
+impl Diagram {
     /// For tests: how many shapes look like this.
-    pub fn count(&self, look: Look) -> usize {
+    pub fn count(&self, look: ShapeStyle) -> usize {
         let shapes = self.shapes.iter();
         shapes.filter(|shape| shape.look == look).count()
     }
@@ -87,7 +87,7 @@ pub struct LaneView {
 
 /// Something in a picture that can be selected.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Thing {
+pub enum Selectable {
     Message(FlightId),
     Operation(OperationId),
     /// An action on the world. The variant has its released name, since a variant cannot have two.
@@ -96,8 +96,8 @@ pub enum Thing {
 
 /// Something that can be pointed at, as a line.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Spot {
-    pub thing: Thing,
+pub struct HitTarget {
+    pub thing: Selectable,
     pub from: Point,
     /// Where it ends; for a lost message, where it was lost.
     pub to: Point,
@@ -108,8 +108,8 @@ pub struct Spot {
 /// Something that is drawn.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Shape {
-    pub look: Look,
-    pub form: Form,
+    pub look: ShapeStyle,
+    pub form: Geometry,
     /// The term that gives it its hue.
     pub term: Option<Term>,
     /// Whether it is selected, or carries the selected entry.
@@ -118,7 +118,7 @@ pub struct Shape {
 
 /// Where something is, and its outline.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Form {
+pub enum Geometry {
     /// The `d` of a path.
     Path(String),
     /// The left upper corner, width and height.
@@ -127,11 +127,11 @@ pub enum Form {
     Text(Point, String),
 }
 
-table! {
+enum_table! {
     /// How something looks. The page has this CSS class for each, the paper a style. The number is that of its layer: higher
     /// ones are drawn over lower ones.
     #[derive(PartialOrd, Ord)]
-    enum Look, row: (&'static str, u8) {
+    enum ShapeStyle, row: (&'static str, u8) {
         /// The time in which the network is cut.
         Cut: ("sq-cut", 0);
         /// A line of the axis.
@@ -184,33 +184,38 @@ table! {
     }
 }
 
-impl Look {
+impl ShapeStyle {
     pub const fn class(self) -> &'static str {
         self.row().0
     }
 
     /// Whether it belongs to the playhead, and not to a moment.
-    pub fn moves(self) -> bool {
-        matches!(self, Look::Future | Look::Playhead)
+    pub fn follows_playhead(self) -> bool {
+        matches!(self, ShapeStyle::Future | ShapeStyle::Playhead)
     }
 }
 
 /// Draws the part of the run that is in sight.
-pub fn sequence(session: &Session, wanted: &Wanted) -> Picture {
-    let plot = Plot::new(wanted.view, wanted.size);
-    let mut picture = Picture {
+pub fn sequence(session: &Session, options: &DiagramOptions) -> Diagram {
+    let plot = Plot::new(options.view, options.size);
+    let mut diagram = Diagram {
         playhead: plot.x(session.now()),
         axis: plot.axis(),
-        ..Picture::default()
+        ..Diagram::default()
     };
-    lanes::draw(&mut picture, session, wanted, &plot);
-    messages::draw(&mut picture, session, wanted, &plot);
-    picture.sort();
-    picture
+    lanes::draw(&mut diagram, session, options, &plot);
+    messages::draw(&mut diagram, session, options, &plot);
+    diagram.sort_by_layer();
+    diagram
 }
 
-impl Picture {
-    pub(crate) fn add(&mut self, look: Look, form: Form, term: Option<Term>) -> &mut Shape {
+impl Diagram {
+    pub(crate) fn add_shape(
+        &mut self,
+        look: ShapeStyle,
+        form: Geometry,
+        term: Option<Term>,
+    ) -> &mut Shape {
         self.shapes.push(Shape {
             look,
             form,
@@ -222,34 +227,47 @@ impl Picture {
     }
 
     /// The lane of an actor.
-    fn lane(&self, of: Address) -> Option<&LaneView> {
-        self.lanes.iter().find(|lane| lane.of == Some(of))
+    fn lane(&self, address: Address) -> Option<&LaneView> {
+        self.lanes.iter().find(|lane| lane.of == Some(address))
     }
 
     /// Sorts the shapes, the lowest layer first.
     #[doc(hidden)]
-    pub fn sort(&mut self) {
+    pub fn sort_by_layer(&mut self) {
         self.shapes.shared_sort_by_key(|shape| shape.look.row().1);
     }
 
     /// The nearest spot to a point, if it is within `reach`.
-    pub fn spot_at(&self, at: Point, reach: f64) -> Option<&Spot> {
-        let near = |spot: &&Spot| off_the_way(at, spot.from, spot.to);
+    pub fn hit_test(&self, at: Point, reach: f64) -> Option<&HitTarget> {
+        let distance = |target: &&HitTarget| distance_to_segment(at, target.from, target.to);
         let nearest = self
             .spots
             .iter()
-            .min_by(|a, b| near(a).total_cmp(&near(b)))?;
-        (near(&nearest) <= reach).then_some(nearest)
+            .min_by(|a, b| distance(a).total_cmp(&distance(b)))?;
+        (distance(&nearest) <= reach).then_some(nearest)
     }
 
     /// The spot after `from`, or before it. Without `from`, the first one.
-    pub fn next_spot(&self, from: Option<Thing>, forward: bool) -> Option<&Spot> {
-        let place = self.spots.iter().position(|spot| Some(spot.thing) == from);
-        let next = match (place, forward) {
+    pub fn next_target(&self, from: Option<Selectable>, forward: bool) -> Option<&HitTarget> {
+        let index = self
+            .spots
+            .iter()
+            .position(|target| Some(target.thing) == from);
+        let next = match (index, forward) {
             (None, _) => 0,
-            (Some(place), true) => place + 1,
-            (Some(place), false) => place.checked_sub(1)?,
+            (Some(index), true) => index + 1,
+            (Some(index), false) => index.checked_sub(1)?,
         };
         self.spots.get(next)
     }
+}
+
+quorum_base::deprecated_aliases! {
+    "Diagram" => pub type Picture = Diagram;
+    "DiagramOptions" => pub type Wanted = DiagramOptions;
+    "Geometry" => pub use self::Geometry as Form;
+    "HitTarget" => pub type Spot = HitTarget;
+    "Selectable" => pub use self::Selectable as Thing;
+    "ShapeStyle" => pub use ShapeStyle as Look;
+    "TimeWindow" => pub type View = TimeWindow;
 }

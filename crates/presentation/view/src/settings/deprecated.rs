@@ -7,7 +7,7 @@ use quorum_cluster::WorldOptions;
 use quorum_words::Key;
 
 // Another name, and no type of its own, so that its variants can be imported as before.
-pub use super::Input as Setting;
+pub use super::FieldInput as Setting;
 
 /// Now [`Section`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -52,7 +52,7 @@ pub const GROUPS: [Group; Section::ALL.len()] = {
 /// Now [`Field::written`].
 pub fn written(options: &WorldOptions) -> Vec<String> {
     let fields = Field::ALL.iter();
-    fields.map(|field| field.written(options)).collect()
+    fields.map(|field| field.format_value(options)).collect()
 }
 
 /// Now [`Field::set`]. The position is one in [`SETTINGS`].

@@ -10,7 +10,7 @@ use quorum_timeline::Session;
 
 /// The objects of a small cluster: their keys, and their kinds. (The real API server stores objects in a binary
 /// format.)
-const OBJECTS: [(&str, &str); 14] = [
+const REGISTRY_OBJECTS: [(&str, &str); 14] = [
     ("/registry/namespaces/default", "Namespace"),
     ("/registry/namespaces/kube-system", "Namespace"),
     ("/registry/minions/controlplane", "Node"),
@@ -41,7 +41,7 @@ pub fn set_up(session: &mut Session) -> Result<(), ActionError> {
     let launches: Vec<Launch> = launches.collect();
     let endpoints = launches.iter().flat_map(|launch| &launch.client_urls);
     let endpoints = endpoints.map(|url| with_tls_prefix(url, Security::Trusted));
-    let puts = OBJECTS.map(|(key, kind)| {
+    let puts = REGISTRY_OBJECTS.map(|(key, kind)| {
         let name = key.rsplit('/').next().unwrap_or_default();
         let value = format!(r#"{{"kind":"{kind}","metadata":{{"name":"{name}"}}}}"#);
         RequestOp::Put(PutRequest {
@@ -87,7 +87,7 @@ mod tests {
     use quorum_cluster::{Address, Certificates, WorldOptions};
 
     #[test]
-    fn the_objects_are_there_as_soon_as_a_member_leads() {
+    fn every_member_stores_the_objects_after_setup() {
         for members in [1, 3, 7] {
             let mut session = Session::new(WorldOptions::with_members(members), 1).unwrap();
             set_up(&mut session).unwrap();
@@ -97,7 +97,7 @@ mod tests {
             let stores: Vec<_> = servers
                 .map(|server| server.store().iter().count())
                 .collect();
-            assert_eq!(stores, vec![OBJECTS.len(); members]);
+            assert_eq!(stores, vec![REGISTRY_OBJECTS.len(); members]);
             let first = world.member_on_machine(NodeId(1)).unwrap();
             let name = if members == 1 { "controlplane" } else { "cp1" };
             assert_eq!(first.name(), name);
@@ -106,7 +106,7 @@ mod tests {
     }
 
     #[test]
-    fn expired_certificates_are_seen_at_their_member_and_nowhere_else() {
+    fn expired_certificates_show_only_on_their_member() {
         let mut session = Session::new(WorldOptions::with_members(3), 1).unwrap();
         set_up(&mut session).unwrap();
         session.advance(2_000_000);
@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn who_is_shut_out_by_a_certificate_is_no_part_of_a_majority() {
+    fn member_with_expired_certificate_does_not_count_for_quorum() {
         let mut session = Session::new(WorldOptions::with_members(3), 1).unwrap();
         set_up(&mut session).unwrap();
         session.advance(2_000_000);
@@ -146,8 +146,8 @@ mod tests {
         assert_eq!(frame.vitals.reachable, 2);
         let member = Address::Member(member);
         let is_shut_out = |link: &LinkView| {
-            let is_there = link.from == member || link.to == member;
-            link.refused && !link.cut && is_there && link.label == "certificates expired"
+            let is_its_link = link.from == member || link.to == member;
+            link.refused && !link.cut && is_its_link && link.label == "certificates expired"
         };
         assert_eq!(frame.links.len(), 4, "there and back");
         assert!(frame.links.iter().all(is_shut_out), "{:?}", frame.links);

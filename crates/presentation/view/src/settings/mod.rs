@@ -1,25 +1,25 @@
 //! The options of a cluster as data for a form: fields, presets, and warnings about what will go wrong.
 
 mod deprecated;
-mod fields;
 mod kubeadm;
+mod parse;
 mod presets;
 #[cfg(test)]
 mod tests;
 mod warnings;
 
-use super::commands::{Knob, KnobError, Unit, parse_knob};
+use super::commands::{NumberError, NumberSpec, Unit, parse_number};
 #[expect(deprecated, reason = "released names, for programs that use them")]
 pub use deprecated::*;
-pub use fields::{parse_members, parse_seed};
 pub use kubeadm::set_up as set_up_by_kubeadm;
+pub use parse::{parse_members, parse_seed};
 pub use presets::Preset;
 use quorum_cluster::{MAX_DURATION_US, WorldOptions};
 use quorum_raft::ReadMode;
 use quorum_raft::rules::Rule;
 use quorum_sim::PPM;
 use quorum_words::{Key, key, tr};
-pub use warnings::{Distances, warnings, warnings_at};
+pub use warnings::{Latencies, warnings, warnings_with_latencies};
 
 /// The table of the fields, by section. Each has a name in the code, one in the catalogue, a kind of input, and the
 /// option that it sets.
@@ -84,54 +84,54 @@ macro_rules! fields {
     };
 }
 
-const HOUR: i64 = MAX_DURATION_US as i64;
-const HOUR_MS: i64 = HOUR / 1_000;
-const ALWAYS: i64 = PPM as i64;
-const LARGE: i64 = 1 << 40;
+const HOUR_US: i64 = MAX_DURATION_US as i64;
+const HOUR_MS: i64 = HOUR_US / 1_000;
+const MAX_PPM: i64 = PPM as i64;
+const MAX_SIZE: i64 = 1 << 40;
 
 // All options but the number of members and the rules.
 fields! {
     Network: "set.network" {
-        Latency: "set.latency", number(Unit::Millis, 0, HOUR), network.latency_us;
-        Jitter: "set.jitter", number(Unit::Millis, 0, HOUR), network.jitter_us;
-        Loss: "set.loss", number(Unit::Percent, 0, ALWAYS), network.loss_ppm;
-        Duplicates: "set.duplicates", number(Unit::Percent, 0, ALWAYS), network.duplicate_ppm;
+        Latency: "set.latency", number_input(Unit::Millis, 0, HOUR_US), network.latency_us;
+        Jitter: "set.jitter", number_input(Unit::Millis, 0, HOUR_US), network.jitter_us;
+        Loss: "set.loss", number_input(Unit::Percent, 0, MAX_PPM), network.loss_ppm;
+        Duplicates: "set.duplicates", number_input(Unit::Percent, 0, MAX_PPM), network.duplicate_ppm;
     }
     Clients: "set.clients" {
-        ClientLatency: "set.latency", number(Unit::Millis, 0, HOUR), client_network.latency_us;
-        ClientJitter: "set.jitter", number(Unit::Millis, 0, HOUR), client_network.jitter_us;
-        ClientLoss: "set.loss", number(Unit::Percent, 0, ALWAYS), client_network.loss_ppm;
-        ClientDuplicates: "set.duplicates", number(Unit::Percent, 0, ALWAYS), client_network.duplicate_ppm;
-        ClientTimeout: "set.client-timeout", number(Unit::Millis, 1, HOUR), client_timeout_us;
-        RequestTimeout: "set.request-timeout", number(Unit::Millis, 1, HOUR), request_timeout_us;
+        ClientLatency: "set.latency", number_input(Unit::Millis, 0, HOUR_US), client_network.latency_us;
+        ClientJitter: "set.jitter", number_input(Unit::Millis, 0, HOUR_US), client_network.jitter_us;
+        ClientLoss: "set.loss", number_input(Unit::Percent, 0, MAX_PPM), client_network.loss_ppm;
+        ClientDuplicates: "set.duplicates", number_input(Unit::Percent, 0, MAX_PPM), client_network.duplicate_ppm;
+        ClientTimeout: "set.client-timeout", number_input(Unit::Millis, 1, HOUR_US), client_timeout_us;
+        RequestTimeout: "set.request-timeout", number_input(Unit::Millis, 1, HOUR_US), request_timeout_us;
         ClientRetries: "set.client-retries", Switch, client_retries;
     }
     Disk: "set.disk" {
-        DiskWrite: "set.disk-write", number(Unit::Millis, 0, HOUR), disk.write_us;
-        DiskSync: "set.disk-sync", number(Unit::Millis, 0, HOUR), disk.sync_us;
-        DiskJitter: "set.disk-jitter", number(Unit::Millis, 0, HOUR), disk.jitter_us;
+        DiskWrite: "set.disk-write", number_input(Unit::Millis, 0, HOUR_US), disk.write_us;
+        DiskSync: "set.disk-sync", number_input(Unit::Millis, 0, HOUR_US), disk.sync_us;
+        DiskJitter: "set.disk-jitter", number_input(Unit::Millis, 0, HOUR_US), disk.jitter_us;
     }
     Elections: "set.elections" {
-        Heartbeat: "set.heartbeat", number(Unit::Count, 1, HOUR_MS), raft.heartbeat_interval;
-        ElectionLeast: "set.election-least", number(Unit::Count, 1, HOUR_MS), raft.election_timeout;
-        ElectionMost: "set.election-most", number(Unit::Count, 1, HOUR_MS), raft.election_timeout_max;
+        Heartbeat: "set.heartbeat", number_input(Unit::Count, 1, HOUR_MS), raft.heartbeat_interval;
+        ElectionLeast: "set.election-least", number_input(Unit::Count, 1, HOUR_MS), raft.election_timeout;
+        ElectionMost: "set.election-most", number_input(Unit::Count, 1, HOUR_MS), raft.election_timeout_max;
         PreVote: "set.pre-vote", Switch, raft.pre_vote;
         CheckQuorum: "set.check-quorum", Switch, raft.check_quorum;
     }
     Reads: "set.reads" {
         LeaseReads: "set.lease-reads", Switch, raft.read_mode;
-        ClockDrift: "set.drift", number(Unit::Count, 0, 999), raft.clock_drift_permille;
+        ClockDrift: "set.drift", number_input(Unit::Count, 0, 999), raft.clock_drift_permille;
     }
     Replication: "set.replication" {
-        MessageBytes: "set.message-bytes", number(Unit::Count, 1, LARGE), raft.max_bytes_per_message;
-        InflightMessages: "set.inflight-messages", number(Unit::Count, 1, 1 << 31), raft.max_inflight_messages;
+        MessageBytes: "set.message-bytes", number_input(Unit::Count, 1, MAX_SIZE), raft.max_bytes_per_message;
+        InflightMessages: "set.inflight-messages", number_input(Unit::Count, 1, 1 << 31), raft.max_inflight_messages;
         InflightBytes: "set.inflight-bytes", Limit, raft.max_inflight_bytes;
-        UncommittedBytes: "set.uncommitted-bytes", number(Unit::Count, 1, LARGE), raft.max_uncommitted_bytes;
+        UncommittedBytes: "set.uncommitted-bytes", number_input(Unit::Count, 1, MAX_SIZE), raft.max_uncommitted_bytes;
         Forwarding: "set.forwarding", Switch, raft.forward_proposals;
     }
     Snapshots: "set.snapshots" {
-        SnapshotDistance: "set.snapshot-distance", number(Unit::Count, 1, LARGE), raft.compaction_distance;
-        SnapshotTail: "set.snapshot-tail", number(Unit::Count, 0, LARGE), raft.compaction_tail;
+        SnapshotDistance: "set.snapshot-distance", number_input(Unit::Count, 1, MAX_SIZE), raft.compaction_distance;
+        SnapshotTail: "set.snapshot-tail", number_input(Unit::Count, 0, MAX_SIZE), raft.compaction_tail;
     }
 }
 
@@ -142,8 +142,8 @@ impl Field {
     }
 
     /// The value of the option, as text.
-    pub fn written(self, options: &WorldOptions) -> String {
-        self.input().write(self.value(options))
+    pub fn format_value(self, options: &WorldOptions) -> String {
+        self.input().format(self.value(options))
     }
 
     /// Copies the value from other options.
@@ -156,68 +156,68 @@ impl Field {
     /// # Errors
     /// A sentence that says what to write.
     pub fn set(self, options: &mut WorldOptions, text: &str) -> Result<(), String> {
-        let value = self.input().read(text)?;
+        let value = self.input().parse(text)?;
         self.set_value(options, value);
         Ok(())
     }
 }
 
-use Input::{Limit, Switch};
+use FieldInput::{Limit, Switch};
 
 /// How a field is filled in.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Input {
-    Number(Knob),
+pub enum FieldInput {
+    Number(NumberSpec),
     /// A number of bytes. An empty field means that there is no limit.
     Limit(Key),
     /// On or off. The key of its name in the catalogue.
     Switch(Key),
 }
 
-const fn number(name: Key, unit: Unit, least: i64, most: i64) -> Input {
-    Input::Number(Knob::new(name, unit, least, least, most))
+const fn number_input(name: Key, unit: Unit, min: i64, max: i64) -> FieldInput {
+    FieldInput::Number(NumberSpec::new(name, unit, min, min, max))
 }
 
 /// Reads a time in milliseconds, and returns it in microseconds.
 ///
 /// # Errors
 /// A sentence that says what to write.
-pub(super) fn read_ms(text: &str, most_us: u64) -> Result<u64, String> {
-    let most = i64::try_from(most_us).unwrap_or(i64::MAX);
-    number(key!("set.latency"), Unit::Millis, 0, most).read(text)
+pub(super) fn parse_ms(text: &str, max_us: u64) -> Result<u64, String> {
+    let max = i64::try_from(max_us).unwrap_or(i64::MAX);
+    number_input(key!("set.latency"), Unit::Millis, 0, max).parse(text)
 }
 
-impl Input {
+impl FieldInput {
     /// The key of its name in the catalogue.
     pub const fn name(&self) -> Key {
         match self {
-            Input::Number(knob) => knob.name,
-            Input::Limit(name) | Input::Switch(name) => *name,
+            FieldInput::Number(spec) => spec.name,
+            FieldInput::Limit(name) | FieldInput::Switch(name) => *name,
         }
     }
 
-    fn write(&self, value: u64) -> String {
+    fn format(&self, value: u64) -> String {
         match self {
-            Input::Number(knob) => knob.unit.write(i64::try_from(value).unwrap_or(i64::MAX)),
-            Input::Limit(_) if value == u64::MAX => String::new(),
-            Input::Limit(_) => value.to_string(),
-            Input::Switch(_) => if value == 0 { "off" } else { "on" }.to_owned(),
+            FieldInput::Number(spec) => spec.unit.format(i64::try_from(value).unwrap_or(i64::MAX)),
+            FieldInput::Limit(_) if value == u64::MAX => String::new(),
+            FieldInput::Limit(_) => value.to_string(),
+            FieldInput::Switch(_) => if value == 0 { "off" } else { "on" }.to_owned(),
         }
     }
 
-    fn read(&self, text: &str) -> Result<u64, String> {
-        let knob = match self {
-            Input::Switch(_) => return Ok(u64::from(text == "on")),
-            Input::Limit(_) if text.trim().is_empty() => return Ok(u64::MAX),
-            Input::Limit(name) => Knob::new(*name, Unit::Count, 1, 1, i64::MAX),
-            Input::Number(knob) => *knob,
+    fn parse(&self, text: &str) -> Result<u64, String> {
+        let spec = match self {
+            FieldInput::Switch(_) => return Ok(u64::from(text == "on")),
+            FieldInput::Limit(_) if text.trim().is_empty() => return Ok(u64::MAX),
+            FieldInput::Limit(name) => NumberSpec::new(*name, Unit::Count, 1, 1, i64::MAX),
+            FieldInput::Number(spec) => *spec,
         };
-        let value = parse_knob(text, &knob).map_err(|error| match error {
-            KnobError::NoNumber => tr!("set.no-number", text = text.trim()),
-            KnobError::OutOfRange => tr!(
+        let value = parse_number(text, &spec).map_err(|error| match error {
+            NumberError::NoNumber => tr!("set.no-number", text = text.trim()),
+            NumberError::OutOfRange => tr!(
                 "set.range",
-                least = knob.unit.write(knob.least),
-                most = knob.unit.write(knob.most),
+                least = spec.unit.format(spec.least),
+                most = spec.unit.format(spec.most),
                 text = text.trim()
             ),
         })?;
@@ -226,35 +226,35 @@ impl Input {
 }
 
 /// An option that is set by a whole number within the limits of its field.
-trait Value {
+trait SetFromU64 {
     fn set(&mut self, value: u64);
 }
 
-impl Value for u64 {
+impl SetFromU64 for u64 {
     fn set(&mut self, value: u64) {
         *self = value;
     }
 }
 
-impl Value for u32 {
+impl SetFromU64 for u32 {
     fn set(&mut self, value: u64) {
         *self = u32::try_from(value).unwrap_or(u32::MAX);
     }
 }
 
-impl Value for usize {
+impl SetFromU64 for usize {
     fn set(&mut self, value: u64) {
         *self = usize::try_from(value).unwrap_or(usize::MAX);
     }
 }
 
-impl Value for bool {
+impl SetFromU64 for bool {
     fn set(&mut self, value: u64) {
         *self = value != 0;
     }
 }
 
-impl Value for ReadMode {
+impl SetFromU64 for ReadMode {
     fn set(&mut self, value: u64) {
         *self = match value {
             0 => ReadMode::Safe,
@@ -264,7 +264,14 @@ impl Value for ReadMode {
 }
 
 /// The names of the rules that are switched off.
-pub fn modified(options: &WorldOptions) -> Vec<&'static str> {
+pub fn disabled_rules(options: &WorldOptions) -> Vec<&'static str> {
     let off = options.raft.rules.switched_off();
     off.map(|rule: Rule| rule.info().name).collect()
+}
+
+quorum_base::deprecated_aliases! {
+    "FieldInput" => pub use self::FieldInput as Input;
+    "Latencies" => pub type Distances = Latencies;
+    "disabled_rules" => pub fn modified(options: &quorum_cluster::WorldOptions) -> Vec<&'static str> { disabled_rules(options) }
+    "warnings_with_latencies" => pub fn warnings_at(options: &quorum_cluster::WorldOptions, latencies: &crate::settings::Latencies) -> Vec<String> { warnings_with_latencies(options, latencies) }
 }

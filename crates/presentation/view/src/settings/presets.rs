@@ -1,13 +1,13 @@
 //! Kinds of clusters to start from.
 
 use super::Field;
-use crate::table::table;
+use crate::enum_table::enum_table;
 use quorum_cluster::WorldOptions;
 use quorum_raft::Options;
 use quorum_sim::{DiskOptions, LinkOptions};
 use quorum_words::{Key, key};
 
-table! {
+enum_table! {
     /// The options of a kind of cluster. The times of `raft` follow etcd's tuning guide: a heartbeat of about a round trip,
     /// an election timeout of ten.
     #[derive(Default)]
@@ -26,11 +26,11 @@ table! {
 
 impl Preset {
     /// The preset with these options. The members and the rules may differ.
-    pub fn of(options: &WorldOptions) -> Option<Preset> {
+    pub fn from_options(options: &WorldOptions) -> Option<Preset> {
         Preset::ALL.into_iter().find(|preset| {
-            let usual = preset.options();
+            let defaults = preset.options();
             let mut fields = Field::ALL.iter();
-            fields.all(|field| field.value(options) == field.value(&usual))
+            fields.all(|field| field.value(options) == field.value(&defaults))
         })
     }
 

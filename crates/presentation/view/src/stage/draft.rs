@@ -1,6 +1,6 @@
 //! The draft of a cut: which member goes into which group.
 
-use crate::commands::Way;
+use crate::commands::Direction;
 use quorum_cluster::Address;
 use quorum_raft::NodeId;
 
@@ -19,14 +19,14 @@ impl CutDraft {
     /// The draft to begin with: the current groups or, if the network is whole, a cut around the largest minority of
     /// the voters.
     pub fn proposed(ids: &[NodeId], learners: &[NodeId], groups: &[Vec<NodeId>]) -> CutDraft {
-        let draft = |groups, of: &dyn Fn(&NodeId) -> usize| CutDraft {
+        let draft = |groups, group_of: &dyn Fn(&NodeId) -> usize| CutDraft {
             groups,
-            members: ids.iter().map(|id| (*id, of(id))).collect(),
+            members: ids.iter().map(|id| (*id, group_of(id))).collect(),
             learners: learners.to_vec(),
         };
         if groups.len() > 1 {
-            let of = |id: &NodeId| groups.iter().position(|group| group.contains(id));
-            return draft(groups.len(), &|id| of(id).unwrap_or(0));
+            let group_of = |id: &NodeId| groups.iter().position(|group| group.contains(id));
+            return draft(groups.len(), &|id| group_of(id).unwrap_or(0));
         }
         let voters = ids.iter().filter(|id| !learners.contains(id));
         let voters: Vec<&NodeId> = voters.collect();
@@ -43,9 +43,9 @@ impl CutDraft {
     }
 
     /// How many voters are in each group.
-    pub fn sizes(&self) -> Vec<usize> {
+    pub fn voter_counts(&self) -> Vec<usize> {
         let votes = |id: &NodeId| !self.learners.contains(id);
-        let groups = (0..self.groups).map(|group| self.of(group));
+        let groups = (0..self.groups).map(|group| self.group_members(group));
         groups
             .map(|group| group.into_iter().filter(votes).count())
             .collect()
@@ -53,36 +53,36 @@ impl CutDraft {
 
     /// The groups that have members.
     pub fn sides(&self) -> Vec<Vec<NodeId>> {
-        let groups = (0..self.groups).map(|group| self.of(group));
+        let groups = (0..self.groups).map(|group| self.group_members(group));
         groups.filter(|group| !group.is_empty()).collect()
     }
 
     /// The links that would be cut, as senders and receivers: those between the first group and the others, in this
     /// direction. With both ways, all links between groups.
-    pub fn links(&self, way: Way) -> Vec<(Address, Address)> {
+    pub fn links(&self, way: Direction) -> Vec<(Address, Address)> {
         let ends = self.members.iter();
         let pairs = ends.flat_map(|from| self.members.iter().map(move |to| (from, to)));
-        let is_meant = |((_, from), (_, to)): &(&(_, usize), &(_, usize))| {
+        let is_cut = |((_, from), (_, to)): &(&(_, usize), &(_, usize))| {
             from != to
                 && match way {
-                    Way::Both => true,
-                    Way::There => *from == 0,
-                    Way::Back => *to == 0,
+                    Direction::Both => true,
+                    Direction::There => *from == 0,
+                    Direction::Back => *to == 0,
                 }
         };
-        let links = pairs.filter(is_meant);
+        let links = pairs.filter(is_cut);
         links
             .map(|((from, _), (to, _))| (Address::Member(*from), Address::Member(*to)))
             .collect()
     }
 
-    fn of(&self, group: usize) -> Vec<NodeId> {
-        let members = self.members.iter().filter(|(_, of)| *of == group);
+    fn group_members(&self, group: usize) -> Vec<NodeId> {
+        let members = self.members.iter().filter(|(_, index)| *index == group);
         members.map(|(id, _)| *id).collect()
     }
 
     /// Moves a member to the next group, or from the last one back to the first.
-    pub fn move_on(&mut self, member: NodeId) {
+    pub fn cycle_group(&mut self, member: NodeId) {
         for (_, group) in self.members.iter_mut().filter(|(id, _)| *id == member) {
             *group = (*group + 1) % self.groups;
         }
@@ -113,38 +113,38 @@ mod tests {
     fn the_largest_minority_is_proposed() {
         for (members, minority) in [(2, 1), (3, 1), (4, 1), (5, 2), (6, 2), (9, 4)] {
             let sizes = [members - minority, minority];
-            assert_eq!(proposed(members as u64).sizes(), sizes);
+            assert_eq!(proposed(members as u64).voter_counts(), sizes);
         }
     }
 
     #[test]
-    fn of_a_network_that_is_cut_its_groups_are_proposed() {
+    fn existing_partition_is_proposed_unchanged() {
         let groups = [ids([1, 5]), ids([2]), ids([3, 4])];
         let draft = CutDraft::proposed(&ids(1..=5), &[], &groups);
         assert_eq!(draft.sides(), groups);
     }
 
     #[test]
-    fn whoever_has_no_vote_does_not_count() {
+    fn learners_do_not_count_towards_group_sizes() {
         let mut draft = CutDraft::proposed(&ids(1..=6), &ids([1]), &[ids(1..=6)]);
         assert_eq!(draft.sides(), [ids([1, 4, 5, 6]), ids([2, 3])]);
-        assert_eq!(draft.sizes(), [3, 2]);
-        draft.move_on(NodeId(1));
-        assert_eq!(draft.sizes(), [3, 2]);
+        assert_eq!(draft.voter_counts(), [3, 2]);
+        draft.cycle_group(NodeId(1));
+        assert_eq!(draft.voter_counts(), [3, 2]);
     }
 
     #[test]
-    fn members_go_from_group_to_group() {
+    fn member_cycles_through_the_groups() {
         let mut draft = proposed(5);
-        draft.move_on(NodeId(1));
-        draft.move_on(NodeId(5));
+        draft.cycle_group(NodeId(1));
+        draft.cycle_group(NodeId(5));
         assert_eq!(draft.sides(), [ids([1, 3, 4]), ids([2, 5])]);
-        draft.move_on(NodeId(5));
+        draft.cycle_group(NodeId(5));
         assert_eq!(draft.sides(), [ids([1, 3, 4, 5]), ids([2])]);
     }
 
     #[test]
-    fn links_between_groups_are_meant_each_way_by_itself() {
+    fn cut_links_follow_the_chosen_direction() {
         let mut draft = proposed(3);
         let ends = |links: Vec<(Address, Address)>| {
             let number = |end| match end {
@@ -157,26 +157,26 @@ mod tests {
                 .collect::<Vec<_>>()
         };
         assert_eq!(draft.sides(), [ids([2, 3]), ids([1])]);
-        assert_eq!(ends(draft.links(Way::There)), [(2, 1), (3, 1)]);
-        assert_eq!(ends(draft.links(Way::Back)), [(1, 2), (1, 3)]);
-        assert_eq!(draft.links(Way::Both).len(), 4);
-        draft.move_on(NodeId(1));
-        assert!(draft.links(Way::Both).is_empty());
+        assert_eq!(ends(draft.links(Direction::There)), [(2, 1), (3, 1)]);
+        assert_eq!(ends(draft.links(Direction::Back)), [(1, 2), (1, 3)]);
+        assert_eq!(draft.links(Direction::Both).len(), 4);
+        draft.cycle_group(NodeId(1));
+        assert!(draft.links(Direction::Both).is_empty());
     }
 
     #[test]
     fn there_can_be_as_many_groups_as_members() {
         let mut draft = proposed(5);
         draft.set_groups(99);
-        assert_eq!(draft.sizes(), [3, 2, 0, 0, 0]);
-        draft.move_on(NodeId(1));
+        assert_eq!(draft.voter_counts(), [3, 2, 0, 0, 0]);
+        draft.cycle_group(NodeId(1));
         assert_eq!(draft.sides(), [ids([3, 4, 5]), ids([2]), ids([1])]);
         draft.set_groups(0);
-        assert_eq!(draft.sizes(), [3, 2]);
+        assert_eq!(draft.voter_counts(), [3, 2]);
     }
 
     #[test]
-    fn it_is_for_the_members_that_it_was_made_for() {
+    fn draft_matches_only_its_original_members() {
         let draft = proposed(3);
         assert!(draft.is_for(&ids(1..=3)));
         assert!(!draft.is_for(&ids(1..=4)) && !draft.is_for(&ids([1, 2, 4])));

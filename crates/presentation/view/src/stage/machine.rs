@@ -3,45 +3,48 @@
 use crate::frame::{FaultView, LinkView, MachineView};
 use crate::member_names::Names;
 use crate::members::term_of;
-use crate::wording::describe::Words;
-use crate::wording::describe::{length, range, share};
+use crate::wording::describe::SpanBuilder;
+use crate::wording::describe::{format_percent, format_us, format_us_range};
 use quorum_cluster::{Action, Address, Member, World};
 use quorum_sim::{DiskOptions, SimTime};
 use quorum_words::{key, tr, tr_with};
 
-pub(crate) fn machine(world: &World, member: &Member) -> MachineView {
+pub(crate) fn machine_view(world: &World, member: &Member) -> MachineView {
     let settings = member.settings();
-    let (disk, usual) = (settings.disk, world.options().disk);
-    let least = |disk: DiskOptions| disk.write_us.saturating_add(disk.sync_us);
-    let longest = |disk: DiskOptions| least(disk).saturating_add(disk.jitter_us);
-    let complaint = world.not_serving_reason(member.id());
-    let strangers = world.members().filter(|other| {
+    let (disk, default) = (settings.disk, world.options().disk);
+    let min_us = |disk: DiskOptions| disk.write_us.saturating_add(disk.sync_us);
+    let max_us = |disk: DiskOptions| min_us(disk).saturating_add(disk.jitter_us);
+    let reason = world.not_serving_reason(member.id());
+    let foreign = world.members().filter(|other| {
         let both_run = other.server().is_some() && member.server().is_some();
         both_run && other.data_dir_owner().cluster != member.data_dir_owner().cluster
     });
-    let strangers: Vec<String> = strangers.map(Member::name).collect();
+    let foreign: Vec<String> = foreign.map(Member::name).collect();
     let expired = world.has_expired_certificates(member.machine());
     let remarks = [
         settings.paused.then(|| tr!("state.paused").to_owned()),
-        (settings.delay_us > 0).then(|| tr!("state.slow", time = length(settings.delay_us))),
+        (settings.delay_us > 0).then(|| tr!("state.slow", time = format_us(settings.delay_us))),
         (settings.clock.0 != 0).then(|| {
             let key = match settings.clock.0 {
                 ..0 => key!("state.clock-slow"),
                 _ => key!("state.clock-fast"),
             };
-            tr_with(key, &[("rate", &share(settings.clock.0.unsigned_abs()))])
+            tr_with(
+                key,
+                &[("rate", &format_percent(settings.clock.0.unsigned_abs()))],
+            )
         }),
         settings
             .stalled
             .then(|| tr!("state.disk-stalled").to_owned()),
-        (disk != usual).then(|| {
-            let time = range(least(disk), disk.jitter_us);
+        (disk != default).then(|| {
+            let time = format_us_range(min_us(disk), disk.jitter_us);
             tr!("state.disk-needs", time = time)
         }),
         expired.then(|| tr!("state.expired").to_owned()),
-        complaint.map(|why| tr!("state.does-not-serve", why = why)),
-        (!strangers.is_empty()).then(|| {
-            let members = strangers.join(", ");
+        reason.map(|why| tr!("state.does-not-serve", why = why)),
+        (!foreign.is_empty()).then(|| {
+            let members = foreign.join(", ");
             tr!("state.other-cluster", members = members)
         }),
         member
@@ -56,8 +59,8 @@ pub(crate) fn machine(world: &World, member: &Member) -> MachineView {
         clock_rate_ppm: settings.clock.0,
         clock_offset_us: member.clock().offset(world.now()),
         disk_stalled: settings.stalled,
-        disk_slow: longest(disk) > longest(usual),
-        unsynced: unsynced(member),
+        disk_slow: max_us(disk) > max_us(default),
+        unsynced: unsynced_entries(member),
         expired,
         failure: member.failure().map(str::to_owned),
     }
@@ -65,7 +68,7 @@ pub(crate) fn machine(world: &World, member: &Member) -> MachineView {
 
 /// How many entries are not durable yet, whether they are being written or wait for an earlier write. A write without
 /// entries counts as one.
-fn unsynced(member: &Member) -> usize {
+fn unsynced_entries(member: &Member) -> usize {
     let entries = member.server().map_or(0, |server| {
         let node = server.node();
         let durable = node.persisted_index().max(node.snapshot_index());
@@ -76,11 +79,11 @@ fn unsynced(member: &Member) -> usize {
 
 /// The links that are not as they were at the start, and those between members that do not accept each other's
 /// certificates.
-pub(crate) fn links(world: &World) -> Vec<LinkView> {
+pub(crate) fn faulty_links(world: &World) -> Vec<LinkView> {
     let refuses = |from: Address, to: Address| match (from, to) {
         (Address::Member(from), Address::Member(to)) => {
-            let are_there = world.member(from).is_some() && world.member(to).is_some();
-            are_there && !world.tls_allows_traffic(from, to)
+            let both_exist = world.member(from).is_some() && world.member(to).is_some();
+            both_exist && !world.tls_allows_traffic(from, to)
         }
         _ => false,
     };
@@ -88,26 +91,26 @@ pub(crate) fn links(world: &World) -> Vec<LinkView> {
         let refused = refuses(from, to);
         (from, to, link, refused)
     });
-    let wrong = all.filter(|(.., link, refused)| *refused || !link.has_default_settings());
-    wrong
+    let faulty = all.filter(|(.., link, refused)| *refused || !link.has_default_settings());
+    faulty
         .map(|(from, to, link, refused)| {
             let settings = link.settings();
             let options = &settings.options;
             let delay = (options.latency_us, options.jitter_us);
-            let usual = (
+            let default = (
                 link.default_options().latency_us,
                 link.default_options().jitter_us,
             );
             let (loss, twice) = (options.loss_ppm, options.duplicate_ppm);
-            let words = [
+            let labels = [
                 settings.cut.then(|| tr!("state.cut").to_owned()),
                 refused.then(|| tr!("state.expired").to_owned()),
                 settings.held.then(|| tr!("state.held").to_owned()),
-                (loss > 0).then(|| tr!("state.loses", share = share(loss))),
-                (twice > 0).then(|| tr!("state.doubles", share = share(twice))),
-                (delay != usual).then(|| range(delay.0, delay.1)),
+                (loss > 0).then(|| tr!("state.loses", share = format_percent(loss))),
+                (twice > 0).then(|| tr!("state.doubles", share = format_percent(twice))),
+                (delay != default).then(|| format_us_range(delay.0, delay.1)),
             ];
-            let words: Vec<String> = words.into_iter().flatten().collect();
+            let labels: Vec<String> = labels.into_iter().flatten().collect();
             LinkView {
                 from,
                 to,
@@ -116,21 +119,21 @@ pub(crate) fn links(world: &World) -> Vec<LinkView> {
                 held: settings.held,
                 loss_ppm: options.loss_ppm,
                 duplicate_ppm: options.duplicate_ppm,
-                delay_us: (delay != usual).then_some(delay),
-                label: words.join(", "),
+                delay_us: (delay != default).then_some(delay),
+                label: labels.join(", "),
             }
         })
         .collect()
 }
 
 /// The faults that end by themselves, and the planned actions.
-pub(crate) fn faults(world: &World, names: &Names) -> Vec<FaultView> {
+pub(crate) fn fault_views(world: &World, names: &Names) -> Vec<FaultView> {
     let view = |action: &Action, at: SimTime, planned: bool| {
         let term_of = |id| term_of(world, id);
-        let mut words = Words::new(names, &term_of);
-        words.command(action);
+        let mut text = SpanBuilder::new(names, &term_of);
+        text.push_action(action);
         FaultView {
-            sentence: words.spans,
+            sentence: text.spans,
             at,
             planned,
         }

@@ -1,6 +1,7 @@
 //! The data of the stage: where everything is, the cuts between members, the faults of their machines, and the messages
 //! that will be sent soon.
 
+pub mod aria_labels;
 pub mod cut;
 mod draft;
 pub mod geometry;
@@ -8,7 +9,10 @@ pub(crate) mod look_ahead;
 pub(crate) mod machine;
 pub mod regions;
 pub(crate) mod sides;
-pub mod wording;
 
 pub use draft::CutDraft;
 pub use look_ahead::{LookAhead, look_ahead};
+
+quorum_base::deprecated_aliases! {
+    "aria_labels" => pub mod wording { pub use super::aria_labels::*; }
+}

@@ -4,29 +4,29 @@
 //! Each run of neighbours on the same side gets a wedge. Its borders lead from a common hub through the gaps between
 //! members to the edge of the stage, so two sides are divided by one line, which is straight where nothing is in its way.
 
-use super::cut::{Cut, crossing, runs};
-use super::geometry::{Area, Point, StageLayout};
+use super::cut::{Cut, adjacent_runs, intersect};
+use super::geometry::{Point, Rect, StageLayout};
 use quorum_base::SharedSort;
 use quorum_raft::NodeId;
 use std::f64::consts::TAU;
 
 /// The sizes of a side's label in pixels: with its verdict, and without.
-const FULL_LABEL: (f64, f64) = (150.0, 44.0);
-const SHORT_LABEL: (f64, f64) = (58.0, 32.0);
+const FULL_LABEL_SIZE: (f64, f64) = (150.0, 44.0);
+const SHORT_LABEL_SIZE: (f64, f64) = (58.0, 32.0);
 
 /// The number of sides that get a meter and a label. Searching for their places takes time.
-const LABELLED_SIDES: usize = 5;
+const MAX_LABELLED_SIDES: usize = 5;
 
 /// A stage that is divided into the sides of a partition.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
-pub struct Division {
+pub struct PartitionLayout {
     /// The lines between the sides.
     pub cuts: Vec<Cut>,
     /// One region for each side, or one for the whole stage.
     pub regions: Vec<Region>,
     /// The areas of the members, cards, controls, meters and labels.
-    taken: Vec<Area>,
+    occupied: Vec<Rect>,
 }
 
 /// The part of the stage that belongs to one side.
@@ -39,27 +39,27 @@ pub struct Region {
     /// The centre of the side's label, and whether there is room for its verdict. `None` if there is no room at all.
     pub label: Option<(Point, bool)>,
     /// The centre of the side's quorum meter. `None` if there are too many sides.
-    pub meter: Option<Point>,
+    pub meter_centre: Option<Point>,
 }
 
 /// A client's card, and the member at the other end of its wire.
-pub type Wired = (Area, NodeId);
+pub type ConnectedCard = (Rect, NodeId);
 
 /// Returns the point at which a wire leaves a client's card.
-pub fn wire_start(card: &Area) -> Point {
+pub fn wire_start(card: &Rect) -> Point {
     Point::new((card.left + card.right) / 2.0, card.bottom)
 }
 
 /// Divides the stage into a region for each of the `sides`, and avoids the `cards` and the `reserved` areas. With fewer than
 /// two sides, the whole stage is one region.
-pub fn divide(
+pub fn layout_partition(
     layout: &StageLayout,
     sides: &[Vec<NodeId>],
-    cards: &[Wired],
-    reserved: &[Area],
-) -> Division {
-    let mut taken = [&occupied(layout, cards), reserved].concat();
-    let meter = meter_room(layout);
+    cards: &[ConnectedCard],
+    reserved: &[Rect],
+) -> PartitionLayout {
+    let mut taken = [&occupied_areas(layout, cards), reserved].concat();
+    let meter = meter_outer_size(layout);
     if sides.len() < 2 {
         // The only link of two members runs through the centre.
         let below = if layout.members.len() == 2 {
@@ -68,111 +68,115 @@ pub fn divide(
             0.0
         };
         let wanted = layout.centre.moved(0.0, below);
-        let at = find_room(layout, meter, wanted, &[], &taken, &[]);
-        taken.push(Area::around(at, meter.0, meter.1));
-        let whole = Region {
+        let at = best_position(layout, meter, wanted, &[], &taken, &[]);
+        taken.push(Rect::around(at, meter.0, meter.1));
+        let region = Region {
             polygons: Vec::new(),
             members: layout.members.iter().map(|member| member.id).collect(),
             label: None,
-            meter: Some(at),
+            meter_centre: Some(at),
         };
-        return Division {
+        return PartitionLayout {
             cuts: Vec::new(),
-            regions: vec![whole],
-            taken,
+            regions: vec![region],
+            occupied: taken,
         };
     }
 
-    let (cuts, polygons) = outlines(layout, sides, &taken, cards);
+    let (cuts, polygons) = side_outlines(layout, sides, &taken, cards);
 
     // Meters matter more than labels, and the smallest side has the least room, so they choose first.
     let mut regions: Vec<Region> = Vec::new();
     for (side, (members, polygons)) in sides.iter().zip(polygons).enumerate().rev() {
-        let at = (side < LABELLED_SIDES).then(|| {
-            let (middle, links) = (centroid(layout, members), links(layout, members, cards));
-            find_room(layout, meter, middle, &polygons, &taken, &links)
+        let at = (side < MAX_LABELLED_SIDES).then(|| {
+            let (middle, links) = (
+                centroid(layout, members),
+                link_segments(layout, members, cards),
+            );
+            best_position(layout, meter, middle, &polygons, &taken, &links)
         });
-        taken.extend(at.map(|at| Area::around(at, meter.0, meter.1)));
+        taken.extend(at.map(|at| Rect::around(at, meter.0, meter.1)));
         regions.push(Region {
             polygons,
             members: members.clone(),
             label: None,
-            meter: at,
+            meter_centre: at,
         });
     }
     regions.reverse();
     let is_roomy = layout.meter_size(1).has_heading;
-    let sizes = &[FULL_LABEL, SHORT_LABEL][usize::from(!is_roomy)..];
-    for (members, region) in sides.iter().zip(&mut regions).take(LABELLED_SIDES) {
+    let sizes = &[FULL_LABEL_SIZE, SHORT_LABEL_SIZE][usize::from(!is_roomy)..];
+    for (members, region) in sides.iter().zip(&mut regions).take(MAX_LABELLED_SIDES) {
         let is_left = centroid(layout, members).x < layout.centre.x;
         let corner = Point::new(if is_left { 0.0 } else { layout.width }, layout.height);
-        let (polygons, links) = (&region.polygons, links(layout, members, cards));
+        let (polygons, links) = (&region.polygons, link_segments(layout, members, cards));
         // A label that would cover something is left out. The meter and the status line say the same.
         let found = sizes.iter().find_map(|&size| {
-            let at = find_room(layout, size, corner, polygons, &taken, &links);
-            let area = Area::around(at, size.0, size.1);
-            (is_inside(polygons, at, size) && overlap(&area, &taken) < 0.04 * size.0 * size.1)
+            let at = best_position(layout, size, corner, polygons, &taken, &links);
+            let area = Rect::around(at, size.0, size.1);
+            (contains_box(polygons, at, size)
+                && overlap_area(&area, &taken) < 0.04 * size.0 * size.1)
                 .then_some((at, area, size))
         });
         if let Some((at, area, size)) = found {
             taken.push(area);
-            region.label = Some((at, size == FULL_LABEL));
+            region.label = Some((at, size == FULL_LABEL_SIZE));
         }
     }
-    Division {
+    PartitionLayout {
         cuts,
         regions,
-        taken,
+        occupied: taken,
     }
 }
 
-impl Division {
-    /// Returns the position in [`Division::regions`] of a member's region.
-    pub fn region_of(&self, member: NodeId) -> Option<usize> {
+impl PartitionLayout {
+    /// Returns the position in [`PartitionLayout::regions`] of a member's region.
+    pub fn region_index(&self, member: NodeId) -> Option<usize> {
         let mut regions = self.regions.iter();
         regions.position(|region| region.members.contains(&member))
     }
 
-    /// Returns the centre of a card of this size for each member in `talks_to`: near that member, outside the ring if there
+    /// Returns the centre of a card of this size for each member in `endpoints`: near that member, outside the ring if there
     /// is room, and on its side of a partition. A side that is too small for both gives the card the place of its meter,
     /// unless it contains one of the `counting` members, whose meters are shown.
     pub fn place_cards(
         &self,
         layout: &StageLayout,
-        talks_to: &[NodeId],
+        endpoints: &[NodeId],
         counting: &[NodeId],
         size: (f64, f64),
     ) -> Vec<Point> {
         /// The length of a wire on which a request can be read, in pixels.
-        const WIRE: f64 = 64.0;
-        let (size, mut taken) = ((size.0 + 8.0, size.1 + 8.0), self.taken.clone());
+        const WIRE_PX: f64 = 64.0;
+        let (size, mut taken) = ((size.0 + 8.0, size.1 + 8.0), self.occupied.clone());
         let place = |id: &NodeId| {
-            let (Some(member), Some(region)) = (layout.member(*id), self.region_of(*id)) else {
+            let (Some(member), Some(region)) = (layout.member(*id), self.region_index(*id)) else {
                 return layout.centre;
             };
             let region = &self.regions[region];
             // There is usually more room beside the ring than above or below it.
             let outwards = Point::at_angle(member.angle);
             let aside = if outwards.x > 0.01 { 1.0 } else { -1.0 };
-            let reach = layout.rim() + WIRE + size.0 / 2.0;
+            let reach = layout.outer_radius() + WIRE_PX + size.0 / 2.0;
             let wanted = member
                 .at
                 .moved(aside * reach, outwards.y * layout.radius / 2.0);
-            let links = links(layout, &region.members, &[]);
-            let mut at = find_room(layout, size, wanted, &region.polygons, &taken, &links);
+            let links = link_segments(layout, &region.members, &[]);
+            let mut at = best_position(layout, size, wanted, &region.polygons, &taken, &links);
             let is_counting = region.members.iter().any(|id| counting.contains(id));
-            if let Some(meter) = region.meter.filter(|_| !is_counting)
+            if let Some(meter) = region.meter_centre.filter(|_| !is_counting)
                 && !self.cuts.is_empty()
-                && !is_inside(&region.polygons, at, size)
+                && !contains_box(&region.polygons, at, size)
             {
-                let ((width, height), mut rest) = (meter_room(layout), taken.clone());
-                rest.retain(|area| *area != Area::around(meter, width, height));
-                at = find_room(layout, size, wanted, &region.polygons, &rest, &links);
+                let ((width, height), mut rest) = (meter_outer_size(layout), taken.clone());
+                rest.retain(|area| *area != Rect::around(meter, width, height));
+                at = best_position(layout, size, wanted, &region.polygons, &rest, &links);
             }
-            taken.push(Area::around(at, size.0, size.1));
+            taken.push(Rect::around(at, size.0, size.1));
             at
         };
-        talks_to.iter().map(place).collect()
+        endpoints.iter().map(place).collect()
     }
 
     /// Returns the centre of a caption in a free corner, preferably a lower one. It must not cover one of the `cards` either.
@@ -180,27 +184,30 @@ impl Division {
         &self,
         layout: &StageLayout,
         size: (f64, f64),
-        cards: &[Area],
+        cards: &[Rect],
     ) -> Option<Point> {
         let middle = Point::new(layout.width / 2.0, layout.height / 2.0);
-        let corners = corners_of(middle, (layout.width - size.0, layout.height - size.1));
+        let corners = box_corners(middle, (layout.width - size.0, layout.height - size.1));
         corners.into_iter().rev().find(|at| {
-            let area = Area::around(*at, size.0, size.1);
-            overlap(&area, &self.taken) + overlap(&area, cards) == 0.0
+            let area = Rect::around(*at, size.0, size.1);
+            overlap_area(&area, &self.occupied) + overlap_area(&area, cards) == 0.0
         })
     }
 }
 
 /// Returns the size of a meter with its margin.
-fn meter_room(layout: &StageLayout) -> (f64, f64) {
+fn meter_outer_size(layout: &StageLayout) -> (f64, f64) {
     let meter = layout.meter_size(1);
     let margin = if meter.has_heading { 12.0 } else { 2.0 };
     (meter.width + margin, meter.height + margin)
 }
 
 /// Returns the areas of the members and of the clients' cards.
-fn occupied(layout: &StageLayout, cards: &[Wired]) -> Vec<Area> {
-    let members = layout.members.iter().flat_map(|it| layout.large_areas(it));
+fn occupied_areas(layout: &StageLayout, cards: &[ConnectedCard]) -> Vec<Rect> {
+    let members = layout
+        .members
+        .iter()
+        .flat_map(|it| layout.member_part_areas(it));
     members.chain(cards.iter().map(|(card, _)| *card)).collect()
 }
 
@@ -208,27 +215,31 @@ fn occupied(layout: &StageLayout, cards: &[Wired]) -> Vec<Area> {
 type Polygons = Vec<Vec<Point>>;
 
 /// Returns the lines between two or more `sides`, which avoid the `taken` areas, and the polygons of each side.
-fn outlines(
+fn side_outlines(
     layout: &StageLayout,
     sides: &[Vec<NodeId>],
-    taken: &[Area],
-    cards: &[Wired],
+    taken: &[Rect],
+    cards: &[ConnectedCard],
 ) -> (Vec<Cut>, Vec<Polygons>) {
     let mut wedges: Vec<(usize, Vec<usize>)> = Vec::new();
     for (side, members) in sides.iter().enumerate() {
-        wedges.extend(runs(layout, members).into_iter().map(|run| (side, run)));
+        wedges.extend(
+            adjacent_runs(layout, members)
+                .into_iter()
+                .map(|run| (side, run)),
+        );
     }
     wedges.shared_sort_by_key(|(_, run)| run[0]);
     let starts: Vec<usize> = wedges.iter().map(|(_, run)| run[0]).collect();
-    let borders = Borders::new(layout, taken, cards).route(&starts);
+    let borders = BorderRouter::new(layout, taken, cards).route(&starts);
     let (mut cuts, mut polygons) = (Vec::new(), vec![Vec::new(); sides.len()]);
-    for (place, (side, run)) in wedges.iter().enumerate() {
+    for (i, (side, run)) in wedges.iter().enumerate() {
         let ([hub, gap, exit], [_, next_gap, next_exit]) =
-            (borders[place], borders[(place + 1) % borders.len()]);
+            (borders[i], borders[(i + 1) % borders.len()]);
         let points = vec![next_exit, next_gap, hub, gap, exit];
         polygons[*side].push([points.clone(), stage_corners(layout, exit, next_exit)].concat());
         if *side > 0 {
-            let behind = run.iter().map(|place| layout.members[*place].id).collect();
+            let behind = run.iter().map(|i| layout.members[*i].id).collect();
             cuts.push(Cut { points, behind });
         }
     }
@@ -236,64 +247,71 @@ fn outlines(
 }
 
 /// Returns whether a point is inside one of the polygons.
-pub(crate) fn contains(polygons: &[Vec<Point>], point: Point) -> bool {
+pub(crate) fn contains_point(polygons: &[Vec<Point>], point: Point) -> bool {
     let outside = Point::new(-10_007.0, -9_001.0);
     polygons.iter().any(|polygon| {
         let edges = polygon.iter().zip(polygon.iter().cycle().skip(1));
-        let crossed = edges.filter(|(a, b)| crossing(**a, **b, outside, point).is_some());
+        let crossed = edges.filter(|(a, b)| intersect(**a, **b, outside, point).is_some());
         crossed.count() % 2 == 1
     })
 }
 
 /// Returns whether a box is inside the polygons. It may touch their outline, as it does at the edge of the stage.
-fn is_inside(polygons: &[Vec<Point>], centre: Point, (width, height): (f64, f64)) -> bool {
-    let corners = corners_of(centre, (width - 2.0, height - 2.0));
-    corners.iter().all(|corner| contains(polygons, *corner))
+fn contains_box(polygons: &[Vec<Point>], centre: Point, (width, height): (f64, f64)) -> bool {
+    let corners = box_corners(centre, (width - 2.0, height - 2.0));
+    corners
+        .iter()
+        .all(|corner| contains_point(polygons, *corner))
 }
 
 fn centroid(layout: &StageLayout, members: &[NodeId]) -> Point {
-    let places = members.iter().filter_map(|id| layout.member(*id));
+    let points = members.iter().filter_map(|id| layout.member(*id));
     let share = 1.0 / members.len() as f64;
-    places.fold(Point::default(), |sum, member| {
+    points.fold(Point::default(), |sum, member| {
         sum.moved(member.at.x * share, member.at.y * share)
     })
 }
 
 /// Returns the lines on which messages travel within a side: between its members, and from its clients.
-fn links(layout: &StageLayout, members: &[NodeId], cards: &[Wired]) -> Vec<(Point, Point)> {
-    let places: Vec<Point> = members
+fn link_segments(
+    layout: &StageLayout,
+    members: &[NodeId],
+    cards: &[ConnectedCard],
+) -> Vec<(Point, Point)> {
+    let points: Vec<Point> = members
         .iter()
         .filter_map(|id| Some(layout.member(*id)?.at))
         .collect();
     // The links of a large side cover all of it.
-    let pairs = places.iter().enumerate().filter(|_| members.len() <= 9);
-    let pairs = pairs.flat_map(|(i, a)| places[..i].iter().map(move |b| (*a, *b)));
-    pairs.chain(wires(layout, cards)).collect()
+    let pairs = points.iter().enumerate().filter(|_| members.len() <= 9);
+    let pairs = pairs.flat_map(|(i, a)| points[..i].iter().map(move |b| (*a, *b)));
+    pairs.chain(wire_segments(layout, cards)).collect()
 }
 
-fn wires(layout: &StageLayout, cards: &[Wired]) -> Vec<(Point, Point)> {
-    let wire = |(card, member): &Wired| Some((wire_start(card), layout.member(*member)?.at));
+fn wire_segments(layout: &StageLayout, cards: &[ConnectedCard]) -> Vec<(Point, Point)> {
+    let wire =
+        |(card, member): &ConnectedCard| Some((wire_start(card), layout.member(*member)?.at));
     cards.iter().filter_map(wire).collect()
 }
 
 /// Returns the corners of a box, clockwise.
-fn corners_of(centre: Point, (width, height): (f64, f64)) -> [Point; 4] {
+fn box_corners(centre: Point, (width, height): (f64, f64)) -> [Point; 4] {
     [(-0.5, -0.5), (0.5, -0.5), (0.5, 0.5), (-0.5, 0.5)]
         .map(|(x, y)| centre.moved(x * width, y * height))
 }
 
-fn overlap(area: &Area, taken: &[Area]) -> f64 {
+fn overlap_area(area: &Rect, taken: &[Rect]) -> f64 {
     taken.iter().map(|other| area.overlap(other)).sum()
 }
 
 /// Returns the centre for a box that covers the least, stays inside the `polygons`, keeps clear of the `links` and is nearest to
 /// `wanted`, in about this order of importance.
-fn find_room(
+fn best_position(
     layout: &StageLayout,
     (width, height): (f64, f64),
     wanted: Point,
     polygons: &[Vec<Point>],
-    taken: &[Area],
+    taken: &[Rect],
     links: &[(Point, Point)],
 ) -> Point {
     const COST_OF_WRONG_SIDE: f64 = 10_000.0;
@@ -315,21 +333,21 @@ fn find_room(
     for at in [wanted].into_iter().chain(grid).map(on_stage) {
         let mut cost = at.distance(wanted);
         if cost < best.0 {
-            cost += 3.0 * overlap(&Area::around(at, width, height), taken);
+            cost += 3.0 * overlap_area(&Rect::around(at, width, height), taken);
         }
         if cost < best.0 {
             // A box at the edge of the stage touches the polygon's outline.
-            let corners = corners_of(at, (width - 2.0, height - 2.0));
-            let outside = corners.iter().filter(|it| !contains(polygons, **it));
+            let corners = box_corners(at, (width - 2.0, height - 2.0));
+            let outside = corners.iter().filter(|it| !contains_point(polygons, **it));
             let diagonals = [(corners[0], corners[2]), (corners[1], corners[3])];
             let crosses = |(a, b): &(Point, Point)| {
                 diagonals
                     .iter()
-                    .any(|(c, d)| crossing(*a, *b, *c, *d).is_some())
+                    .any(|(c, d)| intersect(*a, *b, *c, *d).is_some())
             };
             if !polygons.is_empty() {
                 cost += COST_OF_CORNER_OUTSIDE * outside.count() as f64;
-                cost += COST_OF_WRONG_SIDE * f64::from(!contains(polygons, at));
+                cost += COST_OF_WRONG_SIDE * f64::from(!contains_point(polygons, at));
             }
             cost += COST_OF_LINK * f64::from(links.iter().any(crosses));
         }
@@ -353,19 +371,23 @@ fn stage_corners(layout: &StageLayout, from: Point, to: Point) -> Vec<Point> {
 }
 
 /// Routes the borders between wedges around members, cards and wires.
-struct Borders<'a> {
+struct BorderRouter<'a> {
     layout: &'a StageLayout,
-    obstacles: &'a [Area],
+    obstacles: &'a [Rect],
     /// Lines that a border should not cross: the clients' wires, and the borders so far.
     lines: Vec<(Point, Point)>,
 }
 
-impl<'a> Borders<'a> {
-    fn new(layout: &'a StageLayout, obstacles: &'a [Area], cards: &[Wired]) -> Borders<'a> {
-        Borders {
+impl<'a> BorderRouter<'a> {
+    fn new(
+        layout: &'a StageLayout,
+        obstacles: &'a [Rect],
+        cards: &[ConnectedCard],
+    ) -> BorderRouter<'a> {
+        BorderRouter {
             layout,
             obstacles,
-            lines: wires(layout, cards),
+            lines: wire_segments(layout, cards),
         }
     }
 
@@ -373,7 +395,7 @@ impl<'a> Borders<'a> {
     fn route(&mut self, starts: &[usize]) -> Vec<[Point; 3]> {
         let (hub, gaps) = self.hub_and_gaps(starts);
         let border = |gap: Point| {
-            let exit = self.exit(hub, gap);
+            let exit = self.exit_point(hub, gap);
             self.lines.push((gap, exit));
             [hub, gap, exit]
         };
@@ -412,7 +434,7 @@ impl<'a> Borders<'a> {
     }
 
     /// Continues the line from `hub` through `gap` to the edge of the stage, and turns it if something is in the way.
-    fn exit(&self, hub: Point, gap: Point) -> Point {
+    fn exit_point(&self, hub: Point, gap: Point) -> Point {
         let layout = self.layout;
         let straight = (gap.y - hub.y).atan2(gap.x - hub.x);
         cheapest((-10..=10).map(|tenth: i32| {
@@ -431,7 +453,7 @@ impl<'a> Borders<'a> {
                 .members
                 .iter()
                 .map(|it| layout.centre.towards(it.at, 50.0));
-            let cost = match rays.any(|far| crossing(gap, exit, layout.centre, far).is_some()) {
+            let cost = match rays.any(|far| intersect(gap, exit, layout.centre, far).is_some()) {
                 true => f64::INFINITY,
                 false => f64::from(tenth.abs()) * 2.0 + self.cost(gap, exit),
             };
@@ -445,9 +467,9 @@ impl<'a> Borders<'a> {
         const COST_OF_CROSSING: f64 = 150.0;
         let steps = (from.distance(to) / STEP).ceil().max(1.0);
         let points = (0..=steps as u32).map(|step| from.towards(to, f64::from(step) / steps));
-        let covered = points.filter(|at| self.obstacles.iter().any(|area| area.has(*at)));
+        let covered = points.filter(|at| self.obstacles.iter().any(|area| area.has_point(*at)));
         let lines = self.lines.iter();
-        let crossed = lines.filter(|(a, b)| crossing(from, to, *a, *b).is_some());
+        let crossed = lines.filter(|(a, b)| intersect(from, to, *a, *b).is_some());
         covered.count() as f64 * STEP + crossed.count() as f64 * COST_OF_CROSSING
     }
 }
@@ -463,7 +485,7 @@ mod tests {
     use super::*;
 
     /// The stages of a desktop, a laptop, a tablet, an iframe and a phone, each with the size of a client's card.
-    const STAGES: [((f64, f64), (f64, f64)); 5] = [
+    const STAGE_SIZES: [((f64, f64), (f64, f64)); 5] = [
         ((993.0, 620.0), (202.0, 128.0)),
         ((883.0, 470.0), (202.0, 128.0)),
         ((706.0, 526.0), (202.0, 128.0)),
@@ -472,11 +494,11 @@ mod tests {
     ];
 
     /// Calls `check` for every size of cluster and stage, with the clients' cards.
-    fn for_each_layout(check: impl Fn(&StageLayout, &[Wired])) {
-        for (size, (width, bottom)) in STAGES {
+    fn for_each_layout(check: impl Fn(&StageLayout, &[ConnectedCard])) {
+        for (size, (width, bottom)) in STAGE_SIZES {
             for count in 1..=9 {
                 let ids: Vec<NodeId> = (1..=count).map(NodeId).collect();
-                let cards = [0.0, size.0 - width].map(|left| Area {
+                let cards = [0.0, size.0 - width].map(|left| Rect {
                     left,
                     top: 0.0,
                     right: left + width,
@@ -484,26 +506,26 @@ mod tests {
                 });
                 let via = if count > 2 { [count, 2] } else { [1, count] };
                 let wired = [(cards[0], NodeId(via[0])), (cards[1], NodeId(via[1]))];
-                check(&StageLayout::large(&ids, size, &cards), &wired);
+                check(&StageLayout::with_large_members(&ids, size, &cards), &wired);
             }
         }
     }
 
-    fn covered(layout: &StageLayout, cards: &[Wired], meter: Point) -> f64 {
+    fn meter_overlap(layout: &StageLayout, cards: &[ConnectedCard], meter: Point) -> f64 {
         let size = layout.meter_size(1);
-        let taken = occupied(layout, cards);
-        overlap(&Area::around(meter, size.width, size.height), &taken)
+        let taken = occupied_areas(layout, cards);
+        overlap_area(&Rect::around(meter, size.width, size.height), &taken)
     }
 
     #[test]
     fn members_are_readable_and_the_meter_covers_none_of_them() {
         for_each_layout(|layout, cards| {
             assert!(layout.radius >= 16.0, "{layout:?}");
-            let Division { cuts, regions, .. } = divide(layout, &[], cards, &[]);
+            let PartitionLayout { cuts, regions, .. } = layout_partition(layout, &[], cards, &[]);
             assert_eq!(
                 (
                     cuts.len(),
-                    covered(layout, cards, regions[0].meter.unwrap())
+                    meter_overlap(layout, cards, regions[0].meter_centre.unwrap())
                 ),
                 (0, 0.0),
                 "{layout:?}"
@@ -514,9 +536,9 @@ mod tests {
     #[test]
     fn a_single_member_has_room_for_a_pod_phase() {
         for size in [(390.0, 148.0), (250.0, 530.0)] {
-            let layout = StageLayout::large(&[NodeId(1)], size, &[]);
+            let layout = StageLayout::with_large_members(&[NodeId(1)], size, &[]);
             assert!(
-                layout.large_sizes().value_columns() >= "Running".len(),
+                layout.metrics().value_columns() >= "Running".len(),
                 "{layout:?}"
             );
         }
@@ -531,13 +553,14 @@ mod tests {
             {
                 let (minority, majority) =
                     (1..=5).map(NodeId).partition(|id| minority.contains(&id.0));
-                for region in divide(layout, &[majority, minority], cards, &[]).regions {
+                for region in layout_partition(layout, &[majority, minority], cards, &[]).regions {
                     assert!(
-                        region.label.is_some() && contains(&region.polygons, region.meter.unwrap()),
+                        region.label.is_some()
+                            && contains_point(&region.polygons, region.meter_centre.unwrap()),
                         "{layout:?}"
                     );
                     assert!(
-                        covered(layout, cards, region.meter.unwrap()) < 100.0,
+                        meter_overlap(layout, cards, region.meter_centre.unwrap()) < 100.0,
                         "{layout:?}"
                     );
                 }
@@ -546,26 +569,26 @@ mod tests {
     }
 
     #[test]
-    fn the_client_of_an_isolated_member_is_on_its_side_and_off_a_shown_meter() {
-        const CARD: (f64, f64) = (108.0, 36.0);
+    fn isolated_members_client_stays_on_its_side_and_off_the_meter() {
+        const CARD_SIZE: (f64, f64) = (108.0, 36.0);
         let ids: Vec<NodeId> = (1..=5).map(NodeId).collect();
         for size in [(510.0, 530.0), (600.0, 480.0), (900.0, 600.0)] {
-            let layout = StageLayout::large(&ids, size, &[]);
+            let layout = StageLayout::with_large_members(&ids, size, &[]);
             for isolated in &ids {
                 let (minority, majority) = ids.iter().partition(|id| *id == isolated);
-                let division = divide(&layout, &[majority, minority], &[], &[]);
+                let division = layout_partition(&layout, &[majority, minority], &[], &[]);
                 let region = &division.regions[1];
                 let card =
-                    |counting| division.place_cards(&layout, &[*isolated], counting, CARD)[0];
+                    |counting| division.place_cards(&layout, &[*isolated], counting, CARD_SIZE)[0];
                 assert!(
-                    is_inside(&region.polygons, card(&[]), CARD),
+                    contains_box(&region.polygons, card(&[]), CARD_SIZE),
                     "{size:?} {isolated}"
                 );
 
                 let (at, meter) = (card(&ids), layout.meter_size(1));
-                let meter = Area::around(region.meter.unwrap(), meter.width, meter.height);
+                let meter = Rect::around(region.meter_centre.unwrap(), meter.width, meter.height);
                 assert_eq!(
-                    Area::around(at, CARD.0, CARD.1).overlap(&meter),
+                    Rect::around(at, CARD_SIZE.0, CARD_SIZE.1).overlap(&meter),
                     0.0,
                     "{size:?} {isolated}"
                 );
@@ -593,10 +616,11 @@ mod tests {
                 partitions.push((0..3).map(|rest| every_third(rest).collect()).collect());
             }
             for sides in partitions {
-                let (_, regions) = outlines(layout, &sides, &occupied(layout, cards), cards);
+                let (_, regions) =
+                    side_outlines(layout, &sides, &occupied_areas(layout, cards), cards);
                 for (side, region) in sides.iter().zip(&regions) {
                     for member in &layout.members {
-                        let is_inside = contains(region, member.at);
+                        let is_inside = contains_point(region, member.at);
                         assert_eq!(
                             is_inside,
                             side.contains(&member.id),

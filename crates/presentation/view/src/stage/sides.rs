@@ -9,27 +9,27 @@ use std::cmp::Reverse;
 /// The groups in the order of their letters. The last partition has named them: a side is the one that most of its
 /// members were put on. Members that were not named are the first. Where links were cut one by one, the largest group is
 /// the first.
-pub(crate) fn sides(session: &Session, groups: &[Vec<NodeId>]) -> Vec<Vec<NodeId>> {
+pub(crate) fn ordered_sides(session: &Session, groups: &[Vec<NodeId>]) -> Vec<Vec<NodeId>> {
     let mut sides = groups.to_vec();
     if sides.len() > 1 {
-        let named = named(session);
-        let of = |id: &NodeId| named.iter().position(|side| side.contains(id));
+        let named = last_partition_groups(session);
+        let index_of = |id: &NodeId| named.iter().position(|side| side.contains(id));
         sides.shared_sort_by_key(|side| {
-            let places: Vec<_> = side.iter().map(of).collect();
-            let of_same = |place: &Option<usize>| places.iter().filter(|one| *one == place).count();
-            places
+            let indexes: Vec<_> = side.iter().map(index_of).collect();
+            let count = |index: &Option<usize>| indexes.iter().filter(|i| *i == index).count();
+            indexes
                 .iter()
                 .copied()
-                .max_by_key(|place| (of_same(place), Reverse(*place)))
+                .max_by_key(|index| (count(index), Reverse(*index)))
         });
     }
     sides
 }
 
 /// The sides as the last partition has named them; none if all cuts were healed since.
-fn named(session: &Session) -> Vec<Vec<NodeId>> {
-    for done in session.past_actions() {
-        let mut action = done.action;
+fn last_partition_groups(session: &Session) -> Vec<Vec<NodeId>> {
+    for past in session.past_actions() {
+        let mut action = past.action;
         loop {
             action = match action {
                 Action::During { action, .. } => *action,
@@ -47,18 +47,18 @@ fn named(session: &Session) -> Vec<Vec<NodeId>> {
 mod tests {
     use super::*;
     use crate::frame;
-    use crate::trial::elected;
+    use crate::test_support::run_with_leader;
     use quorum_cluster::{Links, WorldOptions};
 
     fn ids(ids: &[u64]) -> Vec<NodeId> {
         ids.iter().copied().map(NodeId).collect()
     }
 
-    fn five() -> Session {
-        elected(WorldOptions::with_members(5)).0
+    fn five_members() -> Session {
+        run_with_leader(WorldOptions::with_members(5)).0
     }
 
-    fn cut(session: &mut Session, sides: &[&[u64]]) -> Vec<Vec<NodeId>> {
+    fn partition(session: &mut Session, sides: &[&[u64]]) -> Vec<Vec<NodeId>> {
         let groups = sides.iter().map(|side| ids(side)).collect();
         session.act(Action::Partition { groups }).unwrap();
         frame(session).sides
@@ -66,30 +66,29 @@ mod tests {
 
     #[test]
     fn sides_keep_their_letters_while_members_change_sides() {
-        let mut session = five();
+        let mut session = five_members();
         for (a, b) in [
             (&[3, 4, 5][..], &[1, 2][..]),
             (&[4, 5], &[1, 2, 3]),
             (&[2, 4, 5], &[1, 3]),
             (&[1, 2, 4, 5], &[3]),
         ] {
-            assert_eq!(cut(&mut session, &[a, b]), [ids(a), ids(b)]);
+            assert_eq!(partition(&mut session, &[a, b]), [ids(a), ids(b)]);
         }
         assert_eq!(frame(&session).groups[0], ids(&[1, 2, 4, 5]), "the largest");
     }
 
     #[test]
     fn members_that_a_partition_does_not_name_are_side_a() {
-        let mut session = five();
-        let sides = cut(&mut session, &[&[1, 2, 3]]);
+        let mut session = five_members();
+        let sides = partition(&mut session, &[&[1, 2, 3]]);
         assert_eq!(sides, [ids(&[4, 5]), ids(&[1, 2, 3])]);
     }
 
     #[test]
-    fn a_side_that_is_cut_further_keeps_its_letter_and_without_a_partition_the_largest_is_the_first()
-     {
-        let mut session = five();
-        cut(&mut session, &[&[1, 2], &[3, 4, 5]]);
+    fn split_side_keeps_its_letter_and_link_cuts_order_by_size() {
+        let mut session = five_members();
+        partition(&mut session, &[&[1, 2], &[3, 4, 5]]);
         let links = Links::Of(NodeId(4));
         session.act(Action::CutLinks { links }).unwrap();
         let sides = frame(&session).sides;
@@ -102,8 +101,8 @@ mod tests {
     }
 
     #[test]
-    fn a_cut_for_a_while_names_the_sides_as_well() {
-        let mut session = five();
+    fn scheduled_temporary_partition_also_orders_the_sides() {
+        let mut session = five_members();
         let groups = vec![ids(&[1]), ids(&[2, 3, 4, 5])];
         let cut = Action::Partition { groups }.during(1_000_000);
         let time = session.now().after(500_000);

@@ -1,9 +1,9 @@
 //! Released names, for programs that use them.
 
-use super::outages::bands;
+use super::outages::outage_bands;
 use super::{
-    OutageView, TimelineView, Told, Window, leaderless_names, outage_names, picture, words_at,
-    words_under,
+    OutageView, TimelineFormatter, TimelineView, Window, describe_hover, describe_playhead,
+    lay_out, leaderless_labels, outage_labels,
 };
 use crate::member_names::Names;
 use crate::wording::names::{known, named};
@@ -11,8 +11,8 @@ use quorum_sim::SimTime;
 use quorum_timeline::{Comparison, MarkerKind, RunSummary, Session};
 
 named! {
-    happening_words(what: MarkerKind) -> String
-    comparison_words(comparison: &Comparison, first: &str, second: &str, at: SimTime) -> Vec<String>
+    happening_words = describe_marker(what: MarkerKind) -> String
+    comparison_words = describe_comparison(comparison: &Comparison, first: &str, second: &str, at: SimTime) -> Vec<String>
 }
 
 /// A time without a leader.
@@ -23,7 +23,7 @@ pub type VacancyView = OutageView;
 #[deprecated(note = "now `view::Scene::timeline`")]
 pub fn outline(chronicle: &RunSummary, window: Window, width: u32) -> TimelineView {
     let end = window.to();
-    picture(chronicle, window, width, end, &|it| outage_names(it, end))
+    lay_out(chronicle, window, width, end, &|it| outage_labels(it, end))
 }
 
 /// A picture with nothing but the times without a leader.
@@ -31,7 +31,7 @@ pub fn outline(chronicle: &RunSummary, window: Window, width: u32) -> TimelineVi
 pub(super) fn with_vacancies(chronicle: &RunSummary, window: Window, width: u32) -> TimelineView {
     let all = chronicle.vacancies();
     TimelineView {
-        vacancies: bands(all, window, width, window.to(), &leaderless_names),
+        vacancies: outage_bands(all, window, width, window.to(), &leaderless_labels),
         ..TimelineView::default()
     }
 }
@@ -41,24 +41,24 @@ pub(super) fn with_vacancies(chronicle: &RunSummary, window: Window, width: u32)
 pub fn under_words(chronicle: &RunSummary, picture: &TimelineView, x: u32) -> String {
     // How far the run goes is not known here, so an outage that is not over is left out.
     with_names(&known(), SimTime::ZERO, &|told| {
-        words_under(chronicle, told, picture, x)
+        describe_hover(chronicle, told, picture, x)
     })
 }
 
 /// Now [`Scene::playhead_words`](crate::Scene::playhead_words).
 #[deprecated(note = "now `view::Scene::playhead_words`")]
 pub fn playhead_words(session: &Session) -> String {
-    let names = Names::of(session.world());
+    let names = Names::from_world(session.world());
     with_names(&names, session.end().time, &|told| {
-        words_at(session.summary(), told, session.now())
+        describe_playhead(session.summary(), told, session.now())
     })
 }
 
-fn with_names(names: &Names, end: SimTime, tell: &dyn Fn(&Told) -> String) -> String {
-    tell(&Told {
-        clock: &|at| at.to_string(),
-        happened: &|what| names.happening_words(what),
-        outage: &|outage| outage_names(outage, end),
+fn with_names(names: &Names, end: SimTime, tell: &dyn Fn(&TimelineFormatter) -> String) -> String {
+    tell(&TimelineFormatter {
+        format_time: &|at| at.to_string(),
+        describe_marker: &|what| names.describe_marker(what),
+        outage_labels: &|outage| outage_labels(outage, end),
         end,
     })
 }

@@ -6,22 +6,22 @@
 mod deprecated;
 mod outages;
 mod requests;
+mod text;
 mod window;
-mod wording;
 
 #[expect(deprecated, reason = "released names, for programs that use them")]
 pub use deprecated::{
     VacancyView, comparison_words, happening_words, outline, playhead_words, under_words,
 };
-pub(crate) use outages::{OutageNames, leaderless_names};
+pub(crate) use outages::{OutageLabelsFn, leaderless_labels};
 pub use outages::{OutageView, outage_summary};
-pub use requests::{RequestMark, grows};
-pub(crate) use requests::{longest_wait, request_words};
+pub use requests::{RequestMark, changes_with_time};
+pub(crate) use requests::{describe_request, oldest_pending_request};
+pub(crate) use text::{TimelineFormatter, describe_hover, describe_playhead};
+pub use text::{describe_last_action, leaderless_text};
 pub use window::Window;
-pub(crate) use wording::{Told, words_at, words_under};
-pub use wording::{last_action_words, vacancy_words};
 #[doc(hidden)]
-pub use {outages::outage_names, wording::decimals};
+pub use {outages::outage_labels, text::decimal_places};
 
 use quorum_base::SharedSort;
 use quorum_raft::{NodeId, Term};
@@ -32,16 +32,16 @@ use quorum_timeline::{
 };
 
 /// Narrower bars than this, in pixels, are swallowed by the next one.
-const NARROWEST_BAR: u32 = 2;
+const MIN_BAR_WIDTH_PX: u32 = 2;
 
 /// Ticks of a kind and lane that are nearer to each other than this, in pixels, become one.
-const NEAREST_TICK: u32 = 3;
+const MIN_TICK_GAP_PX: u32 = 3;
 
 /// As near as this to the pointer counts as under it, in pixels.
-const UNDER: u32 = 5;
+const HIT_RADIUS_PX: u32 = 5;
 
 /// Labels of the axis are at least this far apart, in pixels.
-const NEAREST_LABEL: u64 = 90;
+const MIN_LABEL_GAP_PX: u64 = 90;
 
 /// A part of a run as it is drawn in a picture of some width.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -146,12 +146,12 @@ pub struct BranchView {
 /// The part of the session's branch that lies in the window, in a picture of this width.
 pub fn timeline(session: &Session, window: Window, width: u32) -> TimelineView {
     let end = session.end().time;
-    let names = |outage: &Outage| outage_names(outage, end);
+    let names = |outage: &Outage| outage_labels(outage, end);
     let mut view = TimelineView {
         branches: branches(session, window, width),
-        ..picture(session.summary(), window, width, end, &names)
+        ..lay_out(session.summary(), window, width, end, &names)
     };
-    if view.has_marks && requests::are_of_shop(session) {
+    if view.has_marks && requests::is_mostly_kubernetes_traffic(session) {
         (view.has_marks, view.requests) = (false, Vec::new());
     }
     view
@@ -159,68 +159,68 @@ pub fn timeline(session: &Session, window: Window, width: u32) -> TimelineView {
 
 /// The same of an outline, whoever has written it. `end`: how far it goes. `names`: what an outage is called.
 #[doc(hidden)]
-pub fn picture(
-    chronicle: &RunSummary,
+pub fn lay_out(
+    summary: &RunSummary,
     window: Window,
     width: u32,
     end: SimTime,
-    names: OutageNames,
+    names: OutageLabelsFn,
 ) -> TimelineView {
-    let place = |time| window.place(time, width);
-    let until = |to: Option<Position>| to.map_or(width, |to| place(to.time));
-    let lanes = chronicle.member_timelines().iter().map(|lane| {
-        let absences = chronicle.removals().iter();
-        let own = absences.filter(|absence| absence.member == lane.member);
-        let all = bars(&lane.stretches, window, width);
+    let x_at = |time| window.x_at(time, width);
+    let until = |to: Option<Position>| to.map_or(width, |to| x_at(to.time));
+    let lanes = summary.member_timelines().iter().map(|lane| {
+        let absences = summary.removals().iter();
+        let removals = absences.filter(|absence| absence.member == lane.member);
+        let all = status_bars(&lane.stretches, window, width);
         LaneView {
             member: lane.member,
-            bars: own.fold(all, |bars, absence| {
-                without(&bars, place(absence.from.time), until(absence.to))
+            bars: removals.fold(all, |bars, absence| {
+                subtract_range(&bars, x_at(absence.from.time), until(absence.to))
             }),
         }
     });
     let lanes: Vec<LaneView> = lanes.filter(|lane| !lane.bars.is_empty()).collect();
-    let cuts = chronicle.partitions().iter().filter(|cut| {
+    let cuts = summary.partitions().iter().filter(|cut| {
         cut.from.time <= window.to() && cut.to.is_none_or(|to| to.time >= window.from)
     });
     TimelineView {
         window,
         width,
-        ticks: ticks(chronicle, &lanes, window, width),
+        ticks: marker_ticks(summary, &lanes, window, width),
         cuts: cuts
-            .map(|cut| (place(cut.from.time), until(cut.to)))
-            .fold(Vec::new(), join),
-        outages: outages::bands(chronicle.outages(), window, width, end, names),
-        has_marks: requests::are_many(chronicle),
-        requests: requests::requests(chronicle, window, width, end),
-        axis: axis(window, width),
+            .map(|cut| (x_at(cut.from.time), until(cut.to)))
+            .fold(Vec::new(), merge_band),
+        outages: outages::outage_bands(summary.outages(), window, width, end, names),
+        has_marks: requests::has_enough_requests(summary),
+        requests: requests::request_marks(summary, window, width, end),
+        axis: axis_labels(window, width),
         lanes,
-        ..deprecated::with_vacancies(chronicle, window, width)
+        ..deprecated::with_vacancies(summary, window, width)
     }
 }
 
-fn bars(stretches: &[StatusInterval], window: Window, width: u32) -> Vec<BarView> {
-    let before = stretches.partition_point(|stretch| stretch.from.time <= window.from);
+fn status_bars(intervals: &[StatusInterval], window: Window, width: u32) -> Vec<BarView> {
+    let before = intervals.partition_point(|interval| interval.from.time <= window.from);
     let mut bars: Vec<BarView> = Vec::new();
-    for stretch in &stretches[before.saturating_sub(1)..] {
-        if stretch.from.time > window.to() {
+    for interval in &intervals[before.saturating_sub(1)..] {
+        if interval.from.time > window.to() {
             break;
         }
-        let from = window.place(stretch.from.time, width);
+        let from = window.x_at(interval.from.time, width);
         if let Some(last) = bars.last_mut() {
             last.to = from;
-            if last.to - last.from < NARROWEST_BAR {
-                *last = bar(stretch, last.from, width);
+            if last.to - last.from < MIN_BAR_WIDTH_PX {
+                *last = status_bar(interval, last.from, width);
                 continue;
             }
         }
-        bars.push(bar(stretch, from, width));
+        bars.push(status_bar(interval, from, width));
     }
     bars
 }
 
 /// The bars without what lies between these places.
-fn without(bars: &[BarView], from: u32, to: u32) -> Vec<BarView> {
+fn subtract_range(bars: &[BarView], from: u32, to: u32) -> Vec<BarView> {
     let parts = bars.iter().flat_map(|bar| {
         let before = BarView {
             to: bar.to.min(from),
@@ -235,24 +235,29 @@ fn without(bars: &[BarView], from: u32, to: u32) -> Vec<BarView> {
     parts.filter(|bar| bar.from < bar.to).collect()
 }
 
-fn bar(stretch: &StatusInterval, from: u32, to: u32) -> BarView {
+fn status_bar(interval: &StatusInterval, from: u32, to: u32) -> BarView {
     BarView {
         from,
         to,
-        term: stretch.term,
-        standing: stretch.standing,
+        term: interval.term,
+        standing: interval.standing,
     }
 }
 
-fn ticks(chronicle: &RunSummary, lanes: &[LaneView], window: Window, width: u32) -> Vec<TickView> {
+fn marker_ticks(
+    summary: &RunSummary,
+    lanes: &[LaneView],
+    window: Window,
+    width: u32,
+) -> Vec<TickView> {
     let mut ticks: Vec<TickView> = Vec::new();
-    for mark in between(chronicle.non_commit_markers(), window.from, window.to()) {
-        let (kind, member) = kind_of(mark.what);
+    for mark in markers_between(summary.non_commit_markers(), window.from, window.to()) {
+        let (kind, member) = tick_kind_and_member(mark.what);
         let lane = member.and_then(|id| lanes.iter().position(|lane| lane.member == id));
-        let x = window.place(mark.at.time, width);
+        let x = window.x_at(mark.at.time, width);
         let mut before = ticks.iter_mut().rev();
         match before.find(|tick| (tick.kind, tick.lane) == (kind, lane)) {
-            Some(last) if x - last.x < NEAREST_TICK => last.count += 1,
+            Some(last) if x - last.x < MIN_TICK_GAP_PX => last.count += 1,
             _ => ticks.push(TickView {
                 x,
                 lane,
@@ -264,8 +269,8 @@ fn ticks(chronicle: &RunSummary, lanes: &[LaneView], window: Window, width: u32)
     ticks
 }
 
-fn kind_of(what: MarkerKind) -> (TickKind, Option<NodeId>) {
-    match what {
+fn tick_kind_and_member(kind: MarkerKind) -> (TickKind, Option<NodeId>) {
+    match kind {
         MarkerKind::Elected(member, _) => (TickKind::Elected, Some(member)),
         MarkerKind::Crashed(member) => (TickKind::Crashed, Some(member)),
         MarkerKind::Restarted(member) => (TickKind::Restarted, Some(member)),
@@ -275,14 +280,14 @@ fn kind_of(what: MarkerKind) -> (TickKind, Option<NodeId>) {
 }
 
 /// The marks from a moment to another, both included.
-fn between(marks: &[Marker], from: SimTime, to: SimTime) -> &[Marker] {
+fn markers_between(marks: &[Marker], from: SimTime, to: SimTime) -> &[Marker] {
     let first = marks.partition_point(|mark| mark.at.time < from);
     let after = marks.partition_point(|mark| mark.at.time <= to);
     &marks[first..after.max(first)]
 }
 
 /// Adds a band. Bands that touch become one.
-fn join(mut bands: Vec<(u32, u32)>, band: (u32, u32)) -> Vec<(u32, u32)> {
+fn merge_band(mut bands: Vec<(u32, u32)>, band: (u32, u32)) -> Vec<(u32, u32)> {
     match bands.last_mut().filter(|last| last.1 >= band.0) {
         Some(last) => last.1 = last.1.max(band.1),
         None => bands.push(band),
@@ -290,17 +295,19 @@ fn join(mut bands: Vec<(u32, u32)>, band: (u32, u32)) -> Vec<(u32, u32)> {
     bands
 }
 
-fn axis(window: Window, width: u32) -> Vec<(u32, String)> {
-    let labels = (u64::from(width) / NEAREST_LABEL).max(1);
-    let step = round(window.span_us.div_ceil(labels));
-    let label = |time: SimTime| (window.place(time, width), wording::seconds(time.0, step));
-    moments(window.from, window.to(), step).map(label).collect()
+fn axis_labels(window: Window, width: u32) -> Vec<(u32, String)> {
+    let labels = (u64::from(width) / MIN_LABEL_GAP_PX).max(1);
+    let step = nice_tick_step(window.span_us.div_ceil(labels));
+    let label = |time: SimTime| (window.x_at(time, width), text::format_seconds(time.0, step));
+    tick_times(window.from, window.to(), step)
+        .map(label)
+        .collect()
 }
 
 /// The first of 1, 2, 5, 10, 20, … that is not less than this.
-pub(crate) fn round(least: u64) -> u64 {
+pub(crate) fn nice_tick_step(min: u64) -> u64 {
     let mut step: u64 = 1;
-    while step < least {
+    while step < min {
         let leading = step / 10_u64.pow(step.ilog10());
         step = if leading == 2 { step / 2 * 5 } else { step * 2 };
     }
@@ -309,7 +316,7 @@ pub(crate) fn round(least: u64) -> u64 {
 
 /// The moments on an axis that are multiples of `step` microseconds.
 #[doc(hidden)]
-pub fn moments(from: SimTime, to: SimTime, step: u64) -> impl Iterator<Item = SimTime> {
+pub fn tick_times(from: SimTime, to: SimTime, step: u64) -> impl Iterator<Item = SimTime> {
     (from.0.div_ceil(step)..=to.0 / step).map(move |n| SimTime(n * step))
 }
 
@@ -317,8 +324,8 @@ pub fn moments(from: SimTime, to: SimTime, step: u64) -> impl Iterator<Item = Si
 pub fn branches(session: &Session, window: Window, width: u32) -> Vec<BranchView> {
     let current = session.current_branch();
     let views = session.branches().map(|branch| BranchView {
-        from: window.place(branch.fork.time, width),
-        to: window.place(branch.end.time, width),
+        from: window.x_at(branch.fork.time, width),
+        to: window.x_at(branch.end.time, width),
         current: branch.id == current,
         id: branch.id,
         name: branch.name,
@@ -331,33 +338,42 @@ pub fn branches(session: &Session, window: Window, width: u32) -> Vec<BranchView
 }
 
 /// The marks near a place of the picture, the most important kind first. Commits have none: their writes do.
-pub fn under(chronicle: &RunSummary, window: Window, width: u32, x: u32) -> Vec<Marker> {
-    let from = window.moment(x.saturating_sub(UNDER), width);
-    let to = window.moment(x.saturating_add(UNDER), width);
-    let mut found = between(chronicle.non_commit_markers(), from, to).to_vec();
-    found.shared_sort_by_key(|mark| (kind_of(mark.what).0, mark.at.step));
+pub fn markers_near(summary: &RunSummary, window: Window, width: u32, x: u32) -> Vec<Marker> {
+    let from = window.time_at(x.saturating_sub(HIT_RADIUS_PX), width);
+    let to = window.time_at(x.saturating_add(HIT_RADIUS_PX), width);
+    let mut found = markers_between(summary.non_commit_markers(), from, to).to_vec();
+    found.shared_sort_by_key(|mark| (tick_kind_and_member(mark.what).0, mark.at.step));
     found.truncate(3);
     found
 }
 
 /// Whether links were cut at a moment.
-pub fn is_cut(chronicle: &RunSummary, time: SimTime) -> bool {
-    let mut cuts = chronicle.partitions().iter();
+pub fn is_partitioned(summary: &RunSummary, time: SimTime) -> bool {
+    let mut cuts = summary.partitions().iter();
     cuts.any(|cut| cut.from.time <= time && cut.to.is_none_or(|to| time < to.time))
 }
 
 /// Where the playhead goes after a click: to the mark under the pointer, if there is one.
-pub fn landing(
-    chronicle: &RunSummary,
+pub fn seek_target(
+    summary: &RunSummary,
     window: Window,
     width: u32,
     x: u32,
 ) -> Result<Position, SimTime> {
-    match under(chronicle, window, width, x).first() {
+    match markers_near(summary, window, width, x).first() {
         Some(mark) => Ok(mark.at),
-        None => Err(window.moment(x, width)),
+        None => Err(window.time_at(x, width)),
     }
 }
 
 #[cfg(test)]
 mod tests;
+
+quorum_base::deprecated_aliases! {
+    "changes_with_time" => pub fn grows(summary: &quorum_timeline::RunSummary, end: quorum_sim::SimTime) -> bool { changes_with_time(summary, end) }
+    "describe_last_action" => pub fn last_action_words(session: &quorum_timeline::Session) -> Option<String> { describe_last_action(session) }
+    "is_partitioned" => pub fn is_cut(summary: &quorum_timeline::RunSummary, time: quorum_sim::SimTime) -> bool { is_partitioned(summary, time) }
+    "leaderless_text" => pub fn vacancy_words(duration_us: u64) -> String { leaderless_text(duration_us) }
+    "markers_near" => pub fn under(summary: &quorum_timeline::RunSummary, window: crate::timeline::Window, width: u32, x: u32) -> Vec<quorum_timeline::Marker> { markers_near(summary, window, width, x) }
+    "seek_target" => pub fn landing(summary: &quorum_timeline::RunSummary, window: crate::timeline::Window, width: u32, x: u32) -> Result<quorum_timeline::Position, quorum_sim::SimTime> { seek_target(summary, window, width, x) }
+}

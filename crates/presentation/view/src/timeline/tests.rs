@@ -12,35 +12,35 @@ fn session() -> Session {
 }
 
 /// What is said of a run with the usual names.
-fn said(session: &Session, tell: &dyn Fn(&Told) -> String) -> String {
+fn with_formatter(session: &Session, describe: &dyn Fn(&TimelineFormatter) -> String) -> String {
     let end = session.end().time;
-    tell(&Told {
-        clock: &|at| at.to_string(),
-        happened: &|what| Names::default().happening_words(what),
-        outage: &|outage| outage_names(outage, end),
+    describe(&TimelineFormatter {
+        format_time: &|at| at.to_string(),
+        describe_marker: &|what| Names::default().describe_marker(what),
+        outage_labels: &|outage| outage_labels(outage, end),
         end,
     })
 }
 
 /// What is said of a place of the picture.
-fn told(session: &Session, picture: &TimelineView, x: u32) -> String {
-    let chronicle = session.summary();
-    said(session, &|told| words_under(chronicle, told, picture, x))
+fn hover_text(session: &Session, view: &TimelineView, x: u32) -> String {
+    let summary = session.summary();
+    with_formatter(session, &|fmt| describe_hover(summary, fmt, view, x))
 }
 
 /// What is said of the playhead.
-fn told_now(session: &Session) -> String {
-    let (chronicle, now) = (session.summary(), session.now());
-    said(session, &|told| words_at(chronicle, told, now))
+fn playhead_text(session: &Session) -> String {
+    let (summary, now) = (session.summary(), session.now());
+    with_formatter(session, &|fmt| describe_playhead(summary, fmt, now))
 }
 
-fn whole(session: &Session) -> TimelineView {
+fn full_timeline(session: &Session) -> TimelineView {
     let window = Window::whole(session.latest_end_time());
     timeline(session, window, WIDTH)
 }
 
 /// A run with an election, a crash and a restart of the leader, and a cut that is healed.
-fn eventful() -> Session {
+fn eventful_session() -> Session {
     let mut session = session();
     assert!(session.step_forward(StepFilter::Election));
     let leader = session.world().leader().unwrap().id();
@@ -58,9 +58,9 @@ fn eventful() -> Session {
 }
 
 #[test]
-fn lanes_have_no_gaps_and_tell_the_members_terms() {
-    let session = eventful();
-    let view = whole(&session);
+fn lanes_have_no_gaps_and_show_member_terms() {
+    let session = eventful_session();
+    let view = full_timeline(&session);
     assert_eq!(view.lanes.len(), 5);
     for lane in &view.lanes {
         assert_eq!(lane.bars[0].from, 0);
@@ -81,26 +81,26 @@ fn lanes_have_no_gaps_and_tell_the_members_terms() {
 
 #[test]
 fn elections_crashes_and_restarts_have_ticks_in_their_lanes() {
-    let session = eventful();
-    let view = whole(&session);
-    let of = |kind| view.ticks.iter().filter(move |tick| tick.kind == kind);
-    assert!(of(TickKind::Elected).count() >= 2);
-    assert_eq!(of(TickKind::Crashed).count(), 1);
-    assert_eq!(of(TickKind::Restarted).count(), 1);
-    let first_leader = of(TickKind::Elected).next().unwrap().lane;
-    assert_eq!(of(TickKind::Crashed).next().unwrap().lane, first_leader);
+    let session = eventful_session();
+    let view = full_timeline(&session);
+    let ticks = |kind| view.ticks.iter().filter(move |tick| tick.kind == kind);
+    assert!(ticks(TickKind::Elected).count() >= 2);
+    assert_eq!(ticks(TickKind::Crashed).count(), 1);
+    assert_eq!(ticks(TickKind::Restarted).count(), 1);
+    let first_leader = ticks(TickKind::Elected).next().unwrap().lane;
+    assert_eq!(ticks(TickKind::Crashed).next().unwrap().lane, first_leader);
     assert_eq!(
-        of(TickKind::Committed).count(),
+        ticks(TickKind::Committed).count(),
         0,
         "the marks of the writes are enough"
     );
-    assert_eq!(of(TickKind::Violated).count(), 0);
+    assert_eq!(ticks(TickKind::Violated).count(), 0);
 }
 
 #[test]
-fn the_time_in_which_nobody_could_write_is_a_band_that_says_how_long_it_was() {
-    let session = eventful();
-    let view = whole(&session);
+fn outage_band_is_labelled_with_its_duration() {
+    let session = eventful_session();
+    let view = full_timeline(&session);
     let all = session.summary().outages();
     let crash = session.summary().markers().iter();
     let crash = crash.filter(|mark| matches!(mark.what, MarkerKind::Crashed(_)));
@@ -124,19 +124,19 @@ fn the_time_in_which_nobody_could_write_is_a_band_that_says_how_long_it_was() {
     assert!(label.starts_with("starting up · "), "{label}");
     assert!(view.outages.iter().all(|outage| outage.from < outage.to));
     let near = timeline(&session, zoomed(2), WIDTH);
-    let words = told(&session, &near, WIDTH / 4);
-    assert!(words.contains(&name), "{words}");
-    let words = told(&session, &near, WIDTH * 3 / 4);
-    assert!(!words.contains("outage"), "{words}");
+    let text = hover_text(&session, &near, WIDTH / 4);
+    assert!(text.contains(&name), "{text}");
+    let text = hover_text(&session, &near, WIDTH * 3 / 4);
+    assert!(!text.contains("outage"), "{text}");
 }
 
 #[test]
-fn an_outage_that_is_not_over_is_named_as_far_as_it_has_come() {
+fn ongoing_outage_is_labelled_with_duration_so_far() {
     let mut session = session();
     session.advance(3_000_000);
     let summary = |session: &Session| outage_summary(session.summary(), session.end().time);
     assert_eq!(summary(&session), None, "starting is none");
-    assert!(!grows(session.summary(), session.now()));
+    assert!(!changes_with_time(session.summary(), session.now()));
     let leader = session.world().leader().unwrap().id();
     let links = Links::Of(leader);
     let window = Window {
@@ -147,44 +147,44 @@ fn an_outage_that_is_not_over_is_named_as_far_as_it_has_come() {
     session.advance(2_000);
     let last = timeline(&session, window, WIDTH).outages.pop().unwrap();
     assert_eq!((last.to, &*last.label), (WIDTH, ""), "there is no room yet");
-    assert!(grows(session.summary(), session.now()));
+    assert!(changes_with_time(session.summary(), session.now()));
     session.advance(98_000);
     let (from, end) = (session.summary().outages()[1].from, session.end().time);
     let lasted = duration(end.since(from.time));
     let name = format!("write outage · {lasted}");
     assert_eq!(timeline(&session, window, WIDTH).outages[0].label, name);
-    let later = told(&session, &whole(&session), WIDTH - 1);
+    let later = hover_text(&session, &full_timeline(&session), WIDTH - 1);
     assert!(!later.contains("outage"), "that is not known yet: {later}");
     let summary = summary(&session).unwrap();
-    let begin = format!("Writes unavailable for {lasted} out of ");
-    assert!(summary.starts_with(&begin), "{summary}");
-    let playhead = told_now(&session);
+    let prefix = format!("Writes unavailable for {lasted} out of ");
+    assert!(summary.starts_with(&prefix), "{summary}");
+    let playhead = playhead_text(&session);
     assert!(playhead.ends_with(&format!(" · {name}")), "{playhead}");
 }
 
 #[test]
-fn a_cut_is_a_band_from_the_cut_to_the_healing() {
-    let session = eventful();
-    let view = whole(&session);
+fn partition_band_ends_at_heal() {
+    let session = eventful_session();
+    let view = full_timeline(&session);
     let [(from, to)] = view.cuts[..] else {
         panic!("one band: {:?}", view.cuts);
     };
-    let cut = view.window.moment(from, WIDTH);
-    let healed = view.window.moment(to, WIDTH);
+    let cut = view.window.time_at(from, WIDTH);
+    let healed = view.window.time_at(to, WIDTH);
     assert!(healed.since(cut).abs_diff(700_000) < 10_000);
 }
 
 #[test]
-fn an_open_cut_reaches_the_edge() {
-    let mut session = eventful();
+fn ongoing_partition_reaches_right_edge() {
+    let mut session = eventful_session();
     let groups = vec![vec![NodeId(1)]];
     session.act(Action::Partition { groups }).unwrap();
     session.advance(1_000);
-    assert_eq!(whole(&session).cuts.last().unwrap().1, WIDTH);
+    assert_eq!(full_timeline(&session).cuts.last().unwrap().1, WIDTH);
 }
 
 #[test]
-fn a_picture_is_bounded_however_long_the_run() {
+fn bar_and_tick_counts_are_bounded_by_width() {
     let mut session = session();
     for round in 0..300 {
         let member = NodeId(round % 5 + 1);
@@ -198,7 +198,7 @@ fn a_picture_is_bounded_however_long_the_run() {
     assert!(marks > 400, "{marks}");
     for lane in &view.lanes {
         assert!(lane.bars.len() <= 100, "{}", lane.bars.len());
-        let wide = |bar: &BarView| bar.to - bar.from >= NARROWEST_BAR;
+        let wide = |bar: &BarView| bar.to - bar.from >= MIN_BAR_WIDTH_PX;
         let inner = &lane.bars[..lane.bars.len() - 1];
         assert!(inner.iter().all(wide));
     }
@@ -213,8 +213,8 @@ fn a_picture_is_bounded_however_long_the_run() {
 
 #[test]
 fn only_what_is_in_the_window_is_drawn() {
-    let session = eventful();
-    let all = whole(&session);
+    let session = eventful_session();
+    let all = full_timeline(&session);
     let crash = session
         .summary()
         .markers()
@@ -236,46 +236,46 @@ fn only_what_is_in_the_window_is_drawn() {
 }
 
 #[test]
-fn what_lies_under_the_pointer_has_a_name() {
-    let session = eventful();
-    let view = whole(&session);
+fn hover_text_describes_marker_and_partition() {
+    let session = eventful_session();
+    let view = full_timeline(&session);
     let tick = view
         .ticks
         .iter()
         .find(|tick| tick.kind == TickKind::Crashed);
     let tick = tick.unwrap();
-    let words = told(&session, &view, tick.x + 2);
-    assert!(words.contains("crashed"), "{words}");
-    assert!(words.contains(" s"), "{words}");
+    let text = hover_text(&session, &view, tick.x + 2);
+    assert!(text.contains("crashed"), "{text}");
+    assert!(text.contains(" s"), "{text}");
     let (from, to) = view.cuts[0];
-    let words = told(&session, &view, from.midpoint(to));
-    assert!(words.contains(tr!("time.cut")), "{words}");
-    let landing = landing(session.summary(), view.window, WIDTH, tick.x + 2);
+    let text = hover_text(&session, &view, from.midpoint(to));
+    assert!(text.contains(tr!("time.cut")), "{text}");
+    let landing = seek_target(session.summary(), view.window, WIDTH, tick.x + 2);
     assert!(landing.is_ok());
 }
 
 #[test]
-fn a_click_beside_everything_goes_to_its_moment() {
+fn click_away_from_markers_seeks_to_its_time() {
     let session = session();
     let window = Window::whole(SimTime::ZERO);
-    let landing = landing(session.summary(), window, WIDTH, 900);
-    assert_eq!(landing, Err(window.moment(900, WIDTH)));
+    let landing = seek_target(session.summary(), window, WIDTH, 900);
+    assert_eq!(landing, Err(window.time_at(900, WIDTH)));
 }
 
 #[test]
 fn branches_are_drawn_once_there_are_two() {
-    let mut session = eventful();
-    assert!(whole(&session).branches.is_empty());
+    let mut session = eventful_session();
+    assert!(full_timeline(&session).branches.is_empty());
     session.seek(SimTime(1_000_000));
     session.act(Action::Heal).unwrap_err();
     let groups = vec![vec![NodeId(3)]];
     session.act(Action::Partition { groups }).unwrap();
-    let view = whole(&session);
+    let view = full_timeline(&session);
     let [main, new] = &view.branches[..] else {
         panic!("two branches");
     };
     assert!(!main.current && new.current);
-    assert_eq!(new.from, view.window.place(SimTime(1_000_000), WIDTH));
+    assert_eq!(new.from, view.window.x_at(SimTime(1_000_000), WIDTH));
     assert!(main.to > new.to);
     let commits = |view: &TimelineView| {
         let ticks = view.ticks.iter();
@@ -286,8 +286,8 @@ fn branches_are_drawn_once_there_are_two() {
 }
 
 #[test]
-fn a_comparison_tells_where_branches_part_and_what_differs() {
-    let mut session = eventful();
+fn comparison_lists_divergence_and_differences() {
+    let mut session = eventful_session();
     let main = session.current_branch();
     session.seek(SimTime(1_000_000));
     session.act(Action::Crash { member: NodeId(5) }).unwrap();
@@ -295,7 +295,7 @@ fn a_comparison_tells_where_branches_part_and_what_differs() {
     let other = session.current_branch();
     let at = session.now();
     let comparison = session.compare_branches(main, other, at).unwrap();
-    let lines = Names::default().comparison_words(&comparison, "main", "branch 2", at);
+    let lines = Names::default().describe_comparison(&comparison, "main", "branch 2", at);
     assert!(lines[0].contains("1.0"), "{lines:?}");
     assert!(lines[1].starts_with("main: "), "{lines:?}");
     assert!(
@@ -311,15 +311,15 @@ fn a_comparison_tells_where_branches_part_and_what_differs() {
     let same = session.compare_branches(main, main, at).unwrap();
     assert_eq!(
         Names::default()
-            .comparison_words(&same, "main", "main", at)
+            .describe_comparison(&same, "main", "main", at)
             .len(),
         1
     );
 }
 
 #[test]
-fn what_a_running_member_has_in_one_branch_only_is_told_and_of_a_crashed_one_that_it_crashed() {
-    let of = |member, aspect, first: Option<&str>, second: Option<&str>| Difference {
+fn comparison_omits_other_attributes_of_crashed_member() {
+    let diff = |member, aspect, first: Option<&str>, second: Option<&str>| Difference {
         member: NodeId(member),
         aspect,
         first: first.map(str::to_owned),
@@ -329,17 +329,17 @@ fn what_a_running_member_has_in_one_branch_only_is_told_and_of_a_crashed_one_tha
         first_difference: Some(Position::START),
         facts: [Vec::new(), Vec::new()],
         differences: vec![
-            of(1, MemberAttribute::Leader, Some("infra2"), None),
-            of(
+            diff(1, MemberAttribute::Leader, Some("infra2"), None),
+            diff(
                 2,
                 MemberAttribute::Running,
                 Some("running"),
                 Some("crashed"),
             ),
-            of(2, MemberAttribute::Term, Some("3"), None),
+            diff(2, MemberAttribute::Term, Some("3"), None),
         ],
     };
-    let lines = Names::default().comparison_words(&comparison, "main", "branch 2", SimTime(0));
+    let lines = Names::default().describe_comparison(&comparison, "main", "branch 2", SimTime(0));
     let about = |member: &str| {
         lines[3..]
             .iter()
@@ -351,62 +351,62 @@ fn what_a_running_member_has_in_one_branch_only_is_told_and_of_a_crashed_one_tha
 }
 
 #[test]
-fn the_playhead_is_told_with_the_last_thing_that_happened() {
-    let mut session = eventful();
+fn playhead_text_includes_last_marker() {
+    let mut session = eventful_session();
     let crash = session.summary().markers().iter();
     let mut crash = crash.filter(|mark| matches!(mark.what, MarkerKind::Crashed(_)));
     let crash = crash.next_back().unwrap().at;
     session.seek_step(crash.step);
     let now = session.now();
-    let words = told_now(&session);
-    assert!(words.contains("crashed"), "{words}");
-    assert!(words.starts_with(&now.to_string()), "{words}");
+    let text = playhead_text(&session);
+    assert!(text.contains("crashed"), "{text}");
+    assert!(text.starts_with(&now.to_string()), "{text}");
 }
 
 #[test]
-fn windows_zoom_around_a_moment_and_stay_within_the_run() {
-    let whole = Window::whole(SimTime(600_000_000));
-    assert!(whole.span_us >= 600_000_000);
+fn window_zooms_around_anchor_and_stays_within_run() {
+    let full = Window::whole(SimTime(600_000_000));
+    assert!(full.span_us >= 600_000_000);
     let around = SimTime(300_000_000);
-    let near = whole.zoomed(4, around, whole).unwrap();
-    let far_off = whole
-        .place(around, 10_000)
-        .abs_diff(near.place(around, 10_000));
+    let near = full.zoomed(4, around, full).unwrap();
+    let far_off = full
+        .x_at(around, 10_000)
+        .abs_diff(near.x_at(around, 10_000));
     assert!(far_off <= 1, "{far_off}");
-    assert_eq!(near.zoomed(-20, around, whole), None);
-    let nearest = near.zoomed(100, around, whole).unwrap();
+    assert_eq!(near.zoomed(-20, around, full), None);
+    let nearest = near.zoomed(100, around, full).unwrap();
     assert_eq!(nearest.span_us, 1_000);
     assert!(nearest.from <= around && around <= nearest.to());
-    let right = near.moved(100_000, whole);
-    assert_eq!(right.to(), whole.to());
-    assert_eq!(near.moved(-100_000, whole).from, SimTime::ZERO);
-    assert_eq!(near.showing(around, whole), near);
-    let shown = near.showing(SimTime(10_000_000), whole);
+    let right = near.moved(100_000, full);
+    assert_eq!(right.to(), full.to());
+    assert_eq!(near.moved(-100_000, full).from, SimTime::ZERO);
+    assert_eq!(near.showing(around, full), near);
+    let shown = near.showing(SimTime(10_000_000), full);
     assert!(shown.from <= SimTime(10_000_000) && SimTime(10_000_000) <= shown.to());
 }
 
 #[test]
-fn places_and_moments_are_each_others_inverse() {
+fn x_at_and_time_at_are_inverse() {
     let window = Window {
         from: SimTime(5_000_000),
         span_us: 3_000_000,
     };
     for x in [0, 1, 500, 999, 1000] {
-        assert!(window.place(window.moment(x, WIDTH), WIDTH).abs_diff(x) <= 1);
+        assert!(window.x_at(window.time_at(x, WIDTH), WIDTH).abs_diff(x) <= 1);
     }
-    assert_eq!(window.place(SimTime(0), WIDTH), 0);
-    assert_eq!(window.place(SimTime(u64::MAX), WIDTH), WIDTH);
+    assert_eq!(window.x_at(SimTime(0), WIDTH), 0);
+    assert_eq!(window.x_at(SimTime(u64::MAX), WIDTH), WIDTH);
 }
 
 #[test]
-fn the_axis_has_round_moments_far_enough_apart() {
+fn axis_labels_are_round_and_spaced() {
     let mut session = session();
     session.advance(12_000_000);
-    let view = whole(&session);
+    let view = full_timeline(&session);
     let labels: Vec<&str> = view.axis.iter().map(|(_, text)| text.as_str()).collect();
     assert!(labels.starts_with(&["0 s", "2 s", "4 s"]), "{labels:?}");
     for pair in view.axis.windows(2) {
-        assert!(u64::from(pair[1].0 - pair[0].0) >= NEAREST_LABEL);
+        assert!(u64::from(pair[1].0 - pair[0].0) >= MIN_LABEL_GAP_PX);
     }
     let near = Window {
         from: SimTime(1_234_000),
@@ -418,14 +418,14 @@ fn the_axis_has_round_moments_far_enough_apart() {
 }
 
 #[test]
-fn a_short_outage_is_seen_in_a_long_run() {
-    let (mut session, member) = crate::trial::three();
+fn short_outage_stays_visible_in_long_run() {
+    let (mut session, member) = crate::test_support::three_members();
     session.advance(100_000_000);
     let crashed = session.now();
     session.act(Action::Crash { member }).unwrap();
     session.advance(100_000_000);
     let window = Window::whole(session.end().time);
     let band = timeline(&session, window, 100).outages.pop().unwrap();
-    let from = window.place(crashed, 100);
+    let from = window.x_at(crashed, 100);
     assert_eq!((band.from, band.to), (from, from + 2));
 }

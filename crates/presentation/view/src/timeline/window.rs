@@ -3,10 +3,10 @@
 use quorum_sim::SimTime;
 
 /// The shortest window, in microseconds.
-const SHORTEST_US: u64 = 1_000;
+const MIN_SPAN_US: u64 = 1_000;
 
 /// The window of a run that has just begun, in microseconds.
-const FIRST_US: u64 = 2_000_000;
+const INITIAL_SPAN_US: u64 = 2_000_000;
 
 /// A part of a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -27,7 +27,7 @@ impl Window {
     /// From the beginning to a little after the end. It grows in leaps, so that a run that goes on
     /// is drawn at another scale only now and then.
     pub fn whole(end: SimTime) -> Window {
-        let mut span_us = FIRST_US;
+        let mut span_us = INITIAL_SPAN_US;
         while span_us <= end.0 {
             span_us += span_us / 4;
         }
@@ -43,22 +43,22 @@ impl Window {
     }
 
     /// Where a moment is in a picture of this width, in pixels; at an edge if it is outside.
-    pub fn place(self, time: SimTime, width: u32) -> u32 {
+    pub fn x_at(self, time: SimTime, width: u32) -> u32 {
         let since = time.since(self.from).min(self.span_us);
-        let place = since.saturating_mul(u64::from(width)) / self.span_us;
-        u32::try_from(place).unwrap_or(width)
+        let x = since.saturating_mul(u64::from(width)) / self.span_us;
+        u32::try_from(x).unwrap_or(width)
     }
 
     /// The moment at a place of a picture of this width.
-    pub fn moment(self, x: u32, width: u32) -> SimTime {
+    pub fn time_at(self, x: u32, width: u32) -> SimTime {
         let width = width.max(1);
         let since = self.span_us.saturating_mul(u64::from(x.min(width))) / u64::from(width);
         self.from.after(since)
     }
 
     /// Zooms in by this many notches, or out if the number is negative. The moment `around` stays where it is. `None`
-    /// if all of `whole` is in sight.
-    pub fn zoomed(self, notches: i32, around: SimTime, whole: Window) -> Option<Window> {
+    /// if all of `full` is in sight.
+    pub fn zoomed(self, notches: i32, around: SimTime, full: Window) -> Option<Window> {
         let mut span_us = self.span_us;
         for _ in 0..notches.unsigned_abs().min(64) {
             span_us = if notches > 0 {
@@ -67,23 +67,23 @@ impl Window {
                 span_us.saturating_add(span_us / 3)
             };
         }
-        self.scaled(span_us, around, whole)
+        self.scaled(span_us, around, full)
     }
 
-    /// A window of this length. The moment `around` stays where it is. `None` if all of `whole` is in sight.
-    pub fn scaled(self, span_us: u64, around: SimTime, whole: Window) -> Option<Window> {
-        let span_us = span_us.max(SHORTEST_US);
-        if span_us >= whole.span_us {
+    /// A window of this length. The moment `around` stays where it is. `None` if all of `full` is in sight.
+    pub fn scaled(self, span_us: u64, around: SimTime, full: Window) -> Option<Window> {
+        let span_us = span_us.max(MIN_SPAN_US);
+        if span_us >= full.span_us {
             return None;
         }
-        let share = around.since(self.from) as f64 / self.span_us as f64;
-        let before = (share * span_us as f64) as u64;
+        let fraction = around.since(self.from) as f64 / self.span_us as f64;
+        let before = (fraction * span_us as f64) as u64;
         let from = SimTime(around.0.saturating_sub(before));
-        Some(Window { from, span_us }.within(whole))
+        Some(Window { from, span_us }.clamp_to(full))
     }
 
     /// The window, moved to the right by this share of its width, in thousandths.
-    pub fn moved(self, thousandths: i64, whole: Window) -> Window {
+    pub fn moved(self, thousandths: i64, full: Window) -> Window {
         let by = (self.span_us / 1000).saturating_mul(thousandths.unsigned_abs());
         let from = if thousandths < 0 {
             self.from.0.saturating_sub(by)
@@ -94,21 +94,21 @@ impl Window {
             from: SimTime(from),
             ..self
         }
-        .within(whole)
+        .clamp_to(full)
     }
 
     /// The same window or, if the moment is not in sight, one that shows it: near the left edge if the run goes on to
     /// the right.
-    pub fn showing(self, time: SimTime, whole: Window) -> Window {
+    pub fn showing(self, time: SimTime, full: Window) -> Window {
         if (self.from..=self.to()).contains(&time) {
             return self;
         }
         let from = SimTime(time.0.saturating_sub(self.span_us / 5));
-        Window { from, ..self }.within(whole)
+        Window { from, ..self }.clamp_to(full)
     }
 
-    fn within(self, whole: Window) -> Window {
-        let last = whole.to().0.saturating_sub(self.span_us);
+    fn clamp_to(self, full: Window) -> Window {
+        let last = full.to().0.saturating_sub(self.span_us);
         Window {
             from: SimTime(self.from.0.min(last)),
             ..self

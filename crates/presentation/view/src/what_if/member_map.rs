@@ -2,7 +2,7 @@
 //! the leader of the original run, above all a crash, has to be done to the leader of the other run. Otherwise the
 //! crash of a leader would be compared with that of a follower.
 
-use crate::members::leading;
+use crate::members::leader_node;
 use quorum_cluster::{Action, Address, Fault, Links, World};
 use quorum_raft::{Node, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
@@ -11,42 +11,42 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Debug, Default)]
 pub struct MemberMap {
     /// Only the members that do not stand for themselves.
-    parts: BTreeMap<NodeId, NodeId>,
+    mapping: BTreeMap<NodeId, NodeId>,
     /// Members of the other run to which something lasting was done. They keep their places.
-    marked: BTreeSet<NodeId>,
+    pinned: BTreeSet<NodeId>,
 }
 
 impl MemberMap {
-    fn of(&self, member: NodeId) -> NodeId {
-        self.parts.get(&member).copied().unwrap_or(member)
+    fn get(&self, member: NodeId) -> NodeId {
+        self.mapping.get(&member).copied().unwrap_or(member)
     }
 
-    /// Makes the leader of this world stand for the leader of the original run (`led`), if both are free to change
+    /// Makes the leader of this world stand for the leader of the original run (`original`), if both are free to change
     /// places.
-    pub fn give_lead(&mut self, led: Option<NodeId>, world: &World) {
-        let leads = leading(world).map(Node::id);
-        let (Some(led), Some(leads)) = (led, leads) else {
+    pub fn align_leaders(&mut self, original: Option<NodeId>, world: &World) {
+        let leader = leader_node(world).map(Node::id);
+        let (Some(original), Some(leader)) = (original, leader) else {
             return;
         };
-        let stood = self.of(led);
-        if stood == leads || !self.is_free(stood, world) || !self.is_free(leads, world) {
+        let previous = self.get(original);
+        if previous == leader || !self.can_swap(previous, world) || !self.can_swap(leader, world) {
             return;
         }
-        let mut parts = self.parts.iter();
-        let of_leader = parts.find(|(_, there)| **there == leads);
-        let of_leader = of_leader.map_or(leads, |(member, _)| *member);
-        self.parts.insert(led, leads);
-        self.parts.insert(of_leader, stood);
+        let mut pairs = self.mapping.iter();
+        let of_leader = pairs.find(|(_, mapped)| **mapped == leader);
+        let of_leader = of_leader.map_or(leader, |(member, _)| *member);
+        self.mapping.insert(original, leader);
+        self.mapping.insert(of_leader, previous);
     }
 
     /// Whether the member runs and reaches all others. Otherwise an action that undoes this will follow, and has to
     /// meet the same member.
-    fn is_free(&self, id: NodeId, world: &World) -> bool {
+    fn can_swap(&self, id: NodeId, world: &World) -> bool {
         let Some(member) = world.member(id) else {
             return true;
         };
         let reaches = |other: NodeId| world.connected(id, other) && world.connected(other, id);
-        !self.marked.contains(&id)
+        !self.pinned.contains(&id)
             && member.server().is_some()
             && !member.settings().paused
             && world.members().all(|other| reaches(other.id()))
@@ -55,20 +55,20 @@ impl MemberMap {
     /// The action, done to the members that stand for the original ones.
     pub fn translate(&mut self, action: &Action, world: &World) -> Action {
         let mut action = action.clone();
-        let lasts = lasts(&action);
-        each_member(&mut action, &mut |member| {
-            *member = self.of(*member);
-            if lasts {
-                self.marked.insert(*member);
+        let is_lasting = has_lasting_effect(&action);
+        for_each_member(&mut action, &mut |member| {
+            *member = self.get(*member);
+            if is_lasting {
+                self.pinned.insert(*member);
             }
         });
-        leave_out_missing(&mut action, world);
+        remove_missing_members(&mut action, world);
         action
     }
 }
 
 /// Whether an action has a lasting effect that does not show in whether the member runs and whom it reaches.
-fn lasts(action: &Action) -> bool {
+fn has_lasting_effect(action: &Action) -> bool {
     match action {
         Action::Crash { .. }
         | Action::TearWrite { .. }
@@ -85,11 +85,13 @@ fn lasts(action: &Action) -> bool {
 
 /// Calls `change` for each member that an action names. Workloads choose their members themselves. Commands, flags and
 /// data directories have addresses of machines, not members.
-fn each_member(action: &mut Action, change: &mut dyn FnMut(&mut NodeId)) {
+fn for_each_member(action: &mut Action, change: &mut dyn FnMut(&mut NodeId)) {
     match action {
         Action::Request { member, .. } => change(member),
         Action::Partition { groups } => groups.iter_mut().flatten().for_each(change),
-        Action::During { action, .. } | Action::At { action, .. } => each_member(action, change),
+        Action::During { action, .. } | Action::At { action, .. } => {
+            for_each_member(action, change)
+        }
         _ => {
             let Some(mut fault) = action.fault() else {
                 return;
@@ -114,7 +116,7 @@ fn each_member(action: &mut Action, change: &mut dyn FnMut(&mut NodeId)) {
 }
 
 /// Removes the members that this world does not have: a cut between five members is possible between three of them.
-fn leave_out_missing(action: &mut Action, world: &World) {
+fn remove_missing_members(action: &mut Action, world: &World) {
     let exists = |member: &NodeId| world.member(*member).is_some();
     match action {
         Action::Partition { groups } => {
@@ -127,14 +129,14 @@ fn leave_out_missing(action: &mut Action, world: &World) {
         | Action::MendLinks {
             links: Links::List(list),
         } => {
-            let there = |end: &Address| match end {
+            let is_present = |end: &Address| match end {
                 Address::Member(member) => exists(member),
                 _ => true,
             };
-            list.retain(|(from, to)| there(from) && there(to));
+            list.retain(|(from, to)| is_present(from) && is_present(to));
         }
         Action::During { action, .. } | Action::At { action, .. } => {
-            leave_out_missing(action, world);
+            remove_missing_members(action, world);
         }
         _ => {}
     }

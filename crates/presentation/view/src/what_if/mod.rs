@@ -2,58 +2,58 @@
 //! settings, with one seed or with many, and what clients and operators notice is measured in both. Several threads can
 //! share the work.
 
-mod figures;
 mod member_map;
-mod trial;
+mod metrics;
+mod replay;
 
-pub use figures::Figure;
+pub use metrics::Metric;
 
-use super::inspector::checks::{self, Broken};
+use super::inspector::checks::{self, ViolatedProperty};
 use super::rules;
-use super::settings::{Field, Input, Section};
+use super::settings::{Field, FieldInput, Section};
 use super::wording::Wording;
 use crate::member_names::Names;
 use crate::wording::names;
-use figures::Figures;
+use metrics::RunMetrics;
 use quorum_base::SharedSort;
 use quorum_cluster::{Action, Property, WorldOptions};
 use quorum_raft::rules::Rule;
 use quorum_timeline::{Position, RecordedAction, Recording, Saved, Session};
 use quorum_words::{key, tr};
+use replay::{ActionSchedule, ScheduleReplay};
 use std::collections::BTreeMap;
-use trial::{Course, Trial};
 
 /// How many seeds are tried if one is not enough.
-pub const MANY: usize = 100;
+pub const MAX_SEEDS: usize = 100;
 
 /// Compares a run with the same run under other settings.
 #[derive(Debug)]
 pub struct WhatIf {
     /// The original run, as it was when the comparison began.
-    run: Recording,
-    course: Course,
+    recording: Recording,
+    schedule: ActionSchedule,
     /// The settings and seeds of the original run and of the other one.
     settings: [(WorldOptions, u64); 2],
     /// What was measured in both runs, by the distance of the seed from the first one; `None` if they cannot be compared.
-    measured: BTreeMap<u64, Option<[Figures; 2]>>,
+    metrics_by_seed: BTreeMap<u64, Option<[RunMetrics; 2]>>,
     /// How many seeds are to be tried.
-    wanted: usize,
+    seed_count: usize,
     /// The run that is being played. If it is the other one, what was measured in the original one comes with it.
-    trial: Option<(Option<Option<Figures>>, Trial)>,
+    current_replay: Option<(Option<Option<RunMetrics>>, ScheduleReplay)>,
     /// The other run with the first seed, the actions that were impossible in it, and how much later the others came.
-    first: Option<(Box<Session>, Vec<Action>, u64)>,
+    first_variant: Option<(Box<Session>, Vec<Action>, u64)>,
 }
 
 /// The results so far, in words.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Found {
+pub struct ComparisonReport {
     /// The settings that differ, one per line.
     pub changes: Vec<String>,
     /// What matters most: the promises that were broken, the first before the others.
-    pub broken: Vec<BrokenPromise>,
+    pub broken: Vec<ViolationReport>,
     /// What else differs, in one sentence; empty as long as nothing is known.
     pub sentence: String,
-    pub rows: Vec<Row>,
+    pub rows: Vec<ComparisonRow>,
     /// Says how many of the writes with an unknown outcome were executed, if there are such writes and one seed was tried.
     pub executed: Option<String>,
     /// How many seeds were tried, and how many will be.
@@ -66,38 +66,38 @@ pub struct Found {
 
 /// A promise that was broken, in the original run, in the other one, or in both.
 #[derive(Clone, PartialEq, Debug)]
-pub struct BrokenPromise {
+pub struct ViolationReport {
     /// `Leader Completeness is violated`
     pub sentence: String,
     /// What was promised.
     pub demand: &'static str,
-    pub places: Vec<BrokenPlace>,
+    pub places: Vec<ViolationLink>,
 }
 
 /// Where a promise was broken.
 #[derive(Clone, PartialEq, Debug)]
-pub struct BrokenPlace {
+pub struct ViolationLink {
     /// `in the other run at`; `with the other settings in`, if several seeds were tried.
     pub name: &'static str,
     /// When it was; in how many runs, if several seeds were tried.
     pub text: String,
-    pub moment: BrokenMoment,
+    pub moment: ViolationMoment,
 }
 
 /// The moment at which a run broke a promise; with several seeds, the first run that did.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct BrokenMoment {
+pub struct ViolationMoment {
     /// Whether it was the original run (0) or the other one (1).
-    side: usize,
+    run_index: usize,
     /// What was added to the seed.
-    from_first: u64,
-    broken: Broken,
+    seed_offset: u64,
+    violation: ViolatedProperty,
 }
 
 /// Something that was measured, in the original run and in the other one.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Row {
-    pub figure: Figure,
+pub struct ComparisonRow {
+    pub figure: Metric,
     /// The values as text, or the medians if there are several seeds.
     pub written: [String; 2],
     /// Whether the two texts differ.
@@ -106,12 +106,13 @@ pub struct Row {
     pub spread: [Vec<u32>; 2],
 }
 
-impl BrokenMoment {
+impl ViolationMoment {
     /// The position of this moment in `session`, if that is the run that broke the promise.
-    pub fn in_run(self, session: &Session) -> Option<Position> {
-        let is_original = (self.side, self.from_first) == (0, 0);
-        let is_there = is_original && checks::broken(session).contains(&self.broken);
-        is_there.then_some(self.broken.at)
+    pub fn position_in(self, session: &Session) -> Option<Position> {
+        let is_original = (self.run_index, self.seed_offset) == (0, 0);
+        let is_there =
+            is_original && checks::violated_properties(session).contains(&self.violation);
+        is_there.then_some(self.violation.at)
     }
 }
 
@@ -122,48 +123,49 @@ impl WhatIf {
     /// # Errors
     /// A sentence that says why there is nothing to compare.
     pub fn new(session: &Session, chosen: &WorldOptions, seed: u64) -> Result<WhatIf, String> {
-        let (options, own_seed) = (session.options().clone(), session.seed());
+        let (options, base_seed) = (session.options().clone(), session.seed());
         let mut others = options.clone();
         others.members = chosen.members;
         others.raft.rules = chosen.raft.rules;
         for field in Field::ALL {
             field.copy(chosen, &mut others);
         }
-        if (&options, own_seed) == (&others, seed) {
+        if (&options, base_seed) == (&others, seed) {
             return Err(tr!("what-if.same").to_owned());
         }
         let run = session.recording();
-        let is_launch = |done: &RecordedAction| matches!(done.action, Action::Launch { .. });
+        let is_launch =
+            |recorded: &RecordedAction| matches!(recorded.action, Action::Launch { .. });
         if others.members != options.members && run.actions.iter().any(is_launch) {
             return Err(tr!("what-if.flags").to_owned());
         }
         // Settings that are invalid are refused before anything is played.
         Session::new(others.clone(), seed).map_err(|error| error.wording())?;
         Ok(WhatIf {
-            run,
-            course: Course::of(session),
-            settings: [(options, own_seed), (others, seed)],
-            measured: BTreeMap::new(),
-            wanted: 1,
-            trial: None,
-            first: None,
+            recording: run,
+            schedule: ActionSchedule::from_session(session),
+            settings: [(options, base_seed), (others, seed)],
+            metrics_by_seed: BTreeMap::new(),
+            seed_count: 1,
+            current_replay: None,
+            first_variant: None,
         })
     }
 
-    /// Reads a comparison that [`WhatIf::code`] has written.
+    /// Reads a comparison that [`WhatIf::encode`] has written.
     ///
     /// # Errors
     /// A sentence that says why there is no comparison.
-    pub fn open(session: &Session, code: &str) -> Result<WhatIf, String> {
+    pub fn decode(session: &Session, code: &str) -> Result<WhatIf, String> {
         let (seeds, settings) = code.split_once(',').unwrap_or(("1", code));
         let others = Saved::from_text(settings).map_err(|error| error.wording())?;
         let mut what_if = WhatIf::new(session, &others.options, others.seed)?;
-        what_if.want(seeds.parse().unwrap_or(1).clamp(1, MANY));
+        what_if.set_seed_count(seeds.parse().unwrap_or(1).clamp(1, MAX_SEEDS));
         Ok(what_if)
     }
 
     /// Writes the other settings, and how many seeds are tried, as a text.
-    pub fn code(&self) -> String {
+    pub fn encode(&self) -> String {
         let (options, seed) = self.settings[1].clone();
         let settings = Recording {
             options,
@@ -171,11 +173,15 @@ impl WhatIf {
             actions: Vec::new(),
             end: Position::START,
         };
-        format!("{},{}", self.wanted, Saved::from(settings).to_base64url())
+        format!(
+            "{},{}",
+            self.seed_count,
+            Saved::from(settings).to_base64url()
+        )
     }
 
     /// The same comparison for a run that has changed since.
-    pub fn again(&self, session: &Session) -> Option<WhatIf> {
+    pub fn rebuild_for(&self, session: &Session) -> Option<WhatIf> {
         let (options, seed) = &self.settings[1];
         WhatIf::new(session, options, *seed).ok()
     }
@@ -184,130 +190,134 @@ impl WhatIf {
     /// # Errors
     /// The run is too long for a link.
     pub fn link(&self) -> Result<String, String> {
-        let run = Saved::from(self.run.clone()).to_link();
+        let run = Saved::from(self.recording.clone()).to_link();
         let run = run.map_err(|error| error.wording())?;
-        Ok(format!("?workbench&compare={}{run}", self.code()))
+        Ok(format!("?workbench&compare={}{run}", self.encode()))
     }
 
     /// Whether there are seeds left to try.
     pub fn has_more(&self) -> bool {
-        self.measured.len() < self.wanted
+        self.metrics_by_seed.len() < self.seed_count
     }
 
     /// Sets how many seeds are tried. Those that are done stay.
-    pub fn want(&mut self, seeds: usize) {
-        self.wanted = seeds.max(self.measured.len());
+    pub fn set_seed_count(&mut self, seeds: usize) {
+        self.seed_count = seeds.max(self.metrics_by_seed.len());
     }
 
     /// The seeds that are still to be tried, as distances from the first one.
-    fn missing(&self) -> impl Iterator<Item = u64> {
-        let all = 0..self.wanted as u64;
-        all.filter(|seed| !self.measured.contains_key(seed))
+    fn remaining_seeds(&self) -> impl Iterator<Item = u64> {
+        let all = 0..self.seed_count as u64;
+        all.filter(|seed| !self.metrics_by_seed.contains_key(seed))
     }
 
     /// Plays up to this many steps.
-    pub fn go_on(&mut self, steps: u64) {
-        let Some(seed) = self.missing().next() else {
+    pub fn advance(&mut self, steps: u64) {
+        let Some(seed) = self.remaining_seeds().next() else {
             return;
         };
-        let begun = self
-            .trial
+        let pending = self
+            .current_replay
             .take()
-            .or_else(|| Some((None, self.begin(seed, 0)?)));
-        let Some((here, mut trial)) = begun else {
-            return self.want(0);
+            .or_else(|| Some((None, self.start_replay(seed, 0)?)));
+        let Some((baseline, mut replay)) = pending else {
+            return self.set_seed_count(0);
         };
-        if !trial.go_on(&self.course, steps) {
-            self.trial = Some((here, trial));
+        if !replay.advance(&self.schedule, steps) {
+            self.current_replay = Some((baseline, replay));
             return;
         }
-        let Some(here) = here else {
-            let other = self.begin(seed, 1);
-            self.trial = other.map(|other| (Some(trial.figures()), other));
+        let Some(baseline) = baseline else {
+            let other = self.start_replay(seed, 1);
+            self.current_replay = other.map(|other| (Some(replay.metrics()), other));
             return;
         };
-        self.measured.insert(seed, both([here, trial.figures()]));
+        self.metrics_by_seed
+            .insert(seed, zip_metrics([baseline, replay.metrics()]));
         if seed == 0 {
-            self.first = Some(trial.end());
+            self.first_variant = Some(replay.finish());
         }
     }
 
-    /// Begins the original run (`side` 0) or the other one (1). `from_first` is added to the seed.
-    fn begin(&self, from_first: u64, side: usize) -> Option<Trial> {
+    /// Begins the original run (`side` 0) or the other one (1). `seed_offset` is added to the seed.
+    fn start_replay(&self, seed_offset: u64, side: usize) -> Option<ScheduleReplay> {
         let (options, seed) = &self.settings[side];
-        let is_same = (from_first, side) == (0, 0);
-        Trial::new(options.clone(), seed.wrapping_add(from_first), is_same)
+        let is_same = (seed_offset, side) == (0, 0);
+        ScheduleReplay::new(options.clone(), seed.wrapping_add(seed_offset), is_same)
     }
 
     /// Whether the other run with the first seed is complete. Other threads can help from then on.
-    pub fn has_first(&self) -> bool {
-        self.first.is_some()
+    pub fn is_first_seed_done(&self) -> bool {
+        self.first_variant.is_some()
     }
 
-    /// Divides the seeds that are missing among threads. Each text is the part of one thread, for [`WhatIf::work`].
-    pub fn parts(&self, threads: usize) -> Vec<String> {
-        let run = Saved::from(self.run.clone()).to_base64url();
-        let others = self.code();
-        let parts = (0..threads).map(|thread| {
-            let seeds = self.missing().skip(thread).step_by(threads);
-            let part = (&run, &others, seeds.collect::<Vec<u64>>());
-            serde_json::to_string(&part).unwrap_or_default()
+    /// Divides the seeds that are missing among threads. Each text is the part of one thread, for [`WhatIf::run_task`].
+    pub fn worker_tasks(&self, threads: usize) -> Vec<String> {
+        let run = Saved::from(self.recording.clone()).to_base64url();
+        let others = self.encode();
+        let tasks = (0..threads).map(|thread| {
+            let seeds = self.remaining_seeds().skip(thread).step_by(threads);
+            let task = (&run, &others, seeds.collect::<Vec<u64>>());
+            serde_json::to_string(&task).unwrap_or_default()
         });
-        parts.collect()
+        tasks.collect()
     }
 
-    /// Does a part from [`WhatIf::parts`], and calls `tell` with what was measured for each seed.
-    pub fn work(part: &str, tell: &mut dyn FnMut(String)) -> Option<()> {
-        let (run, others, seeds): (String, String, Vec<u64>) = serde_json::from_str(part).ok()?;
+    /// Does a part from [`WhatIf::worker_tasks`], and calls `emit` with what was measured for each seed.
+    pub fn run_task(task: &str, emit: &mut dyn FnMut(String)) -> Option<()> {
+        let (run, others, seeds): (String, String, Vec<u64>) = serde_json::from_str(task).ok()?;
         let session = Saved::from_text(&run).ok()?.replay().ok()?;
-        let what_if = WhatIf::open(&session, &others).ok()?;
+        let what_if = WhatIf::decode(&session, &others).ok()?;
         for seed in seeds {
             let play = |side| {
-                let mut trial = what_if.begin(seed, side)?;
-                trial.go_on(&what_if.course, u64::MAX);
-                Some(trial.figures())
+                let mut replay = what_if.start_replay(seed, side)?;
+                replay.advance(&what_if.schedule, u64::MAX);
+                Some(replay.metrics())
             };
-            let measured = (seed, both([play(0)?, play(1)?]));
-            tell(serde_json::to_string(&measured).unwrap_or_default());
+            let measured = (seed, zip_metrics([play(0)?, play(1)?]));
+            emit(serde_json::to_string(&measured).unwrap_or_default());
         }
         Some(())
     }
 
-    /// Takes what [`WhatIf::work`] told in another thread.
-    pub fn take(&mut self, told: &str) {
-        if let Ok((seed, measured)) = serde_json::from_str(told) {
-            self.measured.insert(seed, measured);
+    /// Takes what [`WhatIf::run_task`] told in another thread.
+    pub fn add_result(&mut self, json: &str) {
+        if let Ok((seed, measured)) = serde_json::from_str(json) {
+            self.metrics_by_seed.insert(seed, measured);
         }
     }
 
     /// The other run with the first seed, at the same time as the playhead of `session`.
-    pub fn other(&self, session: &Session) -> Option<Session> {
-        let mut other = (*self.first.as_ref()?.0).clone();
+    pub fn variant_session(&self, session: &Session) -> Option<Session> {
+        let mut other = (*self.first_variant.as_ref()?.0).clone();
         other.seek(session.now());
         Some(other)
     }
 
-    pub fn found(&self) -> Found {
-        let compared: Vec<&[Figures; 2]> = self.measured.values().flatten().collect();
-        let all = Figure::ALL.map(|figure| row(figure, &compared));
-        let rows: Vec<Row> = all
+    pub fn report(&self) -> ComparisonReport {
+        let compared: Vec<&[RunMetrics; 2]> = self.metrics_by_seed.values().flatten().collect();
+        let all = Metric::ALL.map(|metric| comparison_row(metric, &compared));
+        let rows: Vec<ComparisonRow> = all
             .into_iter()
             .filter(|_| !compared.is_empty())
             .flatten()
             .collect();
-        let broken = self.broken();
-        let done = self.measured.len();
+        let broken = self.violated_properties();
+        let done = self.metrics_by_seed.len();
         let left_out = done - compared.len();
-        let late_us = self.first.as_ref().map_or(0, |(_, _, late_us)| *late_us);
-        Found {
-            changes: changes(&self.settings),
+        let late_us = self
+            .first_variant
+            .as_ref()
+            .map_or(0, |(_, _, late_us)| *late_us);
+        ComparisonReport {
+            changes: describe_changed_settings(&self.settings),
             sentence: match compared.is_empty() {
-                true => self.impossible().unwrap_or_default(),
-                false => sentence(&rows, broken.is_empty()),
+                true => self.describe_rejected_actions().unwrap_or_default(),
+                false => summarize_differences(&rows, broken.is_empty()),
             },
             broken,
-            executed: executed(&compared),
-            runs: (done, self.wanted),
+            executed: describe_unknown_writes(&compared),
+            runs: (done, self.seed_count),
             refused: (left_out > 0 && !rows.is_empty())
                 .then(|| tr!("what-if.left-out", n = left_out, all = done)),
             rows,
@@ -319,12 +329,12 @@ impl WhatIf {
     }
 
     /// Says which of the compared runs violate no safety property; `None` if both sides do, or nothing is compared yet.
-    pub fn safety(&self) -> Option<&'static str> {
-        let compared: Vec<&[Figures; 2]> = self.measured.values().flatten().collect();
+    pub fn safety_summary(&self) -> Option<&'static str> {
+        let compared: Vec<&[RunMetrics; 2]> = self.metrics_by_seed.values().flatten().collect();
         let is_safe = [0, 1].map(|side| {
             compared
                 .iter()
-                .all(|runs| runs[side].broken().next().is_none())
+                .all(|runs| runs[side].violations().next().is_none())
         });
         match (compared.len(), is_safe) {
             (0, _) | (_, [false, false]) => None,
@@ -337,62 +347,62 @@ impl WhatIf {
     }
 
     /// The promises that were broken, the first before the others.
-    fn broken(&self) -> Vec<BrokenPromise> {
-        let compared = self.measured.iter();
+    fn violated_properties(&self) -> Vec<ViolationReport> {
+        let compared = self.metrics_by_seed.iter();
         let compared = compared.filter_map(|(seed, both)| Some((*seed, both.as_ref()?)));
         let runs = compared.clone().count();
-        let place = |property: Property, side: usize| {
-            let moments = compared.clone().filter_map(|(from_first, both)| {
-                let mut broken = both[side].broken();
+        let link = |property: Property, side: usize| {
+            let moments = compared.clone().filter_map(|(seed_offset, both)| {
+                let mut broken = both[side].violations();
                 let broken = broken.find(|broken| broken.property == property)?;
-                Some(BrokenMoment {
-                    side,
-                    from_first,
-                    broken,
+                Some(ViolationMoment {
+                    run_index: side,
+                    seed_offset,
+                    violation: broken,
                 })
             });
             let moment = moments.clone().next()?;
             let (name, text) = if runs == 1 {
                 let name = [tr!("what-if.in-here"), tr!("what-if.in-there")][side];
-                (name, names::seconds(moment.broken.at.time))
+                (name, names::seconds(moment.violation.at.time))
             } else {
                 let name = [tr!("what-if.with-these"), tr!("what-if.with-others")][side];
                 let text = tr!("what-if.broken-runs", n = moments.count(), all = runs);
                 (name, text)
             };
-            Some(BrokenPlace { name, text, moment })
+            Some(ViolationLink { name, text, moment })
         };
-        let promises = Property::ALL.into_iter().filter_map(|property| {
-            let places: Vec<BrokenPlace> = [0, 1]
+        let violated = Property::ALL.into_iter().filter_map(|property| {
+            let links: Vec<ViolationLink> = [0, 1]
                 .into_iter()
-                .filter_map(|side| place(property, side))
+                .filter_map(|side| link(property, side))
                 .collect();
-            let broken = places.first()?.moment.broken;
-            let promise = BrokenPromise {
-                sentence: broken.sentence(),
-                demand: rules::demand(property),
-                places,
+            let broken = links.first()?.moment.violation;
+            let entry = ViolationReport {
+                sentence: broken.description(),
+                demand: rules::property_description(property),
+                places: links,
             };
-            Some((broken.at, promise))
+            Some((broken.at, entry))
         });
-        let mut promises: Vec<_> = promises.collect();
-        promises.shared_sort_by_key(|(at, _)| *at);
-        promises.into_iter().map(|(_, promise)| promise).collect()
+        let mut violated: Vec<_> = violated.collect();
+        violated.shared_sort_by_key(|(at, _)| *at);
+        violated.into_iter().map(|(_, entry)| entry).collect()
     }
 
     /// The run that broke a promise, at the moment when it did. All but the first other run are played again for that.
-    pub fn run_at(&self, moment: BrokenMoment) -> Option<Session> {
-        let BrokenMoment {
-            side,
-            from_first,
-            broken,
+    pub fn session_at(&self, moment: ViolationMoment) -> Option<Session> {
+        let ViolationMoment {
+            run_index: side,
+            seed_offset,
+            violation: broken,
         } = moment;
-        let mut session = match &self.first {
-            Some((first, ..)) if (side, from_first) == (1, 0) => first.clone(),
+        let mut session = match &self.first_variant {
+            Some((first, ..)) if (side, seed_offset) == (1, 0) => first.clone(),
             _ => {
-                let mut trial = self.begin(from_first, side)?;
-                trial.go_on(&self.course, u64::MAX);
-                trial.end().0
+                let mut replay = self.start_replay(seed_offset, side)?;
+                replay.advance(&self.schedule, u64::MAX);
+                replay.finish().0
             }
         };
         session.seek_position(broken.at);
@@ -400,32 +410,32 @@ impl WhatIf {
     }
 
     /// Says which actions were impossible in the other run with the first seed, if any were.
-    fn impossible(&self) -> Option<String> {
-        let (_, refused, _) = self.first.as_ref()?;
-        let action = Names::default().action_words(refused.first()?);
-        let (n, all) = (refused.len(), self.course.len());
+    fn describe_rejected_actions(&self) -> Option<String> {
+        let (_, refused, _) = self.first_variant.as_ref()?;
+        let action = Names::default().action_text(refused.first()?);
+        let (n, all) = (refused.len(), self.schedule.len());
         Some(tr!("what-if.refused", action = action, n = n, all = all))
     }
 }
 
 /// What was measured in two runs, if both can be compared.
-fn both([here, there]: [Option<Figures>; 2]) -> Option<[Figures; 2]> {
-    Some([here?, there?])
+fn zip_metrics([baseline, variant]: [Option<RunMetrics>; 2]) -> Option<[RunMetrics; 2]> {
+    Some([baseline?, variant?])
 }
 
 /// Returns `None` if it is rare, and zero in all runs.
-fn row(figure: Figure, measured: &[&[Figures; 2]]) -> Option<Row> {
+fn comparison_row(metric: Metric, measured: &[&[RunMetrics; 2]]) -> Option<ComparisonRow> {
     let all = [0, 1].map(|side| {
         let runs = measured.iter();
-        let runs = runs.filter_map(|runs| runs[side].get(figure));
+        let runs = runs.filter_map(|runs| runs[side].get(metric));
         runs.collect::<Vec<u64>>()
     });
-    let most = all.iter().flatten().max().copied()?;
-    if most == 0 && figure.is_rare() {
+    let max = all.iter().flatten().max().copied()?;
+    if max == 0 && metric.is_hidden_if_zero() {
         return None;
     }
     // Where nobody could ever write, the figure for the start says so.
-    if figure == Figure::Leaderless && all.iter().any(Vec::is_empty) {
+    if metric == Metric::Leaderless && all.iter().any(Vec::is_empty) {
         return None;
     }
     let medians = all.each_ref().map(|runs| {
@@ -433,79 +443,87 @@ fn row(figure: Figure, measured: &[&[Figures; 2]]) -> Option<Row> {
         sorted.shared_sort();
         sorted.get(sorted.len() / 2).copied()
     });
-    let none = match figure {
-        Figure::Founding => tr!("what-if.never"),
+    let none = match metric {
+        Metric::Founding => tr!("what-if.never"),
         _ => "–",
     };
-    let written = medians.map(|median| median.map_or(none.to_owned(), |it| figure.write(it)));
-    let place = |value: &u64| (value * 1_000 / most.max(1)) as u32;
-    let are_alike = all.iter().flatten().all(|value| *value == most);
-    Some(Row {
-        figure,
+    let written =
+        medians.map(|median| median.map_or(none.to_owned(), |value| metric.format_value(value)));
+    let scale = |value: &u64| (value * 1_000 / max.max(1)) as u32;
+    let are_alike = all.iter().flatten().all(|value| *value == max);
+    Some(ComparisonRow {
+        figure: metric,
         differs: written[0] != written[1],
         written,
         spread: match are_alike {
             true => Default::default(),
-            false => all.map(|runs| runs.iter().map(place).collect()),
+            false => all.map(|runs| runs.iter().map(scale).collect()),
         },
     })
 }
 
 /// What the clients of writes with an unknown outcome cannot know.
-fn executed(compared: &[&[Figures; 2]]) -> Option<String> {
+fn describe_unknown_writes(compared: &[&[RunMetrics; 2]]) -> Option<String> {
     let [both] = compared else {
         return None;
     };
-    let [here, there] = both.each_ref().map(|run| run.executed);
-    let is_unknown = |run: &Figures| run.get(Figure::Unknown) > Some(0);
-    let told = || tr!("what-if.executed", here = here, there = there);
-    both.iter().any(is_unknown).then(told)
+    let [baseline, variant] = both.each_ref().map(|run| run.executed);
+    let is_unknown = |run: &RunMetrics| run.get(Metric::Unknown) > Some(0);
+    let text = || tr!("what-if.executed", here = baseline, there = variant);
+    both.iter().any(is_unknown).then(text)
 }
 
-/// `Nobody could write: 2.4 s instead of 0.9 s.`, for the first three rows that differ. `is_all`: nothing else is told.
-fn sentence(rows: &[Row], is_all: bool) -> String {
+/// `Nobody could write: 2.4 s instead of 0.9 s.`, for the first three rows that differ. `has_no_violations`: nothing else is told.
+fn summarize_differences(rows: &[ComparisonRow], has_no_violations: bool) -> String {
     if rows.is_empty() {
         return String::new();
     }
     // Broken promises are told by their names.
     let different = rows
         .iter()
-        .filter(|row| row.differs && row.figure != Figure::Violated)
+        .filter(|row| row.differs && row.figure != Metric::Violated)
         .take(3);
-    let told = different.map(|row| instead(row.figure.name(), &row.written));
-    let told: Vec<String> = told.collect();
-    match told.is_empty() {
-        true if is_all => tr!("what-if.nothing").to_owned(),
+    let texts = different.map(|row| describe_difference(row.figure.name(), &row.written));
+    let texts: Vec<String> = texts.collect();
+    match texts.is_empty() {
+        true if has_no_violations => tr!("what-if.nothing").to_owned(),
         true => String::new(),
         false => {
-            let told = told.join("; ");
-            let (first, rest) = told.split_at(told.chars().next().map_or(0, char::len_utf8));
+            let texts = texts.join("; ");
+            let (first, rest) = texts.split_at(texts.chars().next().map_or(0, char::len_utf8));
             format!("{}{rest}.", first.to_uppercase())
         }
     }
 }
 
-fn instead(name: &str, [here, there]: &[String; 2]) -> String {
-    tr!("what-if.instead", name = name, there = there, here = here)
+fn describe_difference(name: &str, [baseline, variant]: &[String; 2]) -> String {
+    tr!(
+        "what-if.instead",
+        name = name,
+        there = variant,
+        here = baseline
+    )
 }
 
 /// Says which settings differ, and how.
-fn changes([(here, seed), (there, other_seed)]: &[(WorldOptions, u64); 2]) -> Vec<String> {
+fn describe_changed_settings(
+    [(baseline, seed), (variant, other_seed)]: &[(WorldOptions, u64); 2],
+) -> Vec<String> {
     let mut changes = Vec::new();
     let mut compare = |name: &str, written: [String; 2]| {
         if written[0] != written[1] {
-            changes.push(instead(name, &written));
+            changes.push(describe_difference(name, &written));
         }
     };
-    let members = [here, there].map(|options| options.members.to_string());
+    let members = [baseline, variant].map(|options| options.members.to_string());
     compare(tr!("what-if.members"), members);
     compare(tr!("what-if.seed"), [seed, other_seed].map(u64::to_string));
     // The form has one field for both ends of the usual range, and so has this list.
-    let is_usual = |options: &WorldOptions| {
+    let is_default_range = |options: &WorldOptions| {
         let raft = &options.raft;
         raft.election_timeout_max == raft.election_timeout.saturating_mul(2)
     };
-    let one_timeout = is_usual(here) && is_usual(there);
+    let one_timeout = is_default_range(baseline) && is_default_range(variant);
     for section in Section::ALL {
         for field in section.fields() {
             let name = match field {
@@ -514,23 +532,24 @@ fn changes([(here, seed), (there, other_seed)]: &[(WorldOptions, u64); 2]) -> Ve
                 _ => field.name(),
             };
             let name = format!("{}, {}", tr(section.title()), tr(name));
-            let written =
-                [here, there].map(|options| match (field.input(), field.written(options)) {
-                    (Input::Switch(_), text) => on_or_off(text == "on").to_owned(),
+            let written = [baseline, variant].map(|options| {
+                match (field.input(), field.format_value(options)) {
+                    (FieldInput::Switch(_), text) => on_off_label(text == "on").to_owned(),
                     (_, text) => text,
-                });
+                }
+            });
             compare(&name, written);
         }
     }
     for rule in Rule::ALL {
-        let written =
-            [here, there].map(|options| on_or_off(options.raft.rules.is_on(rule)).to_owned());
-        compare(rules::sentence(rule).trim_end_matches('.'), written);
+        let written = [baseline, variant]
+            .map(|options| on_off_label(options.raft.rules.is_on(rule)).to_owned());
+        compare(rules::description(rule).trim_end_matches('.'), written);
     }
     changes
 }
 
-fn on_or_off(on: bool) -> &'static str {
+fn on_off_label(on: bool) -> &'static str {
     match on {
         true => tr!("what-if.on"),
         false => tr!("what-if.off"),
@@ -539,3 +558,13 @@ fn on_or_off(on: bool) -> &'static str {
 
 #[cfg(test)]
 mod tests;
+
+quorum_base::deprecated_aliases! {
+    "ComparisonReport" => pub type Found = ComparisonReport;
+    "ComparisonRow" => pub type Row = ComparisonRow;
+    "MAX_SEEDS" => pub const MANY: usize = MAX_SEEDS;
+    "Metric" => pub use Metric as Figure;
+    "ViolationLink" => pub type BrokenPlace = ViolationLink;
+    "ViolationMoment" => pub type BrokenMoment = ViolationMoment;
+    "ViolationReport" => pub type BrokenPromise = ViolationReport;
+}

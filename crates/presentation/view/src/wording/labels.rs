@@ -1,7 +1,7 @@
 //! Short names for messages, entries and commands: what fits on a card.
 
-use super::engine::Wording;
-use super::names::range;
+use super::localize::Wording;
+use super::names::format_index_range;
 use crate::frame::MessageShape;
 use crate::member_names::Names;
 use quorum_cluster::{
@@ -31,24 +31,24 @@ pub struct MessageLabel {
 impl Names {
     pub fn packet_label(&self, packet: &Packet) -> MessageLabel {
         use MessageShape::{Granted, Refused, Request};
-        let plain = |shape, key| (shape, word(key), word(key));
+        let plain = |shape, key| (shape, tr_owned(key), tr_owned(key));
         let (shape, label, description) = match packet {
             Packet::Raft(envelope) => return self.message_label(envelope),
             Packet::Request { call, .. } => {
                 let label = match call.request() {
                     Some(request) => match request.key() {
-                        Some(key) => format!("{} {}", request.name(), clip(key, 8)),
+                        Some(key) => format!("{} {}", request.name(), clip_bytes(key, 8)),
                         None => request.name().to_owned(),
                     },
                     None => call.name().to_owned(),
                 };
-                let call = call_line(call);
+                let call = format_call(call);
                 (Request, label, tr!("full.request", call = call))
             }
             Packet::Streamed { answer, .. } => {
                 let keys = response_lines(answer).join(" ");
                 let description = tr!("full.watch", keys = keys);
-                (Granted, word(key!("label.events")), description)
+                (Granted, tr_owned(key!("label.events")), description)
             }
             Packet::Upstream { note, .. } => match note {
                 StreamRequest::Cancel => plain(Request, key!("label.cancel")),
@@ -63,7 +63,11 @@ impl Names {
                 let (shape, label, answer) = match result {
                     Ok(response) => {
                         let answer = response_lines(response).join(" ");
-                        (Granted, format!("✓ {}", clip(answer.as_bytes(), 8)), answer)
+                        (
+                            Granted,
+                            format!("✓ {}", clip_bytes(answer.as_bytes(), 8)),
+                            answer,
+                        )
                     }
                     Err(error) => {
                         let label = format!("✕ {}", tr!("label.error"));
@@ -83,11 +87,11 @@ impl Names {
 
     /// The label of a Raft message, in the field's terms.
     pub fn message_label(&self, envelope: &Envelope) -> MessageLabel {
-        let (shape, label) = card(&envelope.message);
-        let what = in_full(&envelope.message, self);
+        let (shape, label) = shape_and_label(&envelope.message);
+        let text = describe_message(&envelope.message, self);
         let description = match envelope.term {
-            Some(term) => tr!("full.in-term", what = what, term = term),
-            None => what,
+            Some(term) => tr!("full.in-term", what = text, term = term),
+            None => text,
         };
         MessageLabel {
             shape,
@@ -99,7 +103,7 @@ impl Names {
 }
 
 /// What stands on the card of a message.
-fn card(message: &Message) -> (MessageShape, String) {
+fn shape_and_label(message: &Message) -> (MessageShape, String) {
     use MessageShape::{Granted, Refused, Request};
     let at = |key: Key, index: Index| tr_with(key, &[("index", &index)]);
     let answer = |key: Key, verdict: &VoteVerdict| match verdict {
@@ -119,32 +123,32 @@ fn card(message: &Message) -> (MessageShape, String) {
             entries, commit, ..
         } => match (entries.first(), entries.last()) {
             (Some(first), Some(last)) => {
-                let entries = range(first.index, last.index);
+                let entries = format_index_range(first.index, last.index);
                 tr!("label.append", entries = entries)
             }
             _ => at(key!("label.commit"), *commit),
         },
         Message::SnapshotRequest { snapshot } => at(key!("label.snapshot"), snapshot.index),
         Message::Committed { index, .. } => at(key!("label.commit"), *index),
-        Message::Heartbeat { .. } => word(key!("label.heartbeat")),
-        Message::VoteRequest { .. } => word(key!("label.vote?")),
-        Message::PreVoteRequest { .. } => word(key!("label.pre-vote?")),
-        Message::TimeoutNow => word(key!("label.timeout-now")),
-        Message::Propose { .. } => word(key!("label.propose")),
-        Message::ReadIndexRequest { .. } => word(key!("label.read-index")),
-        Message::TransferLeader { .. } => word(key!("label.transfer")),
+        Message::Heartbeat { .. } => tr_owned(key!("label.heartbeat")),
+        Message::VoteRequest { .. } => tr_owned(key!("label.vote?")),
+        Message::PreVoteRequest { .. } => tr_owned(key!("label.pre-vote?")),
+        Message::TimeoutNow => tr_owned(key!("label.timeout-now")),
+        Message::Propose { .. } => tr_owned(key!("label.propose")),
+        Message::ReadIndexRequest { .. } => tr_owned(key!("label.read-index")),
+        Message::TransferLeader { .. } => tr_owned(key!("label.transfer")),
     };
     (Request, request)
 }
 
 /// What a message says, as a whole phrase.
-fn in_full(message: &Message, names: &Names) -> String {
+fn describe_message(message: &Message, names: &Names) -> String {
     let at = |key: Key, index: Index| tr_with(key, &[("index", &index)]);
     let log_end = |key: Key, index: Index, term: Term| {
         tr_with(key, &[("index", &index), ("last-term", &term)])
     };
     let answer = |granted: Key, refused: Key, verdict: &VoteVerdict| match verdict {
-        VoteVerdict::Granted => word(granted),
+        VoteVerdict::Granted => tr_owned(granted),
         VoteVerdict::Refused(refusal) => {
             tr_with(refused, &[("reason", &names.refusal_words(refusal))])
         }
@@ -163,13 +167,13 @@ fn in_full(message: &Message, names: &Names) -> String {
             };
             let ends = [entries.first(), entries.last()];
             let [first, last] = ends.map(|entry| entry.map_or(Index(0), |entry| entry.index));
-            let fills: [(&str, &dyn Display); 4] = [
+            let args: [(&str, &dyn Display); 4] = [
                 ("index", prev_index),
                 ("first", &first),
                 ("last", &last),
                 ("commit", commit),
             ];
-            tr_with(key, &fills)
+            tr_with(key, &args)
         }
         Message::AppendAccepted { match_index } => at(key!("full.accepted"), *match_index),
         Message::AppendRejected {
@@ -178,7 +182,7 @@ fn in_full(message: &Message, names: &Names) -> String {
             ..
         } => tr!("full.rejected", index = prev_index, hint = hint_index),
         Message::Heartbeat { commit, .. } => tr!("full.heartbeat", commit = commit),
-        Message::HeartbeatResponse { .. } => word(key!("full.heartbeat-answered")),
+        Message::HeartbeatResponse { .. } => tr_owned(key!("full.heartbeat-answered")),
         Message::VoteRequest {
             last_index,
             last_term,
@@ -199,9 +203,9 @@ fn in_full(message: &Message, names: &Names) -> String {
             verdict,
         ),
         Message::SnapshotRequest { snapshot } => at(key!("full.snapshot"), snapshot.index),
-        Message::TimeoutNow => word(key!("full.timeout-now")),
-        Message::Propose { .. } => word(key!("full.propose")),
-        Message::ReadIndexRequest { .. } => word(key!("full.read-index")),
+        Message::TimeoutNow => tr_owned(key!("full.timeout-now")),
+        Message::Propose { .. } => tr_owned(key!("full.propose")),
+        Message::ReadIndexRequest { .. } => tr_owned(key!("full.read-index")),
         Message::ReadIndexResponse { index, .. } => at(key!("full.read"), *index),
         Message::TransferLeader { target } => {
             tr!("full.transfer", member = names.member(*target))
@@ -230,7 +234,7 @@ impl Names {
             VoteRefusal::LeaderIsAlive { leader } => {
                 tr!("refusal.hears-leader", member = self.member(*leader))
             }
-            VoteRefusal::MayHavePromised => word(key!("refusal.may-have-promised")),
+            VoteRefusal::MayHavePromised => tr_owned(key!("refusal.may-have-promised")),
         }
     }
 
@@ -241,34 +245,34 @@ impl Names {
             Payload::Command(data) => {
                 match cluster::Command::decode(data).map(|command| command.order) {
                     Some(CommandKind::Request(Request::Put(put))) => {
-                        format!("{}={}", text(&put.key), text(&put.value))
+                        format!("{}={}", lossy_text(&put.key), lossy_text(&put.value))
                     }
                     Some(CommandKind::Request(request)) => match request.key() {
-                        Some(key) => format!("{} {}", request.name(), text(key)),
+                        Some(key) => format!("{} {}", request.name(), lossy_text(key)),
                         None => request.name().to_owned(),
                     },
                     Some(CommandKind::Publish(publish)) => {
                         tr!("label.i-am", name = publish.name)
                     }
-                    Some(CommandKind::MoveMember(_)) => word(key!("label.urls")),
-                    Some(CommandKind::ClusterVersion) => word(key!("label.version")),
+                    Some(CommandKind::MoveMember(_)) => tr_owned(key!("label.urls")),
+                    Some(CommandKind::ClusterVersion) => tr_owned(key!("label.version")),
                     None => "?".to_owned(),
                 }
             }
             Payload::ConfChange(change) => match change.changes.as_slice() {
-                [] => word(key!("label.leave-joint")),
+                [] => tr_owned(key!("label.leave-joint")),
                 [ConfChangeStep::AddVoter(id)] => format!("+ {}", self.member(*id)),
                 [ConfChangeStep::AddLearner(id)] => {
                     tr!("label.learner", member = self.member(*id))
                 }
                 [ConfChangeStep::Remove(id)] => format!("− {}", self.member(*id)),
-                _ => word(key!("label.members")),
+                _ => tr_owned(key!("label.members")),
             },
         }
     }
 }
 
-fn word(key: Key) -> String {
+fn tr_owned(key: Key) -> String {
     tr(key).to_owned()
 }
 
@@ -294,7 +298,7 @@ pub fn client_letter(id: ClientId) -> String {
 }
 
 /// A call as a command for etcdctl.
-pub fn call_line(call: &Call) -> String {
+pub fn format_call(call: &Call) -> String {
     match call {
         Call::Store(request) => command_line(request),
         call => call.name().to_owned(),
@@ -307,15 +311,15 @@ pub fn command_line(request: &Request) -> String {
         Request::Put(put) => {
             format!(
                 "put {} {}",
-                quoted(&put.key),
-                quoted(glimpse(&put.value).as_bytes())
+                shell_quote(&put.key),
+                shell_quote(preview_value(&put.value).as_bytes())
             )
         }
         Request::Range(range) if range.serializable => {
-            format!("get {} --consistency=s", quoted(&range.key))
+            format!("get {} --consistency=s", shell_quote(&range.key))
         }
-        Request::Range(range) => format!("get {}", quoted(&range.key)),
-        Request::DeleteRange(delete) => format!("del {}", quoted(&delete.key)),
+        Request::Range(range) => format!("get {}", shell_quote(&range.key)),
+        Request::DeleteRange(delete) => format!("del {}", shell_quote(&delete.key)),
         other => other.name().to_owned(),
     }
 }
@@ -325,7 +329,7 @@ pub fn response_lines(answer: &CallResponse) -> Vec<String> {
     let body = match &answer.body {
         CallResponseBody::Store(response) => &response.body,
         CallResponseBody::Watch(watch) => {
-            let keys = watch.events.iter().map(|event| text(&event.kv.key));
+            let keys = watch.events.iter().map(|event| lossy_text(&event.kv.key));
             return keys.collect();
         }
         _ => return vec!["OK".to_owned()],
@@ -335,7 +339,7 @@ pub fn response_lines(answer: &CallResponse) -> Vec<String> {
         ResponseBody::Range(range) => range
             .kvs
             .iter()
-            .flat_map(|kv| [text(&kv.key), glimpse(&kv.value)])
+            .flat_map(|kv| [lossy_text(&kv.key), preview_value(&kv.value)])
             .collect(),
         ResponseBody::DeleteRange(delete) => vec![delete.deleted.to_string()],
         ResponseBody::LeaseGrant(lease) => {
@@ -351,23 +355,23 @@ pub fn response_lines(answer: &CallResponse) -> Vec<String> {
 }
 
 /// Bytes as text; invalid UTF-8 becomes the replacement character.
-pub fn text(bytes: &[u8]) -> String {
+pub fn lossy_text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
 }
 
 /// A value as it is shown beside others. A long one is cut, and its size is added.
-pub fn glimpse(bytes: &[u8]) -> String {
-    const SHOWN: usize = 160;
-    let text = text(bytes);
-    match text.char_indices().nth(SHOWN) {
+pub fn preview_value(bytes: &[u8]) -> String {
+    const MAX_PREVIEW_CHARS: usize = 160;
+    let text = lossy_text(bytes);
+    match text.char_indices().nth(MAX_PREVIEW_CHARS) {
         None => text,
         Some((end, _)) => tr!("value.long", beginning = &text[..end], bytes = bytes.len()),
     }
 }
 
 /// Quotes a text for a shell, if it has to be quoted.
-fn quoted(bytes: &[u8]) -> String {
-    let text = text(bytes);
+fn shell_quote(bytes: &[u8]) -> String {
+    let text = lossy_text(bytes);
     let plain = !text.is_empty()
         && text
             .chars()
@@ -388,8 +392,8 @@ pub fn clipped(text: &str, max: usize) -> String {
 }
 
 /// The beginning of a key or a value: at most `max` characters, the ellipsis included.
-fn clip(bytes: &[u8], max: usize) -> String {
-    let text = text(bytes);
+fn clip_bytes(bytes: &[u8], max: usize) -> String {
+    let text = lossy_text(bytes);
     match text.chars().count() > max {
         true => clipped(&text, max - 1),
         false => text,
@@ -411,7 +415,7 @@ mod tests {
         Names::default().message_label(&envelope).label
     }
 
-    fn append(indexes: &[u64]) -> Message {
+    fn append_request(indexes: &[u64]) -> Message {
         let entries: Vec<Entry> = indexes
             .iter()
             .map(|&index| Entry {
@@ -430,17 +434,17 @@ mod tests {
 
     #[test]
     fn appends_are_labelled_with_their_entries() {
-        assert_eq!(label(append(&[8])), "append 8");
-        assert_eq!(label(append(&[8, 9, 10, 11])), "append 8–11");
+        assert_eq!(label(append_request(&[8])), "append 8");
+        assert_eq!(label(append_request(&[8, 9, 10, 11])), "append 8–11");
     }
 
     #[test]
-    fn an_append_without_entries_tells_the_commit_index() {
-        assert_eq!(label(append(&[])), "commit 6");
+    fn empty_append_is_labelled_with_commit_index() {
+        assert_eq!(label(append_request(&[])), "commit 6");
     }
 
     #[test]
-    fn commands_are_written_as_for_a_shell() {
+    fn command_arguments_are_shell_quoted() {
         let put = |key: &'static str, value: &'static str| command_line(&Request::put(key, value));
         assert_eq!(put("name", "joe"), "put name joe");
         assert_eq!(put("a b", ""), "put 'a b' ''");
@@ -448,7 +452,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_read_that_finds_nothing_has_no_answer() {
+    fn only_an_empty_read_has_no_response_lines() {
         let lines = |body| {
             let response = quorum_kv::Response {
                 revision: quorum_kv::Revision(2),
@@ -471,7 +475,7 @@ mod tests {
 
     #[test]
     fn long_keys_are_clipped() {
-        assert_eq!(clip("ab".as_bytes(), 3), "ab");
-        assert_eq!(clip("äöüß".as_bytes(), 3), "äö…");
+        assert_eq!(clip_bytes("ab".as_bytes(), 3), "ab");
+        assert_eq!(clip_bytes("äöüß".as_bytes(), 3), "äö…");
     }
 }

@@ -11,9 +11,9 @@
 //! The texts themselves are in the catalogue, `crates/presentation/words`.
 
 pub(crate) mod describe;
-mod engine;
 pub(crate) mod labels;
+mod localize;
 pub mod names;
-pub(crate) mod phrase;
+pub(crate) mod spans;
 
-pub use engine::Wording;
+pub use localize::Wording;

@@ -14,7 +14,7 @@ use quorum_words::{key, tr_with};
 use std::collections::BTreeSet;
 
 /// What stands in the circle of a member: the number in its name, or else its first letter.
-pub fn sign(name: &str) -> String {
+pub fn monogram(name: &str) -> String {
     let number = name
         .split(|c: char| !c.is_ascii_digit())
         .find(|digits| !digits.is_empty());
@@ -26,7 +26,7 @@ pub fn sign(name: &str) -> String {
 
 /// The same for members that are seen together. If their names have several numbers, it is the last one in which they differ:
 /// 12 and 45 for `ip-10-0-1-12.ec2` and `ip-10-0-1-45.ec2`.
-pub fn signs(names: &[&str]) -> Vec<String> {
+pub fn monograms(names: &[&str]) -> Vec<String> {
     let numbers = |name: &&str| -> Vec<String> {
         let digits = name.split(|c: char| !c.is_ascii_digit());
         let numbers = digits.filter(|digits| !digits.is_empty());
@@ -35,19 +35,19 @@ pub fn signs(names: &[&str]) -> Vec<String> {
             .collect()
     };
     let numbers: Vec<Vec<String>> = names.iter().map(numbers).collect();
-    let column = |place: usize| -> Option<Vec<String>> {
-        numbers.iter().map(|all| all.get(place).cloned()).collect()
+    let column = |i: usize| -> Option<Vec<String>> {
+        numbers.iter().map(|all| all.get(i).cloned()).collect()
     };
-    let differ = |one: &Vec<String>| {
-        names.len() > 1 && one.iter().collect_by_insert::<BTreeSet<_>>().len() == names.len()
+    let are_distinct = |values: &Vec<String>| {
+        names.len() > 1 && values.iter().collect_by_insert::<BTreeSet<_>>().len() == names.len()
     };
-    let places = 0..numbers.first().map_or(0, Vec::len);
-    let telling = places.filter_map(column).rfind(differ);
-    telling.unwrap_or_else(|| names.iter().map(|name| sign(name)).collect())
+    let indexes = 0..numbers.first().map_or(0, Vec::len);
+    let distinct = indexes.filter_map(column).rfind(are_distinct);
+    distinct.unwrap_or_else(|| names.iter().map(|name| monogram(name)).collect())
 }
 
 /// The usual name of a member, which it has unless it is started with another one.
-pub fn simulated(id: NodeId) -> String {
+pub fn default_member_name(id: NodeId) -> String {
     format!("infra{id}")
 }
 
@@ -64,7 +64,7 @@ pub fn role(role: RoleView, term: Term) -> String {
 }
 
 /// The state of an operation, as a word for styles and tests.
-pub fn outcome(outcome: &OutcomeView) -> &'static str {
+pub fn outcome_class(outcome: &OutcomeView) -> &'static str {
     match outcome {
         OutcomeView::Pending => "pending",
         OutcomeView::Done(_) => "done",
@@ -74,12 +74,12 @@ pub fn outcome(outcome: &OutcomeView) -> &'static str {
 }
 
 /// Match and next index.
-pub fn progress(progress: (Index, Index)) -> String {
+pub fn format_progress(progress: (Index, Index)) -> String {
     format!("{} · {}", progress.0, progress.1)
 }
 
 /// `8`, or `8–11`.
-pub(crate) fn range(first: Index, last: Index) -> String {
+pub(crate) fn format_index_range(first: Index, last: Index) -> String {
     match first == last {
         true => first.to_string(),
         false => format!("{first}–{last}"),
@@ -87,7 +87,7 @@ pub(crate) fn range(first: Index, last: Index) -> String {
 }
 
 /// `number / unit` with as many decimals as it needs. `unit` is a power of ten.
-pub(crate) fn decimal(number: u64, unit: u64) -> String {
+pub(crate) fn format_decimal(number: u64, unit: u64) -> String {
     let digits = unit.ilog10() as usize;
     let text = format!("{}.{:0digits$}", number / unit, number % unit);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
@@ -109,6 +109,14 @@ pub fn seconds(time: SimTime) -> String {
     format!("{}.{:03}", time.0 / 1_000_000, time.0 / 1_000 % 1_000)
 }
 
+quorum_base::deprecated_aliases! {
+    "default_member_name" => pub fn simulated(id: quorum_raft::NodeId) -> String { default_member_name(id) }
+    "format_progress" => pub fn progress(progress: (quorum_raft::Index, quorum_raft::Index)) -> String { format_progress(progress) }
+    "monogram" => pub fn sign(name: &str) -> String { monogram(name) }
+    "monograms" => pub fn signs(names: &[&str]) -> Vec<String> { monograms(names) }
+    "outcome_class" => pub fn outcome(outcome: &crate::OutcomeView) -> &'static str { outcome_class(outcome) }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -121,21 +129,21 @@ mod tests {
     }
 
     #[test]
-    fn members_that_are_seen_together_have_different_signs() {
+    fn monograms_in_a_cluster_are_distinct() {
         for (names, expected) in [
             (["infra1-eu-2", "infra2-eu-2"], ["1", "2"]),
             (["ip-10-0-1-12.ec2", "ip-10-0-1-45.ec2"], ["12", "45"]),
             (["ip-10-0-1-12.ec2", "ip-10-0-2-45.ec2"], ["12", "45"]),
             (["blue", "etcd-0"], ["B", "0"]),
         ] {
-            assert_eq!(signs(&names), expected);
+            assert_eq!(monograms(&names), expected);
         }
-        assert_eq!(signs(&[]), [""; 0]);
+        assert_eq!(monograms(&[]), [""; 0]);
     }
 
     #[test]
-    fn the_sign_of_a_member_comes_from_its_name() {
-        let signs = ["infra3", "infra2-tokyo-b", "etcd-0", "newcomer", ""].map(sign);
-        assert_eq!(signs, ["3", "2", "0", "N", ""]);
+    fn monogram_is_the_number_or_initial_of_the_name() {
+        let actual = ["infra3", "infra2-tokyo-b", "etcd-0", "newcomer", ""].map(monogram);
+        assert_eq!(actual, ["3", "2", "0", "N", ""]);
     }
 }

@@ -10,7 +10,7 @@ use quorum_timeline::Session;
 use quorum_view as view;
 
 /// A cluster in which all members have an entry, and the disk of a follower has not synced the next write yet.
-fn writing() -> (Session, NodeId) {
+fn session_with_unsynced_write() -> (Session, NodeId) {
     let mut session = cluster(3, 11);
     let (l, f) = (leader(&session), followers(&session)[0]);
     let write = put(&mut session, l, "joe");
@@ -23,7 +23,7 @@ fn writing() -> (Session, NodeId) {
     (session, f)
 }
 
-fn durable(session: &Session, id: NodeId) -> Index {
+fn durable_index(session: &Session, id: NodeId) -> Index {
     let entries = &member(session, id).persistent_state().entries;
     entries.last().map_or(Index(0), |entry| entry.index)
 }
@@ -33,8 +33,8 @@ fn restart(session: &mut Session, id: NodeId) {
 }
 
 #[test]
-fn reading_the_log_gives_what_is_durable() {
-    let (mut session, _) = writing();
+fn reading_disk_returns_persistent_state() {
+    let (mut session, _) = session_with_unsynced_write();
     for _ in 0..100 {
         for member in session.world().members() {
             assert_eq!(member.read_disk().as_ref(), Ok(member.persistent_state()));
@@ -44,10 +44,10 @@ fn reading_the_log_gives_what_is_durable() {
 }
 
 #[test]
-fn a_crash_loses_what_is_written_and_not_synced() {
+fn crash_loses_unsynced_writes() {
     for torn in [false, true] {
-        let (mut session, f) = writing();
-        let before = durable(&session, f);
+        let (mut session, f) = session_with_unsynced_write();
+        let before = durable_index(&session, f);
         session.advance(MS);
         assert_eq!(
             member(&session, f)
@@ -62,36 +62,44 @@ fn a_crash_loses_what_is_written_and_not_synced() {
                 false => Action::Crash { member: f },
             },
         );
-        assert_eq!(durable(&session, f), before);
+        assert_eq!(durable_index(&session, f), before);
         let crashed = session.now();
         restart(&mut session, f);
         let repaired =
-            |(_, fact): &(SimTime, TraceEventKind)| matches!(fact, TraceEventKind::Repaired { .. });
-        assert_eq!(facts_since(&session, crashed).iter().any(repaired), torn);
+            |(_, kind): &(SimTime, TraceEventKind)| matches!(kind, TraceEventKind::Repaired { .. });
+        assert_eq!(events_since(&session, crashed).iter().any(repaired), torn);
         let log = member(&session, f).server().unwrap().node();
         assert_eq!(log.last_index(), before, "as the disk said");
         session.advance(SECOND);
-        assert_eq!(value(&session, f).as_deref(), Some("john"), "caught up");
+        assert_eq!(
+            stored_value(&session, f).as_deref(),
+            Some("john"),
+            "caught up"
+        );
     }
 }
 
 #[test]
-fn only_a_write_can_be_torn() {
+fn tear_write_needs_an_unsynced_write() {
     let mut session = cluster(3, 11);
     let f = followers(&session)[0];
     assert_eq!(
-        refusal(&mut session, Action::TearWrite { member: f }),
+        expect_error(&mut session, Action::TearWrite { member: f }),
         ActionError::NothingWritten(f)
     );
 }
 
 #[test]
-fn a_damaged_record_makes_the_member_refuse_to_start() {
+fn corrupt_record_prevents_restart() {
     for back in [0, 1, 2] {
-        let (mut session, f) = writing();
+        let (mut session, f) = session_with_unsynced_write();
         act(&mut session, Action::DamageDisk { member: f, back });
         session.advance(SECOND);
-        assert_eq!(value(&session, f).as_deref(), Some("john"), "unnoticed");
+        assert_eq!(
+            stored_value(&session, f).as_deref(),
+            Some("john"),
+            "unnoticed"
+        );
         act(&mut session, Action::Crash { member: f });
         restart(&mut session, f);
         let failure = member(&session, f).failure().expect("it refuses");
@@ -106,32 +114,35 @@ fn a_damaged_record_makes_the_member_refuse_to_start() {
 }
 
 #[test]
-fn a_record_that_is_not_there_cannot_be_damaged() {
-    let (mut session, f) = writing();
+fn corrupting_a_missing_record_is_rejected() {
+    let (mut session, f) = session_with_unsynced_write();
     let records = member(&session, f).disk().durable().len();
     let damage = |back| Action::DamageDisk { member: f, back };
     assert_eq!(
-        refusal(&mut session, damage(records)),
+        expect_error(&mut session, damage(records)),
         ActionError::NoSuchRecord { member: f, records }
     );
     act(&mut session, damage(records - 1));
 }
 
 /// A follower crashes and gets an empty disk.
-fn wiped(session: &mut Session, f: NodeId) {
+fn crash_and_wipe(session: &mut Session, f: NodeId) {
     let wipe = Action::WipeDisk { member: f };
-    assert_eq!(refusal(session, wipe.clone()), ActionError::DiskInUse(f));
+    assert_eq!(
+        expect_error(session, wipe.clone()),
+        ActionError::DiskInUse(f)
+    );
     act(session, Action::Crash { member: f });
     act(session, wipe.clone());
-    assert_eq!(refusal(session, wipe), ActionError::DiskIsEmpty(f));
+    assert_eq!(expect_error(session, wipe), ActionError::DiskIsEmpty(f));
 }
 
 /// `wiped-follower-new.session` of the recordings.
 #[test]
-fn a_wiped_member_that_the_others_know_refuses_to_start() {
-    let (mut session, f) = writing();
+fn wiped_member_known_to_peers_refuses_to_start() {
+    let (mut session, f) = session_with_unsynced_write();
     session.advance(SECOND);
-    wiped(&mut session, f);
+    crash_and_wipe(&mut session, f);
     for _ in 0..2 {
         restart(&mut session, f);
         let id = member_id(f);
@@ -145,10 +156,10 @@ fn a_wiped_member_that_the_others_know_refuses_to_start() {
 /// etcd behaves in the same way: no other member can say that this one existed before, so it has forgotten the writes
 /// that it had acknowledged.
 #[test]
-fn a_wiped_member_that_reaches_nobody_starts_and_has_forgotten_its_promises() {
-    let (mut session, f) = writing();
+fn isolated_wiped_member_starts_without_log_or_vote() {
+    let (mut session, f) = session_with_unsynced_write();
     session.advance(SECOND);
-    wiped(&mut session, f);
+    crash_and_wipe(&mut session, f);
     let rest = session
         .world()
         .members()
@@ -168,7 +179,7 @@ fn a_wiped_member_that_reaches_nobody_starts_and_has_forgotten_its_promises() {
 }
 
 #[test]
-fn in_runs_of_earlier_editions_a_wiped_member_comes_back() {
+fn wiped_member_rejoins_in_edition_1() {
     let options = WorldOptions {
         edition: 1,
         ..WorldOptions::with_members(3)
@@ -176,7 +187,7 @@ fn in_runs_of_earlier_editions_a_wiped_member_comes_back() {
     let mut session = Session::new(options, 11).unwrap();
     session.advance(SECOND);
     let f = followers(&session)[0];
-    wiped(&mut session, f);
+    crash_and_wipe(&mut session, f);
     restart(&mut session, f);
     session.advance(SECOND);
     assert!(
@@ -186,11 +197,11 @@ fn in_runs_of_earlier_editions_a_wiped_member_comes_back() {
 }
 
 #[test]
-fn a_disk_that_stands_still_holds_up_every_promise() {
-    let (mut session, f) = writing();
+fn stalled_disks_block_commit_until_resumed() {
+    let (mut session, f) = session_with_unsynced_write();
     let l = leader(&session);
     let other = followers(&session)[1];
-    let before = durable(&session, f);
+    let before = durable_index(&session, f);
     for id in [f, other] {
         act(&mut session, Action::StallDisk { member: id });
     }
@@ -198,9 +209,9 @@ fn a_disk_that_stands_still_holds_up_every_promise() {
     let since = session.now();
     session.advance(60 * MS);
     assert!(!answered(&session, write), "no majority has it durable");
-    assert_eq!(durable(&session, f), before);
+    assert_eq!(durable_index(&session, f), before);
     assert_eq!(
-        refusal(&mut session, Action::StallDisk { member: f }),
+        expect_error(&mut session, Action::StallDisk { member: f }),
         ActionError::DiskStalled(f)
     );
     let shown = &view::frame(&session).members[f.0 as usize - 1].machine;
@@ -209,16 +220,16 @@ fn a_disk_that_stands_still_holds_up_every_promise() {
     act(&mut session, Action::ResumeDisk { member: f });
     session.advance(200 * MS);
     assert!(answered(&session, write));
-    let synced = facts_since(&session, since).into_iter().filter(
-        |(_, fact)| matches!(fact, TraceEventKind::Synced { member, .. } if *member == other),
+    let synced = events_since(&session, since).into_iter().filter(
+        |(_, kind)| matches!(kind, TraceEventKind::Synced { member, .. } if *member == other),
     );
     assert_eq!(synced.count(), 0, "the other one still stands still");
-    refusal(&mut session, Action::ResumeDisk { member: f });
+    expect_error(&mut session, Action::ResumeDisk { member: f });
 }
 
 /// etcd warns of it: "leader failed to send out heartbeat on time [...] likely from slow disk".
 #[test]
-fn a_leader_whose_disk_is_slow_sends_no_heartbeats_and_is_replaced() {
+fn leader_with_stalled_disk_stops_heartbeats_and_is_replaced() {
     let mut session = cluster(3, 12);
     let l = leader(&session);
     let stall = Action::StallDisk { member: l };
@@ -233,8 +244,8 @@ fn a_leader_whose_disk_is_slow_sends_no_heartbeats_and_is_replaced() {
     let since = session.now();
     session.advance(SECOND);
     assert_ne!(leader(&session), l);
-    let heartbeats = facts_since(&session, since).into_iter().filter(|(_, fact)| {
-        matches!(fact, TraceEventKind::Sent { from, packet, .. } if *from == Address::Member(l)
+    let heartbeats = events_since(&session, since).into_iter().filter(|(_, kind)| {
+        matches!(kind, TraceEventKind::Sent { from, packet, .. } if *from == Address::Member(l)
             && matches!(&**packet, Packet::Raft(Envelope { message: Message::Heartbeat { .. }, .. })))
     });
     assert!(heartbeats.count() <= 2, "the last ones before the write");
@@ -245,7 +256,7 @@ fn a_leader_whose_disk_is_slow_sends_no_heartbeats_and_is_replaced() {
 }
 
 #[test]
-fn a_slow_disk_takes_together_what_came_meanwhile() {
+fn slow_disk_batches_pending_entries() {
     let mut session = cluster(3, 12);
     let (l, f) = (leader(&session), followers(&session)[0]);
     let disk = DiskOptions {
@@ -254,7 +265,7 @@ fn a_slow_disk_takes_together_what_came_meanwhile() {
         jitter_us: 0,
     };
     act(&mut session, Action::SetDisk { member: f, disk });
-    let (since, first) = (session.now(), durable(&session, f).0 + 1);
+    let (since, first) = (session.now(), durable_index(&session, f).0 + 1);
     for _ in 0..4 {
         put(&mut session, l, "joe");
         session.advance(10 * MS);
@@ -263,30 +274,30 @@ fn a_slow_disk_takes_together_what_came_meanwhile() {
     let shown = &view::frame(&session).members[f.0 as usize - 1].machine;
     assert_eq!(shown.unsynced, 4);
     session.advance(SECOND);
-    let facts = facts_since(&session, since).into_iter();
-    let (mut wrote, mut told) = (Vec::new(), Vec::new());
-    for (_, fact) in facts {
-        match fact {
+    let events = events_since(&session, since).into_iter();
+    let (mut wrote, mut acked) = (Vec::new(), Vec::new());
+    for (_, kind) in events {
+        match kind {
             TraceEventKind::Wrote {
                 member, entries, ..
             } if member == f => wrote.extend(entries.map(|(a, b)| (a.0 - first, b.0 - first))),
             TraceEventKind::Sent { from, packet, .. } if from == Address::Member(f) => {
                 if let Packet::Raft(envelope) = &*packet
                     && let Message::AppendAccepted { match_index } = envelope.message
-                    && !told.contains(&(match_index.0 - first))
+                    && !acked.contains(&(match_index.0 - first))
                 {
-                    told.push(match_index.0 - first);
+                    acked.push(match_index.0 - first);
                 }
             }
             _ => {}
         }
     }
     assert_eq!(wrote, [(0, 0), (1, 3)], "two writes for four entries");
-    assert_eq!(told, [0, 3], "the leader hears once of each");
+    assert_eq!(acked, [0, 3], "the leader hears once of each");
 }
 
 #[test]
-fn a_disk_takes_as_long_as_it_is_set_to() {
+fn disk_latency_matches_its_options() {
     let mut session = cluster(3, 12);
     let (l, f) = (leader(&session), followers(&session)[0]);
     let disk = DiskOptions {
@@ -301,9 +312,9 @@ fn a_disk_takes_as_long_as_it_is_set_to() {
     let since = session.now();
     put(&mut session, l, "joe");
     session.advance(SECOND);
-    let wrote = facts_since(&session, since)
+    let wrote = events_since(&session, since)
         .into_iter()
-        .find_map(|(time, fact)| match fact {
+        .find_map(|(time, kind)| match kind {
             TraceEventKind::Wrote {
                 member,
                 written_at,
@@ -314,15 +325,15 @@ fn a_disk_takes_as_long_as_it_is_set_to() {
         });
     let (written, synced, at) = wrote.expect("it wrote");
     assert_eq!((written, synced), (5 * MS, 75 * MS));
-    let durable = facts_since(&session, at).into_iter().any(|(time, fact)| {
-        time == at && matches!(fact, TraceEventKind::Synced { member, .. } if member == f)
+    let durable = events_since(&session, at).into_iter().any(|(time, kind)| {
+        time == at && matches!(kind, TraceEventKind::Synced { member, .. } if member == f)
     });
     assert!(durable, "then, and not before");
     let too_slow = DiskOptions {
         sync_us: u64::MAX,
         ..disk
     };
-    refusal(
+    expect_error(
         &mut session,
         Action::SetDisk {
             member: f,

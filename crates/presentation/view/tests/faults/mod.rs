@@ -11,7 +11,7 @@ use quorum_raft::{NodeId, Role};
 use quorum_sim::{FlightId, SimTime};
 use quorum_timeline::Session;
 
-pub fn refusal(session: &mut Session, action: Action) -> ActionError {
+pub fn expect_error(session: &mut Session, action: Action) -> ActionError {
     let before = (session.steps(), session.now());
     let error = session.act(action).expect_err("it is impossible");
     assert!(error.to_string().len() > 10, "{error}");
@@ -27,35 +27,35 @@ pub fn term(session: &Session, id: NodeId) -> u64 {
     member(session, id).server().unwrap().node().term().0
 }
 
-pub fn value(session: &Session, id: NodeId) -> Option<String> {
+pub fn stored_value(session: &Session, id: NodeId) -> Option<String> {
     let store = member(session, id).server()?.store();
     let kv = store.get(b"name")?;
     Some(String::from_utf8_lossy(&kv.value).into_owned())
 }
 
 /// The facts from this moment on.
-pub fn facts_since(session: &Session, since: SimTime) -> Vec<(SimTime, TraceEventKind)> {
-    let facts = session.trace().iter().filter(|event| event.time >= since);
-    facts
+pub fn events_since(session: &Session, since: SimTime) -> Vec<(SimTime, TraceEventKind)> {
+    let events = session.trace().iter().filter(|event| event.time >= since);
+    events
         .map(|event| (event.time, event.fact.clone()))
         .collect()
 }
 
-pub fn between(one: NodeId, other: NodeId) -> (Address, Address) {
-    (Address::Member(one), Address::Member(other))
+pub fn link(from: NodeId, to: NodeId) -> (Address, Address) {
+    (Address::Member(from), Address::Member(to))
 }
 
 /// Of the messages sent from one to the other since then: how many were delivered, and how many
 /// were lost for this reason.
-pub fn count(
+pub fn delivered_and_lost(
     session: &Session,
     since: SimTime,
     ends: (Address, Address),
     why: LossReason,
 ) -> (usize, usize) {
     let mut counts = (0, 0);
-    for (_, fact) in facts_since(session, since) {
-        match fact {
+    for (_, kind) in events_since(session, since) {
+        match kind {
             TraceEventKind::Delivered { from, to, sent, .. }
                 if (from, to) == ends && sent >= since =>
             {
@@ -75,7 +75,7 @@ pub fn count(
 }
 
 /// Lets events happen until a message from one to the other is on its way.
-pub fn next_flight(session: &mut Session, ends: (Address, Address)) -> FlightId {
+pub fn next_in_flight(session: &mut Session, ends: (Address, Address)) -> FlightId {
     for _ in 0..10_000 {
         let flight = session
             .world()
@@ -91,18 +91,18 @@ pub fn next_flight(session: &mut Session, ends: (Address, Address)) -> FlightId 
 }
 
 /// When a message was delivered, if it was.
-pub fn delivered(session: &Session, id: FlightId) -> Option<SimTime> {
-    let facts = facts_since(session, SimTime::ZERO);
-    facts.into_iter().find_map(|(time, fact)| match fact {
+pub fn delivered_at(session: &Session, id: FlightId) -> Option<SimTime> {
+    let events = events_since(session, SimTime::ZERO);
+    events.into_iter().find_map(|(time, kind)| match kind {
         TraceEventKind::Delivered { flight, .. } if flight == id => Some(time),
         _ => None,
     })
 }
 
 /// Why a message was lost, if it was.
-pub fn lost(session: &Session, id: FlightId) -> Option<LossReason> {
-    let facts = facts_since(session, SimTime::ZERO);
-    facts.into_iter().find_map(|(_, fact)| match fact {
+pub fn loss_reason(session: &Session, id: FlightId) -> Option<LossReason> {
+    let events = events_since(session, SimTime::ZERO);
+    events.into_iter().find_map(|(_, kind)| match kind {
         TraceEventKind::Lost { flight, reason, .. } if flight == id => Some(reason),
         _ => None,
     })

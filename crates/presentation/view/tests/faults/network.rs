@@ -7,10 +7,10 @@ use quorum_sim::FlightId;
 use quorum_view as view;
 
 #[test]
-fn a_link_has_the_delay_that_it_is_set_to_and_the_way_back_keeps_its_own() {
+fn link_delay_applies_in_one_direction() {
     let mut session = cluster(3, 1);
     let (l, f) = (leader(&session), followers(&session)[0]);
-    let links = Links::List(vec![between(l, f)]);
+    let links = Links::List(vec![link(l, f)]);
     act(
         &mut session,
         Action::SetDelay {
@@ -22,12 +22,12 @@ fn a_link_has_the_delay_that_it_is_set_to_and_the_way_back_keeps_its_own() {
     let since = session.now();
     session.advance(SECOND);
     let mut slow = 0;
-    for (time, fact) in facts_since(&session, since) {
-        if let TraceEventKind::Delivered { from, to, sent, .. } = fact
+    for (time, kind) in events_since(&session, since) {
+        if let TraceEventKind::Delivered { from, to, sent, .. } = kind
             && sent >= since
         {
             let took = time.since(sent);
-            if (from, to) == between(l, f) {
+            if (from, to) == link(l, f) {
                 assert_eq!(took, 40 * MS);
                 slow += 1;
             } else {
@@ -39,10 +39,10 @@ fn a_link_has_the_delay_that_it_is_set_to_and_the_way_back_keeps_its_own() {
 }
 
 #[test]
-fn a_link_loses_and_doubles_as_many_messages_as_it_is_set_to() {
+fn link_drops_and_duplicates_at_configured_rates() {
     let mut session = cluster(3, 2);
     let (l, f) = (leader(&session), followers(&session)[0]);
-    let links = || Links::List(vec![between(l, f)]);
+    let links = || Links::List(vec![link(l, f)]);
     let (loss_ppm, duplicate_ppm) = (500_000, 500_000);
     act(
         &mut session,
@@ -60,24 +60,24 @@ fn a_link_loses_and_doubles_as_many_messages_as_it_is_set_to() {
     );
     let since = session.now();
     session.advance(20 * SECOND);
-    let (arrived, gone) = count(&session, since, between(l, f), LossReason::Chance);
+    let (arrived, gone) = delivered_and_lost(&session, since, link(l, f), LossReason::Chance);
     assert!(
         arrived > 200 && gone > 200,
         "{arrived} arrived, {gone} lost"
     );
-    let doubled = facts_since(&session, since).into_iter().filter(|(_, fact)| {
-        matches!(fact, TraceEventKind::Duplicated { from, to, .. } if (*from, *to) == between(l, f))
+    let doubled = events_since(&session, since).into_iter().filter(|(_, kind)| {
+        matches!(kind, TraceEventKind::Duplicated { from, to, .. } if (*from, *to) == link(l, f))
     });
     assert!(doubled.count() > 150);
-    let back = count(&session, since, between(f, l), LossReason::Chance);
+    let back = delivered_and_lost(&session, since, link(f, l), LossReason::Chance);
     assert_eq!(back.1, 0, "the way back loses nothing");
 }
 
 #[test]
-fn what_a_member_passes_on_to_the_leader_is_taken_in_once() {
+fn duplicated_forwarded_proposal_is_applied_once() {
     let mut session = cluster(3, 3);
     let follower = followers(&session)[0];
-    let links = Links::List(vec![between(follower, leader(&session))]);
+    let links = Links::List(vec![link(follower, leader(&session))]);
     let duplicate_ppm = 1_000_000;
     act(
         &mut session,
@@ -93,23 +93,23 @@ fn what_a_member_passes_on_to_the_leader_is_taken_in_once() {
     }
     let store = member(&session, follower).server().unwrap().store();
     assert_eq!(store.get(b"name").map(|kv| kv.version), Some(20));
-    let repeated = facts_since(&session, since)
+    let repeated = events_since(&session, since)
         .into_iter()
-        .filter(|(_, fact)| {
+        .filter(|(_, kind)| {
             let reason = LossReason::Repeated;
-            matches!(fact, TraceEventKind::Lost { reason: why, .. } if *why == reason)
+            matches!(kind, TraceEventKind::Lost { reason: why, .. } if *why == reason)
         });
     assert_eq!(repeated.count(), 20);
 }
 
 #[test]
-fn a_copy_is_delivered_as_well() {
+fn duplicate_and_original_are_both_delivered() {
     let mut session = cluster(3, 3);
-    let ends = between(leader(&session), followers(&session)[0]);
-    let original = next_flight(&mut session, ends);
+    let ends = link(leader(&session), followers(&session)[0]);
+    let original = next_in_flight(&mut session, ends);
     act(&mut session, Action::DuplicateMessage { flight: original });
-    let copies = facts_since(&session, session.now());
-    let copy = copies.iter().find_map(|(_, fact)| match fact {
+    let copies = events_since(&session, session.now());
+    let copy = copies.iter().find_map(|(_, kind)| match kind {
         TraceEventKind::Duplicated {
             original: of,
             flight,
@@ -118,16 +118,16 @@ fn a_copy_is_delivered_as_well() {
         _ => None,
     });
     session.advance(50 * MS);
-    assert!(delivered(&session, original).is_some());
-    assert!(delivered(&session, copy.unwrap()).is_some());
+    assert!(delivered_at(&session, original).is_some());
+    assert!(delivered_at(&session, copy.unwrap()).is_some());
 }
 
 #[test]
-fn a_cut_takes_what_is_on_its_way_and_one_way_only() {
+fn cut_drops_in_flight_messages_in_one_direction() {
     let mut session = cluster(3, 4);
     let (l, f) = (leader(&session), followers(&session)[0]);
-    let ends = between(l, f);
-    let caught = next_flight(&mut session, ends);
+    let ends = link(l, f);
+    let caught = next_in_flight(&mut session, ends);
     let links = Links::List(vec![ends]);
     act(
         &mut session,
@@ -137,15 +137,18 @@ fn a_cut_takes_what_is_on_its_way_and_one_way_only() {
     );
     let since = session.now();
     session.advance(100 * MS);
-    assert_eq!(lost(&session, caught), Some(LossReason::Cut));
-    assert_eq!(count(&session, since, ends, LossReason::Cut).0, 0);
-    assert!(count(&session, since, between(f, l), LossReason::Cut).1 == 0);
+    assert_eq!(loss_reason(&session, caught), Some(LossReason::Cut));
+    assert_eq!(
+        delivered_and_lost(&session, since, ends, LossReason::Cut).0,
+        0
+    );
+    assert!(delivered_and_lost(&session, since, link(f, l), LossReason::Cut).1 == 0);
     let frame = view::frame(&session);
     assert_eq!(frame.links.len(), 1);
     assert!(frame.links[0].cut && frame.links[0].label == "cut");
     assert_eq!(frame.groups.len(), 1, "there is a way around");
     assert_eq!(
-        refusal(
+        expect_error(
             &mut session,
             Action::CutLinks {
                 links: links.clone()
@@ -161,15 +164,15 @@ fn a_cut_takes_what_is_on_its_way_and_one_way_only() {
     );
     let since = session.now();
     session.advance(500 * MS);
-    assert!(count(&session, since, ends, LossReason::Cut).0 > 0);
+    assert!(delivered_and_lost(&session, since, ends, LossReason::Cut).0 > 0);
     assert_eq!(
-        refusal(&mut session, Action::MendLinks { links }),
+        expect_error(&mut session, Action::MendLinks { links }),
         ActionError::NotCut
     );
 }
 
 #[test]
-fn a_member_that_hears_nobody_is_a_side_of_its_own() {
+fn member_without_inbound_links_is_its_own_group() {
     let mut session = cluster(5, 4);
     let id = followers(&session)[1];
     let links = Links::To(id);
@@ -203,7 +206,7 @@ fn an_isolated_member_is_replaced_and_catches_up_when_it_rejoins() {
     let write = put(&mut session, new, "joe");
     session.advance(SECOND);
     assert!(answered(&session, write));
-    assert_eq!(value(&session, old), None);
+    assert_eq!(stored_value(&session, old), None);
     act(
         &mut session,
         Action::MendLinks {
@@ -211,14 +214,14 @@ fn an_isolated_member_is_replaced_and_catches_up_when_it_rejoins() {
         },
     );
     session.advance(SECOND);
-    assert_eq!(value(&session, old).as_deref(), Some("joe"));
+    assert_eq!(stored_value(&session, old).as_deref(), Some("joe"));
 }
 
 #[test]
-fn what_a_held_link_keeps_is_delivered_in_order_when_it_is_released() {
+fn held_link_delivers_in_order_on_release() {
     let mut session = cluster(3, 6);
     let (l, f) = (leader(&session), followers(&session)[0]);
-    let ends = between(l, f);
+    let ends = link(l, f);
     let links = Links::List(vec![ends]);
     act(
         &mut session,
@@ -228,34 +231,37 @@ fn what_a_held_link_keeps_is_delivered_in_order_when_it_is_released() {
     );
     let since = session.now();
     session.advance(120 * MS);
-    let kept: Vec<FlightId> = session
+    let held: Vec<FlightId> = session
         .world()
         .messages_in_flight()
         .filter(|(_, flight)| flight.held.is_some())
         .map(|(id, _)| id)
         .collect();
-    assert!(kept.len() >= 2, "{} wait", kept.len());
+    assert!(held.len() >= 2, "{} wait", held.len());
     let shown = view::frame(&session).flights;
     let stopped = shown.iter().filter(|flight| flight.stopped.is_some());
-    assert_eq!(stopped.count(), kept.len());
-    assert_eq!(count(&session, since, ends, LossReason::Cut), (0, 0));
+    assert_eq!(stopped.count(), held.len());
+    assert_eq!(
+        delivered_and_lost(&session, since, ends, LossReason::Cut),
+        (0, 0)
+    );
     let released = session.now();
     act(&mut session, Action::ReleaseLinks { links });
     session.advance(1);
     let mut order = Vec::new();
-    for (time, fact) in facts_since(&session, released) {
-        if let TraceEventKind::Delivered { flight, .. } = fact
-            && kept.contains(&flight)
+    for (time, kind) in events_since(&session, released) {
+        if let TraceEventKind::Delivered { flight, .. } = kind
+            && held.contains(&flight)
         {
             assert_eq!(time, released);
             order.push(flight);
         }
     }
-    assert_eq!(order, kept);
+    assert_eq!(order, held);
 }
 
 #[test]
-fn a_client_has_links_too() {
+fn client_links_can_be_cut_and_healed() {
     let mut session = cluster(3, 7);
     let l = leader(&session);
     let client = Address::Client(ClientId(0));
@@ -263,7 +269,7 @@ fn a_client_has_links_too() {
     act(&mut session, Action::CutLinks { links: back });
     let write = put(&mut session, l, "joe");
     session.advance(SECOND);
-    assert_eq!(value(&session, l).as_deref(), Some("joe"));
+    assert_eq!(stored_value(&session, l).as_deref(), Some("joe"));
     assert!(!answered(&session, write), "the answer does not arrive");
     act(&mut session, Action::Heal);
     let write = put(&mut session, l, "joe");
@@ -274,20 +280,20 @@ fn a_client_has_links_too() {
 #[test]
 fn single_messages_are_dropped_held_and_delivered_at_once() {
     let mut session = cluster(3, 8);
-    let ends = between(leader(&session), followers(&session)[0]);
-    let flight = next_flight(&mut session, ends);
+    let ends = link(leader(&session), followers(&session)[0]);
+    let flight = next_in_flight(&mut session, ends);
     act(&mut session, Action::DropMessage { flight });
-    assert_eq!(lost(&session, flight), Some(LossReason::Dropped));
+    assert_eq!(loss_reason(&session, flight), Some(LossReason::Dropped));
     assert_eq!(
-        refusal(&mut session, Action::DropMessage { flight }),
+        expect_error(&mut session, Action::DropMessage { flight }),
         ActionError::NoSuchMessage(flight)
     );
 
-    let flight = next_flight(&mut session, ends);
+    let flight = next_in_flight(&mut session, ends);
     act(&mut session, Action::DeliverMessage { flight });
-    assert_eq!(delivered(&session, flight), Some(session.now()));
+    assert_eq!(delivered_at(&session, flight), Some(session.now()));
 
-    let flight = next_flight(&mut session, ends);
+    let flight = next_in_flight(&mut session, ends);
     let left = session
         .world()
         .messages_in_flight()
@@ -295,41 +301,44 @@ fn single_messages_are_dropped_held_and_delivered_at_once() {
     let left = left.unwrap().1.arrives.since(session.now());
     act(&mut session, Action::HoldMessage { flight });
     session.advance(200 * MS);
-    assert_eq!(delivered(&session, flight), None);
-    refusal(&mut session, Action::HoldMessage { flight });
+    assert_eq!(delivered_at(&session, flight), None);
+    expect_error(&mut session, Action::HoldMessage { flight });
     act(&mut session, Action::ReleaseMessage { flight });
     let arrives = session.now().after(left);
     session.advance(left);
-    assert_eq!(delivered(&session, flight), Some(arrives));
+    assert_eq!(delivered_at(&session, flight), Some(arrives));
 }
 
 #[test]
-fn nothing_is_delivered_by_hand_where_nothing_can_arrive() {
+fn manual_delivery_fails_on_cut_link_or_crashed_member() {
     let mut session = cluster(3, 8);
     let (l, f) = (leader(&session), followers(&session)[0]);
-    let flight = next_flight(&mut session, between(l, f));
+    let flight = next_in_flight(&mut session, link(l, f));
     act(
         &mut session,
         Action::CutLinks {
             links: Links::Of(f),
         },
     );
-    let (from, to) = between(l, f);
+    let (from, to) = link(l, f);
     let deliver = Action::DeliverMessage { flight };
     assert_eq!(
-        refusal(&mut session, deliver.clone()),
+        expect_error(&mut session, deliver.clone()),
         ActionError::LinkIsCut(from, to)
     );
     act(&mut session, Action::Heal);
     act(&mut session, Action::Crash { member: f });
-    assert_eq!(refusal(&mut session, deliver), ActionError::NotRunning(f));
+    assert_eq!(
+        expect_error(&mut session, deliver),
+        ActionError::NotRunning(f)
+    );
 }
 
 #[test]
-fn a_reset_makes_every_link_as_it_was() {
+fn reset_network_restores_all_links() {
     let mut session = cluster(3, 9);
     assert_eq!(
-        refusal(&mut session, Action::ResetNetwork),
+        expect_error(&mut session, Action::ResetNetwork),
         ActionError::NothingToReset
     );
     let links = Links::BetweenMembers;
@@ -364,7 +373,7 @@ fn a_reset_makes_every_link_as_it_was() {
 }
 
 #[test]
-fn impossible_links_are_refused() {
+fn invalid_links_are_rejected() {
     let mut session = cluster(3, 9);
     let me = Address::Member(NodeId(1));
     let clients = (Address::Client(ClientId(0)), Address::Client(ClientId(1)));
@@ -384,17 +393,20 @@ fn impossible_links_are_refused() {
             ActionError::NoSuchClient(ClientId(26)),
         ),
     ] {
-        assert_eq!(refusal(&mut session, Action::HoldLinks { links }), error);
+        assert_eq!(
+            expect_error(&mut session, Action::HoldLinks { links }),
+            error
+        );
     }
     let links = Links::BetweenMembers;
-    refusal(
+    expect_error(
         &mut session,
         Action::SetLoss {
             links: links.clone(),
             loss_ppm: 1_000_001,
         },
     );
-    refusal(
+    expect_error(
         &mut session,
         Action::SetDelay {
             links,

@@ -12,7 +12,7 @@ fn pause(session: &mut Session, member: NodeId) {
 }
 
 #[test]
-fn a_paused_process_does_nothing_and_its_disk_goes_on() {
+fn paused_process_is_idle_but_its_disk_syncs() {
     let mut session = cluster(5, 21);
     let (l, f) = (leader(&session), followers(&session)[0]);
     put(&mut session, l, "joe");
@@ -21,17 +21,17 @@ fn a_paused_process_does_nothing_and_its_disk_goes_on() {
     }
     pause(&mut session, f);
     assert_eq!(
-        refusal(&mut session, Action::Pause { member: f }),
+        expect_error(&mut session, Action::Pause { member: f }),
         ActionError::IsPaused(f)
     );
     // What happened at this moment happened before the pause.
     let since = session.now().after(1);
     session.advance(SECOND);
     let mut synced = 0;
-    for (_, fact) in facts_since(&session, since) {
-        match fact {
+    for (_, kind) in events_since(&session, since) {
+        match kind {
             TraceEventKind::Sent { from, .. } | TraceEventKind::Delivered { to: from, .. } => {
-                assert_ne!(from, between(f, l).0);
+                assert_ne!(from, link(f, l).0);
             }
             TraceEventKind::Learned { member, .. } => assert_ne!(member, f),
             TraceEventKind::Synced { member, .. } if member == f => synced += 1,
@@ -44,11 +44,11 @@ fn a_paused_process_does_nothing_and_its_disk_goes_on() {
     let shown = &frame.members[f.0 as usize - 1];
     assert!(shown.machine.paused && shown.machine.inbox > 10);
     assert_eq!((shown.note, &shown.timer), ("paused", &None));
-    assert_eq!(frame.vitals.can_lose(), Some(1), "it does not count");
+    assert_eq!(frame.vitals.fault_tolerance(), Some(1), "it does not count");
 }
 
 #[test]
-fn after_a_pause_the_clock_has_jumped_before_what_waits_is_read() {
+fn timers_fire_before_inbox_is_read_on_resume() {
     let mut session = cluster(5, 22);
     let f = followers(&session)[0];
     pause(&mut session, f);
@@ -57,28 +57,28 @@ fn after_a_pause_the_clock_has_jumped_before_what_waits_is_read() {
     let resumed = session.now();
     act(&mut session, Action::Resume { member: f });
     session.advance(1);
-    let facts = facts_since(&session, resumed);
-    let campaigns = facts.iter().position(|(_, fact)| {
-        matches!(fact, TraceEventKind::Learned { member, event: Event::RoleChanged { reason: RoleReason::ElectionTimeout, .. } } if *member == f)
+    let events = events_since(&session, resumed);
+    let campaigns = events.iter().position(|(_, kind)| {
+        matches!(kind, TraceEventKind::Learned { member, event: Event::RoleChanged { reason: RoleReason::ElectionTimeout, .. } } if *member == f)
     });
-    let reads = facts.iter().position(
-        |(_, fact)| matches!(fact, TraceEventKind::Delivered { to, .. } if *to == between(f, f).0),
+    let reads = events.iter().position(
+        |(_, kind)| matches!(kind, TraceEventKind::Delivered { to, .. } if *to == link(f, f).0),
     );
     assert!(
         campaigns.unwrap() < reads.unwrap(),
         "its timer ran out first"
     );
-    let read = facts.iter().filter(|(time, fact)| {
+    let read = events.iter().filter(|(time, kind)| {
         *time == resumed
-            && matches!(fact, TraceEventKind::Delivered { to, .. } if *to == between(f, f).0)
+            && matches!(kind, TraceEventKind::Delivered { to, .. } if *to == link(f, f).0)
     });
     assert!(read.count() * 2 > waiting, "then it takes in what waited");
     assert_eq!(member(&session, f).server().unwrap().inbox_len(), 0);
-    refusal(&mut session, Action::Resume { member: f });
+    expect_error(&mut session, Action::Resume { member: f });
 }
 
 #[test]
-fn a_paused_leader_is_replaced_and_believes_in_itself_until_it_goes_on() {
+fn paused_leader_is_replaced_and_steps_down_on_resume() {
     let mut session = cluster(5, 23);
     let old = leader(&session);
     pause(&mut session, old);
@@ -93,7 +93,7 @@ fn a_paused_leader_is_replaced_and_believes_in_itself_until_it_goes_on() {
 }
 
 #[test]
-fn what_waits_for_a_paused_process_is_lost_when_it_crashes() {
+fn crash_drops_inbox_of_paused_process() {
     let mut session = cluster(3, 24);
     let f = followers(&session)[0];
     pause(&mut session, f);
@@ -102,8 +102,8 @@ fn what_waits_for_a_paused_process_is_lost_when_it_crashes() {
     assert!(waiting > 1);
     let since = session.now();
     act(&mut session, Action::Crash { member: f });
-    let lost = facts_since(&session, since).into_iter().filter(|(_, fact)| {
-        matches!(fact, TraceEventKind::Lost { reason: LossReason::ReceiverCrashed, to, .. } if *to == between(f, f).0)
+    let lost = events_since(&session, since).into_iter().filter(|(_, kind)| {
+        matches!(kind, TraceEventKind::Lost { reason: LossReason::ReceiverCrashed, to, .. } if *to == link(f, f).0)
     });
     assert_eq!(lost.count(), waiting);
     act(&mut session, Action::Restart { member: f });
@@ -111,7 +111,7 @@ fn what_waits_for_a_paused_process_is_lost_when_it_crashes() {
 }
 
 #[test]
-fn a_slow_process_takes_in_one_thing_after_the_other() {
+fn slow_process_handles_messages_one_at_a_time() {
     let mut session = cluster(3, 25);
     let f = followers(&session)[0];
     let delay_us = 30 * MS;
@@ -126,14 +126,14 @@ fn a_slow_process_takes_in_one_thing_after_the_other() {
     session.advance(SECOND);
     let mut last = SimTime::ZERO;
     let (mut taken, mut waited) = (0, 0);
-    for (time, fact) in facts_since(&session, since) {
-        match fact {
-            TraceEventKind::Delivered { to, .. } if to == between(f, f).0 => {
+    for (time, kind) in events_since(&session, since) {
+        match kind {
+            TraceEventKind::Delivered { to, .. } if to == link(f, f).0 => {
                 assert!(time.since(last) >= delay_us, "not two at a time");
                 last = time;
                 taken += 1;
             }
-            TraceEventKind::Waiting { to, reason, .. } if to == between(f, f).0 => {
+            TraceEventKind::Waiting { to, reason, .. } if to == link(f, f).0 => {
                 assert_eq!(reason, WaitReason::Busy);
                 waited += 1;
             }
@@ -153,16 +153,16 @@ fn a_slow_process_takes_in_one_thing_after_the_other() {
 }
 
 /// How often the leader's clock makes it send heartbeats to one follower in ten seconds.
-fn heartbeats(session: &mut Session) -> usize {
-    let ends = between(leader(session), followers(session)[0]);
+fn count_heartbeats(session: &mut Session) -> usize {
+    let ends = link(leader(session), followers(session)[0]);
     let since = session.now();
     session.advance(10 * SECOND);
-    let (arrived, _) = count(session, since, ends, LossReason::Cut);
+    let (arrived, _) = delivered_and_lost(session, since, ends, LossReason::Cut);
     arrived
 }
 
 #[test]
-fn timers_run_by_the_members_own_clock() {
+fn timers_follow_member_clock_rate() {
     for (ppm, expected) in [(0, 195..=205), (1_000_000, 390..=410), (-500_000, 95..=105)] {
         let mut session = cluster(3, 26);
         let l = leader(&session);
@@ -173,7 +173,7 @@ fn timers_run_by_the_members_own_clock() {
                 rate: ClockRate(ppm),
             },
         );
-        let beats = heartbeats(&mut session);
+        let beats = count_heartbeats(&mut session);
         assert!(expected.contains(&beats), "{ppm} ppm: {beats}");
         let shown = &view::frame(&session).members[l.0 as usize - 1].machine;
         assert_eq!(shown.clock_rate_ppm, ppm);
@@ -182,7 +182,7 @@ fn timers_run_by_the_members_own_clock() {
     }
     let mut session = cluster(3, 26);
     let l = leader(&session);
-    refusal(
+    expect_error(
         &mut session,
         Action::SetClockRate {
             member: l,
@@ -192,7 +192,7 @@ fn timers_run_by_the_members_own_clock() {
 }
 
 #[test]
-fn a_clock_that_is_set_forward_runs_timers_out_and_back_stops_them() {
+fn clock_jump_forward_fires_timers_and_backward_delays_them() {
     let mut session = cluster(3, 27);
     let f = followers(&session)[0];
     let since = session.now();
@@ -203,9 +203,9 @@ fn a_clock_that_is_set_forward_runs_timers_out_and_back_stops_them() {
             by_us: SECOND as i64,
         },
     );
-    let at_once = facts_since(&session, since).into_iter().any(|(time, fact)| {
+    let at_once = events_since(&session, since).into_iter().any(|(time, kind)| {
         time == since
-            && matches!(fact, TraceEventKind::Learned { member, event: Event::RoleChanged { reason: RoleReason::ElectionTimeout, .. } } if member == f)
+            && matches!(kind, TraceEventKind::Learned { member, event: Event::RoleChanged { reason: RoleReason::ElectionTimeout, .. } } if member == f)
     });
     assert!(at_once);
     let mut session = cluster(3, 27);
@@ -219,7 +219,7 @@ fn a_clock_that_is_set_forward_runs_timers_out_and_back_stops_them() {
     );
     session.advance(SECOND);
     assert_ne!(leader(&session), l, "it has sent no heartbeat");
-    refusal(
+    expect_error(
         &mut session,
         Action::JumpClock {
             member: l,
@@ -229,7 +229,7 @@ fn a_clock_that_is_set_forward_runs_timers_out_and_back_stops_them() {
 }
 
 #[test]
-fn impossible_things_to_processes_are_refused() {
+fn invalid_process_actions_are_rejected() {
     let mut session = cluster(3, 28);
     let f = followers(&session)[0];
     act(&mut session, Action::Crash { member: f });
@@ -239,9 +239,12 @@ fn impossible_things_to_processes_are_refused() {
         Action::TimeOutNow { member: f },
         Action::TearWrite { member: f },
     ] {
-        assert_eq!(refusal(&mut session, action), ActionError::NotRunning(f));
+        assert_eq!(
+            expect_error(&mut session, action),
+            ActionError::NotRunning(f)
+        );
     }
-    refusal(
+    expect_error(
         &mut session,
         Action::SlowDown {
             member: f,
@@ -254,7 +257,7 @@ fn impossible_things_to_processes_are_refused() {
     let other = other.unwrap_or(l);
     pause_if_running(&mut session, other);
     assert_eq!(
-        refusal(&mut session, Action::TimeOutNow { member: other }),
+        expect_error(&mut session, Action::TimeOutNow { member: other }),
         ActionError::IsPaused(other)
     );
 }

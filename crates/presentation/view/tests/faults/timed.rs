@@ -8,7 +8,7 @@ use quorum_timeline::Session;
 use quorum_view as view;
 
 /// How a machine and the network are set: everything that a fault can change.
-fn state(session: &Session, id: NodeId) -> String {
+fn fault_state(session: &Session, id: NodeId) -> String {
     let member = member(session, id);
     let links: Vec<_> = session
         .world()
@@ -20,7 +20,7 @@ fn state(session: &Session, id: NodeId) -> String {
 }
 
 #[test]
-fn every_fault_for_a_while_ends_exactly_then() {
+fn timed_faults_end_exactly_on_time() {
     let member = NodeId(1);
     let links = Links::Of(member);
     let mut session = cluster(3, 31);
@@ -62,21 +62,29 @@ fn every_fault_for_a_while_ends_exactly_then() {
             rate: ClockRate(6),
         },
     ] {
-        let before = state(&session, member);
+        let before = fault_state(&session, member);
         act(&mut session, action.clone().during(70 * MS));
-        let during = state(&session, member);
+        let during = fault_state(&session, member);
         assert_ne!(before, during, "{action:?}");
         let ends = session.now().after(70 * MS);
         let shown = view::frame(&session).faults;
         assert_eq!(shown.len(), 1, "{action:?}");
         assert_eq!((shown[0].at, shown[0].planned), (ends, false));
         session.advance(70 * MS - 1);
-        assert_eq!(state(&session, member), during, "{action:?} ends too early");
+        assert_eq!(
+            fault_state(&session, member),
+            during,
+            "{action:?} ends too early"
+        );
         session.advance(1);
-        assert_eq!(state(&session, member), before, "{action:?} does not end");
-        let ended = facts_since(&session, ends)
+        assert_eq!(
+            fault_state(&session, member),
+            before,
+            "{action:?} does not end"
+        );
+        let ended = events_since(&session, ends)
             .into_iter()
-            .any(|(_, fact)| matches!(fact, TraceEventKind::Ended { action: of } if *of == action));
+            .any(|(_, kind)| matches!(kind, TraceEventKind::Ended { action: of } if *of == action));
         assert!(ended);
         assert_eq!(view::frame(&session).faults, []);
         session.advance(SECOND);
@@ -84,7 +92,7 @@ fn every_fault_for_a_while_ends_exactly_then() {
 }
 
 #[test]
-fn what_was_undone_before_is_not_undone_again() {
+fn manually_reverted_fault_is_not_reverted_again() {
     let mut session = cluster(3, 32);
     let member = followers(&session)[0];
     act(&mut session, Action::Crash { member }.during(SECOND));
@@ -94,8 +102,8 @@ fn what_was_undone_before_is_not_undone_again() {
     let since = session.now();
     session.advance(2 * SECOND);
     assert_eq!(role(&session, member), None, "the second crash is for good");
-    let ended = |(_, fact): (SimTime, TraceEventKind)| matches!(fact, TraceEventKind::Ended { .. });
-    assert!(!facts_since(&session, since).into_iter().any(ended));
+    let ended = |(_, kind): (SimTime, TraceEventKind)| matches!(kind, TraceEventKind::Ended { .. });
+    assert!(!events_since(&session, since).into_iter().any(ended));
 }
 
 #[test]
@@ -125,19 +133,19 @@ fn faults_of_one_kind_overlap_and_each_ends_at_its_own_time() {
 }
 
 #[test]
-fn a_message_held_for_a_while_goes_on() {
+fn timed_hold_releases_message() {
     let mut session = cluster(3, 34);
-    let ends = between(leader(&session), followers(&session)[0]);
-    let flight = next_flight(&mut session, ends);
+    let ends = link(leader(&session), followers(&session)[0]);
+    let flight = next_in_flight(&mut session, ends);
     act(
         &mut session,
         Action::HoldMessage { flight }.during(500 * MS),
     );
     session.advance(499 * MS);
-    assert_eq!(delivered(&session, flight), None);
+    assert_eq!(delivered_at(&session, flight), None);
     session.advance(20 * MS);
-    assert!(delivered(&session, flight).is_some());
-    let flight = next_flight(&mut session, ends);
+    assert!(delivered_at(&session, flight).is_some());
+    let flight = next_in_flight(&mut session, ends);
     act(
         &mut session,
         Action::HoldMessage { flight }.during(500 * MS),
@@ -145,11 +153,11 @@ fn a_message_held_for_a_while_goes_on() {
     act(&mut session, Action::ReleaseMessage { flight });
     act(&mut session, Action::HoldMessage { flight });
     session.advance(SECOND);
-    assert_eq!(delivered(&session, flight), None, "held anew, for good");
+    assert_eq!(delivered_at(&session, flight), None, "held anew, for good");
 }
 
 #[test]
-fn a_plan_is_done_at_its_time_or_says_why_not() {
+fn scheduled_action_runs_on_time_or_reports_error() {
     let mut session = cluster(3, 35);
     let member = followers(&session)[0];
     let time = session.now().after(200 * MS);
@@ -162,9 +170,9 @@ fn a_plan_is_done_at_its_time_or_says_why_not() {
     assert!(role(&session, member).is_some());
     session.advance(1);
     assert_eq!(role(&session, member), None);
-    let refused = facts_since(&session, time)
+    let refused = events_since(&session, time)
         .into_iter()
-        .find_map(|(_, fact)| match fact {
+        .find_map(|(_, kind)| match kind {
             TraceEventKind::Refused { reason, .. } => Some(reason),
             _ => None,
         });
@@ -174,7 +182,7 @@ fn a_plan_is_done_at_its_time_or_says_why_not() {
 }
 
 #[test]
-fn a_fault_for_a_while_can_be_planned_and_a_run_replayed() {
+fn scheduled_timed_fault_replays_identically() {
     let mut session = cluster(3, 36);
     let (l, f) = (leader(&session), followers(&session)[0]);
     let time = session.now().after(100 * MS);
@@ -203,7 +211,7 @@ fn a_fault_for_a_while_can_be_planned_and_a_run_replayed() {
 }
 
 #[test]
-fn impossible_timings_are_refused() {
+fn invalid_timings_are_rejected() {
     let mut session = cluster(3, 37);
     let now = session.now();
     let member = NodeId(1);
@@ -228,6 +236,6 @@ fn impossible_timings_are_refused() {
             ActionError::NoSuchMember(NodeId(4), 3),
         ),
     ] {
-        assert_eq!(refusal(&mut session, action), error);
+        assert_eq!(expect_error(&mut session, action), error);
     }
 }

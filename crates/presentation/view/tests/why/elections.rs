@@ -5,7 +5,7 @@ use quorum_cluster::{Action, Certificates, DataChange, Links, TraceEventKind};
 use quorum_raft::rules::Rule;
 use quorum_raft::{Event, VoteRefusal};
 use quorum_view::Names;
-use quorum_view::inspector::why::{Tone, Topic, offers, why};
+use quorum_view::inspector::why::{OutcomeTone, Topic, explain, suggest_questions};
 use quorum_view::settings::set_up_by_kubeadm;
 
 #[test]
@@ -22,7 +22,7 @@ fn a_vote_is_refused_to_a_candidate_whose_log_is_behind() {
     act(&mut session, Action::Restart { member: behind });
     session.advance(200_000);
     act(&mut session, Action::TimeOutNow { member: behind });
-    let refused = until(&mut session, "a refusal", |event| {
+    let refused = run_until(&mut session, "a refusal", |event| {
         matches!(
             event.fact,
             TraceEventKind::Learned {
@@ -34,87 +34,86 @@ fn a_vote_is_refused_to_a_candidate_whose_log_is_behind() {
             }
         )
     });
-    let vote = refused_vote(behind, ahead, &refused);
-    let why = why(&session, vote);
-    assert_eq!(why.tone, Tone::Bad);
-    tells(
+    let vote = refusal_topic(behind, ahead, &refused);
+    let why = explain(&session, vote);
+    assert_eq!(why.tone, OutcomeTone::Bad);
+    assert_says(
         &session,
         &why,
         &format!("infra{behind}'s log ends at entry"),
     );
-    links(
+    linked_step(
         &session,
         &why,
         &format!("infra{ahead}'s log is more up to date: it ends at entry"),
     );
-    let refusal = links(
+    let refusal = linked_step(
         &session,
         &why,
         &format!("infra{ahead} rejects infra{behind}'s"),
     );
     assert_eq!(refusal, refused.step);
-    ends_in(&why, Rule::UpToDateLog);
+    assert_rule(&why, Rule::UpToDateLog);
 }
 
 #[test]
-fn a_vote_is_refused_out_of_loyalty_to_a_leader_that_is_heard() {
+fn vote_refusal_cites_leader_stickiness() {
     let mut session = cluster(3, 1);
     let leader = leader(&session);
     let [candidate, voter] = others(&session, &[leader])[..] else {
         panic!("three members")
     };
     act(&mut session, Action::TimeOutNow { member: candidate });
-    let refused = until(&mut session, "a refusal", |event| {
+    let refused = run_until(&mut session, "a refusal", |event| {
         matches!(event.fact, TraceEventKind::Learned {
             member, event: Event::VoteRefused { .. },
         } if member == voter)
     });
-    let vote = refused_vote(candidate, voter, &refused);
-    let why = why(&session, vote);
-    links(
+    let vote = refusal_topic(candidate, voter, &refused);
+    let why = explain(&session, vote);
+    linked_step(
         &session,
         &why,
         &format!("infra{voter} recently heard from the leader, infra{leader}"),
     );
-    ends_in(&why, Rule::LeaderStickiness);
+    assert_rule(&why, Rule::LeaderStickiness);
 }
 
 #[test]
-fn who_leads_in_the_place_of_a_member_with_a_slow_disk_says_so() {
+fn election_cites_stalled_disk_of_previous_leader() {
     let mut session = cluster(3, 1);
     let old = leader(&session);
     act(&mut session, Action::StallDisk { member: old });
     put(&mut session, old, "joe");
-    let wrote = until(
+    let wrote = run_until(
         &mut session,
         "a write",
         |event| matches!(event.fact, TraceEventKind::Wrote { member, .. } if member == old),
     );
     let write = put(&mut session, old, "joe");
     session.advance(50_000);
-    let waits = why(&session, Topic::Operation(write));
-    let told = format!("infra{old} is waiting for its disk");
-    assert_eq!(links(&session, &waits, &told), wrote.step);
+    let waits = explain(&session, Topic::Operation(write));
+    let text = format!("infra{old} is waiting for its disk");
+    assert_eq!(linked_step(&session, &waits, &text), wrote.step);
     session.advance(SECOND);
-    let leads = why(&session, Topic::Leader);
-    let told = format!("The previous leader, infra{old}, was blocked on its disk");
-    assert_eq!(links(&session, &leads, &told), wrote.step);
+    let leads = explain(&session, Topic::Leader);
+    let text = format!("The previous leader, infra{old}, was blocked on its disk");
+    assert_eq!(linked_step(&session, &leads, &text), wrote.step);
     act(&mut session, Action::ResumeDisk { member: old });
     session.advance(SECOND);
     let next = leader(&session);
     act(&mut session, Action::Crash { member: next });
     session.advance(SECOND);
-    let leads = why(&session, Topic::Leader);
-    assert!(
-        !leads
-            .chain
-            .iter()
-            .any(|reason| Names::default().plain(&reason.sentence).contains("disk"))
-    );
+    let leads = explain(&session, Topic::Leader);
+    assert!(!leads.chain.iter().any(|reason| {
+        Names::default()
+            .plain_text(&reason.sentence)
+            .contains("disk")
+    }));
 }
 
 #[test]
-fn a_vote_that_nobody_answers_is_explained_by_the_cut() {
+fn missing_vote_cites_the_cut_link() {
     let mut session = cluster(3, 1);
     let leader = leader(&session);
     let [candidate, voter] = others(&session, &[leader])[..] else {
@@ -138,14 +137,14 @@ fn a_vote_that_nobody_answers_is_explained_by_the_cut() {
         term: node.term().next(),
         pre: true,
     };
-    let why = why(&session, vote);
-    links(&session, &why, "is lost: the link is cut");
-    let sentence = format!("The link between infra{candidate} and infra{voter} is cut");
-    assert_eq!(links(&session, &why, &sentence), cut);
+    let why = explain(&session, vote);
+    linked_step(&session, &why, "is lost: the link is cut");
+    let text = format!("The link between infra{candidate} and infra{voter} is cut");
+    assert_eq!(linked_step(&session, &why, &text), cut);
     // The others are missing for the same reason.
-    let offers = offers(&session);
+    let offers = suggest_questions(&session);
     let votes = offers.iter().filter(
-        |offer| matches!(offer.topic, Topic::Vote { candidate: asks, .. } if asks == candidate),
+        |offer| matches!(offer.topic, Topic::Vote { candidate: id, .. } if id == candidate),
     );
     assert_eq!(votes.count(), 1);
 }
@@ -160,29 +159,29 @@ fn without_a_majority_there_is_no_leader() {
     act(&mut session, Action::Partition { groups });
     let cut = session.steps();
     session.advance(SECOND);
-    let why = why(&session, Topic::Leader);
+    let why = explain(&session, Topic::Leader);
     assert_eq!(
-        Names::default().plain(&why.question),
+        Names::default().plain_text(&why.question),
         "Why is there no leader?"
     );
-    links(&session, &why, &format!("infra{leader} crashed"));
-    tells(
+    linked_step(&session, &why, &format!("infra{leader} crashed"));
+    assert_says(
         &session,
         &why,
         "At most 2 of 5 voters are running and connected; the quorum is 3",
     );
-    assert_eq!(links(&session, &why, "is cut"), cut);
-    ends_in(&why, Rule::MajorityQuorum);
+    assert_eq!(linked_step(&session, &why, "is cut"), cut);
+    assert_rule(&why, Rule::MajorityQuorum);
 }
 
 #[test]
-fn before_the_first_election_the_timers_are_the_reason_and_then_the_campaign() {
+fn no_leader_at_startup_cites_timers_then_campaign() {
     let mut session = session(3, 1);
-    let waiting = why(&session, Topic::Leader);
-    tells(&session, &waiting, "No leader has been elected yet");
-    tells(&session, &waiting, "expires first");
-    ends_in(&waiting, Rule::RandomTimeouts);
-    until(&mut session, "a campaign", |event| {
+    let waiting = explain(&session, Topic::Leader);
+    assert_says(&session, &waiting, "No leader has been elected yet");
+    assert_says(&session, &waiting, "expires first");
+    assert_rule(&waiting, Rule::RandomTimeouts);
+    run_until(&mut session, "a campaign", |event| {
         matches!(
             event.fact,
             TraceEventKind::Learned {
@@ -191,32 +190,32 @@ fn before_the_first_election_the_timers_are_the_reason_and_then_the_campaign() {
             }
         )
     });
-    let campaign = why(&session, Topic::Leader);
-    links(&session, &campaign, "of the 2 votes it needs");
+    let campaign = explain(&session, Topic::Leader);
+    linked_step(&session, &campaign, "of the 2 votes it needs");
 }
 
 #[test]
 fn a_leader_is_explained_by_its_votes() {
     let session = cluster(5, 1);
     let leader = leader(&session);
-    let why = why(&session, Topic::Leader);
+    let why = explain(&session, Topic::Leader);
     assert_eq!(
-        Names::default().plain(&why.question),
+        Names::default().plain_text(&why.question),
         format!("Why is infra{leader} the leader?")
     );
     assert!(
-        told(&why)
+        reason_texts(&why)
             .iter()
             .filter(|s| s.contains(" receives ") && s.ends_with("'s vote"))
             .count()
             >= 2
     );
-    ends_in(&why, Rule::MajorityQuorum);
+    assert_rule(&why, Rule::MajorityQuorum);
 }
 
 /// More has happened since than anybody wants to read.
 #[test]
-fn what_stands_in_the_way_is_told_with_its_moment_however_long_ago_it_began() {
+fn old_pause_and_cut_link_to_their_steps() {
     let mut session = cluster(5, 1);
     let leader = leader(&session);
     let [cut, paused, ..] = others(&session, &[leader])[..] else {
@@ -233,13 +232,13 @@ fn what_stands_in_the_way_is_told_with_its_moment_however_long_ago_it_began() {
     let cutting = session.steps();
     session.advance(600 * SECOND);
     act(&mut session, Action::Crash { member: leader });
-    let why = why(&session, Topic::Leader);
-    assert_eq!(links(&session, &why, "is paused"), pause);
-    assert_eq!(links(&session, &why, "is cut"), cutting);
+    let why = explain(&session, Topic::Leader);
+    assert_eq!(linked_step(&session, &why, "is paused"), pause);
+    assert_eq!(linked_step(&session, &why, "is cut"), cutting);
 }
 
 #[test]
-fn certificates_that_keep_members_apart_are_named() {
+fn no_leader_cites_expired_certificates() {
     let mut session = session(3, 1);
     set_up_by_kubeadm(&mut session).unwrap();
     session.advance(2 * SECOND);
@@ -256,6 +255,6 @@ fn certificates_that_keep_members_apart_are_named() {
         act(&mut session, Action::Restart { member });
     }
     session.advance(10 * SECOND);
-    let why = why(&session, Topic::Leader);
-    tells(&session, &why, "cannot connect: a certificate has expired");
+    let why = explain(&session, Topic::Leader);
+    assert_says(&session, &why, "cannot connect: a certificate has expired");
 }

@@ -5,7 +5,7 @@ use quorum_cluster::{Action, TraceEventKind};
 use quorum_raft::Event;
 use quorum_raft::rules::Rule;
 use quorum_view::Names;
-use quorum_view::inspector::why::{CopyState, Tone, Topic, life, why};
+use quorum_view::inspector::why::{CopyState, OutcomeTone, Topic, entry_history, explain};
 
 #[test]
 fn a_committed_entry_is_traced_back_to_the_majority_that_stored_it() {
@@ -14,25 +14,25 @@ fn a_committed_entry_is_traced_back_to_the_majority_that_stored_it() {
     let operation = put(&mut session, leader, "joe");
     session.advance(SECOND / 2);
     let (index, term) = last_entry(&session, leader);
-    let why = why(&session, Topic::Entry(index, term));
+    let why = explain(&session, Topic::Entry(index, term));
     assert_eq!(
-        Names::default().plain(&why.question),
+        Names::default().plain_text(&why.question),
         format!("Why is entry {index} committed?")
     );
-    assert_eq!(why.tone, Tone::Good);
-    links(&session, &why, "client A sends put name joe");
+    assert_eq!(why.tone, OutcomeTone::Good);
+    linked_step(&session, &why, "client A sends put name joe");
     assert_eq!(why.chain[0].topic, Some(Topic::Operation(operation)));
-    links(
+    linked_step(
         &session,
         &why,
         &format!("infra{leader}, the leader of term {term}, appends entry"),
     );
-    let commit = links(&session, &why, "of 5 voters form a quorum");
-    let acks = told(&why)
+    let commit = linked_step(&session, &why, "of 5 voters form a quorum");
+    let acks = reason_texts(&why)
         .iter()
         .filter(|s| s.contains("has persisted the entry"))
         .count();
-    assert!(acks >= 3, "{:#?}", told(&why));
+    assert!(acks >= 3, "{:#?}", reason_texts(&why));
     let steps: Vec<u64> = why
         .chain
         .iter()
@@ -40,26 +40,26 @@ fn a_committed_entry_is_traced_back_to_the_majority_that_stored_it() {
         .collect();
     assert!(steps.is_sorted(), "{steps:?}");
     assert_eq!(*steps.last().unwrap(), commit);
-    ends_in(&why, Rule::MajorityQuorum);
+    assert_rule(&why, Rule::MajorityQuorum);
 }
 
 #[test]
-fn the_life_of_an_entry_knows_when_each_member_received_stored_and_applied_it() {
+fn entry_history_has_receive_persist_and_apply_times_per_member() {
     let mut session = cluster(3, 1);
     let leader = leader(&session);
     put(&mut session, leader, "joe");
     let called = session.steps();
     session.advance(SECOND / 2);
     let (index, term) = last_entry(&session, leader);
-    let life = life(&session, index, term);
-    assert_eq!(life.command, "put name joe");
-    assert_eq!(life.proposed.unwrap().0, leader);
+    let history = entry_history(&session, index, term);
+    assert_eq!(history.command, "put name joe");
+    assert_eq!(history.proposed.unwrap().0, leader);
     assert_eq!(
-        life.committed.unwrap().0,
+        history.committed.unwrap().0,
         leader,
         "the leader knows it first"
     );
-    for copy in &life.copies {
+    for copy in &history.copies {
         assert_eq!(copy.state, CopyState::Stored);
         let times = [copy.received, copy.stored, copy.committed, copy.applied];
         let steps: Vec<u64> = times.iter().map(|at| at.expect("a moment").step).collect();
@@ -69,7 +69,7 @@ fn the_life_of_an_entry_knows_when_each_member_received_stored_and_applied_it() 
 }
 
 #[test]
-fn an_entry_of_a_leader_in_the_minority_names_the_cut_for_each_missing_copy() {
+fn minority_leader_entry_cites_cut_link_per_missing_copy() {
     let mut session = cluster(5, 1);
     let leader = leader(&session);
     let near = others(&session, &[leader])[0];
@@ -80,32 +80,32 @@ fn an_entry_of_a_leader_in_the_minority_names_the_cut_for_each_missing_copy() {
     put(&mut session, leader, "joe");
     session.advance(60_000);
     let (index, term) = last_entry(&session, leader);
-    let why = why(&session, Topic::Entry(index, term));
+    let why = explain(&session, Topic::Entry(index, term));
     assert_eq!(
-        Names::default().plain(&why.question),
+        Names::default().plain_text(&why.question),
         format!("Why is entry {index} not committed?")
     );
-    tells(
+    assert_says(
         &session,
         &why,
         &format!("A commit needs acknowledgements from 3 of 5 voters; infra{leader} has 2 so far"),
     );
     for id in far {
-        let sentence = format!("The link between infra{leader} and infra{id} is cut");
-        assert_eq!(links(&session, &why, &sentence), cut);
+        let text = format!("The link between infra{leader} and infra{id} is cut");
+        assert_eq!(linked_step(&session, &why, &text), cut);
     }
-    ends_in(&why, Rule::MajorityQuorum);
+    assert_rule(&why, Rule::MajorityQuorum);
 }
 
 #[test]
-fn a_copy_on_its_way_is_named_and_so_is_a_crashed_member() {
+fn uncommitted_entry_cites_in_flight_append_and_crashed_member() {
     let mut session = cluster(3, 1);
     let leader = leader(&session);
     let down = others(&session, &[leader])[0];
     act(&mut session, Action::Crash { member: down });
     let crash = session.steps();
     put(&mut session, leader, "joe");
-    until(&mut session, "proposed", |event| {
+    run_until(&mut session, "proposed", |event| {
         matches!(
             event.fact,
             TraceEventKind::Learned {
@@ -115,19 +115,19 @@ fn a_copy_on_its_way_is_named_and_so_is_a_crashed_member() {
         )
     });
     let (index, term) = last_entry(&session, leader);
-    let why = why(&session, Topic::Entry(index, term));
+    let why = explain(&session, Topic::Entry(index, term));
     assert_eq!(
-        links(&session, &why, &format!("infra{down} crashed")),
+        linked_step(&session, &why, &format!("infra{down} crashed")),
         crash
     );
-    tells(&session, &why, "The entry reaches");
+    assert_says(&session, &why, "The entry reaches");
     let flying = why.chain.iter().find(|r| {
         Names::default()
-            .plain(&r.sentence)
+            .plain_text(&r.sentence)
             .contains("The entry reaches")
     });
     assert!(matches!(flying.unwrap().topic, Some(Topic::Message(_))));
-    tells(&session, &why, "not yet persisted it");
+    assert_says(&session, &why, "not yet persisted it");
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn a_majority_of_copies_of_an_older_term_does_not_commit() {
     session.advance(SECOND);
     let leader = leader(&session);
     put(&mut session, leader, "joe");
-    until(
+    run_until(
         &mut session,
         "a follower has it",
         |event| matches!(event.fact, TraceEventKind::Synced { member, entries: Some(_) } if member != leader),
@@ -145,19 +145,19 @@ fn a_majority_of_copies_of_an_older_term_does_not_commit() {
     session.advance(3 * SECOND);
     let next = session.world().leader().expect("a new leader").id();
     let (index, term) = last_entry(&session, next);
-    let why = why(&session, Topic::Entry(index, term));
-    tells(
+    let why = explain(&session, Topic::Entry(index, term));
+    assert_says(
         &session,
         &why,
         "2 of 3 voters have persisted the entry, and the quorum is 2",
     );
-    links(
+    linked_step(
         &session,
         &why,
         &format!("But the entry is from term {term}"),
     );
-    ends_in(&why, Rule::CommitOwnTerm);
-    assert_eq!(why.tone, Tone::Open);
+    assert_rule(&why, Rule::CommitOwnTerm);
+    assert_eq!(why.tone, OutcomeTone::Open);
 }
 
 #[test]
@@ -165,7 +165,7 @@ fn an_old_entry_is_committed_with_one_of_the_new_term() {
     let mut session = cluster(3, 1);
     let leader = leader(&session);
     put(&mut session, leader, "joe");
-    until(
+    run_until(
         &mut session,
         "a follower has it",
         |event| matches!(event.fact, TraceEventKind::Synced { member, entries: Some(_) } if member != leader),
@@ -173,14 +173,14 @@ fn an_old_entry_is_committed_with_one_of_the_new_term() {
     let (index, term) = last_entry(&session, leader);
     act(&mut session, Action::Crash { member: leader });
     session.advance(3 * SECOND);
-    let why = why(&session, Topic::Entry(index, term));
-    assert_eq!(why.tone, Tone::Good);
-    links(&session, &why, "a quorum was not enough");
-    ends_in(&why, Rule::CommitOwnTerm);
+    let why = explain(&session, Topic::Entry(index, term));
+    assert_eq!(why.tone, OutcomeTone::Good);
+    linked_step(&session, &why, "a quorum was not enough");
+    assert_rule(&why, Rule::CommitOwnTerm);
 }
 
 #[test]
-fn an_entry_that_a_later_leader_overwrote_is_gone() {
+fn entry_overwritten_by_later_leader_is_explained_as_discarded() {
     let mut session = cluster(5, 1);
     let leader = leader(&session);
     let rest = others(&session, &[leader]);
@@ -190,21 +190,21 @@ fn an_entry_that_a_later_leader_overwrote_is_gone() {
     session.advance(40_000);
     let (index, term) = last_entry(&session, leader);
     session.advance(SECOND);
-    let waiting = why(&session, Topic::Entry(index, term));
-    tells(
+    let waiting = explain(&session, Topic::Entry(index, term));
+    assert_says(
         &session,
         &waiting,
         &format!("infra{leader} will discard the entry"),
     );
-    ends_in(&waiting, Rule::TruncateOnConflict);
+    assert_rule(&waiting, Rule::TruncateOnConflict);
     act(&mut session, Action::Heal);
     session.advance(SECOND);
-    let gone = why(&session, Topic::Entry(index, term));
-    assert_eq!(gone.tone, Tone::Bad);
-    links(
+    let gone = explain(&session, Topic::Entry(index, term));
+    assert_eq!(gone.tone, OutcomeTone::Bad);
+    linked_step(
         &session,
         &gone,
         &format!("infra{leader} discards entry {index}"),
     );
-    ends_in(&gone, Rule::TruncateOnConflict);
+    assert_rule(&gone, Rule::TruncateOnConflict);
 }

@@ -8,12 +8,12 @@ use quorum_cluster::{
 };
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
-use quorum_view::inspector::why::{Topic, why};
+use quorum_view::inspector::why::{Topic, explain};
 use quorum_view::timeline::{Window, timeline};
 use quorum_view::{Names, frame};
 
 /// A cluster whose members have been connected for long enough to be changed.
-fn settled(members: usize) -> (Session, NodeId) {
+fn stable_cluster(members: usize) -> (Session, NodeId) {
     let mut session = cluster(members, 1);
     let leader = leader(&session);
     session.advance(SECOND);
@@ -21,7 +21,7 @@ fn settled(members: usize) -> (Session, NodeId) {
 }
 
 /// Asks the leader for a change of the membership and waits for it.
-fn change(session: &mut Session, leader: NodeId, call: Call) {
+fn change_membership(session: &mut Session, leader: NodeId, call: Call) {
     let program = Program {
         endpoints: vec![default_client_url(leader)],
         command_timeout_us: 2 * SECOND,
@@ -30,7 +30,7 @@ fn change(session: &mut Session, leader: NodeId, call: Call) {
     };
     run(session, ClientId(0), program);
     session.advance(SECOND / 2);
-    let said = session
+    let last = session
         .trace()
         .iter()
         .rev()
@@ -38,12 +38,12 @@ fn change(session: &mut Session, leader: NodeId, call: Call) {
             TraceEventKind::Ran { event, .. } => Some((**event).clone()),
             _ => None,
         });
-    assert_eq!(said, Some(ProgramEvent::Ended(ProgramExit::Done)));
+    assert_eq!(last, Some(ProgramEvent::Ended(ProgramExit::Done)));
 }
 
-fn add(session: &mut Session, leader: NodeId, learner: bool) {
+fn add_member(session: &mut Session, leader: NodeId, learner: bool) {
     let peer_urls = vec!["http://127.0.0.1:42380".to_owned()];
-    change(
+    change_membership(
         session,
         leader,
         Call::MemberAdd(NewMember { peer_urls, learner }),
@@ -51,93 +51,97 @@ fn add(session: &mut Session, leader: NodeId, learner: bool) {
 }
 
 /// Quorum, voters, and how many more may fail.
-fn vitals(session: &Session) -> (usize, usize, Option<usize>) {
+fn quorum_stats(session: &Session) -> (usize, usize, Option<usize>) {
     let vitals = frame(session).vitals;
-    (vitals.quorum, vitals.voters, vitals.can_lose())
+    (vitals.quorum, vitals.voters, vitals.fault_tolerance())
 }
 
-fn sentence(session: &Session) -> String {
-    Names::default().plain(&frame(session).sentence)
+fn status_line(session: &Session) -> String {
+    Names::default().plain_text(&frame(session).sentence)
 }
 
 #[test]
-fn a_learner_is_no_part_of_the_quorum() {
-    let (mut session, leader) = settled(3);
-    add(&mut session, leader, true);
+fn learner_does_not_count_toward_quorum() {
+    let (mut session, leader) = stable_cluster(3);
+    add_member(&mut session, leader, true);
     act(&mut session, Action::Join { member: NodeId(4) });
     session.advance(SECOND);
-    assert_eq!(vitals(&session), (2, 3, Some(1)));
-    assert!(sentence(&session).contains("All logs match"));
+    assert_eq!(quorum_stats(&session), (2, 3, Some(1)));
+    assert!(status_line(&session).contains("All logs match"));
     let voters = others(&session, &[leader, NodeId(4)]);
     act(&mut session, Action::Crash { member: voters[0] });
     put(&mut session, leader, "joe");
     session.advance(SECOND / 2);
-    assert_eq!(vitals(&session), (2, 3, Some(0)));
+    assert_eq!(quorum_stats(&session), (2, 3, Some(0)));
     let (index, term) = last_entry(&session, leader);
-    let committed = why(&session, Topic::Entry(index, term));
-    tells(&session, &committed, "2 of 3 voters form a quorum");
+    let committed = explain(&session, Topic::Entry(index, term));
+    assert_says(&session, &committed, "2 of 3 voters form a quorum");
     act(&mut session, Action::Crash { member: voters[1] });
     put(&mut session, leader, "joe");
     session.advance(SECOND / 20);
-    let waiting = sentence(&session);
+    let waiting = status_line(&session);
     assert!(waiting.contains("1 of the 2 acks needed"), "{waiting}");
     session.advance(SECOND);
-    assert_eq!(vitals(&session), (2, 3, None));
-    let nobody = why(&session, Topic::Leader);
-    tells(&session, &nobody, "At most 1 of 3 voters are running");
+    assert_eq!(quorum_stats(&session), (2, 3, None));
+    let no_leader = explain(&session, Topic::Leader);
+    assert_says(&session, &no_leader, "At most 1 of 3 voters are running");
     act(&mut session, Action::Crash { member: leader });
     act(&mut session, Action::Crash { member: NodeId(4) });
-    assert_eq!(vitals(&session), (2, 3, None), "so the disks say");
+    assert_eq!(quorum_stats(&session), (2, 3, None), "so the disks say");
 }
 
 #[test]
-fn a_voter_that_has_not_started_is_one_that_does_not_run() {
-    let (mut session, leader) = settled(3);
+fn unstarted_voter_counts_as_down() {
+    let (mut session, leader) = stable_cluster(3);
     put(&mut session, leader, "joe");
     session.advance(SECOND / 2);
     let (index, term) = last_entry(&session, leader);
-    add(&mut session, leader, false);
-    assert_eq!(vitals(&session), (3, 4, Some(0)));
-    assert!(sentence(&session).contains("One member is behind"));
+    add_member(&mut session, leader, false);
+    assert_eq!(quorum_stats(&session), (3, 4, Some(0)));
+    assert!(status_line(&session).contains("One member is behind"));
     // When it was committed there were three.
-    let before = why(&session, Topic::Entry(index, term));
-    tells(&session, &before, "of 3 voters form a quorum");
+    let before = explain(&session, Topic::Entry(index, term));
+    assert_says(&session, &before, "of 3 voters form a quorum");
     act(&mut session, Action::Join { member: NodeId(4) });
     session.advance(SECOND);
-    assert_eq!(vitals(&session), (3, 4, Some(1)));
+    assert_eq!(quorum_stats(&session), (3, 4, Some(1)));
 }
 
 #[test]
-fn a_member_that_was_removed_does_not_count_any_more() {
-    let (mut session, leader) = settled(5);
+fn removed_member_does_not_count_toward_quorum() {
+    let (mut session, leader) = stable_cluster(5);
     for member in &others(&session, &[leader])[..2] {
-        change(&mut session, leader, Call::MemberRemove(member_id(*member)));
+        change_membership(&mut session, leader, Call::MemberRemove(member_id(*member)));
         session.advance(SECOND);
     }
     assert_eq!(session.world().leader().unwrap().id(), leader);
-    assert_eq!(vitals(&session), (2, 3, Some(1)));
-    assert!(sentence(&session).contains("All logs match"));
+    assert_eq!(quorum_stats(&session), (2, 3, Some(1)));
+    assert!(status_line(&session).contains("All logs match"));
     put(&mut session, leader, "joe");
     session.advance(SECOND / 2);
     let (index, term) = last_entry(&session, leader);
-    let committed = why(&session, Topic::Entry(index, term));
-    tells(&session, &committed, "of 3 voters form a quorum");
+    let committed = explain(&session, Topic::Entry(index, term));
+    assert_says(&session, &committed, "of 3 voters form a quorum");
     // Its process has ended, and its disk is fine.
     let removed = others(&session, &[leader])[0];
-    let ended = why(&session, Topic::Start(removed));
-    tells(&session, &ended, "was permanently removed");
-    assert!(!told(&ended).iter().any(|fact| fact.contains("corrupt")));
+    let ended = explain(&session, Topic::Start(removed));
+    assert_says(&session, &ended, "was permanently removed");
+    assert!(
+        !reason_texts(&ended)
+            .iter()
+            .any(|text| text.contains("corrupt"))
+    );
     assert_eq!(frame(&session).members.len(), 3);
 }
 
 #[test]
-fn a_member_that_was_removed_is_gone_also_if_it_was_down_and_never_heard_of_it() {
-    let (mut session, leader) = settled(5);
+fn member_removed_while_down_is_hidden() {
+    let (mut session, leader) = stable_cluster(5);
     let gone = others(&session, &[leader])[0];
     act(&mut session, Action::Crash { member: gone });
     session.advance(SECOND);
     let before = session.now();
-    change(&mut session, leader, Call::MemberRemove(member_id(gone)));
+    change_membership(&mut session, leader, Call::MemberRemove(member_id(gone)));
     let shown = |session: &Session| {
         let frame = frame(session);
         let members: Vec<NodeId> = frame.members.iter().map(|member| member.id).collect();

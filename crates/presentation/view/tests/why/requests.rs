@@ -7,10 +7,10 @@ use quorum_raft::rules::{Rule, Rules};
 use quorum_raft::{ReadMode, Role};
 use quorum_sim::{ClockRate, DiskOptions};
 use quorum_view::Names;
-use quorum_view::inspector::why::{Tone, Topic, why};
+use quorum_view::inspector::why::{OutcomeTone, Topic, explain};
 
 #[test]
-fn a_write_in_the_minority_waits_and_is_lost_when_another_has_its_place() {
+fn minority_write_is_pending_then_lost_when_overwritten() {
     let mut session = cluster(5, 1);
     let leader = leader(&session);
     let near = others(&session, &[leader])[0];
@@ -19,39 +19,39 @@ fn a_write_in_the_minority_waits_and_is_lost_when_another_has_its_place() {
     let cut = session.steps();
     let operation = put(&mut session, leader, "joe");
     session.advance(60_000);
-    let waits = why(&session, Topic::Operation(operation));
+    let waits = explain(&session, Topic::Operation(operation));
     assert_eq!(
-        Names::default().plain(&waits.question),
+        Names::default().plain_text(&waits.question),
         "Why is put name joe pending?"
     );
-    links(&session, &waits, "The write becomes entry");
-    tells(
+    linked_step(&session, &waits, "The write becomes entry");
+    assert_says(
         &session,
         &waits,
         "A commit needs acknowledgements from 3 of 5 voters",
     );
-    assert_eq!(links(&session, &waits, "is cut"), cut);
+    assert_eq!(linked_step(&session, &waits, "is cut"), cut);
     session.advance(2 * SECOND);
-    let failed = why(&session, Topic::Operation(operation));
+    let failed = explain(&session, Topic::Operation(operation));
     assert_eq!(
-        Names::default().plain(&failed.question),
+        Names::default().plain_text(&failed.question),
         "Why did put name joe fail?"
     );
-    links(&session, &failed, "client A gives up");
+    linked_step(&session, &failed, "client A gives up");
     let never = "The write was never applied and never will be";
     let is_explained = |session: &Session| {
-        let why = why(session, Topic::Operation(operation));
-        links(session, &why, "The write becomes entry 2 in term 1");
-        let replaced = links(
+        let why = explain(session, Topic::Operation(operation));
+        linked_step(session, &why, "The write becomes entry 2 in term 1");
+        let replaced = linked_step(
             session,
             &why,
             "Entry 2 is permanently lost because a later leader's log has replaced it",
         );
         let partition = format!("A network partition separates infra{leader} from");
-        assert_eq!(links(session, &why, &partition), cut);
-        tells(session, &why, "reached only 2 of 5 voters");
-        tells(session, &why, never);
-        assert_eq!(why.tone, Tone::Bad);
+        assert_eq!(linked_step(session, &why, &partition), cut);
+        assert_says(session, &why, "reached only 2 of 5 voters");
+        assert_says(session, &why, never);
+        assert_eq!(why.tone, OutcomeTone::Bad);
         replaced
     };
     is_explained(&session);
@@ -59,12 +59,16 @@ fn a_write_in_the_minority_waits_and_is_lost_when_another_has_its_place() {
     act(&mut session, Action::Heal);
     session.advance(SECOND);
     let replaced = is_explained(&session);
-    let why_then = why(&session, Topic::Operation(operation));
-    links(&session, &why_then, "is elected leader of term 2");
+    let why_then = explain(&session, Topic::Operation(operation));
+    linked_step(&session, &why_then, "is elected leader of term 2");
     // The answer for an earlier moment does not know what came later.
     session.seek_step(replaced - 1);
-    let before = why(&session, Topic::Operation(operation));
-    assert!(!told(&before).iter().any(|it| it.contains("later leader")));
+    let before = explain(&session, Topic::Operation(operation));
+    assert!(
+        !reason_texts(&before)
+            .iter()
+            .any(|s| s.contains("later leader"))
+    );
 }
 
 #[test]
@@ -75,14 +79,14 @@ fn a_write_that_was_forwarded_to_a_dead_leader_is_never_executed() {
     act(&mut session, Action::Crash { member });
     let operation = put(&mut session, via, "joe");
     session.advance(3 * SECOND);
-    let failed = why(&session, Topic::Operation(operation));
-    tells(&session, &failed, "No leader appended the write");
-    tells(&session, &failed, "never applied and never will be");
-    assert_eq!(failed.tone, Tone::Bad);
+    let failed = explain(&session, Topic::Operation(operation));
+    assert_says(&session, &failed, "No leader appended the write");
+    assert_says(&session, &failed, "never applied and never will be");
+    assert_eq!(failed.tone, OutcomeTone::Bad);
 }
 
 #[test]
-fn a_write_that_waits_somewhere_on_its_way_may_still_be_executed() {
+fn write_held_in_transit_may_still_be_applied() {
     let stops: [fn(NodeId, NodeId) -> Vec<Action>; 3] = [
         |via, _| vec![Action::Pause { member: via }],
         |_, leader| {
@@ -110,13 +114,13 @@ fn a_write_that_waits_somewhere_on_its_way_may_still_be_executed() {
         session.advance(30_000);
         let operation = put(&mut session, via, "joe");
         session.advance(3 * SECOND);
-        let failed = why(&session, Topic::Operation(operation));
-        tells(&session, &failed, "but still could be");
+        let failed = explain(&session, Topic::Operation(operation));
+        assert_says(&session, &failed, "but still could be");
     }
 }
 
 #[test]
-fn a_lost_write_stays_lost_when_its_place_is_in_a_snapshot() {
+fn lost_write_stays_lost_after_log_compaction() {
     let mut options = WorldOptions::with_members(3);
     (
         options.raft.compaction_distance,
@@ -143,16 +147,16 @@ fn a_lost_write_stays_lost_when_its_place_is_in_a_snapshot() {
         session
             .world()
             .members()
-            .all(|it| it.persistent_state().entry(Index(2)).is_none())
+            .all(|m| m.persistent_state().entry(Index(2)).is_none())
     );
-    let failed = why(&session, Topic::Operation(operation));
-    tells(&session, &failed, "never applied and never will be");
-    let told = told(&failed);
-    assert!(!told.iter().any(|it| it.contains("committed")), "{told:#?}");
+    let failed = explain(&session, Topic::Operation(operation));
+    assert_says(&session, &failed, "never applied and never will be");
+    let texts = reason_texts(&failed);
+    assert!(!texts.iter().any(|m| m.contains("committed")), "{texts:#?}");
 }
 
 #[test]
-fn a_write_that_may_still_be_executed_says_so() {
+fn timed_out_write_in_leader_log_may_still_be_applied() {
     let mut session = cluster(3, 1);
     let leader = leader(&session);
     for member in others(&session, &[leader]) {
@@ -160,18 +164,18 @@ fn a_write_that_may_still_be_executed_says_so() {
     }
     let operation = put(&mut session, leader, "joe");
     session.advance(3 * SECOND);
-    let failed = why(&session, Topic::Operation(operation));
-    links(&session, &failed, "The write becomes entry 2");
-    tells(
+    let failed = explain(&session, Topic::Operation(operation));
+    linked_step(&session, &failed, "The write becomes entry 2");
+    assert_says(
         &session,
         &failed,
         "has not been applied yet, but still could be",
     );
-    assert_eq!(failed.tone, Tone::Open);
+    assert_eq!(failed.tone, OutcomeTone::Open);
 }
 
 #[test]
-fn a_write_that_was_executed_without_an_answer_says_so() {
+fn write_applied_without_response_is_explained() {
     let mut options = WorldOptions::with_members(3);
     options.raft.check_quorum = false;
     let mut session = Session::new(options, 1).unwrap();
@@ -182,17 +186,20 @@ fn a_write_that_was_executed_without_an_answer_says_so() {
     let links_to = Links::To(leader);
     act(&mut session, Action::CutLinks { links: links_to });
     session.advance(3 * SECOND);
-    let failed = why(&session, Topic::Operation(operation));
-    links(&session, &failed, "Entry 2 is now durable");
-    tells(&session, &failed, "The write will be applied, but");
+    let failed = explain(&session, Topic::Operation(operation));
+    linked_step(&session, &failed, "Entry 2 is now durable");
+    assert_says(&session, &failed, "The write will be applied, but");
     act(&mut session, Action::Heal);
     session.advance(SECOND);
-    let failed = why(&session, Topic::Operation(operation));
-    tells(&session, &failed, "The write was applied, but the client");
+    let failed = explain(&session, Topic::Operation(operation));
+    assert_says(&session, &failed, "The write was applied, but the client");
 }
 
-/// A leader that is cut off reads an old value by its lease, or at least could. `upset` is done to the other members before.
-fn read_alone(rules: Rules, upset: fn(NodeId) -> Option<Action>) -> (Session, NodeId, OperationId) {
+/// A leader that is cut off reads an old value by its lease, or at least could. `fault` is done to the other members before.
+fn read_from_isolated_leader(
+    rules: Rules,
+    fault: fn(NodeId) -> Option<Action>,
+) -> (Session, NodeId, OperationId) {
     let mut options = WorldOptions::with_members(3);
     options.raft.rules = rules;
     options.raft.read_mode = ReadMode::LeaseBased;
@@ -207,17 +214,17 @@ fn read_alone(rules: Rules, upset: fn(NodeId) -> Option<Action>) -> (Session, No
     let others = others(&session, &[old]);
     let groups = vec![vec![old], others.clone()];
     act(&mut session, Action::Partition { groups });
-    for action in others.into_iter().filter_map(upset) {
+    for action in others.into_iter().filter_map(fault) {
         act(&mut session, action);
     }
-    until(
+    run_until(
         &mut session,
         "another leader",
         |event| matches!(&event.fact, TraceEventKind::Learned { event: Event::RoleChanged { role, .. }, .. } if *role == Role::Leader),
     );
     let new = session.world().leader().unwrap().id();
     put(&mut session, new, "new");
-    until(&mut session, "an answer", |event| {
+    run_until(&mut session, "an answer", |event| {
         matches!(event.fact, TraceEventKind::Returned { .. })
     });
     let operation = get(&mut session, old, false);
@@ -226,34 +233,34 @@ fn read_alone(rules: Rules, upset: fn(NodeId) -> Option<Action>) -> (Session, No
 }
 
 #[test]
-fn an_old_value_that_was_read_by_lease_is_explained_by_the_lease_and_the_clocks() {
-    let (session, old, operation) = read_alone(Rules::all(), |member| {
+fn stale_lease_read_cites_lease_and_clock_drift() {
+    let (session, old, operation) = read_from_isolated_leader(Rules::all(), |member| {
         let rate = ClockRate(1_000_000);
         Some(Action::SetClockRate { member, rate })
     });
-    let read = why(&session, Topic::Operation(operation));
-    let question = Names::default().plain(&read.question);
+    let read = explain(&session, Topic::Operation(operation));
+    let question = Names::default().plain_text(&read.question);
     assert_eq!(question, "Why did get name return stale data?");
     let found = session.branch_violations()[0].later.step;
-    let violated = why(&session, Topic::Violation(found));
+    let violated = explain(&session, Topic::Violation(found));
     for why in [&read, &violated] {
-        links(&session, why, "is elected leader of term 2");
+        linked_step(&session, why, "is elected leader of term 2");
         let lease = "skips the quorum check and relies on its leader lease, valid until 3.359 s";
-        links(&session, why, lease);
+        linked_step(&session, why, lease);
         for member in others(&session, &[old]) {
             let clock = format!(
                 "infra{member}'s clock ran 100% faster than infra{old}'s, but the lease allows for only 10% drift"
             );
-            tells(&session, why, &clock);
+            assert_says(&session, why, &clock);
         }
-        assert!(steps(why).is_sorted(), "{:#?}", told(why));
+        assert!(linked_steps(why).is_sorted(), "{:#?}", reason_texts(why));
     }
-    ends_in(&read, Rule::BoundedLease);
+    assert_rule(&read, Rule::BoundedLease);
 }
 
 #[test]
-fn a_clock_that_was_set_forward_explains_an_old_value_that_was_read_by_lease() {
-    let (session, _, operation) = read_alone(Rules::all(), |member| {
+fn stale_lease_read_cites_clock_jump() {
+    let (session, _, operation) = read_from_isolated_leader(Rules::all(), |member| {
         // One campaigns at once, and the other may vote.
         let by_us = if member == NodeId(2) {
             2_000_000
@@ -262,39 +269,38 @@ fn a_clock_that_was_set_forward_explains_an_old_value_that_was_read_by_lease() {
         };
         Some(Action::JumpClock { member, by_us })
     });
-    let why = why(&session, Topic::Operation(operation));
-    links(&session, &why, "is set forward by 2 s");
-    links(&session, &why, "relies on its leader lease");
-    assert!(!told(&why).iter().any(|it| it.contains("faster")));
-    assert!(steps(&why).is_sorted(), "{:#?}", told(&why));
+    let why = explain(&session, Topic::Operation(operation));
+    linked_step(&session, &why, "is set forward by 2 s");
+    linked_step(&session, &why, "relies on its leader lease");
+    assert!(!reason_texts(&why).iter().any(|s| s.contains("faster")));
+    assert!(linked_steps(&why).is_sorted(), "{:#?}", reason_texts(&why));
 }
 
 #[test]
-fn a_lease_that_had_ended_is_not_blamed_for_an_old_value() {
+fn stale_read_is_not_blamed_on_expired_lease() {
     let rules = Rules::all().without(Rule::ReadFreshRound);
-    let (session, _, operation) = read_alone(rules, |_| None);
-    let why = why(&session, Topic::Operation(operation));
-    tells(
+    let (session, _, operation) = read_from_isolated_leader(rules, |_| None);
+    let why = explain(&session, Topic::Operation(operation));
+    assert_says(
         &session,
         &why,
         "responded without waiting for a quorum to confirm",
     );
-    ends_in(&why, Rule::ReadFreshRound);
+    assert_rule(&why, Rule::ReadFreshRound);
 }
 
 #[test]
-fn a_write_that_a_slow_disk_held_up_names_the_disk() {
+fn slow_write_cites_the_slow_disk() {
     let mut session = cluster(3, 1);
     let leader = leader(&session);
     let quick = put(&mut session, leader, "joe");
     session.advance(SECOND / 2);
-    let quick = why(&session, Topic::Operation(quick));
-    assert!(
-        quick
-            .chain
-            .iter()
-            .all(|reason| !Names::default().plain(&reason.sentence).contains("disk"))
-    );
+    let quick = explain(&session, Topic::Operation(quick));
+    assert!(quick.chain.iter().all(|reason| {
+        !Names::default()
+            .plain_text(&reason.sentence)
+            .contains("disk")
+    }));
     let disk = DiskOptions {
         sync_us: 100_000,
         ..DiskOptions::default()
@@ -303,8 +309,8 @@ fn a_write_that_a_slow_disk_held_up_names_the_disk() {
     act(&mut session, Action::SetDisk { member, disk });
     let slow = put(&mut session, leader, "ann");
     session.advance(SECOND / 2);
-    let why = why(&session, Topic::Operation(slow));
-    links(&session, &why, &format!("infra{leader}'s disk took 10"));
+    let why = explain(&session, Topic::Operation(slow));
+    linked_step(&session, &why, &format!("infra{leader}'s disk took 10"));
 }
 
 #[test]
@@ -315,10 +321,10 @@ fn a_request_to_a_crashed_member_is_lost() {
     act(&mut session, Action::Crash { member });
     let operation = put(&mut session, member, "joe");
     session.advance(SECOND / 2);
-    let why = why(&session, Topic::Operation(operation));
-    links(&session, &why, &format!("is lost: infra{member} was down"));
+    let why = explain(&session, Topic::Operation(operation));
+    linked_step(&session, &why, &format!("is lost: infra{member} was down"));
     let next = session.world().next_retry_time(operation).unwrap();
-    tells(
+    assert_says(
         &session,
         &why,
         &format!("The client retries via infra{member} at {next}"),
@@ -338,41 +344,41 @@ fn a_read_waits_for_the_confirmation_of_a_majority() {
     );
     let operation = get(&mut session, leader, false);
     session.advance(60_000);
-    let why = why(&session, Topic::Operation(operation));
-    tells(&session, &why, "can respond only after a quorum confirms");
-    links(&session, &why, "is cut");
-    ends_in(&why, Rule::ReadFreshRound);
+    let why = explain(&session, Topic::Operation(operation));
+    assert_says(&session, &why, "can respond only after a quorum confirms");
+    linked_step(&session, &why, "is cut");
+    assert_rule(&why, Rule::ReadFreshRound);
 }
 
 #[test]
-fn a_local_read_of_a_member_that_was_cut_off_is_old() {
+fn serializable_read_from_isolated_member_is_stale() {
     let mut session = cluster(3, 1);
     let leader = leader(&session);
-    let alone = others(&session, &[leader])[0];
-    let groups = vec![vec![alone], others(&session, &[alone])];
+    let isolated = others(&session, &[leader])[0];
+    let groups = vec![vec![isolated], others(&session, &[isolated])];
     act(&mut session, Action::Partition { groups });
     let cut = session.steps();
     put(&mut session, leader, "joe");
     session.advance(100_000);
-    let operation = get(&mut session, alone, true);
+    let operation = get(&mut session, isolated, true);
     session.advance(100_000);
-    let why = why(&session, Topic::Operation(operation));
+    let why = explain(&session, Topic::Operation(operation));
     assert_eq!(
-        Names::default().plain(&why.question),
+        Names::default().plain_text(&why.question),
         "Why did get name --consistency=s return stale data?"
     );
-    links(&session, &why, "is at revision 2");
-    links(
+    linked_step(&session, &why, "is at revision 2");
+    linked_step(
         &session,
         &why,
-        &format!("infra{alone}'s response shows revision 1"),
+        &format!("infra{isolated}'s response shows revision 1"),
     );
-    assert_eq!(links(&session, &why, "Network partition"), cut);
-    tells(
+    assert_eq!(linked_step(&session, &why, "Network partition"), cut);
+    assert_says(
         &session,
         &why,
         "This is a serializable read (--consistency=s), so",
     );
-    assert!(steps(&why).is_sorted(), "{:#?}", told(&why));
+    assert!(linked_steps(&why).is_sorted(), "{:#?}", reason_texts(&why));
     assert_eq!(why.rule, None, "nobody promised a fresh answer");
 }

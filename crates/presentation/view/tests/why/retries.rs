@@ -3,7 +3,7 @@
 use super::*;
 use quorum_cluster::{Action, ClientId, OperationId, Outcome, Workload};
 use quorum_timeline::RequestEnd;
-use quorum_view::inspector::why::why;
+use quorum_view::inspector::why::explain;
 
 /// Five members under load, whose leader has crashed.
 fn crash_under_load() -> Session {
@@ -27,12 +27,12 @@ fn crash_under_load() -> Session {
 }
 
 /// Returns the first refused attempt that was retried, and its last retry.
-fn refused_and_retried(session: &Session) -> (OperationId, OperationId) {
-    let chronicle = session.summary();
-    let mut ids = (1..=chronicle.requests().len() as u64).map(OperationId);
+fn find_retried_attempt(session: &Session) -> (OperationId, OperationId) {
+    let summary = session.summary();
+    let mut ids = (1..=summary.requests().len() as u64).map(OperationId);
     let found = ids.find_map(|id| {
-        let last = chronicle.retries_of_request(id).last()?;
-        let is_refused = chronicle.request(id)?.end == RequestEnd::Failed;
+        let last = summary.retries_of_request(id).last()?;
+        let is_refused = summary.request(id)?.end == RequestEnd::Failed;
         (is_refused && answered(session, last)).then_some((id, last))
     });
     found.expect("a retry succeeds")
@@ -41,27 +41,27 @@ fn refused_and_retried(session: &Session) -> (OperationId, OperationId) {
 #[test]
 fn refused_attempt_links_to_the_retry_that_succeeded() {
     let session = crash_under_load();
-    let (refused, last) = refused_and_retried(&session);
-    let answer = why(&session, Topic::Operation(refused));
+    let (refused, last) = find_retried_attempt(&session);
+    let why = explain(&session, Topic::Operation(refused));
     assert!(
         Names::default()
-            .plain(&answer.question)
+            .plain_text(&why.question)
             .ends_with("retried?")
     );
-    let step = links(&session, &answer, " succeeded");
+    let step = linked_step(&session, &why, " succeeded");
     let is_retry = |event: &TraceEvent| matches!(event.fact, TraceEventKind::Called { operation, .. } if operation == last);
     assert_eq!(
-        session.trace().iter().find(|it| is_retry(it)).unwrap().step,
+        session.trace().iter().find(|e| is_retry(e)).unwrap().step,
         step
     );
     assert_eq!(
-        answer.chain.last().unwrap().topic,
+        why.chain.last().unwrap().topic,
         Some(Topic::Operation(last))
     );
 }
 
 #[test]
-fn only_the_last_attempt_is_called_given_up_or_not_executed() {
+fn only_final_attempt_is_reported_as_given_up() {
     let session = crash_under_load();
     let operations = session.operations();
     let mut retried = 0;
@@ -73,8 +73,8 @@ fn only_the_last_attempt_is_called_given_up_or_not_executed() {
         let mut later = operations.iter().filter(|other| other.id > attempt.id);
         let retry = later.find(|other| std::sync::Arc::ptr_eq(&other.call, &attempt.call));
         let linked = session.summary().retries_of_request(attempt.id).next();
-        assert_eq!(linked, retry.map(|it| it.id));
-        let chain = told(&why(&session, Topic::Operation(attempt.id))).join("\n");
+        assert_eq!(linked, retry.map(|op| op.id));
+        let chain = reason_texts(&explain(&session, Topic::Operation(attempt.id))).join("\n");
         assert_eq!(chain.contains("gives up"), retry.is_none(), "{chain}");
         assert!(
             retry.is_none() || !chain.contains("did not take effect"),
@@ -86,13 +86,13 @@ fn only_the_last_attempt_is_called_given_up_or_not_executed() {
 }
 
 #[test]
-fn answer_at_an_earlier_moment_does_not_know_the_outcome_of_the_retry() {
+fn explanation_ignores_retry_outcome_after_playhead() {
     let mut session = crash_under_load();
-    let (refused, last) = refused_and_retried(&session);
+    let (refused, last) = find_retried_attempt(&session);
     session.seek(session.summary().request(last).unwrap().called);
-    tells(
+    assert_says(
         &session,
-        &why(&session, Topic::Operation(refused)),
+        &explain(&session, Topic::Operation(refused)),
         "is still waiting",
     );
     // A branch from before the retry forgets it, and links it again when it happens.

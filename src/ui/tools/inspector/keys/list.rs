@@ -7,7 +7,7 @@ use crate::ui::elements::click;
 use crate::ui::pace::Shared;
 use crate::ui::run::ask;
 use crate::view::Names;
-use crate::view::inspector::keys::{Elsewhere, KeyRow, KeysView, Lag, Standing};
+use crate::view::inspector::keys::{DifferingReplica, KeyRow, KeyState, KeysView, Lag};
 use crate::words::tr;
 use web_sys::Element;
 use yew::prelude::*;
@@ -95,14 +95,14 @@ fn press(event: KeyboardEvent) {
 fn row((place, total): (usize, usize), row: &KeyRow, open: bool, names: &Names) -> Html {
     let key = (!open).then(|| row.key.clone());
     let (value, revision, class) = match &row.here {
-        Standing::There {
+        KeyState::There {
             value, modified, ..
         } => (value.clone(), modified.to_string(), "kv"),
-        Standing::Deleted(revision) => {
+        KeyState::Deleted(revision) => {
             let value = tr!("keys.history-deleted").to_owned();
             (value, revision.to_string(), "kv gone")
         }
-        Standing::Absent => {
+        KeyState::Absent => {
             let value = tr!("keys.absent").to_owned();
             (value, "–".to_owned(), "kv gone")
         }
@@ -119,7 +119,7 @@ fn row((place, total): (usize, usize), row: &KeyRow, open: bool, names: &Names) 
 }
 
 /// A short mark that names the members whose value differs.
-fn mark(elsewhere: &[Elsewhere], names: &Names) -> Html {
+fn mark(elsewhere: &[DifferingReplica], names: &Names) -> Html {
     let lags = elsewhere.iter().map(|other| other.lag);
     let Some(worst) = lags.max_by_key(|lag| *lag as u8) else {
         return Html::default();

@@ -12,7 +12,7 @@ use crate::raft::NodeId;
 use crate::timeline::BranchId;
 use crate::ui::pace::Shared;
 use crate::ui::run::Run;
-use crate::view::inspector::keys::{Filter, KeysView, Wanted, listing, page};
+use crate::view::inspector::keys::{Filter, KeyQuery, KeysView, keys_view, list_keys};
 use bytes::Bytes;
 use list::Reveal;
 pub use panel::panel;
@@ -34,7 +34,7 @@ pub enum Message {
 }
 
 pub struct State {
-    wanted: Wanted,
+    wanted: KeyQuery,
     /// The first row that exists, and the number of rows.
     rows: (usize, usize),
     open: Option<Bytes>,
@@ -42,7 +42,7 @@ pub struct State {
     reveal: Reveal,
     /// All keys of the list, and what it was made from.
     list: Vec<Bytes>,
-    made_of: Option<(BranchId, u64, Wanted)>,
+    made_of: Option<(BranchId, u64, KeyQuery)>,
     /// What the page shows; `None` while it is hidden.
     pub(super) view: Option<Shared<KeysView>>,
 }
@@ -50,7 +50,7 @@ pub struct State {
 impl Default for State {
     fn default() -> State {
         State {
-            wanted: Wanted {
+            wanted: KeyQuery {
                 member: NodeId(1),
                 prefix: String::new(),
                 filter: Filter::Present,
@@ -125,9 +125,9 @@ impl State {
         let (wanted, open) = (&self.wanted, self.open.as_ref());
         let made_of = (session.current_branch(), session.steps(), wanted.clone());
         if self.made_of.as_ref() != Some(&made_of) {
-            self.list = listing(session.world(), wanted);
+            self.list = list_keys(session.world(), wanted);
         }
-        let view = page(session.world(), wanted, &self.list, self.rows, open);
+        let view = keys_view(session.world(), wanted, &self.list, self.rows, open);
         Shared::refresh_option(&mut self.view, Some(view));
         self.made_of = Some(made_of);
     }

@@ -4,7 +4,7 @@ use super::Message;
 use super::wording::{kind, lag, sign, standing};
 use crate::ui::elements::{click, pair};
 use crate::view::Names;
-use crate::view::inspector::keys::{Formatted, KeyPage, Lag, Standing};
+use crate::view::inspector::keys::{FormattedValue, KeyPage, KeyState, Lag};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -26,8 +26,8 @@ pub fn key_page(page: &KeyPage, names: &Names) -> Html {
     }
 }
 
-fn numbers(here: &Standing) -> Html {
-    let Standing::There {
+fn numbers(here: &KeyState) -> Html {
+    let KeyState::There {
         created,
         modified,
         version,
@@ -47,7 +47,7 @@ fn numbers(here: &Standing) -> Html {
     }
 }
 
-fn value(value: &Formatted) -> Html {
+fn value(value: &FormattedValue) -> Html {
     let kind = kind(value.kind);
     let mut what = kind.to_owned();
     if value.left_out > 0 {

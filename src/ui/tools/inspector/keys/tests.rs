@@ -1,7 +1,7 @@
 use super::super::trial::{pass, written};
 use super::*;
 use crate::sim::SimTime;
-use crate::view::commands::Target;
+use crate::view::commands::CommandTarget;
 
 /// Sends a message, and returns what the page shows then.
 fn send(state: &mut State, message: Message, run: &Run) -> Shared<KeysView> {
@@ -53,7 +53,7 @@ fn the_keys_are_those_of_the_selected_member_at_the_playhead() {
     let mut state = State::default();
     state.refresh(&run);
     let follower = NodeId(run.member.0 % 3 + 1);
-    run.select(Target::Member(follower));
+    run.select(CommandTarget::Member(follower));
     state.refresh(&run);
     assert_eq!(state.view.as_ref().unwrap().member, follower);
     run.go_to(SimTime(1_000_000));

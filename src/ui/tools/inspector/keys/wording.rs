@@ -1,7 +1,7 @@
 //! The state of a key at a member, in words and signs.
 
 use crate::view::Names;
-use crate::view::inspector::keys::{Elsewhere, Kind, Lag, Standing};
+use crate::view::inspector::keys::{DifferingReplica, KeyState, Lag, ValueFormat};
 use crate::words::{key, tr, tr_with};
 
 /// A sign for a member that is behind, ahead, or contradicts.
@@ -14,18 +14,18 @@ pub fn sign(lag: Lag) -> &'static str {
 }
 
 /// What a member has of a key.
-pub fn standing(there: &Standing) -> String {
+pub fn standing(there: &KeyState) -> String {
     match there {
-        Standing::There {
+        KeyState::There {
             value, modified, ..
         } => tr!("keys.there", value = value, revision = modified),
-        Standing::Deleted(revision) => tr!("keys.was-deleted", revision = revision),
-        Standing::Absent => tr!("keys.absent").to_owned(),
+        KeyState::Deleted(revision) => tr!("keys.was-deleted", revision = revision),
+        KeyState::Absent => tr!("keys.absent").to_owned(),
     }
 }
 
 /// What another member has instead.
-pub fn lag(other: &Elsewhere, names: &Names) -> String {
+pub fn lag(other: &DifferingReplica, names: &Names) -> String {
     let key = match other.lag {
         Lag::Behind => key!("keys.lag.behind"),
         Lag::Ahead => key!("keys.lag.ahead"),
@@ -36,11 +36,11 @@ pub fn lag(other: &Elsewhere, names: &Names) -> String {
 }
 
 /// The name of a value's format.
-pub fn kind(kind: Kind) -> &'static str {
+pub fn kind(kind: ValueFormat) -> &'static str {
     tr(match kind {
-        Kind::Text => key!("keys.kind.text"),
-        Kind::Json => key!("keys.kind.json"),
-        Kind::Yaml => key!("keys.kind.yaml"),
-        Kind::Binary => key!("keys.kind.binary"),
+        ValueFormat::Text => key!("keys.kind.text"),
+        ValueFormat::Json => key!("keys.kind.json"),
+        ValueFormat::Yaml => key!("keys.kind.yaml"),
+        ValueFormat::Binary => key!("keys.kind.binary"),
     })
 }

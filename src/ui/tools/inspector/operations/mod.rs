@@ -13,14 +13,14 @@ use crate::ui::elements::chart::{Did, Gesture, Pane, REACH};
 use crate::ui::pace::Shared;
 use crate::ui::run::Run;
 use crate::view::inspector::operations::{
-    LEAST_US, OperationPage, Wanted, clients, operation_page, span,
+    MIN_SPAN_US, OperationChartOptions, OperationPage, active_range, draw_chart, operation_page,
 };
-use crate::view::sequence::{Picture, Thing, View};
+use crate::view::sequence::{Diagram, Selectable, TimeWindow};
 use crate::view::stage::geometry::Point;
 pub use panel::panel;
 
 /// The visible time while there are no operations.
-const FIRST: View = View {
+const FIRST: TimeWindow = TimeWindow {
     from: 0,
     span_us: 1_000_000,
 };
@@ -49,9 +49,9 @@ pub struct State {
     chosen: Option<OperationId>,
     page: Option<OperationPage>,
     /// The chart; `None` while it is hidden.
-    pub(super) picture: Option<Shared<Picture>>,
+    pub(super) picture: Option<Shared<Diagram>>,
     /// Of what it was made: the branch, the playhead, the end, what was to be seen.
-    made_of: Option<(BranchId, Position, Position, Wanted)>,
+    made_of: Option<(BranchId, Position, Position, OperationChartOptions)>,
     /// The playhead when it was made.
     drawn_at: SimTime,
 }
@@ -124,12 +124,12 @@ impl State {
         let Some(picture) = self.picture.clone() else {
             return;
         };
-        let chosen = self.chosen.map(Thing::Operation);
+        let chosen = self.chosen.map(Selectable::Operation);
         let mut from = chosen;
         // Actions on the cluster are skipped, since only operations have details.
-        while let Some(spot) = picture.next_spot(from, forward) {
+        while let Some(spot) = picture.next_target(from, forward) {
             from = Some(spot.thing);
-            if let (Thing::Operation(id), true) = (spot.thing, from != chosen) {
+            if let (Selectable::Operation(id), true) = (spot.thing, from != chosen) {
                 return self.choose(id, run);
             }
         }
@@ -138,12 +138,12 @@ impl State {
     /// A click selects an operation and goes to its end. Elsewhere it goes to the moment of an action, or of the axis.
     fn click(&mut self, at: Point, run: &mut Run) {
         let picture = self.picture.as_ref();
-        let spot = picture.and_then(|picture| picture.spot_at(at, REACH));
+        let spot = picture.and_then(|picture| picture.hit_test(at, REACH));
         match spot.map(|spot| spot.thing) {
-            Some(Thing::Operation(id)) => self.visit(id, run),
-            Some(Thing::Deed(position)) => self.go(position.time, run),
-            _ if at.y < self.pane.plot().edges().0 => {
-                self.go(self.pane.plot().moment(at.x), run);
+            Some(Selectable::Operation(id)) => self.visit(id, run),
+            Some(Selectable::Deed(position)) => self.go(position.time, run),
+            _ if at.y < self.pane.plot().vertical_extent().0 => {
+                self.go(self.pane.plot().time_at(at.x), run);
             }
             _ => {}
         }
@@ -203,7 +203,7 @@ impl State {
         if !self.pane.is_measured() {
             return;
         }
-        let wanted = Wanted {
+        let wanted = OperationChartOptions {
             view: self.pane.view,
             size: self.pane.size,
             prefix: self.prefix.clone(),
@@ -216,7 +216,7 @@ impl State {
         }
         self.made_of = made_of;
         self.drawn_at = session.now();
-        self.picture = Some(Shared::new(clients(session, &wanted)));
+        self.picture = Some(Shared::new(draw_chart(session, &wanted)));
         if let Some(id) = self.chosen {
             self.page = operation_page(session, id);
         }
@@ -229,7 +229,7 @@ impl State {
             return;
         }
         let now = run.session.now();
-        let span = span(&run.session, &self.prefix);
+        let span = active_range(&run.session, &self.prefix);
         let (from, to) = span.unwrap_or((now, now));
         let view = self.pane.view;
         if self.fitted && view.start() <= from && to <= view.to() {
@@ -238,7 +238,7 @@ impl State {
         self.fitted = span.is_some();
         self.pane.follows = !self.fitted;
         self.pane.view = match self.fitted {
-            true => View::around(from, to, LEAST_US),
+            true => TimeWindow::around(from, to, MIN_SPAN_US),
             false => FIRST,
         };
     }

@@ -8,7 +8,7 @@ use crate::ui::run::{Navigation, ViewId, ask};
 use crate::view::inspector::operations::OperationPage;
 use crate::view::inspector::why::Topic;
 use crate::view::names;
-use crate::view::sequence::{Look, Picture, Thing};
+use crate::view::sequence::{Diagram, Selectable, ShapeStyle};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
@@ -30,7 +30,7 @@ pub fn panel(state: &State) -> Html {
         picture: state.picture.clone(),
         pane: state.pane.clone(),
         drawn_at: state.drawn_at,
-        chosen: state.chosen.map(Thing::Operation),
+        chosen: state.chosen.map(Selectable::Operation),
         can_fit: !state.fits,
         send: ask().reform(Message::Chart),
         by_key: true,
@@ -65,24 +65,24 @@ fn emptiness(state: &State) -> &'static str {
 }
 
 /// The legend of the shapes that are visible.
-fn legend(picture: Option<&Picture>) -> Html {
+fn legend(picture: Option<&Diagram>) -> Html {
     let samples = [
-        (Look::Write, tr!("clients.legend.write")),
-        (Look::Operation, tr!("clients.legend.read")),
-        (Look::Open, tr!("clients.legend.open")),
-        (Look::Refused, tr!("clients.legend.refused")),
-        (Look::Effect, tr!("clients.legend.effect")),
-        (Look::Contradiction, tr!("clients.legend.against")),
+        (ShapeStyle::Write, tr!("clients.legend.write")),
+        (ShapeStyle::Operation, tr!("clients.legend.read")),
+        (ShapeStyle::Open, tr!("clients.legend.open")),
+        (ShapeStyle::Refused, tr!("clients.legend.refused")),
+        (ShapeStyle::Effect, tr!("clients.legend.effect")),
+        (ShapeStyle::Contradiction, tr!("clients.legend.against")),
     ];
-    let in_sight = |look: Look| {
+    let in_sight = |look: ShapeStyle| {
         picture.is_some_and(|picture| picture.shapes.iter().any(|shape| shape.look == look))
     };
     let samples = samples.into_iter().filter(|(look, _)| in_sight(*look));
     let samples = samples.map(|(look, name)| {
         let class = look.class();
         let shape = match look {
-            Look::Effect => html! { <path {class} d="M8 1l3.5 4l-3.5 4l-3.5 -4z" /> },
-            Look::Open => html! { <path {class} d="M16 1H1V9H16" /> },
+            ShapeStyle::Effect => html! { <path {class} d="M8 1l3.5 4l-3.5 4l-3.5 -4z" /> },
+            ShapeStyle::Open => html! { <path {class} d="M16 1H1V9H16" /> },
             _ => html! { <rect {class} x="1" y="1" width="14" height="8" /> },
         };
         html! { <li><svg class="sequence" width="16" height="10" aria-hidden="true">{shape}</svg>{name}</li> }

@@ -19,7 +19,7 @@ fn chart() -> (State, Run) {
 
 /// The left end of an operation in the chart.
 fn spot(state: &State, id: u64) -> Point {
-    let thing = Thing::Operation(OperationId(id));
+    let thing = Selectable::Operation(OperationId(id));
     let mut spots = state.picture.as_ref().unwrap().spots.iter();
     spots.find(|spot| spot.thing == thing).unwrap().from
 }
@@ -77,7 +77,7 @@ fn operations_are_chosen_with_the_keyboard() {
         assert_eq!(state.chosen, Some(OperationId(id)));
     }
     let (chosen, spots) = (
-        state.chosen.map(Thing::Operation),
+        state.chosen.map(Selectable::Operation),
         &state.picture.as_ref().unwrap().spots,
     );
     assert!(spots.iter().any(|spot| Some(spot.thing) == chosen));
@@ -111,7 +111,7 @@ fn the_operations_are_in_sight_however_long_ago_they_were() {
     );
     assert!(in_sight(&state, &run, 1) && in_sight(&state, &run, 2));
     let shapes = state.picture.as_ref().unwrap().shapes.iter();
-    let writes = shapes.filter(|shape| shape.look == crate::view::sequence::Look::Write);
+    let writes = shapes.filter(|shape| shape.look == crate::view::sequence::ShapeStyle::Write);
     assert_eq!(writes.count(), 2);
     put(&mut run, "later");
     pass(&mut run, 200_000);

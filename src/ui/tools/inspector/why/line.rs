@@ -5,7 +5,9 @@ use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::ui::elements::{button, sentence};
 use crate::ui::run::ask;
-use crate::view::certainty::{Axis, Certainty, Future, Share, Verdict};
+use crate::view::certainty::{
+    Certainty, CertaintyStatus, FailureScenario, LogTimeAxis, SurvivalCount,
+};
 use crate::view::{Names, names::duration};
 use crate::words::tr;
 use wasm_bindgen::JsCast;
@@ -31,9 +33,9 @@ const LETTER: f64 = 6.1;
 /// `question`: what somebody has asked, if the line is the whole answer.
 pub fn view(certainty: &Certainty, question: Option<Html>) -> Html {
     let verdict = match certainty.verdict {
-        Verdict::Certain => "certain",
-        Verdict::Open => "open",
-        Verdict::Gone => "gone",
+        CertaintyStatus::Certain => "certain",
+        CertaintyStatus::Open => "open",
+        CertaintyStatus::Gone => "gone",
     };
     let about = match certainty.futures.is_empty() {
         false => tr!("certain.futures").to_owned(),
@@ -75,8 +77,8 @@ pub fn told(certainty: &Certainty, names: &Names) -> Html {
     }
 }
 
-fn x(axis: &Axis, us: u64) -> f64 {
-    LEFT + axis.place(us) * (WIDTH - LEFT)
+fn x(axis: &LogTimeAxis, us: u64) -> f64 {
+    LEFT + axis.fraction_at(us) * (WIDTH - LEFT)
 }
 
 pub fn picture(certainty: &Certainty) -> Html {
@@ -108,7 +110,7 @@ pub fn picture(certainty: &Certainty) -> Html {
 }
 
 /// In how many futures the write is kept, above the place since when that is so. The last number matters most.
-fn numbers(shares: &[Share], axis: &Axis) -> Vec<Html> {
+fn numbers(shares: &[SurvivalCount], axis: &LogTimeAxis) -> Vec<Html> {
     let mut free = WIDTH;
     let mut numbers = Vec::new();
     // At first no disk has it.
@@ -140,7 +142,11 @@ fn numbers(shares: &[Share], axis: &Axis) -> Vec<Html> {
 
 /// A future: a line while the write would be lost, and a bar while it would be kept.
 /// `sure`: the place since when the write is certain. `usual`: when the power fails for those who don't point at a moment.
-fn row(future: &Future, axis: &Axis, (y, sure, usual): (f64, f64, SimTime)) -> Html {
+fn row(
+    future: &FailureScenario,
+    axis: &LogTimeAxis,
+    (y, sure, usual): (f64, f64, SimTime),
+) -> Html {
     let without = future.without.iter().map(NodeId::to_string);
     let without: Vec<String> = without.collect();
     let label = match without.is_empty() {
@@ -185,18 +191,18 @@ fn row(future: &Future, axis: &Axis, (y, sure, usual): (f64, f64, SimTime)) -> H
 }
 
 /// The moment under the pointer; `None` on the name of a row, or if the click came from elsewhere, such as a screen reader.
-fn moment(event: &MouseEvent, axis: &Axis) -> Option<SimTime> {
+fn moment(event: &MouseEvent, axis: &LogTimeAxis) -> Option<SimTime> {
     if event.detail() == 0 {
         return None;
     }
     let picture = event.target()?.dyn_into::<Element>().ok()?;
     let edges = picture.closest("svg").ok()??.get_bounding_client_rect();
     let x = (f64::from(event.client_x()) - edges.left()) / edges.width() * WIDTH;
-    (x >= LEFT).then(|| axis.moment((x - LEFT) / (WIDTH - LEFT)))
+    (x >= LEFT).then(|| axis.time_at((x - LEFT) / (WIDTH - LEFT)))
 }
 
 /// The share of the futures in which the write is kept, as an area.
-fn area(shares: &[Share], axis: &Axis, end: f64) -> String {
+fn area(shares: &[SurvivalCount], axis: &LogTimeAxis, end: f64) -> String {
     let mut path = format!("M{LEFT} {end}");
     for share in shares {
         let y = end - AREA * share.kept as f64 / share.all.max(1) as f64;

@@ -3,7 +3,7 @@
 use super::State;
 use crate::ui::elements::sentence;
 use crate::view::Names;
-use crate::view::certainty::{Certainty, Told, Verdict};
+use crate::view::certainty::{Certainty, CertaintyStatus, EntryEvent};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -19,11 +19,11 @@ pub fn milestones(state: &State, names: &Names) -> Html {
 fn periods(certainty: &Certainty, names: &Names) -> Html {
     let certain = certainty.marks.iter().find(|mark| mark.is_certain);
     let since = certain.map(|mark| certainty.axis.begin.after(mark.at_us));
-    let is_before = |event: &Told| since.is_none_or(|since| event.at < since);
+    let is_before = |event: &EntryEvent| since.is_none_or(|since| event.at < since);
     let (before, after) = certainty
         .told
         .split_at(certainty.told.partition_point(is_before));
-    let period = |class: &'static str, heading: &str, events: &[Told]| {
+    let period = |class: &'static str, heading: &str, events: &[EntryEvent]| {
         let events = events.iter().map(|event| {
             html! { <li><span class="ms">{format!("{} ms", event.ms)}</span>{" "}<span>{sentence(&event.sentence, names)}</span></li> }
         });
@@ -32,7 +32,7 @@ fn periods(certainty: &Certainty, names: &Names) -> Html {
     html! {
         <>
             <p><code>{certainty.command.clone()}</code></p>
-            if certainty.verdict == Verdict::Certain {
+            if certainty.verdict == CertaintyStatus::Certain {
                 {period("at-risk", tr!("certain.may-be-lost"), before)}
                 {period("safe", &certainty.answer, after)}
             } else {

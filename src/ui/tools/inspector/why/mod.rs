@@ -13,8 +13,10 @@ use crate::raft::{Index, NodeId, Term};
 use crate::sim::SimTime;
 use crate::timeline::{BranchId, Position, RequestEnd, Session};
 use crate::ui::run::{Run, ViewId};
-use crate::view::certainty::{Certainty, actions, certainty, latest_write};
-use crate::view::inspector::why::{Offer, Tone, Topic, Why, offers, why};
+use crate::view::certainty::{Certainty, certainty, latest_write, scenario_actions};
+use crate::view::inspector::why::{
+    Explanation, OutcomeTone, SuggestedQuestion, Topic, explain, suggest_questions,
+};
 use crate::words::tr;
 pub use milestones::milestones;
 pub use panel::{futures, panel};
@@ -58,8 +60,8 @@ impl Line {
 #[derive(Default)]
 pub struct State {
     /// All questions that make sense now, unless one was asked.
-    offers: Vec<Offer>,
-    why: Option<Why>,
+    offers: Vec<SuggestedQuestion>,
+    why: Option<Explanation>,
     /// Whether the question is about an entry, and not about a request.
     is_about_entry: bool,
     /// What becomes of the entry that the question is about.
@@ -134,10 +136,10 @@ impl State {
             return;
         }
         self.offers = match run.question {
-            None => offers(session),
+            None => suggest_questions(session),
             Some(_) => Vec::new(),
         };
-        self.why = run.question.map(|topic| why(session, topic));
+        self.why = run.question.map(|topic| explain(session, topic));
         self.is_about_entry = matches!(run.question, Some(Topic::Entry(..)));
         let entry = match run.question {
             Some(Topic::Entry(index, term)) => Some((index, term)),
@@ -154,12 +156,14 @@ impl State {
         let is_over = self.line.certainty.as_ref().is_some_and(|it| it.is_over);
         let tone = self.why.as_ref().map(|why| why.tone);
         match topic {
-            Topic::Entry(..) => is_over && tone == Some(Tone::Good),
+            Topic::Entry(..) => is_over && tone == Some(OutcomeTone::Good),
             Topic::Operation(id) => session.summary().request(id).is_some_and(|request| {
                 let has_ended = request.returned.is_some_and(|at| at < session.now());
                 has_ended
                     && !is_being_retried(id, session)
-                    && (request.end != RequestEnd::Unknown || is_over || tone == Some(Tone::Bad))
+                    && (request.end != RequestEnd::Unknown
+                        || is_over
+                        || tone == Some(OutcomeTone::Bad))
             }),
             _ => false,
         }
@@ -189,7 +193,7 @@ fn is_being_retried(id: OperationId, session: &Session) -> bool {
 }
 
 fn watch(time: SimTime, without: &[NodeId], run: &mut Run) {
-    let all = actions(run.session.world(), without);
+    let all = scenario_actions(run.session.world(), without);
     if let Some(refused) = all.into_iter().find(|it| !run.allowed.permits_action(it)) {
         // That says why not.
         run.try_action(refused, ViewId::Stage);
@@ -206,7 +210,7 @@ fn watch(time: SimTime, without: &[NodeId], run: &mut Run) {
     if run.session.is_live() {
         run.session.fork();
     }
-    for action in actions(run.session.world(), without) {
+    for action in scenario_actions(run.session.world(), without) {
         // What is not broken needs no repair.
         let _ = run.session.act(action);
     }

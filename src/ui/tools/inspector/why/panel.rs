@@ -4,8 +4,8 @@ use super::{Message, State, line};
 use crate::timeline::Position;
 use crate::ui::elements::{button, click, sentence};
 use crate::ui::run::Navigation;
-use crate::view::certainty::Verdict;
-use crate::view::inspector::why::{Offer, Reason, RuleView, Tone, Why};
+use crate::view::certainty::CertaintyStatus;
+use crate::view::inspector::why::{Explanation, OutcomeTone, Reason, RuleView, SuggestedQuestion};
 use crate::view::{Names, names::seconds};
 use crate::words::tr;
 use yew::prelude::*;
@@ -29,7 +29,7 @@ pub fn futures(state: &State) -> Html {
     html! { <div class="lesson-futures">{content}</div> }
 }
 
-fn questions(offers: &[Offer], names: &Names) -> Html {
+fn questions(offers: &[SuggestedQuestion], names: &Names) -> Html {
     let offers = offers.iter().map(|offer| {
         html! {
             <li><button type="button" class="btn question" onclick={click(Navigation::Why(Some(offer.topic)))}>
@@ -46,11 +46,11 @@ fn questions(offers: &[Offer], names: &Names) -> Html {
     }
 }
 
-fn answer(state: &State, why: &Why, names: &Names) -> Html {
+fn answer(state: &State, why: &Explanation, names: &Names) -> Html {
     let tone = match why.tone {
-        Tone::Good => "good",
-        Tone::Open => "open",
-        Tone::Bad => "bad",
+        OutcomeTone::Good => "good",
+        OutcomeTone::Open => "open",
+        OutcomeTone::Bad => "bad",
     };
     let reasons = why.chain.iter().map(|it| reason(it, state.now, names));
     let certainty = state.line.certainty.as_ref();
@@ -59,8 +59,8 @@ fn answer(state: &State, why: &Why, names: &Names) -> Html {
     };
     // Once an entry is certain and committed, its line answers the question.
     let is_told = state.is_about_entry
-        && why.tone == Tone::Good
-        && certainty.is_some_and(|it| it.verdict == Verdict::Certain);
+        && why.tone == OutcomeTone::Good
+        && certainty.is_some_and(|it| it.verdict == CertaintyStatus::Certain);
     let reasons = html! {
         <div class="sect" data-tone={tone}>
             if !is_told {
@@ -78,7 +78,7 @@ fn answer(state: &State, why: &Why, names: &Names) -> Html {
         .unwrap_or_default();
     // Whoever asks why a request waits, or has failed, reads that first.
     let parts = match (why.tone, state.is_about_entry || state.left.is_some()) {
-        (Tone::Good, _) => [line, told, reasons],
+        (OutcomeTone::Good, _) => [line, told, reasons],
         (_, true) => [line, reasons, told],
         (_, false) => [reasons, line, told],
     };

@@ -98,7 +98,7 @@ fn a_future_is_a_branch_in_which_the_power_fails_and_some_members_never_return()
     pass(&mut run, 2_000_000);
     state.refresh(&run);
     let lost = state.line.certainty.clone().unwrap();
-    assert_eq!(lost.verdict, crate::view::certainty::Verdict::Gone);
+    assert_eq!(lost.verdict, crate::view::certainty::CertaintyStatus::Gone);
     send(&mut state, Message::Back, &mut run);
     assert_eq!(run.session.current_branch(), main);
     assert_eq!(

@@ -5,11 +5,11 @@
 mod tests;
 
 use super::keys::clipped;
-use super::operations::{contradiction, position, share_keys};
-use crate::attempts::operation;
+use super::operations::{conflict_and_order, observed_at, share_keys};
 use crate::client::operation_view;
 use crate::frame::OutcomeView;
 use crate::member_names::Names;
+use crate::retries::find_operation;
 use crate::rules;
 use crate::wording::labels::client_name;
 use quorum_check::linear::BUDGET;
@@ -21,9 +21,9 @@ use quorum_timeline::{Position, Session};
 use quorum_words::tr;
 
 /// How many violations of a property are shown; the rest is only counted.
-const SHOWN: usize = 3;
+const MAX_VIOLATIONS_SHOWN: usize = 3;
 /// How many answers of a violation are shown.
-const MOST_ANSWERS: usize = 6;
+const MAX_OPERATIONS: usize = 6;
 
 /// The results of all checks.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -31,7 +31,7 @@ pub struct ChecksView {
     /// The properties in the order in which they are shown.
     pub rows: Vec<CheckRow>,
     /// The rules of Raft that are switched off in this run.
-    pub rules: Vec<RuleOff>,
+    pub rules: Vec<DisabledRule>,
     /// The number of checks of all properties.
     pub checked: u64,
     /// How many properties are violated.
@@ -42,7 +42,7 @@ pub struct ChecksView {
 
 /// The result of checking a property.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Verdict {
+pub enum CheckStatus {
     /// There was nothing to check yet.
     NotYet,
     /// The property holds so far.
@@ -67,7 +67,7 @@ pub struct CheckRow {
     pub checked: u64,
     /// How often it did not hold.
     pub violated: u64,
-    pub verdict: Verdict,
+    pub verdict: CheckStatus,
     /// The first violations on this branch, even those after the playhead. Each is a list of observations that
     /// contradict each other, the latest last.
     pub violations: Vec<Vec<EvidenceView>>,
@@ -87,7 +87,7 @@ pub struct EvidenceView {
 
 /// A rule of Raft that is switched off.
 #[derive(Clone, PartialEq, Debug)]
-pub struct RuleOff {
+pub struct DisabledRule {
     /// The rule in one sentence.
     pub sentence: &'static str,
     /// Where it comes from.
@@ -100,29 +100,32 @@ pub struct RuleOff {
 
 /// A promise that a run breaks: a property that must always hold, and when it first did not.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Broken {
+pub struct ViolatedProperty {
     pub property: Property,
     pub at: Position,
 }
 
-impl Broken {
+impl ViolatedProperty {
     /// `Leader Completeness is violated`
-    pub fn sentence(self) -> String {
-        tr!("checks.is-violated", property = rules::name(self.property))
+    pub fn description(self) -> String {
+        tr!(
+            "checks.is-violated",
+            property = rules::property_name(self.property)
+        )
     }
 }
 
 /// The promises that the current branch breaks, even those after the playhead, the first before the others.
-pub fn broken(session: &Session) -> Vec<Broken> {
-    let mut broken: Vec<Broken> = Vec::new();
+pub fn violated_properties(session: &Session) -> Vec<ViolatedProperty> {
+    let mut violated: Vec<ViolatedProperty> = Vec::new();
     for violation in session.branch_violations() {
         let property = violation.property;
-        if broken.iter().all(|it| it.property != property) {
-            let at = position(&violation.later);
-            broken.push(Broken { property, at });
+        if violated.iter().all(|known| known.property != property) {
+            let at = observed_at(&violation.later);
+            violated.push(ViolatedProperty { property, at });
         }
     }
-    broken
+    violated
 }
 
 /// The results of all checks up to the playhead.
@@ -137,39 +140,42 @@ pub fn checks(session: &Session) -> ChecksView {
         let count = checker.count(property);
         let unknown = property == Property::Linearizability && undecided > 0;
         let verdict = match count.checked {
-            _ if count.violated > 0 => Verdict::Violated,
-            _ if unknown => Verdict::Unknown {
+            _ if count.violated > 0 => CheckStatus::Violated,
+            _ if unknown => CheckStatus::Unknown {
                 budget: BUDGET,
                 groups: undecided,
             },
-            0 => Verdict::NotYet,
-            _ => Verdict::Holds,
+            0 => CheckStatus::NotYet,
+            _ => CheckStatus::Holds,
         };
         let found = session.branch_violations().iter();
         let mut found = found
             .filter(|violation| violation.property == property)
             .peekable();
-        let first = found.peek().map(|violation| position(&violation.later));
+        let first = found.peek().map(|violation| observed_at(&violation.later));
         view.checked += count.checked;
         view.violated += usize::from(count.violated > 0);
         view.rows.push(CheckRow {
             property,
-            name: rules::name(property),
-            demand: rules::demand(property),
+            name: rules::property_name(property),
+            demand: rules::property_description(property),
             checked: count.checked,
             violated: count.violated,
             verdict,
             later: first.filter(|at| at.step > view.now.step),
-            violations: found.take(SHOWN).map(|it| evidence(session, it)).collect(),
+            violations: found
+                .take(MAX_VIOLATIONS_SHOWN)
+                .map(|v| evidence_views(session, v))
+                .collect(),
         });
     }
     let off = session.options().raft.rules.switched_off();
     view.rules = off
-        .map(|rule| RuleOff {
-            sentence: rules::sentence(rule),
-            section: rules::section(rule),
-            property: rules::protects(rule).to_owned(),
-            without: rules::without(rule),
+        .map(|rule| DisabledRule {
+            sentence: rules::description(rule),
+            section: rules::rule_source(rule),
+            property: rules::protected_property(rule).to_owned(),
+            without: rules::consequence_if_off(rule),
         })
         .collect();
     view
@@ -177,106 +183,115 @@ pub fn checks(session: &Session) -> ChecksView {
 
 /// The observations that contradict each other, the latest last. If they are answers to clients, the requests and
 /// answers themselves are shown, which say it best.
-pub(crate) fn evidence(session: &Session, violation: &Violation) -> Vec<EvidenceView> {
-    let names = Names::of(session.world());
-    let answers = answers(session, violation);
-    let last = answers.last().map(|operation| operation.id);
-    let of_answer = |operation: &&Operation| EvidenceView {
-        claim: in_short(operation),
+pub(crate) fn evidence_views(session: &Session, violation: &Violation) -> Vec<EvidenceView> {
+    let names = Names::from_world(session.world());
+    let ops = conflicting_operations(session, violation);
+    let last = ops.last().map(|operation| operation.id);
+    let from_operation = |operation: &&Operation| EvidenceView {
+        claim: format_operation(operation),
         at: match Some(operation.id) == last {
-            true => position(&violation.later),
-            false => answered_at(session, operation),
+            true => observed_at(&violation.later),
+            false => response_position(session, operation),
         },
         operation: Some(operation.id),
     };
-    let of_claim = |evidence: &Evidence| EvidenceView {
-        claim: names.wording(&evidence.claim),
-        at: position(evidence),
+    let from_claim = |evidence: &Evidence| EvidenceView {
+        claim: names.localize(&evidence.claim),
+        at: observed_at(evidence),
         operation: None,
     };
-    match answers.is_empty() {
-        false => answers.iter().map(of_answer).collect(),
-        true => [&violation.earlier, &violation.later].map(of_claim).into(),
+    match ops.is_empty() {
+        false => ops.iter().map(from_operation).collect(),
+        true => [&violation.earlier, &violation.later]
+            .map(from_claim)
+            .into(),
     }
 }
 
 /// A violation in one sentence.
-pub(crate) fn in_words(session: &Session, violation: &Violation, names: &Names) -> String {
-    let answers = answers(session, violation);
-    let claim = |evidence: &Evidence, answer: Option<&&Operation>| match answer {
-        Some(answer) => in_short(answer),
-        None => names.wording(&evidence.claim),
+pub(crate) fn describe_violation(
+    session: &Session,
+    violation: &Violation,
+    names: &Names,
+) -> String {
+    let ops = conflicting_operations(session, violation);
+    let claim = |evidence: &Evidence, op: Option<&&Operation>| match op {
+        Some(op) => format_operation(op),
+        None => names.localize(&evidence.claim),
     };
-    let earlier = claim(&violation.earlier, answers.first());
-    let later = claim(&violation.later, answers.last());
+    let earlier = claim(&violation.earlier, ops.first());
+    let later = claim(&violation.later, ops.last());
     let violated = violation
         .property
         .violation_message(earlier.into(), later.into());
-    names.wording(&violated)
+    names.localize(&violated)
 }
 
 /// The operations whose answers contradict each other: two at least, or none.
-fn answers<'a>(session: &'a Session, violation: &Violation) -> Vec<&'a Operation> {
-    let (against, ordered) = contradiction(violation);
+fn conflicting_operations<'a>(session: &'a Session, violation: &Violation) -> Vec<&'a Operation> {
+    let (conflicting, ordered) = conflict_and_order(violation);
     let mut before = ordered.first().copied();
     if violation.property == Property::Linearizability {
         // A single answer contradicts what was settled before its request: most clearly the latest write.
-        before = match against {
-            [wrong] => write_before(session, *wrong),
+        before = match conflicting {
+            [id] => last_write_before(session, *id),
             _ => None,
         };
     }
-    let ids = before.iter().chain(against).take(MOST_ANSWERS);
-    let answers: Vec<&Operation> = ids
-        .filter_map(|id| operation(session.branch_operations(), *id))
+    let ids = before.iter().chain(conflicting).take(MAX_OPERATIONS);
+    let ops: Vec<&Operation> = ids
+        .filter_map(|id| find_operation(session.branch_operations(), *id))
         .collect();
-    match answers.len() {
+    match ops.len() {
         1 => Vec::new(),
-        _ => answers,
+        _ => ops,
     }
 }
 
 /// The latest write of the same keys that was answered before an operation was called.
 #[doc(hidden)]
-pub fn write_before(session: &Session, id: OperationId) -> Option<OperationId> {
-    let wrong = operation(session.branch_operations(), id)?;
+pub fn last_write_before(session: &Session, id: OperationId) -> Option<OperationId> {
+    let target = find_operation(session.branch_operations(), id)?;
     (1..id.0).rev().map(OperationId).find(|id| {
-        operation(session.branch_operations(), *id).is_some_and(|other| {
+        find_operation(session.branch_operations(), *id).is_some_and(|other| {
             let answered =
-                matches!(&other.returned, Some((at, Outcome::Answered(_))) if *at <= wrong.called);
-            answered && other.call.is_write() && share_keys(&other.call, &wrong.call)
+                matches!(&other.returned, Some((at, Outcome::Answered(_))) if *at <= target.called);
+            answered && other.call.is_write() && share_keys(&other.call, &target.call)
         })
     })
 }
 
 /// A client, its request and the answer, in one line.
-fn in_short(operation: &Operation) -> String {
+fn format_operation(operation: &Operation) -> String {
     let view = operation_view(operation);
-    let answer = match view.outcome {
+    let response = match view.outcome {
         OutcomeView::Pending => "…".to_owned(),
         OutcomeView::Done(lines) if lines.is_empty() => tr!("write.no-key").to_owned(),
         OutcomeView::Done(lines) => lines.join(" "),
         OutcomeView::Failed(text) | OutcomeView::Unknown(text) => text,
     };
-    let asked = format!("{} → {answer}", view.command);
-    format!(
-        "{}: {}",
-        client_name(operation.client),
-        clipped(&asked, 100)
-    )
+    let line = format!("{} → {response}", view.command);
+    format!("{}: {}", client_name(operation.client), clipped(&line, 100))
 }
 
 /// The moment at which the answer came.
-fn answered_at(session: &Session, operation: &Operation) -> Position {
+fn response_position(session: &Session, operation: &Operation) -> Position {
     let time = operation
         .returned
         .as_ref()
         .map_or(operation.called, |(at, _)| *at);
-    let is_it = |fact: &TraceEventKind| matches!(fact, TraceEventKind::Returned { operation: id, .. } if *id == operation.id);
+    let is_return = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Returned { operation: id, .. } if *id == operation.id);
     let trace = session.branch_trace();
-    let mut then = trace.between(time, SimTime(time.0 + 1));
-    let step = then
-        .find(|event| is_it(&event.fact))
+    let mut events = trace.between(time, SimTime(time.0 + 1));
+    let step = events
+        .find(|event| is_return(&event.fact))
         .map_or(0, |event| event.step);
     Position { step, time }
+}
+
+quorum_base::deprecated_aliases! {
+    "CheckStatus" => pub use self::CheckStatus as Verdict;
+    "DisabledRule" => pub type RuleOff = DisabledRule;
+    "ViolatedProperty" => pub type Broken = ViolatedProperty;
+    "violated_properties" => pub fn broken(session: &quorum_timeline::Session) -> Vec<crate::inspector::checks::ViolatedProperty> { violated_properties(session) }
 }

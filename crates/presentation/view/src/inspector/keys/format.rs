@@ -4,13 +4,13 @@ use super::json;
 use std::fmt::Write;
 
 /// How many bytes of a value are shown.
-pub const MAX_BYTES: usize = 16_384;
+pub const MAX_VALUE_BYTES: usize = 16_384;
 /// How many bytes of a binary value are shown in a line.
-const LINE: usize = 8;
+const BYTES_PER_LINE: usize = 8;
 
 /// The format of a value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Kind {
+pub enum ValueFormat {
     /// Plain text.
     Text,
     /// JSON, shown with a line for each item.
@@ -23,15 +23,15 @@ pub enum Kind {
 
 /// A value as legible text.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Formatted {
-    pub kind: Kind,
+pub struct FormattedValue {
+    pub kind: ValueFormat,
     pub text: String,
     /// How many bytes are left out at the end.
     pub left_out: usize,
 }
 
 /// Bytes in one line: characters as they are, everything else as `\n` or `\xff`.
-pub fn legible(bytes: &[u8]) -> String {
+pub fn escape_bytes(bytes: &[u8]) -> String {
     let mut text = String::new();
     for chunk in bytes.utf8_chunks() {
         for c in chunk.valid().chars() {
@@ -39,55 +39,58 @@ pub fn legible(bytes: &[u8]) -> String {
                 '\n' => text.push_str("\\n"),
                 '\t' => text.push_str("\\t"),
                 '\\' => text.push_str("\\\\"),
-                c if is_odd(c) => c.to_string().bytes().for_each(|byte| hex(&mut text, byte)),
+                c if is_unprintable(c) => c
+                    .to_string()
+                    .bytes()
+                    .for_each(|byte| push_hex_escape(&mut text, byte)),
                 c => text.push(c),
             }
         }
         chunk
             .invalid()
             .iter()
-            .for_each(|byte| hex(&mut text, *byte));
+            .for_each(|byte| push_hex_escape(&mut text, *byte));
     }
     text
 }
 
 /// Characters that nobody can see, or that turn the text around them.
-fn is_odd(c: char) -> bool {
+fn is_unprintable(c: char) -> bool {
     c.is_control()
         || matches!(c, '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
 
-fn hex(text: &mut String, byte: u8) {
+fn push_hex_escape(text: &mut String, byte: u8) {
     // Writing to a string cannot fail.
     let _ = write!(text, "\\x{byte:02x}");
 }
 
 /// A value as it is shown where there is room for it.
-pub fn formatted(value: &[u8]) -> Formatted {
-    let whole = std::str::from_utf8(value).ok().filter(|text| is_text(text));
-    if let Some(text) = whole.and_then(json::indented) {
-        let end = text.floor_char_boundary(2 * MAX_BYTES);
-        return Formatted {
-            kind: Kind::Json,
+pub fn format_value(value: &[u8]) -> FormattedValue {
+    let utf8 = std::str::from_utf8(value).ok().filter(|text| is_text(text));
+    if let Some(text) = utf8.and_then(json::pretty_print) {
+        let end = text.floor_char_boundary(2 * MAX_VALUE_BYTES);
+        return FormattedValue {
+            kind: ValueFormat::Json,
             text: text[..end].to_owned(),
             left_out: text.len() - end,
         };
     }
-    let shown = &value[..value.len().min(MAX_BYTES)];
-    let (kind, text) = match whole {
+    let shown = &value[..value.len().min(MAX_VALUE_BYTES)];
+    let (kind, text) = match utf8 {
         Some(text) => {
             let kind = if is_yaml(text) {
-                Kind::Yaml
+                ValueFormat::Yaml
             } else {
-                Kind::Text
+                ValueFormat::Text
             };
             // A character that is cut in two is left out.
             let shown = shown.utf8_chunks().next().map_or("", |chunk| chunk.valid());
             (kind, shown.to_owned())
         }
-        None => (Kind::Binary, dump(shown)),
+        None => (ValueFormat::Binary, hex_dump(shown)),
     };
-    Formatted {
+    FormattedValue {
         kind,
         text,
         left_out: value.len() - shown.len(),
@@ -97,14 +100,14 @@ pub fn formatted(value: &[u8]) -> Formatted {
 fn is_text(text: &str) -> bool {
     !text
         .chars()
-        .any(|c| is_odd(c) && !matches!(c, '\n' | '\t' | '\r'))
+        .any(|c| is_unprintable(c) && !matches!(c, '\n' | '\t' | '\r'))
 }
 
 /// Whether it reads like YAML: several lines, each one at the margin a `key: value`, an item or a
 /// comment, and none indented with tabs.
 fn is_yaml(text: &str) -> bool {
     let lines = || text.lines().filter(|line| !line.trim().is_empty());
-    let at_margin = |line: &str| {
+    let is_top_level = |line: &str| {
         let line = line.trim_end();
         let named = line.split_once(": ").map(|(name, _)| name);
         let name = named.or(line.strip_suffix(':'));
@@ -117,17 +120,17 @@ fn is_yaml(text: &str) -> bool {
         && !text.contains("\n\t")
         && lines().all(|line| match line.as_bytes()[0] {
             b' ' => true,
-            _ => at_margin(line),
+            _ => is_top_level(line),
         })
-        && lines().next().is_some_and(at_margin)
+        && lines().next().is_some_and(is_top_level)
 }
 
 /// A hex dump: places, bytes and the characters that they stand for.
-fn dump(bytes: &[u8]) -> String {
+fn hex_dump(bytes: &[u8]) -> String {
     let mut text = String::new();
-    for (place, line) in bytes.chunks(LINE).enumerate() {
-        let _ = write!(text, "{:04x} ", place * LINE);
-        for at in 0..LINE {
+    for (row, line) in bytes.chunks(BYTES_PER_LINE).enumerate() {
+        let _ = write!(text, "{:04x} ", row * BYTES_PER_LINE);
+        for at in 0..BYTES_PER_LINE {
             let _ = match line.get(at) {
                 Some(byte) => write!(text, " {byte:02x}"),
                 None => write!(text, "   "),
@@ -148,38 +151,41 @@ mod tests {
     use super::*;
     use crate::wording::labels::clipped;
 
-    fn shown(value: &[u8]) -> (Kind, String) {
-        let formatted = formatted(value);
+    fn kind_and_text(value: &[u8]) -> (ValueFormat, String) {
+        let formatted = format_value(value);
         (formatted.kind, formatted.text)
     }
 
     #[test]
-    fn json_has_a_line_for_each_item_and_stays_as_written() {
+    fn json_is_indented_with_numbers_and_order_preserved() {
         let value = br#"{"b":1.50,"a":[1, {"x":"{\"y\":,"}],"e":{},"big":12345678901234567890123}"#;
         let text = "{\n  \"b\": 1.50,\n  \"a\": [\n    1,\n    {\n      \"x\": \"{\\\"y\\\":,\"\n    }\n  ],\n  \
                     \"e\": {},\n  \"big\": 12345678901234567890123\n}";
-        assert_eq!(shown(value), (Kind::Json, text.to_owned()));
-        assert_eq!(shown(b"[]"), (Kind::Json, "[]".to_owned()));
-        assert_eq!(shown(b"{\"a\":").0, Kind::Text);
-        assert_eq!(shown(b"[1,]").0, Kind::Text);
-        assert_eq!(shown(b"17").0, Kind::Text);
+        assert_eq!(kind_and_text(value), (ValueFormat::Json, text.to_owned()));
+        assert_eq!(kind_and_text(b"[]"), (ValueFormat::Json, "[]".to_owned()));
+        assert_eq!(kind_and_text(b"{\"a\":").0, ValueFormat::Text);
+        assert_eq!(kind_and_text(b"[1,]").0, ValueFormat::Text);
+        assert_eq!(kind_and_text(b"17").0, ValueFormat::Text);
     }
 
     #[test]
-    fn deep_json_is_text_instead_of_a_crash() {
+    fn too_deep_json_falls_back_to_text() {
         let deep = |depth| "[".repeat(depth) + &"]".repeat(depth);
-        assert_eq!(shown(deep(100).as_bytes()).0, Kind::Json);
-        assert_eq!(shown(deep(100_000).as_bytes()).0, Kind::Text);
+        assert_eq!(kind_and_text(deep(100).as_bytes()).0, ValueFormat::Json);
+        assert_eq!(kind_and_text(deep(100_000).as_bytes()).0, ValueFormat::Text);
     }
 
     #[test]
-    fn yaml_is_told_from_prose() {
+    fn yaml_is_distinguished_from_prose() {
         for yaml in [
             "name: joe\nage: 7",
             "---\n- a\n- b: 1\n  c: 2",
             "# x\nspec:\n  image: a:b\n",
         ] {
-            assert_eq!(shown(yaml.as_bytes()), (Kind::Yaml, yaml.to_owned()));
+            assert_eq!(
+                kind_and_text(yaml.as_bytes()),
+                (ValueFormat::Yaml, yaml.to_owned())
+            );
         }
         for text in [
             "name: joe",
@@ -187,23 +193,33 @@ mod tests {
             "one\ntwo",
             "a:\n\tb: 1",
         ] {
-            assert_eq!(shown(text.as_bytes()).0, Kind::Text, "{text}");
+            assert_eq!(
+                kind_and_text(text.as_bytes()).0,
+                ValueFormat::Text,
+                "{text}"
+            );
         }
     }
 
     #[test]
-    fn what_is_no_text_is_shown_byte_by_byte() {
+    fn binary_data_is_hex_dumped_or_escaped() {
         let value = [0x00, 0xff, b'o', b'k', 1, 2, 3, 4, 5];
         let dump = "0000  00 ff 6f 6b 01 02 03 04  ··ok····\n0008  05                       ·\n";
-        assert_eq!(shown(&value), (Kind::Binary, dump.to_owned()));
-        assert_eq!(legible(b"a\x00\xffb\n\\\xc3\xa9"), "a\\x00\\xffb\\n\\\\é");
-        assert_eq!(legible("a\u{202e}b".as_bytes()), "a\\xe2\\x80\\xaeb");
+        assert_eq!(
+            kind_and_text(&value),
+            (ValueFormat::Binary, dump.to_owned())
+        );
+        assert_eq!(
+            escape_bytes(b"a\x00\xffb\n\\\xc3\xa9"),
+            "a\\x00\\xffb\\n\\\\é"
+        );
+        assert_eq!(escape_bytes("a\u{202e}b".as_bytes()), "a\\xe2\\x80\\xaeb");
     }
 
     #[test]
-    fn long_values_are_cut_and_say_how_much_is_missing() {
-        let long = formatted(&vec![b'x'; MAX_BYTES + 5]);
-        assert_eq!((long.text.len(), long.left_out), (MAX_BYTES, 5));
+    fn long_values_are_truncated_with_omitted_byte_count() {
+        let long = format_value(&vec![b'x'; MAX_VALUE_BYTES + 5]);
+        assert_eq!((long.text.len(), long.left_out), (MAX_VALUE_BYTES, 5));
         assert_eq!(clipped("äöü", 2), "äö…");
         assert_eq!(clipped("äö", 2), "äö");
     }

@@ -3,11 +3,11 @@
 use serde::de::IgnoredAny;
 
 /// How deep lists and objects can be nested.
-const DEEPEST: usize = 100;
+const MAX_DEPTH: usize = 100;
 
 /// The text with a line for each item, if it is a JSON object or list. Numbers, names and their order stay as they are
 /// written.
-pub(super) fn indented(text: &str) -> Option<String> {
+pub(super) fn pretty_print(text: &str) -> Option<String> {
     if !text.trim_start().starts_with(['{', '[']) {
         return None;
     }
@@ -27,14 +27,14 @@ pub(super) fn indented(text: &str) -> Option<String> {
         }
         // A string ends with a quotation mark, so this is no part of one.
         let is_first = lines.ends_with(['{', '[']);
-        let begins_line = match c {
+        let starts_line = match c {
             '}' | ']' => {
                 depth -= 1;
                 !is_first
             }
             _ => is_first || lines.ends_with(','),
         };
-        if begins_line {
+        if starts_line {
             lines.push('\n');
             lines.extend(std::iter::repeat_n("  ", depth));
         }
@@ -45,7 +45,7 @@ pub(super) fn indented(text: &str) -> Option<String> {
             '"' => in_string = true,
             _ => {}
         }
-        if depth > DEEPEST {
+        if depth > MAX_DEPTH {
             return None;
         }
     }

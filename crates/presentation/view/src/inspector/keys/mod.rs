@@ -1,7 +1,7 @@
 //! The keys of a member: a page of a list that may be long, one key with its history, the leases, and differences from
 //! the other members.
 //!
-//! [`listing`] reads the stores once; [`page`] looks up only what is in sight.
+//! [`list_keys`] reads the stores once; [`keys_view`] looks up only what is in sight.
 
 mod format;
 mod json;
@@ -9,9 +9,9 @@ mod json;
 mod tests;
 
 pub use crate::wording::labels::clipped;
-pub use format::{Formatted, Kind, formatted, legible};
+pub use format::{FormattedValue, ValueFormat, escape_bytes, format_value};
 
-use crate::members::{lease_left, term_of};
+use crate::members::{lease_seconds_left, term_of};
 use bytes::Bytes;
 use quorum_base::SharedSort;
 use quorum_cluster::{Member, World};
@@ -19,11 +19,11 @@ use quorum_kv::{KeyValue, Store};
 use quorum_raft::{NodeId, Term};
 
 /// How many characters of a key or a value are in the list.
-const CLIP: usize = 120;
+const PREVIEW_CHARS: usize = 120;
 /// How many revisions of a key are listed: the latest ones.
-const REVISIONS: usize = 100;
+const MAX_REVISIONS: usize = 100;
 /// How many leases are listed.
-const LEASES: usize = 50;
+const MAX_LEASES: usize = 50;
 
 /// Which keys are listed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -39,9 +39,9 @@ pub enum Filter {
 
 /// The keys to show.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Wanted {
+pub struct KeyQuery {
     pub member: NodeId,
-    /// How the keys begin, as [`legible`] text.
+    /// How the keys begin, as [`escape_bytes`] text.
     pub prefix: String,
     pub filter: Filter,
 }
@@ -91,14 +91,14 @@ pub struct KeyRow {
     /// The key as legible text.
     pub name: String,
     /// What the member has.
-    pub here: Standing,
+    pub here: KeyState,
     /// The members that have something else.
-    pub elsewhere: Vec<Elsewhere>,
+    pub elsewhere: Vec<DifferingReplica>,
 }
 
 /// What a member has under a key.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Standing {
+pub enum KeyState {
     /// The key with the beginning of its value in one line, and its numbers.
     There {
         value: String,
@@ -130,13 +130,13 @@ pub enum Lag {
 
 /// What another member has under a key.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Elsewhere {
+pub struct DifferingReplica {
     pub member: NodeId,
     /// Decides the hue of the member.
     pub term: Term,
     /// Why it differs.
     pub lag: Lag,
-    pub there: Standing,
+    pub there: KeyState,
 }
 
 /// A key with all that is known of it.
@@ -147,7 +147,7 @@ pub struct KeyPage {
     /// Its place in the list.
     pub place: Option<usize>,
     /// The whole value.
-    pub value: Option<Formatted>,
+    pub value: Option<FormattedValue>,
     /// The revisions that are kept, the latest first.
     pub history: Vec<KeyRevision>,
     /// How many older revisions are kept but not listed.
@@ -180,74 +180,77 @@ pub struct LeaseView {
     pub first_key: String,
 }
 
-fn store(world: &World, id: NodeId) -> Option<&Store> {
+fn member_store(world: &World, id: NodeId) -> Option<&Store> {
     let server = world.member(id).and_then(Member::server)?;
     Some(server.store())
 }
 
-fn stores(world: &World) -> impl Iterator<Item = (NodeId, &Store)> {
+fn running_stores(world: &World) -> impl Iterator<Item = (NodeId, &Store)> {
     world
         .members()
         .filter_map(|member| Some((member.id(), member.server()?.store())))
 }
 
 /// The keys of the list, in order. Takes time in proportion to the number of keys.
-pub fn listing(world: &World, wanted: &Wanted) -> Vec<Bytes> {
-    let Some(own) = store(world, wanted.member) else {
+pub fn list_keys(world: &World, query: &KeyQuery) -> Vec<Bytes> {
+    let Some(local) = member_store(world, query.member) else {
         return Vec::new();
     };
-    let deleted_too = wanted.filter != Filter::Present;
+    let with_deleted = query.filter != Filter::Present;
     let listed =
-        |kv: &&KeyValue| (deleted_too || kv.version > 0) && begins_with(&kv.key, &wanted.prefix);
-    let all = stores(world).flat_map(|(_, store)| store.latest_versions().filter(listed));
+        |kv: &&KeyValue| (with_deleted || kv.version > 0) && has_prefix(&kv.key, &query.prefix);
+    let all = running_stores(world).flat_map(|(_, store)| store.latest_versions().filter(listed));
     let mut keys: Vec<&Bytes> = all.map(|kv| &kv.key).collect();
     // Each store has its keys in order, so that little is left to sort.
     keys.shared_sort();
     keys.dedup();
-    if wanted.filter == Filter::Different {
+    if query.filter == Filter::Different {
         keys.retain(|key| {
-            let here = newest(own, key);
-            stores(world).any(|(_, store)| !same(here, newest(store, key)))
+            let ours = latest_version(local, key);
+            running_stores(world).any(|(_, store)| !same_version(ours, latest_version(store, key)))
         });
     }
     keys.into_iter().cloned().collect()
 }
 
-fn begins_with(key: &[u8], prefix: &str) -> bool {
+fn has_prefix(key: &[u8], prefix: &str) -> bool {
     key.starts_with(prefix.as_bytes())
-        || (prefix.contains('\\') && legible(key).starts_with(prefix))
+        || (prefix.contains('\\') && escape_bytes(key).starts_with(prefix))
 }
 
 /// The newest version that a store has of a key, deletes included.
-fn newest<'a>(store: &'a Store, key: &[u8]) -> Option<&'a KeyValue> {
+fn latest_version<'a>(store: &'a Store, key: &[u8]) -> Option<&'a KeyValue> {
     store.history(key).next_back()
 }
 
 /// Whether two newest versions are the same to readers. A delete is the same as no version, since it may be compacted.
-fn same(one: Option<&KeyValue>, other: Option<&KeyValue>) -> bool {
+fn same_version(a: Option<&KeyValue>, b: Option<&KeyValue>) -> bool {
     let present = |kv: Option<&KeyValue>| kv.is_some_and(|kv| kv.version > 0);
-    one == other || !(present(one) || present(other))
+    a == b || !(present(a) || present(b))
 }
 
 /// The rows of `listed` that are in sight, and everything else that is shown. `rows` is the place of the first row, and
 /// the number of rows.
-pub fn page(
+pub fn keys_view(
     world: &World,
-    wanted: &Wanted,
+    query: &KeyQuery,
     listed: &[Bytes],
     rows: (usize, usize),
     open: Option<&Bytes>,
 ) -> KeysView {
-    let own = store(world, wanted.member);
-    let most = stores(world).map(|(_, store)| store.revision().0).max();
+    let local = member_store(world, query.member);
+    let highest = running_stores(world)
+        .map(|(_, store)| store.revision().0)
+        .max();
     let first = rows.0.min(listed.len());
     let last = first.saturating_add(rows.1).min(listed.len());
-    let (leases, more_leases) = own.map_or_else(Default::default, |own| leases(world, own));
+    let (leases, more_leases) =
+        local.map_or_else(Default::default, |local| lease_views(world, local));
     KeysView {
-        member: wanted.member,
-        running: own.is_some(),
-        revision: own.map_or(0, |store| store.revision().0),
-        compacted: own.map_or(-1, Store::compact_revision),
+        member: query.member,
+        running: local.is_some(),
+        revision: local.map_or(0, |store| store.revision().0),
+        compacted: local.map_or(-1, Store::compact_revision),
         stores: world
             .visible_members()
             .map(|member| {
@@ -256,70 +259,70 @@ pub fn page(
                     member: member.id(),
                     term: term_of(world, member.id()),
                     revision,
-                    behind: revision.map_or(0, |r| most.unwrap_or(r) - r),
+                    behind: revision.map_or(0, |r| highest.unwrap_or(r) - r),
                 }
             })
             .collect(),
         total: listed.len(),
         first,
-        rows: own.map_or_else(Vec::new, |own| {
+        rows: local.map_or_else(Vec::new, |local| {
             let rows = listed[first..last].iter();
-            rows.map(|key| row(world, own, key)).collect()
+            rows.map(|key| key_row(world, local, key)).collect()
         }),
-        open: own
+        open: local
             .zip(open)
-            .map(|(own, key)| key_page(world, own, key, listed)),
+            .map(|(local, key)| key_page(world, local, key, listed)),
         leases,
         more_leases,
     }
 }
 
-fn row(world: &World, own: &Store, key: &Bytes) -> KeyRow {
-    let here = newest(own, key);
-    let others = stores(world).filter(|(_, store)| !std::ptr::eq(*store, own));
+fn key_row(world: &World, local: &Store, key: &Bytes) -> KeyRow {
+    let ours = latest_version(local, key);
+    let others = running_stores(world).filter(|(_, store)| !std::ptr::eq(*store, local));
     let elsewhere = others.filter_map(|(member, store)| {
-        let there = newest(store, key);
-        (!same(here, there)).then(|| Elsewhere {
+        let theirs = latest_version(store, key);
+        (!same_version(ours, theirs)).then(|| DifferingReplica {
             member,
             term: term_of(world, member),
-            lag: lag((own, here), (store, there)),
-            there: standing(there),
+            lag: classify_lag((local, ours), (store, theirs)),
+            there: key_state(theirs),
         })
     });
     KeyRow {
         key: key.clone(),
-        name: clipped(&legible(key), CLIP),
-        here: standing(here),
+        name: clipped(&escape_bytes(key), PREVIEW_CHARS),
+        here: key_state(ours),
         elsewhere: elsewhere.collect(),
     }
 }
 
 /// Why two members differ.
-fn lag(here: (&Store, Option<&KeyValue>), there: (&Store, Option<&KeyValue>)) -> Lag {
+fn classify_lag(local: (&Store, Option<&KeyValue>), remote: (&Store, Option<&KeyValue>)) -> Lag {
     let changed = |kv: Option<&KeyValue>| kv.map_or(0, |kv| kv.mod_revision.0);
-    let (mine, theirs) = (changed(here.1), changed(there.1));
-    if mine > theirs && there.0.revision().0 < mine {
+    let (mine, theirs) = (changed(local.1), changed(remote.1));
+    if mine > theirs && remote.0.revision().0 < mine {
         Lag::Behind
-    } else if theirs > mine && here.0.revision().0 < theirs {
+    } else if theirs > mine && local.0.revision().0 < theirs {
         Lag::Ahead
-    } else if mine == theirs || here.0.revision() == there.0.revision() {
+    } else if mine == theirs || local.0.revision() == remote.0.revision() {
         Lag::Conflict
-    } else if theirs == 0 && there.0.compact_revision() >= mine as i64 {
+    } else if theirs == 0 && remote.0.compact_revision() >= mine as i64 {
         // The delete is compacted there.
         Lag::Ahead
-    } else if mine == 0 && here.0.compact_revision() >= theirs as i64 {
+    } else if mine == 0 && local.0.compact_revision() >= theirs as i64 {
         Lag::Behind
     } else {
         Lag::Conflict
     }
 }
 
-fn standing(version: Option<&KeyValue>) -> Standing {
+fn key_state(version: Option<&KeyValue>) -> KeyState {
     match version {
-        None => Standing::Absent,
-        Some(kv) if kv.version == 0 => Standing::Deleted(kv.mod_revision.0),
-        Some(kv) => Standing::There {
-            value: one_line(&kv.value),
+        None => KeyState::Absent,
+        Some(kv) if kv.version == 0 => KeyState::Deleted(kv.mod_revision.0),
+        Some(kv) => KeyState::There {
+            value: value_preview(&kv.value),
             created: kv.create_revision.0,
             modified: kv.mod_revision.0,
             version: kv.version,
@@ -328,57 +331,72 @@ fn standing(version: Option<&KeyValue>) -> Standing {
     }
 }
 
-fn one_line(value: &[u8]) -> String {
+fn value_preview(value: &[u8]) -> String {
     // A character has at most four bytes.
-    clipped(&legible(&value[..value.len().min(CLIP * 4)]), CLIP)
+    clipped(
+        &escape_bytes(&value[..value.len().min(PREVIEW_CHARS * 4)]),
+        PREVIEW_CHARS,
+    )
 }
 
-fn key_page(world: &World, own: &Store, key: &Bytes, listed: &[Bytes]) -> KeyPage {
-    let kept = own.history(key).count();
-    let oldest = own.history(key).next();
-    let latest = own.history(key).rev().take(REVISIONS);
-    let mut row = row(world, own, key);
-    row.name = legible(key);
+fn key_page(world: &World, local: &Store, key: &Bytes, listed: &[Bytes]) -> KeyPage {
+    let retained = local.history(key).count();
+    let oldest = local.history(key).next();
+    let latest = local.history(key).rev().take(MAX_REVISIONS);
+    let mut row = key_row(world, local, key);
+    row.name = escape_bytes(key);
     KeyPage {
         row,
         place: listed.binary_search(key).ok(),
-        value: own.get(key).map(|kv| formatted(&kv.value)),
+        value: local.get(key).map(|kv| format_value(&kv.value)),
         history: latest
             .map(|kv| KeyRevision {
                 revision: kv.mod_revision.0,
                 version: kv.version,
-                value: one_line(&kv.value),
+                value: value_preview(&kv.value),
             })
             .collect(),
-        older: kept.saturating_sub(REVISIONS),
+        older: retained.saturating_sub(MAX_REVISIONS),
         compacted: oldest.map_or(0, |kv| kv.version.saturating_sub(1)),
     }
 }
 
 /// The leases of a store that are listed, and how many others there are.
-fn leases(world: &World, own: &Store) -> (Vec<LeaseView>, usize) {
-    let shown = &own.leases()[..own.leases().len().min(LEASES)];
+fn lease_views(world: &World, local: &Store) -> (Vec<LeaseView>, usize) {
+    let shown = &local.leases()[..local.leases().len().min(MAX_LEASES)];
     let mut views: Vec<LeaseView> = shown
         .iter()
         .map(|lease| LeaseView {
             id: lease.id.to_string(),
             granted: lease.ttl,
-            left: lease_left(world, lease.id),
+            left: lease_seconds_left(world, lease.id),
             keys: 0,
             first_key: String::new(),
         })
         .collect();
     if !shown.is_empty() {
-        for kv in own.iter().filter(|kv| kv.lease.is_some()) {
-            let Some(place) = shown.iter().position(|lease| lease.id == kv.lease) else {
+        for kv in local.iter().filter(|kv| kv.lease.is_some()) {
+            let Some(index) = shown.iter().position(|lease| lease.id == kv.lease) else {
                 continue;
             };
-            let view = &mut views[place];
+            let view = &mut views[index];
             view.keys += 1;
             if view.keys == 1 {
-                view.first_key = clipped(&legible(&kv.key), 24);
+                view.first_key = clipped(&escape_bytes(&kv.key), 24);
             }
         }
     }
-    (views, own.leases().len() - shown.len())
+    (views, local.leases().len() - shown.len())
+}
+
+quorum_base::deprecated_aliases! {
+    "DifferingReplica" => pub type Elsewhere = DifferingReplica;
+    "FormattedValue" => pub type Formatted = FormattedValue;
+    "KeyQuery" => pub type Wanted = KeyQuery;
+    "KeyState" => pub use self::KeyState as Standing;
+    "ValueFormat" => pub use self::ValueFormat as Kind;
+    "escape_bytes" => pub fn legible(bytes: &[u8]) -> String { escape_bytes(bytes) }
+    "format_value" => pub fn formatted(value: &[u8]) -> crate::inspector::keys::FormattedValue { format_value(value) }
+    "keys_view" => pub fn page(world: &quorum_cluster::World, query: &crate::inspector::keys::KeyQuery, listed: &[bytes::Bytes], rows: (usize, usize), open: Option<&bytes::Bytes>) -> crate::inspector::keys::KeysView { keys_view(world, query, listed, rows, open) }
+    "list_keys" => pub fn listing(world: &quorum_cluster::World, query: &crate::inspector::keys::KeyQuery) -> Vec<bytes::Bytes> { list_keys(world, query) }
 }

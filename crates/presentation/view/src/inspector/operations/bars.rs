@@ -1,15 +1,17 @@
 //! Draws the bars of operations, with their labels and descriptions.
 
-use super::lanes::{Lane, Placed, is_unknown};
-use super::{BAR, ROW, Wanted, add_spot, contradiction, position};
-use crate::attempts::operation;
+use super::lanes::{Lane, OperationBar, is_indeterminate};
+use super::{
+    BAR_HEIGHT, OperationChartOptions, ROW_HEIGHT, add_hit_target, conflict_and_order, observed_at,
+};
 use crate::client::operation_view;
 use crate::frame::OutcomeView;
-use crate::inspector::keys::{clipped, legible};
+use crate::inspector::keys::{clipped, escape_bytes};
 use crate::member_names::Names;
-use crate::sequence::{Form, Look, Picture, Plot, Spot, Thing};
-use crate::stage::geometry::{Point, tenths};
-use crate::wording::labels::{call_line, client_letter, client_name};
+use crate::retries::find_operation;
+use crate::sequence::{Diagram, Geometry, HitTarget, Plot, Selectable, ShapeStyle};
+use crate::stage::geometry::{Point, format_coord};
+use crate::wording::labels::{client_letter, client_name, format_call};
 use quorum_cluster::{Call, CallResponseBody, Operation, OperationId, Outcome, TraceEventKind};
 use quorum_kv::{Request, ResponseBody};
 use quorum_sim::SimTime;
@@ -18,96 +20,104 @@ use quorum_words::{key, tr, tr_with};
 use std::collections::BTreeMap;
 
 /// The width of a character, in pixels.
-const LETTER: f64 = 6.1;
+const CHAR_WIDTH_PX: f64 = 6.1;
 /// How far before the visible time the trace is searched for writes that took effect, in microseconds.
-const EFFECT_US: u64 = 2_000_000;
+const APPLY_WINDOW_US: u64 = 2_000_000;
 
 /// What is needed to draw operations.
-pub(super) struct Drawn<'a> {
-    wanted: &'a Wanted,
+pub(super) struct BarPainter<'a> {
+    options: &'a OperationChartOptions,
     plot: &'a Plot,
     now: SimTime,
     names: Names,
-    effects: BTreeMap<OperationId, SimTime>,
+    apply_times: BTreeMap<OperationId, SimTime>,
     /// The operations that contradict each other, and the longest order in which the others make sense.
-    against: Vec<OperationId>,
-    ordered: Vec<OperationId>,
+    conflicting: Vec<OperationId>,
+    linearized: Vec<OperationId>,
 }
 
 /// When writes took effect: when the first member applied them.
-fn effects(session: &Session, from: SimTime, to: SimTime) -> BTreeMap<OperationId, SimTime> {
-    let mut effects = BTreeMap::new();
+fn first_apply_times(
+    session: &Session,
+    from: SimTime,
+    to: SimTime,
+) -> BTreeMap<OperationId, SimTime> {
+    let mut applied = BTreeMap::new();
     for event in session.branch_trace().between(from, to) {
         if let TraceEventKind::Applied {
             operation: Some(id),
             ..
         } = &event.fact
         {
-            effects.entry(*id).or_insert(event.time);
+            applied.entry(*id).or_insert(event.time);
         }
     }
-    effects
+    applied
 }
 
-impl<'a> Drawn<'a> {
-    pub fn new(session: &'a Session, wanted: &'a Wanted, plot: &'a Plot) -> Drawn<'a> {
-        let (mut against, mut ordered) = (Vec::new(), Vec::new());
+impl<'a> BarPainter<'a> {
+    pub fn new(
+        session: &'a Session,
+        options: &'a OperationChartOptions,
+        plot: &'a Plot,
+    ) -> BarPainter<'a> {
+        let (mut conflicting, mut linearized) = (Vec::new(), Vec::new());
         for violation in session.branch_violations() {
-            let (contradict, order) = contradiction(violation);
-            against.extend_from_slice(contradict);
-            if ordered.is_empty() {
-                ordered = order.to_vec();
+            let (operations, order) = conflict_and_order(violation);
+            conflicting.extend_from_slice(operations);
+            if linearized.is_empty() {
+                linearized = order.to_vec();
             }
         }
-        let from = SimTime(plot.view.start().0.saturating_sub(EFFECT_US));
-        Drawn {
-            wanted,
+        let from = SimTime(plot.view.start().0.saturating_sub(APPLY_WINDOW_US));
+        BarPainter {
+            options,
             plot,
             now: session.end().time,
-            names: Names::of(session.world()),
-            effects: effects(session, from, plot.view.to()),
-            against,
-            ordered,
+            names: Names::from_world(session.world()),
+            apply_times: first_apply_times(session, from, plot.view.to()),
+            conflicting,
+            linearized,
         }
     }
 
-    pub fn draw(&self, picture: &mut Picture, lanes: &[Lane]) {
+    pub fn draw(&self, picture: &mut Diagram, lanes: &[Lane]) {
         for lane in lanes {
-            for placed in &lane.operations {
-                let y = lane.y + placed.row as f64 * ROW + (ROW - BAR) / 2.0;
-                self.operation(picture, placed, y);
+            for bar in &lane.operations {
+                let y = lane.y + bar.row as f64 * ROW_HEIGHT + (ROW_HEIGHT - BAR_HEIGHT) / 2.0;
+                self.draw_bar(picture, bar, y);
             }
         }
     }
 
     /// When a write took effect. `None` if it was called before the part of the trace that was searched.
-    fn effect(&self, operation: &Operation) -> Option<SimTime> {
-        let at = *self.effects.get(&operation.id)?;
-        let known = operation.called.0.saturating_add(EFFECT_US) >= self.plot.view.start().0;
+    fn applied_at(&self, operation: &Operation) -> Option<SimTime> {
+        let at = *self.apply_times.get(&operation.id)?;
+        let known = operation.called.0.saturating_add(APPLY_WINDOW_US) >= self.plot.view.start().0;
         (known && operation.call.is_write()).then_some(at)
     }
 
-    fn operation(&self, picture: &mut Picture, placed: &Placed, y: f64) {
-        let (plot, operation) = (self.plot, &placed.operation);
+    fn draw_bar(&self, picture: &mut Diagram, bar: &OperationBar, y: f64) {
+        let (plot, operation) = (self.plot, &bar.operation);
         let returned = operation.returned.as_ref();
         let ended = returned.map_or(self.now, |(at, _)| *at);
         let left = plot.x_within(operation.called);
         let right = plot
             .x_within(ended)
             .max(left + 3.0)
-            .min(placed.room.max(left + 3.0));
-        let unknown = is_unknown(operation);
-        let effect = self.effect(operation);
-        let selected = self.wanted.chosen == Some(operation.id);
+            .min(bar.next_bar_x.max(left + 3.0));
+        let unknown = is_indeterminate(operation);
+        let effect = self.applied_at(operation);
+        let selected = self.options.chosen == Some(operation.id);
         let open = unknown || returned.is_none();
         let look = match returned {
-            _ if open => Look::Open,
-            Some((_, Outcome::Failed(_))) => Look::Refused,
-            _ if operation.call.is_write() => Look::Write,
-            _ => Look::Operation,
+            _ if open => ShapeStyle::Open,
+            Some((_, Outcome::Failed(_))) => ShapeStyle::Refused,
+            _ if operation.call.is_write() => ShapeStyle::Write,
+            _ => ShapeStyle::Operation,
         };
         let form = match open {
-            false => Form::Rect(Point::new(left, y), right - left, BAR),
+            false => Geometry::Rect(Point::new(left, y), right - left, BAR_HEIGHT),
             // The bar ends where the write took effect. If nobody knows that, it has no end.
             true => {
                 let tail = match effect {
@@ -115,136 +125,148 @@ impl<'a> Drawn<'a> {
                     _ if unknown => plot.width,
                     _ => right,
                 };
-                let end = tail.max(right).min(placed.room.max(right));
-                Form::Path(open_bar(left, end, y))
+                let end = tail.max(right).min(bar.next_bar_x.max(right));
+                Geometry::Path(open_bar_path(left, end, y))
             }
         };
-        picture.add(look, form, None).selected = selected;
+        picture.add_shape(look, form, None).selected = selected;
         if unknown {
             // Marks where the client gave up.
-            let line = format!("M{} {}V{}", tenths(right), tenths(y), tenths(y + BAR));
-            picture.add(look, Form::Path(line), None);
+            let line = format!(
+                "M{} {}V{}",
+                format_coord(right),
+                format_coord(y),
+                format_coord(y + BAR_HEIGHT)
+            );
+            picture.add_shape(look, Geometry::Path(line), None);
         }
         if let Some(at) = effect.filter(|at| (plot.view.start()..=plot.view.to()).contains(at)) {
-            picture.add(Look::Effect, point(plot.x(at), y), None);
+            picture.add_shape(ShapeStyle::Effect, apply_marker(plot.x(at), y), None);
         }
-        let against = self.against.contains(&operation.id);
-        if against {
-            let frame = Form::Rect(
+        let conflicts = self.conflicting.contains(&operation.id);
+        if conflicts {
+            let frame = Geometry::Rect(
                 Point::new(left - 1.5, y - 1.5),
                 right - left + 3.0,
-                BAR + 3.0,
+                BAR_HEIGHT + 3.0,
             );
-            picture.add(Look::Contradiction, frame, None);
+            picture.add_shape(ShapeStyle::Contradiction, frame, None);
         }
-        let order = self.ordered.iter().position(|id| *id == operation.id);
-        let label = label(operation, against, order);
-        let at = fitted(&label, left, right, placed.room.min(plot.width));
-        if let Some((x, words)) = at {
-            let at = Point::new(x, y + BAR - 3.5);
+        let order = self.linearized.iter().position(|id| *id == operation.id);
+        let label = bar_label(operation, conflicts, order);
+        let at = fit_label(&label, left, right, bar.next_bar_x.min(plot.width));
+        if let Some((x, text)) = at {
+            let at = Point::new(x, y + BAR_HEIGHT - 3.5);
             picture
-                .add(Look::Label, Form::Text(at, words), None)
+                .add_shape(ShapeStyle::Label, Geometry::Text(at, text), None)
                 .selected = selected;
         }
-        let spot = Spot {
-            thing: Thing::Operation(operation.id),
-            from: Point::new(left, y + BAR / 2.0),
-            to: Point::new(right, y + BAR / 2.0),
-            description: self.description(operation, effect, against, order),
+        let spot = HitTarget {
+            thing: Selectable::Operation(operation.id),
+            from: Point::new(left, y + BAR_HEIGHT / 2.0),
+            to: Point::new(right, y + BAR_HEIGHT / 2.0),
+            description: self.describe_operation(operation, effect, conflicts, order),
         };
-        add_spot(picture, spot);
+        add_hit_target(picture, spot);
     }
 
-    fn description(
+    fn describe_operation(
         &self,
         operation: &Operation,
         effect: Option<SimTime>,
-        against: bool,
+        conflicts: bool,
         order: Option<usize>,
     ) -> String {
         let ended = operation.returned.as_ref().map_or(self.now, |(at, _)| *at);
         let member = self.names.member(operation.member);
-        let fills: [(&str, &dyn std::fmt::Display); 6] = [
+        let args: [(&str, &dyn std::fmt::Display); 6] = [
             ("client", &client_name(operation.client)),
-            ("command", &call_line(&operation.call)),
+            ("command", &format_call(&operation.call)),
             ("member", &member),
             ("called", &operation.called),
             ("returned", &ended),
-            ("answer", &answer(operation)),
+            ("answer", &response_text(operation)),
         ];
-        let mut words = match (&operation.returned, is_unknown(operation)) {
-            (None, _) => tr_with(key!("clients.waits"), &fills),
-            (_, true) => tr_with(key!("clients.unknown"), &fills),
-            (Some((_, Outcome::Failed(_))), _) => tr_with(key!("clients.failed"), &fills),
-            _ => tr_with(key!("clients.done"), &fills),
+        let mut text = match (&operation.returned, is_indeterminate(operation)) {
+            (None, _) => tr_with(key!("clients.waits"), &args),
+            (_, true) => tr_with(key!("clients.unknown"), &args),
+            (Some((_, Outcome::Failed(_))), _) => tr_with(key!("clients.failed"), &args),
+            _ => tr_with(key!("clients.done"), &args),
         };
         let mut add = |more: &str| {
-            words.push(' ');
-            words.push_str(more);
+            text.push(' ');
+            text.push_str(more);
         };
         if let Some(at) = effect {
             add(&tr!("clients.effect", time = at));
         }
-        if against {
+        if conflicts {
             add(tr!("clients.against"));
         }
-        if let Some(place) = order {
-            add(&tr!("clients.order", n = (place + 1)));
+        if let Some(index) = order {
+            add(&tr!("clients.order", n = (index + 1)));
         }
-        words
+        text
     }
 }
 
 /// A bar without a right edge.
-fn open_bar(left: f64, right: f64, y: f64) -> String {
-    let (left, right) = (tenths(left), tenths(right));
-    format!("M{right} {}H{left}V{}H{right}", tenths(y), tenths(y + BAR))
+fn open_bar_path(left: f64, right: f64, y: f64) -> String {
+    let (left, right) = (format_coord(left), format_coord(right));
+    format!(
+        "M{right} {}H{left}V{}H{right}",
+        format_coord(y),
+        format_coord(y + BAR_HEIGHT)
+    )
 }
 
 /// The mark where a write took effect.
-fn point(x: f64, y: f64) -> Form {
-    Form::Path(format!(
+fn apply_marker(x: f64, y: f64) -> Geometry {
+    Geometry::Path(format!(
         "M{} {}l3.5 4l-3.5 4l-3.5 -4z",
-        tenths(x),
-        tenths(y + BAR / 2.0 - 4.0)
+        format_coord(x),
+        format_coord(y + BAR_HEIGHT / 2.0 - 4.0)
     ))
 }
 
 /// The middle and the text of a label: in its bar, after it, or shortened, depending on the room.
-fn fitted(label: &str, left: f64, right: f64, room: f64) -> Option<(f64, String)> {
-    let width = label.chars().count() as f64 * LETTER;
+fn fit_label(label: &str, left: f64, right: f64, max_x: f64) -> Option<(f64, String)> {
+    let width = label.chars().count() as f64 * CHAR_WIDTH_PX;
     if width + 4.0 <= right - left {
         return Some((left + width / 2.0 + 3.0, label.to_owned()));
     }
-    if width + 8.0 <= room - right {
+    if width + 8.0 <= max_x - right {
         return Some((right + width / 2.0 + 5.0, label.to_owned()));
     }
-    let letters = ((right - left - 4.0) / LETTER) as usize;
-    (letters > 3).then(|| {
-        let words = clipped(label, letters - 1);
-        let width = words.chars().count() as f64 * LETTER;
-        (left + width / 2.0 + 3.0, words)
+    let max_chars = ((right - left - 4.0) / CHAR_WIDTH_PX) as usize;
+    (max_chars > 3).then(|| {
+        let text = clipped(label, max_chars - 1);
+        let width = text.chars().count() as f64 * CHAR_WIDTH_PX;
+        (left + width / 2.0 + 3.0, text)
     })
 }
 
 /// The label of a bar: `A put joe`, `B get → joe`.
-fn label(operation: &Operation, against: bool, order: Option<usize>) -> String {
+fn bar_label(operation: &Operation, conflicts: bool, order: Option<usize>) -> String {
     let client = client_letter(operation.client);
     let sign = match &operation.returned {
         None => " …",
-        Some((_, Outcome::Failed(_))) if is_unknown(operation) => " ?",
+        Some((_, Outcome::Failed(_))) if is_indeterminate(operation) => " ?",
         Some((_, Outcome::Failed(_))) => " ✕",
         _ => "",
     };
-    let order = order.map_or_else(String::new, |place| format!("#{} ", place + 1));
-    let against = if against { "! " } else { "" };
-    format!("{against}{order}{client} {}{sign}", what(operation))
+    let order = order.map_or_else(String::new, |index| format!("#{} ", index + 1));
+    let conflicts = if conflicts { "! " } else { "" };
+    format!(
+        "{conflicts}{order}{client} {}{sign}",
+        operation_summary(operation)
+    )
 }
 
-fn what(operation: &Operation) -> String {
-    let short = |bytes: &[u8]| clipped(&legible(&bytes[..bytes.len().min(64)]), 12);
+fn operation_summary(operation: &Operation) -> String {
+    let short = |bytes: &[u8]| clipped(&escape_bytes(&bytes[..bytes.len().min(64)]), 12);
     let response = match &operation.returned {
-        Some((_, Outcome::Answered(answer))) => match &answer.body {
+        Some((_, Outcome::Answered(reply))) => match &reply.body {
             CallResponseBody::Store(response) => Some(&response.body),
             _ => None,
         },
@@ -256,8 +278,8 @@ fn what(operation: &Operation) -> String {
     let found = match response {
         Some(ResponseBody::Range(found)) => match &found.kvs[..] {
             [] => "→ ∅".to_owned(),
-            [one] => format!("→ {}", short(&one.value)),
-            many => format!("→ {}", many.len()),
+            [kv] => format!("→ {}", short(&kv.value)),
+            kvs => format!("→ {}", kvs.len()),
         },
         Some(ResponseBody::DeleteRange(found)) => found.deleted.to_string(),
         Some(ResponseBody::Txn(found)) => if found.succeeded { "✓" } else { "✕" }.to_owned(),
@@ -266,7 +288,7 @@ fn what(operation: &Operation) -> String {
     format!("{} {found}", operation.call.name())
 }
 
-fn answer(operation: &Operation) -> String {
+fn response_text(operation: &Operation) -> String {
     match operation_view(operation).outcome {
         OutcomeView::Pending => String::new(),
         OutcomeView::Done(lines) if lines.is_empty() => tr!("clients.nothing").to_owned(),
@@ -297,22 +319,22 @@ pub struct OperationPage {
 }
 
 pub fn operation_page(session: &Session, id: OperationId) -> Option<OperationPage> {
-    let operation = operation(session.branch_operations(), id)?;
-    let to = SimTime(operation.called.0.saturating_add(EFFECT_US));
-    let effects = effects(session, operation.called, to);
-    let effect = effects.get(&id).filter(|_| operation.call.is_write());
+    let operation = find_operation(session.branch_operations(), id)?;
+    let to = SimTime(operation.called.0.saturating_add(APPLY_WINDOW_US));
+    let applied = first_apply_times(session, operation.called, to);
+    let effect = applied.get(&id).filter(|_| operation.call.is_write());
     let mut violations = session.branch_violations().iter();
-    let against = violations.find(|violation| contradiction(violation).0.contains(&id));
+    let conflict = violations.find(|violation| conflict_and_order(violation).0.contains(&id));
     Some(OperationPage {
         id,
         client: client_name(operation.client),
-        command: call_line(&operation.call),
-        member: Names::of(session.world()).member(operation.member),
+        command: format_call(&operation.call),
+        member: Names::from_world(session.world()).member(operation.member),
         called: operation.called,
         returned: operation.returned.as_ref().map(|(at, _)| *at),
-        answer: answer(operation),
-        unknown: is_unknown(operation),
+        answer: response_text(operation),
+        unknown: is_indeterminate(operation),
         effect: effect.copied(),
-        against: against.map(|violation| position(&violation.later)),
+        against: conflict.map(|violation| observed_at(&violation.later)),
     })
 }

@@ -2,32 +2,34 @@
 //! porcupine: a bar from the call to the return, open at its end if nobody knows the result, a mark where a write takes
 //! effect, and a frame around operations that contradict each other.
 //!
-//! It is a [`Picture`] like that of the sequence view, with a row per member on top that shows who is leader and who is
+//! It is a [`Diagram`] like that of the sequence view, with a row per member on top that shows who is leader and who is
 //! down. Unlike there, operations after the playhead are drawn too (under a veil), so that they stay in sight when
 //! somebody steps from one to the next.
 
+mod auto_range;
 mod bars;
-mod fit;
 mod lanes;
 mod slowest;
 #[cfg(test)]
 mod tests;
 
+pub use auto_range::{MIN_SPAN_US, active_range};
 pub use bars::{OperationPage, operation_page};
-pub use fit::{LEAST_US, span};
 #[expect(deprecated, reason = "released names, for programs that use them")]
 pub use slowest::{Cause, Slow, slowest};
 
-use super::keys::{clipped, legible};
+use super::keys::{clipped, escape_bytes};
 use crate::member_names::Names;
-use crate::packets::at;
-use crate::sequence::lanes::{HALF_MOMENT, background, marks};
-use crate::sequence::{Form, LaneView, Look, Picture, Plot, Spot, Thing, View};
+use crate::packets::position_of;
+use crate::sequence::lanes::{TICK_LABEL_HALF_WIDTH, draw_background, draw_markers};
+use crate::sequence::{
+    Diagram, Geometry, HitTarget, LaneView, Plot, Selectable, ShapeStyle, TimeWindow,
+};
 use crate::stage::geometry::Point;
-use bars::Drawn;
+use bars::BarPainter;
 #[doc(hidden)]
 pub use lanes::share_keys;
-use lanes::{LaneKey, lanes_of};
+use lanes::{LaneKey, build_lanes};
 use quorum_cluster::{
     Action, Address, Evidence, Observation, OperationId, TraceEventKind, Violation,
 };
@@ -35,22 +37,22 @@ use quorum_raft::{NodeId, Term};
 use quorum_timeline::{MemberStatus, Position, Session};
 
 /// The height of a member's row, in pixels.
-const MEMBER: f64 = 15.0;
+const MEMBER_ROW_PX: f64 = 15.0;
 /// The height of a row of operations, and of a bar in it, in pixels.
-const ROW: f64 = 19.0;
-const BAR: f64 = 14.0;
+const ROW_HEIGHT: f64 = 19.0;
+const BAR_HEIGHT: f64 = 14.0;
 /// The distance between two lanes, in pixels.
-const GAP: f64 = 9.0;
+const LANE_GAP: f64 = 9.0;
 /// If there are more members than this, those that are followers all the time are left out.
-const MEMBERS: usize = 7;
+const MAX_MEMBER_ROWS: usize = 7;
 /// The most characters of a key that fit beside its lane.
-const NAME: usize = 40;
+const KEY_CHARS: usize = 40;
 
 /// What is to be drawn.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Wanted {
+pub struct OperationChartOptions {
     /// The time in sight.
-    pub view: View,
+    pub view: TimeWindow,
     /// Width and height of the picture, in pixels.
     pub size: (f64, f64),
     /// Only keys that begin with this are shown.
@@ -59,70 +61,82 @@ pub struct Wanted {
     pub chosen: Option<OperationId>,
 }
 
-pub fn clients(session: &Session, wanted: &Wanted) -> Picture {
-    let plot = Plot::new(wanted.view, wanted.size);
-    let mut picture = Picture {
+pub fn draw_chart(session: &Session, options: &OperationChartOptions) -> Diagram {
+    let plot = Plot::new(options.view, options.size);
+    let mut picture = Diagram {
         playhead: plot.x(session.now()),
-        ..Picture::default()
+        ..Diagram::default()
     };
-    let (names, (top, _)) = (Names::of(session.world()), plot.edges());
+    let (names, (top, _)) = (Names::from_world(session.world()), plot.vertical_extent());
     // Leaves room for the mark of an election above the row.
     let mut y = top + 16.0;
     for (id, term) in shown_members(session, &plot) {
         picture.lanes.push(LaneView {
             of: Some(Address::Member(id)),
             name: names.member(id),
-            y: y + MEMBER / 2.0,
+            y: y + MEMBER_ROW_PX / 2.0,
             term,
             ..LaneView::default()
         });
-        y += MEMBER;
+        y += MEMBER_ROW_PX;
     }
-    actions(&mut picture, session, &plot, (top + 4.0, &names));
-    y += GAP;
-    let mut lanes = lanes_of(session, wanted, &plot, &mut picture.left_out);
+    draw_action_markers(&mut picture, session, &plot, (top + 4.0, &names));
+    y += LANE_GAP;
+    let mut lanes = build_lanes(session, options, &plot, &mut picture.left_out);
     for lane in &mut lanes {
-        let rows = lane.stack(&plot);
-        let height = rows as f64 * ROW;
+        let rows = lane.assign_rows(&plot);
+        let height = rows as f64 * ROW_HEIGHT;
         picture.lanes.push(LaneView {
-            name: name(&lane.key),
+            name: lane_label(&lane.key),
             y: y + height / 2.0,
             ..LaneView::default()
         });
-        let edge = Form::Path(format!(
+        let edge = Geometry::Path(format!(
             "M0 {}H{}",
-            (y - GAP / 2.0) as i64,
+            (y - LANE_GAP / 2.0) as i64,
             plot.width as i64
         ));
-        picture.add(Look::Grid, edge, None);
+        picture.add_shape(ShapeStyle::Grid, edge, None);
         lane.y = y;
-        y += height + GAP;
+        y += height + LANE_GAP;
     }
-    picture.height = y + GAP;
+    picture.height = y + LANE_GAP;
     // Lines that cross all lanes go down to the end of the last one.
     let plot = Plot::new(
-        wanted.view,
-        (wanted.size.0, wanted.size.1.max(picture.height)),
+        options.view,
+        (options.size.0, options.size.1.max(picture.height)),
     );
-    let (chronicle, now) = (session.summary(), session.position());
+    let (summary, now) = (session.summary(), session.position());
     picture.axis = plot.axis();
-    background(&mut picture, chronicle, now.time, &plot, HALF_MOMENT);
-    marks(&mut picture, chronicle, now, &plot, false);
-    Drawn::new(session, wanted, &plot).draw(&mut picture, &lanes);
-    picture.sort();
+    draw_background(
+        &mut picture,
+        summary,
+        now.time,
+        &plot,
+        TICK_LABEL_HALF_WIDTH,
+    );
+    draw_markers(&mut picture, summary, now, &plot, false);
+    BarPainter::new(session, options, &plot).draw(&mut picture, &lanes);
+    picture.sort_by_layer();
     picture
 }
 
-fn name(key: &LaneKey) -> String {
+fn lane_label(key: &LaneKey) -> String {
     match key {
-        LaneKey::Span(key, end) if end.is_empty() => clipped(&legible(key), NAME),
-        LaneKey::Span(key, end) if *end == quorum_kv::prefix_end(key) && !key.is_empty() => {
-            format!("{}*", clipped(&legible(key), NAME))
+        LaneKey::Range(key, end) if end.is_empty() => clipped(&escape_bytes(key), KEY_CHARS),
+        LaneKey::Range(key, end) if *end == quorum_kv::prefix_end(key) && !key.is_empty() => {
+            format!("{}*", clipped(&escape_bytes(key), KEY_CHARS))
         }
-        LaneKey::Span(key, end) if end[..] == [0] => format!("≥ {}", clipped(&legible(key), NAME)),
-        LaneKey::Span(key, end) => {
-            let (key, end) = (legible(key), legible(end));
-            format!("{}…{}", clipped(&key, NAME / 2), clipped(&end, NAME / 2))
+        LaneKey::Range(key, end) if end[..] == [0] => {
+            format!("≥ {}", clipped(&escape_bytes(key), KEY_CHARS))
+        }
+        LaneKey::Range(key, end) => {
+            let (key, end) = (escape_bytes(key), escape_bytes(end));
+            format!(
+                "{}…{}",
+                clipped(&key, KEY_CHARS / 2),
+                clipped(&end, KEY_CHARS / 2)
+            )
         }
         LaneKey::None => "–".to_owned(),
     }
@@ -136,9 +150,9 @@ fn shown_members(session: &Session, plot: &Plot) -> Vec<(NodeId, Term)> {
         let first = lane
             .stretches
             .partition_point(|s| s.from.time <= plot.view.start());
-        let in_sight = lane.stretches[first.saturating_sub(1)..].iter();
-        let mut in_sight = in_sight.take_while(|s| s.from.time <= plot.view.to());
-        if lanes.len() <= MEMBERS || in_sight.any(|s| s.standing != MemberStatus::Follower) {
+        let visible = lane.stretches[first.saturating_sub(1)..].iter();
+        let mut visible = visible.take_while(|s| s.from.time <= plot.view.to());
+        if lanes.len() <= MAX_MEMBER_ROWS || visible.any(|s| s.standing != MemberStatus::Follower) {
             shown.push((
                 lane.member,
                 crate::members::term_of(session.world(), lane.member),
@@ -149,11 +163,16 @@ fn shown_members(session: &Session, plot: &Plot) -> Vec<(NodeId, Term)> {
 }
 
 /// Marks the actions on the time axis, except for requests.
-fn actions(picture: &mut Picture, session: &Session, plot: &Plot, (y, names): (f64, &Names)) {
-    let facts = session
+fn draw_action_markers(
+    picture: &mut Diagram,
+    session: &Session,
+    plot: &Plot,
+    (y, names): (f64, &Names),
+) {
+    let events = session
         .branch_trace()
         .between(plot.view.start(), plot.view.to());
-    for event in facts {
+    for event in events {
         let TraceEventKind::Acted(action) = &event.fact else {
             continue;
         };
@@ -166,30 +185,30 @@ fn actions(picture: &mut Picture, session: &Session, plot: &Plot, (y, names): (f
         ) {
             continue;
         }
-        let place = Point::new(plot.x(event.time), y);
-        let mark = Form::Text(place.moved(0.0, 4.0), "▾".to_owned());
-        picture.add(Look::Mark, mark, None);
-        let spot = Spot {
-            thing: Thing::Deed(at(event)),
-            from: place,
-            to: place,
-            description: names.fact_words(event).unwrap_or_default(),
+        let point = Point::new(plot.x(event.time), y);
+        let marker = Geometry::Text(point.moved(0.0, 4.0), "▾".to_owned());
+        picture.add_shape(ShapeStyle::Mark, marker, None);
+        let spot = HitTarget {
+            thing: Selectable::Deed(position_of(event)),
+            from: point,
+            to: point,
+            description: names.event_text(event).unwrap_or_default(),
         };
-        add_spot(picture, spot);
+        add_hit_target(picture, spot);
     }
 }
 
 /// Adds something that can be pointed at. Spots are sorted from left to right. There are few, so inserting one is
 /// cheap.
-fn add_spot(picture: &mut Picture, spot: Spot) {
-    let place = picture
+fn add_hit_target(picture: &mut Diagram, spot: HitTarget) {
+    let index = picture
         .spots
         .partition_point(|other| other.from.x <= spot.from.x);
-    picture.spots.insert(place, spot);
+    picture.spots.insert(index, spot);
 }
 
 /// The moment at which something was observed.
-pub(crate) fn position(evidence: &Evidence) -> Position {
+pub(crate) fn observed_at(evidence: &Evidence) -> Position {
     Position {
         step: evidence.step,
         time: evidence.time,
@@ -197,8 +216,8 @@ pub(crate) fn position(evidence: &Evidence) -> Position {
 }
 
 /// The operations of a violation that contradict each other, and the others in an order that makes sense.
-pub fn contradiction(violation: &Violation) -> (&[OperationId], &[OperationId]) {
-    fn operations(claim: &Observation) -> &[OperationId] {
+pub fn conflict_and_order(violation: &Violation) -> (&[OperationId], &[OperationId]) {
+    fn operation_ids(claim: &Observation) -> &[OperationId] {
         match claim {
             Observation::Contradict { operations } | Observation::Ordered { operations } => {
                 operations
@@ -208,6 +227,14 @@ pub fn contradiction(violation: &Violation) -> (&[OperationId], &[OperationId]) 
             _ => &[],
         }
     }
-    let [against, ordered] = [&violation.later, &violation.earlier];
-    (operations(&against.claim), operations(&ordered.claim))
+    let [later, earlier] = [&violation.later, &violation.earlier];
+    (operation_ids(&later.claim), operation_ids(&earlier.claim))
+}
+
+quorum_base::deprecated_aliases! {
+    "MIN_SPAN_US" => pub const LEAST_US: u64 = MIN_SPAN_US;
+    "OperationChartOptions" => pub type Wanted = OperationChartOptions;
+    "active_range" => pub fn span(session: &quorum_timeline::Session, prefix: &str) -> Option<(quorum_sim::SimTime, quorum_sim::SimTime)> { active_range(session, prefix) }
+    "conflict_and_order" => pub fn contradiction(violation: &quorum_cluster::Violation) -> (&[quorum_cluster::OperationId], &[quorum_cluster::OperationId]) { conflict_and_order(violation) }
+    "draw_chart" => pub fn clients(session: &quorum_timeline::Session, options: &crate::inspector::operations::OperationChartOptions) -> crate::sequence::Diagram { draw_chart(session, options) }
 }

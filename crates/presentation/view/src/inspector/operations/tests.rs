@@ -1,18 +1,18 @@
 use super::*;
-use crate::trial::{ask, stale, three};
+use crate::test_support::{send, stale_read_session, three_members};
 use quorum_kv::{Compare, CompareTarget, PutRequest, Request, RequestOp, TxnRequest, prefix_end};
 use quorum_sim::SimTime;
 
 const SIZE: (f64, f64) = (400.0, 300.0);
 
-fn wanted(session: &Session) -> Wanted {
-    let view = View {
+fn chart_options(session: &Session) -> OperationChartOptions {
+    let view = TimeWindow {
         from: 900_000,
         span_us: 600_000,
     };
     let (to, now) = (view.to(), session.now());
     assert!(now < to, "{now} is not in sight");
-    Wanted {
+    OperationChartOptions {
         view,
         size: SIZE,
         prefix: String::new(),
@@ -20,25 +20,25 @@ fn wanted(session: &Session) -> Wanted {
     }
 }
 
-fn keys(picture: &Picture) -> Vec<&str> {
+fn lane_names(picture: &Diagram) -> Vec<&str> {
     let lanes = picture.lanes.iter().filter(|lane| lane.of.is_none());
     lanes.map(|lane| &lane.name[..]).collect()
 }
 
-fn labels(picture: &Picture) -> Vec<&str> {
+fn labels(picture: &Diagram) -> Vec<&str> {
     let texts = picture
         .shapes
         .iter()
-        .filter(|shape| shape.look == Look::Label);
+        .filter(|shape| shape.look == ShapeStyle::Label);
     let texts = texts.filter_map(|shape| match &shape.form {
-        Form::Text(_, words) => Some(&words[..]),
+        Geometry::Text(_, text) => Some(&text[..]),
         _ => None,
     });
     texts.collect()
 }
 
-fn spot(picture: &Picture, id: u64) -> &Spot {
-    let thing = Thing::Operation(OperationId(id));
+fn hit_target(picture: &Diagram, id: u64) -> &HitTarget {
+    let thing = Selectable::Operation(OperationId(id));
     picture
         .spots
         .iter()
@@ -47,31 +47,37 @@ fn spot(picture: &Picture, id: u64) -> &Spot {
 }
 
 #[test]
-fn each_key_has_a_lane_and_operations_at_once_have_rows_of_their_own() {
-    let (mut session, leader) = three();
-    ask(&mut session, 0, leader, Request::put("b", "1"));
-    ask(&mut session, 1, leader, Request::put("b", "2"));
-    ask(&mut session, 2, leader, Request::put("a", "3"));
+fn keys_get_lanes_and_concurrent_operations_get_separate_rows() {
+    let (mut session, leader) = three_members();
+    send(&mut session, 0, leader, Request::put("b", "1"));
+    send(&mut session, 1, leader, Request::put("b", "2"));
+    send(&mut session, 2, leader, Request::put("a", "3"));
     session.advance(200_000);
-    ask(&mut session, 0, leader, Request::get("b", false));
+    send(&mut session, 0, leader, Request::get("b", false));
     session.advance(200_000);
-    let picture = clients(&session, &wanted(&session));
-    assert_eq!(keys(&picture), ["a", "b"]);
+    let picture = draw_chart(&session, &chart_options(&session));
+    assert_eq!(lane_names(&picture), ["a", "b"]);
     assert_eq!(
-        (picture.count(Look::Write), picture.count(Look::Operation)),
+        (
+            picture.count(ShapeStyle::Write),
+            picture.count(ShapeStyle::Operation)
+        ),
         (3, 1)
     );
-    assert_ne!(spot(&picture, 1).from.y, spot(&picture, 2).from.y);
+    assert_ne!(
+        hit_target(&picture, 1).from.y,
+        hit_target(&picture, 2).from.y
+    );
     assert_eq!(
-        spot(&picture, 1).from.y,
-        spot(&picture, 4).from.y,
+        hit_target(&picture, 1).from.y,
+        hit_target(&picture, 4).from.y,
         "there is room again"
     );
-    assert_eq!(picture.count(Look::Effect), 3);
-    let said = &spot(&picture, 4).description;
+    assert_eq!(picture.count(ShapeStyle::Effect), 3);
+    let text = &hit_target(&picture, 4).description;
     assert!(
-        said.contains("client A") && said.contains("get b"),
-        "{said}"
+        text.contains("client A") && text.contains("get b"),
+        "{text}"
     );
     assert!(
         labels(&picture)
@@ -106,7 +112,7 @@ fn transactions_and_ranges_are_in_the_lanes_of_their_keys() {
         })],
     };
     let spans = |call: &quorum_cluster::Call| -> Vec<String> {
-        lanes::keys_of(call).iter().map(name).collect()
+        lanes::lane_keys(call).iter().map(lane_label).collect()
     };
     let call = |request| quorum_cluster::Call::Store(request);
     assert_eq!(spans(&call(Request::Txn(txn))), ["a", "b", "c"]);
@@ -127,80 +133,89 @@ fn transactions_and_ranges_are_in_the_lanes_of_their_keys() {
 }
 
 #[test]
-fn what_nobody_knows_the_end_of_is_open_at_its_end() {
-    let (mut session, leader) = three();
+fn pending_and_indeterminate_writes_have_open_ended_bars() {
+    let (mut session, leader) = three_members();
     let groups = vec![
         vec![leader],
         (1..=3).map(NodeId).filter(|id| *id != leader).collect(),
     ];
     session.act(Action::Partition { groups }).unwrap();
-    ask(&mut session, 0, leader, Request::put("a", "1"));
+    send(&mut session, 0, leader, Request::put("a", "1"));
     session.advance(100_000);
-    let mut wanted = wanted(&session);
-    let waits = clients(&session, &wanted);
-    assert_eq!((waits.count(Look::Open), waits.count(Look::Effect)), (1, 0));
-    assert!(
-        labels(&waits).iter().any(|label| label.ends_with('…')),
-        "{:?}",
-        labels(&waits)
+    let mut options = chart_options(&session);
+    let pending = draw_chart(&session, &options);
+    assert_eq!(
+        (
+            pending.count(ShapeStyle::Open),
+            pending.count(ShapeStyle::Effect)
+        ),
+        (1, 0)
     );
-    assert_eq!(waits.count(Look::Cut), 1);
-    let deed = waits
+    assert!(
+        labels(&pending).iter().any(|label| label.ends_with('…')),
+        "{:?}",
+        labels(&pending)
+    );
+    assert_eq!(pending.count(ShapeStyle::Cut), 1);
+    let action = pending
         .spots
         .iter()
-        .find(|spot| matches!(spot.thing, Thing::Deed(_)))
+        .find(|spot| matches!(spot.thing, Selectable::Deed(_)))
         .unwrap();
-    assert!(!deed.description.is_empty());
+    assert!(!action.description.is_empty());
 
     session.advance(12_000_000);
-    wanted.view = View {
+    options.view = TimeWindow {
         from: 900_000,
         span_us: 10_000_000,
     };
-    let unknown = clients(&session, &wanted);
+    let unknown = draw_chart(&session, &options);
     assert_eq!(
-        unknown.count(Look::Open),
+        unknown.count(ShapeStyle::Open),
         2,
         "the bar, and where the client gave up"
     );
     // It is still open long after that.
-    wanted.view.from = 11_000_000;
-    wanted.view.span_us = 1_000_000;
-    assert!(clients(&session, &wanted).count(Look::Open) > 0);
+    options.view.from = 11_000_000;
+    options.view.span_us = 1_000_000;
+    assert!(draw_chart(&session, &options).count(ShapeStyle::Open) > 0);
     let page = operation_page(&session, OperationId(1)).unwrap();
     assert!(page.unknown && page.effect.is_none() && page.returned.is_some());
 }
 
 #[test]
-fn what_comes_after_the_playhead_stays_in_sight() {
-    let (mut session, leader) = three();
-    ask(&mut session, 0, leader, Request::put("a", "1"));
+fn operations_after_playhead_stay_visible() {
+    let (mut session, leader) = three_members();
+    send(&mut session, 0, leader, Request::put("a", "1"));
     session.advance(200_000);
-    ask(&mut session, 0, leader, Request::get("a", false));
+    send(&mut session, 0, leader, Request::get("a", false));
     session.advance(200_000);
-    let wanted = wanted(&session);
-    let live = clients(&session, &wanted);
+    let options = chart_options(&session);
+    let live = draw_chart(&session, &options);
     session.seek(quorum_sim::SimTime(1_050_000));
-    let past = clients(&session, &wanted);
-    let operations = |picture: &Picture| {
+    let past = draw_chart(&session, &options);
+    let operations = |picture: &Diagram| {
         let spots = picture.spots.iter();
         spots
-            .filter(|spot| matches!(spot.thing, Thing::Operation(_)))
+            .filter(|spot| matches!(spot.thing, Selectable::Operation(_)))
             .count()
     };
     assert_eq!((operations(&live), operations(&past)), (2, 2));
-    assert_eq!(spot(&live, 2).description, spot(&past, 2).description);
+    assert_eq!(
+        hit_target(&live, 2).description,
+        hit_target(&past, 2).description
+    );
     assert!(past.playhead < live.playhead);
-    assert_eq!(past.count(Look::Future), 1);
+    assert_eq!(past.count(ShapeStyle::Future), 1);
 }
 
 #[test]
-fn a_contradiction_is_framed_and_the_order_of_the_rest_is_numbered() {
-    let session = stale();
+fn conflicting_operations_are_highlighted() {
+    let session = stale_read_session();
     assert!(!session.branch_violations().is_empty(), "the read is stale");
-    let mut wanted = wanted_all();
-    let picture = clients(&session, &wanted);
-    assert!(picture.count(Look::Contradiction) >= 1);
+    let mut options = wide_options();
+    let picture = draw_chart(&session, &options);
+    assert!(picture.count(ShapeStyle::Contradiction) >= 1);
     assert!(
         labels(&picture).iter().any(|label| label.starts_with("! ")),
         "{:?}",
@@ -208,16 +223,16 @@ fn a_contradiction_is_framed_and_the_order_of_the_rest_is_numbered() {
     );
     let page = operation_page(&session, OperationId(3)).unwrap();
     assert!(page.against.is_some());
-    wanted.prefix = "b".to_owned();
-    assert!(keys(&clients(&session, &wanted)).is_empty());
+    options.prefix = "b".to_owned();
+    assert!(lane_names(&draw_chart(&session, &options)).is_empty());
 }
 
-fn wanted_all() -> Wanted {
-    let view = View {
+fn wide_options() -> OperationChartOptions {
+    let view = TimeWindow {
         from: 900_000,
         span_us: 1_500_000,
     };
-    Wanted {
+    OperationChartOptions {
         view,
         size: (1_400.0, 300.0),
         prefix: String::new(),
@@ -226,11 +241,11 @@ fn wanted_all() -> Wanted {
 }
 
 #[test]
-fn however_much_is_asked_little_is_drawn() {
-    let (mut session, leader) = three();
+fn number_of_drawn_operations_is_capped() {
+    let (mut session, leader) = three_members();
     for round in 0..60 {
         for client in 0..10 {
-            ask(
+            send(
                 &mut session,
                 client,
                 leader,
@@ -239,69 +254,73 @@ fn however_much_is_asked_little_is_drawn() {
         }
         session.advance(5_000);
     }
-    let view = View {
+    let view = TimeWindow {
         from: 900_000,
         span_us: 1_000_000,
     };
-    let wanted = Wanted {
+    let options = OperationChartOptions {
         view,
-        ..wanted_all()
+        ..wide_options()
     };
-    let picture = clients(&session, &wanted);
+    let picture = draw_chart(&session, &options);
     assert_eq!(picture.left_out, 200);
     assert!(picture.shapes.len() < 2_000, "{}", picture.shapes.len());
 }
 
 #[test]
-fn a_picture_is_fitted_to_what_was_asked_up_to_the_playhead() {
-    let (mut session, leader) = three();
-    assert_eq!(span(&session, ""), None);
-    let began = session.now();
-    ask(&mut session, 0, leader, Request::put("a", "1"));
+fn active_range_covers_operations_up_to_playhead() {
+    let (mut session, leader) = three_members();
+    assert_eq!(active_range(&session, ""), None);
+    let start = session.now();
+    send(&mut session, 0, leader, Request::put("a", "1"));
     session.advance(20_000);
-    assert_eq!(span(&session, ""), Some((began, session.now())));
+    assert_eq!(active_range(&session, ""), Some((start, session.now())));
     session.advance(300_000);
     let second = session.now();
-    ask(&mut session, 0, leader, Request::put("b", "1"));
+    send(&mut session, 0, leader, Request::put("b", "1"));
     session.advance(100_000);
-    assert_eq!(span(&session, ""), Some((began, session.now())));
-    assert_eq!(span(&session, "b"), Some((second, session.now())));
-    assert_eq!(span(&session, "c"), None);
-    let view = View::around(began, session.now(), LEAST_US);
-    assert!(view.start() < began && session.now() < view.to());
+    assert_eq!(active_range(&session, ""), Some((start, session.now())));
+    assert_eq!(active_range(&session, "b"), Some((second, session.now())));
+    assert_eq!(active_range(&session, "c"), None);
+    let view = TimeWindow::around(start, session.now(), MIN_SPAN_US);
+    assert!(view.start() < start && session.now() < view.to());
     session.seek(SimTime(second.0 - 1));
     assert!(
-        span(&session, "").unwrap().1 < second,
+        active_range(&session, "").unwrap().1 < second,
         "as far as the playhead"
     );
-    session.seek(SimTime(began.0 - 1));
-    assert_eq!(span(&session, ""), None);
+    session.seek(SimTime(start.0 - 1));
+    assert_eq!(active_range(&session, ""), None);
 }
 
 #[test]
-fn quiet_time_does_not_push_the_operations_out_of_a_fitted_picture() {
-    let (mut session, leader) = three();
-    let began = session.now();
-    ask(&mut session, 0, leader, Request::put("a", "1"));
+fn active_range_excludes_long_idle_time() {
+    let (mut session, leader) = three_members();
+    let start = session.now();
+    send(&mut session, 0, leader, Request::put("a", "1"));
     session.advance(30_000_000);
-    let (from, to) = span(&session, "").unwrap();
-    assert_eq!(from, began);
+    let (from, to) = active_range(&session, "").unwrap();
+    assert_eq!(from, start);
     assert!(to.0 - from.0 < 1_000_000, "{from} {to}");
     // A request that still waits for its answer is not over.
     session.act(Action::Crash { member: leader }).unwrap();
-    let waits = session.now();
-    ask(&mut session, 1, leader, Request::put("a", "2"));
+    let sent_at = session.now();
+    send(&mut session, 1, leader, Request::put("a", "2"));
     session.advance(1_000_000);
-    assert_eq!(span(&session, ""), Some((began, session.now())), "{waits}");
+    assert_eq!(
+        active_range(&session, ""),
+        Some((start, session.now())),
+        "{sent_at}"
+    );
 }
 
 #[test]
-fn of_many_operations_the_latest_are_fitted() {
-    let (mut session, leader) = three();
+fn active_range_covers_only_the_latest_operations() {
+    let (mut session, leader) = three_members();
     let mut called = Vec::new();
     for number in 0..80 {
         called.push(session.now());
-        ask(
+        send(
             &mut session,
             0,
             leader,
@@ -309,5 +328,8 @@ fn of_many_operations_the_latest_are_fitted() {
         );
         session.advance(50_000);
     }
-    assert_eq!(span(&session, ""), Some((called[20], session.now())));
+    assert_eq!(
+        active_range(&session, ""),
+        Some((called[20], session.now()))
+    );
 }

@@ -1,9 +1,9 @@
 //! The cause of a discarded entry: too few members got it, usually because of a network partition.
 
-use super::Why;
-use super::case::{Case, envelope};
-use super::life::Life;
-use crate::wording::phrase::word;
+use super::Explanation;
+use super::context::{Context, raft_envelope};
+use super::history::EntryHistory;
+use crate::wording::spans::text_span;
 use quorum_cluster::TraceEventKind;
 use quorum_raft::quorum::majority;
 use quorum_raft::{Message, NodeId};
@@ -11,63 +11,71 @@ use quorum_timeline::{EntryOutcome, Position};
 use quorum_words::key;
 use std::collections::BTreeSet;
 
-impl Why {
+impl Explanation {
     /// Adds how many voters ever had a discarded entry, and the partition that kept it from the
     /// others. Adds nothing if the entry may still commit, or if a majority had it.
-    pub(super) fn too_few_copies(&mut self, case: &Case, life: &Life) {
+    pub(super) fn explain_too_few_copies(&mut self, ctx: &Context, history: &EntryHistory) {
         let (Some((leader, proposed)), EntryOutcome::Gone(gone)) =
-            (life.proposed, life.fate(case.session))
+            (history.proposed, history.outcome(ctx.session))
         else {
             return;
         };
         // A stale leader can propose an entry whose index is already taken.
         let until = gone.max(proposed);
-        let holders = holders(case, life, leader, proposed);
-        let voters = super::entry::voters_then(case, leader, proposed.step);
+        let holders = members_that_had_entry(ctx, history, leader, proposed);
+        let voters = super::entry::voters_at_step(ctx, leader, proposed.step);
         let (had, lacked): (Vec<NodeId>, Vec<NodeId>) =
             voters.iter().partition(|id| holders.contains(id));
         let needed = majority(voters.len());
         if had.len() >= needed {
             return;
         }
-        if let Some((at, apart)) = case.partition(leader, &lacked, proposed..=until) {
-            let fills = [
-                ("leader", case.member(leader)),
-                ("members", word(case.names.members(&apart))),
+        if let Some((at, cut_off)) = ctx.find_partition(leader, &lacked, proposed..=until) {
+            let args = [
+                ("leader", ctx.name_span(leader)),
+                ("members", text_span(ctx.names.members(&cut_off))),
             ];
-            self.say(Some(at), key!("why.entry.partitioned"), &fills);
+            self.add_text(Some(at), key!("why.entry.partitioned"), &args);
         }
-        let fills = [
-            ("copies", word(had.len())),
-            ("voters", word(voters.len())),
-            ("members", word(case.names.members(&had))),
-            ("needed", word(needed)),
+        let args = [
+            ("copies", text_span(had.len())),
+            ("voters", text_span(voters.len())),
+            ("members", text_span(ctx.names.members(&had))),
+            ("needed", text_span(needed)),
         ];
-        self.say(None, key!("why.entry.had-too-few"), &fills);
+        self.add_text(None, key!("why.entry.had-too-few"), &args);
     }
 }
 
 /// Returns the members that have ever had an entry. Their logs may have been truncated since, so this reads the messages: the
 /// leaders that sent the entry, and the followers that acknowledged it to one of those.
-fn holders(case: &Case, life: &Life, leader: NodeId, proposed: Position) -> BTreeSet<NodeId> {
-    let (mut holders, mut terms) = (BTreeSet::from([leader]), BTreeSet::from([Some(life.term)]));
-    for event in case
+fn members_that_had_entry(
+    ctx: &Context,
+    history: &EntryHistory,
+    leader: NodeId,
+    proposed: Position,
+) -> BTreeSet<NodeId> {
+    let (mut holders, mut terms) = (
+        BTreeSet::from([leader]),
+        BTreeSet::from([Some(history.term)]),
+    );
+    for event in ctx
         .session
         .trace()
-        .between(proposed.time, case.session.now().after(1))
+        .between(proposed.time, ctx.session.now().after(1))
     {
         let TraceEventKind::Sent { packet, .. } = &event.fact else {
             continue;
         };
-        let Some(sent) = envelope(packet) else {
+        let Some(sent) = raft_envelope(packet) else {
             continue;
         };
         let has_entry = match &sent.message {
             Message::AppendRequest { entries, .. } => entries
                 .iter()
-                .any(|it| (it.index, it.term) == (life.index, life.term)),
+                .any(|entry| (entry.index, entry.term) == (history.index, history.term)),
             Message::AppendAccepted { match_index } => {
-                *match_index >= life.index && terms.contains(&sent.term)
+                *match_index >= history.index && terms.contains(&sent.term)
             }
             _ => false,
         };

@@ -1,12 +1,14 @@
 //! Why is an entry committed, or why not?
 
-use super::case::{Case, reason};
-use super::life::{Copy, CopyState, Life, is_committed, is_there, life_of};
-use super::{Reason, Tone, Topic, Why, leader};
-use crate::frame::Span;
+use super::context::{Context, new_reason};
+use super::history::{
+    CopyState, EntryCopy, EntryHistory, any_member_has, build_history, is_committed,
+};
+use super::{Explanation, OutcomeTone, Reason, Topic, leader};
+use crate::frame::TextSpan;
 use crate::members;
-use crate::packets::{at, flight_of};
-use crate::wording::phrase::word;
+use crate::packets::{packet_of, position_of};
+use crate::wording::spans::text_span;
 use quorum_base::SharedSort;
 use quorum_cluster::{TraceEvent, TraceEventKind};
 use quorum_raft::quorum::majority;
@@ -16,61 +18,61 @@ use quorum_timeline::{EntryOutcome, MarkerKind};
 use quorum_words::key;
 
 /// The question, which depends on how the entry stands.
-pub(super) fn question(case: &Case, index: Index, term: Term) -> Why {
-    let number = [("index", word(index))];
-    if is_committed(case, index, term) {
-        Why::new(Tone::Good, key!("why.entry.committed?"), &number)
-    } else if is_there(case, index, term) {
-        Why::new(Tone::Open, key!("why.entry.open?"), &number)
+pub(super) fn question(ctx: &Context, index: Index, term: Term) -> Explanation {
+    let args = [("index", text_span(index))];
+    if is_committed(ctx, index, term) {
+        Explanation::new(OutcomeTone::Good, key!("why.entry.committed?"), &args)
+    } else if any_member_has(ctx, index, term) {
+        Explanation::new(OutcomeTone::Open, key!("why.entry.open?"), &args)
     } else {
-        Why::new(Tone::Bad, key!("why.entry.gone?"), &number)
+        Explanation::new(OutcomeTone::Bad, key!("why.entry.gone?"), &args)
     }
 }
 
-pub(super) fn why(case: &Case, index: Index, term: Term) -> Why {
-    let life = life_of(case, index, term);
-    let mut why = question(case, index, term);
-    why.origin(case, &life);
+pub(super) fn explain(ctx: &Context, index: Index, term: Term) -> Explanation {
+    let history = build_history(ctx, index, term);
+    let mut why = question(ctx, index, term);
+    why.explain_proposal(ctx, &history);
     match why.tone {
-        Tone::Good => why.committed(case, &life),
-        Tone::Bad => why.gone(case, &life),
-        Tone::Open => why.add_open(case, &life),
+        OutcomeTone::Good => why.explain_committed(ctx, &history),
+        OutcomeTone::Bad => why.explain_discarded(ctx, &history),
+        OutcomeTone::Open => why.explain_uncommitted(ctx, &history),
     }
     why
 }
 
-impl Why {
+impl Explanation {
     /// Who asked for the entry, and who proposed it.
-    fn origin(&mut self, case: &Case, life: &Life) {
-        if let Some(id) = life.operation {
-            let called = case
-                .last(&|fact| matches!(fact, TraceEventKind::Called { operation, .. } if *operation == id));
-            let told = called.and_then(|called| case.fact(called));
-            self.add(told.map(|told| told.about(Topic::Operation(id))));
+    fn explain_proposal(&mut self, ctx: &Context, history: &EntryHistory) {
+        if let Some(id) = history.operation {
+            let called = ctx
+                .last_event(&|kind| matches!(kind, TraceEventKind::Called { operation, .. } if *operation == id));
+            let reason = called.and_then(|called| ctx.event_reason(called));
+            self.add(reason.map(|reason| reason.with_topic(Topic::Operation(id))));
         }
-        if let Some((member, at)) = life.proposed {
-            let fills = [
-                ("member", case.member(member)),
-                ("index", word(life.index)),
-                ("term", word(life.term)),
+        if let Some((member, at)) = history.proposed {
+            let args = [
+                ("member", ctx.name_span(member)),
+                ("index", text_span(history.index)),
+                ("term", text_span(history.term)),
             ];
-            self.say(Some(at), key!("why.entry.proposed"), &fills);
+            self.add_text(Some(at), key!("why.entry.proposed"), &args);
         }
     }
 
     /// The acknowledgements up to the majority, and the commit.
-    fn committed(&mut self, case: &Case, life: &Life) {
-        self.rule = case.rule(Rule::MajorityQuorum);
-        let Some((leader, committed)) = life.committed else {
-            self.say(None, key!("why.entry.in-snapshot"), &[]);
+    fn explain_committed(&mut self, ctx: &Context, history: &EntryHistory) {
+        self.rule = ctx.rule_view(Rule::MajorityQuorum);
+        let Some((leader, committed)) = history.committed else {
+            self.add_text(None, key!("why.entry.in-snapshot"), &[]);
             return;
         };
-        let voters = voters_then(case, leader, committed.step);
-        let copies = life.copies.iter();
+        let voters = voters_at_step(ctx, leader, committed.step);
+        let copies = history.copies.iter();
         let copies = copies.filter(|copy| voters.contains(&copy.member));
         let counted = copies.filter_map(|copy| {
-            let own = copy.member == leader;
-            let known = if own { copy.stored } else { copy.acked };
+            let is_leader = copy.member == leader;
+            let known = if is_leader { copy.stored } else { copy.acked };
             Some((known?, copy.member)).filter(|(at, _)| *at <= committed)
         });
         let mut counted: Vec<_> = counted.collect();
@@ -80,15 +82,15 @@ impl Why {
                 true => key!("why.entry.own-copy"),
                 false => key!("why.entry.ack"),
             };
-            let fills = [
-                ("member", case.member(*member)),
-                ("leader", case.member(leader)),
+            let args = [
+                ("member", ctx.name_span(*member)),
+                ("leader", ctx.name_span(leader)),
             ];
-            self.say(Some(*at), key, &fills);
+            self.add_text(Some(*at), key, &args);
         }
         // The entry up to which the leader committed in this step.
-        let up_to = case
-            .step(committed.step)
+        let up_to = ctx
+            .events_in_step(committed.step)
             .find_map(|event| match event.fact {
                 TraceEventKind::Learned {
                     member,
@@ -96,175 +98,191 @@ impl Why {
                 } if member == leader => Some(index),
                 _ => None,
             });
-        let index = up_to.unwrap_or(life.index);
-        let fills = [
-            ("leader", case.member(leader)),
-            ("copies", word(counted.len())),
-            ("voters", word(voters.len())),
-            ("index", word(index)),
+        let index = up_to.unwrap_or(history.index);
+        let args = [
+            ("leader", ctx.name_span(leader)),
+            ("copies", text_span(counted.len())),
+            ("voters", text_span(voters.len())),
+            ("index", text_span(index)),
         ];
-        let last = case.world.members().find_map(|member| {
+        let last = ctx.world.members().find_map(|member| {
             let node = member.server()?.node();
             node.term_at(index)
         });
-        if last.is_none_or(|last| last <= life.term) {
-            self.say(Some(committed), key!("why.entry.majority"), &fills);
+        if last.is_none_or(|last| last <= history.term) {
+            self.add_text(Some(committed), key!("why.entry.majority"), &args);
         } else {
             // The entry was committed together with one of the leader's own term.
-            self.say(Some(committed), key!("why.entry.with-later"), &fills);
-            self.rule = case.rule(Rule::CommitOwnTerm);
+            self.add_text(Some(committed), key!("why.entry.with-later"), &args);
+            self.rule = ctx.rule_view(Rule::CommitOwnTerm);
         }
     }
 
     /// Adds since when nothing can undo the entry any more, or another one that has its place.
-    pub(super) fn settled(&mut self, case: &Case, life: &Life) {
-        let (at, key) = match life.fate(case.session) {
+    pub(super) fn explain_final_outcome(&mut self, ctx: &Context, history: &EntryHistory) {
+        let (at, key) = match history.outcome(ctx.session) {
             EntryOutcome::Open => return,
             EntryOutcome::Certain(at) => (at, key!("why.entry.certain")),
             EntryOutcome::Gone(at) => (at, key!("why.entry.replaced")),
         };
-        self.say(Some(at), key, &[("index", word(life.index))]);
+        self.add_text(Some(at), key, &[("index", text_span(history.index))]);
     }
 
     /// Adds whose entry has taken the place of one that no member has any more, and since when for good.
-    pub(super) fn replaced(&mut self, case: &Case, life: &Life) {
-        self.too_few_copies(case, life);
-        let there = case
+    pub(super) fn explain_replaced(&mut self, ctx: &Context, history: &EntryHistory) {
+        self.explain_too_few_copies(ctx, history);
+        let entries = ctx
             .world
             .members()
-            .filter_map(|it| members::entry(it, life.index));
-        let other = there.map(|entry| entry.term).max();
-        let elected = case
-            .marked(&|what| matches!(what, MarkerKind::Elected(_, term) if Some(*term) == other));
+            .filter_map(|member| members::log_entry(member, history.index));
+        let other = entries.map(|entry| entry.term).max();
+        let elected = ctx.last_marker_at(
+            &|kind| matches!(kind, MarkerKind::Elected(_, term) if Some(*term) == other),
+        );
         if let Some(at) = elected {
-            let led = |fact: &TraceEventKind| {
-                leader::role_of(fact).is_some_and(|(_, role, _)| role == Role::Leader)
+            let is_election = |kind: &TraceEventKind| {
+                leader::as_role_change(kind).is_some_and(|(_, role, _)| role == Role::Leader)
             };
-            self.tell(case, case.around(at).last(&led));
+            self.add_event(ctx, ctx.ending_at(at).last_event(&is_election));
         }
-        self.settled(case, life);
+        self.explain_final_outcome(ctx, history);
     }
 
     /// Explains why no member has the entry any more.
-    fn gone(&mut self, case: &Case, life: &Life) {
-        self.replaced(case, life);
+    fn explain_discarded(&mut self, ctx: &Context, history: &EntryHistory) {
+        self.explain_replaced(ctx, history);
         // Whatever was dropped before the proposal was another entry.
         let is_later =
-            |event: &&TraceEvent| life.proposed.is_none_or(|(_, at)| at.step < event.step);
-        let dropped = case.recent(&|fact| {
-            matches!(fact, TraceEventKind::Learned { event: Event::Truncated { from, to }, .. }
-                if (*from..=*to).contains(&life.index))
+            |event: &&TraceEvent| history.proposed.is_none_or(|(_, at)| at.step < event.step);
+        let dropped = ctx.recent_event(&|kind| {
+            matches!(kind, TraceEventKind::Learned { event: Event::Truncated { from, to }, .. }
+                if (*from..=*to).contains(&history.index))
         });
         let dropped = dropped.filter(is_later);
-        self.tell(case, dropped);
+        self.add_event(ctx, dropped);
         if dropped.is_none() {
-            let lost = |fact: &TraceEventKind| matches!(fact, TraceEventKind::Crashed { lost_writes, .. } if *lost_writes > 0);
-            self.tell(case, case.recent(&lost).filter(is_later));
+            let lost = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Crashed { lost_writes, .. } if *lost_writes > 0);
+            self.add_event(ctx, ctx.recent_event(&lost).filter(is_later));
         }
         // After a violation (a rule is off, or a disk was replaced), it may have been committed.
-        if !case.session.checker().is_violated() {
-            self.say(None, key!("why.entry.never-committed"), &[]);
+        if !ctx.session.checker().is_violated() {
+            self.add_text(None, key!("why.entry.never-committed"), &[]);
         }
         let rule = match dropped {
             Some(_) => Rule::TruncateOnConflict,
             None => Rule::DurableAck,
         };
-        self.rule = case.rule(rule);
+        self.rule = ctx.rule_view(rule);
     }
 
     /// Explains why the entry is not committed yet.
-    pub(super) fn add_open(&mut self, case: &Case, life: &Life) {
-        self.rule = case.rule(Rule::MajorityQuorum);
-        self.too_few_copies(case, life);
-        self.settled(case, life);
-        let Some(node) = members::leading(case.world) else {
-            self.say(None, key!("why.entry.no-leader"), &[]);
-            self.chain.extend(leader::why(case).chain);
+    pub(super) fn explain_uncommitted(&mut self, ctx: &Context, history: &EntryHistory) {
+        self.rule = ctx.rule_view(Rule::MajorityQuorum);
+        self.explain_too_few_copies(ctx, history);
+        self.explain_final_outcome(ctx, history);
+        let Some(node) = members::leader_node(ctx.world) else {
+            self.add_text(None, key!("why.entry.no-leader"), &[]);
+            self.chain.extend(leader::explain(ctx).chain);
             return;
         };
-        let has_it = life
+        let has_entry = history
             .copy(node.id())
-            .is_some_and(|copy| copy.state.is_there());
-        if !has_it {
-            return self.another_leader(case, life, node);
+            .is_some_and(|copy| copy.state.is_present());
+        if !has_entry {
+            return self.explain_leader_lacks_entry(ctx, history, node);
         }
         let acked: Vec<NodeId> = voters(node)
             .iter()
             .copied()
-            .filter(|id| counts(node, *id, life.index))
+            .filter(|id| has_acked(node, *id, history.index))
             .collect();
         let needed = majority(voters(node).len());
-        let fills = [
-            ("voters", word(voters(node).len())),
-            ("needed", word(needed)),
-            ("copies", word(acked.len())),
-            ("leader", case.member(node.id())),
+        let args = [
+            ("voters", text_span(voters(node).len())),
+            ("needed", text_span(needed)),
+            ("copies", text_span(acked.len())),
+            ("leader", ctx.name_span(node.id())),
         ];
-        if acked.len() >= needed && life.term < node.term() {
-            return self.older_term(case, life, node, &fills);
+        if acked.len() >= needed && history.term < node.term() {
+            return self.explain_older_term(ctx, history, node, &args);
         }
-        self.say(None, key!("why.entry.too-few"), &fills);
+        self.add_text(None, key!("why.entry.too-few"), &args);
         for id in voters(node) {
             if !acked.contains(id)
-                && let Some(copy) = life.copy(*id)
+                && let Some(copy) = history.copy(*id)
             {
-                self.add(missing(case, node, copy, life.index));
+                self.add(missing_ack_reason(ctx, node, copy, history.index));
             }
         }
     }
 
     /// Explains why an entry is not committed although a majority has it: it is of an older term.
-    fn older_term(&mut self, case: &Case, life: &Life, leader: &Node, fills: &[(&str, Span)]) {
-        self.rule = case.rule(Rule::CommitOwnTerm);
-        self.say(None, key!("why.entry.old-majority"), fills);
+    fn explain_older_term(
+        &mut self,
+        ctx: &Context,
+        history: &EntryHistory,
+        leader: &Node,
+        args: &[(&str, TextSpan)],
+    ) {
+        self.rule = ctx.rule_view(Rule::CommitOwnTerm);
+        self.add_text(None, key!("why.entry.old-majority"), args);
         let terms = [
-            ("leader", case.member(leader.id())),
-            ("old", word(life.term)),
-            ("term", word(leader.term())),
+            ("leader", ctx.name_span(leader.id())),
+            ("old", text_span(history.term)),
+            ("term", text_span(leader.term())),
         ];
-        let elected = elected(case, leader).map(at);
-        self.say(elected, key!("why.entry.older-term"), &terms);
-        let mut entries = leader.entries(life.index..);
-        let Some(own) = entries.find(|entry| entry.term == leader.term()) else {
+        let elected = election_event(ctx, leader).map(position_of);
+        self.add_text(elected, key!("why.entry.older-term"), &terms);
+        let mut entries = leader.entries(history.index..);
+        let Some(current) = entries.find(|entry| entry.term == leader.term()) else {
             return;
         };
-        let fills = [("index", word(own.index)), ("term", word(own.term))];
-        let next = reason(None, key!("why.entry.will-follow"), &fills);
-        self.add(Some(next.about(Topic::Entry(own.index, own.term))));
+        let args = [
+            ("index", text_span(current.index)),
+            ("term", text_span(current.term)),
+        ];
+        let next = new_reason(None, key!("why.entry.will-follow"), &args);
+        self.add(Some(
+            next.with_topic(Topic::Entry(current.index, current.term)),
+        ));
         for id in voters(leader) {
-            if !counts(leader, *id, own.index) {
-                let copy = life_of(case, own.index, own.term).copy(*id).cloned();
-                self.add(copy.and_then(|copy| missing(case, leader, &copy, own.index)));
+            if !has_acked(leader, *id, current.index) {
+                let copy = build_history(ctx, current.index, current.term)
+                    .copy(*id)
+                    .cloned();
+                self.add(
+                    copy.and_then(|copy| missing_ack_reason(ctx, leader, &copy, current.index)),
+                );
             }
         }
     }
 
     /// Explains that the leader has no such entry, so the members that have it will drop it.
-    fn another_leader(&mut self, case: &Case, life: &Life, leader: &Node) {
-        self.rule = case.rule(Rule::TruncateOnConflict);
-        let fills = [
-            ("leader", case.member(leader.id())),
-            ("term", word(leader.term())),
-            ("index", word(life.index)),
+    fn explain_leader_lacks_entry(&mut self, ctx: &Context, history: &EntryHistory, leader: &Node) {
+        self.rule = ctx.rule_view(Rule::TruncateOnConflict);
+        let args = [
+            ("leader", ctx.name_span(leader.id())),
+            ("term", text_span(leader.term())),
+            ("index", text_span(history.index)),
         ];
-        let elected = elected(case, leader).map(at);
-        self.say(elected, key!("why.entry.leader-lacks"), &fills);
-        for copy in life.copies.iter().filter(|copy| copy.state.is_there()) {
+        let elected = election_event(ctx, leader).map(position_of);
+        self.add_text(elected, key!("why.entry.leader-lacks"), &args);
+        for copy in history.copies.iter().filter(|copy| copy.state.is_present()) {
             self.chain
-                .push(case.of(copy.member, None, key!("why.entry.will-drop")));
-            self.add(case.barrier(leader.id(), copy.member));
+                .push(ctx.member_reason(copy.member, None, key!("why.entry.will-drop")));
+            self.add(ctx.unreachable_reason(leader.id(), copy.member));
         }
     }
 }
 
 /// The voters, as a leader knew them before a step. Ids are never used twice, so if the voters are the first members
 /// now, they always were.
-pub(super) fn voters_then(case: &Case, leader: NodeId, step: u64) -> Vec<NodeId> {
-    let first: Vec<NodeId> = case.world.options().member_ids().collect();
-    if members::voters(case.world) == first {
+pub(super) fn voters_at_step(ctx: &Context, leader: NodeId, step: u64) -> Vec<NodeId> {
+    let first: Vec<NodeId> = ctx.world.options().member_ids().collect();
+    if members::voters(ctx.world) == first {
         return first;
     }
-    let mut before = case.back().filter(|event| event.step < step);
+    let mut before = ctx.events_rev().filter(|event| event.step < step);
     let voters = before.find_map(|event| match &event.fact {
         TraceEventKind::Learned {
             member,
@@ -280,7 +298,7 @@ fn voters(leader: &Node) -> &[NodeId] {
 }
 
 /// Whether a leader knows that a member has everything up to this index on its disk.
-fn counts(leader: &Node, id: NodeId, index: Index) -> bool {
+fn has_acked(leader: &Node, id: NodeId, index: Index) -> bool {
     if id == leader.id() {
         return leader.persisted_index() >= index;
     }
@@ -290,78 +308,84 @@ fn counts(leader: &Node, id: NodeId, index: Index) -> bool {
 }
 
 /// The election of a leader.
-fn elected<'a>(case: &Case<'a>, leader: &Node) -> Option<&'a TraceEvent> {
-    let led = Some((leader.id(), Role::Leader, leader.term()));
-    case.last(&|fact| leader::role_of(fact) == led)
+fn election_event<'a>(ctx: &Context<'a>, leader: &Node) -> Option<&'a TraceEvent> {
+    let expected = Some((leader.id(), Role::Leader, leader.term()));
+    ctx.last_event(&|kind| leader::as_role_change(kind) == expected)
 }
 
 /// Why a leader does not count a member's copy of an entry.
-fn missing(case: &Case, leader: &Node, copy: &Copy, index: Index) -> Option<Reason> {
+fn missing_ack_reason(
+    ctx: &Context,
+    leader: &Node,
+    copy: &EntryCopy,
+    index: Index,
+) -> Option<Reason> {
     let (from, to) = (leader.id(), copy.member);
-    let member = ("member", case.member(to));
-    let there = copy.state.is_there();
-    let down = case.down(to);
+    let member = ("member", ctx.name_span(to));
+    let has_entry = copy.state.is_present();
+    let down = ctx.down_reason(to);
     if from != to
-        && (down.is_some() || !there)
-        && let Some(barrier) = case.barrier(from, to)
+        && (down.is_some() || !has_entry)
+        && let Some(barrier) = ctx.unreachable_reason(from, to)
     {
         return Some(barrier);
     }
     if copy.state == CopyState::Unsynced || from == to {
-        let stalled = case.stalled(to);
-        let writing = reason(copy.received, key!("why.entry.writing"), &[member]);
-        return Some(stalled.or(case.paused(to)).unwrap_or(writing));
+        let stalled = ctx.disk_stall_reason(to);
+        let writing = new_reason(copy.received, key!("why.entry.writing"), &[member]);
+        return Some(stalled.or(ctx.paused_reason(to)).unwrap_or(writing));
     }
     let is_ack = |envelope: &Envelope| matches!(envelope.message, Message::AppendAccepted { match_index } if match_index >= index);
-    let brings = |envelope: &Envelope| match &envelope.message {
+    let has_copy = |envelope: &Envelope| match &envelope.message {
         Message::AppendRequest { entries, .. } => entries.iter().any(|entry| entry.index == index),
         Message::SnapshotRequest { snapshot } => snapshot.index >= index,
         _ => false,
     };
-    let (way, is, under_way, held, gone): (_, &dyn Fn(&Envelope) -> bool, _, _, _) = if there {
-        (
-            (to, from),
-            &is_ack,
-            key!("why.entry.ack-flies"),
-            key!("why.entry.ack-held"),
-            key!("why.entry.ack-lost"),
-        )
-    } else {
-        (
-            (from, to),
-            &brings,
-            key!("why.entry.copy-flies"),
-            key!("why.entry.copy-held"),
-            key!("why.entry.copy-lost"),
-        )
-    };
-    if let Some((id, flight)) = case.flight(way.0, way.1, is) {
-        let left = flight.arrives.since(case.world.now());
-        let fills = [
+    let (link, pred, in_flight, held, lost_key): (_, &dyn Fn(&Envelope) -> bool, _, _, _) =
+        if has_entry {
+            (
+                (to, from),
+                &is_ack,
+                key!("why.entry.ack-flies"),
+                key!("why.entry.ack-held"),
+                key!("why.entry.ack-lost"),
+            )
+        } else {
+            (
+                (from, to),
+                &has_copy,
+                key!("why.entry.copy-flies"),
+                key!("why.entry.copy-held"),
+                key!("why.entry.copy-lost"),
+            )
+        };
+    if let Some((id, flight)) = ctx.find_in_flight(link.0, link.1, pred) {
+        let left = flight.arrives.since(ctx.world.now());
+        let args = [
             member,
-            ("time", word(crate::wording::describe::length(left))),
+            ("time", text_span(crate::wording::describe::format_us(left))),
         ];
-        let key = flight.held.map_or(under_way, |_| held);
-        return Some(reason(None, key, &fills).about(Topic::Message(id)));
+        let key = flight.held.map_or(in_flight, |_| held);
+        return Some(new_reason(None, key, &args).with_topic(Topic::Message(id)));
     }
-    if there && let Some(barrier) = case.barrier(to, from) {
+    if has_entry && let Some(barrier) = ctx.unreachable_reason(to, from) {
         return Some(barrier);
     }
-    if let Some(lost) = case.lost(way.0, way.1, is) {
-        let mut told = reason(Some(at(lost)), gone, &[member]);
-        told.topic = flight_of(&lost.fact).map(|(id, _)| Topic::Message(id));
-        return Some(told);
+    if let Some(lost) = ctx.last_message_loss(link.0, link.1, pred) {
+        let mut reason = new_reason(Some(position_of(lost)), lost_key, &[member]);
+        reason.topic = packet_of(&lost.fact).map(|(id, _)| Topic::Message(id));
+        return Some(reason);
     }
-    if let Some(waits) = case.awaits_disk(way.0) {
-        return Some(waits);
+    if let Some(reason) = ctx.disk_wait_reason(link.0) {
+        return Some(reason);
     }
-    let probing = leader
-        .progress(to)
-        .is_some_and(|progress| matches!(progress.state, ProgressState::Probe { .. }) && !there);
-    let key = match (probing, there) {
+    let probing = leader.progress(to).is_some_and(|progress| {
+        matches!(progress.state, ProgressState::Probe { .. }) && !has_entry
+    });
+    let key = match (probing, has_entry) {
         (true, _) => key!("why.entry.probing"),
         (_, true) => key!("why.entry.ack-missing"),
         _ => key!("why.entry.not-sent"),
     };
-    Some(reason(None, key, &[member]))
+    Some(new_reason(None, key, &[member]))
 }

@@ -1,11 +1,13 @@
 //! Why is there no leader, or why does this one lead?
 
-use super::case::{Case, LOOK_BACK, reason};
-use super::{Reason, Tone, Topic, Why};
-use crate::members::{campaigner, leading, next_timeout, unfinished_write, voters};
-use crate::packets::at;
-use crate::quorums::best_placed;
-use crate::wording::phrase::word;
+use super::context::{Context, MAX_SCAN_EVENTS, new_reason};
+use super::{Explanation, OutcomeTone, Reason, Topic};
+use crate::fault_tolerance::best_connected_voters;
+use crate::members::{
+    latest_candidate, leader_node, next_election_timeout, unsynced_write, voters,
+};
+use crate::packets::position_of;
+use crate::wording::spans::text_span;
 use quorum_cluster::{TICK_US, TraceEvent, TraceEventKind};
 use quorum_raft::quorum::majority;
 use quorum_raft::rules::Rule;
@@ -13,33 +15,34 @@ use quorum_raft::{Ballot, Event, Node, NodeId, Role, RoleReason, Term, VoteRefus
 use quorum_timeline::{MarkerKind, Position};
 use quorum_words::key;
 
-pub(super) fn why(case: &Case) -> Why {
-    match leading(case.world) {
-        Some(leader) => leads(case, leader),
-        None => nobody(case),
+pub(super) fn explain(ctx: &Context) -> Explanation {
+    match leader_node(ctx.world) {
+        Some(leader) => explain_election(ctx, leader),
+        None => explain_no_leader(ctx),
     }
 }
 
 /// The question: why this one leads, or why nobody does.
-pub(super) fn question(case: &Case) -> Why {
-    match leading(case.world) {
+pub(super) fn question(ctx: &Context) -> Explanation {
+    match leader_node(ctx.world) {
         Some(leader) => {
-            let name = [("member", case.member(leader.id()))];
-            Why::new(Tone::Good, key!("why.leader.leads?"), &name)
+            let name = [("member", ctx.name_span(leader.id()))];
+            Explanation::new(OutcomeTone::Good, key!("why.leader.leads?"), &name)
         }
-        None => Why::new(Tone::Open, key!("why.leader.none?"), &[]),
+        None => Explanation::new(OutcomeTone::Open, key!("why.leader.none?"), &[]),
     }
 }
 
 /// How the leader was elected.
-fn leads(case: &Case, leader: &Node) -> Why {
+fn explain_election(ctx: &Context, leader: &Node) -> Explanation {
     let (id, term) = (leader.id(), leader.term());
-    let mut why = question(case);
+    let mut why = question(ctx);
     // It may have been elected long ago.
-    let elected = case.marked(&|what| *what == MarkerKind::Elected(id, term));
-    let case = &case.around(elected.unwrap_or(case.session.position()));
-    let campaign = |fact: &TraceEventKind| role_of(fact) == Some((id, Role::Candidate, term));
-    let votes = |fact: &TraceEventKind| match fact {
+    let elected = ctx.last_marker_at(&|kind| *kind == MarkerKind::Elected(id, term));
+    let ctx = &ctx.ending_at(elected.unwrap_or(ctx.session.position()));
+    let campaign =
+        |kind: &TraceEventKind| as_role_change(kind) == Some((id, Role::Candidate, term));
+    let votes = |kind: &TraceEventKind| match kind {
         TraceEventKind::Learned { member, event } if *member == id => match event {
             Event::VoteCounted { verdict, pre, .. } => !pre && *verdict == VoteVerdict::Granted,
             Event::RoleChanged { term: changed, .. } => *changed == term,
@@ -47,67 +50,71 @@ fn leads(case: &Case, leader: &Node) -> Why {
         },
         _ => false,
     };
-    let election = case.since(&campaign, &votes);
-    why.add(election.first().and_then(|first| silent(case, first)));
-    let began = election.first().filter(|first| campaign(&first.fact));
-    why.add(began.and_then(|began| first_timer(case, id, began)));
+    let election = ctx.events_since(&campaign, &votes);
+    why.add(
+        election
+            .first()
+            .and_then(|first| old_leader_disk_reason(ctx, first)),
+    );
+    let start = election.first().filter(|first| campaign(&first.fact));
+    why.add(start.and_then(|start| first_timeout_reason(ctx, id, start)));
     for event in &election {
-        why.tell(case, Some(event));
-        if began == Some(event) {
-            let fills = [
-                ("member", case.member(id)),
-                ("needed", word(majority(voters(case.world).len()))),
+        why.add_event(ctx, Some(event));
+        if start == Some(event) {
+            let args = [
+                ("member", ctx.name_span(id)),
+                ("needed", text_span(majority(voters(ctx.world).len()))),
             ];
-            why.say(Some(at(event)), key!("why.leader.own-vote"), &fills);
+            why.add_text(Some(position_of(event)), key!("why.leader.own-vote"), &args);
         }
     }
-    why.rule = case.rule(Rule::MajorityQuorum);
+    why.rule = ctx.rule_view(Rule::MajorityQuorum);
     why
 }
 
 /// Why it was this member that campaigned: its timer ran out before those of the others. `None` if it was told to.
-fn first_timer(case: &Case, id: NodeId, campaign: &TraceEvent) -> Option<Reason> {
-    let ran_out = case.last(&|fact| {
-        matches!(fact, TraceEventKind::Learned { member, event: Event::RoleChanged { reason, .. } }
+fn first_timeout_reason(ctx: &Context, id: NodeId, campaign: &TraceEvent) -> Option<Reason> {
+    let timeout = ctx.last_event(&|kind| {
+        matches!(kind, TraceEventKind::Learned { member, event: Event::RoleChanged { reason, .. } }
             if (*member, *reason) == (id, RoleReason::ElectionTimeout))
     })?;
-    let raft = &case.world.options().raft;
+    let raft = &ctx.world.options().raft;
     let longest_us = raft.election_timeout_max * TICK_US;
     // Only a pre-vote lies between the timeout and the campaign, which takes less time than another timeout.
-    if campaign.time.since(ran_out.time) > longest_us {
+    if campaign.time.since(timeout.time) > longest_us {
         return None;
     }
-    let fills = [
-        ("member", case.member(id)),
-        ("from", word(raft.election_timeout)),
-        ("to", word(raft.election_timeout_max)),
+    let args = [
+        ("member", ctx.name_span(id)),
+        ("from", text_span(raft.election_timeout)),
+        ("to", text_span(raft.election_timeout_max)),
     ];
-    let at = Some(at(ran_out));
-    Some(reason(at, key!("why.leader.first-timer"), &fills))
+    let at = Some(position_of(timeout));
+    Some(new_reason(at, key!("why.leader.first-timer"), &args))
 }
 
 /// Why the others heard nothing of the last leader before this campaign: it was waiting for its disk.
-fn silent(case: &Case, campaign: &TraceEvent) -> Option<Reason> {
-    let raft = &case.world.options().raft;
+fn old_leader_disk_reason(ctx: &Context, campaign: &TraceEvent) -> Option<Reason> {
+    let raft = &ctx.world.options().raft;
     if raft.async_storage_writes {
         return None;
     }
     let before = || {
-        let facts = case.back().take(LOOK_BACK);
-        facts.skip_while(|event| event.step >= campaign.step)
+        let events = ctx.events_rev().take(MAX_SCAN_EVENTS);
+        events.skip_while(|event| event.step >= campaign.step)
     };
-    let roles = before().filter_map(|event| role_of(&event.fact));
+    let roles = before().filter_map(|event| as_role_change(&event.fact));
     let (leader, ..) = { roles }.find(|(_, role, _)| *role == Role::Leader)?;
-    let began = unfinished_write(before(), leader).map(at);
+    let start = unsynced_write(before(), leader).map(position_of);
     let heartbeat_us = raft.heartbeat_interval * TICK_US;
-    let is_long = |began: &Position| campaign.time.since(began.time) >= heartbeat_us;
-    let began = began.filter(is_long)?;
-    Some(case.of(leader, Some(began), key!("why.leader.silent")))
+    let is_long = |start: &Position| campaign.time.since(start.time) >= heartbeat_us;
+    let start = start.filter(is_long)?;
+    Some(ctx.member_reason(leader, Some(start), key!("why.leader.silent")))
 }
 
 /// The member, its new role and its term, if the fact is a change of role.
-pub(super) fn role_of(fact: &TraceEventKind) -> Option<(NodeId, Role, Term)> {
-    match fact {
+pub(super) fn as_role_change(kind: &TraceEventKind) -> Option<(NodeId, Role, Term)> {
+    match kind {
         TraceEventKind::Learned {
             member,
             event: Event::RoleChanged { role, term, .. },
@@ -116,85 +123,92 @@ pub(super) fn role_of(fact: &TraceEventKind) -> Option<(NodeId, Role, Term)> {
     }
 }
 
-fn nobody(case: &Case) -> Why {
-    let mut why = question(case);
-    why.last_leader(case);
-    if why.too_few(case) {
+fn explain_no_leader(ctx: &Context) -> Explanation {
+    let mut why = question(ctx);
+    why.explain_last_leader(ctx);
+    if why.explain_if_no_quorum(ctx) {
         return why;
     }
-    match campaigner(case.world) {
-        Some(candidate) => why.campaign(case, candidate),
-        None => why.timers(case),
+    match latest_candidate(ctx.world) {
+        Some(candidate) => why.explain_campaign(ctx, candidate),
+        None => why.explain_election_timers(ctx),
     }
     why
 }
 
-impl Why {
+impl Explanation {
     /// Adds who led before, and how that ended. The outline of the run knows when, since a long run takes long to read.
-    fn last_leader(&mut self, case: &Case) {
-        let is_election = |what: &MarkerKind| matches!(what, MarkerKind::Elected(..));
-        let Some(at) = case.marked(&is_election) else {
-            self.say(None, key!("why.leader.never"), &[]);
+    fn explain_last_leader(&mut self, ctx: &Context) {
+        let is_election = |kind: &MarkerKind| matches!(kind, MarkerKind::Elected(..));
+        let Some(at) = ctx.last_marker_at(&is_election) else {
+            self.add_text(None, key!("why.leader.never"), &[]);
             return;
         };
-        let led =
-            |fact: &TraceEventKind| role_of(fact).filter(|(_, role, _)| *role == Role::Leader);
-        let elected = case.around(at).last(&|fact| led(fact).is_some());
-        let leader = elected.and_then(|event| led(&event.fact));
-        self.tell(case, elected);
-        if let (Some((leader, ..)), Some(at)) = (leader, case.vacant_since()) {
-            let ended = case.around(at).last(&|fact| concerns(fact, leader));
-            self.tell(case, ended);
+        let as_election = |kind: &TraceEventKind| {
+            as_role_change(kind).filter(|(_, role, _)| *role == Role::Leader)
+        };
+        let elected = ctx
+            .ending_at(at)
+            .last_event(&|kind| as_election(kind).is_some());
+        let leader = elected.and_then(|event| as_election(&event.fact));
+        self.add_event(ctx, elected);
+        if let (Some((leader, ..)), Some(at)) = (leader, ctx.leaderless_since()) {
+            let ended = ctx
+                .ending_at(at)
+                .last_event(&|kind| ends_leadership(kind, leader));
+            self.add_event(ctx, ended);
         }
     }
 
     /// Whether no side of the network has a running majority. If so, explains it.
-    fn too_few(&mut self, case: &Case) -> bool {
-        let voters = voters(case.world);
+    fn explain_if_no_quorum(&mut self, ctx: &Context) -> bool {
+        let voters = voters(ctx.world);
         let needed = majority(voters.len());
-        let together = best_placed(case.world, &voters);
-        let most = together.len();
-        if most >= needed {
+        let connected = best_connected_voters(ctx.world, &voters);
+        let largest = connected.len();
+        if largest >= needed {
             return false;
         }
-        let fills = [
-            ("most", word(most)),
-            ("voters", word(voters.len())),
-            ("needed", word(needed)),
+        let args = [
+            ("most", text_span(largest)),
+            ("voters", text_span(voters.len())),
+            ("needed", text_span(needed)),
         ];
-        self.say(None, key!("why.leader.too-few"), &fills);
+        self.add_text(None, key!("why.leader.too-few"), &args);
         for id in &voters {
-            self.add(case.down(*id));
-            self.add(case.paused(*id));
+            self.add(ctx.down_reason(*id));
+            self.add(ctx.paused_reason(*id));
         }
         // Running voters that are cut off from these, in either direction.
-        if let Some(centre) = together.first() {
-            let runs = |id: NodeId| case.down(id).is_none() && case.paused(id).is_none();
-            let mut apart = voters
+        if let Some(centre) = connected.first() {
+            let is_running =
+                |id: NodeId| ctx.down_reason(id).is_none() && ctx.paused_reason(id).is_none();
+            let mut cut_off = voters
                 .iter()
-                .filter(|id| !together.contains(id) && runs(**id));
-            let cut = apart.find_map(|other| {
-                let there = case.barrier(*centre, *other);
-                there.or_else(|| case.barrier(*other, *centre))
+                .filter(|id| !connected.contains(id) && is_running(**id));
+            let cut = cut_off.find_map(|other| {
+                let outbound = ctx.unreachable_reason(*centre, *other);
+                outbound.or_else(|| ctx.unreachable_reason(*other, *centre))
             });
             self.add(cut);
         }
-        self.rule = case.rule(Rule::MajorityQuorum);
+        self.rule = ctx.rule_view(Rule::MajorityQuorum);
         true
     }
 
     /// Explains a campaign that is under way.
-    fn campaign(&mut self, case: &Case, candidate: &Node) {
+    fn explain_campaign(&mut self, ctx: &Context, candidate: &Node) {
         let (id, pre) = (candidate.id(), candidate.role() == Role::PreCandidate);
-        let began = case.last(&|fact| {
-            role_of(fact).is_some_and(|(member, role, _)| (member, role) == (id, candidate.role()))
+        let start = ctx.last_event(&|kind| {
+            as_role_change(kind)
+                .is_some_and(|(member, role, _)| (member, role) == (id, candidate.role()))
         });
         let ballots = candidate.ballots();
         let granted = |(_, ballot): &&(NodeId, Option<Ballot>)| *ballot == Some(Ballot::Granted);
-        let fills = [
-            ("member", case.member(id)),
-            ("votes", word(ballots.iter().filter(granted).count())),
-            ("needed", word(majority(ballots.len()))),
+        let args = [
+            ("member", ctx.name_span(id)),
+            ("votes", text_span(ballots.iter().filter(granted).count())),
+            ("needed", text_span(majority(ballots.len()))),
         ];
         let (key, rule) = match pre {
             true => (key!("why.leader.pre-campaign"), Rule::PreVote),
@@ -204,8 +218,8 @@ impl Why {
             true => candidate.term().next(),
             false => candidate.term(),
         };
-        self.say(began.map(at), key, &fills);
-        self.rule = case.rule(rule);
+        self.add_text(start.map(position_of), key, &args);
+        self.rule = ctx.rule_view(rule);
         for (voter, ballot) in ballots {
             if voter == id || ballot == Some(Ballot::Granted) {
                 continue;
@@ -216,69 +230,75 @@ impl Why {
                 term,
                 pre,
             };
-            let refused = refusal(case, (id, voter), term, pre);
+            let refused = find_vote_refusal(ctx, (id, voter), term, pre);
             if let Some((event, reason)) = refused {
                 if let VoteRefusal::LogBehind { .. } = reason {
-                    self.rule = case.rule(Rule::UpToDateLog);
+                    self.rule = ctx.rule_view(Rule::UpToDateLog);
                 }
-                self.add(case.fact(event).map(|told| told.about(vote)));
-            } else if let Some(obstacle) = case.barrier(id, voter).or(case.awaits_disk(voter)) {
-                self.add(Some(obstacle.about(vote)));
+                self.add(ctx.event_reason(event).map(|r| r.with_topic(vote)));
+            } else if let Some(obstacle) = ctx
+                .unreachable_reason(id, voter)
+                .or(ctx.disk_wait_reason(voter))
+            {
+                self.add(Some(obstacle.with_topic(vote)));
             } else {
-                let fills = [("voter", case.member(voter)), ("member", case.member(id))];
-                let silence = reason(None, key!("why.leader.no-answer"), &fills);
-                self.add(Some(silence.about(vote)));
+                let args = [
+                    ("voter", ctx.name_span(voter)),
+                    ("member", ctx.name_span(id)),
+                ];
+                let silence = new_reason(None, key!("why.leader.no-answer"), &args);
+                self.add(Some(silence.with_topic(vote)));
             }
         }
     }
 
     /// Explains that nobody campaigns yet, since the election timers are still running.
-    fn timers(&mut self, case: &Case) {
-        let changed = case.last(&|fact| role_of(fact).is_some());
+    fn explain_election_timers(&mut self, ctx: &Context) {
+        let changed = ctx.last_event(&|kind| as_role_change(kind).is_some());
         let split = changed.filter(|event| {
             matches!(&event.fact, TraceEventKind::Learned { event: Event::RoleChanged { reason, .. }, .. }
                 if *reason == RoleReason::ElectionLost)
         });
-        self.tell(case, split);
-        if let Some((false, ticks, id)) = next_timeout(case.world) {
-            let fills = [("member", case.member(id)), ("ms", word(ticks))];
-            self.say(None, key!("why.leader.timer"), &fills);
+        self.add_event(ctx, split);
+        if let Some((false, ticks, id)) = next_election_timeout(ctx.world) {
+            let args = [("member", ctx.name_span(id)), ("ms", text_span(ticks))];
+            self.add_text(None, key!("why.leader.timer"), &args);
         }
-        self.rule = case.rule(Rule::RandomTimeouts);
+        self.rule = ctx.rule_view(Rule::RandomTimeouts);
     }
 }
 
 /// Whether a fact ends a leadership of this member.
-fn concerns(fact: &TraceEventKind, leader: NodeId) -> bool {
-    match fact {
+fn ends_leadership(kind: &TraceEventKind, leader: NodeId) -> bool {
+    match kind {
         TraceEventKind::Crashed { member, .. } => *member == leader,
-        _ => role_of(fact).is_some_and(|(member, ..)| member == leader),
+        _ => as_role_change(kind).is_some_and(|(member, ..)| member == leader),
     }
 }
 
 /// The refusal of a vote, and its reason.
-pub(super) fn refusal<'a>(
-    case: &Case<'a>,
+pub(super) fn find_vote_refusal<'a>(
+    ctx: &Context<'a>,
     (candidate, voter): (NodeId, NodeId),
     term: Term,
     pre: bool,
 ) -> Option<(&'a TraceEvent, VoteRefusal)> {
-    let wanted = |fact: &TraceEventKind| match fact {
+    let as_refusal = |kind: &TraceEventKind| match kind {
         TraceEventKind::Learned {
             member,
             event:
                 Event::VoteRefused {
-                    candidate: asks,
+                    candidate: requester,
                     term: for_term,
                     pre: only_pre,
                     reason,
                 },
-        } if (*member, *asks, *for_term, *only_pre) == (voter, candidate, term, pre) => {
+        } if (*member, *requester, *for_term, *only_pre) == (voter, candidate, term, pre) => {
             Some(*reason)
         }
         _ => None,
     };
-    let event = case.recent(&|fact| wanted(fact).is_some())?;
-    let reason = wanted(&event.fact)?;
+    let event = ctx.recent_event(&|kind| as_refusal(kind).is_some())?;
+    let reason = as_refusal(&event.fact)?;
     Some((event, reason))
 }

@@ -1,11 +1,11 @@
 //! What does a message say, and what became of it?
 
-use super::case::{Case, envelope};
+use super::context::{Context, raft_envelope};
 use super::vote::MessageFate;
-use super::{Tone, Topic, Why};
-use crate::frame::Span;
-use crate::packets::{at, ends_of, flight_of, vote_of};
-use crate::wording::phrase::word;
+use super::{Explanation, OutcomeTone, Topic};
+use crate::frame::TextSpan;
+use crate::packets::{classify_vote_message, endpoints_of, packet_of, position_of};
+use crate::wording::spans::text_span;
 use quorum_cluster::{Address, LossReason, Packet, TraceEvent, TraceEventKind};
 use quorum_raft::Message;
 use quorum_raft::rules::Rule;
@@ -13,67 +13,71 @@ use quorum_sim::FlightId;
 use quorum_words::key;
 
 /// How many facts of the step in which a message arrived are shown.
-const CONSEQUENCES: usize = 6;
+const MAX_EFFECTS_SHOWN: usize = 6;
 
-pub(super) fn why(case: &Case, flight: FlightId) -> Why {
-    let is_sending = |fact: &TraceEventKind| matches!(fact, TraceEventKind::Sent { flight: id, .. } | TraceEventKind::Duplicated { flight: id, .. } if *id == flight);
-    let way = MessageFate::of(case, case.recent(&is_sending));
-    let sent = way.sent.map(|sent| &sent.fact);
-    let message = sent.and_then(|sent| Some((ends_of(sent)?, flight_of(sent)?)));
+pub(super) fn explain(ctx: &Context, flight: FlightId) -> Explanation {
+    let is_sending = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Sent { flight: id, .. } | TraceEventKind::Duplicated { flight: id, .. } if *id == flight);
+    let fate = MessageFate::from_send(ctx, ctx.recent_event(&is_sending));
+    let sent = fate.sent.map(|sent| &sent.fact);
+    let message = sent.and_then(|sent| Some((endpoints_of(sent)?, packet_of(sent)?)));
     let Some(((from, to), (_, packet))) = message else {
-        return Why::new(Tone::Open, key!("why.message.none"), &[]);
+        return Explanation::new(OutcomeTone::Open, key!("why.message.none"), &[]);
     };
-    let fills = [
-        ("label", Span::Code(case.names.packet_label(packet).label)),
-        ("from", name(case, from)),
-        ("to", name(case, to)),
+    let args = [
+        (
+            "label",
+            TextSpan::Code(ctx.names.packet_label(packet).label),
+        ),
+        ("from", address_span(ctx, from)),
+        ("to", address_span(ctx, to)),
     ];
-    let mut why = Why::new(Tone::Open, key!("why.message?"), &fills);
-    why.tell(case, way.sent);
-    why.fate(case, way);
+    let mut why = Explanation::new(OutcomeTone::Open, key!("why.message?"), &args);
+    why.add_event(ctx, fate.sent);
+    why.add_message_fate(ctx, fate);
     why.chain.iter_mut().for_each(|reason| reason.topic = None);
     if let Some(sent) = why.chain.first_mut() {
-        sent.topic = about(packet);
+        sent.topic = packet_topic(packet);
     }
-    match way.end.map(|end| (end, &end.fact)) {
+    match fate.last_event.map(|end| (end, &end.fact)) {
         Some((end, TraceEventKind::Delivered { .. })) => {
-            why.tone = Tone::Good;
-            why.consequences(case, end);
+            why.tone = OutcomeTone::Good;
+            why.explain_effects(ctx, end);
         }
         Some((_, TraceEventKind::Lost { reason, .. })) => {
-            why.tone = Tone::Bad;
-            let is_barred = matches!(reason, LossReason::Cut | LossReason::ReceiverCrashed);
-            if let (Address::Member(from), Address::Member(to), true) = (from, to, is_barred) {
-                why.add(case.barrier(from, to));
+            why.tone = OutcomeTone::Bad;
+            let is_blocked = matches!(reason, LossReason::Cut | LossReason::ReceiverCrashed);
+            if let (Address::Member(from), Address::Member(to), true) = (from, to, is_blocked) {
+                why.add(ctx.unreachable_reason(from, to));
             }
         }
         _ => {}
     }
-    why.rule = envelope(packet).and_then(|envelope| case.rule(rule(&envelope.message)));
+    why.rule =
+        raft_envelope(packet).and_then(|envelope| ctx.rule_view(related_rule(&envelope.message)));
     why
 }
 
-fn name(case: &Case, address: Address) -> Span {
+fn address_span(ctx: &Context, address: Address) -> TextSpan {
     match address {
-        Address::Member(id) => case.member(id),
-        client => word(client),
+        Address::Member(id) => ctx.name_span(id),
+        client => text_span(client),
     }
 }
 
 /// What the message is about.
-fn about(packet: &Packet) -> Option<Topic> {
+fn packet_topic(packet: &Packet) -> Option<Topic> {
     let envelope = match packet {
         Packet::Request { operation, .. } | Packet::Response { operation, .. } => {
             return Some(Topic::Operation(*operation));
         }
-        packet => envelope(packet)?,
+        packet => raft_envelope(packet)?,
     };
     if let Message::AppendRequest { entries, .. } = &envelope.message {
         let last = entries.last()?;
         return Some(Topic::Entry(last.index, last.term));
     }
-    let (asks, pre) = vote_of(&envelope.message)?;
-    let (candidate, voter) = match asks {
+    let (is_request, pre) = classify_vote_message(&envelope.message)?;
+    let (candidate, voter) = match is_request {
         true => (envelope.from, envelope.to),
         false => (envelope.to, envelope.from),
     };
@@ -85,29 +89,29 @@ fn about(packet: &Packet) -> Option<Topic> {
     })
 }
 
-impl Why {
+impl Explanation {
     /// Adds what happened in the step in which the message arrived.
-    fn consequences(&mut self, case: &Case, arrival: &TraceEvent) {
-        let facts = case.step(arrival.step);
-        let learned = facts.filter(|e| {
+    fn explain_effects(&mut self, ctx: &Context, arrival: &TraceEvent) {
+        let events = ctx.events_in_step(arrival.step);
+        let learned = events.filter(|e| {
             matches!(
                 e.fact,
                 TraceEventKind::Learned { .. } | TraceEventKind::Returned { .. }
             )
         });
         let learned: Vec<&TraceEvent> = learned.collect();
-        for event in learned.iter().rev().take(CONSEQUENCES) {
-            self.tell(case, Some(event));
+        for event in learned.iter().rev().take(MAX_EFFECTS_SHOWN) {
+            self.add_event(ctx, Some(event));
         }
-        let arrived = flight_of(&arrival.fact).and_then(|(_, packet)| envelope(packet));
+        let arrived = packet_of(&arrival.fact).and_then(|(_, packet)| raft_envelope(packet));
         if learned.is_empty() && arrived.is_some() {
-            self.say(Some(at(arrival)), key!("why.message.nothing"), &[]);
+            self.add_text(Some(position_of(arrival)), key!("why.message.nothing"), &[]);
         }
     }
 }
 
 /// The rule that the message serves.
-fn rule(message: &Message) -> Rule {
+fn related_rule(message: &Message) -> Rule {
     match message {
         Message::AppendRequest { .. } | Message::AppendRejected { .. } => Rule::ConsistencyCheck,
         Message::AppendAccepted { .. } => Rule::DurableAck,

@@ -3,27 +3,27 @@
 //! Everything is read from the trace and from the state at the playhead. One module per kind of
 //! question; `case` looks up facts and names what stands between two members.
 
-mod case;
+mod context;
 mod discarded;
 mod entry;
+mod history;
 mod leader;
-mod lease;
-mod life;
+mod leader_lease;
 mod message;
-mod offers;
 mod operation;
-mod start;
+mod start_failure;
+mod suggestions;
 mod violation;
 mod vote;
 
-pub(crate) use life::life_until_answer;
-pub use life::{Copy, CopyState, Life, life};
-pub use offers::{Offer, offers, present};
+pub(crate) use history::entry_history_until_response;
+pub use history::{CopyState, EntryCopy, EntryHistory, entry_history};
+pub use suggestions::{SuggestedQuestion, default_topic, suggest_questions};
 
-use crate::frame::Span;
+use crate::frame::TextSpan;
 use crate::rules;
-use crate::wording::phrase::phrase;
-use case::Case;
+use crate::wording::spans::tr_spans;
+use context::Context;
 use quorum_cluster::{OperationId, Property};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::FlightId;
@@ -58,9 +58,9 @@ pub enum Topic {
 
 /// The answer to a question.
 #[derive(Clone, PartialEq, Debug)]
-pub struct Why {
-    pub question: Vec<Span>,
-    pub tone: Tone,
+pub struct Explanation {
+    pub question: Vec<TextSpan>,
+    pub tone: OutcomeTone,
     /// The facts, each the reason of the next.
     pub chain: Vec<Reason>,
     /// The rule behind it.
@@ -69,7 +69,7 @@ pub struct Why {
 
 /// Whether something goes well.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Tone {
+pub enum OutcomeTone {
     /// Committed, granted, answered.
     Good,
     /// Waiting, or unknown.
@@ -81,7 +81,7 @@ pub enum Tone {
 /// A link of the chain in an answer.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Reason {
-    pub sentence: Vec<Span>,
+    pub sentence: Vec<TextSpan>,
     /// When it happened; `None` for a conclusion.
     pub at: Option<Position>,
     /// What people can ask about next.
@@ -102,29 +102,29 @@ pub struct RuleView {
 }
 
 /// Answers a question about the state at the playhead.
-pub fn why(session: &Session, topic: Topic) -> Why {
-    let case = Case::new(session);
+pub fn explain(session: &Session, topic: Topic) -> Explanation {
+    let ctx = Context::new(session);
     match topic {
-        Topic::Entry(index, term) => entry::why(&case, index, term),
-        Topic::Message(flight) => message::why(&case, flight),
+        Topic::Entry(index, term) => entry::explain(&ctx, index, term),
+        Topic::Message(flight) => message::explain(&ctx, flight),
         Topic::Vote {
             candidate,
             voter,
             term,
             pre,
-        } => vote::why(&case, (candidate, voter), term, pre),
-        Topic::Leader => leader::why(&case),
-        Topic::Operation(id) => operation::why(&case, id),
-        Topic::Start(member) => start::why(&case, member),
-        Topic::Violation(step) => violation::why(&case, step),
+        } => vote::explain(&ctx, (candidate, voter), term, pre),
+        Topic::Leader => leader::explain(&ctx),
+        Topic::Operation(id) => operation::explain(&ctx, id),
+        Topic::Start(member) => start_failure::explain(&ctx, member),
+        Topic::Violation(step) => violation::explain(&ctx, step),
     }
 }
 
-impl Why {
+impl Explanation {
     /// An answer without any facts yet.
-    fn new(tone: Tone, question: Key, fills: &[(&str, Span)]) -> Why {
-        Why {
-            question: phrase(question, fills),
+    fn new(tone: OutcomeTone, question: Key, args: &[(&str, TextSpan)]) -> Explanation {
+        Explanation {
+            question: tr_spans(question, args),
             tone,
             chain: Vec::new(),
             rule: None,
@@ -133,12 +133,24 @@ impl Why {
 }
 
 impl RuleView {
-    fn of_property(property: Property) -> Option<RuleView> {
+    fn for_property(property: Property) -> Option<RuleView> {
         Some(RuleView {
-            sentence: rules::demand(property),
-            property: rules::named(property.name()),
-            section: rules::origin(property),
+            sentence: rules::property_description(property),
+            property: rules::translate_property_name(property.name()),
+            section: rules::property_source(property),
             off: None,
         })
     }
+}
+
+quorum_base::deprecated_aliases! {
+    "EntryCopy" => pub type Copy = EntryCopy;
+    "EntryHistory" => pub type Life = EntryHistory;
+    "Explanation" => pub type Why = Explanation;
+    "OutcomeTone" => pub use self::OutcomeTone as Tone;
+    "SuggestedQuestion" => pub type Offer = SuggestedQuestion;
+    "default_topic" => pub fn present(session: &quorum_timeline::Session) -> crate::inspector::why::Topic { default_topic(session) }
+    "entry_history" => pub fn life(session: &quorum_timeline::Session, index: quorum_raft::Index, term: quorum_raft::Term) -> crate::inspector::why::EntryHistory { entry_history(session, index, term) }
+    "explain" => pub fn why(session: &quorum_timeline::Session, topic: crate::inspector::why::Topic) -> crate::inspector::why::Explanation { explain(session, topic) }
+    "suggest_questions" => pub fn offers(session: &quorum_timeline::Session) -> Vec<crate::inspector::why::SuggestedQuestion> { suggest_questions(session) }
 }

@@ -1,16 +1,16 @@
 //! Why does a command wait, why did it fail, and why is its answer old?
 
-use super::case::{Case, LOOK_BACK, acted, envelope, reason};
-use super::life::{Copy, CopyState, Life, is_there, life_of};
+use super::context::{Context, MAX_SCAN_EVENTS, as_action, new_reason, raft_envelope};
+use super::history::{CopyState, EntryCopy, EntryHistory, any_member_has, build_history};
 use super::vote::MessageFate;
-use super::{Reason, Tone, Topic, Why, leader, lease};
-use crate::attempts::{is_retried, operation};
-use crate::frame::Span;
-use crate::members::leading;
-use crate::packets::{at, carries, flight_of};
-use crate::wording::labels::call_line;
+use super::{Explanation, OutcomeTone, Reason, Topic, leader, leader_lease};
+use crate::frame::TextSpan;
+use crate::members::leader_node;
+use crate::packets::{carries_operation, packet_of, position_of};
+use crate::retries::{find_operation, is_retried};
+use crate::wording::labels::format_call;
 use crate::wording::names::duration;
-use crate::wording::phrase::{phrase, word};
+use crate::wording::spans::{text_span, tr_spans};
 use quorum_base::SharedSort;
 use quorum_cluster::{
     Action, Call, ClientError, Operation, OperationId, Outcome, Packet, TraceEvent, TraceEventKind,
@@ -22,339 +22,368 @@ use quorum_timeline::{EntryOutcome, Position};
 use quorum_words::key;
 
 /// A disk that takes longer for a write is slow, in microseconds.
-const SLOW_US: u64 = 10_000;
+const SLOW_DISK_US: u64 = 10_000;
 /// So many operations before a read are looked at for what clients knew.
-const KNOWN: usize = 200;
+const MAX_SCAN_OPERATIONS: usize = 200;
 
-/// The question. `old`: the answer shows an older state than there was.
-fn question(case: &Case, operation: &Operation, old: bool) -> Why {
+/// The question. `is_stale`: the answer shows an older state than there was.
+fn question_for(ctx: &Context, operation: &Operation, is_stale: bool) -> Explanation {
     let outcome = operation.returned.as_ref().map(|(_, outcome)| outcome);
-    let command = [("command", Span::Code(call_line(&operation.call)))];
+    let command = [("command", TextSpan::Code(format_call(&operation.call)))];
     let (key, tone) = match outcome {
-        None => (key!("why.operation.waits?"), Tone::Open),
-        Some(Outcome::Answered(_)) if old => (key!("why.operation.old?"), Tone::Open),
-        Some(Outcome::Answered(_)) => (key!("why.operation.done?"), Tone::Good),
-        Some(Outcome::Failed(_)) if is_retried(case.session, operation) => {
-            (key!("why.operation.retried?"), Tone::Open)
+        None => (key!("why.operation.waits?"), OutcomeTone::Open),
+        Some(Outcome::Answered(_)) if is_stale => (key!("why.operation.old?"), OutcomeTone::Open),
+        Some(Outcome::Answered(_)) => (key!("why.operation.done?"), OutcomeTone::Good),
+        Some(Outcome::Failed(_)) if is_retried(ctx.session, operation) => {
+            (key!("why.operation.retried?"), OutcomeTone::Open)
         }
         Some(Outcome::Failed(error)) if error.is_definite_failure() => {
-            (key!("why.operation.failed?"), Tone::Bad)
+            (key!("why.operation.failed?"), OutcomeTone::Bad)
         }
-        Some(Outcome::Failed(_)) => (key!("why.operation.failed?"), Tone::Open),
+        Some(Outcome::Failed(_)) => (key!("why.operation.failed?"), OutcomeTone::Open),
     };
-    Why::new(tone, key, &command)
+    Explanation::new(tone, key, &command)
 }
 
 /// The question, as far as the clients themselves know what to ask.
-pub(super) fn offer(case: &Case, id: OperationId) -> Why {
-    match operation(case.session.operations(), id) {
-        Some(operation) => question(case, operation, is_outdated(case, operation)),
-        None => Why::new(Tone::Open, key!("why.operation.none"), &[]),
+pub(super) fn question(ctx: &Context, id: OperationId) -> Explanation {
+    match find_operation(ctx.session.operations(), id) {
+        Some(operation) => question_for(ctx, operation, is_known_stale(ctx, operation)),
+        None => Explanation::new(OutcomeTone::Open, key!("why.operation.none"), &[]),
     }
 }
 
 /// Whether a client had been told of a newer state before this was asked.
-fn is_outdated(case: &Case, operation: &Operation) -> bool {
+fn is_known_stale(ctx: &Context, operation: &Operation) -> bool {
     let revision = |operation: &Operation| match &operation.returned {
-        Some((at, Outcome::Answered(answer))) => Some((*at, answer.revision())),
+        Some((at, Outcome::Answered(response))) => Some((*at, response.revision())),
         _ => None,
     };
     let (Some((_, shown)), Some(Request::Range(_))) = (revision(operation), operation.request())
     else {
         return false;
     };
-    let place = usize::try_from(operation.id.0).unwrap_or(usize::MAX);
-    let latest = place.saturating_sub(KNOWN)..place;
-    let all = case.session.operations();
-    let mut known = latest.filter_map(|place| revision(all.get(place)?));
+    let index = usize::try_from(operation.id.0).unwrap_or(usize::MAX);
+    let latest = index.saturating_sub(MAX_SCAN_OPERATIONS)..index;
+    let all = ctx.session.operations();
+    let mut known = latest.filter_map(|index| revision(all.get(index)?));
     known.any(|(at, known)| at <= operation.called && known > shown)
 }
 
-pub(super) fn why(case: &Case, id: OperationId) -> Why {
-    let Some(operation) = operation(case.session.operations(), id) else {
-        return offer(case, id);
+pub(super) fn explain(ctx: &Context, id: OperationId) -> Explanation {
+    let Some(operation) = find_operation(ctx.session.operations(), id) else {
+        return question(ctx, id);
     };
-    let case = &case.for_request(Some(operation));
-    let facts = facts(case, id);
+    let ctx = &ctx.for_request(Some(operation));
+    let events = operation_events(ctx, id);
     let outcome = operation.returned.as_ref().map(|(_, outcome)| outcome);
-    let life = entry_of(case, id);
-    let old = stale(case, operation, &facts);
-    let mut why = question(case, operation, old.is_some());
+    let history = write_entry_history(ctx, id);
+    let old = explain_stale_read(ctx, operation, &events);
+    let mut why = question_for(ctx, operation, old.is_some());
     if let Some(stale) = &old {
-        why.chain.extend(stale.before.iter().cloned());
+        why.chain.extend(stale.before_read.iter().cloned());
     }
     let find =
-        |is: fn(&TraceEventKind) -> bool| facts.iter().copied().find(|event| is(&event.fact));
-    why.tell(
-        case,
-        find(|fact| matches!(fact, TraceEventKind::Called { .. })),
+        |pred: fn(&TraceEventKind) -> bool| events.iter().copied().find(|event| pred(&event.fact));
+    why.add_event(
+        ctx,
+        find(|kind| matches!(kind, TraceEventKind::Called { .. })),
     );
-    let arrived = why.travel(case, &facts, |it| matches!(it, Packet::Request { .. }));
-    why.tell(
-        case,
-        find(|fact| matches!(fact, TraceEventKind::Held { .. })),
+    let arrived =
+        why.explain_unless_delivered(ctx, &events, |p| matches!(p, Packet::Request { .. }));
+    why.add_event(
+        ctx,
+        find(|kind| matches!(kind, TraceEventKind::Held { .. })),
     );
     if let Some(stale) = old {
-        why.chain.extend(stale.answer);
-        why.rule = stale.rule.and_then(|rule| case.rule(rule));
+        why.chain.extend(stale.during_read);
+        why.rule = stale.rule.and_then(|rule| ctx.rule_view(rule));
     } else if arrived {
         match operation.call.is_write() {
-            true => why.write(case, operation, &facts, life.as_ref()),
-            false => why.read(case, operation),
+            true => why.explain_write(ctx, operation, &events, history.as_ref()),
+            false => why.explain_read(ctx, operation),
         }
     }
-    why.travel(case, &facts, |it| matches!(it, Packet::Response { .. }));
-    if let Some(time) = case.world.next_retry_time(id) {
-        let member = case.member(operation.member);
-        let fills = [("member", member), ("time", word(time))];
-        why.say(None, key!("why.operation.again"), &fills);
+    why.explain_unless_delivered(ctx, &events, |p| matches!(p, Packet::Response { .. }));
+    if let Some(time) = ctx.world.next_retry_time(id) {
+        let member = ctx.name_span(operation.member);
+        let args = [("member", member), ("time", text_span(time))];
+        why.add_text(None, key!("why.operation.again"), &args);
     }
-    why.tell(
-        case,
-        find(|fact| matches!(fact, TraceEventKind::Returned { .. })),
+    why.add_event(
+        ctx,
+        find(|kind| matches!(kind, TraceEventKind::Returned { .. })),
     );
-    if is_retried(case.session, operation) {
-        why.retried(case, operation);
+    if is_retried(ctx.session, operation) {
+        why.explain_retry(ctx, operation);
     } else if let Some(Outcome::Failed(error)) = outcome {
-        why.failed(case, operation, *error, &facts);
-    } else if let Some(life) = &life {
-        why.overwritten(case, operation, life);
+        why.explain_failure(ctx, operation, *error, &events);
+    } else if let Some(history) = &history {
+        why.explain_lost_write(ctx, operation, history);
     }
     why
 }
 
 /// Whether an operation is a read that the member answers by itself.
-fn is_local(operation: &Operation) -> bool {
+fn is_serializable(operation: &Operation) -> bool {
     matches!(operation.request(), Some(Request::Range(range)) if range.serializable)
 }
 
 /// The facts that name the operation, oldest first.
-fn facts<'a>(case: &Case<'a>, id: OperationId) -> Vec<&'a TraceEvent> {
-    let called = |fact: &TraceEventKind| matches!(fact, TraceEventKind::Called { operation, .. } if *operation == id);
-    let about = |fact: &TraceEventKind| match fact {
+fn operation_events<'a>(ctx: &Context<'a>, id: OperationId) -> Vec<&'a TraceEvent> {
+    let called = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Called { operation, .. } if *operation == id);
+    let about = |kind: &TraceEventKind| match kind {
         TraceEventKind::Held { operation, .. } | TraceEventKind::Returned { operation, .. } => {
             *operation == id
         }
         TraceEventKind::Applied { operation, .. } => *operation == Some(id),
-        fact => flight_of(fact).is_some_and(|(_, packet)| carries(packet, id)),
+        kind => packet_of(kind).is_some_and(|(_, packet)| carries_operation(packet, id)),
     };
-    case.since(&called, &about)
+    ctx.events_since(&called, &about)
 }
 
-/// The latest message among these facts for which `is` returns true, and what became of it.
-fn way<'a>(case: &Case<'a>, facts: &[&'a TraceEvent], is: fn(&Packet) -> bool) -> MessageFate<'a> {
-    let mut latest = facts.iter().rev().copied();
+/// The latest message among these facts for which `pred` returns true, and what became of it.
+fn last_message_fate<'a>(
+    ctx: &Context<'a>,
+    events: &[&'a TraceEvent],
+    pred: fn(&Packet) -> bool,
+) -> MessageFate<'a> {
+    let mut latest = events.iter().rev().copied();
     let sent =
-        latest.find(|e| matches!(&e.fact, TraceEventKind::Sent { packet, .. } if is(packet)));
-    MessageFate::of(case, sent)
+        latest.find(|e| matches!(&e.fact, TraceEventKind::Sent { packet, .. } if pred(packet)));
+    MessageFate::from_send(ctx, sent)
 }
 
-impl Why {
+impl Explanation {
     /// Explains what became of the latest message of this kind, if it did not arrive. Returns whether it did.
-    fn travel(&mut self, case: &Case, facts: &[&TraceEvent], is: fn(&Packet) -> bool) -> bool {
-        let way = way(case, facts, is);
-        let end = way.end.map(|end| &end.fact);
+    fn explain_unless_delivered(
+        &mut self,
+        ctx: &Context,
+        events: &[&TraceEvent],
+        pred: fn(&Packet) -> bool,
+    ) -> bool {
+        let fate = last_message_fate(ctx, events, pred);
+        let end = fate.last_event.map(|end| &end.fact);
         let has_arrived = matches!(end, Some(TraceEventKind::Delivered { .. }));
         if !has_arrived {
-            self.fate(case, way);
+            self.add_message_fate(ctx, fate);
         }
         has_arrived
     }
 
     /// Explains a write, which has to be in the log, committed and applied.
-    fn write(
+    fn explain_write(
         &mut self,
-        case: &Case,
+        ctx: &Context,
         operation: &Operation,
-        facts: &[&TraceEvent],
-        life: Option<&Life>,
+        events: &[&TraceEvent],
+        history: Option<&EntryHistory>,
     ) {
-        self.rule = case.rule(Rule::MajorityQuorum);
-        let node = case.world.member(operation.member).and_then(|m| m.server());
-        let proposed = way(case, facts, |packet| envelope(packet).is_some());
-        if let Some(life) = life {
-            let (index, term) = (life.index, life.term);
-            let fills = [("index", word(index)), ("term", word(term))];
-            let at = life.proposed.map(|(_, at)| at);
-            let entry = reason(at, key!("why.operation.entry"), &fills);
-            self.forwarded(case, proposed);
-            self.add(Some(entry.about(Topic::Entry(index, term))));
-            if overwriter(case, operation, life).is_some() {
+        self.rule = ctx.rule_view(Rule::MajorityQuorum);
+        let node = ctx.world.member(operation.member).and_then(|m| m.server());
+        let proposed = last_message_fate(ctx, events, |packet| raft_envelope(packet).is_some());
+        if let Some(history) = history {
+            let (index, term) = (history.index, history.term);
+            let args = [("index", text_span(index)), ("term", text_span(term))];
+            let at = history.proposed.map(|(_, at)| at);
+            let entry = new_reason(at, key!("why.operation.entry"), &args);
+            self.explain_forwarding(ctx, proposed);
+            self.add(Some(entry.with_topic(Topic::Entry(index, term))));
+            if overwriting_member(ctx, operation, history).is_some() {
                 return;
             }
-            if !life.is_committed {
-                return match is_there(case, index, term) {
-                    true => self.add_open(case, life),
-                    false => self.replaced(case, life),
+            if !history.is_committed {
+                return match any_member_has(ctx, index, term) {
+                    true => self.explain_uncommitted(ctx, history),
+                    false => self.explain_replaced(ctx, history),
                 };
             }
-            let committed = life.committed.map(|(_, at)| at);
-            let copies = life.copies.iter();
+            let committed = history.committed.map(|(_, at)| at);
+            let copies = history.copies.iter();
             let stored_until =
                 |at| copies.filter(move |copy| copy.stored.is_some() && copy.stored <= at);
             // The copy that was durable last before that completed the majority.
             let last = stored_until(committed).max_by_key(|copy| copy.stored);
-            self.slow_disk(case, life, last);
-            self.say(committed, key!("why.operation.committed"), &fills);
-            let own = life.copy(operation.member);
+            self.explain_slow_disk(ctx, history, last);
+            self.add_text(committed, key!("why.operation.committed"), &args);
+            let local = history.copy(operation.member);
             // A member applies what is on its own disk.
-            self.slow_disk(case, life, own.filter(|copy| copy.stored > committed));
-            let applied = own.and_then(|copy| copy.applied);
+            self.explain_slow_disk(ctx, history, local.filter(|copy| copy.stored > committed));
+            let applied = local.and_then(|copy| copy.applied);
             if applied.is_some() {
                 let key = key!("why.operation.applied");
-                self.chain.push(case.of(operation.member, applied, key));
+                self.chain
+                    .push(ctx.member_reason(operation.member, applied, key));
             } else {
                 let key = key!("why.operation.not-applied");
-                self.chain.push(case.of(operation.member, None, key));
-                self.add(case.down(operation.member));
-                self.add(case.awaits_disk(operation.member));
+                self.chain
+                    .push(ctx.member_reason(operation.member, None, key));
+                self.add(ctx.down_reason(operation.member));
+                self.add(ctx.disk_wait_reason(operation.member));
             }
             return;
         }
-        self.fate(case, proposed);
-        let dropped = case.recent(&|fact| {
-            matches!(fact, TraceEventKind::Learned { event, .. } if matches!(event, Event::Dropped { .. }))
+        self.add_message_fate(ctx, proposed);
+        let dropped = ctx.recent_event(&|kind| {
+            matches!(kind, TraceEventKind::Learned { event, .. } if matches!(event, Event::Dropped { .. }))
         });
-        let since = facts.first().map_or(0, |called| called.step);
-        self.tell(case, dropped.filter(|event| event.step >= since));
-        self.add(case.down(operation.member));
-        self.add(case.paused(operation.member));
-        self.add(case.awaits_disk(operation.member));
-        let knows_none = node.is_some_and(|server| server.node().leader().is_none());
-        if operation.returned.is_none() && knows_none {
-            self.chain.extend(leader::why(case).chain);
+        let since = events.first().map_or(0, |called| called.step);
+        self.add_event(ctx, dropped.filter(|event| event.step >= since));
+        self.add(ctx.down_reason(operation.member));
+        self.add(ctx.paused_reason(operation.member));
+        self.add(ctx.disk_wait_reason(operation.member));
+        let no_leader = node.is_some_and(|server| server.node().leader().is_none());
+        if operation.returned.is_none() && no_leader {
+            self.chain.extend(leader::explain(ctx).chain);
         }
     }
 
     /// Adds that the write has waited for this copy to be durable, if that was most of its time.
-    fn slow_disk(&mut self, case: &Case, life: &Life, copy: Option<&Copy>) {
+    fn explain_slow_disk(
+        &mut self,
+        ctx: &Context,
+        history: &EntryHistory,
+        copy: Option<&EntryCopy>,
+    ) {
         let times = copy.and_then(|copy| Some((copy.member, copy.received?, copy.stored?)));
-        let (Some((_, proposed)), Some((member, received, stored))) = (life.proposed, times) else {
+        let (Some((_, proposed)), Some((member, received, stored))) = (history.proposed, times)
+        else {
             return;
         };
         let took = stored.time.since(received.time);
-        if 2 * took > stored.time.since(proposed.time) && took >= SLOW_US {
-            let fills = [
-                ("member", case.member(member)),
-                ("time", word(duration(took))),
+        if 2 * took > stored.time.since(proposed.time) && took >= SLOW_DISK_US {
+            let args = [
+                ("member", ctx.name_span(member)),
+                ("time", text_span(duration(took))),
             ];
-            self.say(Some(stored), key!("why.operation.disk"), &fills);
+            self.add_text(Some(stored), key!("why.operation.disk"), &args);
         }
     }
 
     /// Adds that the member that was asked forwarded the write to the leader.
-    fn forwarded(&mut self, case: &Case, proposed: MessageFate) {
+    fn explain_forwarding(&mut self, ctx: &Context, proposed: MessageFate) {
         let found = proposed.sent.and_then(|sent| {
-            let (_, packet) = flight_of(&sent.fact)?;
-            Some((at(sent), envelope(packet)?))
+            let (_, packet) = packet_of(&sent.fact)?;
+            Some((position_of(sent), raft_envelope(packet)?))
         });
         if let Some((at, envelope)) = found {
-            let fills = [
-                ("member", case.member(envelope.from)),
-                ("leader", case.member(envelope.to)),
+            let args = [
+                ("member", ctx.name_span(envelope.from)),
+                ("leader", ctx.name_span(envelope.to)),
             ];
-            self.say(Some(at), key!("why.operation.forwarded"), &fills);
+            self.add_text(Some(at), key!("why.operation.forwarded"), &args);
         }
     }
 
     /// Explains a read, which a majority has to confirm.
-    fn read(&mut self, case: &Case, operation: &Operation) {
-        if is_local(operation) {
-            let local = case.of(operation.member, None, key!("why.operation.local"));
+    fn explain_read(&mut self, ctx: &Context, operation: &Operation) {
+        if is_serializable(operation) {
+            let local = ctx.member_reason(operation.member, None, key!("why.operation.local"));
             return self.chain.push(local);
         }
-        self.rule = case.rule(Rule::ReadFreshRound);
+        self.rule = ctx.rule_view(Rule::ReadFreshRound);
         if operation.returned.is_some() {
             return;
         }
-        self.add(case.down(operation.member));
-        self.add(case.paused(operation.member));
-        let Some(leader) = leading(case.world) else {
-            self.chain.extend(leader::why(case).chain);
+        self.add(ctx.down_reason(operation.member));
+        self.add(ctx.paused_reason(operation.member));
+        let Some(leader) = leader_node(ctx.world) else {
+            self.chain.extend(leader::explain(ctx).chain);
             return;
         };
-        self.add(case.barrier(operation.member, leader.id()));
-        self.add(case.barrier(leader.id(), operation.member));
-        self.add(case.awaits_disk(operation.member));
-        self.add(case.awaits_disk(leader.id()));
-        let own = leader.term_at(leader.commit_index()) == Some(leader.term());
-        let (key, rule) = match own {
+        self.add(ctx.unreachable_reason(operation.member, leader.id()));
+        self.add(ctx.unreachable_reason(leader.id(), operation.member));
+        self.add(ctx.disk_wait_reason(operation.member));
+        self.add(ctx.disk_wait_reason(leader.id()));
+        let own_term = leader.term_at(leader.commit_index()) == Some(leader.term());
+        let (key, rule) = match own_term {
             true => (key!("why.operation.unconfirmed"), Rule::ReadFreshRound),
             false => (
                 key!("why.operation.no-own-commit"),
                 Rule::ReadAfterOwnCommit,
             ),
         };
-        self.rule = case.rule(rule);
-        self.say(None, key, &[("leader", case.member(leader.id()))]);
+        self.rule = ctx.rule_view(rule);
+        self.add_text(None, key, &[("leader", ctx.name_span(leader.id()))]);
         for id in &leader.conf().voters {
-            self.add(case.barrier(leader.id(), *id));
+            self.add(ctx.unreachable_reason(leader.id(), *id));
         }
     }
 
     /// Explains the loss of an acknowledged write, if it is lost.
-    fn overwritten(&mut self, case: &Case, operation: &Operation, life: &Life) {
-        let Some(member) = overwriter(case, operation, life) else {
+    fn explain_lost_write(&mut self, ctx: &Context, operation: &Operation, history: &EntryHistory) {
+        let Some(member) = overwriting_member(ctx, operation, history) else {
             return;
         };
-        let command = [("command", Span::Code(call_line(&operation.call)))];
-        self.question = phrase(key!("why.operation.lost?"), &command);
-        self.tone = Tone::Bad;
-        // The loss follows the answer, where `case` stops looking.
-        let case = &Case::new(case.session);
-        self.replaced(case, life);
+        let command = [("command", TextSpan::Code(format_call(&operation.call)))];
+        self.question = tr_spans(key!("why.operation.lost?"), &command);
+        self.tone = OutcomeTone::Bad;
+        // The loss follows the answer, where `ctx` stops looking.
+        let ctx = &Context::new(ctx.session);
+        self.explain_replaced(ctx, history);
         let commits = |event: &&TraceEvent| {
-            matches!(event.fact, TraceEventKind::Learned { member: own, event: Event::Committed { index } }
-                if own == member && index >= life.index)
+            matches!(event.fact, TraceEventKind::Learned { member: id, event: Event::Committed { index } }
+                if id == member && index >= history.index)
         };
-        let committed = case.back().take(LOOK_BACK).filter(commits).last();
-        let fills = [("member", case.member(member)), ("index", word(life.index))];
-        self.say(committed.map(at), key!("why.operation.overwritten"), &fills);
-        let rules = case.session.options().raft.rules;
+        let committed = ctx
+            .events_rev()
+            .take(MAX_SCAN_EVENTS)
+            .filter(commits)
+            .last();
+        let args = [
+            ("member", ctx.name_span(member)),
+            ("index", text_span(history.index)),
+        ];
+        self.add_text(
+            committed.map(position_of),
+            key!("why.operation.overwritten"),
+            &args,
+        );
+        let rules = ctx.session.options().raft.rules;
         let off = Rule::ALL.into_iter().find(|rule| !rules.is_on(*rule));
-        self.rule = off.and_then(|rule| case.rule(rule));
+        self.rule = off.and_then(|rule| ctx.rule_view(rule));
     }
 
     /// Explains an attempt that the client retries: the request's outcome is that of its last attempt.
-    fn retried(&mut self, case: &Case, attempt: &Operation) {
+    fn explain_retry(&mut self, ctx: &Context, attempt: &Operation) {
         // Retries after the playhead are not among the operations.
-        let retries = case.session.summary().retries_of_request(attempt.id);
-        let retries = retries.map_while(|id| operation(case.session.operations(), id));
+        let retries = ctx.session.summary().retries_of_request(attempt.id);
+        let retries = retries.map_while(|id| find_operation(ctx.session.operations(), id));
         let Some(last) = retries.last() else {
-            self.say(None, key!("why.operation.retry-due"), &[]);
+            self.add_text(None, key!("why.operation.retry-due"), &[]);
             return;
         };
         let key = match &last.returned {
             Some((_, Outcome::Answered(_))) => key!("why.operation.retry-succeeded"),
-            Some(_) if !is_retried(case.session, last) => key!("why.operation.retry-failed"),
+            Some(_) if !is_retried(ctx.session, last) => key!("why.operation.retry-failed"),
             _ => key!("why.operation.retry-open"),
         };
-        let mut then = case
+        let mut events = ctx
             .session
             .trace()
             .between(last.called, last.called.after(1));
-        let called = then.find(
+        let called = events.find(
             |event| matches!(event.fact, TraceEventKind::Called { operation, .. } if operation == last.id),
         );
-        let retry = case.of(last.member, called.map(at), key);
-        self.add(Some(retry.about(Topic::Operation(last.id))));
+        let retry = ctx.member_reason(last.member, called.map(position_of), key);
+        self.add(Some(retry.with_topic(Topic::Operation(last.id))));
     }
 
     /// Explains an error: whether the write was executed all the same, or may still be. Its client cannot know that.
-    fn failed(
+    fn explain_failure(
         &mut self,
-        case: &Case,
+        ctx: &Context,
         operation: &Operation,
         error: ClientError,
-        facts: &[&TraceEvent],
+        events: &[&TraceEvent],
     ) {
-        let was_applied = facts
+        let was_applied = events
             .iter()
-            .any(|it| matches!(it.fact, TraceEventKind::Applied { .. }));
-        let fate = case
+            .any(|event| matches!(event.fact, TraceEventKind::Applied { .. }));
+        let fate = ctx
             .session
             .summary()
-            .write_outcome(operation.id, case.session.position());
+            .write_outcome(operation.id, ctx.session.position());
         // These never become entries.
         let is_logged = !matches!(*operation.call, Call::Defragment | Call::MoveLeader(_));
         let key = match fate {
@@ -362,43 +391,43 @@ impl Why {
             _ if !operation.call.is_write() => None,
             _ if !is_logged => Some(key!("why.operation.unknown")),
             Some(EntryOutcome::Gone(_)) if was_applied => {
-                self.tone = Tone::Bad;
+                self.tone = OutcomeTone::Bad;
                 Some(key!("why.operation.undone"))
             }
             _ if was_applied => Some(key!("why.operation.executed")),
             Some(EntryOutcome::Certain(_)) => Some(key!("why.operation.will-be")),
             Some(EntryOutcome::Open) => Some(key!("why.operation.open")),
-            None if case.world.is_write_in_flight(operation.id) => Some(key!("why.operation.open")),
+            None if ctx.world.is_write_in_flight(operation.id) => Some(key!("why.operation.open")),
             Some(EntryOutcome::Gone(_)) | None => {
                 if fate.is_none() {
-                    self.say(None, key!("why.operation.no-entry"), &[]);
+                    self.add_text(None, key!("why.operation.no-entry"), &[]);
                 }
-                self.tone = Tone::Bad;
+                self.tone = OutcomeTone::Bad;
                 Some(key!("why.operation.never"))
             }
         };
         if let Some(key) = key {
-            self.say(None, key, &[]);
+            self.add_text(None, key, &[]);
         }
-        if self.rule.is_none() && !is_local(operation) {
-            self.rule = case.rule(Rule::MajorityQuorum);
+        if self.rule.is_none() && !is_serializable(operation) {
+            self.rule = ctx.rule_view(Rule::MajorityQuorum);
         }
     }
 }
 
 /// Returns a member that has committed another entry in the place of an acknowledged write. That takes a safety violation.
-fn overwriter(case: &Case, write: &Operation, life: &Life) -> Option<NodeId> {
+fn overwriting_member(ctx: &Context, write: &Operation, history: &EntryHistory) -> Option<NodeId> {
     if !matches!(write.returned, Some((_, Outcome::Answered(_)))) {
         return None;
     }
-    let mut others = life
+    let mut others = history
         .copies
         .iter()
         .filter(|copy| matches!(copy.state, CopyState::Other(_)));
     let has_committed = |id| {
-        case.world
+        ctx.world
             .member(id)
-            .is_some_and(|it| it.commit_index() >= life.index)
+            .is_some_and(|member| member.commit_index() >= history.index)
     };
     others
         .find(|copy| has_committed(copy.member))
@@ -406,87 +435,103 @@ fn overwriter(case: &Case, write: &Operation, life: &Life) -> Option<NodeId> {
 }
 
 /// The life of the entry of a write, as soon as a leader has put it into its log. No log need have it any more.
-fn entry_of(case: &Case, write: OperationId) -> Option<Life> {
-    let (index, term) = case.session.summary().entry_for_write(write)?;
+fn write_entry_history(ctx: &Context, write: OperationId) -> Option<EntryHistory> {
+    let (index, term) = ctx.session.summary().entry_for_write(write)?;
     // The outline of the run knows the future as well.
-    let life = life_of(case, index, term);
-    life.proposed.is_some().then_some(life)
+    let history = build_history(ctx, index, term);
+    history.proposed.is_some().then_some(history)
 }
 
 /// Why the answer to a read shows an older state than there was when the client asked.
-struct Stale {
+struct StaleReadReasons {
     /// What happened before the client asked.
-    before: Vec<Reason>,
+    before_read: Vec<Reason>,
     /// How the member answered.
-    answer: Vec<Reason>,
+    during_read: Vec<Reason>,
     rule: Option<Rule>,
 }
 
 /// `None` if the answer to an operation shows no older state than there was when the client asked.
-fn stale(case: &Case, operation: &Operation, facts: &[&TraceEvent]) -> Option<Stale> {
+fn explain_stale_read(
+    ctx: &Context,
+    operation: &Operation,
+    events: &[&TraceEvent],
+) -> Option<StaleReadReasons> {
     let (_, Outcome::Answered(response)) = operation.returned.as_ref()? else {
         return None;
     };
     if !matches!(operation.request(), Some(Request::Range(_))) {
         return None;
     }
-    let called = facts.first()?.step;
-    let (newer_at, member, revision) = newer_before(case, called, response.revision())?;
-    let fills = |member: NodeId, revision: Revision| {
+    let called = events.first()?.step;
+    let (newer_at, member, revision) = find_newer_revision(ctx, called, response.revision())?;
+    let args_for = |member: NodeId, revision: Revision| {
         [
-            ("member", case.member(member)),
-            ("revision", word(revision.0)),
+            ("member", ctx.name_span(member)),
+            ("revision", text_span(revision.0)),
         ]
     };
-    let newer = fills(member, revision);
-    let mut before = vec![reason(Some(newer_at), key!("why.operation.newer"), &newer)];
-    let cut = case.recent(&|fact| {
+    let newer = args_for(member, revision);
+    let mut before = vec![new_reason(
+        Some(newer_at),
+        key!("why.operation.newer"),
+        &newer,
+    )];
+    let cut = ctx.recent_event(&|kind| {
         matches!(
-            acted(fact),
+            as_action(kind),
             Some(Action::Partition { .. } | Action::CutLinks { .. } | Action::Pause { .. })
         )
     });
     if let Some(cut) = cut.filter(|cut| cut.step < called) {
-        before.extend(case.fact(cut));
+        before.extend(ctx.event_reason(cut));
     }
-    let answered = facts.iter().find(|event| {
+    let answered = events.iter().find(|event| {
         matches!(&event.fact, TraceEventKind::Sent { packet, .. }
             if matches!(**packet, Packet::Response { .. }))
     });
-    let answered = answered.map(|event| at(event));
-    let then = answered.map(|at| case.around(at));
-    let lease = then.and_then(|then| lease::explain(&then, operation, called));
-    before.extend(lease.iter().flat_map(|lease| lease.before.iter().cloned()));
+    let answered = answered.map(|event| position_of(event));
+    let scoped = answered.map(|at| ctx.ending_at(at));
+    let lease = scoped.and_then(|scoped| leader_lease::explain(&scoped, operation, called));
+    before.extend(
+        lease
+            .iter()
+            .flat_map(|lease| lease.before_read.iter().cloned()),
+    );
     before.shared_sort_by_key(|reason| reason.at);
-    let own = fills(operation.member, response.revision());
+    let args = args_for(operation.member, response.revision());
     // A local read promises nothing that a rule could protect.
-    let (mut answer, rule) = match lease {
-        _ if is_local(operation) => {
-            let told = reason(None, key!("why.operation.local"), &own[..1]);
-            (vec![told], None)
+    let (mut during, rule) = match lease {
+        _ if is_serializable(operation) => {
+            let reason = new_reason(None, key!("why.operation.local"), &args[..1]);
+            (vec![reason], None)
         }
-        Some(lease) => (lease.relied, Some(lease.rule)),
+        Some(lease) => (lease.during_read, Some(lease.blamed_rule)),
         None => {
-            let told = reason(None, key!("why.operation.must-be-fresh"), &own[..1]);
-            (vec![told], Some(Rule::ReadFreshRound))
+            let reason = new_reason(None, key!("why.operation.must-be-fresh"), &args[..1]);
+            (vec![reason], Some(Rule::ReadFreshRound))
         }
     };
-    answer.push(reason(answered, key!("why.operation.behind"), &own));
-    Some(Stale {
-        before,
-        answer,
+    during.push(new_reason(answered, key!("why.operation.behind"), &args));
+    Some(StaleReadReasons {
+        before_read: before,
+        during_read: during,
         rule,
     })
 }
 
 /// The latest application of an entry before a step that led to a newer revision than this one.
-fn newer_before(case: &Case, step: u64, than: Revision) -> Option<(Position, NodeId, Revision)> {
-    let before = case.back().filter(|event| event.step < step);
-    let mut before = before.take(LOOK_BACK);
+fn find_newer_revision(
+    ctx: &Context,
+    step: u64,
+    than: Revision,
+) -> Option<(Position, NodeId, Revision)> {
+    let before = ctx.events_rev().filter(|event| event.step < step);
+    let mut before = before.take(MAX_SCAN_EVENTS);
     before.find_map(|event| match event.fact {
         TraceEventKind::Applied {
             member, revision, ..
-        } if revision > than => Some((at(event), member, revision)),
+        } if revision > than => Some((position_of(event), member, revision)),
         _ => None,
     })
 }

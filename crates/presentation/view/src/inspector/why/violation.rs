@@ -1,23 +1,23 @@
 //! Why was a property violated?
 
-use super::case::{Case, acted, reason};
-use super::lease::{self, Lease};
-use super::{Reason, RuleView, Tone, Why};
-use crate::attempts::operation;
-use crate::inspector::checks::{EvidenceView, evidence};
-use crate::inspector::operations::position;
+use super::context::{Context, as_action, new_reason};
+use super::leader_lease::{self, LeaseReadReasons};
+use super::{Explanation, OutcomeTone, Reason, RuleView};
+use crate::inspector::checks::{EvidenceView, evidence_views};
+use crate::inspector::operations::observed_at;
+use crate::retries::find_operation;
 use crate::rules;
-use crate::wording::phrase::word;
+use crate::wording::spans::text_span;
 use quorum_cluster::{Action, TraceEventKind, Violation};
 use quorum_timeline::{Marker, MarkerKind};
 use quorum_words::key;
 
 /// What was found violated in this step.
-fn found(case: &Case, step: u64) -> Option<Violation> {
-    let of_step = |mark: &&Marker| mark.at.step == step && mark.what == MarkerKind::Violated;
-    let mark = case.session.summary().markers().iter().find(of_step)?;
-    let facts = case.around(mark.at).step(step);
-    let violations = facts.filter_map(|event| match &event.fact {
+fn violation_at_step(ctx: &Context, step: u64) -> Option<Violation> {
+    let of_step = |marker: &&Marker| marker.at.step == step && marker.what == MarkerKind::Violated;
+    let marker = ctx.session.summary().markers().iter().find(of_step)?;
+    let events = ctx.ending_at(marker.at).events_in_step(step);
+    let violations = events.filter_map(|event| match &event.fact {
         TraceEventKind::Violated(violation) => Some((**violation).clone()),
         _ => None,
     });
@@ -25,61 +25,64 @@ fn found(case: &Case, step: u64) -> Option<Violation> {
 }
 
 /// Whether the last answer was given by a lease that was wrong.
-fn lease_behind(case: &Case, seen: &[EvidenceView]) -> Option<Lease> {
-    let read = operation(case.session.operations(), seen.last()?.operation?)?;
-    let is_it = |fact: &TraceEventKind| matches!(fact, TraceEventKind::Called { operation, .. } if *operation == read.id);
-    lease::explain(case, read, case.last(&is_it)?.step)
+fn explain_lease_read(ctx: &Context, evidence: &[EvidenceView]) -> Option<LeaseReadReasons> {
+    let read = find_operation(ctx.session.operations(), evidence.last()?.operation?)?;
+    let is_call = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Called { operation, .. } if *operation == read.id);
+    leader_lease::explain(ctx, read, ctx.last_event(&is_call)?.step)
 }
 
-pub(super) fn question(case: &Case, step: u64) -> Why {
-    match found(case, step) {
-        None => Why::new(Tone::Good, key!("why.violation.none"), &[]),
+pub(super) fn question(ctx: &Context, step: u64) -> Explanation {
+    match violation_at_step(ctx, step) {
+        None => Explanation::new(OutcomeTone::Good, key!("why.violation.none"), &[]),
         Some(violation) => {
-            let name = [("property", word(rules::name(violation.property)))];
-            Why::new(Tone::Bad, key!("why.violation?"), &name)
+            let name = [(
+                "property",
+                text_span(rules::property_name(violation.property)),
+            )];
+            Explanation::new(OutcomeTone::Bad, key!("why.violation?"), &name)
         }
     }
 }
 
-pub(super) fn why(case: &Case, step: u64) -> Why {
-    let mut why = question(case, step);
-    let Some(violation) = found(case, step) else {
+pub(super) fn explain(ctx: &Context, step: u64) -> Explanation {
+    let mut why = question(ctx, step);
+    let Some(violation) = violation_at_step(ctx, step) else {
         return why;
     };
-    let seen = evidence(case.session, &violation);
-    let lease = lease_behind(&case.around(position(&violation.later)), &seen);
+    let evidence = evidence_views(ctx.session, &violation);
+    let lease = explain_lease_read(&ctx.ending_at(observed_at(&violation.later)), &evidence);
     let (before, relied) = lease
-        .map(|lease| (lease.before, lease.relied))
+        .map(|lease| (lease.before_read, lease.during_read))
         .unwrap_or_default();
-    let claims = seen.into_iter().map(|seen| {
-        let claim = [("claim", word(seen.claim))];
-        reason(Some(seen.at), key!("why.violation.claim"), &claim)
+    let claims = evidence.into_iter().map(|evidence| {
+        let claim = [("claim", text_span(evidence.claim))];
+        new_reason(Some(evidence.at), key!("why.violation.claim"), &claim)
     });
     let mut claims: Vec<Reason> = claims.collect();
-    let answer = claims.pop();
+    let last = claims.pop();
     let before = before.into_iter().chain(claims);
-    why.chain.extend(before.chain(relied).chain(answer));
-    for rule in case.session.options().raft.rules.switched_off() {
-        let fills = [
-            ("rule", word(rules::sentence(rule))),
-            ("without", word(rules::without(rule))),
+    why.chain.extend(before.chain(relied).chain(last));
+    for rule in ctx.session.options().raft.rules.switched_off() {
+        let args = [
+            ("rule", text_span(rules::description(rule))),
+            ("without", text_span(rules::consequence_if_off(rule))),
         ];
-        why.say(None, key!("why.violation.rule-off"), &fills);
+        why.add_text(None, key!("why.violation.rule-off"), &args);
     }
-    let wiped = case.recent(&|fact| matches!(acted(fact), Some(Action::WipeDisk { .. })));
-    why.tell(case, wiped);
+    let wiped = ctx.recent_event(&|kind| matches!(as_action(kind), Some(Action::WipeDisk { .. })));
+    why.add_event(ctx, wiped);
     if wiped.is_some() {
-        why.say(None, key!("why.violation.wiped"), &[]);
+        why.add_text(None, key!("why.violation.wiped"), &[]);
     }
-    let replaced = case.recent(&|fact| match acted(fact) {
+    let replaced = ctx.recent_event(&|kind| match as_action(kind) {
         Some(Action::Data { .. }) => true,
         Some(Action::Launch { launch, .. }) => launch.force_new_cluster,
         _ => false,
     });
-    why.tell(case, replaced);
+    why.add_event(ctx, replaced);
     if replaced.is_some() {
-        why.say(None, key!("why.violation.data"), &[]);
+        why.add_text(None, key!("why.violation.data"), &[]);
     }
-    why.rule = RuleView::of_property(violation.property);
+    why.rule = RuleView::for_property(violation.property);
     why
 }

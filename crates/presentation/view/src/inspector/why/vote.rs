@@ -1,25 +1,25 @@
 //! Why was a vote refused, or why is it missing?
 
-use super::case::{Case, envelope, reason};
-use super::leader::refusal;
-use super::{Tone, Topic, Why};
-use crate::frame::Span;
-use crate::packets::{CastVote, at, flight_of, vote_of};
-use crate::wording::describe::length;
-use crate::wording::phrase::word;
+use super::context::{Context, new_reason, raft_envelope};
+use super::leader::find_vote_refusal;
+use super::{Explanation, OutcomeTone, Topic};
+use crate::frame::TextSpan;
+use crate::packets::{CastVote, classify_vote_message, packet_of, position_of};
+use crate::wording::describe::format_us;
+use crate::wording::spans::text_span;
 use quorum_cluster::{Member, Packet, TraceEvent, TraceEventKind};
 use quorum_raft::rules::Rule;
 use quorum_raft::{Ballot, Event, Message, NodeId, Term, VoteRefusal};
 use quorum_words::key;
 
 /// The question about a campaign that is under way.
-pub(super) fn offer(
-    case: &Case,
+pub(super) fn question(
+    ctx: &Context,
     (candidate, voter): (NodeId, NodeId),
     term: Term,
     pre: bool,
-) -> Why {
-    let node = case.world.member(candidate).and_then(Member::server);
+) -> Explanation {
+    let node = ctx.world.member(candidate).and_then(Member::server);
     let ballots = node.map(|server| server.node().ballots());
     let mut ballots = ballots.into_iter().flatten();
     let ballot = ballots.find_map(|(member, ballot)| (member == voter).then_some(ballot)?);
@@ -28,26 +28,35 @@ pub(super) fn offer(
         (Some(Ballot::Refused), true) => key!("why.vote.pre-refused?"),
         _ => key!("why.vote.missing?"),
     };
-    Why::new(Tone::Open, key, &names(case, (candidate, voter), term))
+    Explanation::new(
+        OutcomeTone::Open,
+        key,
+        &vote_args(ctx, (candidate, voter), term),
+    )
 }
 
-fn names(
-    case: &Case,
+fn vote_args(
+    ctx: &Context,
     (candidate, voter): (NodeId, NodeId),
     term: Term,
-) -> [(&'static str, Span); 3] {
+) -> [(&'static str, TextSpan); 3] {
     [
-        ("candidate", case.member(candidate)),
-        ("voter", case.member(voter)),
-        ("term", word(term)),
+        ("candidate", ctx.name_span(candidate)),
+        ("voter", ctx.name_span(voter)),
+        ("term", text_span(term)),
     ]
 }
 
-pub(super) fn why(case: &Case, (candidate, voter): (NodeId, NodeId), term: Term, pre: bool) -> Why {
-    let fills = names(case, (candidate, voter), term);
-    let refused = refusal(case, (candidate, voter), term, pre);
-    let granted = case.recent(&|fact| {
-        matches!(fact, TraceEventKind::Learned {
+pub(super) fn explain(
+    ctx: &Context,
+    (candidate, voter): (NodeId, NodeId),
+    term: Term,
+    pre: bool,
+) -> Explanation {
+    let args = vote_args(ctx, (candidate, voter), term);
+    let refused = find_vote_refusal(ctx, (candidate, voter), term, pre);
+    let granted = ctx.recent_event(&|kind| {
+        matches!(kind, TraceEventKind::Learned {
             member,
             event: Event::VoteGranted { candidate: to, term: for_term, pre: only_pre },
         } if (*member, *to, *for_term, *only_pre) == (voter, candidate, term, pre))
@@ -59,30 +68,30 @@ pub(super) fn why(case: &Case, (candidate, voter): (NodeId, NodeId), term: Term,
         (None, Some(_), true) => key!("why.vote.pre-granted?"),
         (None, None, _) => key!("why.vote.missing?"),
     };
-    let mut why = Why::new(Tone::Open, key, &fills);
-    let asked = message(case, candidate, voter, term, (true, pre));
-    why.tell(case, asked.sent);
-    why.log_end(case, asked);
+    let mut why = Explanation::new(OutcomeTone::Open, key, &args);
+    let request = vote_message_fate(ctx, candidate, voter, term, (true, pre));
+    why.add_event(ctx, request.sent);
+    why.explain_candidate_log(ctx, request);
     if let Some((event, reason)) = refused {
-        why.tone = Tone::Bad;
-        why.because(case, (candidate, voter), event, reason);
-        return why.tell(case, Some(event)).clone();
+        why.tone = OutcomeTone::Bad;
+        why.explain_refusal(ctx, (candidate, voter), event, reason);
+        return why.add_event(ctx, Some(event)).clone();
     }
-    let rule = |of_votes: Rule| case.rule(if pre { Rule::PreVote } else { of_votes });
+    let rule = |of_votes: Rule| ctx.rule_view(if pre { Rule::PreVote } else { of_votes });
     why.rule = rule(Rule::MajorityQuorum);
     if granted.is_none() {
-        return why.unanswered(case, (candidate, voter), term, asked);
+        return why.explain_no_response(ctx, (candidate, voter), term, request);
     }
-    why.tone = Tone::Good;
-    why.tell(case, granted);
+    why.tone = OutcomeTone::Good;
+    why.add_event(ctx, granted);
     why.rule = rule(Rule::UpToDateLog);
-    let answer = message(case, voter, candidate, term, (false, pre));
-    why.fate(case, answer);
-    if answer.sent.is_none() && !pre {
+    let response = vote_message_fate(ctx, voter, candidate, term, (false, pre));
+    why.add_message_fate(ctx, response);
+    if response.sent.is_none() && !pre {
         // A vote is sent only when it is durable.
-        why.rule = case.rule(Rule::DurableVote);
-        let storing = reason(None, key!("why.vote.not-durable"), &fills);
-        why.add(Some(case.stalled(voter).unwrap_or(storing)));
+        why.rule = ctx.rule_view(Rule::DurableVote);
+        let storing = new_reason(None, key!("why.vote.not-durable"), &args);
+        why.add(Some(ctx.disk_stall_reason(voter).unwrap_or(storing)));
     }
     why
 }
@@ -92,14 +101,14 @@ pub(super) fn why(case: &Case, (candidate, voter): (NodeId, NodeId), term: Term,
 pub(super) struct MessageFate<'a> {
     pub sent: Option<&'a TraceEvent>,
     /// The latest fact about the message: its delivery, its loss, or what it waits for. `None` if it is still in flight.
-    pub end: Option<&'a TraceEvent>,
+    pub last_event: Option<&'a TraceEvent>,
 }
 
 impl<'a> MessageFate<'a> {
-    pub fn of(case: &Case<'a>, sent: Option<&'a TraceEvent>) -> MessageFate<'a> {
-        let flight = sent.and_then(|sent| Some(flight_of(&sent.fact)?.0));
-        let is_about = |fact: &TraceEventKind| flight_of(fact).map(|(id, _)| id) == flight;
-        let end = flight.and_then(|_| case.last(&is_about));
+    pub fn from_send(ctx: &Context<'a>, sent: Option<&'a TraceEvent>) -> MessageFate<'a> {
+        let flight = sent.and_then(|sent| Some(packet_of(&sent.fact)?.0));
+        let is_about = |kind: &TraceEventKind| packet_of(kind).map(|(id, _)| id) == flight;
+        let end = flight.and_then(|_| ctx.last_event(&is_about));
         let is_end = |event: &&TraceEvent| {
             !matches!(
                 event.fact,
@@ -108,36 +117,36 @@ impl<'a> MessageFate<'a> {
         };
         MessageFate {
             sent,
-            end: end.filter(is_end),
+            last_event: end.filter(is_end),
         }
     }
 }
 
-/// The latest message about votes ([`vote_of`]) of a campaign from one member to another, and what became of it.
-fn message<'a>(
-    case: &Case<'a>,
+/// The latest message about votes ([`classify_vote_message`]) of a campaign from one member to another, and what became of it.
+fn vote_message_fate<'a>(
+    ctx: &Context<'a>,
     from: NodeId,
     to: NodeId,
     term: Term,
     vote: (bool, bool),
 ) -> MessageFate<'a> {
     let about = |packet: &Packet| {
-        envelope(packet).is_some_and(|e| {
+        raft_envelope(packet).is_some_and(|e| {
             (e.from, e.to) == (from, to)
                 && e.term == Some(term)
-                && vote_of(&e.message) == Some(vote)
+                && classify_vote_message(&e.message) == Some(vote)
         })
     };
-    let sent =
-        case.recent(&|fact| matches!(fact, TraceEventKind::Sent { packet, .. } if about(packet)));
-    MessageFate::of(case, sent)
+    let sent = ctx
+        .recent_event(&|kind| matches!(kind, TraceEventKind::Sent { packet, .. } if about(packet)));
+    MessageFate::from_send(ctx, sent)
 }
 
-impl Why {
+impl Explanation {
     /// Says where the candidate's log ends, according to its request.
-    fn log_end(&mut self, case: &Case, asked: MessageFate) {
-        let request = asked.sent.and_then(|sent| flight_of(&sent.fact));
-        let Some(request) = request.and_then(|(_, packet)| envelope(packet)) else {
+    fn explain_candidate_log(&mut self, ctx: &Context, fate: MessageFate) {
+        let request = fate.sent.and_then(|sent| packet_of(&sent.fact));
+        let Some(request) = request.and_then(|(_, packet)| raft_envelope(packet)) else {
             return;
         };
         if let Message::VoteRequest {
@@ -150,32 +159,32 @@ impl Why {
             last_term,
         } = request.message
         {
-            let fills = [
-                ("candidate", case.member(request.from)),
-                ("index", word(last_index)),
-                ("term", word(last_term)),
+            let args = [
+                ("candidate", ctx.name_span(request.from)),
+                ("index", text_span(last_index)),
+                ("term", text_span(last_term)),
             ];
-            self.say(None, key!("why.vote.log-end"), &fills);
+            self.add_text(None, key!("why.vote.log-end"), &args);
         }
     }
 
     /// Explains why the voter refused.
-    fn because(
+    fn explain_refusal(
         &mut self,
-        case: &Case,
+        ctx: &Context,
         (candidate, voter): (NodeId, NodeId),
         refused: &TraceEvent,
         reason: VoteRefusal,
     ) {
         // The cause precedes the refusal. Later events of the same kind, such as the next heartbeat, did not cause it.
-        let last = |is: &dyn Fn(&TraceEventKind) -> bool| {
-            case.back()
-                .find(|event| event.step <= refused.step && is(&event.fact))
+        let last = |pred: &dyn Fn(&TraceEventKind) -> bool| {
+            ctx.events_rev()
+                .find(|event| event.step <= refused.step && pred(&event.fact))
         };
-        let member = |id| ("voter", case.member(id));
-        let learned = |is: &dyn Fn(&Event) -> bool| {
+        let member = |id| ("voter", ctx.name_span(id));
+        let learned = |pred: &dyn Fn(&Event) -> bool| {
             last(
-                &|fact| matches!(fact, TraceEventKind::Learned { member, event } if *member == voter && is(event)),
+                &|kind| matches!(kind, TraceEventKind::Learned { member, event } if *member == voter && pred(event)),
             )
         };
         let rule = match reason {
@@ -183,19 +192,22 @@ impl Why {
                 let event = learned(
                     &|event| matches!(event, Event::RoleChanged { term, .. } if *term == current),
                 );
-                let fills = [member(voter), ("term", word(current))];
-                self.say(event.map(at), key!("why.vote.newer-term"), &fills);
+                let args = [member(voter), ("term", text_span(current))];
+                self.add_text(event.map(position_of), key!("why.vote.newer-term"), &args);
                 Rule::StepDown
             }
             VoteRefusal::AlreadyVoted { vote } => {
-                let is_it = |cast: &CastVote| (cast.voter, cast.candidate) == (voter, vote);
-                let event = last(&|fact| CastVote::of(fact).filter(is_it).is_some());
-                match event.and_then(|event| CastVote::of(&event.fact)) {
+                let is_vote = |cast: &CastVote| (cast.voter, cast.candidate) == (voter, vote);
+                let event = last(&|kind| CastVote::from_event(kind).filter(is_vote).is_some());
+                match event.and_then(|event| CastVote::from_event(&event.fact)) {
                     Some(cast) if vote == voter => {
-                        let fills = [("member", case.member(voter)), ("term", word(cast.term))];
-                        self.say(event.map(at), key!("said.votes-itself"), &fills)
+                        let args = [
+                            ("member", ctx.name_span(voter)),
+                            ("term", text_span(cast.term)),
+                        ];
+                        self.add_text(event.map(position_of), key!("said.votes-itself"), &args)
                     }
-                    _ => self.tell(case, event),
+                    _ => self.add_event(ctx, event),
                 };
                 Rule::OneVotePerTerm
             }
@@ -204,7 +216,7 @@ impl Why {
                     matches!(event, Event::RoleChanged { leader: Some(known), .. }
                         if *known == leader)
                 });
-                self.tell(case, event);
+                self.add_event(ctx, event);
                 Rule::OneVotePerTerm
             }
             VoteRefusal::LogBehind {
@@ -217,80 +229,84 @@ impl Why {
                     }
                     _ => false,
                 });
-                let fills = [
+                let args = [
                     member(voter),
-                    ("index", word(last_index)),
-                    ("term", word(last_term)),
+                    ("index", text_span(last_index)),
+                    ("term", text_span(last_term)),
                 ];
-                self.say(event.map(at), key!("why.vote.longer-log"), &fills);
+                self.add_text(event.map(position_of), key!("why.vote.longer-log"), &args);
                 Rule::UpToDateLog
             }
             VoteRefusal::LeaderIsAlive { leader } => {
-                let event = last(&|fact| match fact {
+                let event = last(&|kind| match kind {
                     TraceEventKind::Delivered { packet, .. } => {
-                        envelope(packet).is_some_and(|e| (e.from, e.to) == (leader, voter))
+                        raft_envelope(packet).is_some_and(|e| (e.from, e.to) == (leader, voter))
                     }
                     _ => false,
                 });
-                let fills = [member(voter), ("leader", case.member(leader))];
-                self.say(event.map(at), key!("why.vote.hears-leader"), &fills);
-                self.add(case.barrier(leader, candidate));
+                let args = [member(voter), ("leader", ctx.name_span(leader))];
+                self.add_text(event.map(position_of), key!("why.vote.hears-leader"), &args);
+                self.add(ctx.unreachable_reason(leader, candidate));
                 Rule::LeaderStickiness
             }
             VoteRefusal::MayHavePromised => {
                 let event = last(
-                    &|fact| matches!(fact, TraceEventKind::Started { member } if *member == voter),
+                    &|kind| matches!(kind, TraceEventKind::Started { member } if *member == voter),
                 );
-                self.tell(case, event);
+                self.add_event(ctx, event);
                 Rule::RestartedVoterWaits
             }
         };
-        self.rule = case.rule(rule);
+        self.rule = ctx.rule_view(rule);
     }
 
     /// Explains why there is no answer.
-    fn unanswered(
+    fn explain_no_response(
         mut self,
-        case: &Case,
+        ctx: &Context,
         (candidate, voter): (NodeId, NodeId),
         term: Term,
-        asked: MessageFate,
-    ) -> Why {
-        if asked.sent.is_none() {
-            let fills = names(case, (candidate, voter), term);
-            self.say(None, key!("why.vote.not-asked"), &fills);
+        request: MessageFate,
+    ) -> Explanation {
+        if request.sent.is_none() {
+            let args = vote_args(ctx, (candidate, voter), term);
+            self.add_text(None, key!("why.vote.not-asked"), &args);
         }
-        self.fate(case, asked);
+        self.add_message_fate(ctx, request);
         let is_arrival = |end: &&TraceEvent| matches!(end.fact, TraceEventKind::Delivered { .. });
-        if let Some(arrival) = asked.end.filter(is_arrival) {
-            let ignored = case.recent(&|fact| {
-                matches!(fact, TraceEventKind::Learned { member, event: Event::StaleMessage { from, term: old } }
+        if let Some(arrival) = request.last_event.filter(is_arrival) {
+            let ignored = ctx.recent_event(&|kind| {
+                matches!(kind, TraceEventKind::Learned { member, event: Event::StaleMessage { from, term: old } }
                     if (*member, *from, *old) == (voter, candidate, term))
             });
-            self.tell(case, ignored.filter(|event| event.step >= arrival.step));
+            self.add_event(ctx, ignored.filter(|event| event.step >= arrival.step));
             if ignored.is_some() {
-                self.rule = case.rule(Rule::StepDown);
+                self.rule = ctx.rule_view(Rule::StepDown);
             }
         }
-        self.add(case.barrier(candidate, voter));
-        self.add(case.barrier(voter, candidate));
+        self.add(ctx.unreachable_reason(candidate, voter));
+        self.add(ctx.unreachable_reason(voter, candidate));
         self
     }
 
     /// Adds what became of a message.
-    pub(super) fn fate(&mut self, case: &Case, way: MessageFate) {
-        let Some(sent) = way.sent else {
+    pub(super) fn add_message_fate(&mut self, ctx: &Context, fate: MessageFate) {
+        let Some(sent) = fate.sent else {
             return;
         };
-        if let Some(end) = way.end {
-            let mut told = case.fact(end);
-            if let Some(told) = &mut told {
-                told.topic = flight_of(&sent.fact).map(|(id, _)| Topic::Message(id));
+        if let Some(end) = fate.last_event {
+            let mut reason = ctx.event_reason(end);
+            if let Some(reason) = &mut reason {
+                reason.topic = packet_of(&sent.fact).map(|(id, _)| Topic::Message(id));
             }
-            self.add(told);
+            self.add(reason);
         } else if let TraceEventKind::Sent { arrives, .. } = sent.fact {
-            let left = length(arrives.since(case.world.now()));
-            self.say(None, key!("why.message.flies"), &[("time", word(left))]);
+            let left = format_us(arrives.since(ctx.world.now()));
+            self.add_text(
+                None,
+                key!("why.message.flies"),
+                &[("time", text_span(left))],
+            );
         }
     }
 }

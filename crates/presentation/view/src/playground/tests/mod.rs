@@ -15,25 +15,25 @@ const B: ClientId = CLIENTS[1];
 /// A playground without a page.
 struct Fixture {
     session: Session,
-    clients: Clients,
-    outcomes: Outcomes,
+    clients: ClientSettings,
+    outcomes: WriteTracker,
 }
 
 impl Fixture {
     fn new(members: usize) -> Fixture {
         Fixture {
             session: new_cluster(members),
-            clients: Clients::new(members),
-            outcomes: Outcomes::default(),
+            clients: ClientSettings::new(members),
+            outcomes: WriteTracker::default(),
         }
     }
 
     fn writes(&mut self) -> Vec<WriteView> {
-        self.outcomes.writes(&self.session)
+        self.outcomes.recent_writes(&self.session)
     }
 
     /// Returns the newest write of this value.
-    fn row(&mut self, value: &str) -> WriteView {
+    fn find_write(&mut self, value: &str) -> WriteView {
         let mut writes = self.writes().into_iter();
         writes.find(|write| write.value == value).unwrap()
     }
@@ -42,13 +42,13 @@ impl Fixture {
         Replication::new(&self.session, KEY, &mut Default::default())
     }
 
-    fn status(&mut self) -> Status {
+    fn status(&mut self) -> PlaygroundStatus {
         let writes = self.writes();
-        status(&self.session, &self.replication(), &writes, &self.clients)
+        status_line(&self.session, &self.replication(), &writes, &self.clients)
     }
 
-    fn sentence(&mut self) -> String {
-        Names::default().plain(&self.status().sentence)
+    fn status_text(&mut self) -> String {
+        Names::default().plain_text(&self.status().text)
     }
 
     fn card(&mut self, client: ClientId) -> ClientCard {
@@ -58,7 +58,7 @@ impl Fixture {
 
     fn write(&mut self, client: ClientId) -> Result<(), String> {
         let card = self.card(client);
-        let action = self.clients.write(&card, self.session.world())?;
+        let action = self.clients.write_action(&card, self.session.world())?;
         self.act(action);
         Ok(())
     }
@@ -79,7 +79,7 @@ impl Fixture {
     }
 
     fn partition(&mut self) {
-        let action = partition(self.session.world(), &mut self.clients).unwrap();
+        let action = partition_action(self.session.world(), &mut self.clients).unwrap();
         self.act(action);
     }
 
@@ -91,13 +91,13 @@ impl Fixture {
             assert!(
                 has_stepped && self.session.now() < deadline,
                 "never: {}",
-                self.sentence()
+                self.status_text()
             );
         }
     }
 
     #[track_caller]
     fn step_until_state(&mut self, value: &str, state: WriteState) {
-        self.step_until(|it| it.row(value).state == state);
+        self.step_until(|it| it.find_write(value).state == state);
     }
 }

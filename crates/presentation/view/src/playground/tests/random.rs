@@ -2,17 +2,17 @@
 //! `QUORUM_PLAYGROUND_RUNS` sets the number of runs.
 
 use super::*;
-use crate::auto_speed::{Phase, Tempo};
-use crate::members::{entry, last_index, nodes};
-use crate::replication::{MeterState, Subject};
+use crate::auto_speed::{SpeedLevel, SpeedState};
+use crate::members::{last_index, log_entry, running_nodes};
+use crate::replication::{MeterState, MeterSubject};
 use quorum_cluster::{Member, OperationId};
 use quorum_raft::{Index, Node, Role, Term};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// A xorshift generator.
-struct Random(u64);
+struct Xorshift(u64);
 
-impl Random {
+impl Xorshift {
     fn below(&mut self, limit: u64) -> u64 {
         self.0 ^= self.0 << 13;
         self.0 ^= self.0 >> 7;
@@ -30,9 +30,9 @@ struct Oracle {
     /// The last value that each member had while it was running.
     values: BTreeMap<NodeId, Option<String>>,
     /// The writes that the list has called discarded or lost.
-    given_up: BTreeSet<OperationId>,
+    failed: BTreeSet<OperationId>,
     /// The kinds of states that were seen, to prove that the test reaches them.
-    seen: BTreeSet<String>,
+    seen_states: BTreeSet<String>,
 }
 
 impl Oracle {
@@ -41,7 +41,8 @@ impl Oracle {
         let before = self.committed.len();
         for member in world.members() {
             for index in (1..=last_index(member).0).map(Index) {
-                if let Some(id) = OperationId::from_payload(&entry(member, index).unwrap().payload)
+                if let Some(id) =
+                    OperationId::from_payload(&log_entry(member, index).unwrap().payload)
                 {
                     self.appended.insert(id);
                     if index <= member.commit_index() {
@@ -61,12 +62,12 @@ impl Oracle {
     fn check(&mut self, fixture: &mut Fixture) {
         let has_committed = self.observe(fixture.session.world());
         let (writes, replication) = (fixture.writes(), fixture.replication());
-        let sentence = fixture.sentence();
-        assert!(sentence.ends_with(['.', '*']), "{sentence}");
+        let text = fixture.status_text();
+        assert!(text.ends_with(['.', '*']), "{text}");
         let world = fixture.session.world();
         let total = world.members().count();
 
-        let says_committed = |meter: &&_| {
+        let shows_commit = |meter: &&_| {
             matches!(
                 meter,
                 crate::replication::Meter {
@@ -75,14 +76,14 @@ impl Oracle {
                 }
             )
         };
-        assert!(!has_committed || replication.meters.iter().any(|it| says_committed(&it)));
+        assert!(!has_committed || replication.meters.iter().any(|it| shows_commit(&it)));
         for meter in &replication.meters {
-            self.seen.insert(format!("meter {:?}", meter.state));
+            self.seen_states.insert(format!("meter {:?}", meter.state));
             let node = world.member(meter.member).unwrap().server().unwrap().node();
             let counted = &meter.tallies[0].counted;
-            let reaches_tick = 2 * counted.len() > total;
+            let has_quorum = 2 * counted.len() > total;
             match meter.subject {
-                Subject::Write {
+                MeterSubject::Write {
                     index, operation, ..
                 } => {
                     let is_committed = meter.state == MeterState::Committed;
@@ -90,7 +91,7 @@ impl Oracle {
                     assert_eq!(is_committed, node.commit_index() >= index);
                     assert!(!is_committed || self.committed.contains(&operation));
                     assert_eq!(
-                        reaches_tick,
+                        has_quorum,
                         is_committed || meter.state == MeterState::EarlierTerm
                     );
                     for member in world.members() {
@@ -103,30 +104,34 @@ impl Oracle {
                         meter.state == MeterState::Elected,
                         node.role() == Role::Leader
                     );
-                    assert_eq!(reaches_tick, node.role() == Role::Leader);
+                    assert_eq!(has_quorum, node.role() == Role::Leader);
                 }
             }
         }
 
         for side in &replication.sides {
             let reached = |from: &NodeId| {
-                let running = nodes(world).map(Node::id);
+                let running = running_nodes(world).map(Node::id);
                 running
                     .filter(|to| to == from || world.connected(*from, *to))
                     .count()
             };
-            assert!(side.members.iter().all(|id| reached(id) == side.running));
-            assert_eq!(side.has_quorum, 2 * side.running > total);
-            self.seen.insert(format!("side {}", side.has_quorum));
+            assert!(
+                side.members
+                    .iter()
+                    .all(|id| reached(id) == side.running_voters)
+            );
+            assert_eq!(side.has_quorum, 2 * side.running_voters > total);
+            self.seen_states.insert(format!("side {}", side.has_quorum));
         }
 
-        let latest_term = nodes(world)
+        let latest_term = running_nodes(world)
             .filter(|it| it.role() == Role::Leader)
             .map(Node::term)
             .max();
         for value in &replication.values {
             assert_eq!(value.applied, self.values[&value.member], "{value:?}");
-            let node = nodes(world).find(|node| node.id() == value.member);
+            let node = running_nodes(world).find(|node| node.id() == value.member);
             let leads = node
                 .filter(|node| node.role() == Role::Leader)
                 .map(Node::term);
@@ -142,7 +147,7 @@ impl Oracle {
                     .iter()
                     .filter(|it| matches!(it.response, Response::Ok(_)));
                 assert!(acknowledged.any(|write| !applied.contains(&write.operation)));
-                self.seen.insert("stale".to_owned());
+                self.seen_states.insert("stale".to_owned());
             }
         }
 
@@ -156,16 +161,16 @@ impl Oracle {
             match write.state {
                 WriteState::Discarded => assert!(self.appended.contains(&id), "{write:?}"),
                 WriteState::Lost(_) => assert!(!self.appended.contains(&id), "{write:?}"),
-                _ => assert!(!self.given_up.contains(&id), "{write:?}"),
+                _ => assert!(!self.failed.contains(&id), "{write:?}"),
             }
             if matches!(write.state, WriteState::Discarded | WriteState::Lost(_)) {
-                self.given_up.insert(id);
+                self.failed.insert(id);
             }
-            self.seen.insert(write.state_text().to_owned());
+            self.seen_states.insert(write.state_text().to_owned());
         }
     }
 
-    fn play(&mut self, fixture: &mut Fixture, us: u64) {
+    fn advance(&mut self, fixture: &mut Fixture, us: u64) {
         let until = fixture.session.now().after(us);
         while fixture
             .session
@@ -181,7 +186,7 @@ impl Oracle {
     }
 }
 
-fn act_randomly(fixture: &mut Fixture, random: &mut Random, size: u64) {
+fn act_randomly(fixture: &mut Fixture, random: &mut Xorshift, size: u64) {
     let member = NodeId(1 + random.below(size));
     let client = CLIENTS[random.below(2) as usize];
     let world = fixture.session.world();
@@ -199,7 +204,7 @@ fn act_randomly(fixture: &mut Fixture, random: &mut Random, size: u64) {
         9 if world.member(member).unwrap().server().is_some() => Action::Crash { member },
         9 => Action::Restart { member },
         10 | 11 if is_partitioned(world) => Action::Heal,
-        10..=12 => match partition(world, &mut fixture.clients) {
+        10..=12 => match partition_action(world, &mut fixture.clients) {
             Some(action) => action,
             None => return,
         },
@@ -215,20 +220,20 @@ fn act_randomly(fixture: &mut Fixture, random: &mut Random, size: u64) {
     }
 }
 
-fn play_run(seed: u64) -> BTreeSet<String> {
+fn run_seed(seed: u64) -> BTreeSet<String> {
     let size = 1 + seed % 9;
     println!("seed {seed}, {size} members");
-    let mut random = Random((seed + 1).wrapping_mul(0x9E37_79B9_7F4A_7C15));
+    let mut random = Xorshift((seed + 1).wrapping_mul(0x9E37_79B9_7F4A_7C15));
     let (mut fixture, mut oracle) = (Fixture::new(size as usize), Oracle::default());
     oracle.observe(fixture.session.world());
     for _ in 0..24 {
         act_randomly(&mut fixture, &mut random, size);
         oracle.check(&mut fixture);
         let longest = [1, 8_000, 30_000, 30_000, 100_000, 2_500_000][random.below(6) as usize];
-        oracle.play(&mut fixture, random.below(longest));
+        oracle.advance(&mut fixture, random.below(longest));
     }
     if random.below(2) == 0 {
-        oracle.play(&mut fixture, 5_000_000);
+        oracle.advance(&mut fixture, 5_000_000);
     }
 
     // Repair everything: now every write must have its final state.
@@ -244,29 +249,35 @@ fn play_run(seed: u64) -> BTreeSet<String> {
     let is_busy =
         |world: &World| !has_settled(world) || world.pending_operations().next().is_some();
     while is_busy(fixture.session.world()) {
-        oracle.play(&mut fixture, 200_000);
+        oracle.advance(&mut fixture, 200_000);
     }
-    oracle.play(&mut fixture, 300_000);
+    oracle.advance(&mut fixture, 300_000);
     let writes = fixture.writes();
     for write in &writes {
         let id = write.operation;
         assert_ne!(
             oracle.committed.contains(&id),
-            oracle.given_up.contains(&id),
+            oracle.failed.contains(&id),
             "{write:?}"
         );
     }
     // A visitor who jumps here has not watched the way.
-    assert_eq!(Outcomes::default().writes(&fixture.session), writes);
-    assert_eq!(Phase::of(&fixture.session).tempo(), Tempo::Idle);
+    assert_eq!(
+        WriteTracker::default().recent_writes(&fixture.session),
+        writes
+    );
+    assert_eq!(
+        SpeedState::from_session(&fixture.session).speed(),
+        SpeedLevel::Idle
+    );
     assert!(fixture.replication().values.iter().all(|it| !it.is_stale));
-    oracle.seen
+    oracle.seen_states
 }
 
 #[test]
-fn picture_matches_the_engine_after_every_step_of_random_runs() {
+fn view_matches_engine_after_every_step_of_random_runs() {
     let runs = std::env::var("QUORUM_PLAYGROUND_RUNS").map_or(36, |runs| runs.parse().unwrap());
-    let seen: BTreeSet<String> = (0..runs).flat_map(play_run).collect();
+    let seen: BTreeSet<String> = (0..runs).flat_map(run_seed).collect();
     for kind in [
         "meter Committed",
         "meter NoQuorum",

@@ -1,25 +1,25 @@
 //! The situations that a visitor meets, one at a time.
 
 use super::*;
-use crate::auto_speed::{Phase, Tempo, next_change};
-use crate::replication::{self, MeterState, Subject};
+use crate::auto_speed::{SpeedLevel, SpeedState, next_change_time};
+use crate::replication::{self, MeterState, MeterSubject};
 use quorum_cluster::{Links, Workload};
 use quorum_raft::Index;
 
-fn tempo(fixture: &Fixture) -> Tempo {
-    Phase::of(&fixture.session).tempo()
+fn tempo(fixture: &Fixture) -> SpeedLevel {
+    SpeedState::from_session(&fixture.session).speed()
 }
 
 #[test]
 fn new_cluster_of_any_size_has_a_leader_and_the_first_value_everywhere() {
-    for size in SIZES {
+    for size in CLUSTER_SIZES {
         let mut fixture = Fixture::new(size);
         let replication = fixture.replication();
         let values = replication.values.iter().map(|it| it.applied.as_deref());
         assert_eq!(values.collect::<Vec<_>>(), vec![Some("joe"); size]);
         assert_eq!(
             (replication.meters.len(), tempo(&fixture)),
-            (0, Tempo::Idle)
+            (0, SpeedLevel::Idle)
         );
         assert!(matches!(
             crash_button(&fixture.session),
@@ -30,7 +30,7 @@ fn new_cluster_of_any_size_has_a_leader_and_the_first_value_everywhere() {
             ("ann".to_owned(), None)
         );
     }
-    let sentence = Fixture::new(5).sentence();
+    let sentence = Fixture::new(5).status_text();
     assert_eq!(
         sentence,
         "infra3 is the leader. 5 of 5 members have name = joe."
@@ -49,7 +49,7 @@ fn meter_fills_in_order_of_arrival_and_disappears_after_the_commit() {
             order = meter.tallies[0].counted.clone();
             captions.push(meter.caption(true));
         }
-        let flights = replication::Labelling::new(KEY, false)
+        let flights = replication::MessageLabels::new(KEY, false)
             .frame(&fixture.session)
             .flights
             .into_iter();
@@ -74,7 +74,7 @@ fn meter_fills_in_order_of_arrival_and_disappears_after_the_commit() {
 }
 
 #[test]
-fn persisted_write_is_a_chip_until_it_is_applied_and_no_follower_is_stale() {
+fn persisted_write_shows_as_unapplied_and_no_follower_is_stale() {
     let mut fixture = Fixture::new(5);
     fixture.write(A).unwrap();
     let mut shown = Vec::new();
@@ -92,7 +92,7 @@ fn persisted_write_is_a_chip_until_it_is_applied_and_no_follower_is_stale() {
 #[test]
 fn field_keeps_its_value_until_the_response() {
     let mut fixture = Fixture::new(5);
-    fixture.clients.type_value(A, "日本".to_owned());
+    fixture.clients.set_value(A, "日本".to_owned());
     fixture.write(A).unwrap();
     fixture.step_until_state("日本", WriteState::Committed);
     assert!(fixture.card(A).is_waiting() && fixture.card(A).value == "日本");
@@ -106,19 +106,19 @@ fn field_keeps_its_value_until_the_response() {
 }
 
 #[test]
-fn impossible_write_says_what_to_change_and_sends_nothing() {
+fn invalid_write_returns_an_error_and_sends_nothing() {
     let mut fixture = Fixture::new(3);
     for (value, error) in [
         (" ".to_owned(), "Enter a value"),
         ("é".repeat(1_001), "Shorten it"),
     ] {
-        fixture.clients.type_value(A, value);
+        fixture.clients.set_value(A, value);
         assert!(fixture.write(A).unwrap_err().contains(error));
     }
-    fixture.clients.type_value(A, "é".repeat(1_000));
+    fixture.clients.set_value(A, "é".repeat(1_000));
     fixture.partition();
-    let via = fixture.clients.via(A);
-    let side = fixture.replication().side_of(via).unwrap();
+    let via = fixture.clients.endpoint(A);
+    let side = fixture.replication().side_index(via).unwrap();
     for member in fixture.replication().sides[side].members.clone() {
         fixture.crash(member.0);
     }
@@ -127,7 +127,7 @@ fn impossible_write_says_what_to_change_and_sends_nothing() {
         fixture.crash(member.0);
     }
     assert!(fixture.write(B).unwrap_err().contains("Restart a member"));
-    assert!(fixture.sentence().starts_with("All members are down"));
+    assert!(fixture.status_text().starts_with("All members are down"));
     assert_eq!(fixture.writes().len(), 1);
 }
 
@@ -137,7 +137,7 @@ fn client_of_a_crashed_member_moves_within_its_side() {
     fixture.partition();
     fixture.crash(2);
     assert_eq!(
-        fixture.clients.via(B),
+        fixture.clients.endpoint(B),
         NodeId(3),
         "infra1 is as near, but on the other side"
     );
@@ -161,24 +161,24 @@ fn partition_button_isolates_any_leader_with_one_client_on_each_side() {
                     fixture.session.advance(200_000);
                 }
                 if together {
-                    fixture.clients.connect(A, fixture.clients.via(B));
+                    fixture.clients.connect(A, fixture.clients.endpoint(B));
                 }
                 let leader = fixture.session.world().leader().map(|it| it.id());
                 fixture.partition();
                 let replication = fixture.replication();
-                let side = |member| replication.side_of(member).unwrap();
-                let [a, b] = CLIENTS.map(|client| side(fixture.clients.via(client)));
+                let side = |member| replication.side_index(member).unwrap();
+                let [a, b] = CLIENTS.map(|client| side(fixture.clients.endpoint(client)));
                 assert_ne!(a, b);
                 if let Some(leader) = leader {
                     assert_eq!(replication.sides[side(leader)].members.len(), size / 2);
                 }
-                let green = replication.sides.iter().filter(|it| it.has_quorum).count();
-                assert_eq!(green, size % 2);
+                let with_quorum = replication.sides.iter().filter(|it| it.has_quorum).count();
+                assert_eq!(with_quorum, size % 2);
             }
         }
     }
     assert_eq!(
-        partition(new_cluster(1).world(), &mut Clients::new(1)),
+        partition_action(new_cluster(1).world(), &mut ClientSettings::new(1)),
         None
     );
 }
@@ -188,7 +188,7 @@ fn sides_are_labelled_by_their_running_members() {
     let titles = |fixture: &Fixture| -> Vec<String> {
         let sides = fixture.replication().sides.into_iter();
         sides
-            .map(|side| format!("{}, {}", side.title(), side.verdict()))
+            .map(|side| format!("{}, {}", side.title(), side.can_commit_text()))
             .collect()
     };
     let mut fixture = Fixture::new(5);
@@ -220,32 +220,32 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
     fixture.step_until_state("ann", WriteState::Lost(LossCause::OldLeader(NodeId(3))));
     assert!(
         fixture
-            .sentence()
+            .status_text()
             .starts_with("infra5 forwarded ann to the old leader")
     );
-    fixture.step_until(|it| it.row("bob").copies == 2);
-    assert_eq!(fixture.row("bob").state_text(), "No majority");
+    fixture.step_until(|it| it.find_write("bob").replicas == 2);
+    assert_eq!(fixture.find_write("bob").state_text(), "No majority");
     assert_eq!(fixture.replication().meters[0].state, MeterState::NoQuorum);
 
     fixture.step_until(|it| it.session.world().is_write_available());
-    assert_eq!(fixture.status().retry, Some(A));
+    assert_eq!(fixture.status().retry_client, Some(A));
     assert!(
         fixture
-            .sentence()
+            .status_text()
             .ends_with("is now the leader on the majority side. **Write again.**")
     );
     fixture.session.advance(6_000_000);
     assert_eq!(
-        fixture.row("bob").state_text(),
+        fixture.find_write("bob").state_text(),
         "Timed out: outcome unknown"
     );
     assert_eq!(
-        (fixture.status().retry, fixture.writes().len()),
+        (fixture.status().retry_client, fixture.writes().len()),
         (Some(A), 3)
     );
 
     fixture.write(A).unwrap();
-    assert_eq!(fixture.status().retry, None);
+    assert_eq!(fixture.status().retry_client, None);
     fixture.step_until(|it| !it.card(A).is_waiting());
     let stale = fixture
         .replication()
@@ -274,7 +274,7 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
     assert_eq!(fixture.replication().overwritten, []);
     assert!(
         fixture
-            .sentence()
+            .status_text()
             .starts_with("The logs match again. bob was never committed")
     );
 }
@@ -302,7 +302,7 @@ fn write_without_a_quorum_commits_after_its_timeout() {
     [1, 2, 4]
         .into_iter()
         .for_each(|member| fixture.crash(member));
-    assert!(fixture.sentence().starts_with("**No quorum:** 2 of 5"));
+    assert!(fixture.status_text().starts_with("**No quorum:** 2 of 5"));
     assert_eq!(
         crash_button(&fixture.session),
         CrashButton::Restart(NodeId(4))
@@ -312,7 +312,7 @@ fn write_without_a_quorum_commits_after_its_timeout() {
     fixture.restart(4);
     fixture.step_until_state("ann", WriteState::CommittedLate);
     assert_eq!(
-        fixture.row("ann").state_text(),
+        fixture.find_write("ann").state_text(),
         "Committed after the timeout"
     );
 }
@@ -341,8 +341,8 @@ fn election_counts_pre_votes_and_then_votes() {
         );
     }
     subjects.dedup();
-    assert_eq!(subjects, [Subject::PreVotes, Subject::Votes]);
-    assert!(fixture.sentence().contains("has 3 of 5 votes"));
+    assert_eq!(subjects, [MeterSubject::PreVotes, MeterSubject::Votes]);
+    assert!(fixture.status_text().contains("has 3 of 5 votes"));
 }
 
 #[test]
@@ -351,20 +351,23 @@ fn tempo_is_slow_for_messages_and_real_time_for_timeouts() {
     fixture.write(A).unwrap();
     let mut holds = 0;
     while fixture.card(A).is_waiting() {
-        let (phase, now) = (Phase::of(&fixture.session), fixture.session.now());
-        assert_eq!(phase.tempo(), Tempo::SlowMotion);
-        let predicted = next_change(&fixture.session, 100_000).unwrap();
+        let (phase, now) = (
+            SpeedState::from_session(&fixture.session),
+            fixture.session.now(),
+        );
+        assert_eq!(phase.speed(), SpeedLevel::SlowMotion);
+        let predicted = next_change_time(&fixture.session, 100_000).unwrap();
         fixture.session.step();
-        if phase.is_decided_in(fixture.session.world()) {
+        if phase.has_election_or_commit(fixture.session.world()) {
             holds += 1;
             assert!(now < predicted && predicted == fixture.session.now());
         }
     }
     assert_eq!(holds, 1);
     fixture.session.advance(20_000);
-    assert_eq!(tempo(&fixture), Tempo::Idle);
+    assert_eq!(tempo(&fixture), SpeedLevel::Idle);
     fixture.crash(3);
-    assert_eq!(tempo(&fixture), Tempo::RealTime);
+    assert_eq!(tempo(&fixture), SpeedLevel::RealTime);
 }
 
 #[test]
@@ -382,24 +385,25 @@ fn only_the_first_pre_vote_of_a_minority_slows_playback() {
     assert_eq!(
         tempos,
         [
-            Tempo::RealTime,
-            Tempo::SlowMotion,
-            Tempo::RealTime,
-            Tempo::Idle
+            SpeedLevel::RealTime,
+            SpeedLevel::SlowMotion,
+            SpeedLevel::RealTime,
+            SpeedLevel::Idle
         ]
     );
 }
 
 #[test]
-fn continuous_load_has_one_speed_and_no_holds() {
+fn continuous_load_keeps_one_speed_and_never_pauses() {
     let mut fixture = Fixture::new(3);
     let load = Some(Workload::default());
     fixture.act(Action::SetLoad { client: A, load });
     for _ in 0..500 {
-        let phase = Phase::of(&fixture.session);
+        let phase = SpeedState::from_session(&fixture.session);
         fixture.session.step();
         assert!(
-            phase.tempo() == Tempo::SlowMotion && !phase.is_decided_in(fixture.session.world())
+            phase.speed() == SpeedLevel::SlowMotion
+                && !phase.has_election_or_commit(fixture.session.world())
         );
     }
 }
@@ -409,7 +413,7 @@ fn rewind_track_shows_terms_and_the_outage_between_them() {
     let mut fixture = Fixture::new(5);
     fixture.crash(3);
     fixture.session.advance(3_000_000);
-    let bands = Rewind::of(&fixture.session).bands;
+    let bands = RewindTrack::new(&fixture.session).segments;
     let terms = bands.iter().map(|band| band.term.map(|term| term.0));
     assert_eq!(terms.collect::<Vec<_>>(), [Some(1), Some(2), None]);
     assert!((bands[2].start + bands[2].length - bands[1].start).abs() < 1e-9);

@@ -13,7 +13,7 @@ fn group(ids: &[u64]) -> Vec<NodeId> {
 }
 
 /// Every way to cut `count` members in two, larger side first.
-fn ways_to_cut(count: u64) -> Vec<Vec<Vec<NodeId>>> {
+fn all_bipartitions(count: u64) -> Vec<Vec<Vec<NodeId>>> {
     (1..(1u64 << count) - 1)
         .map(|bits| {
             let (a, b): (Vec<u64>, Vec<u64>) = (1..=count).partition(|i| bits >> (i - 1) & 1 == 1);
@@ -25,15 +25,15 @@ fn ways_to_cut(count: u64) -> Vec<Vec<Vec<NodeId>>> {
 }
 
 #[test]
-fn every_link_between_the_sides_meets_a_cut() {
+fn every_link_between_the_sides_crosses_a_cut() {
     for count in 2..=7 {
         let layout = layout(count);
-        for groups in ways_to_cut(count) {
+        for groups in all_bipartitions(count) {
             let cuts = cuts(&layout, &groups);
             for a in &groups[0] {
                 for b in &groups[1] {
                     let (a, b) = (layout.member(*a).unwrap().at, layout.member(*b).unwrap().at);
-                    assert!(meets_cut(&cuts, a, b).is_some(), "{groups:?}");
+                    assert!(first_crossing(&cuts, a, b).is_some(), "{groups:?}");
                 }
             }
         }
@@ -41,7 +41,7 @@ fn every_link_between_the_sides_meets_a_cut() {
 }
 
 #[test]
-fn no_link_of_the_larger_side_meets_a_cut() {
+fn no_link_within_the_majority_crosses_a_cut() {
     for count in 3..=7 {
         let layout = layout(count);
         let groups = vec![group(&(3..=count).collect::<Vec<_>>()), group(&[1, 2])];
@@ -50,14 +50,18 @@ fn no_link_of_the_larger_side_meets_a_cut() {
         for a in &groups[0] {
             for b in &groups[0] {
                 let (a, b) = (layout.member(*a).unwrap().at, layout.member(*b).unwrap().at);
-                assert_eq!(meets_cut(&cuts, a, b), None, "{count} members, {a:?} {b:?}");
+                assert_eq!(
+                    first_crossing(&cuts, a, b),
+                    None,
+                    "{count} members, {a:?} {b:?}"
+                );
             }
         }
     }
 }
 
 /// Cuts as the world reports them: these members send nothing to those.
-fn links_cut(from: &[u64], to: &[u64]) -> Vec<LinkView> {
+fn cut_links(from: &[u64], to: &[u64]) -> Vec<LinkView> {
     let pairs = from.iter().flat_map(|a| to.iter().map(move |b| (*a, *b)));
     pairs
         .map(|(a, b)| LinkView {
@@ -75,33 +79,33 @@ fn links_cut(from: &[u64], to: &[u64]) -> Vec<LinkView> {
 }
 
 #[test]
-fn only_what_is_cut_both_ways_is_cut_off() {
+fn group_is_isolated_only_if_cut_in_both_directions() {
     let groups = [group(&[1, 2, 3]), group(&[4, 5])];
-    let mut links = links_cut(&[4, 5], &[1, 2, 3]);
-    assert_eq!(cut_off(&groups, &links), [group(&[]), group(&[])]);
-    links.extend(links_cut(&[1, 2, 3], &[4, 5]));
-    let both = cut_off(&groups, &links);
+    let mut links = cut_links(&[4, 5], &[1, 2, 3]);
+    assert_eq!(isolated_groups(&groups, &links), [group(&[]), group(&[])]);
+    links.extend(cut_links(&[1, 2, 3], &[4, 5]));
+    let both = isolated_groups(&groups, &links);
     assert_eq!(both, [group(&[]), group(&[4, 5])]);
     assert!(separates(&both, NodeId(1), NodeId(4)));
     assert!(!separates(&both, NodeId(4), NodeId(5)));
     links.pop();
-    assert_eq!(cut_off(&groups, &links)[1], group(&[]));
+    assert_eq!(isolated_groups(&groups, &links)[1], group(&[]));
 }
 
 #[test]
-fn a_second_stroke_cuts_further() {
+fn second_stroke_splits_existing_groups() {
     let groups = [group(&[1, 2, 3]), group(&[4, 5])];
-    let parts = refined(&groups, &group(&[3, 4]));
+    let parts = split_groups(&groups, &group(&[3, 4]));
     assert_eq!(
         parts,
         [group(&[1, 2]), group(&[5]), group(&[3]), group(&[4])],
         "the first two keep their places"
     );
-    assert_eq!(refined(&groups, &group(&[4, 5])), groups);
+    assert_eq!(split_groups(&groups, &group(&[4, 5])), groups);
 }
 
 #[test]
-fn a_cut_that_moves_takes_members_in_and_lets_members_out() {
+fn moving_a_cut_regroups_members() {
     let groups = [group(&[3, 4, 5]), group(&[1, 2])];
     let run = group(&[1, 2]);
     assert_eq!(
@@ -122,21 +126,21 @@ fn a_cut_that_moves_takes_members_in_and_lets_members_out() {
 }
 
 #[test]
-fn a_dragged_cut_has_other_sides() {
+fn dragging_a_cut_past_a_member_changes_its_side() {
     let layout = layout(5);
     let groups = [group(&[1, 2, 3]), group(&[4, 5])];
     let cut = cuts(&layout, &groups).remove(0);
     let middle = cut.points[cut.points.len() / 2];
-    let still = dragged(&cut.points, middle, middle);
-    assert_eq!(sides(&layout, &still).unwrap().1, group(&[4, 5]));
-    let one = layout.member(NodeId(1)).unwrap().at;
+    let still = drag_line(&cut.points, middle, middle);
+    assert_eq!(split_by_stroke(&layout, &still).unwrap().1, group(&[4, 5]));
+    let first = layout.member(NodeId(1)).unwrap().at;
     let end = cut.points[cut.points.len() - 1];
-    let end = match end.distance(one) < cut.points[0].distance(one) {
+    let end = match end.distance(first) < cut.points[0].distance(first) {
         true => end,
         false => cut.points[0],
     };
-    let over = dragged(&cut.points, end, one.moved(90.0, -60.0));
-    let (near, far) = sides(&layout, &over).unwrap();
+    let over = drag_line(&cut.points, end, first.moved(90.0, -60.0));
+    let (near, far) = split_by_stroke(&layout, &over).unwrap();
     assert!(
         near == group(&[1, 4, 5]) || far == group(&[1, 4, 5]),
         "{near:?} {far:?}"
@@ -144,7 +148,7 @@ fn a_dragged_cut_has_other_sides() {
 }
 
 #[test]
-fn a_whole_network_has_no_cut() {
+fn unpartitioned_network_has_no_cut() {
     assert!(cuts(&layout(5), &[group(&[1, 2, 3, 4, 5])]).is_empty());
 }
 
@@ -160,7 +164,7 @@ fn members_that_are_not_neighbours_get_a_cut_each() {
 fn cuts_stay_clear_of_the_members() {
     for count in 2..=9 {
         let layout = layout(count);
-        for groups in ways_to_cut(count) {
+        for groups in all_bipartitions(count) {
             for cut in cuts(&layout, &groups) {
                 for member in &layout.members {
                     let nearest = cut
@@ -180,7 +184,7 @@ fn cuts_stay_clear_of_the_members() {
 
 /// The names of five members are below their circles.
 #[test]
-fn a_cut_between_a_member_and_one_below_leaves_out_its_name() {
+fn cut_passes_below_member_names() {
     let layout = StageLayout::new(&group(&[1, 2, 3, 4, 5]), 780.0, 378.0);
     let cut = cuts(&layout, &[group(&[1, 2, 5]), group(&[3, 4])]).remove(0);
     for id in [2, 5] {
@@ -196,21 +200,21 @@ fn a_cut_between_a_member_and_one_below_leaves_out_its_name() {
 fn a_stroke_across_the_ring_has_two_sides() {
     let layout = layout(5);
     let stroke = [Point::new(430.0, 10.0), Point::new(430.0, 490.0)];
-    let (near, far) = sides(&layout, &stroke).unwrap();
+    let (near, far) = split_by_stroke(&layout, &stroke).unwrap();
     assert_eq!(near, group(&[1, 2, 3]));
     assert_eq!(far, group(&[4, 5]));
 }
 
 #[test]
-fn a_stroke_that_ends_inside_goes_on_straight() {
+fn stroke_that_ends_inside_the_ring_is_extended() {
     let layout = layout(5);
     let stroke = [Point::new(430.0, 200.0), Point::new(430.0, 300.0)];
-    let (_, far) = sides(&layout, &stroke).unwrap();
+    let (_, far) = split_by_stroke(&layout, &stroke).unwrap();
     assert_eq!(far, group(&[4, 5]));
 }
 
 #[test]
-fn a_loop_cuts_off_what_it_surrounds() {
+fn closed_stroke_isolates_the_enclosed_members() {
     let layout = layout(5);
     let at = layout.member(NodeId(3)).unwrap().at;
     let stroke: Vec<Point> = (0..=20)
@@ -219,7 +223,7 @@ fn a_loop_cuts_off_what_it_surrounds() {
             at.moved(60.0 * angle.cos(), 60.0 * angle.sin())
         })
         .collect();
-    let (near, far) = sides(&layout, &stroke).unwrap();
+    let (near, far) = split_by_stroke(&layout, &stroke).unwrap();
     assert_eq!(far, group(&[3]));
     assert_eq!(near.len(), 4);
 }
@@ -227,25 +231,25 @@ fn a_loop_cuts_off_what_it_surrounds() {
 #[test]
 fn a_click_is_not_a_stroke() {
     let stroke = [Point::new(430.0, 200.0), Point::new(433.0, 202.0)];
-    assert_eq!(sides(&layout(5), &stroke), None);
+    assert_eq!(split_by_stroke(&layout(5), &stroke), None);
 }
 
 #[test]
 fn a_stroke_beside_the_ring_has_an_empty_side() {
     let stroke = [Point::new(5.0, 10.0), Point::new(5.0, 490.0)];
-    let (near, far) = sides(&layout(5), &stroke).unwrap();
+    let (near, far) = split_by_stroke(&layout(5), &stroke).unwrap();
     assert_eq!((near.len(), far.len()), (5, 0));
 }
 
 #[test]
 fn lines_run_through_no_member_and_no_name() {
-    let mut mended = 0;
+    let mut detoured = 0;
     for (width, height) in [(780.0, 377.0), (960.0, 692.0), (390.0, 516.0)] {
         for count in 3..=6 {
             let ids: Vec<NodeId> = (1..=count).map(NodeId).collect();
             let layout = StageLayout::new(&ids, width, height);
-            let taken = layout.taken_by_members();
-            let is_taken = |point: &Point| taken.iter().any(|area| area.has(*point));
+            let taken = layout.all_member_areas();
+            let is_taken = |point: &Point| taken.iter().any(|area| area.has_point(*point));
             let runs_through = |cut: &Cut| cut.points.iter().any(is_taken);
             for size in 1..=count / 2 {
                 for first in 0..count {
@@ -254,29 +258,33 @@ fn lines_run_through_no_member_and_no_name() {
                     let groups = [group(&rest), group(&few)];
                     let clear = !cuts(&layout, &groups).iter().any(runs_through);
                     assert!(clear, "{width}x{height} {groups:?}");
-                    let usual = usual_cuts(&layout, &groups);
-                    mended += usual.into_iter().filter(runs_through).count();
+                    let plain = cuts_without_detours(&layout, &groups);
+                    detoured += plain.into_iter().filter(runs_through).count();
                 }
             }
         }
     }
-    assert!(mended > 0, "some would, if they went the usual way");
+    assert!(detoured > 0, "some would, if they went the usual way");
 }
 
 /// Cuts off each member, while a client talks to it. Returns how many points of all these cuts are on the client's card,
 /// first if they take no notice of it, and for how many of them there is room for a label.
-fn around_cuts(count: u64, (width, height): (f64, f64)) -> ([usize; 2], usize) {
+fn count_card_overlaps_and_labels(count: u64, (width, height): (f64, f64)) -> ([usize; 2], usize) {
     let ids: Vec<NodeId> = (1..=count).map(NodeId).collect();
     let layout = StageLayout::new(&ids, width, height);
     let (mut hidden, mut labels) = ([0; 2], 0);
     for id in &ids {
         let rest = ids.iter().copied().filter(|other| other != id).collect();
         let groups = [rest, vec![*id]];
-        let cards = layout.clients(&[*id]);
-        let card = Area::around(cards[0], CLIENT_CARD.0, CLIENT_CARD.1);
-        let both = [&[][..], &cards].map(|cards| cuts_beside(&layout, &groups, cards).remove(0));
+        let cards = layout.place_clients(&[*id]);
+        let card = Rect::around(cards[0], CLIENT_CARD.0, CLIENT_CARD.1);
+        let both = [&[][..], &cards].map(|cards| cuts_avoiding(&layout, &groups, cards).remove(0));
         for (hidden, cut) in hidden.iter_mut().zip(&both) {
-            *hidden += cut.points.iter().filter(|point| card.has(**point)).count();
+            *hidden += cut
+                .points
+                .iter()
+                .filter(|point| card.has_point(**point))
+                .count();
         }
         let label = layout.free_label_beside(&both[1].points, (191.0, 18.0), &cards);
         labels += usize::from(label.is_some());
@@ -285,16 +293,19 @@ fn around_cuts(count: u64, (width, height): (f64, f64)) -> ([usize; 2], usize) {
 }
 
 #[test]
-fn a_cut_runs_beside_cards_and_has_a_label_only_where_that_covers_nothing() {
-    assert_eq!(around_cuts(5, (1096.0, 420.0)), ([0, 0], 5));
-    let ([before, now], labels) = around_cuts(5, (390.0, 336.0));
+fn cut_avoids_cards_and_is_labelled_only_in_free_space() {
+    assert_eq!(
+        count_card_overlaps_and_labels(5, (1096.0, 420.0)),
+        ([0, 0], 5)
+    );
+    let ([before, now], labels) = count_card_overlaps_and_labels(5, (390.0, 336.0));
     assert!(2 * now <= before, "{now} of {before}");
     assert_eq!(labels, 3, "on a phone there is no room for the others");
 }
 
 /// Three clients leave little room beside five or six members.
 #[test]
-fn however_many_clients_there_are_no_line_runs_through_a_member() {
+fn cut_avoids_members_even_with_many_clients() {
     for (count, (width, height)) in [
         (5, (780.0, 377.0)),
         (6, (780.0, 377.0)),
@@ -307,18 +318,21 @@ fn however_many_clients_there_are_no_line_runs_through_a_member() {
                 let all = (0..count).map(move |i| (first + i * step) % count + 1);
                 all.map(NodeId)
             };
-            let cards = layout.clients(&from(first, 2).take(3).collect::<Vec<_>>());
+            let cards = layout.place_clients(&from(first, 2).take(3).collect::<Vec<_>>());
             for start in 0..count {
                 let mut ring = from(start, 1);
                 let behind: Vec<NodeId> = ring.by_ref().take(count as usize / 2).collect();
                 let sides = [ring.collect(), behind];
-                let cuts = cuts_beside(&layout, &sides, &cards);
+                let cuts = cuts_avoiding(&layout, &sides, &cards);
                 for (a, b) in sides[0]
                     .iter()
                     .flat_map(|a| sides[1].iter().map(move |b| (a, b)))
                 {
                     let (a, b) = (layout.member(*a).unwrap().at, layout.member(*b).unwrap().at);
-                    assert!(meets_cut(&cuts, a, b).is_some(), "{sides:?}, {cards:?}");
+                    assert!(
+                        first_crossing(&cuts, a, b).is_some(),
+                        "{sides:?}, {cards:?}"
+                    );
                 }
                 for cut in cuts {
                     for member in &layout.members {
@@ -333,26 +347,27 @@ fn however_many_clients_there_are_no_line_runs_through_a_member() {
 }
 
 #[test]
-fn a_client_of_a_member_that_is_cut_off_stays_on_its_side() {
+fn client_card_stays_on_the_side_of_its_isolated_member() {
     let ids: Vec<NodeId> = (1..=5).map(NodeId).collect();
-    let (alone, rest) = (ids[2], [&ids[..2], &ids[3..]].concat());
-    let talks_to = [ids[4], alone];
+    let (isolated, rest) = (ids[2], [&ids[..2], &ids[3..]].concat());
+    let endpoints = [ids[4], isolated];
     let mut moved = 0;
     for width in (700..1_200).step_by(23) {
         for height in (280..800).step_by(37) {
             let layout = StageLayout::of_lesson(&ids, f64::from(width), f64::from(height));
-            let usual = layout.clients(&talks_to);
-            let (cuts, cards) = cuts_and_cards(&layout, &[rest.clone(), vec![alone]], &talks_to);
-            assert_eq!(cards[0], usual[0], "the other one has no reason to move");
-            let card = Area::around(cards[1], CLIENT_CARD.0, CLIENT_CARD.1);
-            let member = layout.member(alone).unwrap().at;
-            let is_parted = meets_cut(&cuts, member, cards[1]).is_some();
-            let is_crossed = cuts[0].points.iter().any(|point| card.has(*point));
+            let initial = layout.place_clients(&endpoints);
+            let (cuts, cards) =
+                cuts_and_cards(&layout, &[rest.clone(), vec![isolated]], &endpoints);
+            assert_eq!(cards[0], initial[0], "the other one has no reason to move");
+            let card = Rect::around(cards[1], CLIENT_CARD.0, CLIENT_CARD.1);
+            let member = layout.member(isolated).unwrap().at;
+            let is_parted = first_crossing(&cuts, member, cards[1]).is_some();
+            let is_crossed = cuts[0].points.iter().any(|point| card.has_point(*point));
             assert!(!is_parted && !is_crossed, "{width}×{height}");
             let covers =
-                |other: &MemberPlace| card.overlap(&Area::around(other.at, 40.0, 40.0)) > 0.0;
+                |other: &MemberPlace| card.overlap(&Rect::around(other.at, 40.0, 40.0)) > 0.0;
             assert!(!layout.members.iter().any(covers), "{width}×{height}");
-            moved += usize::from(cards != usual);
+            moved += usize::from(cards != initial);
         }
     }
     assert!(moved > 0, "some would not, in their usual place");

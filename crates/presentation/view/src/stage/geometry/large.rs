@@ -1,42 +1,42 @@
 //! The layout with large members, whose circles show a value.
 
 use super::layout::{LabelPlace, MemberPlace, StageLayout};
-use super::{Area, Point, ring_angle};
+use super::{Point, Rect, ring_angle};
 use quorum_raft::NodeId;
 
 /// The range of a member's radius, in pixels.
-const LARGEST: f64 = 50.0;
-const SMALLEST: f64 = 12.0;
+const MAX_RADIUS: f64 = 50.0;
+const MIN_RADIUS: f64 = 12.0;
 /// The radii of members without names, which show their numbers instead.
-const UNNAMED: [f64; 6] = [18.0, 16.0, 14.0, 12.0, 10.0, 8.0];
+const NAMELESS_RADII: [f64; 6] = [18.0, 16.0, 14.0, 12.0, 10.0, 8.0];
 /// The size of the largest cluster whose members stand at equal angles, and have numbered slots in the meter.
-const FEW: usize = 9;
+const SMALL_CLUSTER_MAX: usize = 9;
 /// The smallest radius at which a member has a second line below its name.
-const SMALLEST_WITH_ROLE: f64 = 30.0;
+const MIN_ROLE_RADIUS: f64 = 30.0;
 /// The height below which a stage gets the smallest meter, as above a log on a phone.
-const LOW_STAGE: f64 = 200.0;
+const LOW_STAGE_PX: f64 = 200.0;
 /// The largest ratio of a ring's width to its height.
-const FLATTEST: f64 = 2.8;
+const MAX_ASPECT: f64 = 2.8;
 /// The width of a character in the monospaced font, relative to the font size.
-const CHARACTER: f64 = 0.6;
+const CHAR_WIDTH_EM: f64 = 0.6;
 
 /// Returns whether a stage of this size has room for the playground's full client cards.
-pub fn is_roomy((width, height): (f64, f64)) -> bool {
+pub fn fits_full_cards((width, height): (f64, f64)) -> bool {
     width >= 640.0 && height >= 400.0
 }
 
 /// Returns whether a stage of this size has room for second lines: the members' roles, and the headings of meters.
-fn has_second_lines(size: (f64, f64)) -> bool {
-    is_roomy(size) || size.0 >= 450.0 && size.1 >= 450.0
+fn fits_second_lines(size: (f64, f64)) -> bool {
+    fits_full_cards(size) || size.0 >= 450.0 && size.1 >= 450.0
 }
 
 /// The sizes of the parts of a large member, in pixels. Positions are relative to its centre.
 #[derive(Clone, Copy, PartialEq, Debug)]
 #[non_exhaustive]
-pub struct LargeSizes {
+pub struct MemberMetrics {
     radius: f64,
     /// The scale of the crown and the timer.
-    pub decoration: f64,
+    pub decoration_scale: f64,
     pub name_font: f64,
     pub name_baseline: f64,
     pub role_baseline: f64,
@@ -44,14 +44,14 @@ pub struct LargeSizes {
     pub chip_font: f64,
 }
 
-impl LargeSizes {
-    pub fn new(radius: f64) -> LargeSizes {
-        let zoom = radius / LARGEST;
+impl MemberMetrics {
+    pub fn new(radius: f64) -> MemberMetrics {
+        let zoom = radius / MAX_RADIUS;
         let name_font = (16.0 * zoom).max(if radius < 22.0 { 11.0 } else { 13.0 });
         let name_baseline = radius + (radius * 0.3).min(7.0) + 3.0 + name_font;
-        LargeSizes {
+        MemberMetrics {
             radius,
-            decoration: (1.4 * zoom).max((radius / 28.0).min(1.0)),
+            decoration_scale: (1.4 * zoom).max((radius / 28.0).min(1.0)),
             name_font,
             name_baseline,
             role_baseline: name_baseline + 16.0,
@@ -61,40 +61,38 @@ impl LargeSizes {
 
     /// Returns the number of columns that fit into the circle.
     pub fn value_columns(&self) -> usize {
-        ((self.radius * 1.7 / (self.smallest_value_font() * CHARACTER)) as usize).max(3)
+        ((self.radius * 1.7 / (self.min_value_font() * CHAR_WIDTH_EM)) as usize).max(3)
     }
 
     /// Returns the font size for a value of this width.
     pub fn value_font(&self, columns: usize) -> f64 {
-        let fitting = self.radius * 1.7 / (columns.max(1) as f64 * CHARACTER);
-        fitting
-            .min(self.radius * 0.56)
-            .max(self.smallest_value_font())
+        let fitting = self.radius * 1.7 / (columns.max(1) as f64 * CHAR_WIDTH_EM);
+        fitting.min(self.radius * 0.56).max(self.min_value_font())
     }
 
-    fn smallest_value_font(&self) -> f64 {
+    fn min_value_font(&self) -> f64 {
         (self.radius * 0.28).max(11.0)
     }
 
     /// Returns the size of a chip or a message with a text of this width.
-    pub fn card(&self, columns: usize) -> (f64, f64) {
+    pub fn card_size(&self, columns: usize) -> (f64, f64) {
         let height = self.chip_font * 1.7;
-        let width = (columns as f64 * CHARACTER + 1.0) * self.chip_font;
+        let width = (columns as f64 * CHAR_WIDTH_EM + 1.0) * self.chip_font;
         (width.max(height), height)
     }
 
-    /// Returns the centre of a chip of this width. `room` is the distance to the right edge of the stage.
-    pub fn chip(&self, width: f64, room: f64) -> Point {
+    /// Returns the centre of a chip of this width. `space` is the distance to the right edge of the stage.
+    pub fn chip_centre(&self, width: f64, space: f64) -> Point {
         let x = self.radius * 0.55 + width / 2.0;
-        Point::new(x.min(room - width / 2.0 - 2.0), -self.radius * 0.8)
+        Point::new(x.min(space - width / 2.0 - 2.0), -self.radius * 0.8)
     }
 
     /// Returns the distance from the centre to the top of the crown.
-    fn top(&self) -> f64 {
-        self.radius + 17.0 * self.decoration
+    fn top_extent(&self) -> f64 {
+        self.radius + 17.0 * self.decoration_scale
     }
 
-    fn bottom(&self, label: LabelPlace) -> f64 {
+    fn bottom_extent(&self, label: LabelPlace) -> f64 {
         match label {
             LabelPlace::Below => self.role_baseline + 4.0,
             LabelPlace::Hidden => self.radius + 8.0,
@@ -110,7 +108,7 @@ pub struct MeterSize {
     pub width: f64,
     pub height: f64,
     /// The diameter of a slot, and the gap between two.
-    pub slot: f64,
+    pub slot_diameter: f64,
     pub gap: f64,
     /// Whether there is room for a heading above the slots.
     pub has_heading: bool,
@@ -118,7 +116,7 @@ pub struct MeterSize {
 
 impl StageLayout {
     /// Places members on a ring with circles as large as possible, clear of the `reserved` areas.
-    pub fn large(ids: &[NodeId], size: (f64, f64), reserved: &[Area]) -> StageLayout {
+    pub fn with_large_members(ids: &[NodeId], size: (f64, f64), reserved: &[Rect]) -> StageLayout {
         // A single member would look lost at the size that suits a ring.
         let (across, down) = match ids.len() {
             ..=1 => (8.0, 4.6),
@@ -127,47 +125,55 @@ impl StageLayout {
             _ => (12.6, 12.6),
         };
         let largest = (size.0 / across).min(size.1 / down);
-        let largest = largest.clamp(22.0, LARGEST).floor();
+        let largest = largest.clamp(22.0, MAX_RADIUS).floor();
         // On a small stage, the meters of a partition need the whole width.
-        let aspects = if is_roomy(size) && ids.len() <= FEW {
+        let aspects = if fits_full_cards(size) && ids.len() <= SMALL_CLUSTER_MAX {
             [1.25, 1.1, 1.5, 0.95, 1.9]
         } else {
             [1.6, 1.9, 1.25, 1.1, 0.95]
         };
         let named = (0..).map(|step| largest - 2.0 * f64::from(step));
-        let named = named.take_while(|radius| *radius > SMALLEST).map(|radius| {
-            match radius >= SMALLEST_WITH_ROLE && has_second_lines(size) {
-                true => (radius, LabelPlace::Below),
-                false => (radius, LabelPlace::Name),
-            }
-        });
-        let unnamed = UNNAMED.map(|radius| (radius, LabelPlace::Hidden));
+        let named = named
+            .take_while(|radius| *radius > MIN_RADIUS)
+            .map(
+                |radius| match radius >= MIN_ROLE_RADIUS && fits_second_lines(size) {
+                    true => (radius, LabelPlace::Below),
+                    false => (radius, LabelPlace::Name),
+                },
+            );
+        let unnamed = NAMELESS_RADII.map(|radius| (radius, LabelPlace::Hidden));
         // The ring becomes narrower, and then lower, to get out from under the corners.
         let margins = &[0.0, 15.0, 30.0, 50.0, 75.0][..if reserved.is_empty() { 1 } else { 5 }];
         for member in named.chain(unnamed) {
             for margin in margins {
-                for aspect in aspects.into_iter().chain([FLATTEST]) {
-                    let layout = ring(ids, size, member, *margin, aspect);
+                for aspect in aspects.into_iter().chain([MAX_ASPECT]) {
+                    let layout = fit_ring(ids, size, member, *margin, aspect);
                     if layout.is_clear_of(reserved) {
                         return layout;
                     }
                 }
             }
         }
-        ring(ids, size, unnamed[UNNAMED.len() - 1], 0.0, FLATTEST)
+        fit_ring(
+            ids,
+            size,
+            unnamed[NAMELESS_RADII.len() - 1],
+            0.0,
+            MAX_ASPECT,
+        )
     }
 
-    pub fn large_sizes(&self) -> LargeSizes {
-        LargeSizes::new(self.radius)
+    pub fn metrics(&self) -> MemberMetrics {
+        MemberMetrics::new(self.radius)
     }
 
     /// Returns the size of a quorum meter with this many rows of slots.
     pub fn meter_size(&self, rows: usize) -> MeterSize {
-        let has_heading = has_second_lines((self.width, self.height));
-        let is_low = self.height < LOW_STAGE;
+        let has_heading = fits_second_lines((self.width, self.height));
+        let is_low = self.height < LOW_STAGE_PX;
         let (slot, gap) = match (has_heading, self.members.len()) {
-            (true, count) if count > FEW => (8.0, 2.0),
-            (false, count) if count > FEW => (5.0, 1.0),
+            (true, count) if count > SMALL_CLUSTER_MAX => (8.0, 2.0),
+            (false, count) if count > SMALL_CLUSTER_MAX => (5.0, 1.0),
             (true, ..=5) if self.radius >= 44.0 => (26.0, 5.0),
             (true, ..=7) => (22.0, 4.0),
             (true, _) => (19.0, 3.0),
@@ -175,7 +181,7 @@ impl StageLayout {
             (false, _) => (14.0, 2.0),
         };
         let row = self.members.len() as f64 * (slot + gap) + gap;
-        let (padding, least, text) = if has_heading {
+        let (padding, min_width, text) = if has_heading {
             (24.0, 186.0, 58.0)
         } else if is_low {
             (10.0, 108.0, 20.0)
@@ -183,76 +189,83 @@ impl StageLayout {
             (10.0, 120.0, 26.0)
         };
         MeterSize {
-            width: (row + padding).max(least),
+            width: (row + padding).max(min_width),
             height: rows as f64 * (slot + 6.0) + text,
-            slot,
+            slot_diameter: slot,
             gap,
             has_heading,
         }
     }
 
     /// Returns whether the members have room for the key above their values. Otherwise that line has the term.
-    pub fn has_key_line(&self) -> bool {
+    pub fn fits_key_line(&self) -> bool {
         self.members.iter().all(|it| it.label == LabelPlace::Below)
     }
 
     /// Returns whether the circles have room for a value. Without a name, they need a line for the member's number too.
-    pub fn has_values(&self) -> bool {
+    pub fn fits_values(&self) -> bool {
         self.radius >= 16.0 || self.members.iter().all(|it| it.label != LabelPlace::Hidden)
     }
 
     /// Returns whether there is room for the chips of unapplied writes.
-    pub fn has_chips(&self) -> bool {
-        self.members.len() <= FEW && self.has_values()
+    pub fn fits_chips(&self) -> bool {
+        self.members.len() <= SMALL_CLUSTER_MAX && self.fits_values()
     }
 
     /// Returns the areas that the members always cover: without their chips.
-    pub fn member_areas(&self) -> Vec<Area> {
-        let areas = self.members.iter().map(|member| self.large_areas(member));
+    pub fn large_member_areas(&self) -> Vec<Rect> {
+        let areas = self
+            .members
+            .iter()
+            .map(|member| self.member_part_areas(member));
         areas
             .flat_map(|[circle, label, crown, _]| [circle, label, crown])
             .collect()
     }
 
     /// Returns the areas that a large member covers: circle, label, crown and chip.
-    pub(crate) fn large_areas(&self, member: &MemberPlace) -> [Area; 4] {
-        let (sizes, at, reach) = (self.large_sizes(), member.at, self.timer_radius() + 2.0);
+    pub(crate) fn member_part_areas(&self, member: &MemberPlace) -> [Rect; 4] {
+        let (sizes, at, reach) = (self.metrics(), member.at, self.timer_radius() + 2.0);
         let strip = |width: f64, top: f64, bottom: f64| {
-            Area::around(at.moved(0.0, (top + bottom) / 2.0), width, bottom - top)
+            Rect::around(at.moved(0.0, (top + bottom) / 2.0), width, bottom - top)
         };
         let label_width = match member.label {
             LabelPlace::Below => 124.0,
             LabelPlace::Hidden => 0.0,
             _ => sizes.name_font * 3.4,
         };
-        let (width, height) = match self.has_chips() {
-            true => sizes.card(4),
+        let (width, height) = match self.fits_chips() {
+            true => sizes.card_size(4),
             false => (0.0, 0.0),
         };
-        let chip = sizes.chip(width, self.width - at.x);
+        let chip = sizes.chip_centre(width, self.width - at.x);
         [
-            Area::around(at, 2.0 * reach, 2.0 * reach),
-            strip(label_width, reach, sizes.bottom(member.label)),
-            strip(24.0 * sizes.decoration, -sizes.top(), -self.radius),
-            Area::around(at.moved(chip.x, chip.y), width, height),
+            Rect::around(at, 2.0 * reach, 2.0 * reach),
+            strip(label_width, reach, sizes.bottom_extent(member.label)),
+            strip(
+                24.0 * sizes.decoration_scale,
+                -sizes.top_extent(),
+                -self.radius,
+            ),
+            Rect::around(at.moved(chip.x, chip.y), width, height),
         ]
     }
 
     /// Returns the first point on the way from `from` to `to` at which a card covers no member's label, or `from` if there
     /// is none in the first third.
-    pub fn beyond_large_labels(&self, from: Point, to: Point, card: (f64, f64)) -> Point {
+    pub fn first_point_past_labels(&self, from: Point, to: Point, card: (f64, f64)) -> Point {
         const STEPS: u32 = 12;
         // In a larger ring, messages pass so many labels that it is not worth the time.
-        if self.members.len() > FEW {
+        if self.members.len() > SMALL_CLUSTER_MAX {
             return from;
         }
-        let labels: Vec<Area> = self
+        let labels: Vec<Rect> = self
             .members
             .iter()
-            .map(|it| self.large_areas(it)[1])
+            .map(|it| self.member_part_areas(it)[1])
             .collect();
         let is_free = |at: &Point| {
-            let area = Area::around(*at, card.0, card.1);
+            let area = Rect::around(*at, card.0, card.1);
             labels.iter().all(|label| label.overlap(&area) == 0.0)
         };
         let mut points =
@@ -260,11 +273,11 @@ impl StageLayout {
         points.find(is_free).unwrap_or(from)
     }
 
-    fn is_clear_of(&self, reserved: &[Area]) -> bool {
+    fn is_clear_of(&self, reserved: &[Rect]) -> bool {
         let mut taken = reserved.to_vec();
         self.members.iter().all(|member| {
-            let areas = self.large_areas(member);
-            let is_free = |area: &Area| taken.iter().all(|other| area.overlap(other) == 0.0);
+            let areas = self.member_part_areas(member);
+            let is_free = |area: &Rect| taken.iter().all(|other| area.overlap(other) == 0.0);
             let is_clear = areas.iter().all(is_free);
             taken.extend(areas);
             is_clear
@@ -273,33 +286,37 @@ impl StageLayout {
 }
 
 /// Fits a ring into the stage, `margin` pixels below its top, and at most `aspect` times as wide as high.
-fn ring(
+fn fit_ring(
     ids: &[NodeId],
     size: (f64, f64),
     (radius, label): (f64, LabelPlace),
     margin: f64,
     aspect: f64,
 ) -> StageLayout {
-    let ((width, height), sizes) = (size, LargeSizes::new(radius));
+    let ((width, height), sizes) = (size, MemberMetrics::new(radius));
     let side = match label {
         LabelPlace::Below => 70.0,
         _ => radius + 14.0,
     };
-    let angles = || (0..ids.len()).map(|place| ring_angle(place, ids.len()));
-    let extent = |of: fn(Point) -> f64| angles().map(Point::at_angle).map(of).fold(0.0, f64::max);
-    let (top, bottom) = (sizes.top() + 8.0 + margin, sizes.bottom(label) + 4.0);
-    let (room_x, room_y) = (width / 2.0 - side, (height - top - bottom).max(0.0));
-    let mut centre = Point::new(width / 2.0, top + room_y / 2.0);
+    let angles = || (0..ids.len()).map(|index| ring_angle(index, ids.len()));
+    let extent =
+        |coord: fn(Point) -> f64| angles().map(Point::at_angle).map(coord).fold(0.0, f64::max);
+    let (top, bottom) = (
+        sizes.top_extent() + 8.0 + margin,
+        sizes.bottom_extent(label) + 4.0,
+    );
+    let (free_x, free_y) = (width / 2.0 - side, (height - top - bottom).max(0.0));
+    let mut centre = Point::new(width / 2.0, top + free_y / 2.0);
     let axes = match ids.len() {
         // One or two members stand in a row, above the meter.
-        0..=1 => (0.0, room_y / 5.0),
-        2 => (room_x.min(room_y * 0.5 * aspect), room_y / 2.0),
+        0..=1 => (0.0, free_y / 5.0),
+        2 => (free_x.min(free_y * 0.5 * aspect), free_y / 2.0),
         _ => {
             let span = 1.0 + extent(|at| at.y);
-            let most_x = room_x / extent(|at| at.x.abs());
-            let y = (room_y / span).min(most_x * 1.5);
+            let max_x = free_x / extent(|at| at.x.abs());
+            let y = (free_y / span).min(max_x * 1.5);
             centre.y += y * (1.0 - span / 2.0);
-            (most_x.min(y * aspect), y)
+            (max_x.min(y * aspect), y)
         }
     };
     let mut layout = StageLayout {
@@ -312,15 +329,15 @@ fn ring(
         controls: 0.0,
     };
     let angles = match ids.len() {
-        ..=FEW => angles().collect(),
-        count => layout.even_angles(count),
+        ..=SMALL_CLUSTER_MAX => angles().collect(),
+        count => layout.equidistant_angles(count),
     };
-    let place = |(id, angle): (&NodeId, f64)| MemberPlace {
+    let index = |(id, angle): (&NodeId, f64)| MemberPlace {
         id: *id,
         at: layout.on_ring(angle, 1.0),
         angle,
         label,
     };
-    layout.members = ids.iter().zip(angles).map(place).collect();
+    layout.members = ids.iter().zip(angles).map(index).collect();
     layout
 }

@@ -4,19 +4,19 @@
 //! three o'clock and growing clockwise (y points down). Nothing here knows about the network or
 //! about Raft; cuts and strokes are in [`crate::stage::cut`].
 
-mod boxes;
+mod kubernetes;
 mod labels;
 mod large;
 mod layout;
-mod marks;
-mod shop;
+mod markers;
+mod placement;
 
-pub use boxes::CLIENT_CARD;
-pub use labels::{Course, Shown};
-pub use large::{LargeSizes, MeterSize, is_roomy};
+pub use kubernetes::{KubernetesLayout, POD_SIZE};
+pub use labels::{LabelInterval, Trajectory};
+pub use large::{MemberMetrics, MeterSize, fits_full_cards};
 pub use layout::{LabelPlace, MemberPlace, StageLayout};
-pub use marks::{Mark, NAME_OFF, Side};
-pub use shop::{POD, ShopLayout};
+pub use markers::{LabelSide, NAME_OFFSET, StageMarker};
+pub use placement::CLIENT_CARD;
 
 use std::f64::consts::{FRAC_PI_2, PI, TAU};
 
@@ -62,17 +62,17 @@ impl Point {
 
 /// A rectangle, for finding out what would overlap.
 #[derive(Clone, Copy, PartialEq, Debug)]
-pub struct Area {
+pub struct Rect {
     pub left: f64,
     pub top: f64,
     pub right: f64,
     pub bottom: f64,
 }
 
-impl Area {
+impl Rect {
     /// The rectangle of this size around a point.
-    pub fn around(centre: Point, width: f64, height: f64) -> Area {
-        Area {
+    pub fn around(centre: Point, width: f64, height: f64) -> Rect {
+        Rect {
             left: centre.x - width / 2.0,
             top: centre.y - height / 2.0,
             right: centre.x + width / 2.0,
@@ -81,19 +81,19 @@ impl Area {
     }
 
     /// Whether a point is inside.
-    pub fn has(&self, point: Point) -> bool {
+    pub fn has_point(&self, point: Point) -> bool {
         (self.left..=self.right).contains(&point.x) && (self.top..=self.bottom).contains(&point.y)
     }
 
     /// How many square pixels the two have in common.
-    pub fn overlap(&self, other: &Area) -> f64 {
+    pub fn overlap(&self, other: &Rect) -> f64 {
         let width = self.right.min(other.right) - self.left.max(other.left);
         let height = self.bottom.min(other.bottom) - self.top.max(other.top);
         width.max(0.0) * height.max(0.0)
     }
 
     /// Whether `other` is inside.
-    pub fn contains(&self, other: &Area) -> bool {
+    pub fn contains(&self, other: &Rect) -> bool {
         self.left <= other.left
             && self.top <= other.top
             && self.right >= other.right
@@ -123,12 +123,12 @@ pub fn flight_fraction(sent: u64, arrives: u64, now: u64) -> f64 {
 /// The path of a message between two actors: from rim to rim, a little to the right of the link so that messages in
 /// opposite directions do not meet. `from_rim` and `to_rim` are the distances from the actors' centres at which their
 /// surroundings end; a card of the size `card` stays outside them for the most part.
-pub fn lane(
+pub fn message_path(
     (from, from_rim): (Point, f64),
     (to, to_rim): (Point, f64),
     card: (f64, f64),
 ) -> (Point, Point) {
-    const ASIDE: f64 = 7.0;
+    const OFFSET_PX: f64 = 7.0;
     let length = from.distance(to);
     if length < 1e-9 {
         return (from, to);
@@ -137,15 +137,15 @@ pub fn lane(
     let clear = (card.0 / 2.0 / x.abs().max(1e-9)).min(card.1 / 2.0 / y.abs().max(1e-9)) * 0.8;
     let (from_rim, to_rim) = (from_rim + clear, to_rim + clear);
     let shrink = (length * 0.6 / (from_rim + to_rim)).clamp(0.0, 1.0);
-    let aside = |p: Point| p.moved(-y * ASIDE, x * ASIDE);
+    let shift = |p: Point| p.moved(-y * OFFSET_PX, x * OFFSET_PX);
     (
-        aside(from.moved(x * from_rim * shrink, y * from_rim * shrink)),
-        aside(to.moved(-x * to_rim * shrink, -y * to_rim * shrink)),
+        shift(from.moved(x * from_rim * shrink, y * from_rim * shrink)),
+        shift(to.moved(-x * to_rim * shrink, -y * to_rim * shrink)),
     )
 }
 
 /// The distance of a point from the line between two others.
-pub fn off_the_way(point: Point, from: Point, to: Point) -> f64 {
+pub fn distance_to_segment(point: Point, from: Point, to: Point) -> f64 {
     let length = from.distance(to);
     if length < 1e-9 {
         return point.distance(from);
@@ -164,7 +164,7 @@ pub fn wave(from: Point, to: Point) -> String {
         return String::from("M0 0");
     }
     let (x, y) = ((to.x - from.x) / length, (to.y - from.y) / length);
-    let mut path = format!("M{} {}", tenths(from.x), tenths(from.y));
+    let mut path = format!("M{} {}", format_coord(from.x), format_coord(from.y));
     for step in 1..=steps {
         let side = if step % 2 == 0 { 4.0 } else { -4.0 };
         let bend = from.moved(
@@ -172,7 +172,7 @@ pub fn wave(from: Point, to: Point) -> String {
             y * STEP * (step as f64 - 0.5) + x * side,
         );
         let end = from.moved(x * STEP * step as f64, y * STEP * step as f64);
-        let [a, b, c, d] = [bend.x, bend.y, end.x, end.y].map(tenths);
+        let [a, b, c, d] = [bend.x, bend.y, end.x, end.y].map(format_coord);
         path += &format!("Q{a} {b} {c} {d}");
     }
     path
@@ -186,23 +186,37 @@ pub fn arc(radius: f64, fraction: f64) -> String {
     // A full circle has no direction: it ends a hair before its start.
     let fraction = fraction.min(0.9999);
     let angle = TAU * fraction - FRAC_PI_2;
-    let r = tenths(radius);
+    let r = format_coord(radius);
     let end = Point::at_angle(angle);
-    let (x, y) = (tenths(radius * end.x), tenths(radius * end.y));
+    let (x, y) = (format_coord(radius * end.x), format_coord(radius * end.y));
     let large = u8::from(fraction > 0.5);
     format!("M0 -{r}A{r} {r} 0 {large} 1 {x} {y}")
 }
 
 /// The `transform` that moves the origin to a point.
 pub fn translate(at: Point) -> String {
-    format!("translate({} {})", tenths(at.x), tenths(at.y))
+    format!("translate({} {})", format_coord(at.x), format_coord(at.y))
 }
 
 /// A number with at most one decimal: `7`, `12.3`.
-pub fn tenths(value: f64) -> String {
+pub fn format_coord(value: f64) -> String {
     // Adding zero takes the sign from a negative zero.
     format!("{}", (value * 10.0).round() / 10.0 + 0.0)
 }
 
 #[cfg(test)]
 mod tests;
+
+quorum_base::deprecated_aliases! {
+    "KubernetesLayout" => pub type ShopLayout = KubernetesLayout;
+    "LabelInterval" => pub type Shown = LabelInterval;
+    "LabelSide" => pub use self::LabelSide as Side;
+    "NAME_OFFSET" => pub const NAME_OFF: f64 = NAME_OFFSET;
+    "POD_SIZE" => pub const POD: (f64, f64) = POD_SIZE;
+    "Rect" => pub type Area = Rect;
+    "StageMarker" => pub type Mark = StageMarker;
+    "Trajectory" => pub type Course = Trajectory;
+    "distance_to_segment" => pub fn off_the_way(point: crate::stage::geometry::Point, from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> f64 { distance_to_segment(point, from, to) }
+    "format_coord" => pub fn tenths(value: f64) -> String { format_coord(value) }
+    "message_path" => pub fn lane(arg0: (crate::stage::geometry::Point, f64), arg1: (crate::stage::geometry::Point, f64), card: (f64, f64)) -> (crate::stage::geometry::Point, crate::stage::geometry::Point) { message_path(arg0, arg1, card) }
+}

@@ -8,7 +8,7 @@ fn ids(count: usize) -> Vec<NodeId> {
 }
 
 /// The stage at the sizes of the design.
-const STAGES: [(f64, f64); 5] = [
+const STAGE_SIZES: [(f64, f64); 5] = [
     (1096.0, 420.0),
     (760.0, 380.0),
     (1024.0, 330.0),
@@ -18,11 +18,11 @@ const STAGES: [(f64, f64); 5] = [
 
 #[test]
 fn one_to_nine_members_are_legible_at_every_size() {
-    for (width, height) in STAGES {
+    for (width, height) in STAGE_SIZES {
         for count in 1..=9 {
             let layout = StageLayout::new(&ids(count), width, height);
             assert!(
-                layout.is_legible() && layout.radius >= 18.0,
+                layout.fits_cleanly() && layout.radius >= 18.0,
                 "{count} members on {width}×{height}: radius {}",
                 layout.radius
             );
@@ -31,8 +31,8 @@ fn one_to_nine_members_are_legible_at_every_size() {
 }
 
 #[test]
-fn no_member_stands_below_the_controls_in_the_upper_corners() {
-    let stages = STAGES
+fn corner_controls_cover_no_member() {
+    let stages = STAGE_SIZES
         .into_iter()
         .chain([(360.0, 480.0), (620.0, 390.0), (430.0, 240.0)]);
     for (width, height) in stages {
@@ -51,21 +51,21 @@ fn no_member_stands_below_the_controls_in_the_upper_corners() {
 }
 
 #[test]
-fn beside_a_lesson_on_a_phone_the_members_are_large_enough_to_be_hit() {
+fn members_are_large_enough_to_tap_in_a_lesson_on_a_phone() {
     for count in 1..=6 {
         let layout = StageLayout::of_lesson(&ids(count), 390.0, 190.0);
-        assert!(layout.is_legible() && layout.radius >= 18.0, "{count}");
+        assert!(layout.fits_cleanly() && layout.radius >= 18.0, "{count}");
     }
 }
 
 #[test]
 fn ten_to_25_members_are_legible_and_names_thin_out() {
-    for (width, height) in STAGES {
+    for (width, height) in STAGE_SIZES {
         let mut before = usize::MAX;
         for count in [10, 13, 17, 21, 25] {
             let layout = StageLayout::new(&ids(count), width, height);
             assert!(
-                layout.is_legible() && layout.radius >= 10.0,
+                layout.fits_cleanly() && layout.radius >= 10.0,
                 "{count} members on {width}×{height}: radius {}",
                 layout.radius
             );
@@ -78,17 +78,20 @@ fn ten_to_25_members_are_legible_and_names_thin_out() {
 }
 
 #[test]
-fn a_box_beside_a_member_is_on_the_stage_and_covers_no_member_if_there_is_room() {
-    for (width, height) in STAGES {
+fn box_stays_on_the_stage_and_off_its_member() {
+    for (width, height) in STAGE_SIZES {
         for count in [1, 3, 5, 9, 25] {
             let layout = StageLayout::new(&ids(count), width, height);
-            for place in &layout.members {
+            for member in &layout.members {
                 let size = (210.0, 64.0);
-                let at = layout.box_beside((place.at, layout.rim()), size, &[]);
-                let area = Area::around(at, size.0, size.1);
-                assert!(layout.area().contains(&area), "{count} on {width}×{height}");
-                let own = Area::around(place.at, 12.0, 12.0);
-                assert_eq!(area.overlap(&own), 0.0, "{count} on {width}×{height}");
+                let at = layout.box_beside((member.at, layout.outer_radius()), size, &[]);
+                let area = Rect::around(at, size.0, size.1);
+                assert!(
+                    layout.bounds().contains(&area),
+                    "{count} on {width}×{height}"
+                );
+                let centre = Rect::around(member.at, 12.0, 12.0);
+                assert_eq!(area.overlap(&centre), 0.0, "{count} on {width}×{height}");
             }
         }
     }
@@ -96,7 +99,7 @@ fn a_box_beside_a_member_is_on_the_stage_and_covers_no_member_if_there_is_room()
 
 #[test]
 fn the_label_of_a_line_lies_beside_it() {
-    for (width, height) in STAGES {
+    for (width, height) in STAGE_SIZES {
         for count in [2, 3, 5, 7, 9] {
             let layout = StageLayout::new(&ids(count), width, height);
             for (from, to) in [
@@ -117,11 +120,14 @@ fn the_label_of_a_line_lies_beside_it() {
                     .map(|i| from.towards(to, f64::from(i) / 100.0))
                     .collect();
                 let at = layout.label_beside(&line, (170.0, 18.0), &[]);
-                let area = Area::around(at, 170.0, 18.0);
-                assert!(layout.area().contains(&area), "{count} on {width}×{height}");
+                let area = Rect::around(at, 170.0, 18.0);
+                assert!(
+                    layout.bounds().contains(&area),
+                    "{count} on {width}×{height}"
+                );
                 let touched = line
                     .iter()
-                    .any(|point| area.overlap(&Area::around(*point, 1.0, 1.0)) > 0.0);
+                    .any(|point| area.overlap(&Rect::around(*point, 1.0, 1.0)) > 0.0);
                 assert!(
                     !touched,
                     "{count} on {width}×{height}: {from:?} to {to:?}, {at:?}"
@@ -132,72 +138,72 @@ fn the_label_of_a_line_lies_beside_it() {
 }
 
 #[test]
-fn names_of_marks_cover_neither_members_nor_each_other() {
-    for (width, height) in STAGES {
+fn marker_labels_cover_neither_members_nor_each_other() {
+    for (width, height) in STAGE_SIZES {
         for count in [3, 5, 7, 9] {
             let layout = StageLayout::new(&ids(count), width, height);
             // One mark on each way from the first member to the others, where a cut through the middle would be.
             let first = layout.members[0].at;
             let others = layout.members[1..].iter();
-            let mark = |member: &MemberPlace| Mark {
+            let mark = |member: &MemberPlace| StageMarker {
                 at: first.towards(member.at, 0.5),
                 name: 60.0,
-                side: Side::Left,
+                side: LabelSide::Left,
             };
-            let marks: Vec<Mark> = others.map(mark).collect();
-            let sides = layout.sides(&marks, &[]);
+            let marks: Vec<StageMarker> = others.map(mark).collect();
+            let sides = layout.label_sides(&marks, &[]);
             let names = marks.iter().zip(&sides).filter_map(|(mark, side)| {
                 let off = match (*side)? {
-                    Side::Left => -NAME_OFF - 30.0,
-                    Side::Right => NAME_OFF + 30.0,
+                    LabelSide::Left => -NAME_OFFSET - 30.0,
+                    LabelSide::Right => NAME_OFFSET + 30.0,
                 };
-                Some(Area::around(mark.at.moved(off, 0.0), 60.0, 11.0))
+                Some(Rect::around(mark.at.moved(off, 0.0), 60.0, 11.0))
             });
-            let names: Vec<Area> = names.collect();
+            let names: Vec<Rect> = names.collect();
             let on = format!("{count} on {width}×{height}");
             for (i, name) in names.iter().enumerate() {
-                let circle = |m: &MemberPlace| Area::around(m.at, layout.radius, layout.radius);
+                let circle = |m: &MemberPlace| Rect::around(m.at, layout.radius, layout.radius);
                 let others = names[i + 1..].iter().copied();
                 let taken = others.chain(layout.members.iter().map(circle));
                 let covered: f64 = taken.map(|area| area.overlap(name)).sum();
                 assert_eq!(covered, 0.0, "{on}");
             }
             if (width, count) == (1096.0, 3) {
-                assert_eq!(sides, [Some(Side::Left), Some(Side::Left)]);
+                assert_eq!(sides, [Some(LabelSide::Left), Some(LabelSide::Left)]);
             }
         }
     }
 }
 
 #[test]
-fn the_name_of_a_mark_stands_on_the_other_side_or_nowhere_where_there_is_no_room() {
+fn marker_label_flips_or_hides_without_space() {
     let layout = StageLayout::new(&ids(1), 800.0, 400.0);
-    let mark = |x: f64, y: f64| Mark {
+    let mark = |x: f64, y: f64| StageMarker {
         at: Point::new(x, y),
         name: 60.0,
-        side: Side::Left,
+        side: LabelSide::Left,
     };
     // The stage ends 50 pixels left of the first. The second has the first's name on its right, and the edge on its
     // left. Nothing is in the way of the last.
     let marks = [mark(50.0, 300.0), mark(50.0, 309.0), mark(200.0, 300.0)];
-    let sides = layout.sides(&marks, &[]);
-    assert_eq!(sides, [Some(Side::Right), None, Some(Side::Left)]);
-    let nameless = Mark {
+    let sides = layout.label_sides(&marks, &[]);
+    assert_eq!(sides, [Some(LabelSide::Right), None, Some(LabelSide::Left)]);
+    let nameless = StageMarker {
         name: 0.0,
         ..marks[2]
     };
     let taken = [
         nameless,
-        Mark {
+        StageMarker {
             at: Point::new(200.0, 300.0),
             ..marks[0]
         },
     ];
-    assert_eq!(layout.sides(&taken, &[])[1], Some(Side::Left));
+    assert_eq!(layout.label_sides(&taken, &[])[1], Some(LabelSide::Left));
 }
 
 #[test]
-fn five_members_at_the_size_of_the_mock_have_labels_below_and_full_size() {
+fn five_members_on_a_desktop_are_full_size_with_labels_below() {
     let layout = StageLayout::new(&ids(5), 1096.0, 420.0);
     assert!(layout.radius >= 30.0);
     assert!(layout.members.iter().all(|m| m.label == LabelPlace::Below));
@@ -212,7 +218,7 @@ fn the_first_member_is_on_top_and_the_others_follow_clockwise() {
 }
 
 #[test]
-fn a_single_member_stands_in_the_middle() {
+fn single_member_is_centred() {
     let layout = StageLayout::new(&ids(1), 800.0, 400.0);
     assert_eq!(layout.members[0].at.x, 400.0);
     assert!((layout.members[0].at.y - 200.0).abs() < 30.0);
@@ -220,15 +226,18 @@ fn a_single_member_stands_in_the_middle() {
 
 #[test]
 fn cards_of_clients_stay_on_the_stage_and_off_the_members() {
-    for (width, height) in STAGES {
+    for (width, height) in STAGE_SIZES {
         for count in 1..=9 {
             let layout = StageLayout::new(&ids(count), width, height);
-            let cards = layout.clients(&[NodeId(1), NodeId(count as u64)]);
+            let cards = layout.place_clients(&[NodeId(1), NodeId(count as u64)]);
             for card in cards {
-                let area = Area::around(card, CLIENT_CARD.0, CLIENT_CARD.1);
-                assert!(layout.area().contains(&area), "{count} on {width}×{height}");
-                for place in &layout.members {
-                    let circle = Area::around(place.at, 20.0, 20.0);
+                let area = Rect::around(card, CLIENT_CARD.0, CLIENT_CARD.1);
+                assert!(
+                    layout.bounds().contains(&area),
+                    "{count} on {width}×{height}"
+                );
+                for member in &layout.members {
+                    let circle = Rect::around(member.at, 20.0, 20.0);
                     assert_eq!(area.overlap(&circle), 0.0, "{count} on {width}×{height}");
                 }
                 // The controls are in the upper corners.
@@ -243,13 +252,13 @@ fn cards_of_clients_stay_on_the_stage_and_off_the_members() {
 }
 
 #[test]
-fn cards_of_clients_leave_the_way_between_two_members_free() {
+fn client_cards_avoid_the_link_between_two_members() {
     for (width, height) in [(390.0, 288.0), (918.0, 461.0)] {
         let layout = StageLayout::of_lesson(&ids(2), width, height);
         let middle = layout.members[0].at.towards(layout.members[1].at, 0.5);
-        for card in layout.clients(&[NodeId(1); 3]) {
-            let area = Area::around(card, CLIENT_CARD.0, CLIENT_CARD.1);
-            assert!(!area.has(middle), "{width}×{height}: {area:?}");
+        for card in layout.place_clients(&[NodeId(1); 3]) {
+            let area = Rect::around(card, CLIENT_CARD.0, CLIENT_CARD.1);
+            assert!(!area.has_point(middle), "{width}×{height}: {area:?}");
         }
     }
 }
@@ -264,7 +273,7 @@ fn a_timer_fills_its_circle_at_the_longest_timeout() {
 }
 
 #[test]
-fn a_message_is_between_its_ends_at_any_time() {
+fn flight_fraction_is_clamped_to_zero_and_one() {
     assert_eq!(flight_fraction(10, 20, 5), 0.0);
     assert_eq!(flight_fraction(10, 20, 15), 0.5);
     assert_eq!(flight_fraction(10, 20, 25), 1.0);
@@ -272,11 +281,11 @@ fn a_message_is_between_its_ends_at_any_time() {
 }
 
 #[test]
-fn a_card_starts_and_ends_outside_of_the_members() {
+fn message_path_starts_and_ends_outside_the_members() {
     let (a, b) = (Point::new(0.0, 0.0), Point::new(400.0, 0.0));
-    let (start, end) = lane((a, 40.0), (b, 40.0), (60.0, 18.0));
+    let (start, end) = message_path((a, 40.0), (b, 40.0), (60.0, 18.0));
     assert_eq!((start.x, end.x), (64.0, 336.0));
-    let near = lane((a, 40.0), (Point::new(50.0, 0.0), 40.0), (60.0, 18.0));
+    let near = message_path((a, 40.0), (Point::new(50.0, 0.0), 40.0), (60.0, 18.0));
     assert!(near.0.x < near.1.x, "a short way still goes forwards");
 }
 
@@ -290,7 +299,7 @@ fn numbers_have_at_most_one_decimal() {
         (7.0, "7"),
     ];
     for (value, text) in cases {
-        assert_eq!(tenths(value), text);
+        assert_eq!(format_coord(value), text);
     }
 }
 
@@ -303,21 +312,21 @@ fn an_arc_starts_at_twelve_and_goes_clockwise() {
 }
 
 #[test]
-fn opposite_lanes_do_not_meet() {
+fn opposite_message_paths_do_not_overlap() {
     let (a, b) = (Point::new(0.0, 0.0), Point::new(100.0, 0.0));
-    let there = lane((a, 20.0), (b, 20.0), (0.0, 0.0));
-    let back = lane((b, 20.0), (a, 20.0), (0.0, 0.0));
-    assert_eq!(there.0, Point::new(20.0, 7.0));
-    assert_eq!(there.1, Point::new(80.0, 7.0));
+    let forward = message_path((a, 20.0), (b, 20.0), (0.0, 0.0));
+    let back = message_path((b, 20.0), (a, 20.0), (0.0, 0.0));
+    assert_eq!(forward.0, Point::new(20.0, 7.0));
+    assert_eq!(forward.1, Point::new(80.0, 7.0));
     assert_eq!(back.0, Point::new(80.0, -7.0));
 }
 
 #[test]
-fn a_point_is_off_the_way_by_its_distance_to_the_nearest_part() {
+fn distance_to_segment_uses_its_nearest_point() {
     let (a, b) = (Point::new(0.0, 0.0), Point::new(100.0, 0.0));
-    assert_eq!(off_the_way(Point::new(50.0, 8.0), a, b), 8.0);
-    assert_eq!(off_the_way(Point::new(104.0, 3.0), a, b), 5.0);
-    assert_eq!(off_the_way(Point::new(3.0, 4.0), a, a), 5.0);
+    assert_eq!(distance_to_segment(Point::new(50.0, 8.0), a, b), 8.0);
+    assert_eq!(distance_to_segment(Point::new(104.0, 3.0), a, b), 5.0);
+    assert_eq!(distance_to_segment(Point::new(3.0, 4.0), a, a), 5.0);
 }
 
 #[test]

@@ -1,9 +1,9 @@
 //! Actions and faults in words.
 
 use super::super::labels::command_line;
-use super::super::names::decimal;
-use super::{Fill, Words};
-use Fill::{Actor, Code, Member, Word};
+use super::super::names::format_decimal;
+use super::{Arg, SpanBuilder};
+use Arg::{Actor, Code, Member, Text};
 use quorum_cluster::{
     Action, Address, ClientId, DataChange, Fault, LinkFault, Links, MemberFault, MessageFault,
     Signal, TraceEventKind, WaitReason,
@@ -11,9 +11,9 @@ use quorum_cluster::{
 use quorum_raft::NodeId;
 use quorum_words::{Key, key, tr};
 
-impl Words<'_> {
+impl SpanBuilder<'_> {
     /// Describes what was done to the world. Returns whether it is important, or `None` if it is not described.
-    pub(crate) fn action(&mut self, action: &Action) -> Option<bool> {
+    pub(crate) fn push_action_event(&mut self, action: &Action) -> Option<bool> {
         match action {
             // Other facts of the same step say it better.
             Action::Request { .. }
@@ -24,19 +24,19 @@ impl Words<'_> {
             | Action::DuplicateMessage { .. }
             | Action::DeliverMessage { .. } => return None,
             Action::Partition { groups } => {
-                self.partition(groups);
-                self.no_quorum(groups);
+                self.push_partition(groups);
+                self.push_quorum_loss(groups);
             }
-            _ => self.command(action),
+            _ => self.push_action(action),
         }
         Some(true)
     }
 
     /// Describes the effect of a fault. Returns whether it is important, or `None` if the fact is none.
-    pub(crate) fn fault(&mut self, fact: &TraceEventKind) -> Option<bool> {
-        match fact {
+    pub(crate) fn push_fault_event(&mut self, kind: &TraceEventKind) -> Option<bool> {
+        match kind {
             TraceEventKind::Duplicated { .. } => {
-                self.of_message(key!("said.doubled"), fact);
+                self.push_for_message(key!("said.doubled"), kind);
                 return Some(false);
             }
             TraceEventKind::Waiting { reason, .. } => {
@@ -46,22 +46,24 @@ impl Words<'_> {
                     WaitReason::Paused => key!("said.waits-paused"),
                     WaitReason::Busy => key!("said.waits-busy"),
                 };
-                self.of_message(key, fact);
+                self.push_for_message(key, kind);
                 return Some(*reason == WaitReason::Hand);
             }
-            TraceEventKind::Torn { member } => self.of(key!("said.torn"), *member),
-            TraceEventKind::Repaired { member } => self.of(key!("said.repaired"), *member),
+            TraceEventKind::Torn { member } => self.push_for_member(key!("said.torn"), *member),
+            TraceEventKind::Repaired { member } => {
+                self.push_for_member(key!("said.repaired"), *member)
+            }
             TraceEventKind::FailedToStart { member, error } => {
-                let fills = [("member", Member(*member)), ("error", Code(error))];
-                self.say(key!("said.failed-to-start"), &fills);
+                let args = [("member", Member(*member)), ("error", Code(error))];
+                self.push_tr(key!("said.failed-to-start"), &args);
             }
             TraceEventKind::Ended { action } => {
-                self.say(key!("said.ended"), &[("what", Fill::Action(action))])
+                self.push_tr(key!("said.ended"), &[("what", Arg::Action(action))])
             }
             TraceEventKind::Refused { action, reason } => {
                 // The trace has the reason as a text, which is quoted.
-                let fills = [("what", Fill::Action(action)), ("reason", Code(reason))];
-                self.say(key!("said.impossible"), &fills);
+                let args = [("what", Arg::Action(action)), ("reason", Code(reason))];
+                self.push_tr(key!("said.impossible"), &args);
             }
             _ => return None,
         }
@@ -69,50 +71,50 @@ impl Words<'_> {
     }
 
     /// Describes any action, also as a part of another one.
-    pub(crate) fn command(&mut self, action: &Action) {
+    pub(crate) fn push_action(&mut self, action: &Action) {
         match action {
             Action::During { action, for_us } => {
-                let fills = [
-                    ("what", Fill::Action(action)),
-                    ("time", Word(&length(*for_us))),
+                let args = [
+                    ("what", Arg::Action(action)),
+                    ("time", Text(&format_us(*for_us))),
                 ];
-                self.say(key!("said.during"), &fills);
+                self.push_tr(key!("said.during"), &args);
             }
             Action::At { action, time } => {
-                let fills = [("what", Fill::Action(action)), ("time", Word(time))];
-                self.say(key!("said.planned"), &fills);
+                let args = [("what", Arg::Action(action)), ("time", Text(time))];
+                self.push_tr(key!("said.planned"), &args);
             }
             Action::Request {
                 client,
                 member,
                 request,
             } => {
-                let fills = [
+                let args = [
                     ("client", Actor(Address::Client(*client))),
                     ("call", Code(&command_line(request))),
                     ("member", Member(*member)),
                 ];
-                self.say(key!("said.called"), &fills);
+                self.push_tr(key!("said.called"), &args);
             }
             Action::Run { client, typed, .. } => {
-                let fills = [
+                let args = [
                     ("client", Actor(Address::Client(*client))),
                     ("line", Code(typed.lines().next().unwrap_or_default())),
                 ];
                 match *client {
-                    ClientId::KUBECTL => self.say(key!("said.kubectl"), &fills),
-                    _ => self.say(key!("said.runs"), &fills),
+                    ClientId::KUBECTL => self.push_tr(key!("said.kubectl"), &args),
+                    _ => self.push_tr(key!("said.runs"), &args),
                 }
             }
-            Action::Feed { .. } => self.say(key!("said.fed"), &[]),
-            Action::Interrupt { .. } => self.say(key!("said.interrupted"), &[]),
+            Action::Feed { .. } => self.push_tr(key!("said.fed"), &[]),
+            Action::Interrupt { .. } => self.push_tr(key!("said.interrupted"), &[]),
             Action::SetLoad { client, load } => {
                 let (key, rate) = match load {
                     Some(load) => (key!("said.load"), load.per_second),
                     None => (key!("said.no-load"), 0),
                 };
                 let client = Actor(Address::Client(*client));
-                self.say(key, &[("client", client), ("rate", Word(&rate))]);
+                self.push_tr(key, &[("client", client), ("rate", Text(&rate))]);
             }
             Action::Launch { machine, launch } => {
                 let key = match (launch.force_new_cluster, launch.existing) {
@@ -120,9 +122,9 @@ impl Words<'_> {
                     (false, true) => key!("said.is-launched-existing"),
                     (false, false) => key!("said.is-launched"),
                 };
-                self.of(key, *machine);
+                self.push_for_member(key, *machine);
             }
-            Action::Data { change } => self.data(change),
+            Action::Data { change } => self.push_data_change(change),
             Action::Signal { client, signal } => {
                 let key = match signal {
                     Signal::Stop => key!("said.client-paused"),
@@ -130,28 +132,28 @@ impl Words<'_> {
                     Signal::Kill if action.target_worker().is_some() => key!("said.worker-crashed"),
                     Signal::Kill => key!("said.client-killed"),
                 };
-                self.say(key, &[("client", Actor(Address::Client(*client)))]);
+                self.push_tr(key, &[("client", Actor(Address::Client(*client)))]);
             }
-            Action::OpenShop { .. } => self.say(key!("said.shop-opened"), &[]),
+            Action::OpenShop { .. } => self.push_tr(key!("said.shop-opened"), &[]),
             Action::RestartWorker { client } => {
-                self.say(
+                self.push_tr(
                     key!("said.worker-restarted"),
                     &[("client", Actor(Address::Client(*client)))],
                 );
             }
-            Action::Partition { groups } => self.partition(groups),
-            Action::Heal => self.say(key!("said.healed"), &[]),
-            Action::ResetNetwork => self.say(key!("said.links-reset"), &[]),
+            Action::Partition { groups } => self.push_partition(groups),
+            Action::Heal => self.push_tr(key!("said.healed"), &[]),
+            Action::ResetNetwork => self.push_tr(key!("said.links-reset"), &[]),
             _ => match action.fault() {
-                Some(Fault::Member(member, fault)) => self.on_member(member, fault),
-                Some(Fault::Links(links, fault)) => self.on_links(&links, fault),
-                Some(Fault::Message(_, fault)) => self.say(on_message(fault), &[]),
+                Some(Fault::Member(member, fault)) => self.push_member_fault(member, fault),
+                Some(Fault::Links(links, fault)) => self.push_link_fault(&links, fault),
+                Some(Fault::Message(_, fault)) => self.push_tr(message_fault_key(fault), &[]),
                 None => {}
             },
         }
     }
 
-    fn on_member(&mut self, member: NodeId, fault: MemberFault) {
+    fn push_member_fault(&mut self, member: NodeId, fault: MemberFault) {
         let mut number = String::new();
         let key = match fault {
             MemberFault::Join => key!("said.joins"),
@@ -164,11 +166,11 @@ impl Words<'_> {
             MemberFault::Resume => key!("said.is-resumed"),
             MemberFault::Slow(0) => key!("said.is-quick"),
             MemberFault::Slow(delay_us) => {
-                number = length(delay_us);
+                number = format_us(delay_us);
                 key!("said.is-slow")
             }
             MemberFault::ClockRate(rate) => {
-                number = share(rate.0.unsigned_abs());
+                number = format_percent(rate.0.unsigned_abs());
                 match rate.0 {
                     0 => key!("said.clock-right"),
                     ..0 => key!("said.clock-slow"),
@@ -176,7 +178,7 @@ impl Words<'_> {
                 }
             }
             MemberFault::ClockJump(by_us) => {
-                number = length(by_us.unsigned_abs());
+                number = format_us(by_us.unsigned_abs());
                 match by_us {
                     ..0 => key!("said.clock-back"),
                     _ => key!("said.clock-forward"),
@@ -187,34 +189,34 @@ impl Words<'_> {
             MemberFault::Stall => key!("said.disk-stalled"),
             MemberFault::Unstall => key!("said.disk-resumed"),
             MemberFault::Disk(disk) => {
-                let least = disk.write_us.saturating_add(disk.sync_us);
-                number = range(least, disk.jitter_us);
+                let min = disk.write_us.saturating_add(disk.sync_us);
+                number = format_us_range(min, disk.jitter_us);
                 key!("said.disk-needs")
             }
             // The others are described as the actions that they stand for.
             _ => return,
         };
-        let (time, rate) = (("time", Word(&number)), ("rate", Word(&number)));
-        self.say(key, &[("member", Member(member)), time, rate]);
+        let (time, rate) = (("time", Text(&number)), ("rate", Text(&number)));
+        self.push_tr(key, &[("member", Member(member)), time, rate]);
     }
 
-    fn on_links(&mut self, links: &Links, fault: LinkFault) {
+    fn push_link_fault(&mut self, links: &Links, fault: LinkFault) {
         let (key, number) = match fault {
             LinkFault::Cut => (key!("said.links-cut"), String::new()),
             LinkFault::Mend => (key!("said.links-mended"), String::new()),
             LinkFault::Hold => (key!("said.links-held"), String::new()),
             LinkFault::Release => (key!("said.links-released"), String::new()),
-            LinkFault::Delay(least, more) => (key!("said.delay"), range(least, more)),
+            LinkFault::Delay(min, jitter) => (key!("said.delay"), format_us_range(min, jitter)),
             LinkFault::Lose(0) => (key!("said.no-loss"), String::new()),
-            LinkFault::Lose(ppm) => (key!("said.loss"), share(ppm)),
+            LinkFault::Lose(ppm) => (key!("said.loss"), format_percent(ppm)),
             LinkFault::Duplicate(0) => (key!("said.no-duplication"), String::new()),
-            LinkFault::Duplicate(ppm) => (key!("said.duplication"), share(ppm)),
+            LinkFault::Duplicate(ppm) => (key!("said.duplication"), format_percent(ppm)),
         };
-        let (time, share) = (("time", Word(&number)), ("share", Word(&number)));
-        self.say(key, &[("links", Fill::Links(links)), time, share]);
+        let (time, share) = (("time", Text(&number)), ("share", Text(&number)));
+        self.push_tr(key, &[("links", Arg::Links(links)), time, share]);
     }
 
-    fn data(&mut self, change: &DataChange) {
+    fn push_data_change(&mut self, change: &DataChange) {
         let (key, name, other) = match change {
             DataChange::Copy(copy) => (key!("said.data-copied"), &copy.from, &copy.to),
             DataChange::Remove(name) => (key!("said.data-removed"), name, name),
@@ -228,62 +230,62 @@ impl Words<'_> {
                     true => key!("said.expired"),
                     false => key!("said.renewed"),
                 };
-                return self.of(key, NodeId(certificates.machine));
+                return self.push_for_member(key, NodeId(certificates.machine));
             }
         };
-        self.say(key, &[("name", Word(name)), ("copy", Word(other))]);
+        self.push_tr(key, &[("name", Text(name)), ("copy", Text(other))]);
     }
 
-    fn partition(&mut self, groups: &[Vec<NodeId>]) {
-        self.say(key!("said.cut"), &[]);
-        for (place, group) in groups.iter().enumerate() {
-            self.text(if place == 0 { " " } else { " | " });
-            self.members(group);
+    fn push_partition(&mut self, groups: &[Vec<NodeId>]) {
+        self.push_tr(key!("said.cut"), &[]);
+        for (i, group) in groups.iter().enumerate() {
+            self.push_text(if i == 0 { " " } else { " | " });
+            self.push_members(group);
         }
         if groups.len() == 1 {
-            self.text(" ");
-            self.say(key!("said.cut-others"), &[]);
+            self.push_text(" ");
+            self.push_tr(key!("said.cut-others"), &[]);
         }
     }
 
     /// Says that nothing can be written, if a cut leaves no side a majority.
-    fn no_quorum(&mut self, groups: &[Vec<NodeId>]) {
+    fn push_quorum_loss(&mut self, groups: &[Vec<NodeId>]) {
         let all: usize = groups.iter().map(Vec::len).sum();
         let needed = all / 2 + 1;
         if groups.len() > 1 && groups.iter().all(|group| group.len() < needed) {
-            let fills = [("needed", Word(&needed)), ("all", Word(&all))];
-            self.say(key!("said.no-quorum"), &fills);
+            let args = [("needed", Text(&needed)), ("all", Text(&all))];
+            self.push_tr(key!("said.no-quorum"), &args);
         }
     }
 
     /// Describes links: between two ends, or from one to the other.
-    pub(crate) fn links(&mut self, links: &Links) {
+    pub(crate) fn push_links(&mut self, links: &Links) {
         match links {
-            Links::BetweenMembers => self.say(key!("said.between-members"), &[]),
-            Links::Of(id) => self.of(key!("said.to-or-from"), *id),
-            Links::From(id) => self.of(key!("said.from"), *id),
-            Links::To(id) => self.of(key!("said.to"), *id),
-            Links::List(list) => self.ends(list),
+            Links::BetweenMembers => self.push_tr(key!("said.between-members"), &[]),
+            Links::Of(id) => self.push_for_member(key!("said.to-or-from"), *id),
+            Links::From(id) => self.push_for_member(key!("said.from"), *id),
+            Links::To(id) => self.push_for_member(key!("said.to"), *id),
+            Links::List(list) => self.push_link_list(list),
         }
     }
 
-    fn ends(&mut self, list: &[(Address, Address)]) {
-        let fills = |from, to| [("from", Actor(from)), ("to", Actor(to))];
+    fn push_link_list(&mut self, list: &[(Address, Address)]) {
+        let args = |from, to| [("from", Actor(from)), ("to", Actor(to))];
         if let [(from, to), back] = list
             && *back == (*to, *from)
         {
-            return self.say(key!("said.between"), &fills(*from, *to));
+            return self.push_tr(key!("said.between"), &args(*from, *to));
         }
-        for (place, (from, to)) in list.iter().enumerate() {
-            if place > 0 {
-                self.text(", ");
+        for (i, (from, to)) in list.iter().enumerate() {
+            if i > 0 {
+                self.push_text(", ");
             }
-            self.say(key!("said.from-to"), &fills(*from, *to));
+            self.push_tr(key!("said.from-to"), &args(*from, *to));
         }
     }
 }
 
-fn on_message(fault: MessageFault) -> Key {
+fn message_fault_key(fault: MessageFault) -> Key {
     match fault {
         MessageFault::Drop => key!("said.message-dropped"),
         MessageFault::Hold => key!("said.message-held"),
@@ -294,27 +296,27 @@ fn on_message(fault: MessageFault) -> Key {
 }
 
 /// Parts per million as a percentage: `2.5 %`.
-pub(crate) fn share(ppm: u32) -> String {
-    format!("{} %", decimal(ppm.into(), 10_000))
+pub(crate) fn format_percent(ppm: u32) -> String {
+    format!("{} %", format_decimal(ppm.into(), 10_000))
 }
 
 /// A duration: `20 ms`, `1.5 s`, `300 µs`.
-pub(crate) fn length(us: u64) -> String {
+pub(crate) fn format_us(us: u64) -> String {
     match us {
         0..1_000 => format!("{us} µs"),
-        1_000..1_000_000 => format!("{} ms", decimal(us, 1_000)),
-        _ => format!("{} s", decimal(us, 1_000_000)),
+        1_000..1_000_000 => format!("{} ms", format_decimal(us, 1_000)),
+        _ => format!("{} s", format_decimal(us, 1_000_000)),
     }
 }
 
 /// `20 ms`, or `20 ms to 30 ms`.
-pub(crate) fn range(least_us: u64, more_us: u64) -> String {
-    match more_us {
-        0 => length(least_us),
+pub(crate) fn format_us_range(min_us: u64, jitter_us: u64) -> String {
+    match jitter_us {
+        0 => format_us(min_us),
         more => tr!(
             "said.range",
-            least = length(least_us),
-            most = length(least_us.saturating_add(more))
+            least = format_us(min_us),
+            most = format_us(min_us.saturating_add(more))
         ),
     }
 }
@@ -326,7 +328,7 @@ mod tests {
     use quorum_cluster::{ClientId, TraceEvent};
     use quorum_sim::{ClockRate, DiskOptions, SimTime};
 
-    fn words(action: Action) -> String {
+    fn action_text(action: Action) -> String {
         let event = TraceEvent {
             time: SimTime(0),
             step: 1,
@@ -336,17 +338,17 @@ mod tests {
             .describe(&event, &|_| quorum_raft::Term(1))
             .expect("it has words");
         assert!(described.major);
-        Names::default().plain(&described.sentence)
+        Names::default().plain_text(&described.sentence)
     }
 
-    const ONE: NodeId = NodeId(1);
+    const MEMBER_1: NodeId = NodeId(1);
 
     #[test]
-    fn a_cut_says_when_no_side_has_a_majority() {
+    fn partition_text_notes_when_no_side_has_quorum() {
         let cut = |groups: &[&[u64]]| {
             let ids = |group: &&[u64]| group.iter().copied().map(NodeId).collect();
             let groups = groups.iter().map(ids).collect();
-            words(Action::Partition { groups })
+            action_text(Action::Partition { groups })
         };
         assert_eq!(
             cut(&[&[1, 2], &[3, 4]]),
@@ -360,7 +362,7 @@ mod tests {
 
     #[test]
     fn faults_read_as_sentences() {
-        let member = ONE;
+        let member = MEMBER_1;
         let links = Links::To(member);
         for (action, expected) in [
             (
@@ -426,16 +428,16 @@ mod tests {
                 "infra1 crashes, for 1 s",
             ),
         ] {
-            assert_eq!(words(action), expected);
+            assert_eq!(action_text(action), expected);
         }
     }
 
     #[test]
-    fn numbers_have_the_digits_that_they_need() {
-        assert_eq!(length(1), "1 µs");
-        assert_eq!(length(1_050), "1.05 ms");
-        assert_eq!(length(60_000_000), "60 s");
-        assert_eq!(share(1), "0.0001 %");
-        assert_eq!(share(1_000_000), "100 %");
+    fn numbers_have_no_trailing_zeros() {
+        assert_eq!(format_us(1), "1 µs");
+        assert_eq!(format_us(1_050), "1.05 ms");
+        assert_eq!(format_us(60_000_000), "60 s");
+        assert_eq!(format_percent(1), "0.0001 %");
+        assert_eq!(format_percent(1_000_000), "100 %");
     }
 }

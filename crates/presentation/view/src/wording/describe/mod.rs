@@ -1,14 +1,14 @@
 //! Facts in words: one short sentence each, in the terms of the Raft paper and of etcd.
 
 mod faults;
-mod learned;
+mod raft_events;
 
-pub(crate) use faults::{length, range, share};
+pub(crate) use faults::{format_percent, format_us, format_us_range};
 
-use super::labels::{call_line, client_name, response_lines};
-use crate::frame::Span;
+use super::labels::{client_name, format_call, response_lines};
+use crate::frame::TextSpan;
 use crate::member_names::Names;
-use crate::packets::{ends_of, flight_of};
+use crate::packets::{endpoints_of, packet_of};
 use quorum_cluster::{
     Action, Address, Links, LossReason, Outcome, Packet, TraceEvent, TraceEventKind,
 };
@@ -18,12 +18,12 @@ use quorum_words::{Key, TemplatePart, key, template_parts, tr};
 use std::fmt::Display;
 
 /// How long a major event is the news, in microseconds of virtual time.
-pub(crate) const NEWS_US: u64 = 12_000;
+pub(crate) const HEADLINE_VISIBLE_US: u64 = 12_000;
 
 /// A fact in words.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Described {
-    pub sentence: Vec<Span>,
+pub struct EventDescription {
+    pub sentence: Vec<TextSpan>,
     /// Whether the fact matters to the story. The others are details.
     pub major: bool,
 }
@@ -36,57 +36,61 @@ impl Names {
         &self,
         event: &TraceEvent,
         term_of: &dyn Fn(NodeId) -> Term,
-    ) -> Option<Described> {
-        let mut words = Words::new(self, term_of);
-        let major = words.fact(&event.fact)?;
-        Some(Described {
-            sentence: words.spans,
+    ) -> Option<EventDescription> {
+        let mut out = SpanBuilder::new(self, term_of);
+        let major = out.push_event(&event.fact)?;
+        Some(EventDescription {
+            sentence: out.spans,
             major,
         })
     }
 
     /// Describes an event of `session`. Unlike [`Names::describe`], it knows whether a client retries after an error.
-    pub(crate) fn describe_in(&self, session: &Session, event: &TraceEvent) -> Option<Described> {
+    pub(crate) fn describe_in_session(
+        &self,
+        session: &Session,
+        event: &TraceEvent,
+    ) -> Option<EventDescription> {
         let term_of = |id| crate::members::term_of(session.world(), id);
         if let TraceEventKind::Returned {
             operation,
             outcome: Outcome::Failed(error),
             ..
         } = &event.fact
-            && let Some(attempt) = crate::attempts::operation(session.operations(), *operation)
-            && crate::attempts::is_retried(session, attempt)
+            && let Some(attempt) = crate::retries::find_operation(session.operations(), *operation)
+            && crate::retries::is_retried(session, attempt)
         {
-            let mut words = Words::new(self, &term_of);
-            let fills = [
+            let mut out = SpanBuilder::new(self, &term_of);
+            let args = [
                 ("client", Actor(Address::Client(attempt.client))),
                 ("answer", Code(&error.to_string())),
             ];
-            words.say(key!("said.will-retry"), &fills);
-            let (sentence, major) = (words.spans, true);
-            return Some(Described { sentence, major });
+            out.push_tr(key!("said.will-retry"), &args);
+            let (sentence, major) = (out.spans, true);
+            return Some(EventDescription { sentence, major });
         }
         self.describe(event, &term_of)
     }
 
     /// Describes an action as plain text.
-    pub(crate) fn action_words(&self, action: &Action) -> String {
-        let mut words = Words::new(self, &|_| Term(0));
-        words.command(action);
-        self.plain(&words.spans)
+    pub(crate) fn action_text(&self, action: &Action) -> String {
+        let mut out = SpanBuilder::new(self, &|_| Term(0));
+        out.push_action(action);
+        self.plain_text(&out.spans)
     }
 
     /// The sentence as plain text.
-    pub fn plain(&self, sentence: &[Span]) -> String {
-        let words = sentence.iter().map(|span| match span {
-            Span::Text(text) | Span::Code(text) => text.clone(),
-            Span::Member(id, _) => self.member(*id),
+    pub fn plain_text(&self, sentence: &[TextSpan]) -> String {
+        let texts = sentence.iter().map(|span| match span {
+            TextSpan::Text(text) | TextSpan::Code(text) => text.clone(),
+            TextSpan::Member(id, _) => self.member(*id),
         });
-        words.collect()
+        texts.collect()
     }
 }
 
 /// A value for a placeholder in a sentence.
-pub(crate) enum Fill<'a> {
+pub(crate) enum Arg<'a> {
     /// The name of a member.
     Member(NodeId),
     /// Names in a row: `infra1, infra2`.
@@ -94,7 +98,7 @@ pub(crate) enum Fill<'a> {
     /// A member or a client.
     Actor(Address),
     /// A number or a word.
-    Word(&'a dyn Display),
+    Text(&'a dyn Display),
     /// A command, or the label of a message.
     Code(&'a str),
     /// An action on the world.
@@ -103,18 +107,18 @@ pub(crate) enum Fill<'a> {
     Links(&'a Links),
 }
 
-use Fill::{Actor, Code, Member, Members, Word};
+use Arg::{Actor, Code, Member, Members, Text};
 
 /// Builds a sentence.
-pub(crate) struct Words<'a> {
+pub(crate) struct SpanBuilder<'a> {
     names: &'a Names,
     term_of: &'a dyn Fn(NodeId) -> Term,
-    pub(crate) spans: Vec<Span>,
+    pub(crate) spans: Vec<TextSpan>,
 }
 
-impl<'a> Words<'a> {
+impl<'a> SpanBuilder<'a> {
     pub(crate) fn new(names: &'a Names, term_of: &'a dyn Fn(NodeId) -> Term) -> Self {
-        Words {
+        SpanBuilder {
             names,
             term_of,
             spans: Vec::new(),
@@ -122,78 +126,80 @@ impl<'a> Words<'a> {
     }
 
     /// Adds a text of the catalogue, with its placeholders filled in.
-    pub(crate) fn say(&mut self, key: Key, fills: &[(&str, Fill)]) {
-        for piece in template_parts(key) {
-            match piece {
-                TemplatePart::Words(words) => self.text(words),
+    pub(crate) fn push_tr(&mut self, key: Key, args: &[(&str, Arg)]) {
+        for part in template_parts(key) {
+            match part {
+                TemplatePart::Words(text) => self.push_text(text),
                 TemplatePart::Place(name) => {
-                    if let Some((_, fill)) = fills.iter().find(|(other, _)| *other == name) {
-                        self.fill(fill);
+                    if let Some((_, arg)) = args.iter().find(|(other, _)| *other == name) {
+                        self.push_arg(arg);
                     }
                 }
             }
         }
     }
 
-    fn fill(&mut self, fill: &Fill) {
-        match fill {
-            Member(id) | Actor(Address::Member(id)) => self.member(*id),
-            Members(ids) => self.members(ids),
-            Actor(Address::Client(id)) => self.text(&client_name(*id)),
-            Word(word) => self.text(&word.to_string()),
-            Code(code) => self.spans.push(Span::Code((*code).to_owned())),
-            Fill::Action(action) => self.command(action),
-            Fill::Links(links) => self.links(links),
+    fn push_arg(&mut self, arg: &Arg) {
+        match arg {
+            Member(id) | Actor(Address::Member(id)) => self.push_member(*id),
+            Members(ids) => self.push_members(ids),
+            Actor(Address::Client(id)) => self.push_text(&client_name(*id)),
+            Text(word) => self.push_text(&word.to_string()),
+            Code(code) => self.spans.push(TextSpan::Code((*code).to_owned())),
+            Arg::Action(action) => self.push_action(action),
+            Arg::Links(links) => self.push_links(links),
         }
     }
 
     /// Adds text, to the text before it if there is some.
-    pub(crate) fn text(&mut self, text: &str) {
+    pub(crate) fn push_text(&mut self, text: &str) {
         match self.spans.last_mut() {
-            Some(Span::Text(before)) => before.push_str(text),
-            _ => self.spans.push(Span::Text(text.to_owned())),
+            Some(TextSpan::Text(before)) => before.push_str(text),
+            _ => self.spans.push(TextSpan::Text(text.to_owned())),
         }
     }
 
-    fn member(&mut self, id: NodeId) {
-        self.spans.push(Span::Member(id, (self.term_of)(id)));
+    fn push_member(&mut self, id: NodeId) {
+        self.spans.push(TextSpan::Member(id, (self.term_of)(id)));
     }
 
     /// Names in a row: `infra1, infra2`.
-    pub(crate) fn members(&mut self, ids: &[NodeId]) {
-        for (place, id) in ids.iter().enumerate() {
-            if place > 0 {
-                self.text(", ");
+    pub(crate) fn push_members(&mut self, ids: &[NodeId]) {
+        for (i, id) in ids.iter().enumerate() {
+            if i > 0 {
+                self.push_text(", ");
             }
-            self.member(*id);
+            self.push_member(*id);
         }
     }
 
     /// A sentence about one member.
-    pub(crate) fn of(&mut self, key: Key, member: NodeId) {
-        self.say(key, &[("member", Member(member))]);
+    pub(crate) fn push_for_member(&mut self, key: Key, member: NodeId) {
+        self.push_tr(key, &[("member", Member(member))]);
     }
 
     /// A sentence about the message that a fact is about.
-    pub(crate) fn of_message(&mut self, key: Key, fact: &TraceEventKind) {
-        let (Some((from, to)), Some((_, packet))) = (ends_of(fact), flight_of(fact)) else {
+    pub(crate) fn push_for_message(&mut self, key: Key, kind: &TraceEventKind) {
+        let (Some((from, to)), Some((_, packet))) = (endpoints_of(kind), packet_of(kind)) else {
             return;
         };
         let label = self.names.packet_label(packet);
-        let fills = [
+        let args = [
             ("from", Actor(from)),
             ("to", Actor(to)),
             ("card", Code(&label.label)),
-            ("what", Word(&label.description)),
+            ("what", Text(&label.description)),
         ];
-        self.say(key, &fills);
+        self.push_tr(key, &args);
     }
 
     /// Adds the sentence for a fact. Returns whether it is a major one; `None` if it needs no sentence.
-    pub(crate) fn fact(&mut self, fact: &TraceEventKind) -> Option<bool> {
-        match fact {
-            TraceEventKind::Acted(action) => return self.action(action),
-            TraceEventKind::Started { member } => self.of(key!("said.started"), *member),
+    pub(crate) fn push_event(&mut self, kind: &TraceEventKind) -> Option<bool> {
+        match kind {
+            TraceEventKind::Acted(action) => return self.push_action_event(action),
+            TraceEventKind::Started { member } => {
+                self.push_for_member(key!("said.started"), *member)
+            }
             TraceEventKind::Crashed {
                 member,
                 lost_writes,
@@ -203,26 +209,28 @@ impl<'a> Words<'a> {
                     1 => key!("said.crashed-lost-one"),
                     _ => key!("said.crashed-lost"),
                 };
-                self.about(key, *member, *member, lost_writes);
+                self.push_with_value(key, *member, *member, lost_writes);
                 return Some(true);
             }
-            TraceEventKind::Sent { .. } => self.of_message(key!("said.sent"), fact),
+            TraceEventKind::Sent { .. } => self.push_for_message(key!("said.sent"), kind),
             TraceEventKind::Delivered { packet, .. } => {
-                self.of_message(key!("said.delivered"), fact);
-                return Some(matches!(&**packet, Packet::Raft(e) if matters(&e.message)));
+                self.push_for_message(key!("said.delivered"), kind);
+                return Some(matches!(&**packet, Packet::Raft(e) if is_major_message(&e.message)));
             }
             TraceEventKind::Lost { reason, .. } => {
-                let (_, key) = lost(*reason);
-                self.of_message(key, fact);
+                let (_, key) = loss_reason_keys(*reason);
+                self.push_for_message(key, kind);
             }
-            TraceEventKind::Learned { member, event } => return self.learned(*member, event),
+            TraceEventKind::Learned { member, event } => {
+                return self.push_raft_event(*member, event);
+            }
             TraceEventKind::Wrote {
                 member,
                 entries: written,
                 ..
             } => {
-                let what = entries(*written);
-                self.about(key!("said.wrote"), *member, *member, &what);
+                let range = entries_text(*written);
+                self.push_with_value(key!("said.wrote"), *member, *member, &range);
             }
             TraceEventKind::Synced {
                 member,
@@ -232,7 +240,7 @@ impl<'a> Words<'a> {
                     Some(_) => key!("said.stored"),
                     None => key!("said.synced"),
                 };
-                self.about(key, *member, *member, &entries(*synced));
+                self.push_with_value(key, *member, *member, &entries_text(*synced));
             }
             TraceEventKind::Applied {
                 member,
@@ -244,12 +252,12 @@ impl<'a> Words<'a> {
                     Some(_) => key!("said.applied-revision"),
                     None => key!("said.applied"),
                 };
-                let fills = [
+                let args = [
                     ("member", Member(*member)),
-                    ("index", Word(index)),
-                    ("revision", Word(&revision.0)),
+                    ("index", Text(index)),
+                    ("revision", Text(&revision.0)),
                 ];
-                self.say(key, &fills);
+                self.push_tr(key, &args);
             }
             TraceEventKind::Called {
                 client,
@@ -257,47 +265,47 @@ impl<'a> Words<'a> {
                 call,
                 ..
             } => {
-                let fills = [
+                let args = [
                     ("client", Actor(Address::Client(*client))),
-                    ("call", Code(&call_line(call))),
+                    ("call", Code(&format_call(call))),
                     ("member", Member(*member)),
                 ];
-                self.say(key!("said.called"), &fills);
+                self.push_tr(key!("said.called"), &args);
                 return Some(true);
             }
             TraceEventKind::Held { member, .. } => {
-                self.of(key!("said.keeps-request"), *member);
+                self.push_for_member(key!("said.keeps-request"), *member);
                 return Some(true);
             }
             TraceEventKind::Returned {
                 client, outcome, ..
             } => {
-                let (key, answer) = match outcome {
+                let (key, reply) = match outcome {
                     Outcome::Answered(response) => match response_lines(response) {
                         lines if lines.is_empty() => (key!("said.answered-nothing"), String::new()),
                         lines => (key!("said.answered"), lines.join(" ")),
                     },
                     Outcome::Failed(error) => (key!("said.gave-up"), error.to_string()),
                 };
-                let fills = [
+                let args = [
                     ("client", Actor(Address::Client(*client))),
-                    ("answer", Code(&answer)),
+                    ("answer", Code(&reply)),
                 ];
-                self.say(key, &fills);
+                self.push_tr(key, &args);
                 return Some(true);
             }
             TraceEventKind::Violated(violation) => {
-                self.text(&self.names.wording(&**violation));
+                self.push_text(&self.names.localize(&**violation));
                 return Some(true);
             }
-            fault => return self.fault(fault),
+            fault => return self.push_fault_event(fault),
         }
         Some(false)
     }
 }
 
 /// Why a message was lost: in a few words, and in a sentence about the message.
-pub(crate) const fn lost(reason: LossReason) -> (Key, Key) {
+pub(crate) const fn loss_reason_keys(reason: LossReason) -> (Key, Key) {
     match reason {
         LossReason::Cut => (key!("state.lost-cut"), key!("said.lost-cut")),
         LossReason::ReceiverCrashed => (key!("state.lost-crashed"), key!("said.lost-crashed")),
@@ -310,7 +318,7 @@ pub(crate) const fn lost(reason: LossReason) -> (Key, Key) {
 }
 
 /// `entry 8`, `entries 8–11`, or the hard state.
-fn entries(entries: Option<(Index, Index)>) -> String {
+fn entries_text(entries: Option<(Index, Index)>) -> String {
     match entries {
         None => tr!("said.hard-state").to_owned(),
         Some((first, last)) if first == last => tr!("said.entry", index = first),
@@ -319,7 +327,7 @@ fn entries(entries: Option<(Index, Index)>) -> String {
 }
 
 /// Whether the arrival of a message is itself part of the story. For the others, only what they cause is.
-fn matters(message: &Message) -> bool {
+fn is_major_message(message: &Message) -> bool {
     match message {
         Message::AppendRequest { entries, .. } => !entries.is_empty(),
         Message::SnapshotRequest { .. } | Message::TimeoutNow => true,

@@ -30,12 +30,12 @@ pub(crate) fn known() -> Names {
 
 /// Released functions that are methods of [`Names`](crate::Names) now.
 macro_rules! named {
-    ($($name:ident($($argument:ident: $type:ty),*) -> $result:ty)*) => {
+    ($($name:ident = $method:ident($($argument:ident: $type:ty),*) -> $result:ty)*) => {
         $(
-            #[doc = concat!("Now [`Names::", stringify!($name), "`](crate::Names::", stringify!($name), ").")]
+            #[doc = concat!("Now [`Names::", stringify!($method), "`](crate::Names::", stringify!($method), ").")]
             #[deprecated(note = "now a method of `view::Names`, which each frame has")]
             pub fn $name($($argument: $type),*) -> $result {
-                $crate::wording::names::known().$name($($argument),*)
+                $crate::wording::names::known().$method($($argument),*)
             }
         )*
     };
@@ -43,7 +43,7 @@ macro_rules! named {
 pub(crate) use named;
 
 named! {
-    member(id: NodeId) -> String
+    member = member(id: NodeId) -> String
 }
 
 /// Now [`Names::members`].

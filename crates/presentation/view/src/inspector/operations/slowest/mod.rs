@@ -1,13 +1,13 @@
 //! The slowest requests in the chart, and what they waited for. Released names: the page has the marks of the timeline instead.
 #![allow(deprecated, reason = "the released names use each other")]
 
-mod path;
-mod spent;
+mod breakdown;
+mod critical_path;
 
-use super::lanes::{fits, keys_of, latest};
+use super::lanes::{has_prefix, lane_keys, recent_operations};
 use crate::member_names::Names;
-use crate::sequence::View;
-use crate::wording::labels::{call_line, client_name};
+use crate::sequence::TimeWindow;
+use crate::wording::labels::{client_name, format_call};
 use crate::wording::names::duration;
 use quorum_base::SharedSort;
 use quorum_cluster::{Operation, OperationId, Outcome};
@@ -16,9 +16,9 @@ use quorum_timeline::Session;
 use quorum_words::tr;
 
 /// The most requests that are listed.
-const LISTED: usize = 8;
+const MAX_LISTED: usize = 8;
 /// A cause is left out if its part of the time is smaller than one divided by this.
-const LEAST_PART: u64 = 40;
+const MIN_SHARE_DIVISOR: u64 = 40;
 
 /// What a request waited for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -54,7 +54,7 @@ impl Cause {
         }
     }
 
-    fn words(self, names: &Names) -> String {
+    fn label(self, names: &Names) -> String {
         match self {
             Cause::Retry => tr!("slow.retry").to_owned(),
             Cause::Leader => tr!("slow.leader").to_owned(),
@@ -88,46 +88,49 @@ pub struct Slow {
 #[deprecated(
     note = "use `Chronicle::requests` for how long each request took, and `view::inspector::why` for the reason"
 )]
-pub fn slowest(session: &Session, view: View, prefix: &str, explained: bool) -> Vec<Slow> {
-    let (names, now) = (Names::of(session.world()), session.end().time);
-    let all = latest(session, view.to());
+pub fn slowest(session: &Session, view: TimeWindow, prefix: &str, explained: bool) -> Vec<Slow> {
+    let (names, now) = (Names::from_world(session.world()), session.end().time);
+    let all = recent_operations(session, view.to());
     let ended = |operation: &Operation| operation.returned.as_ref().map_or(now, |(at, _)| *at);
-    let in_sight = all.filter(|operation| ended(operation) >= view.start());
-    let wanted = in_sight.filter(|operation| {
+    let visible = all.filter(|operation| ended(operation) >= view.start());
+    let matching = visible.filter(|operation| {
         let is_watch = matches!(*operation.call, quorum_cluster::Call::Watch(_));
-        !is_watch && keys_of(&operation.call).iter().any(|key| fits(key, prefix))
+        !is_watch
+            && lane_keys(&operation.call)
+                .iter()
+                .any(|key| has_prefix(key, prefix))
     });
-    let mut slowest: Vec<&Operation> = wanted.collect();
+    let mut slowest: Vec<&Operation> = matching.collect();
     slowest.shared_sort_by_key(|operation| {
         std::cmp::Reverse(ended(operation).since(operation.called))
     });
-    slowest.truncate(LISTED);
+    slowest.truncate(MAX_LISTED);
     let slow = |operation: &Operation| {
         let until = ended(operation);
-        let took = until.since(operation.called);
+        let latency = until.since(operation.called);
         let mut parts = match explained {
-            true => path::parts(session, operation, until),
+            true => critical_path::latency_by_cause(session, operation, until),
             false => Vec::new(),
         };
-        parts.retain(|(_, us)| us * LEAST_PART >= took);
+        parts.retain(|(_, us)| us * MIN_SHARE_DIVISOR >= latency);
         parts.shared_sort_by_key(|(_, us)| std::cmp::Reverse(*us));
-        let in_words = |(cause, us): (Cause, u64)| {
-            let words = format!("{} {}", cause.words(&names), duration(us));
-            (cause, us, words)
+        let with_label = |(cause, us): (Cause, u64)| {
+            let label = format!("{} {}", cause.label(&names), duration(us));
+            (cause, us, label)
         };
         Slow {
             id: operation.id,
             words: format!(
                 "{}: {}",
                 client_name(operation.client),
-                call_line(&operation.call)
+                format_call(&operation.call)
             ),
-            took: duration(took),
+            took: duration(latency),
             answered: operation
                 .returned
                 .as_ref()
                 .map(|(_, outcome)| matches!(outcome, Outcome::Answered(_))),
-            parts: parts.into_iter().map(in_words).collect(),
+            parts: parts.into_iter().map(with_label).collect(),
         }
     };
     slowest.into_iter().map(slow).collect()

@@ -6,7 +6,7 @@ use quorum_sim::{DiskOptions, SimTime};
 const SECOND: u64 = 1_000_000;
 
 /// Three members, and who leads them.
-fn begun() -> (Session, NodeId) {
+fn start_cluster() -> (Session, NodeId) {
     let options = WorldOptions {
         client_timeout_us: 5 * SECOND,
         request_timeout_us: 7 * SECOND,
@@ -18,9 +18,9 @@ fn begun() -> (Session, NodeId) {
     (session, leader)
 }
 
-fn run(before: impl FnOnce(&mut Session, NodeId)) -> Vec<Slow> {
-    let (mut session, leader) = begun();
-    before(&mut session, leader);
+fn slowest_after(setup: impl FnOnce(&mut Session, NodeId)) -> Vec<Slow> {
+    let (mut session, leader) = start_cluster();
+    setup(&mut session, leader);
     let others = session.world().members().map(|member| member.id());
     let member = { others }.find(|id| *id != leader).unwrap();
     let (client, request) = (ClientId(0), Request::put("name", "joe"));
@@ -32,30 +32,30 @@ fn run(before: impl FnOnce(&mut Session, NodeId)) -> Vec<Slow> {
         })
         .unwrap();
     session.advance(4 * SECOND);
-    let view = View {
+    let view = TimeWindow {
         from: 0,
         span_us: 10 * SECOND,
     };
     slowest(&session, view, "", true)
 }
 
-fn first(slow: &[Slow]) -> (Cause, u64) {
+fn main_cause(slow: &[Slow]) -> (Cause, u64) {
     let (cause, us, _) = &slow[0].parts[0];
     (*cause, *us)
 }
 
 #[test]
-fn a_request_in_quiet_times_waits_for_messages() {
-    let slow = run(|_, _| {});
+fn latency_without_faults_is_attributed_to_network() {
+    let slow = slowest_after(|_, _| {});
     assert_eq!(slow.len(), 1);
     assert_eq!(slow[0].answered, Some(true));
-    assert_eq!(first(&slow).0, Cause::Network);
+    assert_eq!(main_cause(&slow).0, Cause::Network);
     assert!(slow[0].words.ends_with("put name joe"), "{}", slow[0].words);
 }
 
 #[test]
-fn without_a_leader_it_waits_for_one() {
-    let slow = run(|session, leader| {
+fn latency_during_election_is_attributed_to_missing_leader() {
+    let slow = slowest_after(|session, leader| {
         session.act(Action::Crash { member: leader }).unwrap();
         // Wait until the others have noticed.
         while session.world().members().any(|member| {
@@ -72,26 +72,26 @@ fn without_a_leader_it_waits_for_one() {
 }
 
 #[test]
-fn what_was_lost_on_its_way_to_a_crashed_leader_is_told() {
-    let slow = run(|session, leader| {
+fn write_forwarded_to_crashed_leader_is_attributed_to_loss() {
+    let slow = slowest_after(|session, leader| {
         session.act(Action::Crash { member: leader }).unwrap();
     });
-    let (cause, us) = first(&slow);
+    let (cause, us) = main_cause(&slow);
     assert_eq!(cause, Cause::Lost, "{slow:?}");
     assert!(us > SECOND);
 }
 
 #[test]
-fn a_read_that_a_dead_leader_was_asked_about_is_asked_again() {
-    let slow = run(|session, leader| {
+fn read_is_retried_after_leader_crash() {
+    let slow = slowest_after(|session, leader| {
         let request = Request::get("name", false);
         let (client, member) = (ClientId(1), NodeId(leader.0 % 3 + 1));
-        let ask = Action::Request {
+        let action = Action::Request {
             client,
             member,
             request,
         };
-        session.act(ask).unwrap();
+        session.act(action).unwrap();
         session.advance(25_000);
         session.act(Action::Crash { member: leader }).unwrap();
     });
@@ -103,8 +103,8 @@ fn a_read_that_a_dead_leader_was_asked_about_is_asked_again() {
 }
 
 #[test]
-fn the_disk_that_is_needed_for_a_majority_is_named() {
-    let slow = run(|session, leader| {
+fn slow_follower_disk_is_the_main_cause() {
+    let slow = slowest_after(|session, leader| {
         let disk = DiskOptions {
             write_us: 1_000,
             sync_us: 70_000,
@@ -119,13 +119,13 @@ fn the_disk_that_is_needed_for_a_majority_is_named() {
             session.act(Action::SetDisk { member, disk }).unwrap();
         }
     });
-    let (cause, us) = first(&slow);
+    let (cause, us) = main_cause(&slow);
     assert!(matches!(cause, Cause::Disk(_)) && us > 50_000, "{slow:?}");
 }
 
 #[test]
-fn who_gets_no_majority_is_told_so() {
-    let slow = run(|session, leader| {
+fn write_to_isolated_leader_waits_for_quorum() {
+    let slow = slowest_after(|session, leader| {
         let links = Links::Of(leader);
         session.act(Action::CutLinks { links }).unwrap();
         let member = leader;
@@ -146,15 +146,15 @@ fn who_gets_no_majority_is_told_so() {
 }
 
 #[test]
-fn a_request_that_reaches_into_the_chart_is_in_the_list() {
-    let (mut session, leader) = crate::trial::three();
+fn request_overlapping_the_visible_range_is_listed() {
+    let (mut session, leader) = crate::test_support::three_members();
     let called = session.now().0;
-    crate::trial::ask(&mut session, 0, leader, Request::put("name", "joe"));
+    crate::test_support::send(&mut session, 0, leader, Request::put("name", "joe"));
     session.advance(SECOND);
     let returned = session.operations().get(0).unwrap().returned.as_ref();
     let returned = returned.unwrap().0.0;
     let listed = |from: u64| {
-        let view = View {
+        let view = TimeWindow {
             from: from as i64,
             span_us: SECOND,
         };
@@ -173,35 +173,35 @@ fn slow_disk(sync_us: u64) -> DiskOptions {
 }
 
 #[test]
-fn the_leaders_own_disk_is_named() {
-    let slow = run(|session, member| {
+fn slow_leader_disk_is_the_main_cause() {
+    let slow = slowest_after(|session, member| {
         let disk = slow_disk(100_000);
         session.act(Action::SetDisk { member, disk }).unwrap();
     });
-    let (cause, us) = first(&slow);
+    let (cause, us) = main_cause(&slow);
     assert!(matches!(cause, Cause::Disk(_)), "{slow:?}");
     assert!(us > 95_000, "{slow:?}");
 }
 
 /// How long the disk of a member was writing, and how long messages waited for its process, between two moments. It is
 /// counted from the trace without following any causes.
-fn recorded(session: &Session, member: NodeId, from: SimTime, to: SimTime) -> [u64; 2] {
+fn disk_and_busy_us(session: &Session, member: NodeId, from: SimTime, to: SimTime) -> [u64; 2] {
     let (mut writing, mut waiting) = (None, Vec::new());
     let (mut wrote_us, mut busy_us) = (0, 0);
     let mut last = SimTime::ZERO;
     let end = [(session.end().time, None)];
-    let facts = session.branch_trace().iter();
-    let facts = facts.map(|event| (event.time, Some(&event.fact)));
-    for (time, fact) in facts.chain(end) {
+    let events = session.branch_trace().iter();
+    let events = events.map(|event| (event.time, Some(&event.fact)));
+    for (time, kind) in events.chain(end) {
         let span = time.min(to).since(last.max(from));
         wrote_us += if writing.is_some() { span } else { 0 };
         busy_us += if waiting.is_empty() { 0 } else { span };
         last = time;
-        let Some(fact) = fact else { break };
-        match fact {
-            TraceEventKind::Wrote { member: of, .. } if *of == member => writing = Some(time),
-            TraceEventKind::Synced { member: of, .. } if *of == member => writing = None,
-            TraceEventKind::Crashed { member: of, .. } if *of == member => {
+        let Some(kind) = kind else { break };
+        match kind {
+            TraceEventKind::Wrote { member: id, .. } if *id == member => writing = Some(time),
+            TraceEventKind::Synced { member: id, .. } if *id == member => writing = None,
+            TraceEventKind::Crashed { member: id, .. } if *id == member => {
                 writing = None;
                 waiting.clear();
             }
@@ -218,16 +218,16 @@ fn recorded(session: &Session, member: NodeId, from: SimTime, to: SimTime) -> [u
 }
 
 #[test]
-fn in_random_runs_no_cause_gets_more_than_the_record_has() {
-    let mut named = [0; 7];
+fn attributed_time_never_exceeds_traced_time_in_random_runs() {
+    let mut counts = [0; 7];
     for seed in 1..30 {
         let mut session = Session::new(WorldOptions::with_members(3), seed).unwrap();
-        let mut draw = seed;
+        let mut state = seed;
         let mut random = |below: u64| {
-            draw = draw
+            state = state
                 .wrapping_mul(6_364_136_223_846_793_005)
                 .wrapping_add(1_442_695_040_888_963_407);
-            (draw >> 33) % below
+            (state >> 33) % below
         };
         let load = Some(quorum_cluster::Workload::default());
         let client = ClientId(3);
@@ -260,7 +260,7 @@ fn in_random_runs_no_cause_gets_more_than_the_record_has() {
             if took < 50_000 {
                 continue;
             }
-            let parts = path::parts(&session, operation, until);
+            let parts = critical_path::latency_by_cause(&session, operation, until);
             let sum: u64 = parts.iter().map(|(_, us)| us).sum();
             assert_eq!(sum, took, "seed {seed}: {operation:?}: {parts:?}");
             for (cause, us) in &parts {
@@ -269,14 +269,14 @@ fn in_random_runs_no_cause_gets_more_than_the_record_has() {
                     Cause::Process(member) => (*member, 1),
                     _ => continue,
                 };
-                let most = recorded(&session, member, operation.called, until)[which];
+                let most = disk_and_busy_us(&session, member, operation.called, until)[which];
                 assert!(
                     *us <= most,
                     "seed {seed}: {operation:?}: {parts:?}, but {most}"
                 );
             }
             let most = parts.iter().max_by_key(|(_, us)| *us);
-            let place = match most.unwrap().0 {
+            let index = match most.unwrap().0 {
                 Cause::Retry => 0,
                 Cause::Leader => 1,
                 Cause::Network => 2,
@@ -285,29 +285,29 @@ fn in_random_runs_no_cause_gets_more_than_the_record_has() {
                 Cause::Majority => 5,
                 Cause::Process(_) => 6,
             };
-            named[place] += 1;
+            counts[index] += 1;
         }
     }
     // Each cause, except for repeated requests, was the main one of some request.
-    assert!(named[1..].iter().all(|count| *count > 0), "{named:?}");
+    assert!(counts[1..].iter().all(|count| *count > 0), "{counts:?}");
 }
 
 #[test]
-fn the_stalled_disk_of_a_leader_that_was_deposed_is_named() {
-    let (mut session, leader) = begun();
-    let ask = |session: &mut Session, value: &'static str| {
-        crate::trial::ask(session, 0, leader, Request::put("name", value));
+fn stalled_disk_of_deposed_leader_is_a_cause() {
+    let (mut session, leader) = start_cluster();
+    let put = |session: &mut Session, value: &'static str| {
+        crate::test_support::send(session, 0, leader, Request::put("name", value));
         session.advance(1_000);
     };
-    ask(&mut session, "joe");
+    put(&mut session, "joe");
     session.act(Action::StallDisk { member: leader }).unwrap();
-    ask(&mut session, "ann");
-    ask(&mut session, "eve");
+    put(&mut session, "ann");
+    put(&mut session, "eve");
     session.advance(2 * SECOND);
-    assert_ne!(session.world().leader().map(|it| it.id()), Some(leader));
+    assert_ne!(session.world().leader().map(|node| node.id()), Some(leader));
     session.act(Action::ResumeDisk { member: leader }).unwrap();
     session.advance(4 * SECOND);
-    let view = View {
+    let view = TimeWindow {
         from: 0,
         span_us: 10 * SECOND,
     };
@@ -319,9 +319,9 @@ fn the_stalled_disk_of_a_leader_that_was_deposed_is_named() {
         part.map(|(_, us, _)| us / 100_000)
     };
     // The first write is with the new leader already; the others came while the disk stood still, and are lost.
-    let [first, lost, too] = ["joe", "ann", "eve"].map(of_disk);
+    let [first, lost, also_lost] = ["joe", "ann", "eve"].map(of_disk);
     assert_eq!(
-        [first, lost, too],
+        [first, lost, also_lost],
         [Some(20), Some(19), Some(19)],
         "{slow:?}"
     );

@@ -1,0 +1,378 @@
+//! The shell commands that cause the same faults in a real cluster.
+
+use super::files::{command_line, container_ip};
+use super::{ExportTarget, MemberSpec, is_shell_safe, sanitize_comment};
+use crate::wording::names::format_decimal;
+use quorum_base::SharedSort;
+use quorum_cluster::{
+    Action, DataChange, Fault, Launch, LinkFault, MemberFault, default_data_dir, launch_flags,
+};
+use quorum_raft::NodeId;
+use quorum_sim::{FaultId, Layered, LinkChange, LinkOptions, LinkSettings, SimTime};
+use quorum_timeline::RecordedAction;
+use quorum_words::tr;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write;
+
+/// Translates faults into commands. It remembers what was done, because later commands depend on it.
+pub(super) struct FaultTranslator<'a> {
+    servers: &'a [MemberSpec],
+    target: ExportTarget,
+    /// The links between containers, by sender and receiver. What ends by itself is a layer, as in the simulation.
+    links: BTreeMap<(NodeId, NodeId), Layered<LinkSettings, LinkChange>>,
+    /// What the containers were told about these links: a sender how it sends, a receiver whom it does not hear.
+    applied_links: BTreeMap<(NodeId, NodeId), LinkSettings>,
+    /// The members that are down or paused for a while, and the fault that did this.
+    stopped_by_fault: BTreeMap<NodeId, FaultId>,
+    /// The members that were added and have been started.
+    joined: BTreeSet<NodeId>,
+    /// The command lines of members that were started again with other flags.
+    restart_commands: BTreeMap<NodeId, String>,
+    /// Whether the script needs the function `signal`, and those for the network.
+    needed_helpers: (bool, bool),
+}
+
+/// A duration in seconds, for `sleep`.
+pub(super) fn format_seconds(us: u64) -> String {
+    format_decimal(us / 1_000, 1_000)
+}
+
+impl<'a> FaultTranslator<'a> {
+    pub fn new(servers: &'a [MemberSpec], target: ExportTarget) -> FaultTranslator<'a> {
+        FaultTranslator {
+            servers,
+            target,
+            links: BTreeMap::new(),
+            applied_links: BTreeMap::new(),
+            stopped_by_fault: BTreeMap::new(),
+            joined: BTreeSet::new(),
+            restart_commands: BTreeMap::new(),
+            needed_helpers: (false, false),
+        }
+    }
+
+    /// The shell functions that the commands use.
+    pub fn helper_functions(&self) -> String {
+        let mut text = String::new();
+        if self.target == ExportTarget::Compose
+            && self.servers.iter().any(|server| server.is_added_later)
+        {
+            text.push_str("export COMPOSE_PROFILES=late\n");
+        }
+        if self.needed_helpers.0 {
+            text.push_str("signal() { pkill \"-$1\" -f \"^[^ ]*etcd --name $2 \"; }\n");
+        }
+        if self.needed_helpers.1 {
+            text.push_str(
+                "in_network_of() {
+  pid=$(docker inspect --format '{{.State.Pid}}' \"quorum-$1-1\") && shift && sudo nsenter --net --target \"$pid\" \"$@\"
+}
+block() { in_network_of \"$2\" iptables --append INPUT --source \"$1\" --jump DROP; }
+unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump DROP; }
+",
+            );
+        }
+        text
+    }
+
+    /// The lines that do the same as each action; `None` if no command can. What an action does or undoes later runs in
+    /// the background, and depends on everything that was done until then.
+    pub fn translate(&mut self, actions: &[&RecordedAction]) -> Vec<Option<String>> {
+        let mut events = Vec::new();
+        for (number, recorded) in actions.iter().enumerate() {
+            let (_, start, end) = unwrap_schedule(recorded);
+            events.push((start, number, false));
+            events.extend(end.map(|end| (end, number, true)));
+        }
+        events.shared_sort();
+        let mut lines: Vec<Option<String>> = vec![None; actions.len()];
+        for (time, number, ends) in events {
+            let (action, _, end) = unwrap_schedule(actions[number]);
+            let fault = FaultId(number as u64);
+            let new = match ends {
+                false => self.start_fault(action, end.map(|_| fault)),
+                true if lines[number].is_some() => self.end_fault(action, fault),
+                true => None,
+            };
+            if let Some(new) = new {
+                let new = in_background_after(time.since(actions[number].time), &new);
+                lines[number].get_or_insert_default().push_str(&new);
+            }
+        }
+        lines
+    }
+
+    /// Does something for good, or until the fault ends.
+    fn start_fault(&mut self, action: &Action, fault: Option<FaultId>) -> Option<String> {
+        match (action, action.fault()) {
+            (Action::Launch { machine, launch }, _) => self.launch(*machine, launch),
+            (Action::Data { change }, _) => self.change_data(change),
+            (_, Some(Fault::Member(member, kind))) => self.apply_member_fault(member, kind, fault),
+            _ => self.apply_network_fault(action, fault),
+        }
+    }
+
+    /// Deletes the data of a member, as `rm -rf` has done it.
+    fn change_data(&mut self, change: &DataChange) -> Option<String> {
+        let DataChange::Remove(directory) = change else {
+            return None;
+        };
+        let mut servers = self.servers.iter();
+        let owner = servers.find(|server| default_data_dir(server.process_name()) == *directory)?;
+        self.apply_member_fault(owner.id, MemberFault::Wipe, None)
+    }
+
+    /// What `etcd` with flags does: it starts an added member for the first time, or starts another one with new flags.
+    fn launch(&mut self, machine: NodeId, launch: &Launch) -> Option<String> {
+        let mut on_machine = (self.servers.iter()).filter(|server| server.machine == machine);
+        let is_new =
+            |server: &&MemberSpec| server.is_added_later && !self.joined.contains(&server.id);
+        if let Some(new) = on_machine.clone().find(is_new) {
+            return self.apply_member_fault(new.id, MemberFault::Join, None);
+        }
+        let server = on_machine.next_back()?;
+        let mut flags = launch_flags(launch);
+        if launch.data_dir != default_data_dir(&launch.name) {
+            flags.push(("--data-dir", launch.data_dir.clone()));
+        }
+        let line = command_line(&flags);
+        if self.target != ExportTarget::Procfile || !is_shell_safe(&launch.data_dir) {
+            let advice = tr!("real.other-flags", name = server.name);
+            return Some(format!(
+                "# {}\n# {}\n",
+                sanitize_comment(&advice),
+                sanitize_comment(&line)
+            ));
+        }
+        let line = format!("{line} &\n");
+        self.restart_commands.insert(server.id, line.clone());
+        Some(line)
+    }
+
+    /// Undoes what a fault did, unless somebody has done that before.
+    fn end_fault(&mut self, action: &Action, fault: FaultId) -> Option<String> {
+        match action.fault() {
+            Some(Fault::Member(member, _))
+                if self.stopped_by_fault.get(&member) != Some(&fault) =>
+            {
+                None
+            }
+            Some(Fault::Member(member, MemberFault::Pause)) => {
+                self.apply_member_fault(member, MemberFault::Resume, None)
+            }
+            Some(Fault::Member(member, _)) => {
+                self.apply_member_fault(member, MemberFault::Restart, None)
+            }
+            _ => {
+                for link in self.links.values_mut() {
+                    link.remove_fault(fault);
+                }
+                Some(self.flush_link_changes())
+            }
+        }
+    }
+
+    fn server(&self, member: NodeId) -> Option<&'a MemberSpec> {
+        self.servers.iter().find(|server| server.id == member)
+    }
+
+    /// What is done to a process or its disk.
+    fn apply_member_fault(
+        &mut self,
+        member: NodeId,
+        fault: MemberFault,
+        until: Option<FaultId>,
+    ) -> Option<String> {
+        use MemberFault::{Crash, Join, Pause, Restart, Resume, Tear, Wipe};
+        // The signal that does this to a process, and the command of docker.
+        let (signal, command) = match fault {
+            Crash | Tear => ("KILL", "kill"),
+            Pause => ("STOP", "pause"),
+            Resume => ("CONT", "unpause"),
+            Restart => ("", "start"),
+            Join => ("", "up --detach"),
+            Wipe => ("", "rm --force"),
+            _ => return None,
+        };
+        match until {
+            Some(until) => drop(self.stopped_by_fault.insert(member, until)),
+            None if fault != Wipe => drop(self.stopped_by_fault.remove(&member)),
+            None => {}
+        }
+        let server = self.server(member)?;
+        let (name, process) = (&server.name, server.process_name());
+        if fault == Join {
+            self.joined.insert(member);
+        }
+        Some(match (self.target, fault) {
+            (ExportTarget::Procfile, Restart) if self.restart_commands.contains_key(&member) => {
+                self.restart_commands[&member].clone()
+            }
+            // goreman does not know members that were added later.
+            (ExportTarget::Procfile, Restart) if !server.is_added_later => {
+                format!("goreman run start {name}\n")
+            }
+            (ExportTarget::Procfile, Restart | Join) => {
+                format!("{} &\n", command_line(&server.flags))
+            }
+            (ExportTarget::Procfile, Wipe) => format!("rm -rf {process}.etcd\n"),
+            (ExportTarget::Procfile, _) => {
+                self.needed_helpers.0 = true;
+                format!("signal {signal} {process}\n")
+            }
+            (ExportTarget::Systemd, Restart | Join) => {
+                format!("sudo systemctl start --no-block quorum-{name}\n")
+            }
+            (ExportTarget::Systemd, Wipe) => format!("sudo rm -rf /var/lib/quorum-{name}/member\n"),
+            (ExportTarget::Systemd, _) => {
+                format!("sudo systemctl kill --signal={signal} quorum-{name}\n")
+            }
+            (ExportTarget::Compose, Join | Restart) => {
+                // A container gets a new network when it starts, so it is told everything again.
+                for ((from, to), applied) in &mut self.applied_links {
+                    if *from == member {
+                        applied.options = LinkOptions::default();
+                    }
+                    applied.cut &= *to != member;
+                }
+                format!(
+                    "docker compose {command} {name}\n{}",
+                    self.flush_link_changes()
+                )
+            }
+            (ExportTarget::Compose, Wipe) => {
+                format!("docker compose {command} {name} && docker compose create {name}\n")
+            }
+            (ExportTarget::Compose, _) => format!("docker compose {command} {name}\n"),
+        })
+    }
+
+    /// What is done to the network between containers. Without containers all members share one address.
+    fn apply_network_fault(&mut self, action: &Action, fault: Option<FaultId>) -> Option<String> {
+        if self.target != ExportTarget::Compose {
+            return None;
+        }
+        let servers = self.servers;
+        let ids = || servers.iter().map(|server| server.id);
+        let all = ids().flat_map(|from| ids().map(move |to| (from, to)));
+        let all: Vec<(NodeId, NodeId)> = all.filter(|(from, to)| from != to).collect();
+        match action {
+            Action::Partition { groups } => {
+                let group = |id: NodeId| groups.iter().position(|group| group.contains(&id));
+                self.change_links(&all, LinkChange::Cut(false), None);
+                let mut apart = all;
+                apart.retain(|(from, to)| group(*from) != group(*to));
+                self.change_links(&apart, LinkChange::Cut(true), fault);
+            }
+            Action::Heal => self.change_links(&all, LinkChange::Cut(false), None),
+            Action::ResetNetwork => self.links.clear(),
+            _ => {
+                let Some(Fault::Links(links, kind)) = action.fault() else {
+                    return None;
+                };
+                let mut affected = all;
+                affected.retain(|(from, to)| links.contains(*from, *to));
+                // `tc` changes everything that a container sends, and needs classes for less.
+                let sends_to = |id| affected.iter().filter(|(from, _)| *from == id).count();
+                let possible = match kind {
+                    LinkFault::Cut | LinkFault::Mend => true,
+                    LinkFault::Hold | LinkFault::Release => false,
+                    LinkFault::Delay(..) | LinkFault::Lose(_) | LinkFault::Duplicate(_) => {
+                        ids().all(|id| [0, servers.len() - 1].contains(&sends_to(id)))
+                    }
+                };
+                if affected.is_empty() || !possible {
+                    return None;
+                }
+                self.change_links(&affected, kind.into(), fault);
+            }
+        }
+        Some(self.flush_link_changes())
+    }
+
+    fn change_links(
+        &mut self,
+        links: &[(NodeId, NodeId)],
+        change: LinkChange,
+        fault: Option<FaultId>,
+    ) {
+        for ends in links {
+            let new = || Layered::new(LinkSettings::default());
+            let link = self.links.entry(*ends).or_insert_with(new);
+            match fault {
+                Some(fault) => link.add(fault, change),
+                None => link.set(change),
+            }
+        }
+    }
+
+    /// The lines that tell the containers what has changed on their links.
+    fn flush_link_changes(&mut self) -> String {
+        let mut lines = String::new();
+        for from in self.servers {
+            let mut options = None;
+            for to in self.servers.iter().filter(|to| to.id != from.id) {
+                let ends = (from.id, to.id);
+                let now = self.links.get(&ends).map(|link| *link.current());
+                let now = now.unwrap_or_default();
+                let before = self.applied_links.insert(ends, now).unwrap_or_default();
+                if now.cut != before.cut {
+                    let helper = if now.cut { "block" } else { "unblock" };
+                    let _ = writeln!(lines, "{helper} {} {}", container_ip(from), to.name);
+                }
+                if now.options != before.options {
+                    options = Some(now.options);
+                }
+            }
+            lines.extend(options.map(|options| netem_command(from, options)));
+        }
+        self.needed_helpers.1 |= !lines.is_empty();
+        lines
+    }
+}
+
+/// The command that sets how a container sends.
+fn netem_command(server: &MemberSpec, options: LinkOptions) -> String {
+    // `tc` takes the mean, and how far the delay can differ from it in both directions.
+    let differs = options.jitter_us / 2;
+    let mut line = format!(
+        "in_network_of {} tc qdisc replace dev eth0 root netem delay {}us {differs}us",
+        server.name,
+        options.latency_us + differs,
+    );
+    if options.loss_ppm > 0 {
+        let _ = write!(
+            line,
+            " loss {}%",
+            format_decimal(options.loss_ppm.into(), 10_000)
+        );
+    }
+    if options.duplicate_ppm > 0 {
+        let _ = write!(
+            line,
+            " duplicate {}%",
+            format_decimal(options.duplicate_ppm.into(), 10_000)
+        );
+    }
+    line + "\n"
+}
+
+/// What an action does in the end, when it begins, and when it ends if it does so by itself.
+fn unwrap_schedule(recorded: &RecordedAction) -> (&Action, SimTime, Option<SimTime>) {
+    let (action, start) = match &recorded.action {
+        Action::At { action, time } => (&**action, *time),
+        action => (action, recorded.time),
+    };
+    match action {
+        Action::During { action, for_us } => (action, start, Some(start.after(*for_us))),
+        _ => (action, start, None),
+    }
+}
+
+/// Runs lines after a while, in the background.
+fn in_background_after(us: u64, lines: &str) -> String {
+    match (us, lines) {
+        (0, _) | (_, "") => lines.to_owned(),
+        _ => format!("(\nsleep {}\n{lines}) &\n", format_seconds(us)),
+    }
+}

@@ -1,0 +1,199 @@
+//! The files that start a cluster.
+
+use super::{ETCD_IMAGE, File, MemberSpec, flag_value, format_flag, sanitize_comment, shell_quote};
+use quorum_words::tr;
+use std::fmt::Write;
+
+/// A Procfile: a process on each line, run by a shell.
+pub(super) fn procfile(servers: &[MemberSpec]) -> File {
+    let mut text = format!("# {}\n", sanitize_comment(tr!("real.start-procfile")));
+    for server in servers {
+        // goreman takes a line that begins with `#` for a comment.
+        let _ = match server.is_added_later {
+            true => write!(text, "# {}\n# ", sanitize_comment(tr!("real.late"))),
+            false => Ok(()),
+        };
+        let _ = writeln!(text, "{}: {}", server.name, command_line(&server.flags));
+    }
+    File {
+        name: "Procfile".to_owned(),
+        text,
+    }
+}
+
+/// The command line with these flags, quoted for a shell.
+pub(super) fn command_line(flags: &[(&'static str, String)]) -> String {
+    let mut text = "etcd".to_owned();
+    for (flag, value) in flags {
+        let _ = write!(text, " {}", format_flag(flag, &shell_quote(value)));
+    }
+    text
+}
+
+/// The systemd units that are started first: not those of members that were added later.
+pub(super) fn initial_unit_names(servers: &[MemberSpec]) -> String {
+    let first = servers.iter().filter(|server| !server.is_added_later);
+    let names: Vec<String> = first
+        .map(|server| format!("quorum-{}", server.name))
+        .collect();
+    names.join(" ")
+}
+
+/// The systemd unit of a member.
+pub(super) fn systemd_unit(server: &MemberSpec, servers: &[MemberSpec]) -> File {
+    let file = format!("quorum-{}.service", server.name);
+    let mut text = format!(
+        "# {}\n",
+        sanitize_comment(&tr!(
+            "real.start-unit",
+            file = file,
+            units = initial_unit_names(servers)
+        ))
+    );
+    if server.is_added_later {
+        let _ = writeln!(text, "# {}", sanitize_comment(tr!("real.late")));
+    }
+    let _ = write!(
+        text,
+        "[Unit]
+Description=etcd member {name}
+Documentation=https://etcd.io/docs/v3.5/
+After=network-online.target
+Wants=network-online.target
+
+[Service]
+Type=notify
+DynamicUser=yes
+StateDirectory=quorum-{name}
+ExecStart=/usr/local/bin/etcd",
+        name = server.name
+    );
+    let data = ("--data-dir", format!("/var/lib/quorum-{}", server.name));
+    for (flag, value) in server.flags.iter().chain([&data]) {
+        let _ = write!(text, " \\\n  {}", format_flag(flag, &systemd_quote(value)));
+    }
+    let _ = write!(
+        text,
+        "
+# {}
+Restart=no
+LimitNOFILE=40000
+
+[Install]
+WantedBy=multi-user.target
+",
+        sanitize_comment(tr!("real.restart"))
+    );
+    File { name: file, text }
+}
+
+/// Quotes a word of a command line in a systemd unit. `%` and `$` are doubled, or systemd would replace what follows
+/// them.
+fn systemd_quote(word: &str) -> String {
+    let word = word.replace('%', "%%").replace('$', "$$");
+    let plain = |c: char| c.is_ascii_alphanumeric() || "-_./:=,%$@+".contains(c);
+    match !word.is_empty() && word.chars().all(plain) {
+        true => word,
+        false => format!("\"{}\"", word.replace('\\', "\\\\").replace('"', "\\\"")),
+    }
+}
+
+/// The address of a container in the network of the members.
+pub(super) fn container_ip(server: &MemberSpec) -> String {
+    format!("172.30.0.{}", 10 + server.id.0 % 240)
+}
+
+/// A compose file. Each member has a container with an address of its own; clients reach it at the same port as without
+/// containers.
+pub(super) fn compose_file(servers: &[MemberSpec]) -> File {
+    let mut text = format!(
+        "# {}\nname: quorum\nservices:\n",
+        sanitize_comment(tr!("real.start-compose"))
+    );
+    for server in servers {
+        let _ = write!(
+            text,
+            "  {}:\n    image: {ETCD_IMAGE}\n    # {}\n    restart: \"no\"\n",
+            server.name,
+            sanitize_comment(tr!("real.restart"))
+        );
+        if server.is_added_later {
+            let _ = write!(
+                text,
+                "    # {}\n    profiles: [late]\n",
+                sanitize_comment(tr!("real.late"))
+            );
+        }
+        text.push_str("    command:\n      - etcd\n");
+        let mut ports = Vec::new();
+        for (flag, value) in &server.flags {
+            let value = container_flag_value(flag, value, servers);
+            if *flag == "--listen-client-urls" {
+                ports.extend(value.split(',').filter_map(parse_port));
+            }
+            let _ = writeln!(text, "      - {}", yaml_quote(&format!("{flag}={value}")));
+        }
+        text.push_str("      - --data-dir=/etcd-data\n    ports:\n");
+        for port in ports {
+            let _ = writeln!(text, "      - \"127.0.0.1:{port}:{port}\"");
+        }
+        let _ = write!(
+            text,
+            "    networks:\n      members:\n        ipv4_address: {}\n",
+            container_ip(server)
+        );
+    }
+    text.push_str(
+        "networks:\n  members:\n    ipam:\n      config:\n        - subnet: 172.30.0.0/24\n",
+    );
+    File {
+        name: "compose.yaml".to_owned(),
+        text,
+    }
+}
+
+/// Quotes a string for a compose file. `$` is doubled, or compose would insert variables.
+fn yaml_quote(text: &str) -> String {
+    let mut quoted = "\"".to_owned();
+    for c in text.chars() {
+        match c {
+            '"' | '\\' => quoted.extend(['\\', c]),
+            '$' => quoted.push_str("$$"),
+            c => quoted.push(c),
+        }
+    }
+    quoted.push('"');
+    quoted
+}
+
+fn parse_port(url: &str) -> Option<u16> {
+    url.rsplit_once(':')?.1.parse().ok()
+}
+
+/// Changes the value of a flag for a container: a member listens on all addresses, and the others call it by its name.
+fn container_flag_value(flag: &str, value: &str, servers: &[MemberSpec]) -> String {
+    match flag {
+        "--listen-client-urls" | "--listen-peer-urls" => {
+            value.replace("//127.0.0.1:", "//0.0.0.0:")
+        }
+        "--initial-advertise-peer-urls" | "--initial-cluster" => {
+            use_container_hostnames(value, servers)
+        }
+        _ => value.to_owned(),
+    }
+}
+
+/// Replaces the peer addresses on this machine by the names of the members.
+pub(super) fn use_container_hostnames(text: &str, servers: &[MemberSpec]) -> String {
+    let mut text = text.to_owned();
+    for server in servers {
+        let urls = flag_value(&server.flags, "--listen-peer-urls");
+        for url in urls.iter().flat_map(|urls| urls.split(',')) {
+            if let Some(port) = parse_port(url) {
+                let host = format!("//{}:{port}", server.name);
+                text = text.replace(&format!("//127.0.0.1:{port}"), &host);
+            }
+        }
+    }
+    text
+}

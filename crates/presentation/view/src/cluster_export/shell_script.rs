@@ -1,0 +1,323 @@
+//! The actions of a run, as a shell script.
+
+use super::faults::{FaultTranslator, format_seconds};
+use super::files::{initial_unit_names, use_container_hostnames};
+use super::{ExportTarget, MemberSpec, flag_value, is_setup_action, sanitize_comment, shell_quote};
+use crate::inspector::keys::clipped;
+use crate::member_names::Names;
+use quorum_cluster::{
+    Action, Call, ClientSubcommand, Program, TraceEvent, TraceEventKind, World, member_id,
+    strip_tls_prefix,
+};
+use quorum_kv::Request;
+use quorum_sim::SimTime;
+use quorum_timeline::RecordedAction;
+use quorum_words::tr;
+use std::fmt::Write;
+
+/// Longer comments are cut off, in characters.
+const MAX_COMMENT_CHARS: usize = 160;
+
+/// The script. Each action is a comment with its time, followed by the commands that do the same, if there are any.
+pub(super) fn render_script(
+    servers: &[MemberSpec],
+    target: ExportTarget,
+    actions: &[RecordedAction],
+    world: &World,
+) -> String {
+    let mut faults = FaultTranslator::new(servers, target);
+    let mut body = String::new();
+    let mut before = SimTime::ZERO;
+    // Members that were set up with other flags at the start of the run are started with these flags by the files.
+    let launches = |recorded: &RecordedAction| matches!(recorded.action, Action::Launch { .. });
+    let is_set_up =
+        (actions.iter()).any(|recorded| is_setup_action(recorded) && launches(recorded));
+    let actions = actions
+        .iter()
+        .filter(|recorded| !(is_set_up && is_setup_action(recorded)));
+    let actions: Vec<&RecordedAction> = actions.collect();
+    for (recorded, fault) in actions.iter().zip(faults.translate(&actions)) {
+        let gap = recorded.time.since(before);
+        before = recorded.time;
+        let text = sanitize_comment(&describe_action(recorded));
+        let _ = match text.is_empty() {
+            true => writeln!(body, "\n# {}", recorded.time),
+            false => writeln!(body, "\n# {}: {text}", recorded.time),
+        };
+        // Nobody notices a shorter pause.
+        if gap >= 10_000 {
+            let _ = writeln!(body, "sleep {}", format_seconds(gap));
+        }
+        // Etcd changes its members only if all have been connected for a while, and the commands that follow rely on
+        // it.
+        let changes = changes_members(&recorded.action);
+        let lines = match client_command(&recorded.action, world, servers) {
+            Some(Some(line)) => {
+                let line = match target {
+                    ExportTarget::Compose => use_container_hostnames(&line, servers),
+                    _ => line,
+                };
+                Some(match changes {
+                    true => format!("{RETRY_FN} {line}\n"),
+                    false => line + " &\n",
+                })
+            }
+            Some(None) => None,
+            None => fault,
+        };
+        match lines {
+            Some(lines) => body.push_str(&lines),
+            None => {
+                let _ = writeln!(body, "# {}", sanitize_comment(tr!("real.no-way")));
+            }
+        }
+    }
+    let until = tr!("real.script", time = before);
+    let start = match target {
+        ExportTarget::Procfile => tr!("real.start-procfile"),
+        ExportTarget::Systemd => &tr!("real.start-units", units = initial_unit_names(servers)),
+        ExportTarget::Compose => tr!("real.start-compose"),
+    };
+    let mut text = format!(
+        "#!/bin/sh\n# {}\n# {}\n",
+        sanitize_comment(&until),
+        sanitize_comment(start)
+    );
+    if body.is_empty() {
+        let _ = writeln!(text, "\n# {}", sanitize_comment(tr!("real.nothing")));
+        return text;
+    }
+    let _ = writeln!(text, "# {}", sanitize_comment(tr!("real.behind")));
+    text.push_str(&faults.helper_functions());
+    if body.contains(&format!("\n{RETRY_FN} ")) {
+        let _ = writeln!(
+            text,
+            "{RETRY_FN}() {{ for _ in 1 2 3 4 5 6 7 8 9 10; do \"$@\" && return; sleep 1; done; }}"
+        );
+    }
+    text.push_str(&define_member_id_fn(&body, servers));
+    text.push_str(&body);
+    text.push_str("\nwait\n");
+    text
+}
+
+/// The shell function that repeats a command until it succeeds.
+const RETRY_FN: &str = "patiently";
+
+/// Whether a client adds, removes or promotes a member.
+fn changes_members(action: &Action) -> bool {
+    let Action::Run { program, .. } = action else {
+        return false;
+    };
+    match &program.job {
+        ClientSubcommand::MemberAdd(_) => true,
+        ClientSubcommand::Call(call) | ClientSubcommand::Patient(call) => call.changes_members(),
+        _ => false,
+    }
+}
+
+fn describe_action(recorded: &RecordedAction) -> String {
+    let event = TraceEvent {
+        step: recorded.step,
+        time: recorded.time,
+        fact: TraceEventKind::Acted(Box::new(recorded.action.clone())),
+    };
+    // Later comments, too, have the names with which the members were started.
+    let text = Names::default().event_text(&event).unwrap_or_default();
+    clipped(&text, MAX_COMMENT_CHARS)
+}
+
+/// What a client does, as a command. `None` if the action is not that of a client; `Some(None)` if no command does the
+/// same.
+fn client_command(
+    action: &Action,
+    world: &World,
+    servers: &[MemberSpec],
+) -> Option<Option<String>> {
+    match action {
+        Action::Request {
+            member, request, ..
+        } => {
+            let address = world.member(*member)?.client_url();
+            let timeout = world.options().client_timeout_us / 1_000;
+            let args = etcdctl_args(request);
+            Some(args.map(|args| {
+                let endpoint = shell_quote(address);
+                let tls_flags = if uses_tls(servers) {
+                    SKIP_TLS_VERIFY_FLAGS
+                } else {
+                    ""
+                };
+                format!(
+                    "etcdctl{tls_flags} --endpoints {endpoint} --command-timeout {timeout}ms {args}"
+                )
+            }))
+        }
+        Action::Run { program, typed, .. } => Some(sanitize_typed_command(program, typed, servers)),
+        Action::Feed { .. }
+        | Action::Interrupt { .. }
+        | Action::SetLoad { .. }
+        | Action::OpenShop { .. }
+        | Action::RestartWorker { .. } => Some(None),
+        _ => None,
+    }
+}
+
+/// Makes `etcdctl` accept the certificates that members create for themselves.
+const SKIP_TLS_VERIFY_FLAGS: &str = " --insecure-skip-tls-verify --insecure-transport=false";
+
+fn uses_tls(servers: &[MemberSpec]) -> bool {
+    servers.iter().any(|server| server.uses_tls)
+}
+
+/// A request as the words of an `etcdctl` command; `None` if there is no simple command for it.
+fn etcdctl_args(request: &Request) -> Option<String> {
+    let (name, mut words, flags) = match request {
+        Request::Put(put) if put.lease.0 == 0 => ("put", vec![&put.key, &put.value], ""),
+        Request::Range(range) if range.revision == 0 => {
+            let local = if range.serializable {
+                " --consistency=s"
+            } else {
+                ""
+            };
+            ("get", vec![&range.key, &range.range_end], local)
+        }
+        Request::DeleteRange(delete) => ("del", vec![&delete.key, &delete.range_end], ""),
+        _ => return None,
+    };
+    if name != "put" && words[1].is_empty() {
+        words.pop();
+    }
+    let mut text = format!("{name}{flags} --");
+    for word in words {
+        let word = std::str::from_utf8(word).ok()?;
+        if word.contains('\0') {
+            return None;
+        }
+        text.push(' ');
+        text.push_str(&shell_quote(word));
+    }
+    Some(text)
+}
+
+/// A command that somebody typed in the page. The result always runs `etcdctl` with quoted words, on quoted input, and
+/// nothing else.
+fn sanitize_typed_command(
+    program: &Program,
+    typed: &str,
+    servers: &[MemberSpec],
+) -> Option<String> {
+    let (line, input) = typed.split_once('\n').unwrap_or((typed, ""));
+    let (line, end) = match line.split_once("<<") {
+        Some((line, end)) if !input.is_empty() => (line, end.trim().trim_matches(['\'', '"'])),
+        _ => (line, ""),
+    };
+    // The variables of the page's own shell do not exist there.
+    if line.contains(['$', '`']) || line.contains("<<") {
+        return None;
+    }
+    let mut words = shlex::split(line)?;
+    let settings = words.iter().take_while(|word| word.starts_with("ETCDCTL_"));
+    let settings = settings.count();
+    if matches!(
+        words.get(settings).map(String::as_str),
+        Some("kubeadm" | "kubectl")
+    ) && !words.iter().any(|word| word == "etcdctl")
+    {
+        return None;
+    }
+    match words.iter().position(|word| word == "etcdctl") {
+        // The words before it, such as `sudo`, only say where it runs.
+        Some(index) => drop(words.drain(settings..index)),
+        None => words.insert(settings, "etcdctl".to_owned()),
+    }
+    let has = |names: &[&str]| {
+        let mut all = words.iter();
+        all.any(|word| names.iter().any(|name| word.starts_with(name)))
+    };
+    let mut more = Vec::new();
+    if !has(&["--endpoint", "--peers", "-C", "ETCDCTL_ENDPOINT"]) {
+        let endpoints: Vec<&str> = program
+            .endpoints
+            .iter()
+            .map(|url| strip_tls_prefix(url))
+            .collect();
+        more.extend(["--endpoints".to_owned(), endpoints.join(",")]);
+    }
+    // In a script of the page only the new member is named. These flags belong to `member add`, so they come last.
+    let mut last = Vec::new();
+    if let ClientSubcommand::MemberAdd(new) | ClientSubcommand::Call(Call::MemberAdd(new)) =
+        &program.job
+        && !has(&["--peer-urls"])
+    {
+        last.extend(["--peer-urls".to_owned(), new.peer_urls.join(",")]);
+        last.extend(new.learner.then(|| "--learner".to_owned()));
+    }
+    if uses_tls(servers) {
+        remove_certificate_flags(&mut words);
+        more.extend(SKIP_TLS_VERIFY_FLAGS.split_whitespace().map(str::to_owned));
+    }
+    words.splice(settings + 1..settings + 1, more);
+    words.extend(last);
+    let mut text = String::new();
+    if !input.is_empty() {
+        text.push_str("printf '%s\\n'");
+        let lines = input
+            .lines()
+            .take_while(|line| end.is_empty() || *line != end);
+        lines.for_each(|line| text.extend([" ", &shell_quote(line)]));
+        text.push_str(" |");
+    }
+    if settings > 0 {
+        text.push_str(if text.is_empty() { "env" } else { " env" });
+    }
+    for word in &words {
+        let named = servers
+            .iter()
+            .find(|server| *word == format!("{:x}", member_id(server.id)));
+        if !text.is_empty() {
+            text.push(' ');
+        }
+        match named {
+            // The members have other ids there, so they are looked up by name.
+            Some(server) => {
+                text.push_str(&format!("\"$({MEMBER_ID_FN} {})\"", server.process_name()))
+            }
+            None => text.push_str(&shell_quote(word)),
+        }
+    }
+    (!text.contains(char::is_control)).then_some(text)
+}
+
+/// Removes the flags with certificate files, which only exist in the simulation.
+fn remove_certificate_flags(words: &mut Vec<String>) {
+    let mut is_value = false;
+    words.retain(|word| {
+        let name = word.split('=').next().unwrap_or_default();
+        let is_removed = is_value || ["--cacert", "--cert", "--key"].contains(&name);
+        is_value = is_removed && !is_value && !word.contains('=');
+        !is_removed
+    });
+}
+
+/// The shell function that finds the id of a member by its name.
+const MEMBER_ID_FN: &str = "id_of";
+
+/// The definition of this function, if the script uses it.
+fn define_member_id_fn(body: &str, servers: &[MemberSpec]) -> String {
+    if !body.contains("$(id_of ") {
+        return String::new();
+    }
+    let first = servers.iter().filter(|server| !server.is_added_later);
+    let urls = first.filter_map(|server| flag_value(&server.flags, "--advertise-client-urls"));
+    let urls: Vec<&str> = urls.collect();
+    let tls_flags = if uses_tls(servers) {
+        SKIP_TLS_VERIFY_FLAGS
+    } else {
+        ""
+    };
+    format!(
+        "{MEMBER_ID_FN}() {{ etcdctl{tls_flags} --endpoints {} member list | sed -n \"s/^\\([0-9a-f]*\\), [a-z]*, $1, .*/\\1/p\"; }}\n",
+        shell_quote(&urls.join(","))
+    )
+}

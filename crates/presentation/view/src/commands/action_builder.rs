@@ -1,0 +1,158 @@
+//! Turns a command into the action that does it.
+
+use super::Parameter::{self, *};
+use super::{CommandTarget, Direction, selected_links};
+use quorum_cluster::{
+    Action, Address, ClientId, ClientSubcommand, Launch, LinkFault, Member, MemberFault,
+    MessageFault, Program, Signal, Workload, World, member_id,
+};
+use quorum_raft::NodeId;
+use quorum_sim::{DiskOptions, FlightId};
+
+/// What a command is done to, and the numbers that were entered.
+pub(super) struct ActionBuilder<'a> {
+    pub world: &'a World,
+    pub target: CommandTarget,
+    pub direction: Direction,
+    pub arguments: &'a [(Parameter, i64)],
+}
+
+impl ActionBuilder<'_> {
+    /// A number in the stored unit: the default if none was entered.
+    pub fn arg<T: TryFrom<i64> + Default>(&self, parameter: Parameter) -> T {
+        let given = self.arguments.iter().find(|(other, _)| *other == parameter);
+        let value = given.map_or(parameter.knob().usual, |(_, value)| *value);
+        T::try_from(value).unwrap_or_default()
+    }
+
+    pub fn member_id(&self) -> NodeId {
+        match self.target {
+            CommandTarget::Member(id) => id,
+            _ => NodeId(0),
+        }
+    }
+
+    pub fn client_id(&self) -> ClientId {
+        match self.target {
+            CommandTarget::Client(id) => id,
+            _ => ClientId(0),
+        }
+    }
+
+    pub fn machine_id(&self) -> NodeId {
+        let member = self.world.member(self.member_id());
+        member.map_or(self.member_id(), Member::machine)
+    }
+
+    pub fn member_fault(&self, fault: MemberFault) -> Action {
+        fault.action(self.member_id())
+    }
+
+    pub fn link_fault(&self, fault: LinkFault) -> Action {
+        fault.action(selected_links(self.target, self.direction))
+    }
+
+    pub fn message_fault(&self, fault: MessageFault) -> Action {
+        fault.action(match self.target {
+            CommandTarget::Message(id) => id,
+            _ => FlightId(0),
+        })
+    }
+
+    pub fn signal_client(&self, signal: Signal) -> Action {
+        let client = self.client_id();
+        Action::Signal { client, signal }
+    }
+
+    /// Crashes a member, or a worker.
+    pub fn crash(&self) -> Action {
+        self.fault_or_signal(MemberFault::Crash, Signal::Kill)
+    }
+
+    /// Restarts a member, or a worker.
+    pub fn restart(&self) -> Action {
+        match self.target {
+            CommandTarget::Client(client) => Action::RestartWorker { client },
+            _ => self.member_fault(MemberFault::Restart),
+        }
+    }
+
+    /// Stops, continues or ends a process: that of a member, or that of a client.
+    pub fn fault_or_signal(&self, fault: MemberFault, signal: Signal) -> Action {
+        match self.target {
+            CommandTarget::Client(_) => self.signal_client(signal),
+            _ => self.member_fault(fault),
+        }
+    }
+
+    pub fn slow_disk(&self) -> Action {
+        self.member_fault(MemberFault::Disk(DiskOptions {
+            write_us: self.arg(DiskWrite),
+            sync_us: self.arg(DiskSync),
+            jitter_us: self.arg(DiskJitter),
+        }))
+    }
+
+    pub fn set_clock_rate(&self) -> Action {
+        let rate = quorum_sim::ClockRate(self.arg(ClockRate));
+        self.member_fault(MemberFault::ClockRate(rate))
+    }
+
+    /// Sets the delay of links by how it was at the start of the run, however slow that was.
+    pub fn set_extra_latency(&self, by_us: u64) -> Action {
+        let options = self.world.options();
+        let start = match self.target {
+            CommandTarget::Link(Address::Client(_), _)
+            | CommandTarget::Link(_, Address::Client(_)) => options.client_network,
+            _ => options.network,
+        };
+        self.link_fault(LinkFault::Delay(start.latency_us + by_us, start.jitter_us))
+    }
+
+    pub fn set_workload(&self, load: Option<Workload>) -> Action {
+        let client = self.client_id();
+        Action::SetLoad { client, load }
+    }
+
+    pub fn start_workload(&self) -> Action {
+        self.set_workload(Some(Workload {
+            per_second: self.arg(RequestRate),
+            keys: self.arg(Keys),
+            reads: self.arg(Reads),
+            swaps: self.arg(Swaps),
+            stale: self.arg(StaleReads),
+            leased: self.arg(LeasedPuts),
+            ..Workload::default()
+        }))
+    }
+
+    /// Starts the member without the others (`--force-new-cluster`): the last resort when their data are lost for good.
+    pub fn force_new_cluster(&self) -> Action {
+        let machine = self.machine_id();
+        let known = self
+            .world
+            .member(self.member_id())
+            .and_then(Member::launch_config);
+        let default = || Launch::for_machine(machine, self.world.options());
+        let launch = Box::new(Launch {
+            force_new_cluster: true,
+            ..known.cloned().unwrap_or_else(default)
+        });
+        Action::Launch { machine, launch }
+    }
+
+    /// Does the same as `etcdctl move-leader`: the leader is asked to hand over to this member.
+    pub fn transfer_leadership(&self) -> Action {
+        let target = member_id(self.member_id());
+        let members = self.world.members();
+        let endpoints = members.map(|member| member.client_url().to_owned());
+        Action::Run {
+            client: ClientId(0),
+            program: Box::new(Program {
+                command_timeout_us: self.world.options().client_timeout_us,
+                ..Program::new(endpoints.collect(), ClientSubcommand::MoveLeader(target))
+            }),
+            typed: format!("etcdctl move-leader {target:x}"),
+        }
+    }
+}

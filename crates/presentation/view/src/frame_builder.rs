@@ -1,0 +1,229 @@
+//! Makes a [`Frame`] of a session.
+
+use super::ballots::ballot_views;
+use super::client::client_views;
+use super::fault_tolerance::{best_connected_voters, fault_tolerance};
+use super::flights::{MessageLabeller, default_label, labelled_flight, recent_loss_views};
+use super::frame::*;
+use super::inspector::member::first_keys;
+use super::log::build_matrix;
+use super::member_names::Names;
+use super::members::{
+    connected_groups, last_index, leader_node, main_leader, persisted_index, voters,
+};
+use super::stage::{machine, sides::ordered_sides};
+use super::status_line::{recent_events, status_line};
+use super::wording::names::remember;
+use quorum_cluster::{Member, Server, World};
+use quorum_raft::quorum::majority;
+use quorum_raft::{Index, Role};
+use quorum_timeline::Session;
+use quorum_words::tr;
+
+/// How many columns of the log a frame holds: the latest ones.
+pub const LOG_COLUMNS: u64 = 100;
+
+/// Everything that the page draws of the session's current moment. It is [`Scene::frame`](crate::Scene::frame), and from now on
+/// released functions without a frame, such as [`plain`](crate::plain), know its names.
+pub fn frame(session: &Session) -> Frame {
+    let frame = build_frame(session);
+    remember(&frame.names);
+    frame
+}
+
+pub(crate) fn build_frame(session: &Session) -> Frame {
+    build_frame_with_labeller(session, &default_label)
+}
+
+pub(crate) fn build_frame_with_labeller(session: &Session, label: MessageLabeller) -> Frame {
+    let world = session.world();
+    let groups = connected_groups(world);
+    let last = world
+        .visible_members()
+        .map(last_index)
+        .max()
+        .unwrap_or_default();
+    let removed = world.removed_members();
+    let unstarted = world.unstarted_members();
+    let names = Names::from_world(world);
+    let first = Index(last.0.saturating_sub(LOG_COLUMNS - 1).max(1));
+    Frame {
+        time: world.now(),
+        step: world.steps(),
+        vitals: Vitals {
+            writes: write_availability(session),
+            violated: session.checker().is_violated(),
+            ..cluster_vitals(world)
+        },
+        members: world
+            .visible_members()
+            .map(|member| {
+                let mut view = member_view(world, member);
+                if removed.contains(&member.id()) {
+                    view.note = tr!("label.removed");
+                }
+                let node = member.server().map(Server::node);
+                view.ballots = node.map_or_else(Vec::new, |node| ballot_views(session, node));
+                view
+            })
+            .collect(),
+        sides: ordered_sides(session, &groups),
+        groups,
+        links: machine::faulty_links(world),
+        unstarted,
+        faults: machine::fault_views(world, &names),
+        flights: world
+            .messages_in_flight()
+            .map(|flight| labelled_flight(flight, world, &names, label))
+            .collect(),
+        losses: recent_loss_views(session, &names, label),
+        clients: client_views(session),
+        sentence: status_line(session, &names),
+        log: LogMatrix {
+            certain: session.summary().certain_index_at(session.position()),
+            ..build_matrix(world, (first, last), &names)
+        },
+        recent: recent_events(session, &names),
+        names,
+    }
+}
+
+fn write_availability(session: &Session) -> WriteAvailability {
+    match session.summary().outage_at(session.position()) {
+        None => WriteAvailability::Possible,
+        Some(outage) if outage.is_startup() => WriteAvailability::Starting,
+        Some(outage) => WriteAvailability::NoneFor(outage.duration_us(session.now())),
+    }
+}
+
+fn cluster_vitals(world: &World) -> Vitals {
+    let cluster = world.main_cluster();
+    let running = || {
+        let members = cluster.into_iter().flat_map(|id| world.members_of(id));
+        members.filter_map(Member::server)
+    };
+    let leader = main_leader(world);
+    let furthest = running().max_by_key(|server| server.node().applied_index());
+    let informed = leader.and_then(Member::server).or(furthest);
+    let voters = informed.map_or_else(
+        || voters(world),
+        |server| server.node().conf().voters.clone(),
+    );
+    // Those who may fail are counted, whoever they are: a cut link can make one of them indispensable.
+    let quorum = majority(voters.len());
+    let reachable = match fault_tolerance(world, &voters) {
+        Some(more) => quorum + more,
+        None => best_connected_voters(world, &voters).len(),
+    };
+    let terms = running().map(|server| server.node().term());
+    let revisions = running().map(|server| server.store().revision().0);
+    Vitals {
+        writes: WriteAvailability::default(),
+        term: terms.max().unwrap_or_default(),
+        leader: leader.map(Member::id),
+        quorum,
+        voters: voters.len(),
+        reachable,
+        revision: revisions.max().unwrap_or(1),
+        modified: super::settings::disabled_rules(world.options()),
+        violated: false,
+    }
+}
+
+fn member_view(world: &World, member: &Member) -> MemberView {
+    let id = member.id();
+    let mut view = MemberView {
+        id,
+        name: member.name(),
+        address: strip_scheme(member.client_url()),
+        role: RoleView::Crashed,
+        term: member.persistent_state().hard_state.term,
+        voted_for: member.persistent_state().hard_state.vote,
+        commit: member.commit_index(),
+        synced: persisted_index(member),
+        revision: 1,
+        note: tr!("state.crashed"),
+        learner: is_learner(world, member),
+        machine: machine::machine_view(world, member),
+        ..MemberView::default()
+    };
+    if member.failure().is_some() {
+        view.note = tr!("state.refuses-to-start");
+    }
+    let last = last_index(member);
+    if last > Index(0) {
+        let stored = member
+            .persistent_state()
+            .entries
+            .first()
+            .map(|entry| entry.index);
+        let first = match member.server() {
+            Some(server) => server.node().first_index(),
+            None => stored.unwrap_or(last),
+        };
+        view.log = Some((first, last));
+    }
+    view.progress = leader_node(world)
+        .filter(|leader| leader.id() != id)
+        .and_then(|leader| leader.progress(id))
+        .map(|progress| (progress.match_index, progress.next_index));
+    if let Some(server) = member.server() {
+        fill_from_server(world, member, server, &mut view);
+    }
+    view
+}
+
+/// Whether the leader counts a member among the learners; without a leader, whether it does so itself.
+fn is_learner(world: &World, member: &Member) -> bool {
+    let node = leader_node(world).or(member.server().map(Server::node));
+    node.is_some_and(|node| node.conf().learners.contains(&member.id()))
+}
+
+fn fill_from_server(world: &World, member: &Member, server: &Server, view: &mut MemberView) {
+    let node = server.node();
+    view.term = node.term();
+    view.voted_for = node.vote();
+    view.leader = node.leader();
+    view.commit = node.commit_index();
+    view.applied = node.applied_index();
+    view.revision = server.store().revision().0;
+    view.keys = first_keys(server.store());
+    // Without some rule, two may lead the same term.
+    let newest = world
+        .leader_of(member.data_dir_owner().cluster)
+        .and_then(Member::server);
+    let is_replaced = newest.is_none_or(|newest| newest.node().term() > node.term());
+    (view.role, view.note) = match node.role() {
+        Role::Follower if view.learner => (RoleView::Follower, tr!("role.learner")),
+        Role::Follower => (RoleView::Follower, tr!("role.follower")),
+        Role::PreCandidate => (RoleView::PreCandidate, tr!("role.asks-pre-votes")),
+        Role::Candidate => (RoleView::Candidate, tr!("role.candidate")),
+        Role::Leader if is_replaced => (RoleView::Leader, tr!("role.believes")),
+        Role::Leader => (RoleView::Leader, tr!("role.leader")),
+    };
+    if member.settings().paused {
+        view.note = tr!("state.paused");
+    } else if view.role != RoleView::Leader {
+        view.timer = election_timer_view(world, member, server);
+    }
+}
+
+pub(crate) fn election_timer_view(
+    world: &World,
+    member: &Member,
+    server: &Server,
+) -> Option<TimerView> {
+    let timer = server.node().election_timer()?;
+    let started = server.tick_count().saturating_sub(timer.elapsed);
+    Some(TimerView {
+        started: member.time_of_tick(started)?,
+        fires: member.time_of_tick(started + timer.timeout)?,
+        scale_us: world.options().raft.election_timeout_max * quorum_cluster::TICK_US,
+    })
+}
+
+/// A client URL without the scheme: `127.0.0.1:2379`.
+fn strip_scheme(url: &str) -> String {
+    let after = url.split_once("://").map_or(url, |(_, address)| address);
+    after.to_owned()
+}

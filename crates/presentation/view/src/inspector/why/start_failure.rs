@@ -1,0 +1,49 @@
+//! Why does a member refuse to start?
+
+use super::context::{Context, as_action};
+use super::{Explanation, OutcomeTone};
+use crate::frame::TextSpan;
+use quorum_cluster::{Action, TraceEventKind};
+use quorum_raft::NodeId;
+use quorum_raft::rules::Rule;
+use quorum_words::key;
+
+pub(super) fn question(ctx: &Context, member: NodeId) -> Explanation {
+    let args = [("member", ctx.name_span(member))];
+    Explanation::new(OutcomeTone::Bad, key!("why.start?"), &args)
+}
+
+pub(super) fn explain(ctx: &Context, member: NodeId) -> Explanation {
+    let args = [("member", ctx.name_span(member))];
+    let node = ctx.world.member(member);
+    let mut why = question(ctx, member);
+    let damaged = ctx.recent_event(&|kind| match as_action(kind) {
+        Some(
+            Action::DamageDisk { member: id, .. }
+            | Action::TearWrite { member: id }
+            | Action::WipeDisk { member: id },
+        ) => *id == member,
+        _ => false,
+    });
+    why.add_event(ctx, damaged);
+    why.add(ctx.down_reason(member));
+    why.chain.iter_mut().for_each(|reason| reason.topic = None);
+    if let Some(failure) = node.and_then(|node| node.failure()) {
+        let error = [("error", TextSpan::Code(failure.to_owned()))];
+        why.add_text(None, key!("why.start.error"), &error);
+    }
+    if node.is_some_and(|node| node.was_removed()) {
+        return why.add_text(None, key!("why.start.removed"), &args).clone();
+    }
+    let key = match node.is_some_and(|node| node.read_disk().is_ok()) {
+        true => key!("why.start.lost"),
+        false => key!("why.start.promises"),
+    };
+    why.add_text(None, key, &args);
+    let is_failure = |kind: &TraceEventKind| matches!(kind, TraceEventKind::FailedToStart { member: id, .. } if *id == member);
+    if ctx.recent_event(&is_failure).is_none() {
+        why.tone = OutcomeTone::Good;
+    }
+    why.rule = ctx.rule_view(Rule::DurableVote);
+    why
+}

@@ -1,0 +1,134 @@
+//! The questions that can be asked about the current moment.
+
+use super::context::Context;
+use super::{
+    Topic, entry as of_entry, leader, message, operation, start_failure, violation as broken,
+    vote as of_vote,
+};
+use crate::frame::TextSpan;
+use crate::members::{leader_node, running_nodes};
+use crate::wording::describe::HEADLINE_VISIBLE_US;
+use quorum_cluster::{Member, Outcome, TraceEvent, TraceEventKind};
+use quorum_raft::{Ballot, Event, Index, Role};
+use quorum_timeline::{MarkerKind, Session};
+
+/// A question that makes sense now.
+#[derive(Clone, PartialEq, Debug)]
+pub struct SuggestedQuestion {
+    pub topic: Topic,
+    pub question: Vec<TextSpan>,
+}
+
+/// How many of the latest operations get a question.
+const MAX_OPERATIONS: usize = 4;
+
+/// The questions about the current moment, the most important first.
+pub fn suggest_questions(session: &Session) -> Vec<SuggestedQuestion> {
+    let ctx = Context::new(session);
+    let mut topics = Vec::new();
+    topics.extend(violation_topic(&ctx));
+    let failed = |member: &Member| member.failure().map(|_| Topic::Start(member.id()));
+    topics.extend(ctx.world.members().filter_map(failed));
+    topics.push(Topic::Leader);
+    topics.extend(entry_topic(&ctx));
+    topics.extend(operation_topics(session));
+    topics.extend(missing_vote_topic(&ctx));
+    topics
+        .into_iter()
+        .map(|topic| SuggestedQuestion {
+            topic,
+            question: question_text(&ctx, topic),
+        })
+        .collect()
+}
+
+/// The question alone. The work is done when somebody chooses it.
+fn question_text(ctx: &Context, topic: Topic) -> Vec<TextSpan> {
+    let why = match topic {
+        Topic::Entry(index, term) => of_entry::question(ctx, index, term),
+        Topic::Message(flight) => message::explain(ctx, flight),
+        Topic::Vote {
+            candidate,
+            voter,
+            term,
+            pre,
+        } => of_vote::question(ctx, (candidate, voter), term, pre),
+        Topic::Leader => leader::question(ctx),
+        Topic::Operation(id) => operation::question(ctx, id),
+        Topic::Start(member) => start_failure::question(ctx, member),
+        Topic::Violation(step) => broken::question(ctx, step),
+    };
+    why.question
+}
+
+/// The topic of the sentence below the stage, more or less. This is what people mean if they ask why without saying
+/// what.
+pub fn default_topic(session: &Session) -> Topic {
+    let ctx = Context::new(session);
+    let failed = |member: &Member| member.failure().map(|_| Topic::Start(member.id()));
+    let failure = violation_topic(&ctx).or_else(|| ctx.world.members().find_map(failed));
+    let leader = leader_node(ctx.world);
+    let uncommitted = leader.is_some_and(|leader| leader.commit_index() < leader.last_index());
+    let committed = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Learned { event, .. } if matches!(event, Event::Committed { .. }));
+    let since = session.now().0.saturating_sub(HEADLINE_VISIBLE_US);
+    let is_recent = |event: &TraceEvent| event.time.0 >= since;
+    let writes = uncommitted || ctx.recent_event(&committed).is_some_and(is_recent);
+    failure
+        .or_else(|| entry_topic(&ctx).filter(|_| leader.is_some() && writes))
+        .unwrap_or(Topic::Leader)
+}
+
+/// The latest violation.
+fn violation_topic(ctx: &Context) -> Option<Topic> {
+    if !ctx.session.checker().is_violated() {
+        return None;
+    }
+    let found = ctx.last_marker_at(&|kind| *kind == MarkerKind::Violated)?;
+    Some(Topic::Violation(found.step))
+}
+
+/// A vote that a current candidate has not got, preferably a refused one. All others are missing for the same reasons.
+fn missing_vote_topic(ctx: &Context) -> Option<Topic> {
+    let candidates = running_nodes(ctx.world).filter_map(|node| match node.role() {
+        Role::PreCandidate => Some((node, node.term().next(), true)),
+        Role::Candidate => Some((node, node.term(), false)),
+        _ => None,
+    });
+    let votes = candidates.flat_map(|(node, term, pre)| {
+        let open = node.ballots().into_iter();
+        open.filter(move |(voter, ballot)| *voter != node.id() && *ballot != Some(Ballot::Granted))
+            .map(move |(voter, ballot)| {
+                let vote = Topic::Vote {
+                    candidate: node.id(),
+                    voter,
+                    term,
+                    pre,
+                };
+                (ballot.is_none(), vote)
+            })
+    });
+    let (_, vote) = votes.min_by_key(|(is_open, _)| *is_open)?;
+    Some(vote)
+}
+
+/// The first entry that is not committed, else the last one that is.
+fn entry_topic(ctx: &Context) -> Option<Topic> {
+    let furthest = || running_nodes(ctx.world).max_by_key(|node| node.last_index());
+    let node = leader_node(ctx.world).or_else(furthest)?;
+    let open = node.commit_index().next();
+    let index: Index = open.min(node.last_index());
+    let term = node.term_at(index)?;
+    (index > Index(0)).then_some(Topic::Entry(index, term))
+}
+
+/// The latest operations that wait or failed, and reads: their answers may be old.
+fn operation_topics(session: &Session) -> Vec<Topic> {
+    let latest = session.operations().iter().rev().take(MAX_OPERATIONS);
+    latest
+        .filter(|operation| {
+            !matches!(operation.returned, Some((_, Outcome::Answered(_))))
+                || operation.call.request().is_some() && !operation.call.is_write()
+        })
+        .map(|operation| Topic::Operation(operation.id))
+        .collect()
+}

@@ -1,0 +1,74 @@
+//! The moments at which something happens to one member.
+
+use super::mailbox::is_decision;
+use crate::packets::{CastVote, position_of};
+use quorum_cluster::{Address, Server, TraceEvent, TraceEventKind};
+use quorum_raft::{Node, NodeId};
+use quorum_timeline::{Position, Session};
+
+/// How many steps are played to find the next moment: about a minute of an idle cluster.
+const MAX_LOOKAHEAD_STEPS: usize = 20_000;
+
+/// Whether a member gets a message, decides something, starts or stops.
+fn involves_member(event: &TraceEvent, id: NodeId) -> bool {
+    match &event.fact {
+        TraceEventKind::Delivered { to, .. } => *to == Address::Member(id),
+        TraceEventKind::Learned { member, event } => *member == id && is_decision(event),
+        TraceEventKind::Started { member } | TraceEventKind::Crashed { member, .. } => {
+            *member == id
+        }
+        _ => false,
+    }
+}
+
+/// Goes to the next such moment, or to the one before. Returns `false`, and stays, if there is none.
+pub fn seek_member_event(session: &mut Session, member: NodeId, forward: bool) -> bool {
+    let (position, read) = (session.position(), session.trace().len());
+    let is_match =
+        |event: &&TraceEvent| involves_member(event, member) && position_of(event) != position;
+    let find = |session: &Session, from: usize| {
+        session
+            .branch_trace()
+            .iter_from(from)
+            .find(is_match)
+            .map(position_of)
+    };
+    let mut found = match forward {
+        true => find(session, read),
+        false => session.trace().iter().rev().find(is_match).map(position_of),
+    };
+    if forward && found.is_none() {
+        // The run goes on only if that leads somewhere.
+        let mut future = session.clone();
+        future.go_live();
+        for _ in 0..MAX_LOOKAHEAD_STEPS {
+            let read = future.trace().len();
+            if !future.step() {
+                break;
+            }
+            found = find(&future, read);
+            if found.is_some() {
+                *session = future;
+                break;
+            }
+        }
+    }
+    found.inspect(|to| session.seek_step(to.step)).is_some()
+}
+
+/// Returns the moment of a member's current vote. If it has none in its term, returns that of its last vote.
+pub fn vote_position(session: &Session, id: NodeId) -> Option<Position> {
+    let member = session.world().member(id)?;
+    let node = member.server().map(Server::node);
+    // A crash can lose a later vote that was not durable yet.
+    let state = node.map_or(member.persistent_state().hard_state, Node::hard_state);
+    let is_current = |cast: CastVote| {
+        cast.voter == id
+            && state
+                .vote
+                .is_none_or(|vote| (vote, state.term) == (cast.candidate, cast.term))
+    };
+    let mut past = session.trace().iter().rev();
+    past.find(|event| CastVote::from_event(&event.fact).is_some_and(is_current))
+        .map(position_of)
+}

@@ -1,0 +1,61 @@
+//! Which messages only say "I am alive". In a cluster with a shop most do, so the stage draws them quietly.
+
+use crate::members::log_entry;
+use quorum_cluster::kubernetes::is_lease_key;
+use quorum_cluster::{Address, CallResponseBody, Command, Packet, World};
+use quorum_raft::{Entry, Index, Message, NodeId, Payload};
+
+pub(crate) fn is_keepalive(world: &World, ends: (Address, Address), packet: &Packet) -> bool {
+    if !world.has_kubernetes() {
+        return false;
+    }
+    match packet {
+        Packet::Raft(envelope) => is_raft_keepalive(world, envelope.from, &envelope.message),
+        _ if !involves_component(ends) => false,
+        Packet::Request { call, .. } => {
+            let write = call.request().filter(|request| request.is_write());
+            write
+                .and_then(|write| write.key())
+                .is_none_or(|key| is_lease_key(key))
+        }
+        Packet::Streamed { answer, .. } => match &answer.body {
+            CallResponseBody::Watch(part) => {
+                part.events.iter().all(|event| is_lease_key(&event.kv.key))
+            }
+            _ => true,
+        },
+        _ => true,
+    }
+}
+
+/// Whether a message comes from a worker or the controllers, or goes there.
+pub(crate) fn involves_component((from, to): (Address, Address)) -> bool {
+    let is_kube = |end: Address| matches!(end, Address::Client(id) if id.is_kube_component());
+    is_kube(from) || is_kube(to)
+}
+
+fn is_raft_keepalive(world: &World, sender: NodeId, message: &Message) -> bool {
+    let is_lease_at = |index: Index| {
+        let entry = world
+            .member(sender)
+            .and_then(|member| log_entry(member, index));
+        entry.is_some_and(is_lease_renewal)
+    };
+    match message {
+        Message::Heartbeat { .. } | Message::HeartbeatResponse { .. } => true,
+        Message::AppendRequest { entries, .. } | Message::Propose { entries } => {
+            entries.iter().all(is_lease_renewal)
+        }
+        Message::AppendAccepted { match_index } => is_lease_at(*match_index),
+        _ => false,
+    }
+}
+
+fn is_lease_renewal(entry: &Entry) -> bool {
+    let Payload::Command(data) = &entry.payload else {
+        return false;
+    };
+    let command = Command::decode(data);
+    let key = command.as_ref().and_then(|it| it.request()?.key());
+    key.is_some_and(|key| is_lease_key(key))
+}

@@ -1,0 +1,200 @@
+//! The shop above the ring: its workers, the API server as a border, and the two that ask from below.
+
+mod keepalive;
+mod status_line;
+
+pub(crate) use keepalive::{involves_component, is_keepalive};
+pub(crate) use status_line::status_text;
+
+use crate::client::RESPONSE_VISIBLE_US;
+use quorum_cluster::kubernetes::{Controllers, KubernetesStatus, Timings, Worker};
+use quorum_cluster::{Action, ActionError, ClientError, ClientId, Operation, Outcome, World};
+use quorum_sim::SimTime;
+use quorum_timeline::Session;
+use quorum_words::{Key, key, tr};
+
+/// Everything that is drawn of a shop.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct KubernetesView {
+    pub workers: Vec<Worker>,
+    /// What stands on the border.
+    pub api_server: ComponentStatus,
+    /// What stands on the two cards, below their names.
+    pub kubectl: ComponentStatus,
+    pub controllers: ComponentStatus,
+}
+
+/// How something is, in a few words.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ComponentStatus {
+    pub text: String,
+    pub tone: ComponentHealth,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ComponentHealth {
+    Well,
+    /// It waits for etcd.
+    Waits,
+    Failed,
+}
+
+impl ComponentHealth {
+    /// Its name in the style sheet.
+    pub fn name(self) -> &'static str {
+        match self {
+            ComponentHealth::Well => "well",
+            ComponentHealth::Waits => "waits",
+            ComponentHealth::Failed => "failed",
+        }
+    }
+
+    fn status(self, key: Key) -> ComponentStatus {
+        ComponentStatus {
+            text: tr(key).to_owned(),
+            tone: self,
+        }
+    }
+}
+
+/// Opens a shop in a session that has just begun, and goes on until its customers are served. Nobody has to wait for that
+/// then, and whoever wants to see it can go back.
+///
+/// # Errors
+/// The session has a shop already.
+pub fn start_demo(session: &mut Session) -> Result<(), ActionError> {
+    const PODS: u8 = 6;
+    const MAX_STEPS: u64 = 20_000;
+    session.act(Action::OpenShop {
+        workers: 3,
+        pods: PODS,
+    })?;
+    let is_ready = |kube: KubernetesStatus| kube.serving_pods() == usize::from(PODS);
+    // With some options it never is.
+    let deadline = session
+        .now()
+        .after(Timings::from_options(session.options()).replaced_us);
+    while !session.world().kubernetes_status().is_some_and(is_ready)
+        && session.now() < deadline
+        && session.steps() < MAX_STEPS
+    {
+        session.step();
+    }
+    Ok(())
+}
+
+/// The shop at the playhead, if there is one.
+pub fn kubernetes_view(session: &Session) -> Option<KubernetesView> {
+    let kube = session.world().kubernetes_status()?;
+    Some(KubernetesView {
+        api_server: api_server_status(session.world(), &kube),
+        kubectl: kubectl_status(session),
+        controllers: controllers_status(session.world(), &kube),
+        workers: kube.workers,
+    })
+}
+
+fn api_server_status(world: &World, kube: &KubernetesStatus) -> ComponentStatus {
+    if world
+        .visible_members()
+        .all(|member| member.server().is_none())
+    {
+        // Each control-plane machine has one.
+        ComponentHealth::Waits.status(key!("shop.api-server-down"))
+    } else if kube.controllers == Controllers::AreRefused {
+        ComponentHealth::Waits.status(key!("shop.api-server-refused"))
+    } else if world.is_write_available() {
+        ComponentHealth::Well.status(key!("shop.api-server"))
+    } else {
+        ComponentHealth::Waits.status(key!("shop.api-server-waits"))
+    }
+}
+
+fn controllers_status(world: &World, kube: &KubernetesStatus) -> ComponentStatus {
+    match kube.controllers {
+        Controllers::AreRefused => ComponentHealth::Waits.status(key!("shop.cannot-write")),
+        state if state == Controllers::HearNothing || !world.is_write_available() => {
+            ComponentHealth::Waits.status(key!("shop.hear-nothing"))
+        }
+        Controllers::Wait(_) => ComponentHealth::Well.status(key!("shop.controllers-wait")),
+        Controllers::Open => ComponentHealth::Well.status(key!("shop.controllers-open")),
+        _ => ComponentStatus {
+            text: tr!("shop.see", n = kube.seen, wanted = kube.wanted.unwrap_or(0)),
+            tone: ComponentHealth::Well,
+        },
+    }
+}
+
+fn kubectl_status(session: &Session) -> ComponentStatus {
+    match kubectl_operation(session).map(|command| &command.returned) {
+        None => ComponentHealth::Well.status(key!("shop.kubectl-idle")),
+        Some(None) => ComponentHealth::Waits.status(key!("shop.kubectl-waits")),
+        Some(Some((_, Outcome::Answered(_)))) => {
+            ComponentHealth::Well.status(key!("shop.kubectl-answered"))
+        }
+        Some(Some((_, Outcome::Failed(error)))) => ComponentHealth::Failed.status(match error {
+            ClientError::RequestTimedOut | ClientError::DeadlineExceeded => {
+                key!("shop.kubectl-timed-out")
+            }
+            _ => key!("shop.kubectl-failed"),
+        }),
+    }
+}
+
+/// The request of kubectl, while it waits and shortly after it has ended.
+fn kubectl_operation(session: &Session) -> Option<&Operation> {
+    visible_operations(session).find(|operation| operation.client == ClientId::KUBECTL)
+}
+
+/// The requests that wait or have just ended, latest first.
+fn visible_operations(session: &Session) -> impl Iterator<Item = &Operation> {
+    let (now, options) = (session.now(), session.options());
+    let longest_us = options.request_timeout_us + options.client_timeout_us + RESPONSE_VISIBLE_US;
+    let is_fresh = move |(at, _): &(SimTime, Outcome)| now.since(*at) <= RESPONSE_VISIBLE_US;
+    let latest = session.operations().iter().rev();
+    let latest = latest.take_while(move |operation| now.since(operation.called) <= longest_us);
+    latest.filter(move |operation| operation.returned.as_ref().is_none_or(is_fresh))
+}
+
+/// Whether a client with a letter waits for an answer, or has just got one. Then the sentence is about that.
+pub(crate) fn has_user_request(session: &Session) -> bool {
+    visible_operations(session).any(|operation| !operation.client.is_kubernetes_client())
+}
+
+/// How long the controllers wait for a worker in all, in microseconds, if nothing else is going on.
+pub fn controller_wait_us(world: &World) -> Option<u64> {
+    let Controllers::Wait(length_us) = world.kubernetes_status()?.controllers else {
+        return None;
+    };
+    let is_busy = world.pending_operations().next().is_some() || world.programs().next().is_some();
+    (world.is_write_available() && !is_busy).then_some(length_us)
+}
+
+/// How a worker is, for a screen reader and the inspector.
+pub fn describe_worker(worker: &Worker) -> String {
+    let running = worker.pods.iter().filter(|pod| pod.runs).count();
+    let waiting = worker
+        .pods
+        .iter()
+        .filter(|pod| pod.is_dead_endpoint())
+        .count();
+    let name = worker.client;
+    let state = match worker.runs {
+        true => tr!("shop.worker-runs", worker = name, n = running),
+        false => tr!("shop.worker-crashed", worker = name),
+    };
+    match waiting {
+        0 => state,
+        n => format!("{state} {}", tr!("shop.worker-waiting", n = n)),
+    }
+}
+
+quorum_base::deprecated_aliases! {
+    "ComponentHealth" => pub use self::ComponentHealth as Tone;
+    "ComponentStatus" => pub type Status = ComponentStatus;
+    "KubernetesView" => pub type ShopView = KubernetesView;
+    "controller_wait_us" => pub fn idle_us(world: &quorum_cluster::World) -> Option<u64> { controller_wait_us(world) }
+    "describe_worker" => pub fn worker_words(worker: &quorum_cluster::kubernetes::Worker) -> String { describe_worker(worker) }
+    "kubernetes_view" => pub fn shop_view(session: &quorum_timeline::Session) -> Option<crate::kubernetes::KubernetesView> { kubernetes_view(session) }
+    "start_demo" => pub fn open(session: &mut quorum_timeline::Session) -> Result<(), quorum_cluster::ActionError> { start_demo(session) }
+}

@@ -1,0 +1,14 @@
+//! Requests that are made by hand: what the form describes, and the latest answers.
+
+mod request;
+mod responses;
+mod states;
+
+pub use request::{Verb, choose_client, request, request_error};
+pub use responses::{ResponseList, ResponseRow};
+pub use states::WriteStates;
+
+quorum_base::deprecated_aliases! {
+    "ResponseList" => pub use ResponseList as Answers;
+    "ResponseRow" => pub type Answer = ResponseRow;
+}

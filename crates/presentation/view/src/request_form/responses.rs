@@ -1,0 +1,107 @@
+//! The latest operations of all clients, with their answers. Those of a shop would crowd out the others.
+
+use crate::client::operation_view;
+use crate::frame::OperationView;
+use crate::wording::labels::client_name;
+use quorum_cluster::Operation;
+use quorum_raft::NodeId;
+use quorum_timeline::Operations;
+
+/// How many operations are shown.
+const MAX_ROWS: usize = 60;
+
+/// An operation with the actors that took part.
+#[derive(Clone, PartialEq, Debug)]
+pub struct ResponseRow {
+    /// The member that the client talked to.
+    pub member: NodeId,
+    /// The client's name.
+    pub client: String,
+    pub operation: OperationView,
+}
+
+/// The latest operations, oldest first.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct ResponseList(Vec<ResponseRow>);
+
+impl ResponseList {
+    /// The latest of a run's operations.
+    pub fn latest(operations: &Operations) -> ResponseList {
+        let latest = recent_operations(operations).map(|operation| ResponseRow {
+            member: operation.member,
+            client: client_name(operation.client),
+            operation: operation_view(operation),
+        });
+        ResponseList(latest.collect())
+    }
+
+    /// Whether these are still the latest operations, in their latest state.
+    pub fn is_up_to_date(&self, operations: &Operations) -> bool {
+        let same = |(row, operation): (&ResponseRow, &Operation)| {
+            let returned = operation.returned.as_ref().map(|(at, _)| *at);
+            row.operation.id == operation.id && row.operation.returned == returned
+        };
+        let recent = recent_operations(operations);
+        self.0.len() == recent.len() && self.0.iter().zip(recent).all(same)
+    }
+
+    /// The operations, oldest first.
+    pub fn iter(&self) -> impl ExactSizeIterator<Item = &ResponseRow> {
+        self.0.iter()
+    }
+}
+
+pub(super) fn recent_operations(
+    operations: &Operations,
+) -> impl ExactSizeIterator<Item = &Operation> {
+    let latest = operations
+        .iter()
+        .rev()
+        .filter(|op| !op.client.is_kubernetes_client());
+    let latest: Vec<&Operation> = latest.take(MAX_ROWS).collect();
+    latest.into_iter().rev()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::OutcomeView;
+    use quorum_cluster::{Call, ClientError, ClientId, OperationId, Outcome};
+    use quorum_kv::Request;
+    use quorum_sim::SimTime;
+
+    fn operation(id: u64) -> Operation {
+        Operation {
+            id: OperationId(id),
+            client: ClientId(0),
+            member: NodeId(1),
+            call: Call::Store(Request::delete(format!("k{id}"))).into(),
+            called: SimTime(id),
+            returned: None,
+        }
+    }
+
+    #[test]
+    fn list_is_outdated_when_a_response_arrives() {
+        let mut operations: Operations = [operation(1), operation(2)].into_iter().collect();
+        let list = ResponseList::latest(&operations);
+        assert!(list.is_up_to_date(&operations));
+        let late = Outcome::Failed(ClientError::DeadlineExceeded);
+        let mut first = operation(1);
+        first.returned = Some((SimTime(9), late));
+        operations = operations.set(0, first).unwrap();
+        assert!(!list.is_up_to_date(&operations));
+        let list = ResponseList::latest(&operations);
+        let first = list.iter().next().unwrap();
+        assert!(matches!(first.operation.outcome, OutcomeView::Unknown(_)));
+    }
+
+    #[test]
+    fn list_keeps_only_the_latest_operations() {
+        let operations: Operations = (1..=200).map(operation).collect();
+        let list = ResponseList::latest(&operations);
+        assert_eq!(list.iter().count(), MAX_ROWS);
+        assert_eq!(list.iter().next().unwrap().operation.id, OperationId(141));
+        assert!(list.is_up_to_date(&operations));
+    }
+}

@@ -1,0 +1,19 @@
+//! Looks up the operations of a run, and their retries.
+
+use quorum_cluster::{Operation, OperationId};
+use quorum_timeline::{Operations, Session};
+
+/// The operation with this id. They are numbered from 1.
+pub(super) fn find_operation(operations: &Operations, id: OperationId) -> Option<&Operation> {
+    operations.get(usize::try_from(id.0.checked_sub(1)?).ok()?)
+}
+
+/// Returns whether an operation has failed, and its client has retried it or is about to.
+pub(crate) fn is_retried(session: &Session, operation: &Operation) -> bool {
+    let has_retry = session
+        .summary()
+        .retries_of_request(operation.id)
+        .next()
+        .is_some();
+    operation.returned.is_some() && (has_retry || session.world().awaits_retry(operation))
+}

@@ -1,0 +1,95 @@
+//! The labels of things on the stage, for screen readers.
+
+use crate::frame::{BallotView, LossView, MemberView, RoleView, Vitals};
+use crate::member_names::Names;
+use crate::wording::names::{named, role};
+use quorum_raft::{NodeId, Term};
+use quorum_words::{key, tr, tr_with};
+
+impl Names {
+    /// The label of the stage: `The cluster: 5 members, infra4 leads term 3`, and the sides of a cut.
+    pub fn stage_label(&self, vitals: &Vitals, groups: &[Vec<NodeId>]) -> String {
+        let knows_term = vitals.revision > 0 || vitals.term > Term(0);
+        let leader = vitals.leader.map(|leader| self.member(leader));
+        let leader = match (leader, knows_term) {
+            (Some(leader), true) => tr!("stage.leads", member = leader, term = vitals.term),
+            (Some(leader), false) => tr!("question.leads", who = leader),
+            (None, true) => tr!("stage.nobody-leads", term = vitals.term),
+            (None, false) => tr!("incident.note-unknown").to_owned(),
+        };
+        let members: usize = groups.iter().map(Vec::len).sum();
+        let key = match members {
+            1 => key!("stage.label-one"),
+            _ => key!("stage.label"),
+        };
+        let mut label = tr_with(key, &[("n", &members), ("leader", &leader)]);
+        if groups.len() > 1 {
+            let sides = groups
+                .iter()
+                .map(|group| self.members(group))
+                .collect::<Vec<_>>();
+            let sides = sides.join(&format!(" {} ", tr!("stage.and")));
+            label += &tr!("stage.label-cut", sides = sides);
+        }
+        label
+    }
+
+    /// The label of a cut. It says what a click does, and names the members behind the cut.
+    pub fn cut_label(&self, behind: &[NodeId]) -> String {
+        tr!("stage.wall", members = self.members(behind))
+    }
+}
+
+/// The label of a member: `infra4, leader of term 3, log up to 8, committed 7`, its side of the cut, and the faults of
+/// its machine.
+pub fn member_label(view: &MemberView, side: Option<char>) -> String {
+    let log = match view.log {
+        Some((_, last)) => tr!("stage.log", last = last, commit = view.commit),
+        // Of a real cluster only the lines of its logs are known, and not its data.
+        None if view.revision == 0 => String::new(),
+        None => tr!("stage.no-log").to_owned(),
+    };
+    let granted = |ballot: &&(NodeId, BallotView)| ballot.1 == BallotView::Granted;
+    let (votes, voters) = (view.ballots.iter().filter(granted), view.ballots.len());
+    let key = match voters {
+        0 => key!("stage.member"),
+        _ => key!("stage.member-votes"),
+    };
+    let mut label = tr_with(
+        key,
+        &[
+            ("name", &view.name),
+            (
+                "role",
+                &match view.role {
+                    RoleView::Crashed => view.note.to_string(),
+                    _ if !view.knows_term() => view.note.to_string(),
+                    other => role(other, view.term),
+                },
+            ),
+            ("votes", &votes.count()),
+            ("voters", &voters),
+            ("log", &log),
+        ],
+    );
+    label.truncate(label.trim_end_matches(", ").len());
+    if let Some(side) = side {
+        label += &tr!("stage.side", side = side);
+    }
+    for remark in &view.machine.remarks {
+        label += ", ";
+        label += remark;
+    }
+    label
+}
+
+/// The label of a lost message.
+pub fn loss_label(loss: &LossView) -> String {
+    let (what, reason) = (&loss.flight.description, &loss.reason);
+    tr!("stage.lost", what = what, reason = reason)
+}
+
+named! {
+    stage_label = stage_label(vitals: &Vitals, groups: &[Vec<NodeId>]) -> String
+    cut_label = cut_label(behind: &[NodeId]) -> String
+}

@@ -1,0 +1,138 @@
+//! The places of a shop. It stands above the ring, whose stage begins at the lower edge of the border: so all of the shop has a
+//! negative `y`, and the ring needs to know nothing of it.
+
+use super::{Point, Rect};
+
+/// The size of a pod as it is drawn, before it is scaled.
+pub const POD_SIZE: (f64, f64) = (68.0, 62.0);
+/// The size of the controls in each upper corner of the workbench's stage.
+const CONTROLS_SIZE: (f64, f64) = (230.0, 40.0);
+/// The room of a worker: the least for which the shop stands between the controls, and the most that it takes.
+const WORKER_PITCH: (f64, f64) = (200.0, 300.0);
+/// So many pods fit on a worker at their full size.
+const FULL_SIZE_PODS: f64 = 3.0;
+/// From the left edge of a pod to that of the next, as a multiple of its width.
+const POD_PITCH: f64 = 1.12;
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct KubernetesLayout {
+    /// How high the shop is, with the border.
+    pub height: f64,
+    /// How high the border is.
+    pub border: f64,
+    /// The size of the letters of a name. Notes are smaller.
+    pub letters: f64,
+    /// The slabs that stand for the workers.
+    pub slabs: Vec<Rect>,
+    /// The cards of kubectl and of the controllers, in the upper corners of the ring's stage.
+    pub cards: [Rect; 2],
+    /// The full width of a pod.
+    pod_width: f64,
+}
+
+impl KubernetesLayout {
+    /// A shop on a stage of this size. In a lesson, there are no controls over the stage.
+    pub fn new(workers: usize, (width, height): (f64, f64), in_lesson: bool) -> KubernetesLayout {
+        let [full, between] =
+            [width, width - 2.0 * CONTROLS_SIZE.0].map(|w| w / workers.max(1) as f64);
+        let (controls, pitch) = match in_lesson {
+            true => (0.0, full),
+            false if between >= WORKER_PITCH.0 => (0.0, between),
+            false => (CONTROLS_SIZE.1, full),
+        };
+        let (space, pitch) = (height - controls, pitch.min(WORKER_PITCH.1));
+        let slab = pitch * 0.92;
+        let pod = { space * 0.21 - 26.0 }.clamp(24.0, 74.0);
+        let pod = pod.min(slab / (FULL_SIZE_PODS * POD_PITCH));
+        let font = { 10.5 + pod / 16.0 }.clamp(12.0, 15.0);
+        let (border, thickness) = (font * 2.0 - 2.0, (pod / 9.0).max(4.0));
+        let ground = -border - font * 1.6 - pod * 0.16 - thickness;
+        let left = (width - pitch * workers as f64 + pitch - slab) / 2.0;
+        let slab = |i: usize| Rect {
+            left: left + pitch * i as f64,
+            right: left + pitch * i as f64 + slab,
+            top: ground,
+            bottom: ground + thickness,
+        };
+        let (card, margin) = (
+            { width * 0.2 }.clamp(font * 9.0, 176.0),
+            { width * 0.08 - 26.0 }.clamp(4.0, 56.0),
+        );
+        let card = |left: f64| Rect {
+            left,
+            right: left + card,
+            top: 9.0,
+            bottom: 50.0,
+        };
+        let first = card(margin);
+        KubernetesLayout {
+            // Above the pods stands a word about them.
+            height: controls + font * 1.9 + pod * (POD_SIZE.1 / POD_SIZE.0 + 0.06) - ground,
+            border,
+            letters: font,
+            slabs: (0..workers).map(slab).collect(),
+            cards: [first, card(width - first.right)],
+            pod_width: pod,
+        }
+    }
+
+    /// The lower left corners of so many pods on a worker, and how wide each is.
+    pub fn pods(&self, slab: &Rect, count: usize) -> (Vec<Point>, f64) {
+        let (space, count) = (slab.right - slab.left, count as u32);
+        let width = self.pod_width.min(space / (f64::from(count) * POD_PITCH));
+        let total = width * (f64::from(count) * POD_PITCH - (POD_PITCH - 1.0));
+        let left = slab.left + (space - total) / 2.0;
+        let at = |i: u32| Point::new(left + width * POD_PITCH * f64::from(i), slab.top);
+        ((0..count).map(at).collect(), width)
+    }
+
+    /// The middle of the baseline of a worker's name.
+    pub fn name_position(&self, slab: &Rect) -> Point {
+        let middle = (slab.bottom - self.border) / 2.0;
+        Point::new((slab.left + slab.right) / 2.0, middle + self.letters * 0.33)
+    }
+
+    /// All of a worker: its pods, the word above them, and its name.
+    pub fn worker_area(&self, slab: &Rect) -> Rect {
+        Rect {
+            top: slab.top - self.pod_width * POD_SIZE.1 / POD_SIZE.0 - self.letters * 1.8,
+            bottom: -self.border - 2.0,
+            ..*slab
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn layout_fits_in_half_the_stage_without_overlaps() {
+        let sizes = [
+            (320.0, 250.0),
+            (390.0, 292.0),
+            (918.0, 477.0),
+            (1400.0, 620.0),
+        ];
+        for (size, workers) in sizes.into_iter().flat_map(|it| [1, 3, 5].map(|n| (it, n))) {
+            let layout = KubernetesLayout::new(workers, size, true);
+            assert!(layout.height <= size.1 / 2.0, "{size:?}: {}", layout.height);
+            let mut right = 0.0;
+            for slab in &layout.slabs {
+                assert!(
+                    right < slab.left && slab.right < size.0,
+                    "{size:?} {slab:?}"
+                );
+                assert!(layout.worker_area(slab).top >= -layout.height);
+                right = slab.right;
+                for count in 1..=12 {
+                    let (pods, width) = layout.pods(slab, count);
+                    assert!(pods[0].x >= slab.left && pods[count - 1].x + width <= slab.right);
+                    assert!(pods.windows(2).all(|pair| pair[0].x + width < pair[1].x));
+                }
+            }
+            let [left, right] = layout.cards;
+            assert!(0.0 < left.left && left.right < right.left && right.right < size.0);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+//! Places: the regions and zones of members, how far apart they are, and how long requests take because of that.
+//!
+//! The engine knows no places. A cluster that is spread over regions is a run that begins with certain actions: its
+//! members start with names that say where they are, as operators name them ([`Location::from_member`]), and the links between
+//! regions are slower. So recordings and links to runs keep the places without a format of their own.
+
+mod failure_domain;
+mod latency;
+mod placement;
+mod region;
+#[cfg(test)]
+mod tests;
+
+pub use failure_domain::{FailureDomain, failure_domains};
+pub use latency::{
+    LatencyRange, LatencyTable, RegionLatency, WritePhase, estimate_latencies,
+    last_write_latency_us, write_actions,
+};
+pub use placement::{
+    Arrangement, Placement, PlacementChange, PlacementError, RegionPair, advised_timers,
+    are_region_delays_reset, restore_delay_actions, timer_advice,
+};
+pub use region::{INTRA_REGION_RTT_MS, Region};
+
+use crate::enum_table::enum_table;
+use quorum_cluster::{Address, Member, World, default_name};
+use quorum_raft::NodeId;
+use quorum_sim::Link;
+
+/// Where a member is.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub struct Location {
+    pub region: Region,
+    /// The zone of the region: `a`, `b` or `c`.
+    pub zone: Zone,
+}
+
+enum_table! {
+    /// A part of a region that fails independently: a building, or a few.
+    #[derive(PartialOrd, Ord, Default)]
+    enum Zone, pub letter: &'static str {
+        #[default]
+        A: "a";
+        B: "b";
+        C: "c";
+    }
+}
+
+impl Location {
+    /// The name of a member in this place: `infra2-tokyo`, or `infra2-tokyo-b` if there are members in several zones.
+    fn member_name(self, member: NodeId, with_zone: bool) -> String {
+        let name = format!("{}-{}", default_name(member), self.region.slug());
+        match with_zone {
+            true => format!("{name}-{}", self.zone.letter()),
+            false => name,
+        }
+    }
+
+    /// Where a member is, if its name says so.
+    pub fn from_member(member: &Member) -> Option<Location> {
+        Location::from_name(&member.name())
+    }
+
+    fn from_name(name: &str) -> Option<Location> {
+        let (_, suffix) = name.split_once('-')?;
+        let (region, zone) = suffix.split_once('-').unwrap_or((suffix, Zone::A.letter()));
+        let mut zones = Zone::ALL.into_iter();
+        let mut regions = Region::ALL.into_iter();
+        Some(Location {
+            zone: zones.find(|known| known.letter() == zone)?,
+            region: regions.find(|known| known.slug() == region)?,
+        })
+    }
+}
+
+/// The members that have a place, in the order of their ids.
+pub fn member_locations(world: &World) -> Vec<(NodeId, Location)> {
+    let located = world
+        .visible_members()
+        .filter_map(|member| Some((member.id(), Location::from_member(member)?)));
+    located.collect()
+}
+
+/// The latency from one member to another.
+fn latency_between(world: &World, from: NodeId, to: NodeId) -> LatencyRange {
+    let ends = (Address::Member(from), Address::Member(to));
+    let link = world.links().find(|(link, _)| *link == ends);
+    link.map_or_else(LatencyRange::default, |(_, link)| link_latency(link))
+}
+
+/// The latency of a link.
+fn link_latency(link: &Link) -> LatencyRange {
+    let options = link.settings().options;
+    LatencyRange::new(options.latency_us, options.jitter_us)
+}
+
+quorum_base::deprecated_aliases! {
+    "FailureDomain" => pub type Area = FailureDomain;
+    "INTRA_REGION_RTT_MS" => pub const REGION_RTT_MS: u64 = INTRA_REGION_RTT_MS;
+    "LatencyRange" => pub type Range = LatencyRange;
+    "LatencyTable" => pub type Costs = LatencyTable;
+    "Location" => pub type Place = Location;
+    "Placement" => pub type Plan = Placement;
+    "PlacementChange" => pub use self::PlacementChange as PlanChange;
+    "PlacementError" => pub use self::PlacementError as PlanError;
+    "RegionLatency" => pub type Cost = RegionLatency;
+    "RegionPair" => pub type Pair = RegionPair;
+    "WritePhase" => pub use self::WritePhase as Leg;
+    "are_region_delays_reset" => pub fn are_reset(world: &quorum_cluster::World) -> bool { are_region_delays_reset(world) }
+    "estimate_latencies" => pub fn costs(world: &quorum_cluster::World) -> Option<crate::topology::LatencyTable> { estimate_latencies(world) }
+    "failure_domains" => pub fn areas(world: &quorum_cluster::World) -> Vec<crate::topology::FailureDomain> { failure_domains(world) }
+    "last_write_latency_us" => pub fn measured(session: &quorum_timeline::Session, cost: &crate::topology::RegionLatency) -> Option<u64> { last_write_latency_us(session, cost) }
+    "member_locations" => pub fn members(world: &quorum_cluster::World) -> Vec<(quorum_raft::NodeId, crate::topology::Location)> { member_locations(world) }
+    "restore_delay_actions" => pub fn put_back(session: &quorum_timeline::Session) -> Vec<quorum_cluster::Action> { restore_delay_actions(session) }
+    "timer_advice" => pub fn advice(options: &quorum_cluster::WorldOptions, distances: &crate::settings::Latencies) -> Option<String> { timer_advice(options, distances) }
+    "write_actions" => pub fn write_from(session: &quorum_timeline::Session, cost: &crate::topology::RegionLatency) -> Vec<quorum_cluster::Action> { write_actions(session, cost) }
+}

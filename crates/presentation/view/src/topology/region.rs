@@ -1,0 +1,62 @@
+//! The regions, and how far apart they are.
+
+use crate::enum_table::enum_table;
+use quorum_words::{Key, key};
+
+/// The round trip to another zone of the same region, in milliseconds. The source of [`Region::rtt_ms`] measured 0.6 to
+/// 2.8.
+pub const INTRA_REGION_RTT_MS: u64 = 2;
+
+enum_table! {
+    /// A region of a cloud, by its city. From west to east, each with the key of its name in the catalogue, and its name
+    /// within that of a member.
+    #[derive(PartialOrd, Ord)]
+    enum Region, names: (Key, &'static str) {
+        SaoPaulo: (key!("places.sao-paulo"), "saopaulo");
+        Dallas: (key!("places.dallas"), "dallas");
+        Toronto: (key!("places.toronto"), "toronto");
+        Washington: (key!("places.washington"), "washington");
+        London: (key!("places.london"), "london");
+        Madrid: (key!("places.madrid"), "madrid");
+        Frankfurt: (key!("places.frankfurt"), "frankfurt");
+        Osaka: (key!("places.osaka"), "osaka");
+        Tokyo: (key!("places.tokyo"), "tokyo");
+        Sydney: (key!("places.sydney"), "sydney");
+    }
+}
+
+/// Average round trips between the regions of IBM Cloud from 3 February to 3 March 2024, in milliseconds, as IBM
+/// publishes them (documentation of IBM Cloud VPC, "Network latency"). Each row has the regions before its own.
+const INTER_REGION_RTT_MS: [&[u64]; Region::ALL.len()] = [
+    &[],
+    &[144],
+    &[130, 34],
+    &[119, 32, 19],
+    &[186, 113, 82, 75],
+    &[205, 118, 107, 87, 26],
+    &[196, 123, 92, 98, 12, 29],
+    &[293, 149, 170, 174, 253, 268, 242],
+    &[286, 142, 162, 167, 247, 260, 237, 9],
+    &[329, 185, 215, 215, 272, 281, 260, 124, 117],
+];
+
+impl Region {
+    /// The key of its name in the catalogue.
+    pub const fn name(self) -> Key {
+        self.names().0
+    }
+
+    /// The name of the region within a member's name, the same in every language.
+    pub const fn slug(self) -> &'static str {
+        self.names().1
+    }
+
+    /// The round trip to another region, in milliseconds.
+    pub fn rtt_ms(self, other: Region) -> u64 {
+        let (first, second) = (self.min(other) as usize, self.max(other) as usize);
+        match first == second {
+            true => INTRA_REGION_RTT_MS,
+            false => INTER_REGION_RTT_MS[second][first],
+        }
+    }
+}
