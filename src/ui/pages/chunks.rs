@@ -135,7 +135,7 @@ chunk! { console with the tools of Chunk::Console {
 chunk! { incident with the tools of Chunk::Incident {
     fn draw(page: &Page) -> Html { Incident::view(page) }
     fn begin_anew(page: &mut Page) { page.tools.incident.begin_anew(&mut page.run) }
-    fn show(page: &mut Page, scene: Option<Box<dyn crate::view::incident::Replay>>) { page.show_incident(scene) }
+    fn show(page: &mut Page, scene: Option<Box<dyn crate::view::incident::IncidentPlayback>>) { page.show_incident(scene) }
     /// See [`workbench::link_lesson`].
     fn link_lesson() { link_lesson_chunk() }
 }}

@@ -4,7 +4,7 @@ use super::viewpoint::Viewpoint;
 use super::{Embedded, Kind, Page, Place, Workbench};
 use crate::ui::elements::chart::Gesture;
 use crate::ui::run::{Playback, Tool as _};
-use crate::view::incident::Replay;
+use crate::view::incident::IncidentPlayback;
 
 impl Page {
     /// Shows another kind of page, with the scene that it had. A scene that was hidden stands still at first.
@@ -40,7 +40,7 @@ impl Page {
     }
 
     /// Shows another incident, or the same with more logs; without one, forgets the present one.
-    pub(super) fn show_incident(&mut self, incident: Option<Box<dyn Replay>>) {
+    pub(super) fn show_incident(&mut self, incident: Option<Box<dyn IncidentPlayback>>) {
         if incident.is_some() != self.run.incident.is_some() {
             self.change_scene();
         }

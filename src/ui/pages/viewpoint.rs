@@ -7,14 +7,14 @@ use crate::ui::layout::Layout;
 use crate::ui::pace::Shared;
 use crate::ui::run::{Playback, Run, Selection, Tool as _, Tracked, ViewId};
 use crate::ui::tools::{Tools, sequence, timeline};
-use crate::view::incident::Replay;
+use crate::view::incident::IncidentPlayback;
 use crate::view::inspector::why::Topic;
 use std::mem::swap;
 
 /// What belongs to the scene that is not shown.
 pub struct Viewpoint {
     /// The incident, if it is one.
-    pub incident: Option<Box<dyn Replay>>,
+    pub incident: Option<Box<dyn IncidentPlayback>>,
     pub playback: Playback,
     stops_at: Option<Position>,
     member: NodeId,

@@ -4,7 +4,7 @@
 use super::{Navigation, Request, ask};
 use crate::cluster::WorldOptions;
 use crate::timeline::Session;
-use crate::view::incident::Replay;
+use crate::view::incident::IncidentPlayback;
 use serde_json::Value;
 use yew::Callback;
 
@@ -25,7 +25,7 @@ pub enum Effect {
     /// Shows the lesson alone, if it is beside the workbench.
     ShowLesson,
     /// Shows an incident instead of the run, or the run again.
-    Watch(Option<Box<dyn Replay>>),
+    Watch(Option<Box<dyn IncidentPlayback>>),
     /// Continues the run that the browser has stored since the last visit, as it was left.
     Resume(Box<Session>),
     /// Puts the focus on the first of these elements (selectors, with commas between them) that can have it.

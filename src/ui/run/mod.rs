@@ -36,7 +36,7 @@ use crate::raft::{Index, NodeId};
 use crate::sim::SimTime;
 use crate::timeline::{BranchId, Position, Session};
 use crate::view::commands::{self, CommandTarget, Direction};
-use crate::view::incident::Replay;
+use crate::view::incident::IncidentPlayback;
 use crate::view::inspector::why::Topic;
 use crate::view::kubernetes::{KubernetesView, kubernetes_view};
 use crate::view::replication::{self, MessageLabels, Replication, ShownKey};
@@ -49,7 +49,7 @@ use std::rc::Rc;
 pub struct Run {
     pub session: Session,
     /// The incident of a real cluster, while that is shown. The run waits below it.
-    pub incident: Option<Box<dyn Replay>>,
+    pub incident: Option<Box<dyn IncidentPlayback>>,
     /// Whether and how fast time passes.
     pub playback: Playback,
     /// How many runs the page has shown before this one.

@@ -6,48 +6,48 @@ use quorum_sim::SimTime;
 use quorum_view::timeline::{self, Window, decimal_places};
 
 /// The possible distances between two labels: parts of a second in microseconds, and whole seconds.
-const PARTS: [u64; 12] = [
+const TICK_STEPS_US: [u64; 12] = [
     1, 10, 100, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000,
 ];
-const SECONDS: [u64; 14] = [
+const TICK_STEPS_SECS: [u64; 14] = [
     1, 2, 5, 10, 30, 60, 300, 600, 1_800, 3_600, 10_800, 21_600, 43_200, 86_400,
 ];
 
 /// The smallest distance between two labels, in pixels.
-const APART: u64 = 100;
+const MIN_TICK_GAP_PX: u64 = 100;
 
 /// The moments that get a label on an axis from `from` to `to`, and how many decimals they need.
-pub(super) fn moments(
+pub(super) fn tick_times(
     from: SimTime,
     to: SimTime,
     width: u64,
 ) -> (impl Iterator<Item = SimTime>, usize) {
     let span = to.since(from).max(1);
-    let labels = (width / APART).max(1);
-    let mut steps = PARTS
+    let max_labels = (width / MIN_TICK_GAP_PX).max(1);
+    let mut steps = TICK_STEPS_US
         .into_iter()
-        .chain(SECONDS.map(|step| step * 1_000_000));
-    let step = steps.find(|step| span / step <= labels);
+        .chain(TICK_STEPS_SECS.map(|step| step * 1_000_000));
+    let step = steps.find(|step| span / step <= max_labels);
     let step = step.unwrap_or(86_400_000_000);
     let digits = decimal_places(step);
     // A year has more days than there is room for labels, so only every nth day gets one.
-    let step = step * (span / step / labels).max(1);
+    let step = step * (span / step / max_labels).max(1);
     (timeline::tick_times(from, to, step), digits)
 }
 
 /// The labels below the timeline, and where they stand, in pixels.
-pub(super) fn labels(drawn: &DrawnIncident, window: Window, width: u32) -> Vec<(u32, String)> {
-    let (moments, digits) = moments(window.from, window.to(), width.into());
-    let labels = moments.map(|time| {
+pub(super) fn tick_labels(drawn: &DrawnIncident, window: Window, width: u32) -> Vec<(u32, String)> {
+    let (ticks, digits) = tick_times(window.from, window.to(), width.into());
+    let labels = ticks.map(|time| {
         (
             window.x_at(time, width),
-            stamp::format_time(drawn.moment(time), digits),
+            stamp::format_time(drawn.timestamp(time), digits),
         )
     });
     labels.collect()
 }
 
 /// The date and time, with milliseconds.
-pub fn clock(at: Timestamp) -> String {
+pub fn format_timestamp(at: Timestamp) -> String {
     format!("{} {}", stamp::format_date(at), stamp::format_time(at, 3))
 }

@@ -5,20 +5,22 @@
 //! A [`SimTime`] is in microseconds since the midnight before the first line here, in the time of the logs.
 
 mod axis;
-mod moment;
-mod pace;
+mod deprecated;
+mod incident_frame;
 mod scene;
 mod script;
 mod sequence;
+mod speed;
 #[cfg(test)]
 mod tests;
 
-pub use axis::clock;
-pub use moment::frame;
-pub use pace::Pace;
-pub use scene::{IncidentScene, Replay};
+pub use axis::format_timestamp;
+pub use deprecated::*;
+pub use incident_frame::frame;
+pub use scene::{IncidentPlayback, IncidentScene};
 pub use script::{replay, script, simulate};
 pub use sequence::sequence;
+pub use speed::AdaptiveSpeed;
 
 use quorum_base::SharedSort;
 use quorum_incident::stamp::{SECOND, Timestamp};
@@ -45,46 +47,46 @@ pub struct DrawnIncident {
 pub type Night = DrawnIncident;
 
 /// The id with which the member at this index of [`Incident::members`] is drawn.
-pub fn member(place: usize) -> NodeId {
-    NodeId(place as u64 + 1)
+pub fn member_id(index: usize) -> NodeId {
+    NodeId(index as u64 + 1)
 }
 
 impl DrawnIncident {
     pub fn new(incident: Incident) -> DrawnIncident {
-        const DAY: i64 = 86_400 * SECOND;
+        const DAY_US: i64 = 86_400 * SECOND;
         let mut drawn = DrawnIncident {
-            midnight: incident.span.0.div_euclid(DAY) * DAY,
+            midnight: incident.span.0.div_euclid(DAY_US) * DAY_US,
             incident,
             chronicle: RunSummary::default(),
         };
-        drawn.chronicle = drawn.outline();
+        drawn.chronicle = drawn.build_summary();
         drawn
     }
 
     /// Converts a time of the logs to one of the drawing.
-    pub fn time(&self, at: Timestamp) -> SimTime {
+    pub fn sim_time(&self, at: Timestamp) -> SimTime {
         SimTime(u64::try_from(at - self.midnight).unwrap_or(0))
     }
 
     /// Converts a time of the drawing to one of the logs.
-    pub fn moment(&self, time: SimTime) -> Timestamp {
+    pub fn timestamp(&self, time: SimTime) -> Timestamp {
         self.midnight + time.0 as i64
     }
 
     /// The times of the first and the last line.
     pub fn span(&self) -> (SimTime, SimTime) {
         let (from, to) = self.incident.span;
-        (self.time(from), self.time(to))
+        (self.sim_time(from), self.sim_time(to))
     }
 
     /// What the members are called, as in the logs.
     pub fn names(&self) -> Names {
         let members = self.incident.members.iter().enumerate();
-        Names::new(members.map(|(place, one)| (member(place), one.name.clone())))
+        Names::new(members.map(|(index, member)| (member_id(index), member.name.clone())))
     }
 
     /// Everything, with a little room on both sides.
-    pub fn whole(&self) -> Window {
+    pub fn full_window(&self) -> Window {
         let (from, to) = self.span();
         let span = to.since(from).max(1_000_000);
         Window {
@@ -97,59 +99,62 @@ impl DrawnIncident {
     pub fn timeline(&self, window: Window, width: u32) -> TimelineView {
         let names = |outage: &Outage| outage_labels(outage, self.span().1);
         let mut view = lay_out(&self.chronicle, window, width, self.span().1, &names);
-        view.axis = axis::labels(self, window, width);
-        view.concluded = self.concluded(window, width);
+        view.axis = axis::tick_labels(self, window, width);
+        view.concluded = self.inferred_ranges(window, width);
         view
     }
 
     /// The parts of the lanes that no line of the member itself supports: the member, and from where to where, in
     /// pixels.
-    fn concluded(&self, window: Window, width: u32) -> Vec<(NodeId, u32, u32)> {
-        let place = |at: Timestamp| window.x_at(self.time(at), width);
-        let mut concluded = Vec::new();
-        for (lane, stretches) in self.incident.lanes.iter().enumerate() {
-            for (number, stretch) in stretches.iter().enumerate() {
-                let from = place(stretch.from);
-                let next = stretches.get(number + 1);
-                let to = next.map_or(width, |next| place(next.from));
-                let is_known = stretch.standing != MemberState::Unknown;
-                if stretch.is_concluded && is_known && from < to {
-                    concluded.push((member(lane), from, to));
+    fn inferred_ranges(&self, window: Window, width: u32) -> Vec<(NodeId, u32, u32)> {
+        let x_at = |at: Timestamp| window.x_at(self.sim_time(at), width);
+        let mut inferred = Vec::new();
+        for (lane, intervals) in self.incident.lanes.iter().enumerate() {
+            for (index, interval) in intervals.iter().enumerate() {
+                let from = x_at(interval.from);
+                let next = intervals.get(index + 1);
+                let to = next.map_or(width, |next| x_at(next.from));
+                let is_known = interval.standing != MemberState::Unknown;
+                if interval.is_concluded && is_known && from < to {
+                    inferred.push((member_id(lane), from, to));
                 }
             }
         }
-        concluded
+        inferred
     }
 
     fn position(&self, at: Timestamp) -> Position {
-        position(self.time(at))
+        position(self.sim_time(at))
     }
 
-    fn outline(&self) -> RunSummary {
+    fn build_summary(&self) -> RunSummary {
         let incident = &self.incident;
-        let (mut lanes, mut marks, mut absences) = (Vec::new(), Vec::new(), Vec::new());
-        for (place, stretches) in incident.lanes.iter().enumerate() {
-            let member = member(place);
+        let (mut lanes, mut markers, mut absences) = (Vec::new(), Vec::new(), Vec::new());
+        for (index, intervals) in incident.lanes.iter().enumerate() {
+            let member = member_id(index);
             let mut lane = Vec::new();
             let mut was_down = false;
-            for (at, stretch) in stretches.iter().enumerate() {
-                let from = self.position(stretch.from);
-                let is_down = stretch.standing == MemberState::Down;
+            for (i, interval) in intervals.iter().enumerate() {
+                let from = self.position(interval.from);
+                let is_down = interval.standing == MemberState::Down;
                 let change = match (was_down, is_down) {
                     (false, true) => Some(MarkerKind::Crashed(member)),
                     (true, false) => Some(MarkerKind::Restarted(member)),
                     _ => None,
                 };
-                marks.extend(change.map(|what| Marker { at: from, what }));
+                markers.extend(change.map(|kind| Marker {
+                    at: from,
+                    what: kind,
+                }));
                 was_down = is_down;
-                if stretch.standing == MemberState::Unknown {
-                    let to = stretches.get(at + 1).map(|next| self.position(next.from));
+                if interval.standing == MemberState::Unknown {
+                    let to = intervals.get(i + 1).map(|next| self.position(next.from));
                     absences.push(RemovalInterval { member, from, to });
                 }
                 lane.push(StatusInterval {
                     from,
-                    term: Term(stretch.term),
-                    standing: standing_of(stretch.standing),
+                    term: Term(interval.term),
+                    standing: member_status(interval.standing),
                 });
             }
             lanes.push(MemberTimeline {
@@ -158,23 +163,23 @@ impl DrawnIncident {
             });
         }
         let elected = incident.reigns.iter().filter(|reign| reign.elected);
-        marks.extend(elected.map(|reign| Marker {
+        markers.extend(elected.map(|reign| Marker {
             at: self.position(reign.from),
-            what: MarkerKind::Elected(member(reign.leader), Term(reign.term)),
+            what: MarkerKind::Elected(member_id(reign.leader), Term(reign.term)),
         }));
-        marks.shared_sort_by_key(|mark| mark.at);
-        let cuts = incident
+        markers.shared_sort_by_key(|marker| marker.at);
+        let partitions = incident
             .findings
             .iter()
             .filter(|finding| matches!(finding.what, FindingKind::CutOff { .. }));
-        let mut cuts: Vec<PartitionInterval> = cuts
+        let mut partitions: Vec<PartitionInterval> = partitions
             .map(|cut| PartitionInterval {
                 from: self.position(cut.from),
                 to: cut.until.map(|until| self.position(until)),
             })
             .collect();
-        cuts.shared_sort_by_key(|cut| cut.from);
-        RunSummary::from_parts(lanes, marks, cuts, absences, self.outages())
+        partitions.shared_sort_by_key(|cut| cut.from);
+        RunSummary::from_parts(lanes, markers, partitions, absences, self.outages())
     }
 
     /// The times in which certainly nobody could write.
@@ -193,8 +198,8 @@ fn position(time: SimTime) -> Position {
     Position { step: time.0, time }
 }
 
-fn standing_of(standing: MemberState) -> quorum_timeline::MemberStatus {
-    match standing {
+fn member_status(state: MemberState) -> quorum_timeline::MemberStatus {
+    match state {
         MemberState::Unknown | MemberState::Follower => quorum_timeline::MemberStatus::Follower,
         MemberState::Candidate => quorum_timeline::MemberStatus::Candidate,
         MemberState::Leader => quorum_timeline::MemberStatus::Leader,

@@ -1,6 +1,6 @@
 //! An incident as a scene.
 
-use super::{DrawnIncident, Pace, axis, frame, position, sequence};
+use super::{AdaptiveSpeed, DrawnIncident, axis, frame, position, sequence};
 use quorum_incident::stamp::Timestamp;
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Position, RunSummary, StepFilter};
@@ -16,7 +16,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, Default)]
 pub struct IncidentScene {
     pub drawn: Rc<DrawnIncident>,
-    pace: Pace,
+    speed: AdaptiveSpeed,
     now: SimTime,
 }
 
@@ -26,31 +26,31 @@ impl IncidentScene {
         let worst = drawn.incident.findings.first();
         let from = worst.map_or(drawn.incident.span.0, |worst| worst.from);
         IncidentScene {
-            pace: Pace::of(&drawn),
-            now: drawn.time(from),
+            speed: AdaptiveSpeed::new(&drawn),
+            now: drawn.sim_time(from),
             drawn,
         }
     }
 }
 
 /// How an incident plays. The page holds it by this trait, so it needs none of its code until there is one.
-pub trait Replay: Scene {
+pub trait IncidentPlayback: Scene {
     fn drawn(&self) -> &Rc<DrawnIncident>;
 
     /// Takes the same incident with other names.
     fn set_drawn(&mut self, drawn: Rc<DrawnIncident>);
 
     /// Messages over time.
-    fn messages(&self, wanted: &DiagramOptions) -> Diagram;
+    fn messages(&self, request: &DiagramOptions) -> Diagram;
 
     /// How fast it plays, in microseconds of the logs per millisecond, and until when.
     fn pace(&self) -> (f64, SimTime);
 
-    /// Plays for this much real time, in microseconds. Returns `false` at the end. `faster`: a factor for the speed.
-    fn pass(&mut self, wall_us: u64, faster: f64) -> bool;
+    /// Plays for this much real time, in microseconds. Returns `false` at the end. `factor`: a factor for the speed.
+    fn pass(&mut self, wall_us: u64, factor: f64) -> bool;
 }
 
-impl Replay for IncidentScene {
+impl IncidentPlayback for IncidentScene {
     fn drawn(&self) -> &Rc<DrawnIncident> {
         &self.drawn
     }
@@ -59,22 +59,22 @@ impl Replay for IncidentScene {
         self.drawn = drawn;
     }
 
-    fn messages(&self, wanted: &DiagramOptions) -> Diagram {
+    fn messages(&self, request: &DiagramOptions) -> Diagram {
         sequence(
             &self.drawn,
-            wanted.view,
-            wanted.size,
+            request.view,
+            request.size,
             self.now,
-            wanted.member,
+            request.member,
         )
     }
 
     fn pace(&self) -> (f64, SimTime) {
-        self.pace.at(self.now)
+        self.speed.speed_at(self.now)
     }
 
-    fn pass(&mut self, wall_us: u64, faster: f64) -> bool {
-        self.seek(self.pace.pass(self.now, wall_us, faster));
+    fn pass(&mut self, wall_us: u64, factor: f64) -> bool {
+        self.seek(self.speed.advance(self.now, wall_us, factor));
         self.now < self.drawn.span().1
     }
 }
@@ -89,7 +89,7 @@ impl Scene for IncidentScene {
     }
 
     fn whole(&self) -> Window {
-        self.drawn.whole()
+        self.drawn.full_window()
     }
 
     fn seek(&mut self, to: SimTime) {
@@ -103,9 +103,9 @@ impl Scene for IncidentScene {
 
     /// Logs know no landmarks, so it goes to the next line that changed anything.
     fn step(&mut self, _: StepFilter, forward: bool) -> bool {
-        let there = self.pace.step(self.now, forward);
-        there.into_iter().for_each(|there| self.seek(there));
-        there.is_some()
+        let target = self.speed.adjacent_event(self.now, forward);
+        target.into_iter().for_each(|target| self.seek(target));
+        target.is_some()
     }
 
     fn frame(&self) -> Frame {
@@ -131,31 +131,31 @@ impl Scene for IncidentScene {
     /// The finding at the playhead, with what its change of leader took.
     fn first_view(&self) -> Option<TimeWindow> {
         /// Before it and after it, in microseconds.
-        const MARGIN: Timestamp = 500_000;
-        let now = self.drawn.moment(self.now);
+        const MARGIN_US: Timestamp = 500_000;
+        let now = self.drawn.timestamp(self.now);
         let findings = self.drawn.incident.findings.iter();
         let finding = findings.min_by_key(|finding| (finding.from - now).abs())?;
         let ends = [finding.change.map(|change| change.at), finding.until];
         let mut ends = ends.into_iter().flatten();
         let to = ends.find(|end| *end > finding.from).unwrap_or(finding.from);
-        let span_us = (to - finding.from + 2 * MARGIN).unsigned_abs();
+        let span_us = (to - finding.from + 2 * MARGIN_US).unsigned_abs();
         Some(TimeWindow {
-            from: self.drawn.time(finding.from - MARGIN).0 as i64,
+            from: self.drawn.sim_time(finding.from - MARGIN_US).0 as i64,
             span_us: span_us.min(self.longest_view_us()),
         })
     }
 
     /// The timeline marks whoever goes down alike, also a member that was stopped in order.
-    fn happening_words(&self, what: MarkerKind) -> String {
-        match what {
+    fn happening_words(&self, kind: MarkerKind) -> String {
+        match kind {
             MarkerKind::Crashed(member) => {
                 tr!("time.went-down", member = self.names().member(member))
             }
-            what => self.names().describe_marker(what),
+            kind => self.names().describe_marker(kind),
         }
     }
 
     fn clock(&self, at: SimTime) -> String {
-        axis::clock(self.drawn.moment(at))
+        axis::format_timestamp(self.drawn.timestamp(at))
     }
 }

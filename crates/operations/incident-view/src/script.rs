@@ -2,7 +2,7 @@
 //! intervals. What the logs do not say is left to the simulation, so its members may behave differently, and people can
 //! try what else could have happened.
 
-use super::{DrawnIncident, member};
+use super::{DrawnIncident, member_id};
 use quorum_base::SharedSort;
 use quorum_cluster::{Action, ClientId, Workload};
 use quorum_incident::stamp::{SECOND, Timestamp};
@@ -13,28 +13,28 @@ use quorum_view::wording::names;
 use quorum_words::tr;
 
 /// The most members that a script can have.
-const MOST_MEMBERS: usize = 25;
+const MAX_MEMBERS: usize = 25;
 /// Only findings that are closer than this to the worst one become part of the script, in microseconds.
-const REACH: i64 = 90 * SECOND;
+const MAX_FINDING_DISTANCE_US: i64 = 90 * SECOND;
 /// The time before the first event, in microseconds.
-const BEFORE: i64 = 2 * SECOND;
+const LEAD_IN_US: i64 = 2 * SECOND;
 /// The time after the last event, in microseconds.
-const AFTER: i64 = 5 * SECOND;
+const LEAD_OUT_US: i64 = 5 * SECOND;
 /// Longer faults are shortened to this, in microseconds: by then everybody has seen their effects.
-const LONGEST: i64 = 60 * SECOND;
+const MAX_FAULT_US: i64 = 60 * SECOND;
 
 /// The worst finding that a simulated cluster can repeat, and those around it, in order of time.
-fn repeated(incident: &Incident) -> Vec<&Finding> {
+fn reproducible_findings(incident: &Incident) -> Vec<&Finding> {
     let mut all: Vec<&Finding> = incident.findings.iter().collect();
-    all.retain(|finding| deed(finding, incident.members.len()).is_some());
+    all.retain(|finding| fault_statement(finding, incident.members.len()).is_some());
     let worst = all.first().map_or(0, |worst| worst.from);
-    all.retain(|finding| (finding.from - worst).abs() < REACH);
+    all.retain(|finding| (finding.from - worst).abs() < MAX_FINDING_DISTANCE_US);
     all.shared_sort_by_key(|finding| finding.from);
     all
 }
 
 /// Whether a member with a higher term threw the leader out, which it can only without pre-vote.
-fn is_pushed_out(finding: &Finding) -> bool {
+fn is_deposed_by_higher_term(finding: &Finding) -> bool {
     finding.what == FindingKind::LeaderLost && finding.members.len() > 1
 }
 
@@ -42,18 +42,18 @@ fn is_pushed_out(finding: &Finding) -> bool {
 /// or if the cluster is too large.
 pub fn script(drawn: &DrawnIncident) -> Option<String> {
     let incident = &drawn.incident;
-    let near = repeated(incident);
-    let first = near.first()?.from;
+    let findings = reproducible_findings(incident);
+    let first = findings.first()?.from;
     // Who was added later has the next number.
-    let added = near
+    let added = findings
         .iter()
         .filter(|finding| finding.what == FindingKind::Added);
     let members = incident.members.len().max(incident.voters) - added.count();
-    if members > MOST_MEMBERS {
+    if members > MAX_MEMBERS {
         return None;
     }
     let (heartbeat, election) = (incident.heartbeat / 1_000, incident.election.0 / 1_000);
-    let pre_vote = match incident.findings.iter().any(is_pushed_out) {
+    let pre_vote = match incident.findings.iter().any(is_deposed_by_higher_term) {
         true => " pre-vote off",
         false => "",
     };
@@ -65,79 +65,86 @@ pub fn script(drawn: &DrawnIncident) -> Option<String> {
         "wait until leader within 60s".to_owned(),
     ];
     if let Some(leader) = incident.leader_at(first) {
-        let name = simulated(leader);
+        let name = simulated_name(leader);
         // In the simulation it is random who is elected first.
         lines.push(format!("move-leader {name}"));
         lines.push(format!("wait until leader is {name} within 60s"));
     }
     // How far the script has come, in milliseconds.
     let mut now = 0;
-    for finding in &near {
-        let at = (finding.from - first + BEFORE) / 1_000;
+    for finding in &findings {
+        let at = (finding.from - first + LEAD_IN_US) / 1_000;
         // Whoever won the last election here, the fault has to meet the leader that it met.
         let mut before = incident.reigns.iter().rev();
         let led = before.find(|reign| reign.from < finding.from - SECOND);
         if let Some(reign) = led.filter(|reign| reign.from > first && at - now > 1_000) {
             lines.push(format!("wait {}ms", at - now - 500));
-            lines.push(format!("move-leader {}", simulated(reign.leader)));
+            lines.push(format!("move-leader {}", simulated_name(reign.leader)));
             lines.push("wait 400ms".to_owned());
             now = at - 100;
         }
-        let deeds = deed(finding, incident.members.len()).unwrap_or_default();
+        let statements = fault_statement(finding, incident.members.len()).unwrap_or_default();
         // A member is started some time after it was added.
         let times = (at - now..).step_by(1_000);
-        let deeds = deeds.lines().zip(times);
-        lines.extend(deeds.map(|(deed, after)| format!("after {after}ms {deed}")));
+        let statements = statements.lines().zip(times);
+        lines.extend(statements.map(|(line, after)| format!("after {after}ms {line}")));
     }
-    let ends = near
-        .iter()
-        .map(|one| one.until.unwrap_or(incident.span.1).min(one.from + LONGEST));
+    let ends = findings.iter().map(|finding| {
+        finding
+            .until
+            .unwrap_or(incident.span.1)
+            .min(finding.from + MAX_FAULT_US)
+    });
     let end = ends.max()?;
-    let lasts = (end - first + BEFORE + AFTER).min(REACH * 2 + LONGEST) / 1_000;
-    lines.push(format!("wait {}ms", lasts - now));
+    let total_ms = (end - first + LEAD_IN_US + LEAD_OUT_US)
+        .min(MAX_FINDING_DISTANCE_US * 2 + MAX_FAULT_US)
+        / 1_000;
+    lines.push(format!("wait {}ms", total_ms - now));
     Some(lines.join("\n") + "\n")
 }
 
 /// The name of the simulated member for a member of the incident.
-fn simulated(place: usize) -> String {
-    names::default_member_name(member(place))
+fn simulated_name(index: usize) -> String {
+    names::default_member_name(member_id(index))
 }
 
 /// The statement that does the same to a simulated cluster, if there is one.
-fn deed(finding: &Finding, members: usize) -> Option<String> {
-    let all = |places: &[usize]| -> String {
-        let names: Vec<String> = places.iter().copied().map(simulated).collect();
+fn fault_statement(finding: &Finding, members: usize) -> Option<String> {
+    let name_list = |indices: &[usize]| -> String {
+        let names: Vec<String> = indices.iter().copied().map(simulated_name).collect();
         names.join(" ")
     };
-    let who = all(&finding.members);
-    let lasted = |until: Timestamp| (until - finding.from).clamp(1_000, LONGEST) / 1_000;
-    let lasts = finding
-        .until
-        .map_or_else(String::new, |until| format!(" for {}ms", lasted(until)));
+    let targets = name_list(&finding.members);
+    let duration_ms = |until: Timestamp| (until - finding.from).clamp(1_000, MAX_FAULT_US) / 1_000;
+    let suffix = finding.until.map_or_else(String::new, |until| {
+        format!(" for {}ms", duration_ms(until))
+    });
     Some(match &finding.what {
         FindingKind::Killed
         | FindingKind::Gone(_)
         | FindingKind::Failed { .. }
         | FindingKind::Stopped { .. } => {
-            format!("crash {who}{lasts}")
+            format!("crash {targets}{suffix}")
         }
-        FindingKind::Paused => format!("pause {who}{lasts}"),
-        FindingKind::CutOff { others, .. } => format!("cut {who} <-> {}{lasts}", all(others)),
+        FindingKind::Paused => format!("pause {targets}{suffix}"),
+        FindingKind::CutOff { others, .. } => {
+            format!("cut {targets} <-> {}{suffix}", name_list(others))
+        }
         FindingKind::SlowDisk { longest, .. } => {
-            format!("disk sync {}ms {who}{lasts}", longest / 1_000)
+            format!("disk sync {}ms {targets}{suffix}", longest / 1_000)
         }
         // A follower's disk: a request waits for about two writes there.
         FindingKind::SlowRequests { longest, .. } if *longest > SECOND => {
-            format!("disk sync {}ms {who}{lasts}", longest / 2_000)
+            format!("disk sync {}ms {targets}{suffix}", longest / 2_000)
         }
-        FindingKind::Removed => format!("remove {who} via leader"),
+        FindingKind::Removed => format!("remove {targets} via leader"),
         FindingKind::Added if finding.members == [members - 1] => {
-            format!("add {who} via leader\njoin {who}")
+            format!("add {targets} via leader\njoin {targets}")
         }
         FindingKind::Starved { longest } if *longest > 0 => {
-            format!("pause {who} for {}ms", longest / 1_000)
+            format!("pause {targets} for {}ms", longest / 1_000)
         }
-        FindingKind::Moved { to } => format!("move-leader {}", simulated(*to)),
+        FindingKind::Moved { to } => format!("move-leader {}", simulated_name(*to)),
         _ => return None,
     })
 }
@@ -145,7 +152,7 @@ fn deed(finding: &Finding, members: usize) -> Option<String> {
 /// Plays a script to its end, and goes back to the beginning. `None` if the script is invalid, which the tests would
 /// notice.
 pub fn simulate(script: &str) -> Option<Session> {
-    let mut session = played(script, None)?;
+    let mut session = run_script(script, None)?;
     session.seek_position(Position::START);
     Some(session)
 }
@@ -153,35 +160,35 @@ pub fn simulate(script: &str) -> Option<Session> {
 /// Has a simulated cluster go through the same, with a client that writes this often a second, and goes to where the
 /// incident begins. Also says how that differs from the real one. `None` if nothing of it can be simulated.
 pub fn replay(drawn: &DrawnIncident, per_second: u64) -> Option<(Session, String)> {
-    let mut session = played(&script(drawn)?, Some(per_second))?;
+    let mut session = run_script(&script(drawn)?, Some(per_second))?;
     let actions = session.recording().actions;
     let mut plans = actions
         .iter()
         .filter(|done| matches!(done.action, Action::At { .. }));
-    let begins = plans.next().map_or(Position::START, |plan| Position {
+    let start = plans.next().map_or(Position::START, |plan| Position {
         step: plan.step,
         time: plan.time,
     });
-    let differs = differences(&drawn.incident, &session, begins, per_second);
-    session.seek_position(begins);
-    Some((session, differs))
+    let differences = describe_differences(&drawn.incident, &session, start, per_second);
+    session.seek_position(start);
+    Some((session, differences))
 }
 
-/// Says how a run that was played to its end differs from the incident. `begins`: where the incident begins in it.
-fn differences(
+/// Says how a run that was played to its end differs from the incident. `start`: where the incident begins in it.
+fn describe_differences(
     incident: &Incident,
     session: &Session,
-    begins: Position,
+    start: Position,
     per_second: u64,
 ) -> String {
-    let near = repeated(incident);
+    let findings = reproducible_findings(incident);
     // These come of the rest.
-    let is_own = |finding: &&Finding| {
-        let follows = finding.what == FindingKind::NoMajority || is_pushed_out(finding);
+    let is_root_cause = |finding: &&Finding| {
+        let follows = finding.what == FindingKind::NoMajority || is_deposed_by_higher_term(finding);
         finding.what != FindingKind::Began && !follows
     };
-    let all = incident.findings.iter().filter(is_own).count();
-    let mut said = vec![match all - near.len() {
+    let all = incident.findings.iter().filter(is_root_cause).count();
+    let mut notes = vec![match all - findings.len() {
         0 => tr!("incident.played", n = per_second),
         left => tr!(
             "incident.played-without",
@@ -190,46 +197,50 @@ fn differences(
             all = all
         ),
     }];
-    let is_long = |one: &&Finding| one.until.unwrap_or(incident.span.1) - one.from > LONGEST;
-    if near.iter().any(is_long) {
-        said.push(tr!(
+    let is_long =
+        |finding: &&Finding| finding.until.unwrap_or(incident.span.1) - finding.from > MAX_FAULT_US;
+    if findings.iter().any(is_long) {
+        notes.push(tr!(
             "incident.played-shorter",
-            most = format_duration(LONGEST)
+            most = format_duration(MAX_FAULT_US)
         ));
     }
     let outages = session.summary().outages().iter();
-    let outages = outages.filter(|outage| outage.from.time > begins.time);
-    let here: u64 = outages
+    let outages = outages.filter(|outage| outage.from.time > start.time);
+    let simulated: u64 = outages
         .map(|outage| outage.duration_us(session.now()))
         .sum();
-    let (here, there) = (here as i64, incident.outages().min_downtime_us());
-    if here.max(there) > SECOND / 10 {
-        said.push(match there {
-            0 => tr!("incident.played-only-here", here = format_duration(here)),
+    let (simulated, logged) = (simulated as i64, incident.outages().min_downtime_us());
+    if simulated.max(logged) > SECOND / 10 {
+        notes.push(match logged {
+            0 => tr!(
+                "incident.played-only-here",
+                here = format_duration(simulated)
+            ),
             _ => tr!(
                 "incident.played-writes",
-                here = format_duration(here),
-                there = format_duration(there)
+                here = format_duration(simulated),
+                there = format_duration(logged)
             ),
         });
     }
-    let first = near.first().map_or(0, |first| first.from);
+    let first = findings.first().map_or(0, |first| first.from);
     let real = incident.reigns.iter().filter(|reign| reign.from > first);
-    let marks = session.summary().markers().iter();
-    let elected = marks
-        .filter(|mark| mark.at.time > begins.time)
-        .filter_map(|mark| match mark.what {
+    let markers = session.summary().markers().iter();
+    let elected = markers
+        .filter(|marker| marker.at.time > start.time)
+        .filter_map(|marker| match marker.what {
             MarkerKind::Elected(leader, _) => Some(leader),
             _ => None,
         });
-    if !elected.eq(real.map(|reign| member(reign.leader))) {
-        said.push(tr!("incident.played-elections").to_owned());
+    if !elected.eq(real.map(|reign| member_id(reign.leader))) {
+        notes.push(tr!("incident.played-elections").to_owned());
     }
-    said.join(" ")
+    notes.join(" ")
 }
 
 /// Plays a script to its end. `per_second`: how often a client writes, from the first plan on.
-fn played(script: &str, per_second: Option<u64>) -> Option<Session> {
+fn run_script(script: &str, per_second: Option<u64>) -> Option<Session> {
     let plans = script.find("after ").unwrap_or(script.len());
     let start = script.lines().next()?;
     let before = Script::parse(&script[..plans]).ok()?;

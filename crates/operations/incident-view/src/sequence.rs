@@ -1,7 +1,7 @@
 //! The votes of an incident, drawn as messages over time.
 
-use super::axis::moments;
-use super::{DrawnIncident, member, position};
+use super::axis::tick_times;
+use super::{DrawnIncident, member_id, position};
 use quorum_cluster::Address;
 use quorum_incident::stamp::Timestamp;
 use quorum_incident::{Vote, stamp};
@@ -16,12 +16,12 @@ use quorum_view::sequence::{Diagram, LaneView, MAX_LANE_NAME_CHARS, Plot, ShapeS
 use quorum_words::{key, tr, tr_with};
 
 /// The most messages that are drawn at once.
-const MOST_MESSAGES: usize = 400;
+const MAX_MESSAGES: usize = 400;
 /// Half the width of a time of day on the axis.
-const HALF_MOMENT: f64 = 40.0;
+const TICK_LABEL_HALF_WIDTH_PX: f64 = 40.0;
 /// How far before the visible time votes are looked for, in microseconds. Those that took longer waited for a network
 /// that was cut.
-pub(super) const LONGEST: i64 = 30 * stamp::SECOND;
+pub(super) const VOTE_LOOKBACK_US: i64 = 30 * stamp::SECOND;
 
 pub fn sequence(
     drawn: &DrawnIncident,
@@ -31,49 +31,60 @@ pub fn sequence(
     selected: Option<NodeId>,
 ) -> Diagram {
     let plot = Plot::new(view, size);
-    let mut picture = Diagram {
+    let mut diagram = Diagram {
         playhead: plot.x(now),
-        lanes: lanes(drawn, &plot, selected),
-        axis: axis(drawn, &plot),
+        lanes: lane_views(drawn, &plot, selected),
+        axis: axis_labels(drawn, &plot),
         ..Diagram::default()
     };
-    draw_background(&mut picture, &drawn.chronicle, now, &plot, HALF_MOMENT);
-    votes(&mut picture, drawn, &plot, now);
-    draw_markers(&mut picture, &drawn.chronicle, position(now), &plot, false);
-    picture.sort_by_layer();
-    picture
+    draw_background(
+        &mut diagram,
+        &drawn.chronicle,
+        now,
+        &plot,
+        TICK_LABEL_HALF_WIDTH_PX,
+    );
+    draw_votes(&mut diagram, drawn, &plot, now);
+    draw_markers(&mut diagram, &drawn.chronicle, position(now), &plot, false);
+    diagram.sort_by_layer();
+    diagram
 }
 
-fn lanes(drawn: &DrawnIncident, plot: &Plot, selected: Option<NodeId>) -> Vec<LaneView> {
-    let all: Vec<NodeId> = (0..drawn.incident.members.len()).map(member).collect();
+fn lane_views(drawn: &DrawnIncident, plot: &Plot, selected: Option<NodeId>) -> Vec<LaneView> {
+    let all: Vec<NodeId> = (0..drawn.incident.members.len()).map(member_id).collect();
     let names = drawn
         .names()
         .abbreviated(&all, MAX_LANE_NAME_CHARS)
         .into_iter();
-    let lanes = names.enumerate().map(|(place, name)| {
-        let stretches = &drawn.incident.lanes[place];
-        let end = drawn.moment(plot.view.to());
-        let last = stretches.iter().rev().find(|stretch| stretch.from <= end);
+    let lanes = names.enumerate().map(|(index, name)| {
+        let intervals = &drawn.incident.lanes[index];
+        let end = drawn.timestamp(plot.view.to());
+        let last = intervals.iter().rev().find(|interval| interval.from <= end);
         LaneView {
-            of: Some(Address::Member(member(place))),
+            of: Some(Address::Member(member_id(index))),
             name,
-            y: plot.y(place, all.len()),
+            y: plot.y(index, all.len()),
             term: Term(last.map_or(0, |last| last.term)),
-            selected: selected == Some(member(place)),
+            selected: selected == Some(member_id(index)),
         }
     });
     lanes.collect()
 }
 
 /// The moments of the axis, with the times of the logs.
-fn axis(drawn: &DrawnIncident, plot: &Plot) -> Vec<(f64, String)> {
-    let (moments, digits) = moments(plot.view.start(), plot.view.to(), plot.width as u64);
-    let label = |time| (plot.x(time), stamp::format_time(drawn.moment(time), digits));
-    moments.map(label).collect()
+fn axis_labels(drawn: &DrawnIncident, plot: &Plot) -> Vec<(f64, String)> {
+    let (ticks, digits) = tick_times(plot.view.start(), plot.view.to(), plot.width as u64);
+    let label = |time| {
+        (
+            plot.x(time),
+            stamp::format_time(drawn.timestamp(time), digits),
+        )
+    };
+    ticks.map(label).collect()
 }
 
 /// The votes that were sent between two moments, with their indices in `Incident::votes`.
-pub(super) fn sent_between(
+pub(super) fn votes_between(
     drawn: &DrawnIncident,
     from: Timestamp,
     to: Timestamp,
@@ -86,45 +97,46 @@ pub(super) fn sent_between(
         .take_while(move |(_, vote)| vote.sent <= to)
 }
 
-fn votes(picture: &mut Diagram, drawn: &DrawnIncident, plot: &Plot, now: SimTime) {
+fn draw_votes(diagram: &mut Diagram, drawn: &DrawnIncident, plot: &Plot, now: SimTime) {
     let start = plot.view.start();
-    let last = drawn.moment(plot.view.to().min(now));
-    let seen = sent_between(drawn, drawn.moment(start) - LONGEST, last);
-    let seen = seen.filter(|(_, vote)| drawn.time(vote.arrived.unwrap_or(vote.sent)) >= start);
-    let seen: Vec<(usize, &Vote)> = seen.collect();
-    picture.left_out = seen.len().saturating_sub(MOST_MESSAGES);
+    let last = drawn.timestamp(plot.view.to().min(now));
+    let visible = votes_between(drawn, drawn.timestamp(start) - VOTE_LOOKBACK_US, last);
+    let visible =
+        visible.filter(|(_, vote)| drawn.sim_time(vote.arrived.unwrap_or(vote.sent)) >= start);
+    let visible: Vec<(usize, &Vote)> = visible.collect();
+    diagram.left_out = visible.len().saturating_sub(MAX_MESSAGES);
     let mut labels = LabelPlacer::default();
-    for (number, vote) in seen.into_iter().take(MOST_MESSAGES) {
-        let sent = drawn.time(vote.sent);
+    for (index, vote) in visible.into_iter().take(MAX_MESSAGES) {
+        let sent = drawn.sim_time(vote.sent);
         // A message that nobody saw arrive is drawn as long as the fastest ones.
         let arrives = vote
             .arrived
-            .map_or(sent.after(500), |arrived| drawn.time(arrived));
+            .map_or(sent.after(500), |arrived| drawn.sim_time(arrived));
         let how = match vote.arrived {
             None => DeliveryStatus::Lost,
             Some(_) if arrives > now => DeliveryStatus::InFlight,
             Some(_) => DeliveryStatus::Delivered,
         };
         let message = MessageArrow {
-            flight: FlightId(number as u64),
-            from: Address::Member(member(vote.from)),
-            to: Address::Member(member(vote.to)),
+            flight: FlightId(index as u64),
+            from: Address::Member(member_id(vote.from)),
+            to: Address::Member(member_id(vote.to)),
             sent_at: sent,
             ended_at: arrives,
             status: how,
         };
         message.draw(
-            picture,
-            label(vote),
+            diagram,
+            vote_label(vote),
             LabelPriority::Major,
             plot,
             &mut labels,
         );
     }
-    labels.draw(picture, ShapeStyle::Label);
+    labels.draw(diagram, ShapeStyle::Label);
 }
 
-pub(super) fn label(vote: &Vote) -> MessageLabel {
+pub(super) fn vote_label(vote: &Vote) -> MessageLabel {
     let shape = match vote.answer {
         None => MessageShape::Request,
         Some(true) => MessageShape::Granted,

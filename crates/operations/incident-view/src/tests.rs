@@ -7,20 +7,23 @@ use quorum_view::Scene;
 use quorum_view::internal::member_label;
 use std::rc::Rc;
 
-const X: &str = "3946eed05236dc5f";
-const Y: &str = "56e07ef9ac34367f";
-const Z: &str = "64dc167193b21f4c";
+const MEMBER_X: &str = "3946eed05236dc5f";
+const MEMBER_Y: &str = "56e07ef9ac34367f";
+const MEMBER_Z: &str = "64dc167193b21f4c";
 
-fn line(ms: u32, words: &str) -> String {
-    let words = words.replace('X', X).replace('Y', Y).replace('Z', Z);
+fn log_line(ms: u32, message: &str) -> String {
+    let message = message
+        .replace('X', MEMBER_X)
+        .replace('Y', MEMBER_Y)
+        .replace('Z', MEMBER_Z);
     let (seconds, ms) = (ms / 1_000, ms % 1_000);
     format!(
-        "{{\"level\":\"info\",\"ts\":\"2026-12-20T20:13:{seconds:02}.{ms:03}000Z\",\"msg\":\"{words}\"}}\n"
+        "{{\"level\":\"info\",\"ts\":\"2026-12-20T20:13:{seconds:02}.{ms:03}000Z\",\"msg\":\"{message}\"}}\n"
     )
 }
 
 /// Three members. The first one is leader and stands still for a while, and the third one votes for the second.
-fn drawn() -> DrawnIncident {
+fn paused_leader() -> DrawnIncident {
     let x = [
         (
             0,
@@ -57,29 +60,32 @@ fn drawn() -> DrawnIncident {
         ),
         (5_005, "raft.node: Z elected leader Y at term 3"),
     ];
-    read(&[("a.log", &x[..]), ("b.log", &y[..]), ("c.log", &z[..])])
+    read_logs(&[("a.log", &x[..]), ("b.log", &y[..]), ("c.log", &z[..])])
 }
 
-fn read(logs: &[(&str, &[(u32, &str)])]) -> DrawnIncident {
+fn read_logs(logs: &[(&str, &[(u32, &str)])]) -> DrawnIncident {
     let mut reader = Reader::default();
     for (name, lines) in logs {
         reader.begin_file(name).unwrap();
-        let text: String = lines.iter().map(|(ms, words)| line(*ms, words)).collect();
+        let text: String = lines
+            .iter()
+            .map(|(ms, message)| log_line(*ms, message))
+            .collect();
         reader.feed(text.as_bytes()).unwrap();
         reader.end_file().unwrap();
     }
     DrawnIncident::new(reader.finish())
 }
 
-fn at(drawn: &DrawnIncident, ms: u64) -> SimTime {
+fn at_ms(drawn: &DrawnIncident, ms: u64) -> SimTime {
     drawn.span().0.after(ms * 1_000)
 }
 
 #[test]
-fn a_moment_has_the_roles_and_the_votes_of_the_logs() {
-    let drawn = drawn();
+fn frame_shows_roles_and_votes_from_logs() {
+    let drawn = paused_leader();
     let roles = |ms: u64| -> Vec<RoleView> {
-        frame(&drawn, at(&drawn, ms))
+        frame(&drawn, at_ms(&drawn, ms))
             .members
             .iter()
             .map(|member| member.role)
@@ -91,56 +97,56 @@ fn a_moment_has_the_roles_and_the_votes_of_the_logs() {
     );
     assert_eq!(roles(5_003)[1], RoleView::Candidate);
     assert_eq!(roles(6_000)[1], RoleView::Leader);
-    let seen = frame(&drawn, at(&drawn, 5_001));
-    let flights: Vec<(Address, Address, &str)> = seen
+    let view = frame(&drawn, at_ms(&drawn, 5_001));
+    let flights: Vec<(Address, Address, &str)> = view
         .flights
         .iter()
         .map(|flight| (flight.from, flight.to, &flight.label[..]))
         .collect();
-    let of = |id| Address::Member(NodeId(id));
-    assert_eq!(flights, [(of(2), of(3), "vote?")]);
-    assert_eq!(seen.losses.len(), 1, "the first member never answered");
-    let seen = frame(&drawn, at(&drawn, 5_003));
+    let address = |id| Address::Member(NodeId(id));
+    assert_eq!(flights, [(address(2), address(3), "vote?")]);
+    assert_eq!(view.losses.len(), 1, "the first member never answered");
+    let view = frame(&drawn, at_ms(&drawn, 5_003));
     assert_eq!(
-        (seen.flights[0].from, &seen.flights[0].label[..]),
-        (of(3), "✓")
+        (view.flights[0].from, &view.flights[0].label[..]),
+        (address(3), "✓")
     );
 }
 
 #[test]
-fn what_no_line_names_is_not_claimed() {
+fn frame_claims_nothing_without_log_evidence() {
     let config = "Z switched to configuration voters=(4127248687031573599 6260143092846048895 7267708575734177612)";
-    let told = |line: &str| {
-        let drawn = read(&[("c.log", &[(0, config), (9_000, line)])]);
-        let seen = frame(&drawn, at(&drawn, 1_000));
-        let members = seen.members.iter().map(|member| member_label(member, None));
-        let stage = seen.names.stage_label(&seen.vitals, &seen.groups);
-        let said = seen.names.plain_text(&seen.sentence);
-        (members.collect::<Vec<String>>().join("; "), stage, said)
+    let describe = |line: &str| {
+        let drawn = read_logs(&[("c.log", &[(0, config), (9_000, line)])]);
+        let view = frame(&drawn, at_ms(&drawn, 1_000));
+        let members = view.members.iter().map(|member| member_label(member, None));
+        let stage = view.names.stage_label(&view.vitals, &view.groups);
+        let text = view.names.plain_text(&view.sentence);
+        (members.collect::<Vec<String>>().join("; "), stage, text)
     };
     let late = r#"leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk","to":"X","heartbeat-interval":"100ms","expected-duration":"200ms","exceeded-duration":"50ms"#;
-    let (members, stage, said) = told("Z became follower at term 1");
+    let (members, stage, text) = describe("Z became follower at term 1");
     let unknown = ["56e07ef9", "3946eed0", "c"].map(|name| format!("{name}, no data yet"));
     assert_eq!(members, unknown.join("; "));
     assert_eq!(stage, "Cluster: 3 members, no data yet");
-    assert_eq!(said, "");
+    assert_eq!(text, "");
     // It led already when the log begins. Nobody knows when it was elected.
-    let (_, stage, said) = told("raft.node: Z lost leader X at term 2");
+    let (_, stage, text) = describe("raft.node: Z lost leader X at term 2");
     assert_eq!(
         stage,
         "Cluster: 3 members, 3946eed0 is the leader of term 2"
     );
-    assert_eq!(said, "20:13:00.000: 3946eed0 is the leader of term 2");
-    let (members, stage, said) = told(late);
+    assert_eq!(text, "20:13:00.000: 3946eed0 is the leader of term 2");
+    let (members, stage, text) = describe(late);
     assert!(members.ends_with("c, leader"), "{members}");
     assert_eq!(stage, "Cluster: 3 members, leader: c");
-    assert_eq!(said, "20:13:00.000: leader: c");
+    assert_eq!(text, "20:13:00.000: leader: c");
 }
 
 #[test]
-fn the_timeline_has_the_time_of_the_logs_and_what_is_concluded() {
-    let drawn = drawn();
-    let view = drawn.timeline(drawn.whole(), 1_000);
+fn timeline_shows_log_times_and_inferred_ranges() {
+    let drawn = paused_leader();
+    let view = drawn.timeline(drawn.full_window(), 1_000);
     assert_eq!(view.lanes.len(), 3);
     assert!(
         view.axis.iter().any(|(_, label)| label == "20:13:04"),
@@ -155,26 +161,26 @@ fn the_timeline_has_the_time_of_the_logs_and_what_is_concluded() {
 }
 
 #[test]
-fn time_passes_so_that_each_vote_is_seen_and_hours_are_not() {
-    let drawn = drawn();
-    let pace = Pace::of(&drawn);
-    let flies = pace.at(at(&drawn, 5_001)).0;
-    let rests = pace.at(at(&drawn, 3_000)).0;
-    assert!(flies < 10.0 && rests > 1_000.0, "{flies} {rests}");
+fn playback_is_slow_during_votes_and_fast_when_idle() {
+    let drawn = paused_leader();
+    let speed = AdaptiveSpeed::new(&drawn);
+    let busy = speed.speed_at(at_ms(&drawn, 5_001)).0;
+    let idle = speed.speed_at(at_ms(&drawn, 3_000)).0;
+    assert!(busy < 10.0 && idle > 1_000.0, "{busy} {idle}");
     let (from, to) = drawn.span();
-    let whole: u64 = (1..1_000)
-        .find(|s| pace.pass(from, s * 1_000_000, 1.0) == to)
+    let seconds: u64 = (1..1_000)
+        .find(|s| speed.advance(from, s * 1_000_000, 1.0) == to)
         .expect("it comes to an end");
-    assert!((3..30).contains(&whole), "{whole} s");
-    let (_, next) = pace.at(from);
-    assert_eq!(pace.step(from, true), Some(next));
-    assert_eq!(pace.step(next, false), Some(from));
-    assert_eq!(pace.step(to, true), None);
+    assert!((3..30).contains(&seconds), "{seconds} s");
+    let (_, next) = speed.speed_at(from);
+    assert_eq!(speed.adjacent_event(from, true), Some(next));
+    assert_eq!(speed.adjacent_event(next, false), Some(from));
+    assert_eq!(speed.adjacent_event(to, true), None);
 }
 
 #[test]
-fn the_same_night_can_be_simulated() {
-    let drawn = drawn();
+fn generated_script_reproduces_leader_change() {
+    let drawn = paused_leader();
     let text = script(&drawn).expect("something happened");
     let script =
         Script::parse(&text).unwrap_or_else(|errors| panic!("{}\n{text}", errors.render("drawn")));
@@ -193,7 +199,7 @@ fn the_same_night_can_be_simulated() {
 }
 
 /// A recorded incident, with the logs of all three members.
-fn recorded(name: &str) -> DrawnIncident {
+fn load_recorded(name: &str) -> DrawnIncident {
     let mut reader = Reader::default();
     for member in 1..=3 {
         let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../incident/tests/incidents");
@@ -206,36 +212,39 @@ fn recorded(name: &str) -> DrawnIncident {
 }
 
 #[test]
-fn a_cut_between_two_members_isolates_nobody() {
+fn single_cut_link_isolates_no_member() {
     let cut = |name: &str| {
-        let drawn = recorded(name);
-        let seen = frame(&drawn, drawn.time(drawn.incident.findings[0].from + SECOND));
-        let links = seen.links.iter().map(|link| (link.from, link.to));
+        let drawn = load_recorded(name);
+        let view = frame(
+            &drawn,
+            drawn.sim_time(drawn.incident.findings[0].from + SECOND),
+        );
+        let links = view.links.iter().map(|link| (link.from, link.to));
         (
             links.collect::<Vec<_>>(),
-            seen.groups.len(),
+            view.groups.len(),
             script(&drawn).unwrap(),
         )
     };
     let (links, groups, played) = cut("leader-half-cut");
-    let [one, two] = [1, 2].map(|id| Address::Member(NodeId(id)));
-    assert_eq!((links, groups), (vec![(one, two), (two, one)], 1));
+    let [outage, two] = [1, 2].map(|id| Address::Member(NodeId(id)));
+    assert_eq!((links, groups), (vec![(outage, two), (two, outage)], 1));
     assert!(played.contains(" cut infra2 <-> infra1\n"), "{played}");
     let (links, groups, _) = cut("leader-cut-off");
     assert_eq!((links.len(), groups), (4, 2));
 }
 
 #[test]
-fn a_replay_has_the_outages_of_the_logs_and_says_how_it_differs() {
+fn replay_reproduces_outages_and_reports_differences() {
     let played = |drawn: &DrawnIncident| {
-        let (session, said) = replay(drawn, 4).unwrap();
+        let (session, text) = replay(drawn, 4).unwrap();
         let outages = session
             .summary()
             .outages()
             .iter()
-            .filter(|one| !one.is_startup());
-        let long = outages.filter(|one| one.duration_us(session.end().time) > 500_000);
-        (long.count(), said)
+            .filter(|outage| !outage.is_startup());
+        let long = outages.filter(|outage| outage.duration_us(session.end().time) > 500_000);
+        (long.count(), text)
     };
     for (name, outages) in [
         ("leaders-in-turn", 2),
@@ -243,45 +252,45 @@ fn a_replay_has_the_outages_of_the_logs_and_says_how_it_differs() {
         ("leader-half-cut", 0),
         ("quorum-lost", 1),
     ] {
-        let (count, said) = played(&recorded(name));
-        assert_eq!(count, outages, "{name}: {said}");
+        let (count, text) = played(&load_recorded(name));
+        assert_eq!(count, outages, "{name}: {text}");
         assert_eq!(
-            said.contains(", compared with at least"),
+            text.contains(", compared with at least"),
             outages > 0,
-            "{said}"
+            "{text}"
         );
         assert!(
-            !said.contains("leaves out") && !said.contains("Long faults"),
-            "{said}"
+            !text.contains("leaves out") && !text.contains("Long faults"),
+            "{text}"
         );
-        assert!(outages > 0 || !said.contains("elections"), "{said}");
+        assert!(outages > 0 || !text.contains("elections"), "{text}");
     }
-    let (_, said) = played(&recorded("leaders-in-turn"));
+    let (_, text) = played(&load_recorded("leaders-in-turn"));
     assert!(
-        said.ends_with("at least 2.0 s in the logs. The simulated elections turn out differently from the real ones."),
-        "{said}"
+        text.ends_with("at least 2.0 s in the logs. The simulated elections turn out differently from the real ones."),
+        "{text}"
     );
     // What comes much later is left out, and what lasts long is shortened.
-    let mut far = recorded("leaders-in-turn").incident;
+    let mut far = load_recorded("leaders-in-turn").incident;
     far.findings[0].until = far.findings[0].until.map(|until| until + 100 * SECOND);
     far.findings[1].from -= 100 * SECOND;
-    let (_, said) = played(&DrawnIncident::new(far));
+    let (_, text) = played(&DrawnIncident::new(far));
     assert!(
-        said.contains("leaves out 1 of the 2 findings") && said.contains("shortened to 1 min"),
-        "{said}"
+        text.contains("leaves out 1 of the 2 findings") && text.contains("shortened to 1 min"),
+        "{text}"
     );
 }
 
 #[test]
-fn nothing_at_all_can_be_drawn() {
+fn empty_incident_has_empty_frame_and_timeline() {
     let drawn = DrawnIncident::new(Incident::default());
     assert!(frame(&drawn, SimTime::ZERO).members.is_empty());
-    assert!(drawn.timeline(drawn.whole(), 500).lanes.is_empty());
+    assert!(drawn.timeline(drawn.full_window(), 500).lanes.is_empty());
     assert_eq!(script(&drawn), None);
 }
 
 #[test]
-fn nobody_is_said_to_have_crashed_whose_log_says_no_such_thing() {
+fn stopped_member_is_described_as_down_not_crashed() {
     let stretch = |from, standing| StateInterval {
         from,
         term: 2,
@@ -300,8 +309,8 @@ fn nobody_is_said_to_have_crashed_whose_log_says_no_such_thing() {
     };
     let mut scene = IncidentScene::new(Rc::new(DrawnIncident::new(incident)));
     scene.seek(SimTime(2_000_000));
-    let told = scene.playhead_words();
-    assert!(told.ends_with("went down"), "{told}");
+    let text = scene.playhead_words();
+    assert!(text.ends_with("went down"), "{text}");
 }
 
 #[test]
@@ -324,8 +333,8 @@ fn a_scene_does_not_inherit_member_names_from_the_previous_one() {
     };
     let incident = IncidentScene::new(Rc::new(DrawnIncident::new(incident)));
     let ids = [1, 2].map(NodeId);
-    let told = |scene: &dyn Scene| scene.frame().names.members(&ids);
+    let names = |scene: &dyn Scene| scene.frame().names.members(&ids);
     let scenes: [&dyn Scene; 3] = [&run, &incident, &run];
     let expected = ["infra1, blue", "etcd-0, infra2", "infra1, blue"];
-    assert_eq!(scenes.map(told), expected);
+    assert_eq!(scenes.map(names), expected);
 }

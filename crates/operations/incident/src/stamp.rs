@@ -80,7 +80,7 @@ impl Scanner<'_> {
 }
 
 /// Reads a date and time at the beginning of a text, and returns how many bytes it takes: `2026-12-20T20:13:20.502Z`,
-/// with `+0100` or `+01:00` or nothing instead of the `Z`, with a blank instead of the `T`, with `/` instead of `-`.
+/// with `+0100` or `+01:00` or nothing instead of the `MEMBER_Z`, with a blank instead of the `T`, with `/` instead of `-`.
 pub fn parse_datetime(text: &str) -> Option<(Stamp, usize)> {
     let mut scanner = Scanner(text.as_bytes());
     let year = scanner.read_digits(4)?;

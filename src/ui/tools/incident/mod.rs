@@ -190,7 +190,7 @@ impl State {
     /// Moves the playhead to the time of a finding.
     fn go_to_finding(&self, place: usize, run: &mut Run) {
         if let Some(finding) = self.found.findings.get(place) {
-            run.scene_mut().seek(self.drawn.time(finding.from));
+            run.scene_mut().seek(self.drawn.sim_time(finding.from));
             run.status = None;
         }
     }

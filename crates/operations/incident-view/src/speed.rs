@@ -8,59 +8,59 @@ use std::collections::BTreeSet;
 
 /// A gap between two events that is ten times as long as this, in microseconds, takes about one unit of playing time,
 /// one that is a hundred times as long two units, and so on.
-const SHORT_US: f64 = 100.0;
+const BASE_GAP_US: f64 = 100.0;
 /// One unit of playing time, in milliseconds.
-const UNIT_MS: f64 = 260.0;
+const PLAYBACK_UNIT_MS: f64 = 260.0;
 
 /// The moments at which something happens.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Pace {
-    moments: Vec<SimTime>,
+pub struct AdaptiveSpeed {
+    event_times: Vec<SimTime>,
 }
 
-impl Pace {
-    pub fn of(drawn: &DrawnIncident) -> Pace {
+impl AdaptiveSpeed {
+    pub fn new(drawn: &DrawnIncident) -> AdaptiveSpeed {
         let incident = &drawn.incident;
-        let mut moments = vec![incident.span.0, incident.span.1];
+        let mut times = vec![incident.span.0, incident.span.1];
         for vote in &incident.votes {
-            moments.extend([Some(vote.sent), vote.arrived].into_iter().flatten());
+            times.extend([Some(vote.sent), vote.arrived].into_iter().flatten());
         }
         for finding in &incident.findings {
-            moments.extend([Some(finding.from), finding.until].into_iter().flatten());
+            times.extend([Some(finding.from), finding.until].into_iter().flatten());
         }
-        let stretches = incident.lanes.iter().flatten();
-        moments.extend(stretches.map(|stretch| stretch.from));
+        let intervals = incident.lanes.iter().flatten();
+        times.extend(intervals.map(|interval| interval.from));
         let (from, to) = drawn.span();
-        let moments = moments.into_iter().map(|at| drawn.time(at));
-        let moments: BTreeSet<SimTime> = moments
+        let times = times.into_iter().map(|at| drawn.sim_time(at));
+        let times: BTreeSet<SimTime> = times
             .filter(|at| (from..=to).contains(at))
             .collect_by_insert();
-        Pace {
-            moments: moments.into_iter().collect(),
+        AdaptiveSpeed {
+            event_times: times.into_iter().collect(),
         }
     }
 
     /// The speed, in microseconds of the logs per millisecond, and the moment until which it stays the same.
-    pub fn at(&self, now: SimTime) -> (f64, SimTime) {
-        let after = self.moments.partition_point(|at| *at <= now);
-        let Some(next) = self.moments.get(after) else {
+    pub fn speed_at(&self, now: SimTime) -> (f64, SimTime) {
+        let after = self.event_times.partition_point(|at| *at <= now);
+        let Some(next) = self.event_times.get(after) else {
             return (0.0, now);
         };
         let before = after
             .checked_sub(1)
-            .map_or(SimTime::ZERO, |before| self.moments[before]);
+            .map_or(SimTime::ZERO, |before| self.event_times[before]);
         let gap = next.since(before).max(1) as f64;
         (
-            gap / (UNIT_MS * (1.0 + gap / SHORT_US).log10()).max(1.0),
+            gap / (PLAYBACK_UNIT_MS * (1.0 + gap / BASE_GAP_US).log10()).max(1.0),
             *next,
         )
     }
 
-    /// Where the playhead is after `wall_us` microseconds of real time. `faster`: a factor for the speed.
-    pub fn pass(&self, mut now: SimTime, wall_us: u64, faster: f64) -> SimTime {
-        let mut left_ms = wall_us as f64 / 1_000.0 * faster;
+    /// Where the playhead is after `wall_us` microseconds of real time. `factor`: a factor for the speed.
+    pub fn advance(&self, mut now: SimTime, wall_us: u64, factor: f64) -> SimTime {
+        let mut left_ms = wall_us as f64 / 1_000.0 * factor;
         while left_ms > 0.0 {
-            let (rate, next) = self.at(now);
+            let (rate, next) = self.speed_at(now);
             if rate == 0.0 {
                 return now;
             }
@@ -75,12 +75,12 @@ impl Pace {
     }
 
     /// The next moment at which something happens, or the previous one.
-    pub fn step(&self, now: SimTime, forward: bool) -> Option<SimTime> {
+    pub fn adjacent_event(&self, now: SimTime, forward: bool) -> Option<SimTime> {
         match forward {
             true => self
-                .moments
-                .get(self.moments.partition_point(|at| *at <= now)),
-            false => self.moments[..self.moments.partition_point(|at| *at < now)].last(),
+                .event_times
+                .get(self.event_times.partition_point(|at| *at <= now)),
+            false => self.event_times[..self.event_times.partition_point(|at| *at < now)].last(),
         }
         .copied()
     }
