@@ -4,7 +4,7 @@ use super::content::{Content, Document};
 use super::faq::plain_cluster;
 use super::static_page::Draft;
 use crate::ui::tools::lesson::term_name;
-use crate::view::lesson::{Introduction, introductions};
+use crate::view::lesson::{TermIntroduction, introductions};
 use crate::words::glossary::{Term, terms};
 use crate::words::{language, slug, tr};
 use yew::prelude::*;
@@ -59,7 +59,7 @@ fn entry(term: &Term, link: Option<Html>) -> Html {
     }
 }
 
-fn lesson_link(introduction: &Introduction, lessons: &[&Document]) -> Html {
+fn lesson_link(introduction: &TermIntroduction, lessons: &[&Document]) -> Html {
     let lesson = lessons[introduction.lesson];
     let (name, step, code) = (&lesson.name, introduction.step + 1, language().code());
     let text = tr!(

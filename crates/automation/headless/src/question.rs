@@ -1,6 +1,6 @@
 //! Checks of questions, and their optional `story.txt`.
 
-use quorum_lesson_view::{STORY_BEGINS, question_flaws, story};
+use quorum_lesson_view::{SCENE_HEADER, animation_rows, lint_faq};
 use quorum_lessons::{Lesson, Lint};
 use std::path::Path;
 
@@ -14,18 +14,18 @@ pub(super) fn check(lesson: &Lesson, path: &Path, writes: bool) -> Vec<Lint> {
     let kept = std::fs::read_to_string(&file).ok();
     // Git may have changed the ends of its lines.
     let kept = kept.map(|text| text.replace("\r\n", "\n"));
-    let kept = kept.filter(|text| text.starts_with(STORY_BEGINS));
+    let kept = kept.filter(|text| text.starts_with(SCENE_HEADER));
     if kept.is_none() && !writes {
         let is_in_faq = path.with_file_name("../questions.json").exists();
         return if is_in_faq {
-            question_flaws(lesson)
+            lint_faq(lesson)
         } else {
             Vec::new()
         };
     }
-    let mut flaws = question_flaws(lesson);
+    let mut flaws = lint_faq(lesson);
     // The other checks say why a story fails.
-    if let (true, Ok(played)) = (flaws.is_empty(), story(lesson)) {
+    if let (true, Ok(played)) = (flaws.is_empty(), animation_rows(lesson)) {
         let message = match writes {
             true => std::fs::write(&file, &played)
                 .err()

@@ -1,19 +1,21 @@
 //! A lesson as it is drawn: its texts, its timeline, and what the members have stored.
 
-mod address;
-mod harm;
-mod line;
+mod animation;
+mod deprecated;
+mod faq;
+mod key_table;
 mod page;
-mod question;
-mod stored;
-mod story;
+mod rule_impact;
 mod terms;
+mod timeline;
+mod url;
 
-pub use address::{addresses, beside, glossary_url, page_of, questions};
-pub use harm::{Exchange, Harm, harm};
-pub use line::{Bar, LessonLine, Reign, line, reigns};
-pub use page::{LessonPage, Words, page, script, visible_script};
-pub use question::question_flaws;
-pub use stored::{Spoken, StoredKeys, newest_revision, spoken, stored};
-pub use story::{STORY_BEGINS, story};
-pub use terms::{Introduction, introductions, key_terms, premature_terms};
+pub use animation::{SCENE_HEADER, animation_rows};
+pub use deprecated::*;
+pub use faq::lint_faq;
+pub use key_table::{MentionedRows, StoredKeys, mentioned_rows, newest_revision, stored_keys};
+pub use page::{LessonPage, PageText, page, step_script, visible_script};
+pub use rule_impact::{ClientExchange, RuleImpact, rule_impact};
+pub use terms::{TermIntroduction, introductions, key_terms, premature_terms};
+pub use timeline::{LeaderBar, LeaderChange, LessonTimeline, leader_changes, timeline};
+pub use url::{faq_url, glossary_url, page_url, resolve_link, source_urls};

@@ -9,7 +9,7 @@ use std::ops::Range;
 
 /// A text, and what it refers to.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Words {
+pub struct PageText {
     pub text: Text,
     /// What has a halo for each mark of the text.
     pub halos: Vec<Highlight>,
@@ -27,19 +27,19 @@ pub struct LessonPage {
     /// The heading of the step.
     pub heading: String,
     /// What is read first.
-    pub text: Words,
+    pub text: PageText,
     /// The question, and its answers.
-    pub question: Option<(Words, Vec<Vec<StyledSpan>>)>,
+    pub question: Option<(PageText, Vec<Vec<StyledSpan>>)>,
     /// The chosen answer, as a place among the answers.
     pub answer: Option<usize>,
     /// The reply to the chosen answer, and whether that answer is right.
-    pub reply: Option<(Words, bool)>,
+    pub reply: Option<(PageText, bool)>,
     /// The right answer, once the run has shown it.
     pub right: Option<usize>,
     /// The goals of the task, and how many of them are reached.
     pub goals: (Vec<Vec<StyledSpan>>, usize),
     /// The hints that were given.
-    pub hints: Vec<Words>,
+    pub hints: Vec<PageText>,
     pub phase: StepPhase,
     /// The label of the button that goes forward.
     pub forward: ForwardLabel,
@@ -53,10 +53,10 @@ pub struct LessonPage {
     pub end: (String, Option<String>),
 }
 
-fn words(read: HighlightedText<'_>, lit: bool) -> Words {
-    Words {
-        text: read.text.clone(),
-        halos: read.halos.to_vec(),
+fn page_text(source: HighlightedText<'_>, lit: bool) -> PageText {
+    PageText {
+        text: source.text.clone(),
+        halos: source.halos.to_vec(),
         lit,
     }
 }
@@ -66,26 +66,26 @@ pub fn page(guide: &Guide, session: &Session) -> LessonPage {
     let (phase, lesson) = (guide.phase(), guide.lesson());
     let hints = guide.revealed_hints();
     let is_exploring = guide.is_exploring(session);
-    let reads = match phase {
+    let is_reading = match phase {
         StepPhase::Reading | StepPhase::Asking => true,
         StepPhase::Doing => hints.is_empty(),
         _ => false,
     };
-    let lit = reads && !is_exploring;
+    let lit = is_reading && !is_exploring;
     let question = guide.question().map(|question| {
         let choices = question.choices.iter().map(|choice| choice.text.clone());
-        let read = HighlightedText {
+        let source = HighlightedText {
             text: &question.text,
             halos: &guide.played_step().question,
         };
-        (words(read, lit), choices.collect())
+        (page_text(source, lit), choices.collect())
     });
     let reply = guide.feedback().map(|reply| {
         let chosen = guide
             .chosen_answer()
             .and_then(|at| guide.question()?.choices.get(at));
         let is_right = chosen.is_some_and(|choice| choice.is_right);
-        (words(reply, !is_exploring), is_right)
+        (page_text(reply, !is_exploring), is_right)
     });
     let right = reply.as_ref().and_then(|_| {
         let mut choices = guide.question()?.choices.iter();
@@ -97,7 +97,7 @@ pub fn page(guide: &Guide, session: &Session) -> LessonPage {
         title: lesson.title.clone(),
         step: (guide.step_index() + 1, lesson.steps.len()),
         heading: guide.step().title.clone(),
-        text: words(guide.text(), lit),
+        text: page_text(guide.text(), lit),
         question,
         answer: guide.chosen_answer(),
         reply,
@@ -109,10 +109,10 @@ pub fn page(guide: &Guide, session: &Session) -> LessonPage {
         hints: hints
             .into_iter()
             .enumerate()
-            .map(|(place, hint)| {
-                words(
+            .map(|(index, hint)| {
+                page_text(
                     hint,
-                    place + 1 == last && phase == StepPhase::Doing && !is_exploring,
+                    index + 1 == last && phase == StepPhase::Doing && !is_exploring,
                 )
             })
             .collect(),
@@ -126,7 +126,7 @@ pub fn page(guide: &Guide, session: &Session) -> LessonPage {
 }
 
 /// The story of a step as it is written in the lesson's file; empty if it has none.
-pub fn script(text: &str, lesson: &Lesson, step: usize) -> String {
+pub fn step_script(text: &str, lesson: &Lesson, step: usize) -> String {
     let Some(first) = lesson.steps.get(step).map(|step| step.line) else {
         return String::new();
     };
@@ -136,7 +136,7 @@ pub fn script(text: &str, lesson: &Lesson, step: usize) -> String {
         .map_or(usize::MAX, |next| next.line);
     // What comes before the first step is its story, too: it says which cluster this is.
     let from = if step == 0 { 1 } else { first };
-    statements(text, from..next)
+    extract_script(text, from..next)
 }
 
 /// Returns the script that the student may see in the guide's step. Until a task is done or a question is answered, a comment
@@ -145,17 +145,17 @@ pub fn visible_script(text: &str, guide: &Guide) -> String {
     let comment = match guide.phase() {
         StepPhase::Doing | StepPhase::Showing => tr!("lesson.script-after-task"),
         StepPhase::Asking => tr!("lesson.script-after-answer"),
-        _ => return script(text, guide.lesson(), guide.step_index()),
+        _ => return step_script(text, guide.lesson(), guide.step_index()),
     };
     let setup = match guide.step_index() {
-        0 => statements(text, 1..guide.step().line),
+        0 => extract_script(text, 1..guide.step().line),
         _ => String::new(),
     };
     format!("{setup}# {comment}\n")
 }
 
 /// Returns the contents of the `quorum` blocks in these lines, which are numbered from 1.
-fn statements(text: &str, lines: Range<usize>) -> String {
+fn extract_script(text: &str, lines: Range<usize>) -> String {
     let lines = text.lines().skip(lines.start - 1).take(lines.len());
     let mut inside = false;
     let mut script = String::new();
@@ -202,7 +202,7 @@ Words.
 ";
 
     #[test]
-    fn the_words_are_lit_until_an_answer_is_chosen_and_then_its_reply() {
+    fn highlights_move_from_question_to_feedback_on_answer() {
         let lesson = Lesson::parse(LESSON).unwrap();
         let (mut session, played) = play(&lesson).unwrap();
         let mut guide = Guide::new(lesson, played, &mut session);
@@ -236,13 +236,13 @@ Words.
     }
 
     #[test]
-    fn the_script_of_a_step_is_what_its_file_has() {
+    fn step_script_matches_lesson_source() {
         let lesson = Lesson::parse(LESSON).unwrap();
-        let first = script(LESSON, &lesson, 0);
+        let first = step_script(LESSON, &lesson, 0);
         assert!(
             first.starts_with("start 2 members seed 7\n")
                 && first.ends_with("crash old\nwait 100ms\n")
         );
-        assert_eq!(script(LESSON, &lesson, 1), "");
+        assert_eq!(step_script(LESSON, &lesson, 1), "");
     }
 }

@@ -6,7 +6,7 @@ use quorum_words::glossary::{Term, find_mentions, lookup};
 /// The step at which a course first introduces a term.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub struct Introduction {
+pub struct TermIntroduction {
     pub term: &'static Term,
     /// The index of the lesson in the course.
     pub lesson: usize,
@@ -17,18 +17,18 @@ pub struct Introduction {
 /// Returns the terms that a lesson's file introduces, in order of appearance.
 pub fn key_terms(source: &str) -> Vec<&'static Term> {
     let introductions = introductions(&[source]).into_iter();
-    introductions.map(|it| it.term).collect()
+    introductions.map(|intro| intro.term).collect()
 }
 
 /// Finds the first introduction of each term in a course, given the files of its lessons in order.
-pub fn introductions(course: &[&str]) -> Vec<Introduction> {
-    let mut found: Vec<Introduction> = Vec::new();
+pub fn introductions(course: &[&str]) -> Vec<TermIntroduction> {
+    let mut found: Vec<TermIntroduction> = Vec::new();
     for (lesson, source) in course.iter().enumerate() {
         for (step, prose) in extract_prose(source).iter().enumerate() {
             let bold = prose.essential.iter().filter(|span| span.strong);
             for term in bold.filter_map(|span| lookup(&span.text)) {
-                if found.iter().all(|it| it.term.key != term.key) {
-                    found.push(Introduction { term, lesson, step });
+                if found.iter().all(|intro| intro.term.key != term.key) {
+                    found.push(TermIntroduction { term, lesson, step });
                 }
             }
         }
@@ -42,17 +42,19 @@ pub fn introductions(course: &[&str]) -> Vec<Introduction> {
 pub fn premature_terms(course: &[(&str, &str)]) -> Vec<(usize, Lint)> {
     let sources: Vec<&str> = course.iter().map(|(_, source)| *source).collect();
     let introductions = introductions(&sources);
-    let mut flaws = Vec::new();
+    let mut lints = Vec::new();
     for (lesson, source) in sources.iter().enumerate() {
         for (step, prose) in extract_prose(source).iter().enumerate() {
             for term in used_terms(prose) {
-                let introduction = introductions.iter().find(|it| it.term.key == term.key);
+                let introduction = introductions
+                    .iter()
+                    .find(|intro| intro.term.key == term.key);
                 let problem = match introduction {
-                    Some(it) if (it.lesson, it.step) <= (lesson, step) => continue,
-                    Some(it) => format!(
+                    Some(intro) if (intro.lesson, intro.step) <= (lesson, step) => continue,
+                    Some(intro) => format!(
                         "before `{}` introduces it in step {}",
-                        course[it.lesson].0,
-                        it.step + 1
+                        course[intro.lesson].0,
+                        intro.step + 1
                     ),
                     None => "but no lesson introduces it".to_owned(),
                 };
@@ -61,11 +63,11 @@ pub fn premature_terms(course: &[(&str, &str)]) -> Vec<(usize, Lint)> {
                     term.name
                 );
                 let line = prose.line;
-                flaws.push((lesson, Lint { line, message }));
+                lints.push((lesson, Lint { line, message }));
             }
         }
     }
-    flaws
+    lints
 }
 
 /// Returns the terms that a step uses, each once. Commands and the titles of linked lessons don't count.
@@ -91,7 +93,10 @@ mod tests {
     const SCRIPT: &str = "```quorum\nwait 1ms\n```\n";
 
     fn lesson(steps: &[&str]) -> String {
-        let steps: Vec<String> = steps.iter().map(|it| format!("## Step\n{it}\n")).collect();
+        let steps: Vec<String> = steps
+            .iter()
+            .map(|text| format!("## Step\n{text}\n"))
+            .collect();
         let start = "```quorum\nstart 3 members\n```\n";
         let source = format!(
             "---\ntitle: Quotas\nminutes: 1\nlearn: L.\n---\n{start}{}",
@@ -101,15 +106,15 @@ mod tests {
         source
     }
 
-    fn names(source: &str) -> Vec<&str> {
+    fn term_names(source: &str) -> Vec<&str> {
         key_terms(source).iter().map(|term| term.name).collect()
     }
 
-    fn messages(course: &[(&str, &str)]) -> Vec<(usize, usize, String)> {
-        let flaws = premature_terms(course).into_iter();
+    fn lint_messages(course: &[(&str, &str)]) -> Vec<(usize, usize, String)> {
+        let lints = premature_terms(course).into_iter();
         let first_sentence = |text: &str| text.split(". ").next().unwrap().to_owned();
-        flaws
-            .map(|(lesson, flaw)| (lesson, flaw.line, first_sentence(&flaw.message)))
+        lints
+            .map(|(lesson, lint)| (lesson, lint.line, first_sentence(&lint.message)))
             .collect()
     }
 
@@ -119,7 +124,7 @@ mod tests {
             "A leader sends **heartbeats**. **Look** at **the quorum**.",
             "A **quorum**, and another **heartbeat**.",
         ]);
-        assert_eq!(names(&source), ["heartbeat", "quorum"]);
+        assert_eq!(term_names(&source), ["heartbeat", "quorum"]);
     }
 
     #[test]
@@ -130,7 +135,7 @@ mod tests {
             &format!("{ask}{SCRIPT}A **snapshot**.\n{SCRIPT}"),
             &format!("Text.\n{task}{SCRIPT}A **learner**."),
         ]);
-        assert_eq!(names(&source), ["lease", "learner"]);
+        assert_eq!(term_names(&source), ["lease", "learner"]);
     }
 
     #[test]
@@ -138,7 +143,7 @@ mod tests {
         let ask = "```ask\nas infra3\nVote?\n- Yes. | A **lock**.\n+ No. | **ReadIndex**.\n```\n";
         let rule = "**Vote once.** **Election Safety**: one leader.";
         let source = lesson(&[&format!("{ask}{SCRIPT}{rule}")]);
-        assert_eq!(names(&source), ["ReadIndex", "Election Safety"]);
+        assert_eq!(term_names(&source), ["ReadIndex", "Election Safety"]);
     }
 
     #[test]
@@ -149,7 +154,7 @@ mod tests {
         let early = format!("{uses} “heartbeat” before `second` introduces it in step 2");
         let never = format!("{uses} “alarm” but no lesson introduces it");
         assert_eq!(
-            messages(&[("first", &first), ("second", &second)]),
+            lint_messages(&[("first", &first), ("second", &second)]),
             [(0, 9, early), (0, 11, never)]
         );
     }
@@ -157,6 +162,6 @@ mod tests {
     #[test]
     fn commands_and_links_to_lessons_may_name_later_terms() {
         let source = lesson(&["A **quota**. `snapshot save`, [Leases](../leases/en.md)"]);
-        assert_eq!(messages(&[("only", &source)]), []);
+        assert_eq!(lint_messages(&[("only", &source)]), []);
     }
 }

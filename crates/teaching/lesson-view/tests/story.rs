@@ -1,6 +1,6 @@
 //! What the pages of questions play of a run.
 
-use quorum_lesson_view::story;
+use quorum_lesson_view::animation_rows;
 use quorum_lessons::Lesson;
 use quorum_timeline::Saved;
 use quorum_view::{RoleView, frame};
@@ -12,24 +12,27 @@ fn scenes(start: &str, steps: &[&str]) -> Vec<Vec<String>> {
         text += &format!("## Step\n\nText.\n\n```quorum\n{step}\n```\n");
     }
     let lesson = Lesson::parse(&text).unwrap_or_else(|errors| panic!("{}", errors.render("test")));
-    let told = story(&lesson).unwrap();
-    let scenes = told.split("0 scene\n").skip(1);
+    let text = animation_rows(&lesson).unwrap();
+    let scenes = text.split("0 scene\n").skip(1);
     let rows = |scene: &str| scene.lines().map(str::to_owned).collect();
     scenes.map(rows).collect()
 }
 
 /// Whether rows that end so come in this order.
-fn come_in_order(rows: &[String], ends: &[&str]) -> bool {
+fn appear_in_order(rows: &[String], ends: &[&str]) -> bool {
     let mut rows = rows.iter();
     ends.iter().all(|end| rows.any(|row| row.ends_with(end)))
 }
 
-const THREE: &str =
+const THREE_MEMBERS: &str =
     "start 3 members seed 1\nwait until infra1 leads\nwait until entry 1 is applied at all";
 
 #[test]
-fn a_client_asks_waits_and_gets_its_answer_when_a_majority_has_the_write() {
-    let scenes = scenes(THREE, &["put name joe via infra1\nwait until answer is OK"]);
+fn client_gets_response_after_write_commits() {
+    let scenes = scenes(
+        THREE_MEMBERS,
+        &["put name joe via infra1\nwait until answer is OK"],
+    );
     let expected = [
         "0 member 1 leader 1",
         "500 asks A 1 put name joe",
@@ -38,13 +41,13 @@ fn a_client_asks_waits_and_gets_its_answer_when_a_majority_has_the_write() {
         "member 1 leader 1 =joe",
         "gets A ok OK",
     ];
-    assert!(come_in_order(&scenes[0], &expected), "{:#?}", scenes[0]);
+    assert!(appear_in_order(&scenes[0], &expected), "{:#?}", scenes[0]);
 }
 
 #[test]
-fn a_message_is_lost_where_its_receiver_is_down_even_if_the_scene_ends_before() {
+fn message_to_crashed_member_is_lost_even_after_scene_end() {
     let scenes = scenes(
-        THREE,
+        THREE_MEMBERS,
         &[
             "crash infra3\nput name joe via infra1\nwait 6ms",
             "wait until answer is OK",
@@ -60,9 +63,9 @@ fn a_message_is_lost_where_its_receiver_is_down_even_if_the_scene_ends_before() 
 }
 
 #[test]
-fn a_scene_tells_what_changes_in_its_own_step() {
+fn scene_lists_only_changes_of_its_step() {
     let steps = ["crash infra2\nwait 1ms", "crash infra3\nwait 1ms"];
-    let scenes = scenes(THREE, &steps);
+    let scenes = scenes(THREE_MEMBERS, &steps);
     let crashes = |scene: &Vec<String>| scene.iter().filter(|row| row.contains("crashed")).count();
     assert_eq!(scenes.iter().map(crashes).collect::<Vec<_>>(), [1, 1]);
     assert!(
@@ -74,20 +77,20 @@ fn a_scene_tells_what_changes_in_its_own_step() {
 #[test]
 fn a_member_that_was_removed_is_gone() {
     let scenes = scenes(
-        THREE,
+        THREE_MEMBERS,
         &["crash infra3\nremove infra3 via infra1\nwait until answer is OK"],
     );
     assert!(
-        come_in_order(&scenes[0], &["member 3 crashed 1", "member 3 gone 0"]),
+        appear_in_order(&scenes[0], &["member 3 crashed 1", "member 3 gone 0"]),
         "{:#?}",
         scenes[0]
     );
 }
 
 #[test]
-fn the_link_of_a_scene_opens_the_run_at_its_end_and_nothing_is_planned() {
+fn scene_link_opens_run_at_scene_end_without_later_actions() {
     let scenes = scenes(
-        THREE,
+        THREE_MEMBERS,
         &[
             "crash infra2\nwait 1ms",
             "restart infra2\nwait until infra2 is follower",

@@ -1,7 +1,7 @@
 //! The course and the FAQ, parsed from the files of `lessons/` and `questions/` and checked for consistency.
 
 use crate::lessons::{Lesson, compare_translation};
-use crate::view::lesson::{question_flaws, story as play_story};
+use crate::view::lesson::{animation_rows, lint_faq};
 use crate::words::{Language, language};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -141,7 +141,7 @@ impl Question {
         } in &document.translations
         {
             let flaws = [
-                question_flaws(lesson),
+                lint_faq(lesson),
                 compare_translation(lesson, &document.translations[0].lesson),
             ];
             if let Some(flaw) = flaws.iter().flatten().next() {
@@ -153,7 +153,7 @@ impl Question {
                 ));
             }
         }
-        let rows = play_story(&document.translations[0].lesson)
+        let rows = animation_rows(&document.translations[0].lesson)
             .map_err(|failure| format!("{folder}/en.md does not play: {failure}"))?;
         let scenes = story::parse(&rows)
             .map_err(|row| format!("{folder}: the FAQ cannot show this event: {row}"))?;

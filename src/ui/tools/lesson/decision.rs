@@ -4,7 +4,7 @@ use super::{Open, State};
 use crate::lessons::{Guide, Moral, PlayedDecision, StepPhase, StyledSpan};
 use crate::ui::elements::button;
 use crate::ui::run::{Navigation, Run};
-use crate::view::lesson::{Exchange, Harm, Words};
+use crate::view::lesson::{ClientExchange, PageText, RuleImpact};
 use crate::view::rules;
 use crate::words::tr;
 use yew::prelude::*;
@@ -60,7 +60,7 @@ fn verdict(open: &Open) -> Option<(&'static str, Vec<StyledSpan>)> {
     let guide = &open.guide;
     let moral = guide.moral(guide.step_index());
     match &open.harm {
-        Some(Harm {
+        Some(RuleImpact {
             broken: Some(broken),
             ..
         }) => {
@@ -101,7 +101,7 @@ pub(super) fn outcome(open: &Open) -> Html {
     }
 }
 
-fn exchange(one: &Exchange) -> Html {
+fn exchange(one: &ClientExchange) -> Html {
     html! {
         <li data-bad={one.is_bad.to_string()}>
             <span>{one.client.clone()}</span>{" "}<code>{one.command.clone()}</code>{" "}<b>{one.answer.clone()}</b>
@@ -148,5 +148,5 @@ pub fn morals(state: &State) -> Html {
 }
 
 fn spans(spans: &[StyledSpan]) -> Html {
-    super::words::spans(spans, &Words::default(), "")
+    super::words::spans(spans, &PageText::default(), "")
 }

@@ -147,7 +147,9 @@ impl State {
         };
         let guide = &open.guide;
         let is_over = guide.broken_rule().is_some() && guide.phase() == StepPhase::Stopped;
-        open.harm = is_over.then(|| view::harm(guide, &run.session)).flatten();
+        open.harm = is_over
+            .then(|| view::rule_impact(guide, &run.session))
+            .flatten();
         self.said = words::said(&view::page(guide, &run.session)) + &decision::said(open);
     }
 }

@@ -13,7 +13,7 @@ use crate::script::Failure;
 use crate::ui::run::{Effect, Navigation, Run, ViewId};
 use crate::view::Wording;
 use crate::view::embed::EmbedContent;
-use crate::view::lesson::{self as view, addresses};
+use crate::view::lesson::{self as view, source_urls};
 use crate::view::proofs::Assignment;
 use crate::words::{key, language, tr_with};
 use std::collections::BTreeSet;
@@ -30,7 +30,7 @@ impl State {
         if let Some(handout) = SharedLesson::from_link(&name) {
             return self.take(handout, run);
         }
-        let [address, _] = addresses(&name);
+        let [address, _] = source_urls(&name);
         run.ask(Effect::load(address, Message::Loaded));
         (self.trouble, self.wanted) = (None, Some(name));
     }
@@ -97,11 +97,11 @@ impl State {
 
     /// Takes a text that has been loaded, if it belongs to the lesson that was asked for.
     pub(super) fn take_text(&mut self, from: &str, text: Result<String, String>, run: &mut Run) {
-        let is_wanted = |name: &mut String| addresses(name).iter().any(|address| address == from);
+        let is_wanted = |name: &mut String| source_urls(name).iter().any(|address| address == from);
         let Some(name) = self.wanted.take_if(is_wanted) else {
             return;
         };
-        let [_, first] = addresses(&name);
+        let [_, first] = source_urls(&name);
         match text {
             Ok(text) => self.read(name.clone(), name, from, text, run),
             Err(_) if from != first => {
@@ -152,7 +152,7 @@ impl State {
         let failed = |failure: Failure| failure.to_string();
         let (run_of_lesson, played) =
             play_with_edition_fallback(&mut lesson, &text).map_err(failed)?;
-        let reigns = view::reigns(&run_of_lesson);
+        let reigns = view::leader_changes(&run_of_lesson);
         let (mut session, mut guide) = match self.kept.take() {
             Some(mut kept) => {
                 let guide = Guide::resume(lesson, step, &mut kept).map_err(failed)?;

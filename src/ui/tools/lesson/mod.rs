@@ -49,7 +49,7 @@ use crate::timeline::{OpenError, Position, RecordedAction, Saved, Session};
 use crate::ui::browser::Listed;
 use crate::ui::pace::Shared;
 use crate::ui::run::{Chunk, Highlights, Priority, Run, Tool};
-use crate::view::lesson::{self as view, Harm, LessonLine, LessonPage, Reign};
+use crate::view::lesson::{self as view, LeaderChange, LessonPage, LessonTimeline, RuleImpact};
 use crate::view::proofs::Assignment;
 use crate::words::glossary::Term;
 use pace::Pace;
@@ -117,7 +117,7 @@ struct Open {
     text: String,
     guide: Guide,
     /// Who led its run, and when.
-    reigns: Vec<Reign>,
+    reigns: Vec<LeaderChange>,
     /// How far the learner has seen its run.
     seen: Position,
     /// The text below the story of each step: what is read while the run goes on, or when a task is done.
@@ -129,7 +129,7 @@ struct Open {
     /// The run of the guide that the page knows: see [`Guide::session_generation`].
     runs: u64,
     /// What has come of the rule that the learner has broken, once the run has stopped.
-    harm: Option<Harm>,
+    harm: Option<RuleImpact>,
     /// The steps in which the learner has broken a rule.
     tried: BTreeSet<usize>,
 }
@@ -170,7 +170,7 @@ pub struct State {
     puzzle: Option<Puzzle>,
     /// Whether somebody has asked for a hint who only has to wait.
     needs_time: bool,
-    line: LessonLine,
+    line: LessonTimeline,
     /// What the text refers to.
     pub highlights: Shared<Highlights>,
     /// The newest revision when the step began.
@@ -242,7 +242,7 @@ impl Tool for State {
         // Who has led is known of one run only, and a member that decides cannot know it.
         let tells = guide.lesson().has_one_cluster() && !guide.has_decisions();
         let reigns = if tells { &open.reigns[..] } else { &[] };
-        self.line = view::line(guide.played(), reigns, open.seen, here);
+        self.line = view::timeline(guide.played(), reigns, open.seen, here);
         // There, *Start again* leads back.
         page.is_exploring &= !guide.is_puzzle();
         self.page = Some(page);

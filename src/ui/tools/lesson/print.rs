@@ -8,7 +8,7 @@ use crate::lessons::{Guide, UiPart, explain_prompts, play_with_edition_fallback}
 use crate::raft::NodeId;
 use crate::ui::pace::Shared;
 use crate::ui::run::{Highlights, Run};
-use crate::view::lesson::{self as view, LessonPage, Words};
+use crate::view::lesson::{self as view, LessonPage, PageText};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -46,9 +46,9 @@ pub fn printed(state: &State) -> Option<Vec<PrintedStep>> {
             }));
             let explain = question.map(|text| {
                 let question = words(
-                    &Words {
+                    &PageText {
                         text,
-                        ..Words::default()
+                        ..PageText::default()
                     },
                     &open.address,
                 );
@@ -81,7 +81,7 @@ fn step_words(page: &LessonPage, address: &str) -> Html {
     });
     let goals = page.goals.0.iter().map(|goal| match goal.is_empty() {
         true => html! { <li>{tr!("lesson.goal")}</li> },
-        false => html! { <li>{spans(goal, &Words::default(), address)}</li> },
+        false => html! { <li>{spans(goal, &PageText::default(), address)}</li> },
     });
     html! {
         <>

@@ -10,7 +10,7 @@ use crate::ui::browser::{home, recall};
 use crate::ui::elements::{Dialog, LinkField, button, click, close_button, copied_words, typing};
 use crate::ui::run::{Effect, Run, ask};
 use crate::view::Wording;
-use crate::view::lesson::Words;
+use crate::view::lesson::PageText;
 use crate::view::proofs::{Assignment, Column};
 use crate::words::{key, tr};
 use yew::prelude::*;
@@ -164,9 +164,9 @@ fn field(id: &str, asked: Option<(usize, &Text)>, open: &Open) -> Html {
     let id = format!("{id}-{}", step.map_or(0, |step| step + 1));
     let question = match asked {
         Some((_, text)) => words(
-            &Words {
+            &PageText {
                 text: text.clone(),
-                ..Words::default()
+                ..PageText::default()
             },
             &open.address,
         ),

@@ -7,7 +7,7 @@ use crate::lessons::{Guide, HelpOutcome, StepPhase, StyledSpan};
 use crate::timeline::Session;
 use crate::ui::elements::button;
 use crate::ui::run::Run;
-use crate::view::lesson::{LessonPage, Words};
+use crate::view::lesson::{LessonPage, PageText};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -116,7 +116,7 @@ pub fn advice(page: &LessonPage, puzzle: &Puzzle, open: &Open, state: &State) ->
             <div class="lesson-hint" data-testid="hint">
                 if let Some(hint) = hint { {words(hint, &open.address)} }
                 {for notes.map(|note| html! { <p>{note}</p> })}
-                if let Some(why) = &puzzle.near_miss { <p data-testid="almost">{spans(why, &Words::default(), &open.address)}</p> }
+                if let Some(why) = &puzzle.near_miss { <p data-testid="almost">{spans(why, &PageText::default(), &open.address)}</p> }
             </div>
         </Feedback>
     }

@@ -14,7 +14,7 @@ use crate::lessons::{StepPhase, StyledSpan};
 use crate::ui::browser::{can_fill_screen, fill_screen, home, site};
 use crate::ui::elements::{button, click, close_definition, marks};
 use crate::view::embed::EmbedContent;
-use crate::view::lesson::{LessonPage, Words, glossary_url, visible_script};
+use crate::view::lesson::{LessonPage, PageText, glossary_url, visible_script};
 use crate::words::tr;
 use yew::prelude::*;
 
@@ -113,9 +113,9 @@ fn afterword(open: &Open, otherwise: &'static str) -> Html {
     let said = open.afterwords.get(open.guide.step_index());
     match said.filter(|text| !text.blocks.is_empty()) {
         Some(text) => {
-            let read = Words {
+            let read = PageText {
                 text: text.clone(),
-                ..Words::default()
+                ..PageText::default()
             };
             words(&read, &open.address)
         }
@@ -201,7 +201,7 @@ fn goals(page: &LessonPage, open: &Open) -> Html {
     if goals.is_empty() {
         return Html::default();
     }
-    let nothing = Words::default();
+    let nothing = PageText::default();
     let goals = goals.iter().enumerate().map(|(place, goal)| {
         let is_reached = place < *reached;
         let sign = if is_reached { "✓" } else { "" };

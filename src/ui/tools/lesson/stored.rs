@@ -10,13 +10,13 @@ use yew::prelude::*;
 
 pub fn stored(state: &State, run: &Run) -> Html {
     let world = run.session.world();
-    let stored = lesson::stored(world);
+    let stored = lesson::stored_keys(world);
     let page = state
         .page
         .as_ref()
         .filter(|_| run.highlights.part(UiPart::Keys));
-    let spoken = page.map_or_else(lesson::Spoken::default, |page| {
-        lesson::spoken(page, world, state.began)
+    let spoken = page.map_or_else(lesson::MentionedRows::default, |page| {
+        lesson::mentioned_rows(page, world, state.began)
     });
     let members = stored.members.iter().map(|(member, term, _)| {
         html! { <th scope="col" class="name" style={term_style(*term)}>{run.frame.names.member(*member)}</th> }

@@ -7,11 +7,11 @@ use crate::ui::elements::{CommandText, click};
 use crate::ui::run::Navigation;
 use crate::view::commands::CommandTarget;
 use crate::view::embed::EmbedContent;
-use crate::view::lesson::{LessonPage, Words, beside};
+use crate::view::lesson::{LessonPage, PageText, resolve_link};
 use yew::prelude::*;
 
 /// Renders paragraphs, lists, tables and code. `from` is the address of the lesson.
-pub fn words(words: &Words, from: &str) -> Html {
+pub fn words(words: &PageText, from: &str) -> Html {
     let blocks = words.text.blocks.iter().map(|block| match block {
         Block::Paragraph(line) => html! { <p>{spans(line, words, from)}</p> },
         Block::List(start, items) => {
@@ -31,7 +31,7 @@ pub fn words(words: &Words, from: &str) -> Html {
     blocks.collect()
 }
 
-fn table(rows: &[Vec<Vec<StyledSpan>>], words: &Words, from: &str) -> Html {
+fn table(rows: &[Vec<Vec<StyledSpan>>], words: &PageText, from: &str) -> Html {
     let Some((head, rows)) = rows.split_first() else {
         return Html::default();
     };
@@ -48,7 +48,7 @@ fn table(rows: &[Vec<Vec<StyledSpan>>], words: &Words, from: &str) -> Html {
 }
 
 /// Renders the words of a line. `from` is the address of the lesson.
-pub fn spans(line: &[StyledSpan], words: &Words, from: &str) -> Html {
+pub fn spans(line: &[StyledSpan], words: &PageText, from: &str) -> Html {
     const MARKS: [char; 7] = ['.', ',', ':', ';', '?', '!', ')'];
     let (mut taken, mut terms) = (0, Vec::new());
     let each = line.iter().enumerate().map(|(place, span)| {
@@ -80,10 +80,10 @@ pub fn spans(line: &[StyledSpan], words: &Words, from: &str) -> Html {
     each.collect()
 }
 
-fn linked(text: Html, link: &Link, words: &Words, from: &str) -> Html {
+fn linked(text: Html, link: &Link, words: &PageText, from: &str) -> Html {
     match link {
         Link::Lesson(name) => {
-            let lesson = EmbedContent::Lesson(beside(from, name), 1);
+            let lesson = EmbedContent::Lesson(resolve_link(from, name), 1);
             html! { <a href={lesson.url("", &[])}>{text}</a> }
         }
         Link::Web(address) => {

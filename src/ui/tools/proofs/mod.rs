@@ -10,7 +10,7 @@ pub use page::view;
 use crate::timeline::MAX_TEXT;
 use crate::ui::browser::read_file;
 use crate::ui::run::{Effect, Run, Tool, ask};
-use crate::view::lesson::addresses;
+use crate::view::lesson::source_urls;
 use crate::view::proofs::{Class, Table, has_proofs, tables};
 use crate::words::tr;
 use web_sys::File;
@@ -95,7 +95,7 @@ impl Tool for State {
 impl State {
     fn paste(&mut self, text: String, run: &mut Run) {
         for name in self.class.paste(&text) {
-            let [address, _] = addresses(&name);
+            let [address, _] = source_urls(&name);
             run.ask(Effect::load(address, Message::Loaded));
         }
         (self.text, self.copied, self.trouble, self.played) = (text, None, None, None);
@@ -103,11 +103,11 @@ impl State {
 
     /// Takes the text of a lesson that was loaded. If there is none in the page's language, the English one is tried.
     fn come(&mut self, from: &str, text: Option<String>, run: &mut Run) {
-        let is_asked = |name: &&str| addresses(name).iter().any(|address| address == from);
+        let is_asked = |name: &&str| source_urls(name).iter().any(|address| address == from);
         let Some(name) = self.class.coming().find(is_asked).map(str::to_owned) else {
             return;
         };
-        let [_, english] = addresses(&name);
+        let [_, english] = source_urls(&name);
         match text.is_some_and(|text| self.class.take(&name, &text)) {
             true => {}
             false if from == english => self.class.miss(&name),

@@ -4,7 +4,7 @@ use super::{Message, State, Watching};
 use crate::script::Scenario;
 use crate::ui::browser::{scroll_to, site};
 use crate::ui::elements::{button, click};
-use crate::view::lesson::questions;
+use crate::view::lesson::faq_url;
 use crate::view::names::seconds;
 use crate::view::scenarios::{ScriptProgress, Step, listed_by_theme, translate_comment};
 use crate::words::{key, tr};
@@ -43,7 +43,7 @@ fn list() -> Html {
             <p class="dim">{tr!("scenario.about")}</p>
             {for themes}
             if let Some(site) = site() {
-                <p><a href={site + &questions()}>{tr!("scenario.questions")}</a></p>
+                <p><a href={site + &faq_url()}>{tr!("scenario.questions")}</a></p>
             }
         </div>
     }

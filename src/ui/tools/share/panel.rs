@@ -8,7 +8,7 @@ use crate::ui::elements::{
 };
 use crate::ui::run::{Navigation, ViewId, ask};
 use crate::view::embed::{EmbedContent, ShareableLesson};
-use crate::view::lesson::page_of;
+use crate::view::lesson::page_url;
 use crate::words::{key, tr};
 use yew::prelude::*;
 
@@ -96,7 +96,7 @@ fn page_link(to: &EmbedContent) -> Option<String> {
     let EmbedContent::Lesson(name, 1) = to else {
         return None;
     };
-    let mut link = site()? + &page_of(name)?;
+    let mut link = site()? + &page_url(name)?;
     // The host may have no page for a folder.
     if link.ends_with('/') && home().ends_with("/index.html") {
         link += "index.html";

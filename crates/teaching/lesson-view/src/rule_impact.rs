@@ -12,21 +12,21 @@ use quorum_view::operation_view;
 use quorum_words::tr;
 
 /// How long a client may wait for an answer that is not in vain, in microseconds.
-const PATIENCE_US: u64 = 10_000_000;
+const RESPONSE_TIMEOUT_US: u64 = 10_000_000;
 /// How many requests are shown.
-const MOST: usize = 4;
+const MAX_REQUESTS: usize = 4;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Harm {
+pub struct RuleImpact {
     /// The first property that is violated. Without one, the harm is that clients wait in vain.
     pub broken: Option<ViolatedProperty>,
     /// The requests that show it, in the order in which they were sent.
-    pub clients: Vec<Exchange>,
+    pub clients: Vec<ClientExchange>,
 }
 
 /// A request and its answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Exchange {
+pub struct ClientExchange {
     pub client: String,
     pub command: String,
     pub answer: String,
@@ -35,60 +35,66 @@ pub struct Exchange {
 }
 
 /// The harm where a step stops, wherever the playhead is. `None` if nothing is violated, and no client waits in vain.
-pub fn harm(guide: &Guide, session: &Session) -> Option<Harm> {
+pub fn rule_impact(guide: &Guide, session: &Session) -> Option<RuleImpact> {
     let session = &mut session.clone();
     session.switch_branch(guide.played().branch).ok()?;
     session.seek_position(guide.played_step().stop);
     // The player may have gone further, by as much as a frame takes.
     session.fork();
-    let broken = violated_properties(session).first().copied();
-    let mut clients = match broken {
-        Some(_) => misled(session).unwrap_or_default(),
-        None => waiting(session, guide.played_step().from.time),
+    let violation = violated_properties(session).first().copied();
+    let mut clients = match violation {
+        Some(_) => violating_exchanges(session).unwrap_or_default(),
+        None => unanswered_requests(session, guide.played_step().from.time),
     };
-    clients.drain(..clients.len().saturating_sub(MOST));
-    (broken.is_some() || !clients.is_empty()).then_some(Harm { broken, clients })
+    clients.drain(..clients.len().saturating_sub(MAX_REQUESTS));
+    (violation.is_some() || !clients.is_empty()).then_some(RuleImpact {
+        broken: violation,
+        clients,
+    })
 }
 
 /// The first answer that violates a property, with the other answers about its keys since the last confirmed write.
-fn misled(session: &Session) -> Option<Vec<Exchange>> {
+fn violating_exchanges(session: &Session) -> Option<Vec<ClientExchange>> {
     let mut violations = session.branch_violations().iter();
-    let wrong = violations.find_map(|violation| {
+    let culprit = violations.find_map(|violation| {
         let ends_then =
-            |it: &&Operation| matches!(it.returned, Some((at, _)) if at == violation.later.time);
+            |op: &&Operation| matches!(op.returned, Some((at, _)) if at == violation.later.time);
         session.operations().iter().find(ends_then)
     })?;
-    let id = wrong.id;
+    let id = culprit.id;
     let since = last_write_before(session, id);
     let matters = |other: &&Operation| {
-        is_answered(other) && Some(other.id) >= since && share_keys(&other.call, &wrong.call)
+        has_response(other) && Some(other.id) >= since && share_keys(&other.call, &culprit.call)
     };
     let related: Vec<&Operation> = session.operations().iter().filter(matters).collect();
     // Who reads finds out. An OK shows nothing, unless nobody reads after it.
-    let finds_out = |other: &Operation| other.id >= id && !other.call.is_write();
-    let is_read = related.iter().any(|other| finds_out(other));
-    let told = |other: &&Operation| exchange(other, finds_out(other) || !is_read && other.id == id);
-    Some(related.iter().map(told).collect())
+    let is_later_read = |other: &Operation| other.id >= id && !other.call.is_write();
+    let is_read = related.iter().any(|other| is_later_read(other));
+    let to_exchange =
+        |other: &&Operation| exchange(other, is_later_read(other) || !is_read && other.id == id);
+    Some(related.iter().map(to_exchange).collect())
 }
 
 /// The requests that have waited since the decision, and will never be answered.
-fn waiting(session: &Session, decided: SimTime) -> Vec<Exchange> {
+fn unanswered_requests(session: &Session, decided: SimTime) -> Vec<ClientExchange> {
     let mut later = session.clone();
-    later.advance(PATIENCE_US);
-    let is_vain = |it: &&Operation| {
-        !is_answered(it) && it.returned.as_ref().is_none_or(|(at, _)| *at > decided)
+    later.advance(RESPONSE_TIMEOUT_US);
+    let is_unanswered = |op: &&Operation| {
+        !has_response(op) && op.returned.as_ref().is_none_or(|(at, _)| *at > decided)
     };
     let sent = later.operations().iter().take(session.operations().len());
-    sent.filter(is_vain).map(|it| exchange(it, true)).collect()
+    sent.filter(is_unanswered)
+        .map(|op| exchange(op, true))
+        .collect()
 }
 
-fn is_answered(operation: &Operation) -> bool {
+fn has_response(operation: &Operation) -> bool {
     matches!(operation.returned, Some((_, Outcome::Answered(_))))
 }
 
-fn exchange(operation: &Operation, is_bad: bool) -> Exchange {
+fn exchange(operation: &Operation, is_bad: bool) -> ClientExchange {
     let view = operation_view(operation);
-    Exchange {
+    ClientExchange {
         client: client_name(operation.client),
         command: view.command,
         answer: match view.outcome {
@@ -108,10 +114,10 @@ mod tests {
     use quorum_lessons::{Lesson, play};
 
     /// The harm of the wrong answer with this story, when the player has gone on for so long.
-    fn harm_of(cluster: &str, rule: &str, story: &str, played_us: u64) -> Option<Harm> {
+    fn impact_of(cluster: &str, rule: &str, script: &str, played_us: u64) -> Option<RuleImpact> {
         let text = format!(
             "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n## S\n```quorum\n{cluster}\n```\n\
-             ```ask\nas infra3\nDo I?\n- Yes. | without {rule} | So.\n+ No. | So.\n```\n```quorum\n{story}\n```\n"
+             ```ask\nas infra3\nDo I?\n- Yes. | without {rule} | So.\n+ No. | So.\n```\n```quorum\n{script}\n```\n"
         );
         let lesson = Lesson::parse(&text).unwrap();
         let (mut session, played) = play(&lesson).unwrap();
@@ -119,31 +125,32 @@ mod tests {
         guide.load_extras(&text, &mut session);
         guide.answer(0, &mut session);
         session.advance(played_us);
-        harm(&guide, &session)
+        rule_impact(&guide, &session)
     }
 
     #[test]
-    fn what_goes_wrong_after_the_stop_does_not_count() {
+    fn violation_after_step_stop_is_ignored() {
         let cluster = "start 5 members with election 20s..30s pre-vote off check-quorum off\n\
                        cut infra1 infra2 <-> infra4 infra5\ntime-out infra1\nwait 3ms\ntime-out infra5";
-        let harm = |story: &str| harm_of(cluster, "one-vote-per-term", story, 1_000_000);
-        assert_eq!(harm("wait 15ms"), None, "the vote is not on the disk yet");
+        let impact = |script: &str| impact_of(cluster, "one-vote-per-term", script, 1_000_000);
+        assert_eq!(impact("wait 15ms"), None, "the vote is not on the disk yet");
         assert!(
-            harm("wait 30ms").is_some_and(|harm| harm.broken.is_some() && harm.clients.is_empty())
+            impact("wait 30ms")
+                .is_some_and(|impact| impact.broken.is_some() && impact.clients.is_empty())
         );
     }
 
     #[test]
-    fn a_client_waits_in_vain_whether_or_not_it_has_given_up_yet() {
+    fn unanswered_request_counts_before_and_after_client_timeout() {
         let cluster = "start 5 members with heartbeat 100ms election 1s..2s\ntime-out infra3\nwait 1s\n\
                        cut all except infra3 -> infra3";
         for wait in ["100ms", "9s"] {
-            let story = format!("wait 4s\nput a 1 via infra2\nwait {wait}");
-            let harm = harm_of(cluster, "check-quorum", &story, 0).unwrap();
-            assert_eq!((harm.broken, harm.clients.len()), (None, 1), "{wait}");
+            let script = format!("wait 4s\nput a 1 via infra2\nwait {wait}");
+            let impact = impact_of(cluster, "check-quorum", &script, 0).unwrap();
+            assert_eq!((impact.broken, impact.clients.len()), (None, 1), "{wait}");
         }
         // This one gets its answer, though only after the stop.
-        let story = "wait 4s\nput a 1 via infra2\nheal\nwait 1ms";
-        assert_eq!(harm_of(cluster, "check-quorum", story, 0), None);
+        let script = "wait 4s\nput a 1 via infra2\nheal\nwait 1ms";
+        assert_eq!(impact_of(cluster, "check-quorum", script, 0), None);
     }
 }

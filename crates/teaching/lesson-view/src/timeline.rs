@@ -6,25 +6,25 @@ use quorum_raft::Term;
 use quorum_timeline::{MemberStatus, Position, Session};
 
 /// The length of the line.
-const LENGTH: u64 = 1_000;
+const LENGTH_PERMILLE: u64 = 1_000;
 
 /// From this position on a member leads in this term, or nobody leads.
-pub type Reign = (Position, Option<Term>);
+pub type LeaderChange = (Position, Option<Term>);
 
 /// The timeline of a lesson. Places are thousandths of its length.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct LessonLine {
+pub struct LessonTimeline {
     /// Where the steps begin.
     pub steps: Vec<u64>,
     /// Who led, as far as the learner has seen it, from left to right.
-    pub reigns: Vec<Bar>,
+    pub reigns: Vec<LeaderBar>,
     /// Where the learner is.
     pub here: u64,
 }
 
 /// A part of the line in which the same member led, or nobody.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Bar {
+pub struct LeaderBar {
     pub from: u64,
     pub to: u64,
     /// The leader's term; `None` if nobody led.
@@ -34,48 +34,50 @@ pub struct Bar {
 }
 
 /// Who led when, in a run that has been played to its end.
-pub fn reigns(session: &Session) -> Vec<Reign> {
+pub fn leader_changes(session: &Session) -> Vec<LeaderChange> {
     let lanes = session.summary().member_timelines();
-    let stretches = lanes.iter().flat_map(|lane| &lane.stretches);
-    let mut changes: Vec<Position> = stretches.map(|stretch| stretch.from).collect();
-    changes.shared_sort();
-    let mut reigns: Vec<Reign> = Vec::new();
-    for at in changes {
+    let intervals = lanes.iter().flat_map(|lane| &lane.stretches);
+    let mut positions: Vec<Position> = intervals.map(|interval| interval.from).collect();
+    positions.shared_sort();
+    let mut changes: Vec<LeaderChange> = Vec::new();
+    for at in positions {
         let terms = lanes.iter().filter_map(|lane| {
-            let after = lane.stretches.partition_point(|stretch| stretch.from <= at);
+            let after = lane
+                .stretches
+                .partition_point(|interval| interval.from <= at);
             let now = lane.stretches.get(after.checked_sub(1)?)?;
             (now.standing == MemberStatus::Leader).then_some(now.term)
         });
         // An old leader may not know yet that it has been replaced.
         let term = terms.max();
-        match reigns.last_mut() {
+        match changes.last_mut() {
             Some(last) if last.0 == at => last.1 = term,
             Some(last) if last.1 == term => {}
-            _ => reigns.push((at, term)),
+            _ => changes.push((at, term)),
         }
     }
-    reigns
+    changes
 }
 
 /// The timeline of a lesson that the learner has seen up to `seen`. They are at this position of a step now.
-pub fn line(
+pub fn timeline(
     played: &PlayedLesson,
-    reigns: &[Reign],
+    changes: &[LeaderChange],
     seen: Position,
-    (step, here): (usize, Position),
-) -> LessonLine {
+    (step, current): (usize, Position),
+) -> LessonTimeline {
     let count = played.steps.len() as u64;
-    let begin = |step: usize| step as u64 * LENGTH / count;
-    let place_in = |number: usize, position: Position| {
+    let step_start = |step: usize| step as u64 * LENGTH_PERMILLE / count;
+    let offset_in = |number: usize, position: Position| {
         let place = &played.steps[number];
         let all = place.end.time.since(place.from.time);
         let passed = position.time.min(place.end.time).since(place.from.time);
-        let length = begin(number + 1) - begin(number);
-        begin(number) + (passed * length).checked_div(all).unwrap_or(0)
+        let length = step_start(number + 1) - step_start(number);
+        step_start(number) + (passed * length).checked_div(all).unwrap_or(0)
     };
-    let mut bars: Vec<Bar> = Vec::new();
+    let mut bars: Vec<LeaderBar> = Vec::new();
     for (number, place) in played.steps.iter().enumerate() {
-        let place_of = |position: Position| place_in(number, position);
+        let offset_of = |position: Position| offset_in(number, position);
         // A step in which no time passes counts as seen when the next one has begun.
         let is_seen = seen > place.end
             || played
@@ -83,20 +85,20 @@ pub fn line(
                 .get(number + 1)
                 .is_some_and(|next| step > number && next.from <= seen);
         let until = match is_seen {
-            true => begin(number + 1),
-            false if seen > place.from => place_of(seen),
+            true => step_start(number + 1),
+            false if seen > place.from => offset_of(seen),
             false => break,
         };
-        let first = reigns.partition_point(|reign| reign.0 <= place.from);
-        let mut from = begin(number);
-        for (place, (since, term)) in reigns.iter().enumerate().skip(first.saturating_sub(1)) {
-            let next = reigns.get(place + 1).map(|next| next.0);
+        let first = changes.partition_point(|change| change.0 <= place.from);
+        let mut from = step_start(number);
+        for (place, (since, term)) in changes.iter().enumerate().skip(first.saturating_sub(1)) {
+            let next = changes.get(place + 1).map(|next| next.0);
             let ends = next.filter(|next| *next < played.steps[number].end);
-            let to = ends.map_or(until, |next| place_of(next).min(until));
+            let to = ends.map_or(until, |next| offset_of(next).min(until));
             let over = next.filter(|next| term.is_none() && *next <= seen);
-            join(
+            push_merged(
                 &mut bars,
-                Bar {
+                LeaderBar {
                     from,
                     to,
                     term: *term,
@@ -109,15 +111,18 @@ pub fn line(
             }
         }
     }
-    LessonLine {
-        steps: (0..played.steps.len()).map(begin).collect(),
+    LessonTimeline {
+        steps: (0..played.steps.len()).map(step_start).collect(),
         reigns: bars,
-        here: played.steps.get(step).map_or(0, |_| place_in(step, here)),
+        here: played
+            .steps
+            .get(step)
+            .map_or(0, |_| offset_in(step, current)),
     }
 }
 
 /// Adds a bar. Bars that touch and have the same leader become one.
-fn join(bars: &mut Vec<Bar>, bar: Bar) {
+fn push_merged(bars: &mut Vec<LeaderBar>, bar: LeaderBar) {
     match bars.last_mut() {
         Some(last) if last.to == bar.from && last.term == bar.term => {
             (last.to, last.vacant_us) = (bar.to, bar.vacant_us);
@@ -153,23 +158,23 @@ wait until leader
 Words.
 ";
 
-    fn lesson() -> (PlayedLesson, Vec<Reign>) {
+    fn play_lesson() -> (PlayedLesson, Vec<LeaderChange>) {
         let (session, played) = play(&Lesson::parse(LESSON).unwrap()).unwrap();
-        (played, reigns(&session))
+        (played, leader_changes(&session))
     }
 
     #[test]
-    fn what_was_not_seen_yet_is_not_drawn() {
-        let (played, reigns) = lesson();
-        let places: Vec<Position> = played.steps.iter().map(|step| step.from).collect();
-        let begun = line(&played, &reigns, places[0], (0, places[0]));
+    fn unseen_steps_have_no_bars() {
+        let (played, changes) = play_lesson();
+        let starts: Vec<Position> = played.steps.iter().map(|step| step.from).collect();
+        let partial = timeline(&played, &changes, starts[0], (0, starts[0]));
         assert_eq!(
-            (begun.steps, begun.reigns, begun.here),
+            (partial.steps, partial.reigns, partial.here),
             (vec![0, 333, 666], vec![], 0)
         );
         // The first step takes no time.
-        let asked = line(&played, &reigns, places[1], (1, places[1]));
-        let first = Bar {
+        let asked = timeline(&played, &changes, starts[1], (1, starts[1]));
+        let first = LeaderBar {
             from: 0,
             to: 333,
             term: Some(Term(1)),
@@ -179,26 +184,26 @@ Words.
     }
 
     #[test]
-    fn between_two_leaders_nobody_leads() {
-        let (played, reigns) = lesson();
+    fn leaderless_bar_separates_two_terms() {
+        let (played, changes) = play_lesson();
         let last = played.steps[2].from;
-        let all = line(&played, &reigns, last, (2, last));
-        let terms: Vec<Option<Term>> = all.reigns.iter().map(|reign| reign.term).collect();
+        let all = timeline(&played, &changes, last, (2, last));
+        let terms: Vec<Option<Term>> = all.reigns.iter().map(|bar| bar.term).collect();
         assert_eq!(terms, [Some(Term(1)), None, Some(Term(2))]);
         assert!(
             all.reigns.windows(2).all(|two| two[0].to == two[1].from),
             "without gaps"
         );
         assert_eq!((all.here, all.reigns[2].to), (666, 666));
-        let crash = reigns.iter().rposition(|reign| reign.1.is_none()).unwrap();
-        let vacant = reigns[crash + 1].0.time.since(reigns[crash].0.time);
+        let crash = changes.iter().rposition(|bar| bar.1.is_none()).unwrap();
+        let vacant = changes[crash + 1].0.time.since(changes[crash].0.time);
         assert_eq!(all.reigns[1].vacant_us, Some(vacant));
         // While nobody leads, nobody knows how long that will last.
         let meanwhile = Position {
-            time: reigns[crash].0.time.after(vacant / 2),
-            ..reigns[crash].0
+            time: changes[crash].0.time.after(vacant / 2),
+            ..changes[crash].0
         };
-        let begun = line(&played, &reigns, meanwhile, (1, meanwhile));
-        assert_eq!(begun.reigns.last().unwrap().vacant_us, None);
+        let partial = timeline(&played, &changes, meanwhile, (1, meanwhile));
+        assert_eq!(partial.reigns.last().unwrap().vacant_us, None);
     }
 }

@@ -32,99 +32,107 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
 /// How long a message is on its way, and how long nothing may happen, in milliseconds of the page.
-const FLIGHT_MS: u64 = 650;
-const SILENCE_MS: u64 = 350;
+const MESSAGE_FLIGHT_MS: u64 = 650;
+const MAX_IDLE_MS: u64 = 350;
 /// When the first thing happens in a scene, so that its sentence is seen first.
-const LEAD_MS: u64 = 500;
+const LEAD_IN_MS: u64 = 500;
 /// The longest scene.
-const SCENE_MS: u64 = 6_000;
+const MAX_SCENE_MS: u64 = 6_000;
 /// The beginning of each story.
-pub const STORY_BEGINS: &str = "0 scene\n";
+pub const SCENE_HEADER: &str = "0 scene\n";
 /// How many writes of a log are shown.
-const WRITES: usize = 2;
+const MAX_WRITES_SHOWN: usize = 2;
 /// How many letters of a value are shown.
-const LETTERS: usize = 9;
+const MAX_VALUE_CHARS: usize = 9;
 
 /// Everything that a scene shows, with its time in the run.
 #[derive(Default)]
 struct Scene {
     /// What has changed before it begins: at first everything.
-    before: Vec<String>,
+    initial_rows: Vec<String>,
     changes: Vec<(SimTime, String)>,
     flights: Vec<FlightView>,
-    lost: BTreeSet<FlightId>,
+    lost_flights: BTreeSet<FlightId>,
 }
 
 /// Plays a lesson, and returns the rows of its scenes.
 ///
 /// # Errors
 /// The statement that fails.
-pub fn story(lesson: &Lesson) -> Result<String, Failure> {
+pub fn animation_rows(lesson: &Lesson) -> Result<String, Failure> {
     let (mut session, played) = play(lesson)?;
-    let (mut rows, mut shown) = (String::new(), BTreeMap::new());
-    for place in played.steps.iter().filter(|step| step.from < step.end) {
-        session.seek_position(place.from);
+    let (mut rows, mut last_rows) = (String::new(), BTreeMap::new());
+    for span in played.steps.iter().filter(|step| step.from < step.end) {
+        session.seek_position(span.from);
         let is_first = rows.is_empty();
-        let mut scene = scene(&mut session, place.end, &mut shown);
+        let mut scene = record_scene(&mut session, span.end, &mut last_rows);
         // Nobody has seen what clients asked before.
         let is_client = |row: &String| row.starts_with("asks") || row.starts_with("gets");
-        scene.before.retain(|row| !is_first || !is_client(row));
-        scene.write(&mut rows);
+        scene
+            .initial_rows
+            .retain(|row| !is_first || !is_client(row));
+        scene.write_rows(&mut rows);
         // A run that is too long for a link has none.
-        if let Ok(link) = Saved::from(session.recording().truncated_to(place.end)).to_link() {
+        if let Ok(link) = Saved::from(session.recording().truncated_to(span.end)).to_link() {
             rows += &format!("0 link {link}\n");
         }
     }
     Ok(rows)
 }
 
-/// Plays the run up to a position. `shown` has the latest row about each thing, so that only changes are told.
-fn scene(session: &mut Session, end: Position, shown: &mut BTreeMap<String, String>) -> Scene {
+/// Plays the run up to a position. `last_rows` has the latest row about each thing, so that only changes are told.
+fn record_scene(
+    session: &mut Session,
+    end: Position,
+    last_rows: &mut BTreeMap<String, String>,
+) -> Scene {
     let mut scene = Scene::default();
-    let mut told = session.trace().len();
-    scene.before = news(session, shown);
+    let mut cursor = session.trace().len();
+    scene.initial_rows = changed_rows(session, last_rows);
     while session.steps() < end.step && session.step() {
         let now = session.now();
-        let news = news(session, shown).into_iter();
-        scene.changes.extend(news.map(|row| (now, row)));
-        for event in session.trace().iter_from(told) {
-            scene.hear(&event.fact, event.time);
+        let changed = changed_rows(session, last_rows).into_iter();
+        scene.changes.extend(changed.map(|row| (now, row)));
+        for event in session.trace().iter_from(cursor) {
+            scene.record_event(&event.fact, event.time);
         }
-        told = session.trace().len();
+        cursor = session.trace().len();
     }
-    scene.look_ahead(session, told);
-    scene.choose();
+    scene.record_later_losses(session, cursor);
+    scene.drop_redundant_flights();
     scene
 }
 
 /// What has changed since the last time.
-fn news(session: &Session, shown: &mut BTreeMap<String, String>) -> Vec<String> {
+fn changed_rows(session: &Session, last_rows: &mut BTreeMap<String, String>) -> Vec<String> {
     let mut rows = Vec::new();
-    for (what, row) in state(&frame(session), shown) {
-        if shown.get(&what) != Some(&row) {
-            rows.push(format!("{what}{row}"));
-            shown.insert(what, row);
+    for (prefix, row) in state_rows(&frame(session), last_rows) {
+        if last_rows.get(&prefix) != Some(&row) {
+            rows.push(format!("{prefix}{row}"));
+            last_rows.insert(prefix, row);
         }
     }
     rows
 }
 
 /// What is to be seen at a moment: the beginning of each row, which says what it is about, and the rest.
-fn state(frame: &Frame, shown: &BTreeMap<String, String>) -> Vec<(String, String)> {
+fn state_rows(frame: &Frame, last_rows: &BTreeMap<String, String>) -> Vec<(String, String)> {
     let mut rows: Vec<(String, String)> = Vec::new();
     for (member, log) in frame.members.iter().zip(&frame.log.rows) {
-        let (look, term) = (look(member, frame), member.term);
-        let (votes, trouble) = (votes(member), trouble(member));
-        let row = format!("{look}{votes}{trouble} {term}{}", writes(member, log));
+        let (role, term) = (role_name(member, frame), member.term);
+        let (votes, fault) = (votes_suffix(member), fault_suffix(member));
+        let row = format!("{role}{votes}{fault} {term}{}", recent_writes(member, log));
         rows.push((format!("member {} ", member.id), row));
     }
     for (id, _) in &frame.unstarted {
         rows.push((format!("member {id} "), "new 0".to_owned()));
     }
-    let left = shown.keys().filter(|what| what.starts_with("member "));
-    let left = left.filter(|what| !rows.iter().any(|(known, _)| known == *what));
+    let left = last_rows
+        .keys()
+        .filter(|prefix| prefix.starts_with("member "));
+    let left = left.filter(|prefix| !rows.iter().any(|(known, _)| known == *prefix));
     let left: Vec<_> = left
-        .map(|what| (what.clone(), "gone 0".to_owned()))
+        .map(|prefix| (prefix.clone(), "gone 0".to_owned()))
         .collect();
     rows.extend(left);
     let sides = frame.groups.iter().map(|side| {
@@ -137,12 +145,12 @@ fn state(frame: &Frame, shown: &BTreeMap<String, String>) -> Vec<(String, String
             continue;
         };
         let name = client_letter(client.id);
-        let asked = format!("{} {}", client.member, clip(&operation.command));
+        let asked = format!("{} {}", client.member, truncate(&operation.command));
         rows.push((format!("asks {name} "), asked));
         let gets = match &operation.outcome {
             OutcomeView::Pending => "nothing".to_owned(),
             OutcomeView::Done(lines) => {
-                format!("ok {}", lines.last().map_or("", |line| clip(line)))
+                format!("ok {}", lines.last().map_or("", |line| truncate(line)))
             }
             OutcomeView::Failed(message) => {
                 format!("failed {}", message.trim_start_matches("Error: "))
@@ -157,14 +165,14 @@ fn state(frame: &Frame, shown: &BTreeMap<String, String>) -> Vec<(String, String
 }
 
 /// The beginning of a command or an answer.
-fn clip(text: &str) -> &str {
-    const LONGEST: usize = 60;
-    let end = text.char_indices().nth(LONGEST);
+fn truncate(text: &str) -> &str {
+    const MAX_CHARS: usize = 60;
+    let end = text.char_indices().nth(MAX_CHARS);
     end.map_or(text, |(end, _)| &text[..end])
 }
 
 /// How a member looks: its role, or why it has none.
-fn look(member: &MemberView, frame: &Frame) -> &'static str {
+fn role_name(member: &MemberView, frame: &Frame) -> &'static str {
     match member.role {
         RoleView::Crashed if member.machine.failure.is_some() => "refuses",
         RoleView::Crashed => "crashed",
@@ -177,7 +185,7 @@ fn look(member: &MemberView, frame: &Frame) -> &'static str {
 }
 
 /// What is wrong with the machine of a running member: `!disk`.
-fn trouble(member: &MemberView) -> &'static str {
+fn fault_suffix(member: &MemberView) -> &'static str {
     let machine = &member.machine;
     match member.role {
         RoleView::Crashed => "",
@@ -189,7 +197,7 @@ fn trouble(member: &MemberView) -> &'static str {
 }
 
 /// For a candidate, which voters have voted for it, in the order of their ids: `:101`.
-fn votes(member: &MemberView) -> String {
+fn votes_suffix(member: &MemberView) -> String {
     if !matches!(member.role, RoleView::Candidate | RoleView::PreCandidate) {
         return String::new();
     }
@@ -201,7 +209,7 @@ fn votes(member: &MemberView) -> String {
 }
 
 /// The latest values that a member has: those in its log, or, after a restore, those in its store.
-fn writes(member: &MemberView, log: &LogRow) -> String {
+fn recent_writes(member: &MemberView, log: &LogRow) -> String {
     let mut written: Vec<(&str, char, &str)> = Vec::new();
     for cell in &log.cells {
         let sign = match cell.state {
@@ -217,21 +225,21 @@ fn writes(member: &MemberView, log: &LogRow) -> String {
     }
     if written.is_empty() {
         let keys = member.keys.iter();
-        written.extend(keys.map(|one| (&*one.key, '=', &*one.value)));
+        written.extend(keys.map(|pair| (&*pair.key, '=', &*pair.value)));
     }
-    let latest = &written[written.len().saturating_sub(WRITES)..];
+    let latest = &written[written.len().saturating_sub(MAX_WRITES_SHOWN)..];
     let row = latest.iter().map(|(_, sign, value)| {
         let word = value.split(' ').next().unwrap_or_default();
-        let letters: String = word.chars().take(LETTERS).collect();
-        format!(" {sign}{letters}")
+        let clipped: String = word.chars().take(MAX_VALUE_CHARS).collect();
+        format!(" {sign}{clipped}")
     });
     row.collect()
 }
 
 impl Scene {
     /// Takes a message, or learns that it was lost.
-    fn hear(&mut self, fact: &TraceEventKind, now: SimTime) {
-        match fact {
+    fn record_event(&mut self, event: &TraceEventKind, now: SimTime) {
+        match event {
             TraceEventKind::Sent {
                 flight,
                 from,
@@ -249,73 +257,76 @@ impl Scene {
                     self.flights.push(flight_view(*flight, ends, times, label));
                 }
             }
-            TraceEventKind::Lost { flight, .. } => drop(self.lost.insert(*flight)),
+            TraceEventKind::Lost { flight, .. } => drop(self.lost_flights.insert(*flight)),
             _ => {}
         }
     }
 
     /// Learns what becomes of the messages that are still on their way at the end.
-    fn look_ahead(&mut self, session: &Session, told: usize) {
-        let latest = self.flights.iter().map(|one| one.arrives).max();
-        let later = session.branch_trace().iter_from(told);
+    fn record_later_losses(&mut self, session: &Session, cursor: usize) {
+        let latest = self.flights.iter().map(|flight| flight.arrives).max();
+        let later = session.branch_trace().iter_from(cursor);
         for event in later.take_while(|event| Some(event.time) <= latest) {
             if matches!(event.fact, TraceEventKind::Lost { .. }) {
-                self.hear(&event.fact, event.time);
+                self.record_event(&event.fact, event.time);
             }
         }
     }
 
     /// Keeps the first of several messages that say the same on the same way. Heartbeats are shown only where no entries are
     /// sent, and their answers only with them.
-    fn choose(&mut self) {
+    fn drop_redundant_flights(&mut self) {
         let sends_entries = self
             .flights
             .iter()
-            .any(|one| one.label.starts_with("append"));
+            .any(|flight| flight.label.starts_with("append"));
         let heartbeats: BTreeSet<(Address, Address, SimTime)> = { self.flights.iter() }
-            .filter(|one| one.label == "heartbeat")
-            .map(|one| (one.to, one.from, one.arrives))
+            .filter(|flight| flight.label == "heartbeat")
+            .map(|flight| (flight.to, flight.from, flight.arrives))
             .collect();
-        let is_asked = |one: &FlightView| {
+        let is_heartbeat_reply = |flight: &FlightView| {
             let mut asked = heartbeats.iter();
             asked.any(|(from, to, arrives)| {
-                (*from, *to) == (one.from, one.to) && *arrives <= one.sent
+                (*from, *to) == (flight.from, flight.to) && *arrives <= flight.sent
             })
         };
         let mut known = BTreeSet::new();
-        self.flights.retain(|one| match &*one.label {
+        self.flights.retain(|flight| match &*flight.label {
             "heartbeat" | "✓" if sends_entries => false,
-            "✓" if !is_asked(one) => false,
-            label => known.insert((one.from, one.to, label.to_owned())),
+            "✓" if !is_heartbeat_reply(flight) => false,
+            label => known.insert((flight.from, flight.to, label.to_owned())),
         });
     }
 
     /// Writes the rows in the order of their times on the page.
-    fn write(self, rows: &mut String) {
-        let clock = Clock::new(&self);
+    fn write_rows(self, rows: &mut String) {
+        let clock = TimeMap::new(&self);
         let mut timed: Vec<(u64, String)> = Vec::new();
-        timed.extend(self.before.iter().map(|row| (0, row.clone())));
+        timed.extend(self.initial_rows.iter().map(|row| (0, row.clone())));
         for (time, row) in &self.changes {
-            timed.push((clock.at(*time), row.clone()));
+            timed.push((clock.animation_ms(*time), row.clone()));
         }
-        for one in &self.flights {
-            let (from, to) = (clock.at(one.sent), clock.at(one.arrives));
-            let [sender, receiver] = [one.from, one.to].map(name);
-            let shape = match one.shape {
-                _ if self.lost.contains(&one.id) => "lost",
+        for flight in &self.flights {
+            let (from, to) = (
+                clock.animation_ms(flight.sent),
+                clock.animation_ms(flight.arrives),
+            );
+            let [sender, receiver] = [flight.from, flight.to].map(address_label);
+            let shape = match flight.shape {
+                _ if self.lost_flights.contains(&flight.id) => "lost",
                 MessageShape::Request => "request",
                 MessageShape::Granted => "granted",
                 MessageShape::Refused => "refused",
             };
-            let (term, takes) = (one.term.unwrap_or_default(), (to - from).max(1));
+            let (term, duration) = (flight.term.unwrap_or_default(), (to - from).max(1));
             let row = format!(
-                "sends {sender} {receiver} {shape} {term} {takes} {}",
-                one.label
+                "sends {sender} {receiver} {shape} {term} {duration} {}",
+                flight.label
             );
             timed.push((from, row));
         }
         timed.sort_by_key(|(ms, _)| *ms);
-        rows.push_str(STORY_BEGINS);
+        rows.push_str(SCENE_HEADER);
         for (ms, row) in timed {
             // Writing to a string cannot fail.
             let _ = writeln!(rows, "{ms} {row}");
@@ -324,7 +335,7 @@ impl Scene {
 }
 
 /// `1` for a member, `A` for a client.
-fn name(address: Address) -> String {
+fn address_label(address: Address) -> String {
     match address {
         Address::Member(id) => id.to_string(),
         Address::Client(id) => client_letter(id),
@@ -332,38 +343,45 @@ fn name(address: Address) -> String {
 }
 
 /// When something is shown: moments of the run with their milliseconds on the page.
-struct Clock(Vec<(SimTime, u64)>);
+struct TimeMap(Vec<(SimTime, u64)>);
 
-impl Clock {
-    fn new(scene: &Scene) -> Clock {
+impl TimeMap {
+    fn new(scene: &Scene) -> TimeMap {
         let changes = scene.changes.iter().map(|(time, _)| *time);
-        let flights = scene.flights.iter().flat_map(|one| [one.sent, one.arrives]);
+        let flights = scene
+            .flights
+            .iter()
+            .flat_map(|flight| [flight.sent, flight.arrives]);
         let times: BTreeSet<SimTime> = changes.chain(flights).collect();
         let times: Vec<SimTime> = times.into_iter().collect();
-        let lengths = scene.flights.iter().map(|one| one.arrives.since(one.sent));
+        let lengths = scene
+            .flights
+            .iter()
+            .map(|flight| flight.arrives.since(flight.sent));
         let mut lengths: Vec<u64> = lengths.collect();
         lengths.sort_unstable();
-        let usual = lengths.get(lengths.len() / 2).copied().unwrap_or(1).max(1);
-        let mut passed = 0;
-        let mut moments = Vec::new();
+        let median = lengths.get(lengths.len() / 2).copied().unwrap_or(1).max(1);
+        let mut elapsed = 0;
+        let mut points = Vec::new();
         for pair in times.windows(2) {
-            moments.push((pair[0], passed));
-            let is_on_its_way = |one: &FlightView| one.sent <= pair[0] && pair[1] <= one.arrives;
-            let longest = match scene.flights.iter().any(is_on_its_way) {
-                true => FLIGHT_MS,
-                false => SILENCE_MS,
+            points.push((pair[0], elapsed));
+            let is_in_flight =
+                |flight: &FlightView| flight.sent <= pair[0] && pair[1] <= flight.arrives;
+            let longest = match scene.flights.iter().any(is_in_flight) {
+                true => MESSAGE_FLIGHT_MS,
+                false => MAX_IDLE_MS,
             };
-            passed += (pair[1].since(pair[0]) * FLIGHT_MS / usual).min(longest);
+            elapsed += (pair[1].since(pair[0]) * MESSAGE_FLIGHT_MS / median).min(longest);
         }
-        moments.extend(times.last().map(|last| (*last, passed)));
-        for (_, ms) in &mut moments {
-            *ms = LEAD_MS + *ms * SCENE_MS.min(passed) / passed.max(1);
+        points.extend(times.last().map(|last| (*last, elapsed)));
+        for (_, ms) in &mut points {
+            *ms = LEAD_IN_MS + *ms * MAX_SCENE_MS.min(elapsed) / elapsed.max(1);
         }
-        Clock(moments)
+        TimeMap(points)
     }
 
-    fn at(&self, time: SimTime) -> u64 {
+    fn animation_ms(&self, time: SimTime) -> u64 {
         let found = self.0.binary_search_by_key(&time, |(time, _)| *time);
-        found.map_or(0, |place| self.0[place].1)
+        found.map_or(0, |index| self.0[index].1)
     }
 }

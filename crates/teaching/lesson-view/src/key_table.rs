@@ -1,6 +1,6 @@
 //! What the members have stored, side by side.
 
-use super::{LessonPage, Words};
+use super::{LessonPage, PageText};
 use quorum_cluster::World;
 use quorum_kv::Revision;
 use quorum_lessons::{Highlight, Link, UiPart};
@@ -11,9 +11,9 @@ use quorum_words::tr;
 use std::collections::BTreeMap;
 
 /// How many keys are shown.
-const KEYS: usize = 12;
+const MAX_KEYS: usize = 12;
 /// How many characters of a key or a value are shown.
-const CLIP: usize = 60;
+const MAX_CELL_CHARS: usize = 60;
 
 /// The keys of all members.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -26,15 +26,15 @@ pub struct StoredKeys {
     pub more: usize,
 }
 
-pub fn stored(world: &World) -> StoredKeys {
+pub fn stored_keys(world: &World) -> StoredKeys {
     let members = || world.visible_members();
     let count = members().count();
     let mut keys = BTreeMap::new();
-    for (place, member) in members().enumerate() {
+    for (index, member) in members().enumerate() {
         let stores = member.server().into_iter().map(|server| server.store());
         for pair in stores.flat_map(|store| store.iter()) {
             let values = keys.entry(&pair.key).or_insert_with(|| vec![None; count]);
-            values[place] = Some(clipped(&escape_bytes(&pair.value), CLIP));
+            values[index] = Some(clipped(&escape_bytes(&pair.value), MAX_CELL_CHARS));
         }
     }
     StoredKeys {
@@ -44,11 +44,11 @@ pub fn stored(world: &World) -> StoredKeys {
                 (member.id(), term_of(world, member.id()), revision)
             })
             .collect(),
-        more: keys.len().saturating_sub(KEYS),
+        more: keys.len().saturating_sub(MAX_KEYS),
         keys: keys
             .into_iter()
-            .take(KEYS)
-            .map(|(key, values)| (clipped(&escape_bytes(key), CLIP), values))
+            .take(MAX_KEYS)
+            .map(|(key, values)| (clipped(&escape_bytes(key), MAX_CELL_CHARS), values))
             .collect(),
     }
 }
@@ -62,7 +62,7 @@ pub fn newest_revision(world: &World) -> Revision {
 
 /// The rows of the table that the words of a lesson speak of.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Spoken {
+pub struct MentionedRows {
     /// Keys, as the table shows them.
     pub keys: Vec<String>,
     /// Whether they speak of the revision.
@@ -71,16 +71,16 @@ pub struct Spoken {
 
 /// Finds the rows that the words of a lesson speak of: those that they name, or else the keys that were written after the
 /// revision `since`, or else all keys.
-pub fn spoken(page: &LessonPage, world: &World, since: Revision) -> Spoken {
+pub fn mentioned_rows(page: &LessonPage, world: &World, since: Revision) -> MentionedRows {
     let question = page.question.iter().map(|(words, _)| words);
     let reply = page.reply.iter().map(|(words, _)| words);
     let texts = [&page.text].into_iter().chain(question).chain(reply);
     let lit = texts.chain(&page.hints).filter(|words| words.lit);
-    let words: Vec<String> = lit.flat_map(words_for_keys).collect();
+    let words: Vec<String> = lit.flat_map(key_link_texts).collect();
     if words.is_empty() {
-        return Spoken::default();
+        return MentionedRows::default();
     }
-    let table = stored(world).keys.into_iter().map(|(key, _)| key);
+    let table = stored_keys(world).keys.into_iter().map(|(key, _)| key);
     let all: Vec<String> = table.collect();
     // ASCII case only: the Unicode case tables would add 4 kB to every lesson.
     let is_named = |row: &str| words.iter().any(|words| words.contains(row));
@@ -90,7 +90,7 @@ pub fn spoken(page: &LessonPage, world: &World, since: Revision) -> Spoken {
         .cloned()
         .collect();
     if revision || !named.is_empty() {
-        return Spoken {
+        return MentionedRows {
             keys: named,
             revision,
         };
@@ -99,7 +99,7 @@ pub fn spoken(page: &LessonPage, world: &World, since: Revision) -> Spoken {
     let pairs = servers.flat_map(|server| server.store().iter());
     let written = pairs.filter(|pair| pair.mod_revision > since);
     let written: Vec<String> = written
-        .map(|pair| clipped(&escape_bytes(&pair.key), CLIP))
+        .map(|pair| clipped(&escape_bytes(&pair.key), MAX_CELL_CHARS))
         .collect();
     let keys = match all.iter().any(|key| written.contains(key)) {
         true => all
@@ -108,13 +108,13 @@ pub fn spoken(page: &LessonPage, world: &World, since: Revision) -> Spoken {
             .collect(),
         false => all,
     };
-    Spoken { keys, revision }
+    MentionedRows { keys, revision }
 }
 
 /// The linked words of a text that refer to the keys.
-fn words_for_keys(words: &Words) -> Vec<String> {
-    let links = words.text.spans().filter(|span| match span.link {
-        Some(Link::Mark(place)) => words.halos.get(place) == Some(&Highlight::Part(UiPart::Keys)),
+fn key_link_texts(prose: &PageText) -> Vec<String> {
+    let links = prose.text.spans().filter(|span| match span.link {
+        Some(Link::Mark(index)) => prose.halos.get(index) == Some(&Highlight::Part(UiPart::Keys)),
         _ => false,
     });
     links.map(|span| span.text.to_ascii_lowercase()).collect()
@@ -130,10 +130,10 @@ mod tests {
     use quorum_timeline::Session;
 
     /// The rows that these words speak of, after a story that writes two keys before the step and one of them in it.
-    fn spoken_by(words: &str) -> (Vec<String>, bool) {
+    fn mentioned_by(prose: &str) -> (Vec<String>, bool) {
         let text = format!(
             "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 1 member seed 7\nwait until leader\n\
-             put name joe via infra1\nput colour red via infra1\nwait until value colour = red at all\n```\n## One\n{words}\n"
+             put name joe via infra1\nput colour red via infra1\nwait until value colour = red at all\n```\n## One\n{prose}\n"
         );
         let (mut session, played) = play(&Lesson::parse(&text).unwrap()).unwrap();
         let since = newest_revision(session.world());
@@ -149,30 +149,33 @@ mod tests {
             })
             .unwrap();
         session.advance(500_000);
-        let found = spoken(&page, session.world(), since);
+        let found = mentioned_rows(&page, session.world(), since);
         (found.keys, found.revision)
     }
 
     #[test]
-    fn words_speak_of_what_they_name_or_of_what_has_changed() {
+    fn text_mentions_named_keys_or_else_changed_keys() {
         let rows = |keys: &[&str], revision| {
             let keys: Vec<String> = keys.iter().map(|key| (*key).to_owned()).collect();
             (keys, revision)
         };
         assert_eq!(
-            spoken_by("Look at [the keys](#keys)."),
+            mentioned_by("Look at [the keys](#keys)."),
             rows(&["colour"], false)
         );
         assert_eq!(
-            spoken_by("Look at [`name`](#keys)."),
+            mentioned_by("Look at [`name`](#keys)."),
             rows(&["name"], false)
         );
-        assert_eq!(spoken_by("Look at [the revision](#keys)."), rows(&[], true));
-        assert_eq!(spoken_by("Nobody speaks of the keys."), rows(&[], false));
+        assert_eq!(
+            mentioned_by("Look at [the revision](#keys)."),
+            rows(&[], true)
+        );
+        assert_eq!(mentioned_by("Nobody speaks of the keys."), rows(&[], false));
     }
 
     #[test]
-    fn a_member_that_was_away_has_an_old_value() {
+    fn isolated_member_has_stale_value() {
         let mut session = Session::new(WorldOptions::with_members(3), 7).unwrap();
         session.advance(1_000_000);
         let put = |value: &str, session: &mut Session| {
@@ -196,7 +199,7 @@ mod tests {
             })
             .unwrap();
         put("ann", &mut session);
-        let stored = stored(session.world());
+        let stored = stored_keys(session.world());
         let (key, values) = &stored.keys[0];
         assert_eq!(
             (key.as_str(), stored.keys.len(), stored.more),
