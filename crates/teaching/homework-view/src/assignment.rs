@@ -40,7 +40,11 @@ impl Assignment {
     }
 
     /// What a student has not handed in, in words. `is_done`: whether they have done the task of a step.
-    pub fn missing(&self, homework: &Homework, is_done: impl Fn(usize) -> bool) -> Vec<String> {
+    pub fn missing_parts(
+        &self,
+        homework: &Homework,
+        is_done: impl Fn(usize) -> bool,
+    ) -> Vec<String> {
         let mut missing = Vec::new();
         for column in &self.columns {
             let n = column.step + 1;
@@ -55,14 +59,14 @@ impl Assignment {
     }
 
     /// How many tasks and explanations it asks for.
-    pub fn parts(&self) -> usize {
-        self.missing(&Homework::default(), |_| false).len()
+    pub fn part_count(&self) -> usize {
+        self.missing_parts(&Homework::default(), |_| false).len()
     }
 }
 
 impl Column {
     /// The question in one line, without its formatting.
-    pub fn asks(&self) -> String {
+    pub fn question_text(&self) -> String {
         let line =
             |spans: &[StyledSpan]| spans.iter().map(|span| &span.text[..]).collect::<String>();
         let blocks = self.question.iter().flat_map(|text| &text.blocks);
@@ -77,7 +81,7 @@ impl Column {
 }
 
 /// Says that everything is handed in, or what is not.
-pub fn standing(missing: &[String]) -> String {
+pub fn completion_text(missing: &[String]) -> String {
     match missing {
         [] => tr!("proofs.finished").to_owned(),
         _ => tr!("proofs.missing", what = missing.join(", ")),

@@ -179,3 +179,57 @@ pub fn as_cells(rows: &[ProofRow], verdicts: [&str; 2], same: &dyn Fn(&str) -> S
     }
     table
 }
+
+quorum_base::deprecated_aliases! {
+    "GradeTable" => pub type Table = crate::GradeTable;
+    "Gradebook" => pub type Class = crate::Gradebook;
+    "StudentRow" => pub type Row = crate::StudentRow;
+    "TaskGrade" => pub use crate::TaskGrade as Verdict;
+    "completion_text" => pub fn standing(missing: &[String]) -> String { crate::completion_text(missing) }
+    "has_submissions" => pub fn has_proofs(text: &str) -> bool { crate::has_submissions(text) }
+    "to_tsv" => pub fn sheet(table: &crate::GradeTable) -> String { crate::to_tsv(table) }
+}
+
+impl crate::Assignment {
+    quorum_base::deprecated_aliases! {
+        "Assignment::missing_parts" => pub fn missing(&self, homework: &quorum_lessons::Homework, is_done: impl Fn(usize) -> bool) -> Vec<String> { self.missing_parts(homework, is_done) }
+        "Assignment::part_count" => pub fn parts(&self) -> usize { self.part_count() }
+    }
+}
+
+impl crate::Cell {
+    quorum_base::deprecated_aliases! {
+        "Cell::grade_label" => pub fn verdict(&self) -> &'static str { self.grade_label() }
+    }
+}
+
+impl crate::Column {
+    quorum_base::deprecated_aliases! {
+        "Column::question_text" => pub fn asks(&self) -> String { self.question_text() }
+    }
+}
+
+impl crate::GradeTable {
+    quorum_base::deprecated_aliases! {
+        "GradeTable::done_count" => pub fn done(&self, column: usize) -> usize { self.done_count(column) }
+        "GradeTable::finished_count" => pub fn finished(&self) -> usize { self.finished_count() }
+    }
+}
+
+impl crate::Gradebook {
+    quorum_base::deprecated_aliases! {
+        "Gradebook::add_loaded_lesson" => pub fn take(&mut self, name: &str, text: &str) -> bool { self.add_loaded_lesson(name, text) }
+        "Gradebook::add_local_lesson" => pub fn open(&mut self, text: &str) -> Result<(), String> { self.add_local_lesson(text) }
+        "Gradebook::grade_batch" => pub fn judge(&mut self) { self.grade_batch() }
+        "Gradebook::mark_lesson_missing" => pub fn miss(&mut self, name: &str) { self.mark_lesson_missing(name) }
+        "Gradebook::needs_lesson" => pub fn lacks(&self) -> bool { self.needs_lesson() }
+        "Gradebook::pending_lessons" => pub fn coming(&self) -> impl Iterator<Item = &str> { self.pending_lessons() }
+        "Gradebook::set_input" => pub fn paste(&mut self, text: &str) -> Vec<String> { self.set_input(text) }
+    }
+}
+
+impl crate::TaskGrade {
+    quorum_base::deprecated_aliases! {
+        "TaskGrade::is_goal_met" => pub fn is_reached(&self) -> bool { self.is_goal_met() }
+    }
+}

@@ -2,19 +2,19 @@
 //! links, and `table` puts the results in a row for each student and a column for each task.
 
 mod assignment;
-mod class;
 mod deprecated;
+mod gradebook;
 mod links;
-mod sent;
-mod sheet;
+mod responses;
 mod table;
 #[cfg(test)]
 mod tests;
+mod tsv;
 
-pub use assignment::{Assignment, Column, standing};
-pub use class::{Class, Verdict};
+pub use assignment::{Assignment, Column, completion_text};
 #[expect(deprecated, reason = "released names, for programs that use them")]
 pub use deprecated::*;
-pub use links::has_proofs;
-pub use sheet::sheet;
-pub use table::{Cell, Row, Table, tables};
+pub use gradebook::{Gradebook, TaskGrade};
+pub use links::has_submissions;
+pub use table::{Cell, GradeTable, StudentRow, tables};
+pub use tsv::to_tsv;

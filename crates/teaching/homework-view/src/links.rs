@@ -5,20 +5,20 @@ use quorum_lessons::{Homework, SharedLesson};
 use quorum_timeline::MAX_LINK;
 
 /// Whether there is a link to a proof in a text.
-pub fn has_proofs(text: &str) -> bool {
-    !links(text).is_empty()
+pub fn has_submissions(text: &str) -> bool {
+    !find_links(text).is_empty()
 }
 
 /// The fragments of the links in a text, each with its `#`.
-pub(super) fn links(text: &str) -> Vec<String> {
+pub(super) fn find_links(text: &str) -> Vec<String> {
     let lines: Vec<&str> = text.lines().collect();
     let mut links = Vec::new();
-    for (place, line) in lines.iter().enumerate() {
-        let line = unwrapped(line);
+    for (index, line) in lines.iter().enumerate() {
+        let line = unescape_links(line);
         for rest in line.split('#').skip(1) {
-            let link = format!("#{}", beginning(rest));
-            if is_proof(&link) {
-                links.push(joined(&link, &lines[place + 1..]).unwrap_or(link));
+            let link = format!("#{}", link_prefix(rest));
+            if is_submission(&link) {
+                links.push(join_wrapped_link(&link, &lines[index + 1..]).unwrap_or(link));
             }
         }
     }
@@ -28,7 +28,7 @@ pub(super) fn links(text: &str) -> Vec<String> {
 }
 
 /// Undoes what HTML does to a link, and scanners that put it into a link of their own: `…?url=https%3A…%23by%3DAna&data=…`.
-fn unwrapped(line: &str) -> String {
+fn unescape_links(line: &str) -> String {
     let words = line.split(' ').map(|word| {
         let word = word.replace("&amp;", "&");
         let inner = word.split('&').find(|field| field.contains("%23"));
@@ -41,30 +41,30 @@ fn unwrapped(line: &str) -> String {
 }
 
 /// The text up to the first sign that no link has. A full stop at its end is that of a sentence.
-fn beginning(text: &str) -> &str {
+fn link_prefix(text: &str) -> &str {
     let is_foreign = |c: char| !c.is_alphanumeric() && !"-_.%&=".contains(c);
     let end = text.find(is_foreign).unwrap_or(text.len());
     text[..end].trim_end_matches('.')
 }
 
-fn is_proof(link: &str) -> bool {
+fn is_submission(link: &str) -> bool {
     let starts = ["#by=", "#r="];
     starts.iter().any(|start| link.starts_with(start)) || link.contains("&r=")
 }
 
 /// The link together with the next lines, if a mail program has broken it there. The checksums tell where it ends.
-fn joined(link: &str, lines: &[&str]) -> Option<String> {
-    let is_whole = |link: &str| {
+fn join_wrapped_link(link: &str, lines: &[&str]) -> Option<String> {
+    let is_complete = |link: &str| {
         let has_lesson = SharedLesson::from_link(link).is_some_and(|lesson| lesson.is_ok());
         Homework::from_link(link)
-            .is_ok_and(|it| has_lesson || !SharedLesson::is_generated_name(&it.lesson))
+            .is_ok_and(|work| has_lesson || !SharedLesson::is_generated_name(&work.lesson))
     };
     let mut link = link.to_owned();
     let mut lines = lines
         .iter()
         .map(|line| line.trim_start_matches(['>', ' ']).trim());
-    while !is_whole(&link) {
-        let more = beginning(lines.next()?);
+    while !is_complete(&link) {
+        let more = link_prefix(lines.next()?);
         if more.is_empty() || link.len() > 2 * MAX_LINK {
             return None;
         }

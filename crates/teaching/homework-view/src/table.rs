@@ -1,32 +1,32 @@
 //! The teacher's table: a row for each student, and a column for each task.
 
-use super::assignment::{Assignment, Column, standing};
-use super::class::{Class, Marked, Verdict};
-use super::sent::{Sent, is_alike, words};
+use super::assignment::{Assignment, Column, completion_text};
+use super::gradebook::{Gradebook, GradedHomework, TaskGrade};
+use super::responses::{FormResponse, lowercase_words, names_overlap};
 use quorum_lessons::{Homework, SubmissionError};
 use quorum_view::wording::Wording;
 use quorum_words::tr;
 use std::collections::BTreeMap;
 
 /// Shorter explanations are often the same by chance. In words.
-const TELLING: usize = 6;
+const MIN_DUPLICATE_WORDS: usize = 6;
 /// How many students a remark names.
-const NAMED: usize = 3;
+const MAX_LISTED_NAMES: usize = 3;
 
 /// The results of one lesson.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Table {
+pub struct GradeTable {
     /// Empty while no lesson is known.
     pub title: String,
     pub columns: Vec<Column>,
-    pub rows: Vec<Row>,
+    pub rows: Vec<StudentRow>,
     /// The students without a row, who have sent nothing for this lesson. Only the first table has a row for everybody.
     pub absent: Vec<String>,
 }
 
 /// What one student has handed in.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Row {
+pub struct StudentRow {
     pub name: String,
     /// The address and the time in the student's row of a form.
     pub details: Vec<String>,
@@ -47,105 +47,114 @@ pub struct Cell {
     /// Whether there is a proof that tells what the student has done.
     pub is_known: bool,
     /// The code of the run, and what it is worth.
-    pub run: Option<(String, Verdict)>,
+    pub run: Option<(String, TaskGrade)>,
     pub explanation: String,
     /// Who has the same run, or the same words.
     pub remarks: Vec<String>,
 }
 
 /// The tables of a class, one for each lesson. That with the most students comes first.
-pub fn tables(class: &Class) -> Vec<Table> {
-    let students = students(&class.sent);
-    let has = |student: &[&Sent], place: usize| {
-        marked(class, student).any(|it| it.assignment == Some(place))
+pub fn tables(book: &Gradebook) -> Vec<GradeTable> {
+    let students = group_by_student(&book.responses);
+    let has = |student: &[&FormResponse], index: usize| {
+        student_homework(book, student).any(|work| work.assignment == Some(index))
     };
-    let count = |place: usize| {
+    let count = |index: usize| {
         students
             .iter()
-            .filter(|student| has(student, place))
+            .filter(|student| has(student, index))
             .count()
     };
-    let mut places: Vec<usize> = (0..class.assignments.len())
-        .filter(|place| count(*place) > 0)
+    let mut indices: Vec<usize> = (0..book.assignments.len())
+        .filter(|index| count(*index) > 0)
         .collect();
-    if let Some(most) = (0..places.len()).rev().max_by_key(|at| count(places[*at])) {
-        places[..=most].rotate_right(1);
+    if let Some(most) = (0..indices.len())
+        .rev()
+        .max_by_key(|at| count(indices[*at]))
+    {
+        indices[..=most].rotate_right(1);
     }
-    if places.is_empty() && !students.is_empty() {
+    if indices.is_empty() && !students.is_empty() {
         let rows = students
             .iter()
-            .map(|student| row(class, student, None))
+            .map(|student| student_row(book, student, None))
             .collect();
-        return vec![Table {
+        return vec![GradeTable {
             rows,
-            ..Table::default()
+            ..GradeTable::default()
         }];
     }
-    let table = |(number, place): (usize, &usize)| {
-        let Assignment { lesson, columns } = &class.assignments[*place];
-        let (there, absent): (Vec<_>, Vec<_>) = students
+    let table = |(number, index): (usize, &usize)| {
+        let Assignment { lesson, columns } = &book.assignments[*index];
+        let (present, absent): (Vec<_>, Vec<_>) = students
             .iter()
-            .partition(|student| number == 0 || has(student, *place));
-        let mut rows: Vec<Row> = there
+            .partition(|student| number == 0 || has(student, *index));
+        let mut rows: Vec<StudentRow> = present
             .iter()
-            .map(|student| row(class, student, Some(*place)))
+            .map(|student| student_row(book, student, Some(*index)))
             .collect();
-        (0..columns.len()).for_each(|column| compare(&mut rows, column));
-        Table {
+        (0..columns.len()).for_each(|column| flag_duplicates(&mut rows, column));
+        GradeTable {
             title: lesson.title.clone(),
             columns: columns.clone(),
             rows,
-            absent: absent.iter().map(|student| name(student[0])).collect(),
+            absent: absent
+                .iter()
+                .map(|student| display_name(student[0]))
+                .collect(),
         }
     };
-    places.iter().enumerate().map(table).collect()
+    indices.iter().enumerate().map(table).collect()
 }
 
 /// What each student has sent, in the order in which they first did. Nothing tells who a sender without a name is.
-fn students(sent: &[Sent]) -> Vec<Vec<&Sent>> {
-    let mut students: Vec<Vec<&Sent>> = Vec::new();
-    let mut places = BTreeMap::new();
-    for one in sent {
-        let who = match words(&one.name).join(" ") {
+fn group_by_student(sent: &[FormResponse]) -> Vec<Vec<&FormResponse>> {
+    let mut students: Vec<Vec<&FormResponse>> = Vec::new();
+    let mut indices = BTreeMap::new();
+    for response in sent {
+        let key = match lowercase_words(&response.name).join(" ") {
             name if name.is_empty() => format!("#{}", students.len()),
-            name => format!("{name} {}", one.mail.to_lowercase()),
+            name => format!("{name} {}", response.email.to_lowercase()),
         };
-        let place = *places.entry(who).or_insert(students.len());
-        students.resize_with(students.len().max(place + 1), Vec::new);
-        students[place].push(one);
+        let index = *indices.entry(key).or_insert(students.len());
+        students.resize_with(students.len().max(index + 1), Vec::new);
+        students[index].push(response);
     }
     students
 }
 
-fn name(sent: &Sent) -> String {
+fn display_name(sent: &FormResponse) -> String {
     match &sent.name[..] {
         "" => tr!("proofs.nobody").to_owned(),
         name => name.to_owned(),
     }
 }
 
-fn links<'a>(
-    class: &'a Class,
-    student: &'a [&Sent],
-) -> impl Iterator<Item = &'a Result<Marked, SubmissionError>> {
+fn student_links<'a>(
+    book: &'a Gradebook,
+    student: &'a [&FormResponse],
+) -> impl Iterator<Item = &'a Result<GradedHomework, SubmissionError>> {
     let links = student.iter().flat_map(|sent| &sent.links);
-    links.filter_map(|link| class.links.get(link))
+    links.filter_map(|link| book.links.get(link))
 }
 
-fn marked<'a>(class: &'a Class, student: &'a [&Sent]) -> impl Iterator<Item = &'a Marked> {
-    links(class, student).flatten()
+fn student_homework<'a>(
+    book: &'a Gradebook,
+    student: &'a [&FormResponse],
+) -> impl Iterator<Item = &'a GradedHomework> {
+    student_links(book, student).flatten()
 }
 
 /// The row of a student in the table of an assignment. Of several links, the best run and the last explanation count.
-fn row(class: &Class, student: &[&Sent], place: Option<usize>) -> Row {
-    let own: Vec<&Marked> = marked(class, student)
-        .filter(|it| place.is_some() && it.assignment == place)
+fn student_row(book: &Gradebook, student: &[&FormResponse], index: Option<usize>) -> StudentRow {
+    let graded: Vec<&GradedHomework> = student_homework(book, student)
+        .filter(|work| index.is_some() && work.assignment == index)
         .collect();
     let (mut all, mut earlier) = (Homework::default(), Vec::new());
-    let mut runs: BTreeMap<usize, (String, Verdict)> = BTreeMap::new();
-    for Marked {
-        homework, verdicts, ..
-    } in &own
+    let mut runs: BTreeMap<usize, (String, TaskGrade)> = BTreeMap::new();
+    for GradedHomework {
+        homework, grades, ..
+    } in &graded
     {
         for (step, text) in &homework.explanations {
             // It may be that of another student with the same name.
@@ -156,26 +165,26 @@ fn row(class: &Class, student: &[&Sent], place: Option<usize>) -> Row {
                     .map(|before| tr!("proofs.earlier", text = before)),
             );
         }
-        for (step, verdict) in verdicts {
-            if verdict.is_reached()
+        for (step, grade) in grades {
+            if grade.is_goal_met()
                 || !runs
                     .get(step)
-                    .is_some_and(|(_, before)| before.is_reached())
+                    .is_some_and(|(_, before)| before.is_goal_met())
             {
-                runs.insert(*step, (homework.runs[step].clone(), verdict.clone()));
+                runs.insert(*step, (homework.runs[step].clone(), grade.clone()));
             }
         }
     }
-    let assignment = place.map(|place| &class.assignments[place]);
+    let assignment = index.map(|index| &book.assignments[index]);
     let is_done = |step: usize| {
         runs.get(&step)
-            .is_some_and(|(_, verdict)| verdict.is_reached())
+            .is_some_and(|(_, grade)| grade.is_goal_met())
     };
     let missing = assignment
-        .filter(|_| !own.is_empty())
-        .map(|it| it.missing(&all, is_done));
+        .filter(|_| !graded.is_empty())
+        .map(|work| work.missing_parts(&all, is_done));
     let cell = |column: &Column| Cell {
-        is_known: !own.is_empty(),
+        is_known: !graded.is_empty(),
         run: runs.get(&column.step).cloned(),
         explanation: all
             .explanation(Some(column.step))
@@ -183,7 +192,7 @@ fn row(class: &Class, student: &[&Sent], place: Option<usize>) -> Row {
             .to_owned(),
         remarks: Vec::new(),
     };
-    let columns = assignment.map_or(&[][..], |it| &it.columns);
+    let columns = assignment.map_or(&[][..], |work| &work.columns);
     // The lesson may have changed since: no explanation is lost for that.
     let has_column = |step: &Option<usize>| columns.iter().any(|column| Some(column.step) == *step);
     let unasked = all
@@ -191,122 +200,136 @@ fn row(class: &Class, student: &[&Sent], place: Option<usize>) -> Row {
         .iter()
         .filter(|(step, _)| !has_column(step));
     let last = student[student.len() - 1];
-    let details = [&last.mail, &last.time].into_iter();
-    Row {
-        name: name(last),
+    let details = [&last.email, &last.timestamp].into_iter();
+    StudentRow {
+        name: display_name(last),
         details: details
-            .filter(|it| !it.is_empty() && **it != last.name)
+            .filter(|work| !work.is_empty() && **work != last.name)
             .cloned()
             .collect(),
         is_finished: missing.as_ref().is_some_and(Vec::is_empty),
         standing: missing.map_or_else(
-            || without_result(class, student).to_owned(),
-            |it| standing(&it),
+            || no_result_reason(book, student).to_owned(),
+            |work| completion_text(&work),
         ),
-        remarks: remarks(class, student, &own),
+        remarks: link_remarks(book, student, &graded),
         cells: columns.iter().map(cell).collect(),
         other: unasked
             .map(|(_, text)| text)
             .chain(&earlier)
-            .chain(&last.other)
+            .chain(&last.other_cells)
             .cloned()
             .collect(),
     }
 }
 
 /// Why a student has no result in a table.
-fn without_result(class: &Class, student: &[&Sent]) -> &'static str {
-    let is_open = |it: &Marked| it.assignment.is_none() && !it.lacks;
-    match links(class, student).last() {
-        _ if marked(class, student).any(is_open) => tr!("proofs.plays"),
+fn no_result_reason(book: &Gradebook, student: &[&FormResponse]) -> &'static str {
+    let is_open = |work: &GradedHomework| work.assignment.is_none() && !work.needs_lesson;
+    match student_links(book, student).last() {
+        _ if student_homework(book, student).any(is_open) => tr!("proofs.plays"),
         None => tr!("proofs.no-proof"),
-        Some(Ok(Marked { lacks: false, .. })) => tr!("proofs.other-lesson"),
+        Some(Ok(GradedHomework {
+            needs_lesson: false,
+            ..
+        })) => tr!("proofs.other-lesson"),
         Some(_) => tr!("proofs.not-judged"),
     }
 }
 
-/// `own`: the student's links that belong in this table.
-fn remarks(class: &Class, student: &[&Sent], own: &[&Marked]) -> Vec<String> {
+/// `graded`: the student's links that belong in this table.
+fn link_remarks(
+    book: &Gradebook,
+    student: &[&FormResponse],
+    graded: &[&GradedHomework],
+) -> Vec<String> {
     let name = &student[student.len() - 1].name;
-    let of_link = |link: &Result<Marked, SubmissionError>| match link {
-        Err(why) => Some(why.wording()),
-        Ok(it) if it.lacks => Some(tr!("proofs.no-lesson", name = it.homework.lesson)),
-        Ok(it) => {
-            let by = &it.homework.by;
-            let is_other = !by.is_empty() && by != name && !is_alike(name, by);
-            is_other.then(|| tr!("proofs.other-name", who = by))
+    let remark = |link: &Result<GradedHomework, SubmissionError>| match link {
+        Err(error) => Some(error.wording()),
+        Ok(work) if work.needs_lesson => Some(tr!("proofs.no-lesson", name = work.homework.lesson)),
+        Ok(work) => {
+            let author = &work.homework.by;
+            let is_other = !author.is_empty() && author != name && !names_overlap(name, author);
+            is_other.then(|| tr!("proofs.other-name", who = author))
         }
     };
-    let mut remarks: Vec<String> = links(class, student).filter_map(of_link).collect();
+    let mut remarks: Vec<String> = student_links(book, student).filter_map(remark).collect();
     remarks.dedup();
-    if own.len() > 1 {
-        remarks.push(tr!("proofs.several", n = own.len()));
+    if graded.len() > 1 {
+        remarks.push(tr!("proofs.several", n = graded.len()));
     }
     remarks
 }
 
 /// Remarks on the cells of a column that have the same run, or the same words. Nothing tells who has copied from whom, so all of
 /// them get one.
-fn compare(rows: &mut [Row], column: usize) {
+fn flag_duplicates(rows: &mut [StudentRow], column: usize) {
     let run = |cell: &Cell| match &cell.run {
-        Some((_, Verdict::Judged(judged, _))) => Some(judged.fingerprint.to_string()),
+        Some((_, TaskGrade::Judged(grade, _))) => Some(grade.fingerprint.to_string()),
         _ => None,
     };
     let text = |cell: &Cell| {
-        Some(words(&cell.explanation))
-            .filter(|it| it.len() >= TELLING)
-            .map(|it| it.join(" "))
+        Some(lowercase_words(&cell.explanation))
+            .filter(|words| words.len() >= MIN_DUPLICATE_WORDS)
+            .map(|words| words.join(" "))
     };
-    for (place, who) in same(rows, column, run) {
-        rows[place].cells[column]
+    for (index, names) in find_duplicates(rows, column, run) {
+        rows[index].cells[column]
             .remarks
-            .push(tr!("proofs.same", who = who));
+            .push(tr!("proofs.same", who = names));
     }
-    for (place, who) in same(rows, column, text) {
-        rows[place].cells[column]
+    for (index, names) in find_duplicates(rows, column, text) {
+        rows[index].cells[column]
             .remarks
-            .push(tr!("proofs.same-words", who = who));
+            .push(tr!("proofs.same-words", who = names));
     }
 }
 
 /// The rows that have the same in a column as others, each with the names of those.
-fn same(rows: &[Row], column: usize, what: fn(&Cell) -> Option<String>) -> Vec<(usize, String)> {
+fn find_duplicates(
+    rows: &[StudentRow],
+    column: usize,
+    key: fn(&Cell) -> Option<String>,
+) -> Vec<(usize, String)> {
     let mut groups: BTreeMap<String, Vec<usize>> = BTreeMap::new();
-    for (place, row) in rows.iter().enumerate() {
-        if let Some(what) = what(&row.cells[column]) {
-            groups.entry(what).or_default().push(place);
+    for (index, row) in rows.iter().enumerate() {
+        if let Some(key) = key(&row.cells[column]) {
+            groups.entry(key).or_default().push(index);
         }
     }
-    let others = |group: &[usize], place: usize| {
-        let others = group.iter().filter(|other| **other != place).take(NAMED);
-        let who = others
+    let others = |group: &[usize], index: usize| {
+        let others = group
+            .iter()
+            .filter(|other| **other != index)
+            .take(MAX_LISTED_NAMES);
+        let names = others
             .map(|other| &rows[*other].name[..])
             .collect::<Vec<_>>()
             .join(", ");
-        match (group.len() - 1).saturating_sub(NAMED) {
-            0 => who,
-            n => tr!("proofs.and-more", who = who, n = n),
+        match (group.len() - 1).saturating_sub(MAX_LISTED_NAMES) {
+            0 => names,
+            n => tr!("proofs.and-more", who = names, n = n),
         }
     };
     let groups = groups.values().filter(|group| group.len() > 1);
     groups
-        .flat_map(|group| group.iter().map(|place| (*place, others(group, *place))))
+        .flat_map(|group| group.iter().map(|index| (*index, others(group, *index))))
         .collect()
 }
 
-impl Table {
+impl GradeTable {
     /// How many students have handed in everything.
-    pub fn finished(&self) -> usize {
+    pub fn finished_count(&self) -> usize {
         self.rows.iter().filter(|row| row.is_finished).count()
     }
 
     /// How many students have done the task of a column; or have explained, if it has no task.
-    pub fn done(&self, column: usize) -> usize {
+    pub fn done_count(&self, column: usize) -> usize {
         let is_done = |cell: &&Cell| match self.columns[column].has_task {
             true => cell
                 .run
                 .as_ref()
-                .is_some_and(|(_, verdict)| verdict.is_reached()),
+                .is_some_and(|(_, grade)| grade.is_goal_met()),
             false => !cell.explanation.is_empty(),
         };
         self.rows
@@ -319,12 +342,12 @@ impl Table {
 
 impl Cell {
     /// What the run is worth, in a word.
-    pub fn verdict(&self) -> &'static str {
+    pub fn grade_label(&self) -> &'static str {
         match &self.run {
             None if !self.is_known => "",
             None => tr!("proofs.not-done"),
-            Some((_, Verdict::Unclear(_))) => tr!("proofs.unclear"),
-            Some((_, verdict)) if verdict.is_reached() => tr!("proofs.reached"),
+            Some((_, TaskGrade::Unclear(_))) => tr!("proofs.unclear"),
+            Some((_, grade)) if grade.is_goal_met() => tr!("proofs.reached"),
             Some(_) => tr!("proofs.not-reached"),
         }
     }

@@ -7,10 +7,10 @@ use quorum_timeline::{Recording, Saved};
 const LESSON: &str = "---\ntitle: Crashes\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 5 members seed 7\nwait until leader\n```\n\
     ## One\n```do\ngoal 1 are crashed\n```\n```quorum\ncrash infra1\n```\n## Read\nWords.\n\
     ## Three\n```do\ngoal 3 are crashed\n```\n```quorum\ncrash infra2 infra3\n```\n```explain\nWhy does it **stop**?\n```\n";
-const WHY: &str = "Two of five, \"the rest\", are no majority.\nSo nothing commits.";
+const EXPLANATION: &str = "Two of five, \"the rest\", are no majority.\nSo nothing commits.";
 
 /// The run of somebody who waits so long in a step, and then crashes these members.
-fn run(step: usize, wait_us: u64, crashes: &[u64]) -> Recording {
+fn record_run(step: usize, wait_us: u64, crashes: &[u64]) -> Recording {
     let lesson = Lesson::parse(LESSON).unwrap();
     let (mut session, played) = play(&lesson).unwrap();
     let mut guide = Guide::new(lesson, played, &mut session);
@@ -27,7 +27,7 @@ fn homework(by: &str, wait_us: u64, why: &str) -> Homework {
     let code = |step, crashes| {
         (
             step,
-            Saved::from(run(step, wait_us, crashes)).to_base64url(),
+            Saved::from(record_run(step, wait_us, crashes)).to_base64url(),
         )
     };
     Homework {
@@ -46,50 +46,50 @@ fn link(homework: &Homework) -> String {
 }
 
 /// A class whose server has only the lesson `crashes`.
-fn class(text: &str) -> Class {
-    let mut class = Class::default();
-    for name in class.paste(text) {
+fn gradebook(text: &str) -> Gradebook {
+    let mut book = Gradebook::default();
+    for name in book.set_input(text) {
         match &name[..] {
-            "crashes" => assert!(class.take(&name, LESSON)),
-            _ => class.miss(&name),
+            "crashes" => assert!(book.add_loaded_lesson(&name, LESSON)),
+            _ => book.mark_lesson_missing(&name),
         }
     }
-    judge(&mut class);
-    class
+    grade_all(&mut book);
+    book
 }
 
-fn judge(class: &mut Class) {
-    while class.has_work() {
-        class.judge();
+fn grade_all(book: &mut Gradebook) {
+    while book.has_work() {
+        book.grade_batch();
     }
 }
 
-fn table(text: &str) -> Table {
-    tables(&class(text)).remove(0)
+fn table(text: &str) -> GradeTable {
+    tables(&gradebook(text)).remove(0)
 }
 
-fn standings(table: &Table) -> Vec<String> {
+fn results(table: &GradeTable) -> Vec<String> {
     let rows = table.rows.iter();
     rows.map(|row| format!("{}: {}", row.name, row.standing))
         .collect()
 }
 
 #[test]
-fn a_homework_comes_out_of_its_link_as_it_went_in() {
-    let mut sent = homework("João & Zoë #2", 1_000, WHY);
-    sent.explanations.insert(None, "r1=e2=&p=".to_owned());
-    assert_eq!(Homework::from_link(&link(&sent)), Ok(sent));
+fn homework_round_trips_through_link() {
+    let mut work = homework("João & Zoë #2", 1_000, EXPLANATION);
+    work.explanations.insert(None, "r1=e2=&p=".to_owned());
+    assert_eq!(Homework::from_link(&link(&work)), Ok(work));
 }
 
 #[test]
-fn the_table_says_what_each_student_lacks() {
+fn table_lists_missing_parts_per_student() {
     let mut halfway = homework("Eva", 2_000, " \n");
     halfway.runs.remove(&2);
     let mut short = homework("Leo", 3_000, "No idea.");
     short
         .runs
-        .insert(2, Saved::from(run(2, 0, &[4])).to_base64url());
-    let all = [homework("Ana", 1_000, WHY), halfway, short];
+        .insert(2, Saved::from(record_run(2, 0, &[4])).to_base64url());
+    let all = [homework("Ana", 1_000, EXPLANATION), halfway, short];
     let table = table(
         &all.map(|it| format!("Hello, here it is: {}.\n", link(&it)))
             .concat(),
@@ -99,15 +99,22 @@ fn the_table_says_what_each_student_lacks() {
         "Eva: Missing: the task in step 3, the explanation in step 3.",
         "Leo: Missing: the task in step 3.",
     ];
-    assert_eq!(standings(&table), expected);
-    assert_eq!((table.finished(), table.done(0), table.done(1)), (1, 3, 1));
+    assert_eq!(results(&table), expected);
+    assert_eq!(
+        (
+            table.finished_count(),
+            table.done_count(0),
+            table.done_count(1)
+        ),
+        (1, 3, 1)
+    );
     let verdicts: Vec<&str> = table
         .rows
         .iter()
-        .map(|row| row.cells[1].verdict())
+        .map(|row| row.cells[1].grade_label())
         .collect();
     assert_eq!(verdicts, ["goal met", "not done", "goal not met"]);
-    assert_eq!(table.rows[0].cells[1].explanation, WHY);
+    assert_eq!(table.rows[0].cells[1].explanation, EXPLANATION);
     assert!(
         table
             .rows
@@ -119,20 +126,20 @@ fn the_table_says_what_each_student_lacks() {
 
 #[test]
 fn a_run_is_shown_from_just_before_the_first_action() {
-    let table = table(&link(&homework("Ana", 5_000_000, WHY)));
-    let Some((_, Verdict::Judged(_, began))) = table.rows[0].cells[1].run else {
+    let table = table(&link(&homework("Ana", 5_000_000, EXPLANATION)));
+    let Some((_, TaskGrade::Judged(_, start))) = table.rows[0].cells[1].run else {
         panic!("{table:?}");
     };
-    let acted = run(2, 5_000_000, &[4]).end.time;
+    let acted = record_run(2, 5_000_000, &[4]).end.time;
     assert!(
-        (1..100_000).contains(&(acted.0 - began.0)),
-        "{began:?} {acted:?}"
+        (1..100_000).contains(&(acted.0 - start.0)),
+        "{start:?} {acted:?}"
     );
 }
 
 #[test]
-fn whoever_hands_in_the_link_of_another_has_a_row_and_both_are_named() {
-    let ana = link(&homework("Ana", 1_000, WHY));
+fn copied_link_is_flagged_for_both_students() {
+    let ana = link(&homework("Ana", 1_000, EXPLANATION));
     let eva = link(&homework("Eva", 2_000, "No majority."));
     let leo = link(&homework("Leo", 3_000, "No majority."));
     let table = table(&format!(
@@ -157,7 +164,7 @@ fn whoever_hands_in_the_link_of_another_has_a_row_and_both_are_named() {
 }
 
 #[test]
-fn a_remark_names_three_and_counts_the_rest() {
+fn duplicate_remark_lists_three_names_and_counts_the_rest() {
     let links = ["A", "B", "C", "D", "E", "F"].map(|by| link(&homework(by, 0, "")));
     assert_eq!(
         table(&links.join("\n")).rows[1].cells[0].remarks,
@@ -166,32 +173,32 @@ fn a_remark_names_three_and_counts_the_rest() {
 }
 
 #[test]
-fn a_link_that_has_lost_its_lesson_is_judged_when_another_brings_it() {
+fn link_without_lesson_is_graded_once_another_link_supplies_it() {
     let handout = SharedLesson::new(LESSON);
     let [ana, eva] = [("Ana", 0), ("Eva", 1_000)].map(|(by, wait_us)| {
         link(&Homework {
             lesson: handout.name(),
-            ..homework(by, wait_us, WHY)
+            ..homework(by, wait_us, EXPLANATION)
         })
     });
-    let mut class = class(&ana);
-    assert!(class.lacks());
-    class.paste(&format!(
+    let mut book = gradebook(&ana);
+    assert!(book.needs_lesson());
+    book.set_input(&format!(
         "{ana} {eva}{}",
         handout.to_link().replace('#', "&")
     ));
-    judge(&mut class);
+    grade_all(&mut book);
     assert_eq!(
-        standings(&tables(&class)[0]),
+        results(&tables(&book)[0]),
         ["Ana: Finished.", "Eva: Finished."]
     );
 }
 
 #[test]
-fn the_exports_of_forms_are_read() {
+fn parses_csv_and_tsv_form_exports() {
     let (ana, eva) = (
-        link(&homework("ana", 1_000, WHY)),
-        link(&homework("", 2_000, WHY)),
+        link(&homework("ana", 1_000, EXPLANATION)),
+        link(&homework("", 2_000, EXPLANATION)),
     );
     let exports = [
         format!(
@@ -224,7 +231,7 @@ fn the_exports_of_forms_are_read() {
             "Eva Lima: Finished.",
             "Fin Ito: No submission.",
         ];
-        assert_eq!(standings(&table(export)), expected, "{export}");
+        assert_eq!(results(&table(export)), expected, "{export}");
     }
     let ana = &table(&exports[0]).rows[0];
     assert_eq!(
@@ -235,27 +242,27 @@ fn the_exports_of_forms_are_read() {
 }
 
 #[test]
-fn a_first_student_without_a_link_is_no_heading_and_a_message_is_no_table() {
-    let ana = link(&homework("Ana", 1_000, WHY));
+fn linkless_first_row_is_not_a_header_and_email_is_not_a_table() {
+    let ana = link(&homework("Ana", 1_000, EXPLANATION));
     assert_eq!(
-        standings(&table(&format!("Fin\t\nAna\t{ana}"))),
+        results(&table(&format!("Fin\t\nAna\t{ana}"))),
         ["Fin: No submission.", "Ana: Finished."]
     );
     for message in [
         format!("Hello, teacher\nBest, {ana} and thanks"),
         format!("Dear\tteacher\n\t{ana}\n\"Ana"),
     ] {
-        assert_eq!(standings(&table(&message)), ["Ana: Finished."], "{message}");
+        assert_eq!(results(&table(&message)), ["Ana: Finished."], "{message}");
     }
-    assert_eq!(tables(&class("Hello,\nI was ill. #sorry\n")), []);
+    assert_eq!(tables(&gradebook("Hello,\nI was ill. #sorry\n")), []);
 }
 
 #[test]
 fn links_are_found_after_mail_programs_have_changed_them() {
     let handout = SharedLesson::new(LESSON);
-    let mut sent = homework("Ana Souza", 1_000, WHY);
-    sent.lesson = handout.name();
-    let link = link(&sent) + &handout.to_link().replace('#', "&");
+    let mut work = homework("Ana Souza", 1_000, EXPLANATION);
+    work.lesson = handout.name();
+    let link = link(&work) + &handout.to_link().replace('#', "&");
     let lines: Vec<&str> = link
         .as_bytes()
         .chunks(72)
@@ -270,39 +277,39 @@ fn links_are_found_after_mail_programs_have_changed_them() {
         format!("https://scanner.example/?url={inside}&data=05"),
     ] {
         let table = table(&text);
-        assert_eq!(standings(&table), ["Ana Souza: Finished."], "{text}");
+        assert_eq!(results(&table), ["Ana Souza: Finished."], "{text}");
         assert_eq!(table.title, format!("Crashes ({})", handout.name()));
         assert_eq!(table.rows[0].remarks, [""; 0]);
     }
 }
 
 #[test]
-fn a_link_that_has_lost_its_end_keeps_its_name() {
-    let link = link(&homework("Ana", 1_000, WHY));
+fn truncated_link_keeps_student_name() {
+    let link = link(&homework("Ana", 1_000, EXPLANATION));
     let table = table(&link[..link.len() - 9]);
-    assert_eq!(standings(&table), ["Ana: This submission can't be graded."]);
+    assert_eq!(results(&table), ["Ana: This submission can't be graded."]);
     assert!(table.rows[0].remarks[0].contains("corrupt"), "{table:?}");
 }
 
 #[test]
-fn the_links_of_an_earlier_release_and_later_attempts_come_into_one_row() {
+fn legacy_links_and_resubmissions_merge_into_one_row() {
     let single = |step, crashes| {
-        Submission::new("crashes", step, "Ana", &run(step, 0, crashes))
+        Submission::new("crashes", step, "Ana", &record_run(step, 0, crashes))
             .to_link()
             .unwrap()
     };
-    let mut words = homework("ana", 0, WHY);
-    words.runs.clear();
+    let mut text_only = homework("ana", 0, EXPLANATION);
+    text_only.runs.clear();
     let table = table(
         &[
             single(0, &[1][..]),
             single(2, &[4, 5]),
             single(2, &[4]),
-            link(&words),
+            link(&text_only),
         ]
         .join("\n"),
     );
-    assert_eq!(standings(&table), ["ana: Finished."]);
+    assert_eq!(results(&table), ["ana: Finished."]);
     assert_eq!(
         table.rows[0].remarks,
         ["There are 4 submissions under this name. The best run for each task counts."]
@@ -310,7 +317,7 @@ fn the_links_of_an_earlier_release_and_later_attempts_come_into_one_row() {
 }
 
 #[test]
-fn no_explanation_is_lost_when_a_name_comes_again() {
+fn resubmission_keeps_earlier_explanation() {
     let all =
         ["Because.", "Because. Really.", "No idea."].map(|why| link(&homework("Ana", 0, why)));
     let row = &table(&all.join("\n")).rows[0];
@@ -319,26 +326,26 @@ fn no_explanation_is_lost_when_a_name_comes_again() {
 }
 
 #[test]
-fn two_students_with_one_name_are_told_apart_by_their_addresses() {
-    let ana = link(&homework("Ana", 1_000, WHY));
+fn students_with_same_name_are_distinguished_by_email() {
+    let ana = link(&homework("Ana", 1_000, EXPLANATION));
     let table = table(&format!(
         "Ana\ta@example.org\t{ana}\nAna\tb@example.org\t\n"
     ));
-    assert_eq!(standings(&table), ["Ana: Finished.", "Ana: No submission."]);
+    assert_eq!(results(&table), ["Ana: Finished.", "Ana: No submission."]);
 }
 
 #[test]
-fn an_easier_lesson_passes_for_no_other() {
+fn modified_lesson_cannot_impersonate_the_original() {
     let easier = SharedLesson::new(&LESSON.replace("goal 3 are", "goal 2 are"));
     let with = |by: &str, name: &str| {
-        let mut sent = homework(by, 0, WHY);
-        sent.runs
-            .insert(2, Saved::from(run(2, 0, &[4])).to_base64url());
-        name.clone_into(&mut sent.lesson);
-        link(&sent) + &easier.to_link().replace('#', "&")
+        let mut work = homework(by, 0, EXPLANATION);
+        work.runs
+            .insert(2, Saved::from(record_run(2, 0, &[4])).to_base64url());
+        name.clone_into(&mut work.lesson);
+        link(&work) + &easier.to_link().replace('#', "&")
     };
-    let honest = link(&homework("Ana", 1_000, WHY));
-    let tables = tables(&class(
+    let honest = link(&homework("Ana", 1_000, EXPLANATION));
+    let tables = tables(&gradebook(
         &[with("Cai", &easier.name()), with("Leo", "crashes"), honest].join("\n"),
     ));
     let expected = [
@@ -346,10 +353,10 @@ fn an_easier_lesson_passes_for_no_other() {
         "Leo: Missing: the task in step 3.",
         "Ana: Finished.",
     ];
-    assert_eq!(standings(&tables[0]), expected);
-    assert_eq!(standings(&tables[1]), ["Cai: Finished."]);
+    assert_eq!(results(&tables[0]), expected);
+    assert_eq!(results(&tables[1]), ["Cai: Finished."]);
     assert_eq!(
-        tables[0].rows[0].cells[0].verdict(),
+        tables[0].rows[0].cells[0].grade_label(),
         "",
         "nothing tells whether Cai has done it"
     );
@@ -357,24 +364,25 @@ fn an_easier_lesson_passes_for_no_other() {
 }
 
 #[test]
-fn a_lesson_that_only_the_teacher_has_is_opened_from_its_file() {
-    let mut sent = homework("Ana", 1_000, WHY);
-    sent.lesson = "mine.md".to_owned();
-    let mut class = class(&link(&sent));
-    assert!(class.open("no lesson").is_err());
-    class.open(&LESSON.replace("seed 7", "seed 8")).unwrap();
-    judge(&mut class);
-    assert!(class.lacks(), "that is another lesson");
-    class.open(LESSON).unwrap();
-    judge(&mut class);
+fn unpublished_lesson_is_graded_from_local_file() {
+    let mut work = homework("Ana", 1_000, EXPLANATION);
+    work.lesson = "mine.md".to_owned();
+    let mut book = gradebook(&link(&work));
+    assert!(book.add_local_lesson("no lesson").is_err());
+    book.add_local_lesson(&LESSON.replace("seed 7", "seed 8"))
+        .unwrap();
+    grade_all(&mut book);
+    assert!(book.needs_lesson(), "that is another lesson");
+    book.add_local_lesson(LESSON).unwrap();
+    grade_all(&mut book);
     assert_eq!(
-        (standings(&tables(&class)[0]), class.lacks()),
+        (results(&tables(&book)[0]), book.needs_lesson()),
         (vec!["Ana: Finished.".to_owned()], false)
     );
 }
 
 #[test]
-fn the_copied_table_has_the_whole_explanations_and_no_formula() {
+fn tsv_keeps_full_explanations_and_escapes_formulas() {
     let long = "word ".repeat(100);
     let mut eva = homework("Eva", 2_000, "\"No\" majority");
     eva.explanations.insert(None, "It was fun.".to_owned());
@@ -389,5 +397,5 @@ fn the_copied_table_has_the_whole_explanations_and_no_formula() {
          '=1+1\tFinished.\tgoal met\t1\tgoal met\t2\t\"'-{long}\nend\"\t\t\n\
          Eva\tFinished.\tgoal met\t1\tgoal met\t2\t\"\"\"No\"\" majority\"\t\tIt was fun.\n"
     );
-    assert_eq!(sheet(&table(&text)), expected);
+    assert_eq!(to_tsv(&table(&text)), expected);
 }

@@ -85,12 +85,12 @@ impl Open {
 
     fn missing(&self) -> Vec<String> {
         let is_done = |step: usize| self.homework.runs.contains_key(&step);
-        self.assignment.missing(&self.homework, is_done)
+        self.assignment.missing_parts(&self.homework, is_done)
     }
 
     /// How much of the homework is done, as a sentence.
     fn so_far(&self) -> String {
-        let all = self.assignment.parts();
+        let all = self.assignment.part_count();
         tr!("proofs.so-far", n = all - self.missing().len(), all = all)
     }
 }

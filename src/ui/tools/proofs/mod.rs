@@ -11,7 +11,7 @@ use crate::timeline::MAX_TEXT;
 use crate::ui::browser::read_file;
 use crate::ui::run::{Effect, Run, Tool, ask};
 use crate::view::lesson::source_urls;
-use crate::view::proofs::{Class, Table, has_proofs, tables};
+use crate::view::proofs::{GradeTable, Gradebook, has_submissions, tables};
 use crate::words::tr;
 use web_sys::File;
 
@@ -42,8 +42,8 @@ pub struct Place {
 #[derive(Default)]
 pub struct State {
     text: String,
-    class: Class,
-    tables: Vec<Table>,
+    class: Gradebook,
+    tables: Vec<GradeTable>,
     /// What is wrong with the last file.
     trouble: Option<String>,
     copied: Option<(usize, bool)>,
@@ -69,7 +69,7 @@ impl Tool for State {
     fn update(&mut self, message: Message, run: &mut Run) {
         match message {
             Message::Paste(text) => self.paste(text, run),
-            Message::GoOn => self.class.judge(),
+            Message::GoOn => self.class.grade_batch(),
             Message::Loaded(from, text) => self.come(&from, text.ok(), run),
             Message::File(Ok(text)) => self.open(&text, run),
             Message::File(Err(why)) => self.trouble = Some(tr!("proofs.unreadable", why = why)),
@@ -94,7 +94,7 @@ impl Tool for State {
 
 impl State {
     fn paste(&mut self, text: String, run: &mut Run) {
-        for name in self.class.paste(&text) {
+        for name in self.class.set_input(&text) {
             let [address, _] = source_urls(&name);
             run.ask(Effect::load(address, Message::Loaded));
         }
@@ -104,23 +104,28 @@ impl State {
     /// Takes the text of a lesson that was loaded. If there is none in the page's language, the English one is tried.
     fn come(&mut self, from: &str, text: Option<String>, run: &mut Run) {
         let is_asked = |name: &&str| source_urls(name).iter().any(|address| address == from);
-        let Some(name) = self.class.coming().find(is_asked).map(str::to_owned) else {
+        let Some(name) = self
+            .class
+            .pending_lessons()
+            .find(is_asked)
+            .map(str::to_owned)
+        else {
             return;
         };
         let [_, english] = source_urls(&name);
-        match text.is_some_and(|text| self.class.take(&name, &text)) {
+        match text.is_some_and(|text| self.class.add_loaded_lesson(&name, &text)) {
             true => {}
-            false if from == english => self.class.miss(&name),
+            false if from == english => self.class.mark_lesson_missing(&name),
             false => run.ask(Effect::load(english, Message::Loaded)),
         }
     }
 
     /// Takes a file: the export of a form replaces the text, and anything else has to be a lesson.
     fn open(&mut self, text: &str, run: &mut Run) {
-        self.trouble = match self.class.open(text) {
+        self.trouble = match self.class.add_local_lesson(text) {
             Ok(()) => None,
-            Err(_) if has_proofs(text) => return self.paste(text.to_owned(), run),
-            Err(mistakes) if self.class.lacks() => Some(mistakes),
+            Err(_) if has_submissions(text) => return self.paste(text.to_owned(), run),
+            Err(mistakes) if self.class.needs_lesson() => Some(mistakes),
             Err(_) => Some(tr!("proofs.none-in-file").to_owned()),
         };
     }

@@ -26,7 +26,7 @@ pub fn view(state: &State) -> Html {
                 </p>
             </section>
             <section class="results" aria-label={tr!("proofs.results")}>
-                if state.class.lacks() {
+                if state.class.needs_lesson() {
                     <p class="row between">
                         {tr!("proofs.own")}
                         {file_button(tr!("lesson.file"), ".md,text/markdown,text/plain", true, read)}

@@ -5,15 +5,15 @@ use super::{Message, Place};
 use crate::ui::browser::home;
 use crate::ui::elements::{Dialog, close_button};
 use crate::ui::run::ask;
-use crate::view::proofs::{Table, Verdict};
+use crate::view::proofs::{GradeTable, TaskGrade};
 use crate::words::{language, tr};
 use yew::prelude::*;
 
-pub fn player(tables: &[Table], place: Place) -> Option<Html> {
+pub fn player(tables: &[GradeTable], place: Place) -> Option<Html> {
     let table = tables.get(place.table)?;
     let (row, column) = (table.rows.get(place.row)?, table.columns.get(place.column)?);
     let cell = row.cells.get(place.column)?;
-    let Some((code, Verdict::Judged(_, began))) = &cell.run else {
+    let Some((code, TaskGrade::Judged(_, began))) = &cell.run else {
         return None;
     };
     let at = format!("{}.{:06}", began.0 / 1_000_000, began.0 % 1_000_000);
@@ -31,7 +31,7 @@ pub fn player(tables: &[Table], place: Place) -> Option<Html> {
                     {close_button("close-run", Message::Play(None))}
                 </div>
                 <div class="proof-verdict">{verdict(cell)}</div>
-                if column.question.is_some() { <small>{column.asks()}</small> }
+                if column.question.is_some() { <small>{column.question_text()}</small> }
                 {explained(column, cell)}
                 {remarks(&cell.remarks)}
             </div>

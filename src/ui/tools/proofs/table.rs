@@ -5,12 +5,17 @@ use crate::ui::browser::copy;
 use crate::ui::elements::{click, copied_words};
 use crate::ui::run::ask;
 use crate::view::Wording;
-use crate::view::proofs::{Cell, Column, Row, Table, Verdict, sheet};
+use crate::view::proofs::{Cell, Column, GradeTable, StudentRow, TaskGrade, to_tsv};
 use crate::words::tr;
 use yew::prelude::*;
 
 /// `played`: the cell whose button gets the focus back after its run.
-pub fn table(number: usize, table: &Table, copied: Option<bool>, played: Option<Place>) -> Html {
+pub fn table(
+    number: usize,
+    table: &GradeTable,
+    copied: Option<bool>,
+    played: Option<Place>,
+) -> Html {
     let copies = ask().reform(move |_: MouseEvent| {
         Message::Copied(number, copy(&format!("#proofs-cells-{number}")))
     });
@@ -20,8 +25,8 @@ pub fn table(number: usize, table: &Table, copied: Option<bool>, played: Option<
         html! {
             <th scope="col" data-asks={column.question.is_some().to_string()}>
                 {column.title.clone()}
-                <small>{tr!("proofs.done", n = table.done(place), all = all)}</small>
-                if column.question.is_some() { <small>{column.asks()}</small> }
+                <small>{tr!("proofs.done", n = table.done_count(place), all = all)}</small>
+                if column.question.is_some() { <small>{column.question_text()}</small> }
             </th>
         }
     });
@@ -39,14 +44,14 @@ pub fn table(number: usize, table: &Table, copied: Option<bool>, played: Option<
     html! {
         <div class="result">
             <div class="row between">
-                <h2 aria-live="polite">{tr!("proofs.sum", n = table.finished(), all = all)}<small>{table.title.clone()}</small></h2>
+                <h2 aria-live="polite">{tr!("proofs.sum", n = table.finished_count(), all = all)}<small>{table.title.clone()}</small></h2>
                 <span class="row">
                     <b role="status">{copied_words(copied)}</b>
                     <button type="button" class="btn" onclick={copies}>{tr!("proofs.copy")}</button>
                 </span>
             </div>
             <textarea id={format!("proofs-cells-{number}")} class="visually-hidden" readonly=true tabindex="-1" aria-hidden="true"
-                value={sheet(table)} />
+                value={to_tsv(table)} />
             <table>
                 <thead><tr>
                     <th scope="col">{tr!("proofs.name")}</th>
@@ -60,7 +65,7 @@ pub fn table(number: usize, table: &Table, copied: Option<bool>, played: Option<
     }
 }
 
-fn student(row: &Row) -> Html {
+fn student(row: &StudentRow) -> Html {
     html! {
         <th scope="row">
             <b>{row.name.clone()}</b>
@@ -71,14 +76,20 @@ fn student(row: &Row) -> Html {
     }
 }
 
-fn cell(place: Place, played: Option<Place>, row: &Row, column: &Column, cell: &Cell) -> Html {
+fn cell(
+    place: Place,
+    played: Option<Place>,
+    row: &StudentRow,
+    column: &Column,
+    cell: &Cell,
+) -> Html {
     let plays = tr!("proofs.play-of", who = row.name, task = column.title);
     html! {
         <td data-title={column.title.clone()}>
             if column.has_task && cell.is_known {
                 <div class="proof-verdict">
                     {verdict(cell)}
-                    if let Some((_, Verdict::Judged(..))) = cell.run {
+                    if let Some((_, TaskGrade::Judged(..))) = cell.run {
                         <button type="button" class="quiet" id={(played == Some(place)).then_some("played")} aria-label={plays}
                             onclick={click(Message::Play(Some(place)))}>
                             {tr!("play.play")}
@@ -86,7 +97,7 @@ fn cell(place: Place, played: Option<Place>, row: &Row, column: &Column, cell: &
                     }
                 </div>
             }
-            if let Some((_, Verdict::Unclear(why))) = &cell.run { <small>{why.wording()}</small> }
+            if let Some((_, TaskGrade::Unclear(why))) = &cell.run { <small>{why.wording()}</small> }
             {explained(column, cell)}
             {remarks(&cell.remarks)}
         </td>
@@ -96,14 +107,14 @@ fn cell(place: Place, played: Option<Place>, row: &Row, column: &Column, cell: &
 /// What the run is worth, and how many actions it took.
 pub(super) fn verdict(cell: &Cell) -> Html {
     match &cell.run {
-        Some((_, Verdict::Judged(judged, _))) => html! {
+        Some((_, TaskGrade::Judged(judged, _))) => html! {
             <span>
-                <b class={judged.is_reached.then_some("reached")}>{cell.verdict()}</b>
+                <b class={judged.is_reached.then_some("reached")}>{cell.grade_label()}</b>
                 <small>{tr!("proofs.in-actions", n = judged.actions)}</small>
             </span>
         },
-        Some(_) => html! { <b class="unclear">{cell.verdict()}</b> },
-        None => html! { <span class="dim">{cell.verdict()}</span> },
+        Some(_) => html! { <b class="unclear">{cell.grade_label()}</b> },
+        None => html! { <span class="dim">{cell.grade_label()}</span> },
     }
 }
 

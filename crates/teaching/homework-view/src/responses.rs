@@ -1,100 +1,109 @@
 //! Finds out who has sent what. A teacher has the rows of a spreadsheet, the export of a form, or whole messages.
 
-use super::links::links;
+use super::links::find_links;
 use csv_core::{ReadFieldResult, ReaderBuilder};
 use quorum_lessons::Homework;
 
 /// The heading of a column with names, or with a part of them, has one of the first words, and no others but the second.
 /// "Course name" and "Name the member that leads" have others.
-const NAMES: &str = "name names surname student nome sobrenome aluno aluna estudante";
-const BESIDE_NAMES: &str = "your full first last given family and s what is please seu completo primeiro e do da de o a qual é";
+const NAME_HEADING_WORDS: &str = "name names surname student nome sobrenome aluno aluna estudante";
+const HEADING_FILLER_WORDS: &str = "your full first last given family and s what is please seu completo primeiro e do da de o a qual é";
 
 /// A row of a spreadsheet, or a link in a message.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub(super) struct Sent {
+pub(super) struct FormResponse {
     /// The name in the row, or else in the link. A link that was copied from another student has the wrong one.
     pub name: String,
     /// Tells students apart who have the same name.
-    pub mail: String,
-    pub time: String,
+    pub email: String,
+    pub timestamp: String,
     /// The other cells, each with the heading of its column if there is one.
-    pub other: Vec<String>,
+    pub other_cells: Vec<String>,
     pub links: Vec<String>,
 }
 
-pub(super) fn sent(text: &str) -> Vec<Sent> {
+pub(super) fn parse_responses(text: &str) -> Vec<FormResponse> {
     let text = text.trim_start_matches('\u{feff}');
-    let Some(records) = table(text) else {
-        return links(text).into_iter().map(of_message).collect();
+    let Some(records) = parse_table(text) else {
+        return find_links(text)
+            .into_iter()
+            .map(response_from_link)
+            .collect();
     };
     // A title may stand above the headings.
-    let rows = &records[heading_of_names(&records).unwrap_or(0)..];
+    let rows = &records[find_header_row(&records).unwrap_or(0)..];
     let rows: Vec<&[String]> = rows.iter().map(Vec::as_slice).collect();
     let cells: Vec<&[String]> = rows.iter().copied().filter(|row| row.len() > 1).collect();
-    let headings = cells.first().copied().filter(|_| has_headings(&cells));
+    let headings = cells.first().copied().filter(|_| has_header_row(&cells));
     let names = name_columns(headings, &cells);
     let rows = rows.into_iter().filter(|row| Some(*row) != headings);
-    let sent = rows.flat_map(|row| match row {
-        [line] => links(line).into_iter().map(of_message).collect(),
-        _ => vec![of_row(row, headings.unwrap_or_default(), &names)],
+    let response = rows.flat_map(|row| match row {
+        [line] => find_links(line)
+            .into_iter()
+            .map(response_from_link)
+            .collect(),
+        _ => vec![response_from_row(row, headings.unwrap_or_default(), &names)],
     });
-    sent.filter(|sent| !sent.name.is_empty() || !sent.links.is_empty())
+    response
+        .filter(|response| !response.name.is_empty() || !response.links.is_empty())
         .collect()
 }
 
-fn of_message(link: String) -> Sent {
-    Sent {
+fn response_from_link(link: String) -> FormResponse {
+    FormResponse {
         name: Homework::parse_student_name(&link),
         links: vec![link],
-        ..Sent::default()
+        ..FormResponse::default()
     }
 }
 
-fn of_row(row: &[String], headings: &[String], names: &[usize]) -> Sent {
-    let mut sent = Sent::default();
+fn response_from_row(row: &[String], headings: &[String], names: &[usize]) -> FormResponse {
+    let mut response = FormResponse::default();
     let mut name = Vec::new();
     for (column, cell) in row.iter().enumerate().filter(|(_, cell)| !cell.is_empty()) {
-        let found = links(cell);
+        let found = find_links(cell);
         match headings.get(column).filter(|heading| !heading.is_empty()) {
-            _ if !found.is_empty() => sent.links.extend(found),
+            _ if !found.is_empty() => response.links.extend(found),
             // A form may ask for the name that it knows already.
-            _ if names.contains(&column) && is_alike(cell, &name.join(" ")) => {}
-            _ if names.contains(&column) && !is_mail(cell) => name.push(&cell[..]),
-            _ if is_mail(cell) && sent.mail.is_empty() => sent.mail.clone_from(cell),
-            _ if is_time(cell) && sent.time.is_empty() => sent.time.clone_from(cell),
-            Some(heading) if heading.ends_with(['?', ':', '.']) => {
-                sent.other.push(format!("{heading} {cell}"))
+            _ if names.contains(&column) && names_overlap(cell, &name.join(" ")) => {}
+            _ if names.contains(&column) && !is_email(cell) => name.push(&cell[..]),
+            _ if is_email(cell) && response.email.is_empty() => response.email.clone_from(cell),
+            _ if is_timestamp(cell) && response.timestamp.is_empty() => {
+                response.timestamp.clone_from(cell)
             }
-            Some(heading) => sent.other.push(format!("{heading}: {cell}")),
-            None => sent.other.push(cell.clone()),
+            Some(heading) if heading.ends_with(['?', ':', '.']) => {
+                response.other_cells.push(format!("{heading} {cell}"))
+            }
+            Some(heading) => response.other_cells.push(format!("{heading}: {cell}")),
+            None => response.other_cells.push(cell.clone()),
         }
     }
-    let in_link = sent
+    let in_link = response
         .links
         .first()
         .map(|link| Homework::parse_student_name(link));
     let all = [
         name.join(" "),
         in_link.unwrap_or_default(),
-        sent.mail.clone(),
+        response.email.clone(),
     ];
-    sent.name = all
+    response.name = all
         .into_iter()
         .find(|name| !name.is_empty())
         .unwrap_or_default();
-    sent
+    response
 }
 
 /// The records of a text that is a table. A spreadsheet copies its cells with tabs between them. Forms write commas, or
 /// semicolons.
-fn table(text: &str) -> Option<Vec<Vec<String>>> {
-    let has_link = |record: &Vec<String>| record.iter().any(|cell| !links(cell).is_empty());
+fn parse_table(text: &str) -> Option<Vec<Vec<String>>> {
+    let has_link = |record: &Vec<String>| record.iter().any(|cell| !find_links(cell).is_empty());
     // Messages have commas, too, but not as many in each line, and words in front of their links.
     let is_export = |records: &Vec<Vec<String>>| {
         let width = records.first().map_or(0, Vec::len);
-        let is_link = |cell: &String| !cell.contains(' ') && !links(cell).is_empty();
+        let is_link = |cell: &String| !cell.contains(' ') && !find_links(cell).is_empty();
         let is_regular = width > 1 && records.iter().all(|record| record.len() == width);
-        let has_headings = heading_of_names(records).is_some() && records.iter().any(has_link);
+        let has_headings = find_header_row(records).is_some() && records.iter().any(has_link);
         has_headings || is_regular && records.len() > 1 && records.iter().flatten().any(is_link)
     };
     let is_copied = |records: &Vec<Vec<String>>| {
@@ -105,16 +114,16 @@ fn table(text: &str) -> Option<Vec<Vec<String>>> {
     };
     let exports = b",;"
         .iter()
-        .map(|&delimiter| records(text, delimiter, true));
+        .map(|&delimiter| parse_csv(text, delimiter, true));
     // Not all spreadsheets protect a cell that begins with a quote. It would swallow the rows below it.
-    let swallows = |cell: &String| cell.contains('\t') && !links(cell).is_empty();
-    let copied =
-        Some(records(text, b'\t', true)).filter(|records| !records.iter().flatten().any(swallows));
-    let copied = Some(copied.unwrap_or_else(|| records(text, b'\t', false))).filter(is_copied);
+    let swallows = |cell: &String| cell.contains('\t') && !find_links(cell).is_empty();
+    let copied = Some(parse_csv(text, b'\t', true))
+        .filter(|records| !records.iter().flatten().any(swallows));
+    let copied = Some(copied.unwrap_or_else(|| parse_csv(text, b'\t', false))).filter(is_copied);
     copied.or_else(|| { exports }.find(is_export))
 }
 
-fn records(text: &str, delimiter: u8, has_quotes: bool) -> Vec<Vec<String>> {
+fn parse_csv(text: &str, delimiter: u8, has_quotes: bool) -> Vec<Vec<String>> {
     let mut reader = ReaderBuilder::new()
         .delimiter(delimiter)
         .quoting(has_quotes)
@@ -140,37 +149,37 @@ fn records(text: &str, delimiter: u8, has_quotes: bool) -> Vec<Vec<String>> {
 }
 
 /// The place of a row that has a heading for names, and is as wide as the first row with a link below it.
-fn heading_of_names(records: &[Vec<String>]) -> Option<usize> {
+fn find_header_row(records: &[Vec<String>]) -> Option<usize> {
     let first =
-        { records.iter() }.position(|row| row.iter().any(|cell| !links(cell).is_empty()))?;
+        { records.iter() }.position(|row| row.iter().any(|cell| !find_links(cell).is_empty()))?;
     let width = records[first].len();
     { records[..first].iter() }.position(|row| {
-        width > 1 && row.len() == width && row.iter().any(|cell| is_about_names(cell))
+        width > 1 && row.len() == width && row.iter().any(|cell| is_name_heading(cell))
     })
 }
 
 /// Whether the first row names the columns, and is no student without a link.
-fn has_headings(rows: &[&[String]]) -> bool {
+fn has_header_row(rows: &[&[String]]) -> bool {
     let [first, second, ..] = rows else {
         return false;
     };
     let is_unlike = |(above, below): (&String, &String)| {
         let lacks = |is: fn(&str) -> bool| is(below) && !is(above) && !above.is_empty();
-        lacks(is_time) || lacks(is_mail)
+        lacks(is_timestamp) || lacks(is_email)
     };
-    first.iter().all(|cell| links(cell).is_empty())
-        && (first.iter().any(|cell| is_about_names(cell))
+    first.iter().all(|cell| find_links(cell).is_empty())
+        && (first.iter().any(|cell| is_name_heading(cell))
             || first.iter().zip(*second).any(is_unlike))
 }
 
-fn is_about_names(heading: &str) -> bool {
-    let is_in = |list: &str, word: &str| list.split(' ').any(|one| one == word);
+fn is_name_heading(heading: &str) -> bool {
+    let is_in = |list: &str, word: &str| list.split(' ').any(|entry| entry == word);
     // "Name (as in the register)"
-    let words = words(heading.split('(').next().unwrap_or_default());
-    words.iter().any(|word| is_in(NAMES, word))
+    let words = lowercase_words(heading.split('(').next().unwrap_or_default());
+    words.iter().any(|word| is_in(NAME_HEADING_WORDS, word))
         && words
             .iter()
-            .all(|word| is_in(NAMES, word) || is_in(BESIDE_NAMES, word))
+            .all(|word| is_in(NAME_HEADING_WORDS, word) || is_in(HEADING_FILLER_WORDS, word))
 }
 
 /// The columns with the names. If no heading tells them, it is the one that agrees most often with the names in the links, or
@@ -180,7 +189,7 @@ fn name_columns(headings: Option<&[String]>, rows: &[&[String]]) -> Vec<usize> {
     let is_named = |column: &usize| {
         headings
             .and_then(|all| all.get(*column))
-            .is_some_and(|it| is_about_names(it))
+            .is_some_and(|heading| is_name_heading(heading))
     };
     let named: Vec<usize> = (0..width).filter(is_named).collect();
     if !named.is_empty() {
@@ -188,14 +197,14 @@ fn name_columns(headings: Option<&[String]>, rows: &[&[String]]) -> Vec<usize> {
     }
     let mut scores = vec![(0, false); width];
     for row in rows {
-        let Some(link) = row.iter().flat_map(|cell| links(cell)).next() else {
+        let Some(link) = row.iter().flat_map(|cell| find_links(cell)).next() else {
             continue;
         };
-        let by = Homework::parse_student_name(&link);
+        let author = Homework::parse_student_name(&link);
         for (cell, (agrees, has_words)) in row.iter().zip(&mut scores) {
-            let could_be = cell.contains(char::is_alphabetic) && words(cell).len() <= 6;
-            if could_be && !is_mail(cell) && !is_time(cell) && links(cell).is_empty() {
-                (*agrees, *has_words) = (*agrees + usize::from(is_alike(cell, &by)), true);
+            let could_be = cell.contains(char::is_alphabetic) && lowercase_words(cell).len() <= 6;
+            if could_be && !is_email(cell) && !is_timestamp(cell) && find_links(cell).is_empty() {
+                (*agrees, *has_words) = (*agrees + usize::from(names_overlap(cell, &author)), true);
             }
         }
     }
@@ -206,13 +215,15 @@ fn name_columns(headings: Option<&[String]>, rows: &[&[String]]) -> Vec<usize> {
 }
 
 /// Whether two names have a word in common: `Ana` and `Souza, Ana`.
-pub(super) fn is_alike(name: &str, other: &str) -> bool {
-    let others = words(other);
-    words(name).iter().any(|word| others.contains(word))
+pub(super) fn names_overlap(name: &str, other: &str) -> bool {
+    let others = lowercase_words(other);
+    lowercase_words(name)
+        .iter()
+        .any(|word| others.contains(word))
 }
 
 /// The words of a text, in small letters.
-pub(super) fn words(text: &str) -> Vec<String> {
+pub(super) fn lowercase_words(text: &str) -> Vec<String> {
     let words = text.split(|c: char| !c.is_alphanumeric());
     words
         .filter(|word| !word.is_empty())
@@ -220,7 +231,7 @@ pub(super) fn words(text: &str) -> Vec<String> {
         .collect()
 }
 
-fn is_mail(cell: &str) -> bool {
+fn is_email(cell: &str) -> bool {
     !cell.contains(' ')
         && cell
             .split_once('@')
@@ -228,7 +239,7 @@ fn is_mail(cell: &str) -> bool {
 }
 
 /// Whether a cell is a date or a time, in whatever form: `2026/12/22 10:01:07 AM GMT-3`, `Tuesday, 22 December 2026, 10:01`.
-fn is_time(cell: &str) -> bool {
+fn is_timestamp(cell: &str) -> bool {
     let digits = cell.bytes().filter(u8::is_ascii_digit).count();
     let joins = |three: &[u8]| {
         three[0].is_ascii_digit() && b":/-.".contains(&three[1]) && three[2].is_ascii_digit()

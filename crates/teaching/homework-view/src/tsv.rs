@@ -1,12 +1,12 @@
 //! A table of results as a text that a spreadsheet takes: tabs between the cells, and a line for each student.
 
-use super::class::Verdict;
-use super::table::{Row, Table};
+use super::gradebook::TaskGrade;
+use super::table::{GradeTable, StudentRow};
 use quorum_view::wording::Wording;
 use quorum_words::tr;
 
 /// The table with its headings. The students who have sent nothing for its lesson come last.
-pub fn sheet(table: &Table) -> String {
+pub fn to_tsv(table: &GradeTable) -> String {
     let mut headings = vec![
         tr!("proofs.name").to_owned(),
         tr!("proofs.result").to_owned(),
@@ -16,11 +16,11 @@ pub fn sheet(table: &Table) -> String {
             headings.extend([column.title.clone(), tr!("proofs.actions").to_owned()]);
         }
         if column.question.is_some() {
-            headings.push(column.asks());
+            headings.push(column.question_text());
         }
     }
     headings.extend([tr!("proofs.remarks"), tr!("proofs.other")].map(str::to_owned));
-    let rows = table.rows.iter().map(|row| cells(table, row));
+    let rows = table.rows.iter().map(|row| row_cells(table, row));
     let absent =
         { table.absent.iter() }.map(|name| vec![name.clone(), tr!("proofs.no-proof").to_owned()]);
     let columns = headings.len();
@@ -29,7 +29,7 @@ pub fn sheet(table: &Table) -> String {
         cells.resize(columns, String::new());
         cells
             .iter()
-            .map(|text| cell(text))
+            .map(|text| escape_cell(text))
             .collect::<Vec<_>>()
             .join("\t")
             + "\n"
@@ -37,27 +37,27 @@ pub fn sheet(table: &Table) -> String {
     lines.map(line).collect()
 }
 
-fn cells(table: &Table, row: &Row) -> Vec<String> {
+fn row_cells(table: &GradeTable, row: &StudentRow) -> Vec<String> {
     let (mut cells, mut remarks) = (
         vec![row.name.clone(), row.standing.clone()],
         row.remarks.clone(),
     );
     let mut other = [&row.details[..], &row.other[..]].concat();
     for (column, cell) in table.columns.iter().zip(&row.cells) {
-        let (actions, why) = match &cell.run {
-            Some((_, Verdict::Judged(judged, _))) => (judged.actions.to_string(), None),
-            Some((_, Verdict::Unclear(why))) => (String::new(), Some(why.wording())),
+        let (actions, error) = match &cell.run {
+            Some((_, TaskGrade::Judged(grade, _))) => (grade.actions.to_string(), None),
+            Some((_, TaskGrade::Unclear(error))) => (String::new(), Some(error.wording())),
             None => (String::new(), None),
         };
         if column.has_task {
-            cells.extend([cell.verdict().to_owned(), actions]);
+            cells.extend([cell.grade_label().to_owned(), actions]);
         }
         match &column.question {
             Some(_) => cells.push(cell.explanation.clone()),
             None => other.extend(Some(cell.explanation.clone()).filter(|text| !text.is_empty())),
         }
-        let said = why.iter().chain(&cell.remarks);
-        remarks.extend(said.map(|remark| format!("{}: {remark}", column.title)));
+        let notes = error.iter().chain(&cell.remarks);
+        remarks.extend(notes.map(|remark| format!("{}: {remark}", column.title)));
     }
     cells.extend([remarks.join(" "), other.join(" · ")]);
     cells
@@ -65,7 +65,7 @@ fn cells(table: &Table, row: &Row) -> Vec<String> {
 
 /// Escapes untrusted text as one cell. It never becomes a formula, and its quotes do not swallow the cells behind it. Line
 /// breaks are kept by quoting the cell, as spreadsheets do on the clipboard.
-fn cell(text: &str) -> String {
+fn escape_cell(text: &str) -> String {
     let lines = text.lines().map(|line| {
         let words = line.split(|c: char| c.is_whitespace() || c.is_control());
         let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
