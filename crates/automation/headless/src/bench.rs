@@ -1,6 +1,6 @@
 //! `quorum-headless bench`: measures how fast the simulator is.
 
-use super::Status;
+use super::ExitResult;
 #[cfg(feature = "comparison")]
 use super::comparison::TikvLoad;
 use quorum_benchmark::{CoreLoad, WorldLoad, WorldWork, simulate_minutes};
@@ -14,7 +14,7 @@ use std::io::{self, Write};
 use std::time::Instant;
 
 #[derive(clap::Args, Debug)]
-pub(super) struct Bench {
+pub(super) struct BenchOptions {
     /// Print one JSON object per line, with `name`, `unit` and `runs`
     #[arg(long)]
     json: bool,
@@ -30,36 +30,39 @@ pub(super) struct Bench {
 }
 
 /// Something to measure.
-struct Load {
+struct Benchmark {
     name: String,
     /// Does some work, and returns how much, in each unit.
-    work: Box<dyn FnMut() -> Work>,
+    work: Box<dyn FnMut() -> WorkCounts>,
 }
 
 /// Amounts of work with their units, which are rates per second.
-type Work = Vec<(&'static str, u64)>;
+type WorkCounts = Vec<(&'static str, u64)>;
 
-impl Load {
-    fn new(name: String, work: impl FnMut() -> Work + 'static) -> Load {
+impl Benchmark {
+    fn new(name: String, work: impl FnMut() -> WorkCounts + 'static) -> Benchmark {
         let work = Box::new(work);
-        Load { name, work }
+        Benchmark { name, work }
     }
 }
 
-pub(super) fn run(options: &Bench, out: &mut impl Write) -> Status {
-    for under_way in [1, 64] {
+pub(super) fn run(options: &BenchOptions, out: &mut impl Write) -> ExitResult {
+    for in_flight in [1, 64] {
         for members in [3, 5, 7, 9] {
-            options.measure(out, clusters(members, under_way, options.deliveries))?;
+            options.measure(
+                out,
+                cluster_benchmarks(members, in_flight, options.deliveries),
+            )?;
         }
     }
     #[cfg_attr(not(feature = "comparison"), expect(unused_mut))]
-    let mut asked = questions();
+    let mut benchmarks = analysis_benchmarks();
     #[cfg(feature = "comparison")]
-    asked.push(bare(5, 1, options.deliveries));
-    options.measure(out, asked)?;
-    let run = |length| {
-        let name = format!("run of {length} simulated minutes, 20 writes per second");
-        Load::new(name, move || vec![("events/s", simulate_minutes(length))])
+    benchmarks.push(tikv_benchmark(5, 1, options.deliveries));
+    options.measure(out, benchmarks)?;
+    let run = |minutes| {
+        let name = format!("run of {minutes} simulated minutes, 20 writes per second");
+        Benchmark::new(name, move || vec![("events/s", simulate_minutes(minutes))])
     };
     options.measure(out, [1, 10].map(run).into())?;
     Ok(0)
@@ -67,55 +70,55 @@ pub(super) fn run(options: &Bench, out: &mut impl Write) -> Status {
 
 /// TiKV's Raft library, to compare with.
 #[cfg(feature = "comparison")]
-fn bare(members: u64, under_way: u64, deliveries: u64) -> Load {
-    let mut load = TikvLoad::new(members, under_way);
-    let name = format!("raft-rs, {members} members, {under_way} under way");
-    Load::new(name, move || {
+fn tikv_benchmark(members: u64, in_flight: u64, deliveries: u64) -> Benchmark {
+    let mut load = TikvLoad::new(members, in_flight);
+    let name = format!("raft-rs, {members} members, {in_flight} under way");
+    Benchmark::new(name, move || {
         let writes = load.run(deliveries);
         vec![("deliveries/s", deliveries), ("writes/s", writes)]
     })
 }
 
 /// The searches and comparisons that people wait for in the page: docs/asking.md.
-fn questions() -> Vec<Load> {
-    const RUNS: u64 = 100;
-    const SEEDS: usize = 5;
+fn analysis_benchmarks() -> Vec<Benchmark> {
+    const SEARCH_RUNS: u64 = 100;
+    const WHAT_IF_SEEDS: usize = 5;
     let wanted = SearchQuery {
         profile: Profile::Everything,
         members: 3,
         without: None,
         condition: None,
     };
-    let mut hunt = SearchShard::new(wanted, 0, 1);
+    let mut shard = SearchShard::new(wanted, 0, 1);
     let search = move || {
-        for _ in 0..RUNS {
-            hunt.advance();
+        for _ in 0..SEARCH_RUNS {
+            shard.advance();
         }
-        vec![("runs/s", RUNS)]
+        vec![("runs/s", SEARCH_RUNS)]
     };
-    let (session, others) = minute();
+    let (session, variant) = what_if_fixture();
     let compare = move || {
         let seed = session.seed();
-        let mut what_if = WhatIf::new(&session, &others, seed).expect("the settings differ");
-        what_if.set_seed_count(SEEDS);
+        let mut what_if = WhatIf::new(&session, &variant, seed).expect("the settings differ");
+        what_if.set_seed_count(WHAT_IF_SEEDS);
         while what_if.has_more() {
             what_if.advance(u64::MAX);
         }
-        vec![("runs/s", 2 * SEEDS as u64)]
+        vec![("runs/s", 2 * WHAT_IF_SEEDS as u64)]
     };
     let comparison = "comparison, 5 members, 60 s, 20 requests per second";
     vec![
-        Load::new("search, 3 members".to_owned(), search),
-        Load::new(comparison.to_owned(), compare),
+        Benchmark::new("search, 3 members".to_owned(), search),
+        Benchmark::new(comparison.to_owned(), compare),
     ]
 }
 
 /// A session of one simulated minute, and other settings to compare it with.
-fn minute() -> (Session, WorldOptions) {
+fn what_if_fixture() -> (Session, WorldOptions) {
     let options = WorldOptions::with_members(5);
-    let mut others = options.clone();
-    others.raft.election_timeout *= 3;
-    others.raft.election_timeout_max *= 3;
+    let mut variant = options.clone();
+    variant.raft.election_timeout *= 3;
+    variant.raft.election_timeout_max *= 3;
     let mut session = Session::new(options, 1).expect("the options make sense");
     let load = Action::SetLoad {
         client: ClientId(0),
@@ -123,23 +126,23 @@ fn minute() -> (Session, WorldOptions) {
     };
     session.act(load).expect("a client can ask");
     session.advance(60_000_000);
-    (session, others)
+    (session, variant)
 }
 
-/// The bare core, and the world with and without checkers. `under_way` writes are in flight at any time.
-fn clusters(members: u64, under_way: u64, deliveries: u64) -> Vec<Load> {
-    let of = format!("{members} members, {under_way} under way");
-    let mut loads = Vec::new();
+/// The bare core, and the world with and without checkers. `in_flight` writes are in flight at any time.
+fn cluster_benchmarks(members: u64, in_flight: u64, deliveries: u64) -> Vec<Benchmark> {
+    let label = format!("{members} members, {in_flight} under way");
+    let mut benchmarks = Vec::new();
     #[cfg(feature = "comparison")]
-    loads.push(bare(members, under_way, deliveries));
-    let mut load = CoreLoad::new(members, under_way);
+    benchmarks.push(tikv_benchmark(members, in_flight, deliveries));
+    let mut load = CoreLoad::new(members, in_flight);
     let work = move || {
         let writes = load.run(deliveries);
         vec![("deliveries/s", deliveries), ("writes/s", writes)]
     };
-    loads.push(Load::new(format!("core, {of}"), work));
+    benchmarks.push(Benchmark::new(format!("core, {label}"), work));
     for (checked, name) in [(false, "world"), (true, "world with checkers")] {
-        let mut load = WorldLoad::new(members as usize, under_way, checked);
+        let mut load = WorldLoad::new(members as usize, in_flight, checked);
         let work = move || {
             let WorldWork { events, writes } = load.run(deliveries);
             vec![
@@ -148,38 +151,38 @@ fn clusters(members: u64, under_way: u64, deliveries: u64) -> Vec<Load> {
                 ("events/s", events),
             ]
         };
-        loads.push(Load::new(format!("{name}, {of}"), work));
+        benchmarks.push(Benchmark::new(format!("{name}, {label}"), work));
     }
-    loads
+    benchmarks
 }
 
-impl Bench {
+impl BenchOptions {
     /// Measures the loads in turns: they are compared with each other, so a busy moment of the machine has to affect
     /// all of them.
-    fn measure(&self, out: &mut impl Write, mut loads: Vec<Load>) -> io::Result<()> {
-        loads.retain(|load| load.name.contains(&self.filter));
+    fn measure(&self, out: &mut impl Write, mut benchmarks: Vec<Benchmark>) -> io::Result<()> {
+        benchmarks.retain(|bench| bench.name.contains(&self.filter));
         // Once to warm up.
-        for load in &mut loads {
-            (load.work)();
+        for bench in &mut benchmarks {
+            (bench.work)();
         }
-        // By place in `loads` and unit.
+        // By place in `benchmarks` and unit.
         let mut results: Vec<((usize, &str), Vec<u64>)> = Vec::new();
         for _ in 0..self.runs.max(1) {
-            for (place, load) in loads.iter_mut().enumerate() {
+            for (index, bench) in benchmarks.iter_mut().enumerate() {
                 let started = Instant::now();
-                let work = (load.work)();
+                let work = (bench.work)();
                 let seconds = started.elapsed().as_secs_f64().max(1e-9);
-                for (unit, done) in work {
-                    let run = (done as f64 / seconds) as u64;
-                    match results.iter_mut().find(|(of, _)| *of == (place, unit)) {
-                        Some((_, runs)) => runs.push(run),
-                        None => results.push(((place, unit), vec![run])),
+                for (unit, count) in work {
+                    let rate = (count as f64 / seconds) as u64;
+                    match results.iter_mut().find(|(key, _)| *key == (index, unit)) {
+                        Some((_, runs)) => runs.push(rate),
+                        None => results.push(((index, unit), vec![rate])),
                     }
                 }
             }
         }
-        for ((place, unit), runs) in results {
-            let name = &loads[place].name;
+        for ((index, unit), runs) in results {
+            let name = &benchmarks[index].name;
             if self.json {
                 let line = json!({ "name": name, "unit": unit, "runs": runs });
                 writeln!(out, "{line}")?;

@@ -1,6 +1,6 @@
 //! `quorum-headless chaos`: random runs under all checkers.
 
-use super::Status;
+use super::ExitResult;
 use indicatif::{ProgressBar, ProgressStyle};
 use quorum_chaos::{Campaign, CampaignResults, Case, Finding, Profile};
 use quorum_raft::rules::{Rule, Rules};
@@ -11,7 +11,7 @@ use std::thread::available_parallelism;
 use std::time::{Duration, Instant};
 
 #[derive(clap::Args, Debug)]
-pub(super) struct Chaos {
+pub(super) struct ChaosOptions {
     /// Range of seeds to test, excluding B
     #[arg(long, value_name = "A..B", value_parser = parse_seeds, default_value = "0..1000")]
     seeds: Range<u64>,
@@ -61,30 +61,30 @@ Exit status:
   0  every run passed
   1  a run failed; its counterexample is printed";
 
-const PASSED: u8 = 0;
-const FAILED: u8 = 1;
+const EXIT_PASSED: u8 = 0;
+const EXIT_FAILED: u8 = 1;
 
 /// How many failures are printed in full.
-const TOLD: usize = 3;
+const MAX_PRINTED_FAILURES: usize = 3;
 
 /// Runs the campaigns, and prints what they found.
-pub(super) fn run(options: &Chaos, out: &mut impl Write) -> Status {
+pub(super) fn run(options: &ChaosOptions, out: &mut impl Write) -> ExitResult {
     let mut failed = false;
     for members in &options.members {
-        let campaign = options.campaign(*members as usize);
+        let campaign = options.build_campaign(*members as usize);
         let started = Instant::now();
-        let tally = with_progress(&campaign);
-        tell(&campaign, &tally, started.elapsed(), out)?;
-        for finding in tally.findings.iter().take(TOLD) {
-            tell_finding(finding, &options.page, out)?;
+        let results = run_with_progress(&campaign);
+        print_summary(&campaign, &results, started.elapsed(), out)?;
+        for finding in results.findings.iter().take(MAX_PRINTED_FAILURES) {
+            print_finding(finding, &options.page, out)?;
         }
-        failed |= !tally.findings.is_empty();
+        failed |= !results.findings.is_empty();
     }
-    Ok(if failed { FAILED } else { PASSED })
+    Ok(if failed { EXIT_FAILED } else { EXIT_PASSED })
 }
 
-impl Chaos {
-    fn campaign(&self, members: usize) -> Campaign {
+impl ChaosOptions {
+    fn build_campaign(&self, members: usize) -> Campaign {
         let rules = self
             .without
             .map_or(Rules::all(), |rule| Rules::all().without(rule));
@@ -97,77 +97,77 @@ impl Chaos {
                 rules,
             },
             seeds: self.seeds.clone(),
-            threads: self.threads.unwrap_or_else(all_cores),
+            threads: self.threads.unwrap_or_else(core_count),
             stop_at_failure: !self.keep_going,
         }
     }
 }
 
 /// As many threads as there are cores.
-pub(super) fn all_cores() -> usize {
+pub(super) fn core_count() -> usize {
     available_parallelism().map_or(1, |cores| cores.get())
 }
 
 /// Runs a campaign behind a progress bar (drawn on a terminal only).
-fn with_progress(campaign: &Campaign) -> CampaignResults {
+fn run_with_progress(campaign: &Campaign) -> CampaignResults {
     let seeds = campaign.seeds.end.saturating_sub(campaign.seeds.start);
     let bar = ProgressBar::new(seeds);
     let style = ProgressStyle::with_template("{bar:40} {pos}/{len} seeds, {per_sec}, {eta} left");
     bar.set_style(style.expect("the template is one"));
-    let tally = campaign.run(|_| bar.inc(1));
+    let results = campaign.run(|_| bar.inc(1));
     bar.finish_and_clear();
-    tally
+    results
 }
 
-fn tell(
+fn print_summary(
     campaign: &Campaign,
-    tally: &CampaignResults,
-    took: Duration,
+    results: &CampaignResults,
+    elapsed: Duration,
     out: &mut impl Write,
 ) -> io::Result<()> {
     let Case {
         members, profile, ..
     } = campaign.case;
-    let seconds = took.as_secs_f64().max(1e-9);
+    let seconds = elapsed.as_secs_f64().max(1e-9);
     writeln!(
         out,
         "{profile}, {members} members: {} seeds, {} events in {seconds:.1} s ({:.0} seeds/s, {:.0} events/s), {} failed",
-        tally.seeds,
-        tally.events,
-        tally.seeds as f64 / seconds,
-        tally.events as f64 / seconds,
-        tally.findings.len(),
+        results.seeds,
+        results.events,
+        results.seeds as f64 / seconds,
+        results.events as f64 / seconds,
+        results.findings.len(),
     )
 }
 
 /// Prints a failure, the command that reproduces it, and the shortest run that fails in the same way.
-fn tell_finding(finding: &Finding, page: &str, out: &mut impl Write) -> io::Result<()> {
+fn print_finding(finding: &Finding, app_url: &str, out: &mut impl Write) -> io::Result<()> {
     let case = &finding.case;
     writeln!(out, "\nseed {} fails: {}", case.seed, finding.failure)?;
-    writeln!(out, "  reproduce: {}", command_line(case))?;
+    writeln!(out, "  reproduce: {}", repro_command(case))?;
     let Some(shrunk) = finding.shrink() else {
         return Ok(());
     };
-    let story = &shrunk.story;
-    let (members, actions, end) = (story.options.members, story.deeds.len(), &story.end);
+    let faults = &shrunk.story;
+    let (members, actions, end) = (faults.options.members, faults.deeds.len(), &faults.end);
     writeln!(
         out,
         "  shrunk to {members} members, {actions} actions, {end}:"
     )?;
-    for timed in &story.deeds {
+    for timed in &faults.deeds {
         writeln!(out, "    {}  {:?}", timed.time, timed.action)?;
     }
     if let Some(failure) = &shrunk.failure {
         writeln!(out, "    {failure}")?;
     }
     match Saved::from(shrunk.recording).to_link() {
-        Ok(link) => writeln!(out, "  replay: {page}{link}"),
+        Ok(link) => writeln!(out, "  replay: {app_url}{link}"),
         Err(error) => writeln!(out, "  no replay link: {error}"),
     }
 }
 
 /// The command that plays one case.
-pub(super) fn command_line(case: &Case) -> String {
+pub(super) fn repro_command(case: &Case) -> String {
     let Case {
         seed,
         members,

@@ -8,7 +8,7 @@ use std::fs;
 use std::path::Path;
 
 #[derive(Deserialize)]
-struct Group {
+struct LessonGroup {
     lessons: Vec<String>,
 }
 
@@ -17,12 +17,12 @@ struct Group {
 ///
 /// # Errors
 /// A message if `course.json` is invalid.
-pub(super) fn notes(folder: &Path) -> Result<Vec<String>, String> {
+pub(super) fn check_term_order(folder: &Path) -> Result<Vec<String>, String> {
     let index = folder.join("course.json");
     let Ok(json) = fs::read_to_string(&index) else {
         return Ok(Vec::new());
     };
-    let groups: Vec<Group> = serde_json::from_str(&json).map_err(|error| {
+    let groups: Vec<LessonGroup> = serde_json::from_str(&json).map_err(|error| {
         let index = index.display();
         format!("{index}: note: glossary terms were not checked: {error}")
     })?;

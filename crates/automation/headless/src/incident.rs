@@ -1,6 +1,6 @@
 //! `quorum-headless incident`: what happened to a real cluster, from the logs of its members.
 
-use super::{STANDARD_INPUT, Status};
+use super::{ExitResult, STDIN_PATH};
 use clap::ValueEnum;
 use quorum_incident::{
     Incident, MAX_FILES, MAX_TOTAL_BYTES, ReadError, Reader, json_report, sentences,
@@ -35,12 +35,12 @@ pub(super) struct IncidentOptions {
     json: bool,
     /// Print a Markdown or HTML report for a ticket; names are not anonymised
     #[arg(long, value_name = "FORM", value_enum, conflicts_with = "json")]
-    report: Option<Form>,
+    report: Option<ReportFormat>,
 }
 
 /// The form of a report.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
-enum Form {
+enum ReportFormat {
     Markdown,
     Html,
 }
@@ -50,10 +50,10 @@ pub(super) fn run(
     options: &IncidentOptions,
     input: &mut impl Read,
     out: &mut impl Write,
-) -> Status {
+) -> ExitResult {
     let mut reader = Reader::default();
     for path in &options.files {
-        read(&mut reader, path, input)?;
+        read_log(&mut reader, path, input)?;
     }
     let now = SystemTime::now().duration_since(UNIX_EPOCH);
     reader.now = now.ok().and_then(|now| i64::try_from(now.as_micros()).ok());
@@ -62,9 +62,9 @@ pub(super) fn run(
         writeln!(out, "{:#}", json_report(&incident))?;
     } else {
         match options.report {
-            Some(Form::Markdown) => write!(out, "{}", ticket::markdown(&incident))?,
-            Some(Form::Html) => write!(out, "{}", ticket::html(&incident))?,
-            None => tell(&incident, out)?,
+            Some(ReportFormat::Markdown) => write!(out, "{}", ticket::markdown(&incident))?,
+            Some(ReportFormat::Html) => write!(out, "{}", ticket::html(&incident))?,
+            None => print_findings(&incident, out)?,
         }
     }
     match incident.is_empty() {
@@ -74,27 +74,27 @@ pub(super) fn run(
 }
 
 /// Reads one file. An error is a sentence.
-fn read(reader: &mut Reader, path: &PathBuf, input: &mut impl Read) -> Result<(), String> {
-    const STEP: usize = 1 << 20;
+fn read_log(reader: &mut Reader, path: &PathBuf, input: &mut impl Read) -> Result<(), String> {
+    const BUFFER_BYTES: usize = 1 << 20;
     let name = path.display().to_string();
     let unreadable = |error: io::Error| format!("cannot read {name}: {error}");
-    let mut file: Box<dyn Read> = if path.as_os_str() == STANDARD_INPUT {
+    let mut file: Box<dyn Read> = if path.as_os_str() == STDIN_PATH {
         Box::new(input)
     } else {
         Box::new(File::open(path).map_err(unreadable)?)
     };
-    reader.begin_file(&name).map_err(refused)?;
-    let mut bytes = vec![0; STEP];
+    reader.begin_file(&name).map_err(describe_error)?;
+    let mut bytes = vec![0; BUFFER_BYTES];
     loop {
         match file.read(&mut bytes).map_err(unreadable)? {
-            0 => return reader.end_file().map_err(refused),
-            count => reader.feed(&bytes[..count]).map_err(refused)?,
+            0 => return reader.end_file().map_err(describe_error),
+            count => reader.feed(&bytes[..count]).map_err(describe_error)?,
         }
     }
 }
 
-fn refused(refusal: ReadError) -> String {
-    match refusal {
+fn describe_error(error: ReadError) -> String {
+    match error {
         ReadError::TooMuch => format!(
             "the input exceeds the limit of {} MB or {MAX_FILES} files; include only logs from around the incident",
             MAX_TOTAL_BYTES >> 20
@@ -104,19 +104,19 @@ fn refused(refusal: ReadError) -> String {
 }
 
 /// The sentences, the worst first, each with the lines on which it rests.
-fn tell(incident: &Incident, out: &mut impl Write) -> io::Result<()> {
-    let answer = sentences::summarize(incident);
+fn print_findings(incident: &Incident, out: &mut impl Write) -> io::Result<()> {
+    let summary = sentences::summarize(incident);
     if !incident.is_empty() {
-        writeln!(out, "{}\n\n{}", answer.seen, answer.writes)?;
+        writeln!(out, "{}\n\n{}", summary.seen, summary.writes)?;
     }
-    if !incident.is_empty() && !answer.quiet.is_empty() {
-        writeln!(out, "\n{}", answer.quiet)?;
+    if !incident.is_empty() && !summary.quiet.is_empty() {
+        writeln!(out, "\n{}", summary.quiet)?;
     }
     for group in sentences::group_findings(incident) {
-        let (finding, told) = (&incident.findings[group.findings[0]], group.told);
-        writeln!(out, "\n{}", told.full_text())?;
-        if !told.next.is_empty() {
-            writeln!(out, "  {}", told.next)?;
+        let (finding, text) = (&incident.findings[group.findings[0]], group.told);
+        writeln!(out, "\n{}", text.full_text())?;
+        if !text.next.is_empty() {
+            writeln!(out, "  {}", text.next)?;
         }
         let lines = finding.lines.iter();
         let lines: Vec<String> = lines
@@ -129,14 +129,14 @@ fn tell(incident: &Incident, out: &mut impl Write) -> io::Result<()> {
         };
         writeln!(out, "  {kind} {}", lines.join(" "))?;
     }
-    if !answer.unknown.is_empty() {
-        writeln!(out, "\n{}:", answer.unknown)?;
+    if !summary.unknown.is_empty() {
+        writeln!(out, "\n{}:", summary.unknown)?;
     }
-    for (line, times) in incident.unrecognized_lines() {
-        let whole = incident.quote(line).unwrap_or_default();
-        let words = summarize_line(whole).map_or_else(|| whole.to_owned(), |gist| gist.words);
+    for (line, count) in incident.unrecognized_lines() {
+        let quoted = incident.quote(line).unwrap_or_default();
+        let message = summarize_line(quoted).map_or_else(|| quoted.to_owned(), |gist| gist.words);
         let (file, number) = (incident.file(line), line.number);
-        writeln!(out, "  {times}× {words} ({file}:{number})")?;
+        writeln!(out, "  {count}× {message} ({file}:{number})")?;
     }
     let remarks = sentences::log_caveats(incident);
     if !remarks.is_empty() {
@@ -150,10 +150,10 @@ fn tell(incident: &Incident, out: &mut impl Write) -> io::Result<()> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Arguments, Task, execute};
+    use super::super::{Arguments, CliCommand, execute};
     use super::*;
 
-    fn run_with(files: &[&str], json: bool) -> (u8, String, String) {
+    fn run_on_fixtures(files: &[&str], json: bool) -> (u8, String, String) {
         let folder = concat!(
             env!("CARGO_MANIFEST_DIR"),
             "/../../operations/incident/tests/incidents/"
@@ -167,40 +167,40 @@ mod tests {
             report: None,
         };
         let (mut out, mut err) = (Vec::new(), Vec::new());
-        let command = Task::Incident(options);
+        let command = CliCommand::Incident(options);
         let status = execute(&Arguments { command }, &mut io::empty(), &mut out, &mut err).unwrap();
         let text = |bytes| String::from_utf8(bytes).unwrap();
         (status, text(out), text(err))
     }
 
-    const KILLED: [&str; 3] = [
+    const LEADER_KILLED_LOGS: [&str; 3] = [
         "leader-killed/infra1.log.gz",
         "leader-killed/infra2.log.gz",
         "leader-killed/infra3.log.gz",
     ];
 
     #[test]
-    fn the_worst_is_told_first_with_the_lines_that_it_rests_on() {
-        let (status, out, err) = run_with(&KILLED, false);
+    fn worst_finding_is_printed_first_with_its_log_lines() {
+        let (status, out, err) = run_on_fixtures(&LEADER_KILLED_LOGS, false);
         assert_eq!((status, &err[..]), (0, ""));
-        let [seen, writes, told] = out.splitn(3, "\n\n").collect::<Vec<&str>>()[..] else {
+        let [coverage, writes, findings] = out.splitn(3, "\n\n").collect::<Vec<&str>>()[..] else {
             panic!("{out}")
         };
         assert!(
-            seen.starts_with("Logs from 3 of 3 members")
+            coverage.starts_with("Logs from 3 of 3 members")
                 && writes.starts_with("Writes were unavailable for 1.6 s"),
             "{out}"
         );
         assert!(
-            told.starts_with("At 20:13:20.5, infra3 exited without logging a shutdown"),
+            findings.starts_with("At 20:13:20.5, infra3 exited without logging a shutdown"),
             "{out}"
         );
-        assert!(told.contains("infra1.log.gz:79"), "{out}");
+        assert!(findings.contains("infra1.log.gz:79"), "{out}");
     }
 
     #[test]
-    fn what_is_not_understood_is_quoted() {
-        let (_, out, _) = run_with(&["../posted/learner-never-ready.log"], false);
+    fn unrecognised_warnings_are_quoted() {
+        let (_, out, _) = run_on_fixtures(&["../posted/learner-never-ready.log"], false);
         let quoted = "4 unrecognised warnings and errors:\n  4× rejecting promote learner";
         assert!(
             out.contains(quoted) && !out.contains("no problems"),
@@ -209,10 +209,10 @@ mod tests {
     }
 
     #[test]
-    fn programs_read_facts() {
-        let (_, out, _) = run_with(&KILLED, true);
-        let facts: serde_json::Value = serde_json::from_str(&out).unwrap();
-        let worst = &facts["findings"][0];
+    fn json_output_lists_findings() {
+        let (_, out, _) = run_on_fixtures(&LEADER_KILLED_LOGS, true);
+        let report: serde_json::Value = serde_json::from_str(&out).unwrap();
+        let worst = &report["findings"][0];
         assert_eq!(
             (worst["what"].as_str(), worst["members"][0].as_str()),
             (Some("killed"), Some("infra3"))
@@ -222,10 +222,10 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_log_is_refused_in_a_sentence() {
-        let (status, _, err) = run_with(&["README.md"], false);
+    fn non_log_or_missing_file_exits_with_an_error() {
+        let (status, _, err) = run_on_fixtures(&["README.md"], false);
         assert!(status == 2 && err.starts_with("no etcd log lines"), "{err}");
-        let (status, _, err) = run_with(&["nowhere.log"], false);
+        let (status, _, err) = run_on_fixtures(&["nowhere.log"], false);
         assert!(status == 2 && err.starts_with("cannot read "), "{err}");
     }
 }

@@ -1,6 +1,6 @@
 //! `quorum-headless lesson`: checks that lessons can be played and that their tasks can be done.
 
-use super::{Status, UNREADABLE, course, name_of, question, read_text};
+use super::{EXIT_UNREADABLE, ExitResult, course, display_name, faq, read_text};
 use quorum_base::pasted;
 use quorum_cluster::EDITION;
 use quorum_lessons::{self as lessons, Lesson, Lint, MAX_LESSON_BYTES};
@@ -42,29 +42,29 @@ Exit status:
   1  a lesson has errors, which are printed with their line numbers
   2  a lesson or the command line cannot be read";
 
-const FINE: u8 = 0;
-const FLAWED: u8 = 1;
+const EXIT_OK: u8 = 0;
+const EXIT_LINT_ERRORS: u8 = 1;
 pub(super) fn run(
     options: &LessonOptions,
     input: &mut impl Read,
     out: &mut impl Write,
     err: &mut impl Write,
-) -> Status {
-    let mut worst = FINE;
+) -> ExitResult {
+    let mut worst = EXIT_OK;
     for path in &options.files {
-        let folders = match lessons_in(path) {
+        let folders = match find_lesson_files(path) {
             Ok(folders) => folders,
             Err(message) => {
                 writeln!(err, "{message}")?;
-                worst = UNREADABLE;
+                worst = EXIT_UNREADABLE;
                 continue;
             }
         };
         for files in folders {
-            let status = languages(&files, options, input, out, err)?;
+            let status = check_translations(&files, options, input, out, err)?;
             worst = worst.max(status);
         }
-        for note in course::notes(path).unwrap_or_else(|note| vec![note]) {
+        for note in course::check_term_order(path).unwrap_or_else(|note| vec![note]) {
             writeln!(err, "{note}")?;
         }
     }
@@ -73,7 +73,7 @@ pub(super) fn run(
 
 /// The files of each lesson at a path: a single file, a folder with a file for each language, or a folder of such
 /// folders.
-fn lessons_in(path: &Path) -> Result<Vec<Vec<PathBuf>>, String> {
+fn find_lesson_files(path: &Path) -> Result<Vec<Vec<PathBuf>>, String> {
     if !path.is_dir() {
         return Ok(vec![vec![path.to_owned()]]);
     }
@@ -92,7 +92,7 @@ fn lessons_in(path: &Path) -> Result<Vec<Vec<PathBuf>>, String> {
         lessons.push(list(&folder)?);
     }
     for files in &mut lessons {
-        files.retain(|path| path.extension().is_some_and(|ending| ending == "md"));
+        files.retain(|path| path.extension().is_some_and(|ext| ext == "md"));
     }
     lessons.retain(|files| !files.is_empty());
     if lessons.is_empty() {
@@ -105,65 +105,65 @@ fn lessons_in(path: &Path) -> Result<Vec<Vec<PathBuf>>, String> {
 }
 
 /// Checks a lesson in all its languages.
-fn languages(
+fn check_translations(
     files: &[PathBuf],
     options: &LessonOptions,
     input: &mut impl Read,
     out: &mut impl Write,
     err: &mut impl Write,
 ) -> io::Result<u8> {
-    let mut worst = FINE;
+    let mut worst = EXIT_OK;
     let mut first: Option<(Lesson, String)> = None;
     for path in files {
-        let name = name_of(path);
+        let name = display_name(path);
         let text = read_text(path, input, MAX_LESSON_BYTES);
-        let read = text.and_then(|text| {
+        let parsed = text.and_then(|text| {
             let (text, lesson) = pasted::parse_with_cleanup(&text, Lesson::parse);
             let lesson = lesson.map_err(|errors| errors.render(&name))?;
             Ok((lesson, text.into_owned()))
         });
-        let (mut lesson, text) = match read {
-            Ok(read) => read,
+        let (mut lesson, text) = match parsed {
+            Ok(parsed) => parsed,
             Err(message) => {
                 writeln!(err, "{message}")?;
-                worst = UNREADABLE;
+                worst = EXIT_UNREADABLE;
                 continue;
             }
         };
         // What fails by today's rules may be a lesson of an earlier release.
-        let mut flaws = Vec::new();
+        let mut lints = Vec::new();
         if lessons::play_with_edition_fallback(&mut lesson, &text).is_ok()
             && let older @ 0..EDITION = lesson.script.start.options.edition
             && lesson.script.older_editions(&text).next().is_some()
         {
-            flaws.push(Lint {
+            lints.push(Lint {
                 line: lesson.script.start.line,
                 message: edition_advice(older),
             });
         }
-        flaws.extend(lessons::check_file(&lesson, &text));
-        flaws.extend(lost_links(&lesson, path));
+        lints.extend(lessons::check_file(&lesson, &text));
+        lints.extend(check_lesson_links(&lesson, path));
         match &first {
             // In another language it is the same puzzle.
             None => {
-                flaws.extend(shorter_ways(&lesson, &text, options.search));
-                flaws.extend(question::check(&lesson, path, options.story));
+                lints.extend(check_shorter_solutions(&lesson, &text, options.search));
+                lints.extend(faq::check_page(&lesson, path, options.story));
                 for Lint { line, message } in lessons::find_flaky_puzzles(&lesson, &text) {
                     writeln!(err, "{name}:{line}: note: {message}")?;
                 }
             }
             Some((first, first_text)) => {
-                flaws.extend(lessons::compare_translation(&lesson, first));
-                flaws.extend(lessons::compare_puzzles(&text, first_text));
-                flaws.extend(lessons::compare_explanations(&text, first_text));
-                flaws.extend(lessons::compare_decisions(&text, first_text));
+                lints.extend(lessons::compare_translation(&lesson, first));
+                lints.extend(lessons::compare_puzzles(&text, first_text));
+                lints.extend(lessons::compare_explanations(&text, first_text));
+                lints.extend(lessons::compare_decisions(&text, first_text));
             }
         }
-        for Lint { line, message } in &flaws {
+        for Lint { line, message } in &lints {
             writeln!(err, "{name}:{line}: {message}")?;
         }
-        if !flaws.is_empty() {
-            worst = worst.max(FLAWED);
+        if !lints.is_empty() {
+            worst = worst.max(EXIT_LINT_ERRORS);
         } else if !options.quiet {
             let steps = match lesson.steps.len() {
                 1 => "one step".to_owned(),
@@ -177,10 +177,10 @@ fn languages(
 }
 
 /// Finds puzzles that can be solved with fewer moves than their story has.
-fn shorter_ways(lesson: &Lesson, text: &str, runs: usize) -> Vec<Lint> {
+fn check_shorter_solutions(lesson: &Lesson, text: &str, runs: usize) -> Vec<Lint> {
     let puzzles = lessons::puzzle_flags(text).into_iter().enumerate();
     let puzzles = puzzles.filter(|(_, is_puzzle)| *is_puzzle && runs > 0);
-    let flaw = |(step, _)| {
+    let lint = |(step, _)| {
         let moves = lessons::find_shorter_solution(lesson, step, runs)
             .ok()?
             .moves?;
@@ -192,19 +192,19 @@ fn shorter_ways(lesson: &Lesson, text: &str, runs: usize) -> Vec<Lint> {
             ),
         })
     };
-    puzzles.filter_map(flaw).collect()
+    puzzles.filter_map(lint).collect()
 }
 
 /// Finds links to lessons that do not exist.
-fn lost_links(lesson: &Lesson, path: &Path) -> Vec<Lint> {
+fn check_lesson_links(lesson: &Lesson, path: &Path) -> Vec<Lint> {
     let course = path.parent().and_then(Path::parent);
-    let lost = lesson.linked_lessons().into_iter().filter(|(_, name)| {
+    let broken = lesson.linked_lessons().into_iter().filter(|(_, name)| {
         let folder = course.map(|course| course.join(name));
         !folder.is_some_and(|folder| folder.is_dir())
     });
-    let flaw = |(line, name)| Lint {
+    let lint = |(line, name)| Lint {
         line,
         message: format!("the linked lesson `{name}` is not in the same folder as this lesson"),
     };
-    lost.map(flaw).collect()
+    broken.map(lint).collect()
 }

@@ -16,10 +16,10 @@ mod check_history;
 mod comparison;
 mod course;
 mod etcdctl;
+mod faq;
 mod incident;
 mod lesson;
 mod package;
-mod question;
 mod rules;
 mod run;
 
@@ -43,11 +43,11 @@ use std::process::ExitCode;
 )]
 pub struct Arguments {
     #[command(subcommand)]
-    command: Task,
+    command: CliCommand,
 }
 
 #[derive(Subcommand, Debug)]
-enum Task {
+enum CliCommand {
     /// Run a script and check its expectations
     #[command(after_long_help = RUN_HELP)]
     Run(run::RunOptions),
@@ -59,10 +59,10 @@ enum Task {
     Package(package::PackageOptions),
     /// Run randomized tests with fault injection and all checkers enabled
     #[command(after_long_help = chaos::HELP)]
-    Chaos(chaos::Chaos),
+    Chaos(chaos::ChaosOptions),
     /// Check whether a history of client operations is linearizable
     #[command(after_long_help = check_history::HELP)]
-    CheckHistory(check_history::CheckHistory),
+    CheckHistory(check_history::CheckHistoryOptions),
     /// Analyse the logs of a real etcd cluster
     #[command(after_long_help = incident::HELP)]
     Incident(incident::IncidentOptions),
@@ -70,14 +70,14 @@ enum Task {
     #[command(after_long_help = rules::HELP)]
     Rules(rules::RulesOptions),
     /// Benchmark the simulator
-    Bench(bench::Bench),
+    Bench(bench::BenchOptions),
     /// Run an etcdctl console session and print the transcript
-    Etcdctl(etcdctl::Etcdctl),
+    Etcdctl(etcdctl::EtcdctlOptions),
 }
 
 /// How much of the trace is printed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, ValueEnum)]
-enum Level {
+enum TraceLevel {
     /// Only the result
     None,
     /// Major events: elections, requests, entries and member failures
@@ -109,13 +109,13 @@ Exit status:
   2  the script or the command line is invalid or unreadable";
 
 /// How a task ends: with an exit status. An error is a sentence for the user, or says that the output cannot be written.
-type Status = Result<u8, Box<dyn Error>>;
+type ExitResult = Result<u8, Box<dyn Error>>;
 
 /// The exit status if something cannot be read.
-const UNREADABLE: u8 = 2;
+const EXIT_UNREADABLE: u8 = 2;
 
 /// The exit status of a program whose reader has gone away, as the shell reports it.
-const BROKEN_PIPE: u8 = 141;
+const EXIT_BROKEN_PIPE: u8 = 141;
 
 /// Runs the program with the process's own arguments, input and output.
 pub fn main() -> ExitCode {
@@ -129,7 +129,7 @@ pub fn main() -> ExitCode {
     );
     match status.and_then(|status| out.flush().map(|()| status)) {
         Ok(status) => ExitCode::from(status),
-        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::from(BROKEN_PIPE),
+        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::from(EXIT_BROKEN_PIPE),
         Err(error) => {
             eprintln!("cannot write output: {error}");
             ExitCode::FAILURE
@@ -148,31 +148,31 @@ pub fn execute(
     err: &mut impl Write,
 ) -> io::Result<u8> {
     let status = match &arguments.command {
-        Task::Run(options) => run::run(options, input, out, err),
-        Task::Lesson(options) => lesson::run(options, input, out, err),
-        Task::Package(options) => package::run(options, out),
-        Task::Chaos(options) => chaos::run(options, out),
-        Task::CheckHistory(options) => check_history::run(options, input, out),
-        Task::Incident(options) => incident::run(options, input, out),
-        Task::Rules(options) => rules::run(options, out),
-        Task::Bench(options) => bench::run(options, out),
-        Task::Etcdctl(options) => etcdctl::run(options, input, out, err),
+        CliCommand::Run(options) => run::run(options, input, out, err),
+        CliCommand::Lesson(options) => lesson::run(options, input, out, err),
+        CliCommand::Package(options) => package::run(options, out),
+        CliCommand::Chaos(options) => chaos::run(options, out),
+        CliCommand::CheckHistory(options) => check_history::run(options, input, out),
+        CliCommand::Incident(options) => incident::run(options, input, out),
+        CliCommand::Rules(options) => rules::run(options, out),
+        CliCommand::Bench(options) => bench::run(options, out),
+        CliCommand::Etcdctl(options) => etcdctl::run(options, input, out, err),
     };
     status.or_else(|error| match error.downcast::<io::Error>() {
         Ok(error) => Err(*error),
-        Err(sentence) => {
-            writeln!(err, "{sentence}")?;
-            Ok(UNREADABLE)
+        Err(message) => {
+            writeln!(err, "{message}")?;
+            Ok(EXIT_UNREADABLE)
         }
     })
 }
 
 /// The name of standard input on the command line.
-const STANDARD_INPUT: &str = "-";
+const STDIN_PATH: &str = "-";
 
 /// What messages call a file, or standard input for `-`.
-fn name_of(path: &Path) -> String {
-    match path.as_os_str() == STANDARD_INPUT {
+fn display_name(path: &Path) -> String {
+    match path.as_os_str() == STDIN_PATH {
         true => "standard input".to_owned(),
         false => path.display().to_string(),
     }
@@ -182,16 +182,16 @@ fn name_of(path: &Path) -> String {
 fn read_text(path: &PathBuf, input: &mut impl Read, limit: usize) -> Result<String, String> {
     let name = path.display();
     let mut bytes = Vec::new();
-    let most = limit as u64 + 1;
-    let read = if path.as_os_str() == STANDARD_INPUT {
-        input.take(most).read_to_end(&mut bytes)
+    let cap = limit as u64 + 1;
+    let read = if path.as_os_str() == STDIN_PATH {
+        input.take(cap).read_to_end(&mut bytes)
     } else {
-        std::fs::File::open(path).and_then(|file| file.take(most).read_to_end(&mut bytes))
+        std::fs::File::open(path).and_then(|file| file.take(cap).read_to_end(&mut bytes))
     };
     read.map_err(|error| format!("cannot read {name}: {error}"))?;
     if bytes.len() > limit {
-        let why = format!("{name} exceeds the limit of {limit} bytes; split it");
-        return Err(why);
+        let message = format!("{name} exceeds the limit of {limit} bytes; split it");
+        return Err(message);
     }
     decode_text(bytes)
         .map_err(|NotText(at)| format!("{name} is not valid UTF-8 at byte {at}; save it as UTF-8"))

@@ -1,6 +1,6 @@
 //! `quorum-headless package`: lessons for a learning platform.
 
-use super::{Status, read_text};
+use super::{ExitResult, read_text};
 use quorum_base::pasted;
 use quorum_lessons::{
     Lesson, MAX_LESSON_BYTES, PackagedLesson, SCORM_ASSETS, SharedLesson, build_scorm_package,
@@ -35,15 +35,15 @@ Exit status:
   0  the package was written
   2  a lesson or the web app could not be read, or the package could not be written";
 
-pub(super) fn run(options: &PackageOptions, out: &mut impl Write) -> Status {
-    let size = pack(options)?;
+pub(super) fn run(options: &PackageOptions, out: &mut impl Write) -> ExitResult {
+    let size = write_package(options)?;
     let (name, lessons) = (options.output.display(), options.lessons.len());
     writeln!(out, "{name}: {lessons} lessons, {size} bytes")?;
     Ok(0)
 }
 
 /// Writes the package, and returns its size in bytes.
-fn pack(options: &PackageOptions) -> Result<usize, String> {
+fn write_package(options: &PackageOptions) -> Result<usize, String> {
     let mut lessons = Vec::new();
     let mut files = Vec::new();
     for name in SCORM_ASSETS {
@@ -54,17 +54,17 @@ fn pack(options: &PackageOptions) -> Result<usize, String> {
         });
         files.push((name, content?));
     }
-    for given in &options.lessons {
+    for arg in &options.lessons {
         // The address of the page tells them apart in the same way.
-        let is_own = given.contains('.');
-        let path = match is_own {
-            true => PathBuf::from(given),
+        let is_file = arg.contains('.');
+        let path = match is_file {
+            true => PathBuf::from(arg),
             false => {
-                let folder = options.page.join("lessons").join(given);
+                let folder = options.page.join("lessons").join(arg);
                 if !folder.is_dir() {
                     let parent = folder.with_file_name("");
                     let parent = parent.display();
-                    return Err(format!("there is no lesson {given} in {parent}"));
+                    return Err(format!("there is no lesson {arg} in {parent}"));
                 }
                 folder.join(format!("{}.txt", options.language))
             }
@@ -72,10 +72,10 @@ fn pack(options: &PackageOptions) -> Result<usize, String> {
         let text = read_text(&path, &mut io::empty(), MAX_LESSON_BYTES)?;
         let (text, lesson) = pasted::parse_with_cleanup(&text, Lesson::parse);
         let lesson = lesson.map_err(|error| error.render(&path.display().to_string()))?;
-        let name = match is_own {
+        let name = match is_file {
             // The link holds the whole lesson: files from several folders may have the same name.
             true => SharedLesson::new(&text).to_link(),
-            false => given.clone(),
+            false => arg.clone(),
         };
         lessons.push(PackagedLesson {
             name,

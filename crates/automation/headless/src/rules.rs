@@ -1,7 +1,7 @@
 //! `quorum-headless rules`: what each rule of Raft is good for, by experiment.
 
-use super::Status;
-use super::chaos::all_cores;
+use super::ExitResult;
+use super::chaos::core_count;
 use quorum_chaos::{Campaign, Case, Profile, scenario_for_rule};
 use quorum_raft::rules::{Rule, Rules};
 use std::io::{self, Write};
@@ -29,15 +29,15 @@ Exit status:
 
 /// The sizes of cluster that are tried in turn. Half of four members is no majority, and three members have the
 /// smallest majority.
-const MEMBERS: [usize; 3] = [3, 4, 5];
+const CLUSTER_SIZES: [usize; 3] = [3, 4, 5];
 
 /// Seeds of one size of cluster that are tried in a row.
-const ROW: u64 = 50;
+const SEEDS_PER_BATCH: u64 = 50;
 
 /// Rules for which random storms find nothing: that would take a coincidence which thousands of seeds do not bring, or
 /// something that etcd never does. `crates/engine/raft/tests/rules` has a test with bare nodes for each of them, which fails
 /// without the rule.
-const OUT_OF_REACH: [Rule; 8] = [
+const UNIT_TESTED_ONLY: [Rule; 8] = [
     Rule::CommitWithinMatch,
     Rule::LeaseEndsOnTransfer,
     Rule::RestartedVoterWaits,
@@ -59,47 +59,47 @@ fn profile_for(rule: Rule) -> Profile {
 }
 
 /// How many seeds an experiment took, and what went wrong then.
-type Found = (u64, String);
+type Counterexample = (u64, String);
 
 /// Switches off each rule in turn, and prints what goes wrong.
-pub(super) fn run(options: &RulesOptions, out: &mut impl Write) -> Status {
-    let mut line = |name: &str, seeds: &str, what: &str| -> io::Result<()> {
-        writeln!(out, "{name:<24} {seeds:>6}  {what}")?;
+pub(super) fn run(options: &RulesOptions, out: &mut impl Write) -> ExitResult {
+    let mut print = |name: &str, seeds: &str, failure: &str| -> io::Result<()> {
+        writeln!(out, "{name:<24} {seeds:>6}  {failure}")?;
         out.flush()
     };
-    line("rule", "seeds", "failure when disabled")?;
+    print("rule", "seeds", "failure when disabled")?;
     let mut status = 0;
     let all = Rule::ALL.into_iter();
     for rule in all.filter(|rule| options.rule.is_none_or(|only| only == *rule)) {
         let (name, without) = (rule.info().name, rule.info().without);
-        if OUT_OF_REACH.contains(&rule) && options.rule.is_none() {
-            let what = format!("{without} (see crates/engine/raft/tests/rules)");
-            line(name, "test", &what)?;
-        } else if let Some((seeds, what)) = options.experiment(rule) {
-            line(name, &seeds.to_string(), &what)?;
+        if UNIT_TESTED_ONLY.contains(&rule) && options.rule.is_none() {
+            let failure = format!("{without} (see crates/engine/raft/tests/rules)");
+            print(name, "test", &failure)?;
+        } else if let Some((seeds, failure)) = options.find_counterexample(rule) {
+            print(name, &seeds.to_string(), &failure)?;
         } else {
             status = 1;
-            line(name, "-", "no counterexample found")?;
+            print(name, "-", "no counterexample found")?;
         }
     }
     Ok(status)
 }
 
 impl RulesOptions {
-    fn experiment(&self, rule: Rule) -> Option<Found> {
+    fn find_counterexample(&self, rule: Rule) -> Option<Counterexample> {
         let rules = Rules::all().without(rule);
         match scenario_for_rule(rule) {
             Some(script) => (0..self.seeds).find_map(|seed| Some((seed + 1, script(seed, rules)?))),
-            None => self.storms(rules, profile_for(rule)),
+            None => self.run_campaigns(rules, profile_for(rule)),
         }
     }
 
     /// Plays random runs until one fails.
-    fn storms(&self, rules: Rules, profile: Profile) -> Option<Found> {
+    fn run_campaigns(&self, rules: Rules, profile: Profile) -> Option<Counterexample> {
         let mut seeds = 0;
         let mut start = 0;
         while seeds < self.seeds {
-            for members in MEMBERS {
+            for members in CLUSTER_SIZES {
                 let campaign = Campaign {
                     case: Case {
                         seed: 0,
@@ -108,17 +108,17 @@ impl RulesOptions {
                         profile,
                         rules,
                     },
-                    seeds: start..start + ROW,
-                    threads: all_cores(),
+                    seeds: start..start + SEEDS_PER_BATCH,
+                    threads: core_count(),
                     stop_at_failure: true,
                 };
-                let tally = campaign.run(|_| ());
-                seeds += tally.seeds;
-                if let Some(finding) = tally.findings.first() {
+                let results = campaign.run(|_| ());
+                seeds += results.seeds;
+                if let Some(finding) = results.findings.first() {
                     return Some((seeds, finding.failure.to_string()));
                 }
             }
-            start += ROW;
+            start += SEEDS_PER_BATCH;
         }
         None
     }

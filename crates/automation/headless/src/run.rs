@@ -1,6 +1,6 @@
 //! `quorum-headless run`: plays a script and prints what happens.
 
-use super::{Level, Status, name_of, read_text};
+use super::{ExitResult, TraceLevel, display_name, read_text};
 use quorum_raft::{NodeId, Term};
 use quorum_script::{MAX_SCRIPT_BYTES, Progress, Runner, Script, Verdict, edition_advice};
 use quorum_sim::SimTime;
@@ -18,8 +18,8 @@ pub(super) struct RunOptions {
     #[arg(long, value_name = "NUMBER")]
     seed: Option<u64>,
     /// How much of the trace to print
-    #[arg(long, value_name = "LEVEL", value_enum, default_value_t = Level::Story)]
-    trace: Level,
+    #[arg(long, value_name = "LEVEL", value_enum, default_value_t = TraceLevel::Story)]
+    trace: TraceLevel,
     /// Print only the result; same as `--trace none`
     #[arg(long, short, conflicts_with = "trace")]
     quiet: bool,
@@ -28,16 +28,16 @@ pub(super) struct RunOptions {
     json: bool,
 }
 
-const PASSED: u8 = 0;
-const FAILED: u8 = 1;
+const EXIT_PASSED: u8 = 0;
+const EXIT_FAILED: u8 = 1;
 
 pub(super) fn run(
     options: &RunOptions,
     input: &mut impl Read,
     out: &mut impl Write,
     err: &mut impl Write,
-) -> Status {
-    let name = name_of(&options.script);
+) -> ExitResult {
+    let name = display_name(&options.script);
     let text = read_text(&options.script, input, MAX_SCRIPT_BYTES)?;
     let mut script = Script::parse(&text).map_err(|errors| errors.render(&name))?;
     let older = script.fall_back_to_passing_edition(&text);
@@ -47,68 +47,68 @@ pub(super) fn run(
         let line = script.start.line;
         writeln!(err, "{name}:{line}: {}", edition_advice(edition))?;
     }
-    let mut teller = Teller {
+    let mut printer = TracePrinter {
         out,
         level: if options.quiet {
-            Level::None
+            TraceLevel::None
         } else {
             options.trace
         },
-        json: options.json,
-        told: 0,
+        is_json: options.json,
+        printed_events: 0,
     };
-    let verdict = teller.play(script, &mut session)?;
-    teller.end(&session, &verdict)?;
-    teller.out.flush()?;
+    let verdict = printer.run_script(script, &mut session)?;
+    printer.print_result(&session, &verdict)?;
+    printer.out.flush()?;
     match verdict {
-        Verdict::Passed => Ok(PASSED),
+        Verdict::Passed => Ok(EXIT_PASSED),
         Verdict::Failed(failure) => {
             writeln!(err, "{name}: {failure}")?;
-            Ok(FAILED)
+            Ok(EXIT_FAILED)
         }
     }
 }
 
 /// Prints what happens while a script is played.
-struct Teller<'a, W> {
+struct TracePrinter<'a, W> {
     out: &'a mut W,
-    level: Level,
-    json: bool,
+    level: TraceLevel,
+    is_json: bool,
     /// How many facts of the trace have been printed.
-    told: usize,
+    printed_events: usize,
 }
 
-impl<W: Write> Teller<'_, W> {
-    fn play(&mut self, script: Script, session: &mut Session) -> io::Result<Verdict> {
+impl<W: Write> TracePrinter<'_, W> {
+    fn run_script(&mut self, script: Script, session: &mut Session) -> io::Result<Verdict> {
         let (members, seed) = (session.options().members, session.seed());
-        let begin = json!({ "members": members, "seed": seed });
-        self.line(begin, format!("{members} members, seed {seed}"))?;
-        self.news(session)?;
+        let header = json!({ "members": members, "seed": seed });
+        self.print_line(header, format!("{members} members, seed {seed}"))?;
+        self.print_new_events(session)?;
         let mut runner = Runner::new(script);
         loop {
             match runner.next(session, SimTime(u64::MAX)) {
                 Progress::Began { line } => {
                     let text = runner.statement().map_or("", |statement| &statement.text);
                     let statement = json!({ "line": line, "statement": text });
-                    self.line(statement, format!("line {line:<6} {text}"))?;
+                    self.print_line(statement, format!("line {line:<6} {text}"))?;
                 }
-                Progress::Moved | Progress::Paused => self.news(session)?,
+                Progress::Moved | Progress::Paused => self.print_new_events(session)?,
                 Progress::Finished(verdict) => return Ok(verdict),
             }
         }
     }
 
     /// Prints a line, as JSON or as text.
-    fn line(&mut self, value: Value, text: String) -> io::Result<()> {
-        match (self.level, self.json) {
-            (Level::None, _) => Ok(()),
+    fn print_line(&mut self, value: Value, text: String) -> io::Result<()> {
+        match (self.level, self.is_json) {
+            (TraceLevel::None, _) => Ok(()),
             (_, true) => writeln!(self.out, "{value}"),
             (_, false) => writeln!(self.out, "{text}"),
         }
     }
 
     /// Prints the facts that are new.
-    fn news(&mut self, session: &Session) -> io::Result<()> {
+    fn print_new_events(&mut self, session: &Session) -> io::Result<()> {
         let term_of = |id: NodeId| -> Term {
             let member = session.world().member(id);
             member.map_or(Term(0), |member| match member.server() {
@@ -117,11 +117,15 @@ impl<W: Write> Teller<'_, W> {
             })
         };
         let names = Names::from_world(session.world());
-        for event in session.trace().iter_from(self.told) {
+        for event in session.trace().iter_from(self.printed_events) {
             let described = names.describe(event, &term_of);
             let is_major = described.as_ref().is_some_and(|described| described.major);
-            let level = if is_major { Level::Story } else { Level::All };
-            if self.json && self.level > Level::None {
+            let level = if is_major {
+                TraceLevel::Story
+            } else {
+                TraceLevel::All
+            };
+            if self.is_json && self.level > TraceLevel::None {
                 let value = json!({
                     "time_us": event.time.0,
                     "step": event.step,
@@ -130,7 +134,8 @@ impl<W: Write> Teller<'_, W> {
                     "fact": event.fact,
                 });
                 writeln!(self.out, "{value}")?;
-            } else if let Some(described) = described.filter(|_| !self.json && level <= self.level)
+            } else if let Some(described) =
+                described.filter(|_| !self.is_json && level <= self.level)
             {
                 let time = event.time.to_string();
                 writeln!(
@@ -140,18 +145,18 @@ impl<W: Write> Teller<'_, W> {
                 )?;
             }
         }
-        self.told = session.trace().len();
+        self.printed_events = session.trace().len();
         Ok(())
     }
 
-    fn end(&mut self, session: &Session, verdict: &Verdict) -> io::Result<()> {
+    fn print_result(&mut self, session: &Session, verdict: &Verdict) -> io::Result<()> {
         let (steps, time) = (session.steps(), session.now());
         let hash = format!("{:016x}", session.trace_hash());
         let (word, failed_line) = match verdict {
             Verdict::Passed => ("passed", None),
             Verdict::Failed(failure) => ("failed", Some(failure.line)),
         };
-        if self.json {
+        if self.is_json {
             let value = json!({
                 "passed": failed_line.is_none(),
                 "failed_line": failed_line,

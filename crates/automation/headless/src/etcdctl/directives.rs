@@ -1,9 +1,9 @@
 //! Directives: lines that change the cluster or the console between two commands.
 
-use super::console::{Console, SECOND};
-use super::operators::number;
-use super::recorded::address;
-use super::session::{Record, Typed};
+use super::console::{Console, SECOND_US};
+use super::member_ops::parse_member;
+use super::recorded::client_endpoint;
+use super::session::{SourceLine, TranscriptItem};
 use quorum_cluster::{
     Action, ClientSubcommand, Links, MemberInfo, default_name, default_peer_url, member_id,
 };
@@ -15,47 +15,49 @@ impl Console {
     ///
     /// # Errors
     /// A sentence that says why not.
-    pub(super) fn directive(&mut self, typed: &Typed) -> Result<Record, String> {
-        let line = typed.line.as_str();
-        let shown = Record::Plain(format!("@{line}"));
+    pub(super) fn run_directive(&mut self, source: &SourceLine) -> Result<TranscriptItem, String> {
+        let line = source.text.as_str();
+        let record = TranscriptItem::Plain(format!("@{line}"));
         let (name, rest) = line.split_once(' ').unwrap_or((line, ""));
         let rest = rest.trim();
         match name {
-            "server" => self.server(rest)?,
-            "endpoint" => self.endpoint(rest)?,
-            "leader" => self.lead(rest)?,
+            "server" => self.set_server_flags(rest)?,
+            "endpoint" => self.set_endpoints(rest)?,
+            "leader" => self.move_leader(rest)?,
             "kill" => {
-                let member = self.member(rest)?;
+                let member = self.resolve_member(rest)?;
                 self.act(Action::Crash { member })?;
             }
-            "start" => self.start(rest)?,
-            "members" => self.members(rest)?,
-            "kubernetes" => self.kubernetes()?,
-            "launch" => return self.launch(line, rest),
-            "latency" => self.latency(rest)?,
-            "stop" => self.stop(rest)?,
-            "wipe" | "copy-data" | "put-back" | "cut-wal" | "flip-wal" => self.data(name, rest)?,
-            "sleep" => {
-                let us = seconds(rest)?;
-                self.world();
-                self.pass(us);
+            "start" => self.start_member(rest)?,
+            "members" => self.set_member_count(rest)?,
+            "kubernetes" => self.start_kubeadm()?,
+            "launch" => return self.launch_members(line, rest),
+            "latency" => self.set_latency(rest)?,
+            "stop" => self.stop_member(rest)?,
+            "wipe" | "copy-data" | "put-back" | "cut-wal" | "flip-wal" => {
+                self.change_data_dir(name, rest)?
             }
-            "expect-timeout" => self.expect_timeout = Some(seconds(rest)? / SECOND),
+            "sleep" => {
+                let us = parse_seconds_as_us(rest)?;
+                self.world();
+                self.advance_by(us);
+            }
+            "expect-timeout" => self.next_timeout_s = Some(parse_seconds_as_us(rest)? / SECOND_US),
             "watch-begin" => {
                 let Some((name, command)) = rest.split_once(' ') else {
                     return Err("@watch-begin takes a name and a command".to_owned());
                 };
-                return self.watch_begin(typed, name, command.trim());
+                return self.watch_begin(source, name, command.trim());
             }
             "watch-end" => return self.watch_end(rest),
             _ => return Err(format!("unknown directive @{name}")),
         }
-        Ok(shown)
+        Ok(record)
     }
 
     /// Sets the latency between members, in milliseconds.
-    fn latency(&mut self, ms: &str) -> Result<(), String> {
-        let latency_us = seconds(ms)? / 1_000;
+    fn set_latency(&mut self, ms: &str) -> Result<(), String> {
+        let latency_us = parse_seconds_as_us(ms)? / 1_000;
         self.act(Action::SetDelay {
             links: Links::BetweenMembers,
             latency_us,
@@ -64,11 +66,11 @@ impl Console {
     }
 
     /// Sets flags for all members.
-    fn server(&mut self, flags: &str) -> Result<(), String> {
-        if self.has_begun() {
+    fn set_server_flags(&mut self, flags: &str) -> Result<(), String> {
+        if self.has_started() {
             return Err("@server must come before the first command".to_owned());
         }
-        let number = |value: &str| -> Result<u64, String> {
+        let parse = |value: &str| -> Result<u64, String> {
             value
                 .parse()
                 .map_err(|_| format!("{value} is not a number"))
@@ -77,17 +79,17 @@ impl Console {
             let (name, value) = flag.split_once('=').unwrap_or((flag, ""));
             match name {
                 "--enable-v2" => {}
-                "--quota-backend-bytes" => self.options.quota_bytes = number(value)?,
-                "--heartbeat-interval" => self.options.raft.heartbeat_interval = number(value)?,
+                "--quota-backend-bytes" => self.options.quota_bytes = parse(value)?,
+                "--heartbeat-interval" => self.options.raft.heartbeat_interval = parse(value)?,
                 "--election-timeout" => {
-                    let ticks = number(value)?;
+                    let ticks = parse(value)?;
                     self.options.raft.election_timeout = ticks;
                     self.options.raft.election_timeout_max = ticks.saturating_mul(2);
                     self.options.request_timeout_us =
-                        (5 * SECOND).saturating_add(ticks.saturating_mul(2_000));
+                        (5 * SECOND_US).saturating_add(ticks.saturating_mul(2_000));
                 }
                 "--pre-vote" => self.options.raft.pre_vote = value != "false",
-                "--snapshot-count" => self.options.raft.compaction_distance = number(value)?,
+                "--snapshot-count" => self.options.raft.compaction_distance = parse(value)?,
                 _ => return Err(format!("unsupported member flag {name}")),
             }
         }
@@ -95,24 +97,24 @@ impl Console {
     }
 
     /// Chooses the members that commands talk to.
-    fn endpoint(&mut self, which: &str) -> Result<(), String> {
+    fn set_endpoints(&mut self, spec: &str) -> Result<(), String> {
         self.world();
-        if which == "default" {
+        if spec == "default" {
             self.shell.env.unset("ETCDCTL_ENDPOINTS");
             return Ok(());
         }
-        let members: Vec<u64> = match which {
-            "all" => (1..=self.ever).collect(),
+        let members: Vec<u64> = match spec {
+            "all" => (1..=self.max_member_number).collect(),
             "leader" | "follower" => {
-                let member = self.member(which)?;
-                vec![self.number_of(member)]
+                let member = self.resolve_member(spec)?;
+                vec![self.member_number(member)]
             }
             list => list
                 .split(',')
-                .map(|which| Ok(number(which.trim())?.0))
+                .map(|spec| Ok(parse_member(spec.trim())?.0))
                 .collect::<Result<_, String>>()?,
         };
-        let endpoints: Vec<String> = members.into_iter().map(address).collect();
+        let endpoints: Vec<String> = members.into_iter().map(client_endpoint).collect();
         self.shell
             .env
             .export_default("ETCDCTL_ENDPOINTS", &endpoints.join(","));
@@ -120,7 +122,7 @@ impl Console {
     }
 
     /// The member that a number, `leader` or `follower` means.
-    fn member(&mut self, which: &str) -> Result<NodeId, String> {
+    fn resolve_member(&mut self, spec: &str) -> Result<NodeId, String> {
         let leader = self.leader();
         let running: Vec<NodeId> = self
             .world()
@@ -128,34 +130,34 @@ impl Console {
             .filter(|member| member.server().is_some())
             .map(|member| member.id())
             .collect();
-        match which {
+        match spec {
             "leader" => leader.ok_or_else(|| "there is no leader".to_owned()),
             "follower" => {
                 let follower = running.into_iter().find(|member| Some(*member) != leader);
                 follower.ok_or_else(|| "there is no follower".to_owned())
             }
-            which => Ok(self.numbered(number(which)?)),
+            spec => Ok(self.member_by_number(parse_member(spec)?)),
         }
     }
 
     /// The member that has the usual name or address of a number. Its id can be another number if members were added
     /// and removed before.
-    fn numbered(&mut self, usual: NodeId) -> NodeId {
-        let (name, url) = (default_name(usual), default_peer_url(usual));
+    fn member_by_number(&mut self, number: NodeId) -> NodeId {
+        let (name, url) = (default_name(number), default_peer_url(number));
         let world = self.world();
-        let goes_by = |info: &MemberInfo| match info.name.as_str() {
+        let is_match = |info: &MemberInfo| match info.name.as_str() {
             "" => info.peer_urls.contains(&url),
             other => other == name,
         };
         let roster = world.membership();
-        let listed = roster.iter().find(|(_, info)| goes_by(info));
-        let ever = || world.members().find(|member| member.name() == name);
-        let found = listed.map(|(id, _)| *id).or_else(|| Some(ever()?.id()));
-        found.unwrap_or(usual)
+        let listed = roster.iter().find(|(_, info)| is_match(info));
+        let by_name = || world.members().find(|member| member.name() == name);
+        let found = listed.map(|(id, _)| *id).or_else(|| Some(by_name()?.id()));
+        found.unwrap_or(number)
     }
 
     /// The number in a member's usual name.
-    fn number_of(&mut self, member: NodeId) -> u64 {
+    fn member_number(&mut self, member: NodeId) -> u64 {
         let world = self.world();
         let name = world.member(member).map(|member| member.name().to_owned());
         let number = name.and_then(|name| name.strip_prefix("infra")?.parse().ok());
@@ -163,32 +165,32 @@ impl Console {
     }
 
     /// Waits for a leader, and moves the leadership to a member.
-    fn lead(&mut self, which: &str) -> Result<(), String> {
-        let member = self.member(which)?;
-        if !self.wait(30, |console| console.leader().is_some()) {
+    fn move_leader(&mut self, spec: &str) -> Result<(), String> {
+        let member = self.resolve_member(spec)?;
+        if !self.wait_until(30, |console| console.leader().is_some()) {
             return Err("no leader was elected".to_owned());
         }
         for _ in 0..5 {
-            if self.leads(member) {
+            if self.is_leader(member) {
                 break;
             }
             // Only the leader can be asked to hand over.
             if let Some(leader) = self.leader() {
-                self.chore(leader, ClientSubcommand::MoveLeader(member_id(member)));
+                self.run_admin_command(leader, ClientSubcommand::MoveLeader(member_id(member)));
             }
-            self.wait(2, |console| console.leads(member));
+            self.wait_until(2, |console| console.is_leader(member));
         }
-        if !self.leads(member) {
+        if !self.is_leader(member) {
             return Err(format!("{member} did not become leader"));
         }
         // The others learn of the new leader.
-        self.pass(SECOND / 2);
+        self.advance_by(SECOND_US / 2);
         Ok(())
     }
 
     /// Starts a member, for the first time or again, and waits until it has caught up.
-    fn start(&mut self, which: &str) -> Result<(), String> {
-        let member = self.member(which)?;
+    fn start_member(&mut self, spec: &str) -> Result<(), String> {
+        let member = self.resolve_member(spec)?;
         let is_new = self.world().member(member).is_none();
         let action = if is_new {
             Action::Join { member }
@@ -196,10 +198,10 @@ impl Console {
             Action::Restart { member }
         };
         self.act(action)?;
-        self.ever = self.ever.max(self.number_of(member));
-        self.wait(15, |console| console.has_caught_up(member));
+        self.max_member_number = self.max_member_number.max(self.member_number(member));
+        self.wait_until(15, |console| console.has_caught_up(member));
         // A real one takes a while until all others are connected to it again.
-        self.pass(2 * SECOND);
+        self.advance_by(2 * SECOND_US);
         Ok(())
     }
 
@@ -214,14 +216,14 @@ impl Console {
             return false;
         };
         match (applied(member), applied(leader)) {
-            (Some(mine), Some(all)) => mine >= all,
+            (Some(index), Some(target)) => index >= target,
             _ => false,
         }
     }
 }
 
 /// Reads a number of seconds, and returns microseconds.
-fn seconds(text: &str) -> Result<u64, String> {
+fn parse_seconds_as_us(text: &str) -> Result<u64, String> {
     let number = text.parse().ok();
     let time = number.and_then(|number| Duration::try_from_secs_f64(number).ok());
     let us = time.and_then(|time| u64::try_from(time.as_micros()).ok());

@@ -1,21 +1,21 @@
 //! `quorum-headless etcdctl`: runs what was typed to a console, on a fresh simulated cluster.
 
-mod comparable;
 mod console;
-mod console_command;
 mod directives;
-mod operators;
+mod member_ops;
+mod normalise;
 mod recorded;
+mod running_command;
 mod session;
 
-use super::{Status, read_text};
+use super::{ExitResult, read_text};
 use clap::Args;
 use console::Console;
 use std::io::{Read, Write};
 use std::path::PathBuf;
 
 #[derive(Args, Debug)]
-pub(super) struct Etcdctl {
+pub(super) struct EtcdctlOptions {
     /// Session file, or `-` for standard input
     #[arg(long, value_name = "FILE")]
     session: PathBuf,
@@ -28,27 +28,31 @@ pub(super) struct Etcdctl {
 }
 
 /// The longest session file, in bytes.
-const MAX_SESSION: usize = 1 << 20;
+const MAX_SESSION_BYTES: usize = 1 << 20;
 
 /// The exit status when not every line could be run.
-const NOT_RUN: u8 = 1;
+const EXIT_LINE_FAILED: u8 = 1;
 
 /// Runs a session and prints its transcript.
 pub(super) fn run(
-    options: &Etcdctl,
+    options: &EtcdctlOptions,
     input: &mut impl Read,
     out: &mut impl Write,
     err: &mut impl Write,
-) -> Status {
+) -> ExitResult {
     let name = options.session.display();
-    let text = read_text(&options.session, input, MAX_SESSION)?;
-    let ran = transcript(&text, options.comparable, options.seed);
-    let (transcript, complaints) = ran.map_err(|why| format!("{name}: {why}"))?;
+    let text = read_text(&options.session, input, MAX_SESSION_BYTES)?;
+    let result = transcript(&text, options.comparable, options.seed);
+    let (transcript, errors) = result.map_err(|why| format!("{name}: {why}"))?;
     write!(out, "{transcript}")?;
-    for complaint in &complaints {
-        writeln!(err, "{name}: {complaint}")?;
+    for error in &errors {
+        writeln!(err, "{name}: {error}")?;
     }
-    Ok(if complaints.is_empty() { 0 } else { NOT_RUN })
+    Ok(if errors.is_empty() {
+        0
+    } else {
+        EXIT_LINE_FAILED
+    })
 }
 
 /// Runs a console session (`docs/etcdctl.md`). Returns its transcript, and a sentence for each line that could not be
@@ -63,19 +67,19 @@ pub fn transcript(
 ) -> Result<(String, Vec<String>), String> {
     let items = session::parse(text)?;
     let mut console = Console::new(seed);
-    let mut written = String::new();
-    let mut complaints = Vec::new();
+    let mut output = String::new();
+    let mut errors = Vec::new();
     for item in items {
-        let (record, complaint) = console.play(&item);
-        complaints.extend(complaint);
-        for record in [record].into_iter().chain(console.news()) {
-            let mut normal = record.clone();
-            complaints.extend(console.normalise(&mut normal).err());
-            let shown = if comparable { normal } else { record };
-            shown.write(&mut written);
+        let (record, error) = console.run_item(&item);
+        errors.extend(error);
+        for record in [record].into_iter().chain(console.report_exits()) {
+            let mut normalised = record.clone();
+            errors.extend(console.normalise(&mut normalised).err());
+            let shown = if comparable { normalised } else { record };
+            shown.append_to(&mut output);
         }
     }
-    Ok((written, complaints))
+    Ok((output, errors))
 }
 
 #[cfg(test)]
@@ -83,11 +87,11 @@ mod tests {
     use std::path::Path;
 
     /// The recorded sessions or transcripts, with their names.
-    pub fn recorded(what: &str) -> Vec<(String, String)> {
+    pub fn read_fixtures(subfolder: &str) -> Vec<(String, String)> {
         let folder = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../.."))
             .join("tests/etcdctl")
-            .join(what);
-        let mut all: Vec<(String, String)> = std::fs::read_dir(folder)
+            .join(subfolder);
+        let mut files: Vec<(String, String)> = std::fs::read_dir(folder)
             .unwrap()
             .map(|entry| {
                 let path = entry.unwrap().path();
@@ -95,8 +99,8 @@ mod tests {
                 (name, std::fs::read_to_string(path).unwrap())
             })
             .collect();
-        all.sort();
-        assert!(!all.is_empty());
-        all
+        files.sort();
+        assert!(!files.is_empty());
+        files
     }
 }

@@ -9,19 +9,19 @@ pub(super) enum Item {
     /// A comment, as it is.
     Comment(String),
     /// Something that happens to the cluster or the console, without its `@`.
-    Directive(Typed),
-    Command(Typed),
+    Directive(SourceLine),
+    Command(SourceLine),
 }
 
 /// A line with the standard input that follows it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) struct Typed {
+pub(super) struct SourceLine {
     /// Where it stands in the file, from 1.
-    pub number: usize,
+    pub line_number: usize,
     /// The line, without the mark of a here-document.
-    pub line: String,
+    pub text: String,
     /// The lines of standard input; `None` if it has none.
-    pub input: Option<Vec<String>>,
+    pub stdin: Option<Vec<String>>,
 }
 
 /// Reads a session file.
@@ -29,40 +29,42 @@ pub(super) struct Typed {
 /// # Errors
 /// A sentence that says what is wrong in which line.
 pub(super) fn parse(text: &str) -> Result<Vec<Item>, String> {
-    let (_, mended) = pasted::parse_with_cleanup(text, |text| {
-        let items = items(text).ok();
-        items.filter(|items| !items.iter().any(is_pasted)).ok_or(())
+    let (_, cleaned) = pasted::parse_with_cleanup(text, |text| {
+        let items = parse_items(text).ok();
+        items
+            .filter(|items| !items.iter().any(has_paste_artifacts))
+            .ok_or(())
     });
-    mended.or_else(|()| items(text))
+    cleaned.or_else(|()| parse_items(text))
 }
 
 /// Whether a line cannot run because of what pasting has added to it.
-fn is_pasted(item: &Item) -> bool {
+fn has_paste_artifacts(item: &Item) -> bool {
     let is_odd = |c: char| is_odd_space(c) || c == '\u{1b}';
     match item {
         Item::Comment(_) => false,
-        Item::Directive(typed) => typed
-            .line
+        Item::Directive(source) => source
+            .text
             .split(' ')
             .take(2)
             .any(|word| word.contains(is_odd)),
-        Item::Command(Typed { line, .. }) => {
+        Item::Command(SourceLine { text: line, .. }) => {
             let program = line
                 .trim_start_matches([' ', '\t'])
                 .split([' ', '='])
                 .next();
             let is_quoted = ["> etcd", "> @"]
                 .iter()
-                .any(|begin| line.starts_with(begin));
+                .any(|prefix| line.starts_with(prefix));
             is_fence(line) || is_quoted || program.is_some_and(|name| name.contains(is_odd))
         }
     }
 }
 
-fn items(text: &str) -> Result<Vec<Item>, String> {
+fn parse_items(text: &str) -> Result<Vec<Item>, String> {
     let mut items = Vec::new();
     let mut lines = text.lines().enumerate().map(|(at, line)| (at + 1, line));
-    while let Some((number, line)) = lines.next() {
+    while let Some((line_number, line)) = lines.next() {
         if line.starts_with('#') {
             items.push(Item::Comment(line.to_owned()));
             continue;
@@ -70,7 +72,7 @@ fn items(text: &str) -> Result<Vec<Item>, String> {
         if line.trim().is_empty() {
             continue;
         }
-        let (line, end) = here_document(line);
+        let (line, end) = split_heredoc(line);
         let input = match end {
             None => None,
             Some(end) => {
@@ -80,14 +82,14 @@ fn items(text: &str) -> Result<Vec<Item>, String> {
                         Some((_, line)) if line == end => break Some(input),
                         Some((_, line)) => input.push(line.to_owned()),
                         None if let Some(at) = input.iter().position(|line| line.trim() == end) => {
-                            let number = number + at + 1;
+                            let line_number = line_number + at + 1;
                             return Err(format!(
-                                "line {number}: remove the spaces around `{end}` so that it ends the here-document"
+                                "line {line_number}: remove the spaces around `{end}` so that it ends the here-document"
                             ));
                         }
                         None => {
                             return Err(format!(
-                                "line {number}: the here-document has no closing `{end}` line"
+                                "line {line_number}: the here-document has no closing `{end}` line"
                             ));
                         }
                     }
@@ -95,21 +97,21 @@ fn items(text: &str) -> Result<Vec<Item>, String> {
             }
         };
         let directive = line.trim_start().strip_prefix('@');
-        let typed = Typed {
-            number,
-            line: directive.unwrap_or(line).to_owned(),
-            input,
+        let source = SourceLine {
+            line_number,
+            text: directive.unwrap_or(line).to_owned(),
+            stdin: input,
         };
         items.push(match directive {
-            Some(_) => Item::Directive(typed),
-            None => Item::Command(typed),
+            Some(_) => Item::Directive(source),
+            None => Item::Command(source),
         });
     }
     Ok(items)
 }
 
 /// Separates the mark of a here-document at the end of a line.
-fn here_document(line: &str) -> (&str, Option<&str>) {
+fn split_heredoc(line: &str) -> (&str, Option<&str>) {
     let Some((before, end)) = line.rsplit_once("<<") else {
         return (line, None);
     };
@@ -123,79 +125,83 @@ fn here_document(line: &str) -> (&str, Option<&str>) {
 
 /// A part of a transcript.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(super) enum Record {
+pub(super) enum TranscriptItem {
     /// A comment or a directive, as it is shown.
     Plain(String),
     /// A command, or the end of one in the background.
-    Command(Ran),
+    Command(CommandRecord),
 }
 
 /// A command and what it printed.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
-pub(super) struct Ran {
+pub(super) struct CommandRecord {
     /// The line that is shown: `$ …`, or `@watch-end …`.
-    pub title: String,
+    pub heading: String,
     /// The command itself.
-    pub line: String,
+    pub command: String,
     /// Standard input, in lines.
-    pub input: Vec<String>,
+    pub stdin: Vec<String>,
     /// Standard output, in lines.
-    pub out: Vec<String>,
+    pub stdout: Vec<String>,
     /// Standard error, in lines.
-    pub err: Vec<String>,
+    pub stderr: Vec<String>,
     /// The exit code.
-    pub exit: u8,
+    pub exit_code: u8,
     /// How long it took, in whole seconds, if that is worth saying.
-    pub took: Option<u64>,
+    pub duration_s: Option<u64>,
     /// Seconds after which the command was interrupted, if it was.
-    pub interrupted: Option<u64>,
+    pub interrupted_after_s: Option<u64>,
 }
 
-impl Record {
+impl TranscriptItem {
     /// Appends the record to a transcript.
-    pub fn write(&self, text: &mut String) {
-        let ran = match self {
-            Record::Plain(line) => {
+    pub fn append_to(&self, text: &mut String) {
+        let record = match self {
+            TranscriptItem::Plain(line) => {
                 let _ = writeln!(text, "{line}");
                 return;
             }
-            Record::Command(ran) => ran,
+            TranscriptItem::Command(record) => record,
         };
-        if !ran.title.is_empty() {
-            let _ = writeln!(text, "{}", ran.title);
+        if !record.heading.is_empty() {
+            let _ = writeln!(text, "{}", record.heading);
         }
-        for (mark, lines) in [("<", &ran.input), ("", &ran.out), ("!", &ran.err)] {
+        for (prefix, lines) in [
+            ("<", &record.stdin),
+            ("", &record.stdout),
+            ("!", &record.stderr),
+        ] {
             for line in lines {
-                let space = if mark.is_empty() || line.is_empty() {
+                let space = if prefix.is_empty() || line.is_empty() {
                     ""
                 } else {
                     " "
                 };
-                let _ = writeln!(text, "{mark}{space}{line}");
+                let _ = writeln!(text, "{prefix}{space}{line}");
             }
         }
-        if ran.exit != 0 {
-            let _ = writeln!(text, "[exit {}]", ran.exit);
+        if record.exit_code != 0 {
+            let _ = writeln!(text, "[exit {}]", record.exit_code);
         }
-        if let Some(seconds) = ran.took {
+        if let Some(seconds) = record.duration_s {
             let _ = writeln!(text, "[took {seconds}s]");
         }
-        if let Some(seconds) = ran.interrupted {
+        if let Some(seconds) = record.interrupted_after_s {
             let _ = writeln!(text, "[interrupted after {seconds}s]");
         }
     }
 }
 
 /// The lines of a text; a missing line break at the end does not matter.
-pub(super) fn lines(text: &str) -> Vec<String> {
+pub(super) fn split_lines(text: &str) -> Vec<String> {
     text.lines().map(str::to_owned).collect()
 }
 
 /// Reads a transcript back.
 #[cfg(test)]
-pub(super) fn read_transcript(text: &str) -> Vec<Record> {
-    let mut records: Vec<Record> = Vec::new();
-    let mut begun: Vec<(String, String)> = Vec::new();
+pub(super) fn parse_transcript(text: &str) -> Vec<TranscriptItem> {
+    let mut records: Vec<TranscriptItem> = Vec::new();
+    let mut watches: Vec<(String, String)> = Vec::new();
     let number = |text: &str| -> u64 {
         let digits: String = text.chars().filter(char::is_ascii_digit).collect();
         digits.parse().unwrap()
@@ -203,49 +209,54 @@ pub(super) fn read_transcript(text: &str) -> Vec<Record> {
     for line in text.lines() {
         let plain = line.starts_with('#') || line.starts_with('@');
         let command = |title: &str, line: &str| {
-            Record::Command(Ran {
-                title: title.to_owned(),
-                line: line.to_owned(),
-                ..Ran::default()
+            TranscriptItem::Command(CommandRecord {
+                heading: title.to_owned(),
+                command: line.to_owned(),
+                ..CommandRecord::default()
             })
         };
         if let Some(name) = line.strip_prefix("@watch-end ") {
-            let found = begun.iter().rev().find(|(begun, _)| begun == name).unwrap();
+            let found = watches
+                .iter()
+                .rev()
+                .find(|(watches, _)| watches == name)
+                .unwrap();
             records.push(command(line, &found.1));
         } else if plain {
             if let Some((name, command)) = line
                 .strip_prefix("@watch-begin ")
                 .and_then(|rest| rest.split_once(' '))
             {
-                begun.push((name.to_owned(), command.to_owned()));
+                watches.push((name.to_owned(), command.to_owned()));
                 // Its input follows, which no rule touches.
-                records.push(Record::Command(Ran {
-                    title: line.to_owned(),
-                    ..Ran::default()
+                records.push(TranscriptItem::Command(CommandRecord {
+                    heading: line.to_owned(),
+                    ..CommandRecord::default()
                 }));
             } else {
-                records.push(Record::Plain(line.to_owned()));
+                records.push(TranscriptItem::Plain(line.to_owned()));
             }
-        } else if let Some(typed) = line.strip_prefix("$ ") {
-            records.push(command(line, typed));
-        } else if let Some(Record::Command(ran)) = records.last_mut() {
-            let after = |mark: &str| -> Option<String> {
-                let rest = line.strip_prefix(mark)?;
+        } else if let Some(text) = line.strip_prefix("$ ") {
+            records.push(command(line, text));
+        } else if let Some(TranscriptItem::Command(record)) = records.last_mut() {
+            let after = |prefix: &str| -> Option<String> {
+                let rest = line.strip_prefix(prefix)?;
                 Some(rest.strip_prefix(' ').unwrap_or(rest).to_owned())
             };
-            if let Some(input) = after("<").filter(|_| !line.starts_with("<ID") && !is_token(line))
+            if let Some(input) =
+                after("<").filter(|_| !line.starts_with("<ID") && !starts_with_placeholder(line))
             {
-                ran.input.push(input);
+                record.stdin.push(input);
             } else if let Some(err) = after("!") {
-                ran.err.push(err);
+                record.stderr.push(err);
             } else if line.starts_with("[exit ") {
-                ran.exit = number(line) as u8;
+                record.exit_code = number(line) as u8;
             } else if line.starts_with("[took ") {
-                ran.took = Some(number(line));
+                record.duration_s = Some(number(line));
             } else if line.starts_with("[interrupted ") {
-                ran.interrupted = Some(number(line));
+                record.interrupted_after_s = Some(number(line));
             } else {
-                ran.out.push(line.to_owned());
+                record.stdout.push(line.to_owned());
             }
         } else {
             panic!("{line}");
@@ -256,7 +267,7 @@ pub(super) fn read_transcript(text: &str) -> Vec<Record> {
 
 /// Whether a line begins with something that stands for an id.
 #[cfg(test)]
-fn is_token(line: &str) -> bool {
+fn starts_with_placeholder(line: &str) -> bool {
     ["<LEASE", "<HASH", "<USAGE", "<CLUSTER"]
         .iter()
         .any(|token| line.starts_with(token))
@@ -267,23 +278,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn sessions_are_read() {
+    fn session_with_heredocs_parses() {
         let text = "# about\n@server --x\n\netcdctl put k <<EOF\na\n\nEOF\n@watch-begin i etcdctl watch -i <<END\nwatch a\nEND\netcdctl get k\n";
         let items = parse(text).unwrap();
         assert_eq!(items.len(), 5);
         assert_eq!(
             items[2],
-            Item::Command(Typed {
-                number: 4,
-                line: "etcdctl put k".to_owned(),
-                input: Some(vec!["a".to_owned(), String::new()]),
+            Item::Command(SourceLine {
+                line_number: 4,
+                text: "etcdctl put k".to_owned(),
+                stdin: Some(vec!["a".to_owned(), String::new()]),
             })
         );
-        let Item::Directive(typed) = &items[3] else {
+        let Item::Directive(source) = &items[3] else {
             panic!()
         };
-        assert_eq!(typed.line, "watch-begin i etcdctl watch -i");
-        assert_eq!(typed.input.as_deref(), Some(&["watch a".to_owned()][..]));
+        assert_eq!(source.text, "watch-begin i etcdctl watch -i");
+        assert_eq!(source.stdin.as_deref(), Some(&["watch a".to_owned()][..]));
         assert!(
             parse("etcdctl put k <<EOF\na\n")
                 .unwrap_err()
@@ -292,12 +303,12 @@ mod tests {
     }
 
     #[test]
-    fn transcripts_are_written_as_they_were_read() {
-        for (name, text) in super::super::tests::recorded("transcripts") {
+    fn transcripts_round_trip() {
+        for (name, text) in super::super::tests::read_fixtures("transcripts") {
             let mut written = String::new();
-            read_transcript(&text)
+            parse_transcript(&text)
                 .iter()
-                .for_each(|record| record.write(&mut written));
+                .for_each(|record| record.append_to(&mut written));
             assert_eq!(written, text, "{name}");
         }
     }

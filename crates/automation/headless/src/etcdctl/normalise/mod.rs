@@ -4,14 +4,14 @@
 mod order;
 mod table;
 
-use super::session::{Ran, Record};
+use super::session::{CommandRecord, TranscriptItem};
 use quorum_etcdctl::{Inspection, inspect};
 use regex_lite::{Captures, Regex};
 use std::collections::BTreeMap;
 
 /// The ids of a cluster.
 #[derive(Clone, Default, Debug)]
-pub(super) struct Ids {
+pub(super) struct KnownIds {
     /// The members, in the order of their names.
     pub members: Vec<u64>,
     /// The clusters, in the order in which they appeared.
@@ -24,16 +24,16 @@ pub(super) struct Normaliser {
     pub leases: Vec<u64>,
     hashes: Vec<u64>,
     /// Whether commands that name no endpoints talk to more than one.
-    many: bool,
+    has_many_endpoints: bool,
     /// The value of `ETCDCTL_API`.
-    api: String,
-    token: Regex,
-    hash: Regex,
-    values: Vec<(Regex, String)>,
+    api_version: String,
+    token_regex: Regex,
+    hash_regex: Regex,
+    replacements: Vec<(Regex, String)>,
 }
 
 /// Numbers that differ from run to run, by their names in JSON and in the output format `fields`.
-const NUMBERS: [(&str, &str); 5] = [
+const VOLATILE_NUMBERS: [(&str, &str); 5] = [
     ("raft_term|raftTerm|RaftTerm", "<TERM>"),
     ("(?:raft|Raft)(?:Applied)?Index", "<INDEX>"),
     ("dbSize|dbSizeInUse|totalSize|DBSize|Size", "<SIZE>"),
@@ -42,7 +42,7 @@ const NUMBERS: [(&str, &str); 5] = [
 ];
 
 /// Other values that differ from run to run.
-const VALUES: [(&str, &str); 11] = [
+const VOLATILE_VALUES: [(&str, &str); 11] = [
     ("(Member|cluster) +", "$1 "),
     (r"took = \S+$", "took = <TOOK>"),
     (r#""took":"[^"]*""#, r#""took":"<TOOK>""#),
@@ -61,38 +61,38 @@ fn regex(pattern: &str) -> Regex {
 }
 
 /// The number of an id among those that are known, from 1. A new one comes last.
-pub(super) fn number_of(id: u64, known: &mut Vec<u64>) -> usize {
-    let place = known.iter().position(|known| *known == id);
-    let place = place.unwrap_or_else(|| {
+pub(super) fn intern_id(id: u64, known: &mut Vec<u64>) -> usize {
+    let index = known.iter().position(|known| *known == id);
+    let index = index.unwrap_or_else(|| {
         known.push(id);
         known.len() - 1
     });
-    place + 1
+    index + 1
 }
 
 /// The name of a hash that is written in this radix.
-fn hash_name(hash: &str, radix: u32, known: &mut Vec<u64>) -> String {
+fn hash_placeholder(hash: &str, radix: u32, known: &mut Vec<u64>) -> String {
     match u64::from_str_radix(hash, radix) {
-        Ok(hash) => format!("<HASH{}>", number_of(hash, known)),
+        Ok(hash) => format!("<HASH{}>", intern_id(hash, known)),
         Err(_) => hash.to_owned(),
     }
 }
 
 impl Normaliser {
     pub fn new() -> Normaliser {
-        let numbers = NUMBERS.map(|(names, to)| {
+        let numbers = VOLATILE_NUMBERS.map(|(names, to)| {
             let pattern = format!(r#""({names})"(:| : )\d+"#);
             (regex(&pattern), format!(r#""$1"$2{to}"#))
         });
-        let values = VALUES.map(|(pattern, to)| (regex(pattern), to.to_owned()));
+        let values = VOLATILE_VALUES.map(|(pattern, to)| (regex(pattern), to.to_owned()));
         Normaliser {
             leases: Vec::new(),
             hashes: Vec::new(),
-            many: false,
-            api: "3".to_owned(),
-            token: regex("[0-9A-Za-z]+"),
-            hash: regex(r#"("[Hh]ash"(?::| : ))(\d+)"#),
-            values: numbers.into_iter().chain(values).collect(),
+            has_many_endpoints: false,
+            api_version: "3".to_owned(),
+            token_regex: regex("[0-9A-Za-z]+"),
+            hash_regex: regex(r#"("[Hh]ash"(?::| : ))(\d+)"#),
+            replacements: numbers.into_iter().chain(values).collect(),
         }
     }
 
@@ -100,95 +100,109 @@ impl Normaliser {
     ///
     /// # Errors
     /// If a table is not laid out as etcdctl prints it.
-    pub fn apply(&mut self, record: &mut Record, ids: &Ids) -> Result<(), String> {
+    pub fn apply(&mut self, record: &mut TranscriptItem, ids: &KnownIds) -> Result<(), String> {
         match record {
-            Record::Plain(line) => {
-                if let Some(which) = line.strip_prefix("@endpoint ") {
-                    self.many = which.contains(',') || which == "all";
+            TranscriptItem::Plain(line) => {
+                if let Some(spec) = line.strip_prefix("@endpoint ") {
+                    self.has_many_endpoints = spec.contains(',') || spec == "all";
                 }
                 Ok(())
             }
-            Record::Command(ran) => self.command(ran, ids),
+            TranscriptItem::Command(entry) => self.normalise_command(entry, ids),
         }
     }
 
-    fn command(&mut self, ran: &mut Ran, ids: &Ids) -> Result<(), String> {
-        if let Some(version) = ran.line.trim().strip_prefix("export ETCDCTL_API=") {
-            self.api = version.trim_matches(['"', '\'']).to_owned();
+    fn normalise_command(
+        &mut self,
+        entry: &mut CommandRecord,
+        ids: &KnownIds,
+    ) -> Result<(), String> {
+        if let Some(version) = entry.command.trim().strip_prefix("export ETCDCTL_API=") {
+            self.api_version = version.trim_matches(['"', '\'']).to_owned();
         }
-        let asked = inspect(&ran.line, &self.api);
-        let api = asked.api.clone().unwrap_or_else(|| self.api.clone());
-        ran.err.retain(|line| !line.starts_with(r#"{"level":""#));
-        let endpoints = asked.endpoints.as_ref();
-        let many = endpoints.map_or(self.many, |all| all.len() > 1);
-        let any = many && asked.path.first() != Some(&"endpoint");
-        for lines in [&mut ran.out, &mut ran.err] {
-            if !asked.help {
-                hide_usage(lines);
+        let command = inspect(&entry.command, &self.api_version);
+        let api = command
+            .api
+            .clone()
+            .unwrap_or_else(|| self.api_version.clone());
+        entry
+            .stderr
+            .retain(|line| !line.starts_with(r#"{"level":""#));
+        let endpoints = command.endpoints.as_ref();
+        let many = endpoints.map_or(self.has_many_endpoints, |all| all.len() > 1);
+        let any_member = many && command.path.first() != Some(&"endpoint");
+        for lines in [&mut entry.stdout, &mut entry.stderr] {
+            if !command.help {
+                collapse_usage(lines);
             }
-            *lines = self.lines(lines, &asked, ids, any)?;
-            order::sort(lines, &asked, &api);
+            *lines = self.normalise_lines(lines, &command, ids, any_member)?;
+            order::sort_output(lines, &command, &api);
         }
-        order::numbered_errors(&mut ran.err);
+        order::sort_numbered_errors(&mut entry.stderr);
         Ok(())
     }
 
-    /// Replaces what differs from run to run. `any`: whether any member may have answered.
-    fn lines(
+    /// Replaces what differs from run to run. `any_member`: whether any member may have answered.
+    fn normalise_lines(
         &mut self,
         lines: &[String],
-        asked: &Inspection,
-        ids: &Ids,
-        any: bool,
+        command: &Inspection,
+        ids: &KnownIds,
+        any_member: bool,
     ) -> Result<Vec<String>, String> {
-        let names = id_names(ids);
-        let mut done: Vec<String> = Vec::new();
+        let names = id_placeholders(ids);
+        let mut output: Vec<String> = Vec::new();
         let mut at = 0;
         while at < lines.len() {
-            if let Some(mut table) = table::read(&lines[at..])? {
-                at += table.height;
+            if let Some(mut table) = table::parse(&lines[at..])? {
+                at += table.line_count;
                 // `snapshot status` shows its hash in hexadecimal, and its size.
-                let of_file = table.heading.iter().any(|heading| heading == "TOTAL SIZE");
-                for (column, heading) in table.heading.iter().enumerate() {
-                    let is_hex = of_file && heading == "HASH";
+                let is_snapshot = table.header.iter().any(|heading| heading == "TOTAL SIZE");
+                for (column, heading) in table.header.iter().enumerate() {
+                    let is_hex = is_snapshot && heading == "HASH";
                     let heading = if is_hex { "HEX HASH" } else { heading };
                     for row in &mut table.rows {
-                        let named = self.named(heading, &row[column]);
-                        row[column] = named.unwrap_or_else(|| self.tokens(&row[column], &names));
+                        let masked = self.cell_placeholder(heading, &row[column]);
+                        row[column] =
+                            masked.unwrap_or_else(|| self.replace_ids(&row[column], &names));
                     }
                 }
-                if order::tables_are_sorted(asked) {
-                    table.rows.sort_by_cached_key(|row| order::natural(&row[0]));
+                if order::should_sort_table(command) {
+                    table
+                        .rows
+                        .sort_by_cached_key(|row| order::natural_key(&row[0]));
                 }
-                done.extend(table.draw());
+                output.extend(table.render());
                 continue;
             }
-            let line = self.tokens(&lines[at], &names);
-            let line = self.columns(&line, asked);
-            let mut line = self.line(line, any);
+            let line = self.replace_ids(&lines[at], &names);
+            let line = self.replace_columns(&line, command);
+            let mut line = self.replace_values(line, any_member);
             at += 1;
-            if let Some(before) = done.last_mut() {
-                let follows =
-                    |one: &str, other: &str| before.starts_with(one) && line.starts_with(other);
-                if line.contains(" keepalived ") && *before == line {
+            if let Some(previous) = output.last_mut() {
+                let follows = |first: &str, second: &str| {
+                    previous.starts_with(first) && line.starts_with(second)
+                };
+                if line.contains(" keepalived ") && *previous == line {
                     continue;
                 }
-                if any && follows(r#""ClusterID" : "#, r#""MemberID" : "#) {
+                if any_member && follows(r#""ClusterID" : "#, r#""MemberID" : "#) {
                     line = r#""MemberID" : <ANY>"#.to_owned();
-                } else if follows(r#""TTL" : "#, r#""GrantedTTL" : "#) && !before.ends_with("-1") {
-                    *before = r#""TTL" : <TTL>"#.to_owned();
+                } else if follows(r#""TTL" : "#, r#""GrantedTTL" : "#) && !previous.ends_with("-1")
+                {
+                    *previous = r#""TTL" : <TTL>"#.to_owned();
                 }
             }
-            done.push(line);
+            output.push(line);
         }
-        Ok(done)
+        Ok(output)
     }
 
     /// Replaces the ids of members, clusters and leases with names.
-    fn tokens(&mut self, line: &str, names: &BTreeMap<u64, String>) -> String {
+    fn replace_ids(&mut self, line: &str, names: &BTreeMap<u64, String>) -> String {
         let leases = &mut self.leases;
-        let found = self.token.replace_all(line, |found: &Captures| {
-            let token = &found[0];
+        let captures = self.token_regex.replace_all(line, |captures: &Captures| {
+            let token = &captures[0];
             let hexadecimal = u64::from_str_radix(token, 16).ok();
             let decimal = token.parse::<u64>().ok();
             let mut ids = [hexadecimal, decimal].into_iter().flatten();
@@ -202,17 +216,17 @@ impl Normaliser {
                 _ => None,
             };
             match lease.filter(|_| !token.contains(|c: char| c.is_ascii_uppercase())) {
-                Some(lease) => format!("<LEASE{}>", number_of(lease, leases)),
+                Some(lease) => format!("<LEASE{}>", intern_id(lease, leases)),
                 None => token.to_owned(),
             }
         });
-        found.into_owned()
+        captures.into_owned()
     }
 
     /// Replaces values in the columns of the `simple` output format.
-    fn columns(&mut self, line: &str, asked: &Inspection) -> String {
+    fn replace_columns(&mut self, line: &str, command: &Inspection) -> String {
         let mut cells: Vec<String> = line.split(", ").map(str::to_owned).collect();
-        let names: &[(usize, &str)] = match (&asked.path[..], cells.len()) {
+        let names: &[(usize, &str)] = match (&command.path[..], cells.len()) {
             (["endpoint", "status"], 10..) if cells[1].starts_with("<ID") => &[
                 (3, "DB SIZE"),
                 (6, "RAFT TERM"),
@@ -224,17 +238,17 @@ impl Normaliser {
             _ => return line.to_owned(),
         };
         for (column, name) in names {
-            let named = self.named(name, &cells[*column]);
-            cells[*column] = named.unwrap_or_default();
+            let masked = self.cell_placeholder(name, &cells[*column]);
+            cells[*column] = masked.unwrap_or_default();
         }
         cells.join(", ")
     }
 
     /// What stands in place of a cell in a column with this name; `None` if the cell stays as it is.
-    fn named(&mut self, name: &str, cell: &str) -> Option<String> {
-        let fixed = match name {
-            "HASH" => return Some(hash_name(cell, 10, &mut self.hashes)),
-            "HEX HASH" => return Some(hash_name(cell, 16, &mut self.hashes)),
+    fn cell_placeholder(&mut self, name: &str, cell: &str) -> Option<String> {
+        let placeholder = match name {
+            "HASH" => return Some(hash_placeholder(cell, 10, &mut self.hashes)),
+            "HEX HASH" => return Some(hash_placeholder(cell, 16, &mut self.hashes)),
             "DB SIZE" | "TOTAL SIZE" => "<SIZE>",
             "RAFT TERM" => "<TERM>",
             "RAFT INDEX" | "RAFT APPLIED INDEX" => "<INDEX>",
@@ -242,18 +256,24 @@ impl Normaliser {
             "TOOK" => "<TOOK>",
             _ => return None,
         };
-        Some(fixed.to_owned())
+        Some(placeholder.to_owned())
     }
 
     /// Replaces values that differ from run to run.
-    fn line(&mut self, mut line: String, any: bool) -> String {
-        for (pattern, to) in &self.values {
+    fn replace_values(&mut self, mut line: String, any_member: bool) -> String {
+        for (pattern, to) in &self.replacements {
             line = pattern.replace_all(&line, to).into_owned();
         }
         let hashes = &mut self.hashes;
-        let named = |found: &Captures| format!("{}{}", &found[1], hash_name(&found[2], 10, hashes));
-        line = self.hash.replace_all(&line, named).into_owned();
-        if any {
+        let mask = |captures: &Captures| {
+            format!(
+                "{}{}",
+                &captures[1],
+                hash_placeholder(&captures[2], 10, hashes)
+            )
+        };
+        line = self.hash_regex.replace_all(&line, mask).into_owned();
+        if any_member {
             let member = regex(r#""member_id":("?)[^,}"]+"#);
             line = member
                 .replace_all(&line, r#""member_id":$1<ANY>"#)
@@ -263,7 +283,7 @@ impl Normaliser {
     }
 }
 
-fn id_names(ids: &Ids) -> BTreeMap<u64, String> {
+fn id_placeholders(ids: &KnownIds) -> BTreeMap<u64, String> {
     let members = (1..).zip(&ids.members);
     let members = members.map(|(number, id)| (*id, format!("<ID{number}>")));
     let clusters = (1..).zip(&ids.clusters).map(|(number, id)| match number {
@@ -274,61 +294,61 @@ fn id_names(ids: &Ids) -> BTreeMap<u64, String> {
 }
 
 /// Replaces each usage text with one line.
-fn hide_usage(lines: &mut Vec<String>) {
-    let mut within = false;
+fn collapse_usage(lines: &mut Vec<String>) {
+    let mut in_usage = false;
     lines.retain_mut(|line| {
-        let begins = !within && (line == "NAME:" || line == "Usage:");
-        if begins {
+        let starts = !in_usage && (line == "NAME:" || line == "Usage:");
+        if starts {
             *line = "<USAGE>".to_owned();
         }
-        within = (within || begins) && !line.starts_with("Error: ");
-        begins || !within
+        in_usage = (in_usage || starts) && !line.starts_with("Error: ");
+        starts || !in_usage
     });
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::session::read_transcript;
+    use super::super::session::parse_transcript;
     use super::*;
 
     /// What is comparable already stays as it is.
     #[test]
-    fn recorded_transcripts_are_comparable() {
-        for (name, text) in super::super::tests::recorded("transcripts") {
+    fn normalising_recorded_transcripts_changes_nothing() {
+        for (name, text) in super::super::tests::read_fixtures("transcripts") {
             let mut normaliser = Normaliser::new();
             let mut written = String::new();
-            for mut record in read_transcript(&text) {
-                normaliser.apply(&mut record, &Ids::default()).unwrap();
-                record.write(&mut written);
+            for mut record in parse_transcript(&text) {
+                normaliser.apply(&mut record, &KnownIds::default()).unwrap();
+                record.append_to(&mut written);
             }
             assert_eq!(written, text, "{name}");
         }
     }
 
-    fn apply(line: &str, many: bool, out: &str) -> String {
+    fn normalise_output(line: &str, many: bool, out: &str) -> String {
         let mut normaliser = Normaliser::new();
-        let ids = Ids {
+        let ids = KnownIds {
             members: vec![0x8211_f1d0_f64f_3269, 0x91bc_3c39_8fb3_c146],
             clusters: vec![0xef37_ad9d_c622_a7c4],
         };
         if many {
-            let mut all = Record::Plain("@endpoint all".to_owned());
+            let mut all = TranscriptItem::Plain("@endpoint all".to_owned());
             normaliser.apply(&mut all, &ids).unwrap();
         }
-        let mut record = Record::Command(Ran {
-            line: line.to_owned(),
-            out: out.lines().map(str::to_owned).collect(),
-            ..Ran::default()
+        let mut record = TranscriptItem::Command(CommandRecord {
+            command: line.to_owned(),
+            stdout: out.lines().map(str::to_owned).collect(),
+            ..CommandRecord::default()
         });
         normaliser.apply(&mut record, &ids).unwrap();
-        let Record::Command(ran) = record else {
+        let TranscriptItem::Command(entry) = record else {
             unreachable!()
         };
-        ran.out.join("\n")
+        entry.stdout.join("\n")
     }
 
     #[test]
-    fn ids_become_names() {
+    fn ids_become_placeholders() {
         for (line, many, out, expected) in [
             (
                 "etcdctl member list",
@@ -367,12 +387,12 @@ mod tests {
                 "Member <ID1> added to cluster <CLUSTER>",
             ),
         ] {
-            assert_eq!(apply(line, many, out), expected, "{line}");
+            assert_eq!(normalise_output(line, many, out), expected, "{line}");
         }
     }
 
     #[test]
-    fn values_and_orders_become_fixed() {
+    fn volatile_values_are_masked_and_rows_sorted() {
         for (line, out, expected) in [
             (
                 "etcdctl endpoint hashkv -w json",
@@ -406,7 +426,7 @@ mod tests {
             ),
             ("etcdctl get --help", "NAME:\n\tx", "NAME:\n\tx"),
         ] {
-            assert_eq!(apply(line, false, out), expected, "{line}");
+            assert_eq!(normalise_output(line, false, out), expected, "{line}");
         }
     }
 }

@@ -1,8 +1,8 @@
 //! What an operator does to members: start them with flags, stop them, and work on their data directories.
 
-use super::console::{Console, SECOND};
-use super::recorded::{TOKEN, swap_token};
-use super::session::{Ran, Record};
+use super::console::{Console, SECOND_US};
+use super::recorded::{RECORDED_TOKEN, swap_cluster_token};
+use super::session::{CommandRecord, TranscriptItem};
 use quorum_cluster::{
     Action, DataChange, DataCopy, Launch, LogCut, default_data_dir, default_name,
 };
@@ -10,78 +10,82 @@ use quorum_etcdctl::read_flags;
 use quorum_raft::NodeId;
 
 /// Seconds that a process has to begin to serve clients.
-const PATIENCE_S: u64 = 12;
+const STARTUP_TIMEOUT_S: u64 = 12;
 /// Seconds to wait after that, in case the process ends after all.
-const STEADY_S: u64 = 3;
+const SETTLE_TIME_S: u64 = 3;
 
 impl Console {
     /// Sets the number of members. With 0, the flags describe three members, and none of them has ever run.
-    pub(super) fn members(&mut self, which: &str) -> Result<(), String> {
-        if self.has_begun() {
+    pub(super) fn set_member_count(&mut self, spec: &str) -> Result<(), String> {
+        if self.has_started() {
             return Err("@members must come before the first command".to_owned());
         }
-        let number: usize = which
+        let number: usize = spec
             .parse()
-            .map_err(|_| format!("{which} is not a number"))?;
+            .map_err(|_| format!("{spec} is not a number"))?;
         self.options.members = number.max(1);
         if number == 0 {
             self.options.members = 3;
-            self.begin_without_members()?;
+            self.start_without_members()?;
         }
         self.options.validate().map_err(|why| why.to_string())
     }
 
     /// Starts the etcd of a Kubernetes control plane, as kubeadm sets it up.
-    pub(super) fn kubernetes(&mut self) -> Result<(), String> {
-        if self.has_begun() {
+    pub(super) fn start_kubeadm(&mut self) -> Result<(), String> {
+        if self.has_started() {
             return Err("@kubernetes must come before the first command".to_owned());
         }
         self.options.members = 1;
-        self.kubernetes = true;
-        self.begin_without_members()?;
+        self.is_kubeadm = true;
+        self.start_without_members()?;
         let first = NodeId(1);
-        let launch = Box::new(self.usual_flags(first));
+        let launch = Box::new(self.default_flags(first));
         self.act(Action::Launch {
             machine: first,
             launch,
         })?;
-        self.wait(10, |console| console.leads(first));
-        self.pass(5 * SECOND);
+        self.wait_until(10, |console| console.is_leader(first));
+        self.advance_by(5 * SECOND_US);
         Ok(())
     }
 
     /// The flags that a machine's process gets before those of the directive.
-    fn usual_flags(&self, machine: NodeId) -> Launch {
-        match self.kubernetes {
+    fn default_flags(&self, machine: NodeId) -> Launch {
+        match self.is_kubeadm {
             true => Launch::kubeadm(),
             false => Launch {
-                token: TOKEN.to_owned(),
+                token: RECORDED_TOKEN.to_owned(),
                 ..Launch::for_machine(machine, &self.options)
             },
         }
     }
 
     /// Starts processes with flags, and reports what has become of each.
-    pub(super) fn launch(&mut self, line: &str, rest: &str) -> Result<Record, String> {
+    pub(super) fn launch_members(
+        &mut self,
+        line: &str,
+        rest: &str,
+    ) -> Result<TranscriptItem, String> {
         let words = shlex::split(rest).ok_or("unterminated quote")?;
-        let (which, flags) = words.split_first().ok_or("@launch takes a member number")?;
-        let machines = which.split(',').map(|number| number.parse().map(NodeId));
+        let (spec, flags) = words.split_first().ok_or("@launch takes a member number")?;
+        let machines = spec.split(',').map(|number| number.parse().map(NodeId));
         let machines: Vec<NodeId> = machines
             .collect::<Result<_, _>>()
-            .map_err(|_| format!("{which} is not a member number"))?;
+            .map_err(|_| format!("{spec} is not a member number"))?;
         self.world();
         // A process takes a while until it asks the others.
-        self.pass(SECOND / 2);
+        self.advance_by(SECOND_US / 2);
         let mut ended = Vec::new();
         for machine in &machines {
-            match read_flags(self.usual_flags(*machine), flags) {
+            match read_flags(self.default_flags(*machine), flags) {
                 Ok(mut launch) => {
-                    swap_token(&mut launch.token);
+                    swap_cluster_token(&mut launch.token);
                     self.act(Action::Launch {
                         machine: *machine,
                         launch: launch.into(),
                     })?;
-                    self.ever = self.ever.max(machine.0);
+                    self.max_member_number = self.max_member_number.max(machine.0);
                 }
                 Err(exit) => ended.push((*machine, exit)),
             }
@@ -96,33 +100,33 @@ impl Console {
             };
             machines.iter().all(serves)
         };
-        if self.wait(PATIENCE_S, settled) {
-            self.pass(STEADY_S * SECOND);
+        if self.wait_until(STARTUP_TIMEOUT_S, settled) {
+            self.advance_by(SETTLE_TIME_S * SECOND_US);
         }
-        let mut told = Vec::new();
+        let mut lines = Vec::new();
         for machine in machines {
             let refused = ended.iter().find(|(known, _)| *known == machine);
             let text = match refused {
-                Some((_, (code, why))) => exited(machine, *code, why),
-                None => self.state_of(machine),
+                Some((_, (code, why))) => format_exit(machine, *code, why),
+                None => self.process_status(machine),
             };
-            self.told.retain(|known| *known != machine);
+            self.reported_running.retain(|known| *known != machine);
             if !text.contains(" exited ") {
-                self.told.push(machine);
+                self.reported_running.push(machine);
             }
-            told.push(text);
+            lines.push(text);
         }
-        Ok(state(format!("@{line}"), told))
+        Ok(status_record(format!("@{line}"), lines))
     }
 
     /// Says what has become of a process that was started.
-    fn state_of(&mut self, machine: NodeId) -> String {
+    fn process_status(&mut self, machine: NodeId) -> String {
         let world = self.world();
         let Some(member) = world.member_on_machine(machine) else {
-            return exited(machine, 1, "");
+            return format_exit(machine, 1, "");
         };
         if let Some(code) = member.exit_code() {
-            return exited(machine, code, member.failure().unwrap_or_default());
+            return format_exit(machine, code, member.failure().unwrap_or_default());
         }
         match world.not_serving_reason(member.id()) {
             None => format!("infra{machine} serves clients"),
@@ -131,42 +135,45 @@ impl Console {
     }
 
     /// Reports the processes that have ended by themselves since they were reported as running.
-    pub(super) fn news(&mut self) -> Vec<Record> {
-        let mut news = Vec::new();
-        for machine in std::mem::take(&mut self.told) {
+    pub(super) fn report_exits(&mut self) -> Vec<TranscriptItem> {
+        let mut records = Vec::new();
+        for machine in std::mem::take(&mut self.reported_running) {
             let world = self.world();
             let member = world.member_on_machine(machine);
             match member.and_then(|member| member.exit_code()) {
-                Some(_) => news.push(state(String::new(), vec![self.state_of(machine)])),
-                None => self.told.push(machine),
+                Some(_) => records.push(status_record(
+                    String::new(),
+                    vec![self.process_status(machine)],
+                )),
+                None => self.reported_running.push(machine),
             }
         }
-        news
+        records
     }
 
     /// Shuts down the process of a machine in an orderly way.
-    pub(super) fn stop(&mut self, which: &str) -> Result<(), String> {
-        let machine = number(which)?;
+    pub(super) fn stop_member(&mut self, spec: &str) -> Result<(), String> {
+        let machine = parse_member(spec)?;
         let found = self
             .world()
             .member_on_machine(machine)
             .map(|member| member.id());
-        let member = found.ok_or_else(|| format!("{which} is not a member number"))?;
+        let member = found.ok_or_else(|| format!("{spec} is not a member number"))?;
         self.act(Action::Stop { member })?;
-        self.wait(15, |console| {
+        self.wait_until(15, |console| {
             let world = console.world();
             world
                 .member(member)
                 .is_none_or(|member| member.server().is_none())
         });
-        self.told.retain(|known| *known != machine);
+        self.reported_running.retain(|known| *known != machine);
         Ok(())
     }
 
     /// Changes the data directory of a machine's member.
-    pub(super) fn data(&mut self, directive: &str, rest: &str) -> Result<(), String> {
-        let (which, what) = rest.split_once(' ').unwrap_or((rest, ""));
-        let directory = self.directory_of(number(which)?);
+    pub(super) fn change_data_dir(&mut self, directive: &str, rest: &str) -> Result<(), String> {
+        let (spec, arg) = rest.split_once(' ').unwrap_or((rest, ""));
+        let directory = self.data_dir_of(parse_member(spec)?);
         let change = match directive {
             "wipe" => {
                 // A directory that does not exist needs no wiping.
@@ -182,26 +189,26 @@ impl Console {
             }
             "copy-data" => DataChange::Copy(DataCopy {
                 from: directory,
-                to: what.to_owned(),
+                to: arg.to_owned(),
             }),
             "put-back" => DataChange::Copy(DataCopy {
-                from: what.to_owned(),
+                from: arg.to_owned(),
                 to: directory,
             }),
             "cut-wal" => DataChange::CutLog(LogCut {
                 directory,
-                bytes: what
+                bytes: arg
                     .parse()
-                    .map_err(|_| format!("{what} is not a number of bytes"))?,
+                    .map_err(|_| format!("{arg} is not a number of bytes"))?,
             }),
-            _ => return self.flip(&directory, what),
+            _ => return self.flip_wal_bit(&directory, arg),
         };
         let change = Box::new(change);
         self.act(Action::Data { change })
     }
 
     /// Flips a bit of this text in a write-ahead log.
-    fn flip(&mut self, directory: &str, text: &str) -> Result<(), String> {
+    fn flip_wal_bit(&mut self, directory: &str, text: &str) -> Result<(), String> {
         let world = self.world();
         let member = world
             .data_dir_holder(directory)
@@ -217,7 +224,7 @@ impl Console {
         self.act(Action::DamageDisk { member, back })
     }
 
-    fn directory_of(&mut self, machine: NodeId) -> String {
+    fn data_dir_of(&mut self, machine: NodeId) -> String {
         let known = self
             .world()
             .member_on_machine(machine)
@@ -227,15 +234,15 @@ impl Console {
 }
 
 /// The part of a transcript that lists the state of processes below a directive.
-fn state(title: String, out: Vec<String>) -> Record {
-    Record::Command(Ran {
-        title,
-        out,
-        ..Ran::default()
+fn status_record(title: String, out: Vec<String>) -> TranscriptItem {
+    TranscriptItem::Command(CommandRecord {
+        heading: title,
+        stdout: out,
+        ..CommandRecord::default()
     })
 }
 
-fn exited(machine: NodeId, code: u8, why: &str) -> String {
+fn format_exit(machine: NodeId, code: u8, why: &str) -> String {
     let why = match code {
         0 => format!("server error: {why}"),
         _ => why.to_owned(),
@@ -244,9 +251,8 @@ fn exited(machine: NodeId, code: u8, why: &str) -> String {
 }
 
 /// The number of a member.
-pub(super) fn number(which: &str) -> Result<NodeId, String> {
-    which
-        .parse()
+pub(super) fn parse_member(spec: &str) -> Result<NodeId, String> {
+    spec.parse()
         .map(NodeId)
-        .map_err(|_| format!("{which} is not a member number"))
+        .map_err(|_| format!("{spec} is not a member number"))
 }
