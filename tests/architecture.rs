@@ -28,7 +28,10 @@ fn modules(file: &Path) -> Vec<String> {
 fn files_are_modules() {
     for (file, expected) in [
         ("src/ui/mod.rs", vec!["ui"]),
-        ("src/ui/pace/frame.rs", vec!["ui", "pace", "frame"]),
+        (
+            "src/ui/scheduler/frame.rs",
+            vec!["ui", "scheduler", "frame"],
+        ),
         ("crates/presentation/view/src/lib.rs", vec![]),
         ("crates/presentation/view/src/stage/mod.rs", vec!["stage"]),
     ] {
@@ -275,8 +278,8 @@ const FLOORS: &str = "
 | floor | owns | imports |
 |---|---|---|
 | `browser` | storage | – |
-| `pace` | frames | browser |
-| `tools/` | tools | pace |
+| `scheduler` | frames | browser |
+| `tools/` | tools | scheduler |
 | `app` | the root | all of the above |
 
 | floor | of another table |
@@ -290,8 +293,8 @@ fn page_file(modules: &str, text: &str) -> PageFile {
 #[test]
 fn the_test_finds_what_climbs() {
     for (modules, text) in [
-        ("ui::browser", "use crate::ui::pace::Frame;"),
-        ("ui::pace::frame", "use super::super::app::Model;"),
+        ("ui::browser", "use crate::ui::scheduler::Frame;"),
+        ("ui::scheduler::frame", "use super::super::app::Model;"),
         ("ui::tools::log", "use crate::ui::tools::timeline::State;"),
         ("ui::tools::log::state", "use super::super::timeline;"),
         ("ui::tools::log", "use super::State;"),
@@ -300,8 +303,8 @@ fn the_test_finds_what_climbs() {
         ("ui::tools::inspector::keys", "use super::member::State;"),
         ("ui::tools::inspector", "use super::log::State;"),
         ("ui::tools::log", "use crate::ui::tools::inspector::keys;"),
-        ("ui::pace", "use crate::ui::start;"),
-        ("ui::pace", "use crate::ui;"),
+        ("ui::scheduler", "use crate::ui::start;"),
+        ("ui::scheduler", "use crate::ui;"),
         ("ui::novel", "fn f() {}"),
     ] {
         let (modules, text) = page_file(modules, text);
@@ -334,7 +337,7 @@ fn the_test_accepts_floors_below() {
         ("ui::tools::inspector::keys", "mod tests { use super::*; }"),
         (
             "ui::app",
-            "use crate::ui::tools::{log, timeline}; use super::pace;",
+            "use crate::ui::tools::{log, timeline}; use super::scheduler;",
         ),
     ] {
         let (modules, text) = page_file(modules, text);
@@ -349,18 +352,21 @@ fn the_test_finds_circles_of_files() {
         let files = files.iter().map(|(modules, text)| page_file(modules, text));
         circles(arrows(&files.collect::<Vec<_>>())).len()
     };
-    let root = ("ui::pace", "mod a; mod b; mod c; pub use a::A;");
+    let root = ("ui::scheduler", "mod a; mod b; mod c; pub use a::A;");
     let (a, b) = (
-        ("ui::pace::a", "use super::b::B;"),
-        ("ui::pace::b", "use super::c::C;"),
+        ("ui::scheduler::a", "use super::b::B;"),
+        ("ui::scheduler::b", "use super::c::C;"),
     );
-    assert_eq!(count(&[root, a, b, ("ui::pace::c", "use super::a::A;")]), 3);
+    assert_eq!(
+        count(&[root, a, b, ("ui::scheduler::c", "use super::a::A;")]),
+        3
+    );
     assert_eq!(
         count(&[
             root,
             a,
             b,
-            ("ui::pace::c", "fn f() { crate::ui::pace::a::A; }")
+            ("ui::scheduler::c", "fn f() { crate::ui::scheduler::a::A; }")
         ]),
         3
     );
@@ -369,9 +375,9 @@ fn the_test_finds_circles_of_files() {
             root,
             a,
             b,
-            ("ui::pace::c", "use super::A; use crate::view::a;")
+            ("ui::scheduler::c", "use super::A; use crate::view::a;")
         ]),
         0
     );
-    assert_eq!(count(&[root, a, b, ("ui::pace::c", "")]), 0);
+    assert_eq!(count(&[root, a, b, ("ui::scheduler::c", "")]), 0);
 }

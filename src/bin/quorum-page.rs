@@ -4,11 +4,11 @@
 #[cfg(target_arch = "wasm32")]
 #[wasm_bindgen::prelude::wasm_bindgen]
 pub async fn begin(chunks: Vec<String>) -> bool {
-    let is_whole = quorum::ui::load(&chunks).await;
-    if is_whole {
+    let is_loaded = quorum::ui::load(&chunks).await;
+    if is_loaded {
         quorum::ui::run();
     }
-    is_whole
+    is_loaded
 }
 
 /// Renders the static parts of the site. The build calls it under Node: see `scripts/prerender.mjs`.

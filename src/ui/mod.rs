@@ -51,18 +51,18 @@
 
 pub mod app;
 pub mod browser;
-pub mod elements;
+pub mod components;
 pub mod layout;
-pub mod pace;
 pub mod pages;
+pub mod player;
 pub mod prerender;
-pub mod run;
+pub mod scheduler;
 pub mod tools;
 
 /// Starts the interface in the element with the id `app`. Where there is no page this is a worker, and does its work.
 pub fn run() {
     let Some(window) = web_sys::window() else {
-        return browser::serve(pages::chunks::workbench::work);
+        return browser::run_worker(pages::chunks::workbench::run_worker_task);
     };
     let document = window.document();
     if let Some(root) = document.and_then(|document| document.get_element_by_id("app")) {
@@ -72,7 +72,10 @@ pub fn run() {
 
 /// Loads the chunks of the program with these names, before [`run()`]. Returns whether all of them are there.
 pub async fn load(names: &[String]) -> bool {
-    for chunk in names.iter().filter_map(|name| run::Chunk::named(name)) {
+    for chunk in names
+        .iter()
+        .filter_map(|name| player::Chunk::from_name(name))
+    {
         chunk.load().await;
         if !chunk.is_loaded() {
             return false;

@@ -1,22 +1,24 @@
 //! The root component: composes the tools, and owns the clock, the keys, the address and what is stored between visits.
 
-mod address;
 mod autosave;
 mod effects;
 mod home;
 mod preferences;
+mod url;
 
 use autosave::Autosave;
 
 use super::browser::{
-    self, Call, DropTarget, Host, Listener, SightWatch, find, focus, has_focus, listed_lessons,
-    open_dialog,
+    self, DropTarget, HostCall, HostPage, Listener, VisibilityObserver, focus, has_focused_element,
+    listed_lessons, open_dialog, query_selector,
 };
 use super::layout;
-use super::pace::{Clock, Playing, Schedule, Shared, Tick};
-use super::pages::{self, Focus, Lesson, Page, Proofs, Reported, saved_run};
-use super::run::Chunk;
-use super::tools::{self, Message, incident, lesson, proofs, share};
+use super::pages::{
+    self, FocusKind, HostSnapshot, LessonRoute, Page, SubmissionsRoute, decode_saved_run,
+};
+use super::player::Chunk;
+use super::scheduler::{FrameClock, FrameSchedule, PlaybackState, Shared, Tick};
+use super::tools::{self, Message, incident, lesson, share, submissions};
 use gloo_timers::callback::Timeout;
 use serde_json::json;
 use wasm_bindgen::JsCast;
@@ -24,37 +26,37 @@ use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 /// How long after a key press the page looks after a lost focus, in milliseconds.
-const FOCUS_MS: f64 = 500.0;
+const REFOCUS_WINDOW_MS: f64 = 500.0;
 /// How long after a change a screen reader reads the sentence, in milliseconds: while the run is paused, and while it
 /// plays. Otherwise it would never stop reading.
-const SAY_PAUSE_MS: [u32; 2] = [200, 4_000];
+const ANNOUNCE_DELAY_MS: [u32; 2] = [200, 4_000];
 
 /// The messages of the root component.
 pub enum AppMessage {
     /// A person asks for something.
-    Message(Message),
+    Page(Message),
     /// The run has to be advanced or drawn.
     Tick(Tick),
-    Key(KeyboardEvent),
+    KeyDown(KeyboardEvent),
     /// The embedding page asks for something.
-    Called(Call),
+    HostCall(HostCall),
     /// Loading a chunk of the program has ended, well or not.
-    Arrived(Chunk),
+    ChunkLoaded(Chunk),
     /// The background work has to be continued.
-    Background,
+    RunBackgroundWork,
     /// A screen reader has to read the sentence.
-    Say,
+    Announce,
     /// The embedding page has to be told how high this one has to be.
-    Measure,
-    Address,
+    ReportHeight,
+    UrlChanged,
     /// A static button may have been pressed.
-    Pressed,
+    StaticClick,
     /// The browser begins to print, or has finished.
-    Prints(bool),
+    SetPrinting(bool),
     /// The page has become visible or hidden.
-    Seen(bool),
+    SetVisible(bool),
     /// The run has to be stored in the browser. `true`: at once, since the page may be closing.
-    Save(bool),
+    Autosave(bool),
 }
 
 /// The root component.
@@ -62,35 +64,35 @@ pub struct App {
     /// It lives as long as the tab. The code that would drop it reaches into every chunk of the program.
     page: &'static mut Page,
     /// The chunks that are on their way.
-    loading: Vec<Chunk>,
+    loading_chunks: Vec<Chunk>,
     /// Whether those that come unasked have arrived, or failed.
-    has_settled: bool,
+    has_loaded_chunks: bool,
     /// Whether the static parts of the home page were removed.
-    has_left_home: bool,
+    has_removed_home: bool,
     /// Whether the app has replaced the preview.
-    has_taken_over: bool,
+    has_replaced_preview: bool,
     /// The title of the tab.
     title: Option<String>,
-    clock: Clock,
-    unseen: bool,
+    clock: FrameClock,
+    is_hidden: bool,
     /// The embedding page, and what it was told last.
-    host: Option<Host>,
-    reported: Reported,
-    measuring: Option<Timeout>,
+    host: Option<HostPage>,
+    reported_to_host: HostSnapshot,
+    height_timer: Option<Timeout>,
     /// The pause before the next slice of background work.
-    background: Option<Timeout>,
+    background_timer: Option<Timeout>,
     /// The pause before the next sentence, and whether the run played when it began.
-    saying: Option<(Timeout, bool)>,
+    announce_timer: Option<(Timeout, bool)>,
     /// Whether the address has a link to a run.
-    is_linked: bool,
-    preferences: preferences::Keeper,
+    has_run_link: bool,
+    preferences: preferences::PreferenceStore,
     autosave: Autosave,
-    autosave_pause: Option<Timeout>,
+    autosave_timer: Option<Timeout>,
     /// When a key was last pressed while an element had the focus.
-    pressed: f64,
-    _sight: SightWatch,
+    last_keydown_ms: f64,
+    _visibility: VisibilityObserver,
     _listeners: [Listener; 7],
-    _drops: DropTarget,
+    _drop_target: DropTarget,
 }
 
 impl Component for App {
@@ -98,357 +100,369 @@ impl Component for App {
     type Properties = ();
 
     fn create(ctx: &Context<Self>) -> Self {
-        preferences::speak_first();
-        let mut page = home::first_page();
+        preferences::init_language();
+        let mut page = home::initial_page();
         let reduced = browser::media_matches("(prefers-reduced-motion: reduce)");
-        page.schedule = Schedule::watched(reduced);
+        page.schedule = FrameSchedule::interactive(reduced);
         preferences::restore(&mut page);
         let link = browser::linked_run();
-        let lesson = browser::lesson().filter(|_| link.is_none());
+        let lesson = browser::linked_lesson().filter(|_| link.is_none());
         // A lesson that is shown alone is in no course.
-        let alone = browser::parameter("alone");
-        page.tools.lesson.is_marked = alone.as_deref() == Some("marked");
-        if alone.is_none() {
+        let standalone = browser::query_param("alone");
+        page.tools.lesson.is_lms_graded = standalone.as_deref() == Some("marked");
+        if standalone.is_none() {
             page.tools.lesson.course = Shared::new(listed_lessons());
         }
-        layout::restore_edges();
-        let on = ctx.link().clone();
-        let seen = ctx.link().callback(AppMessage::Seen);
-        let called = ctx.link().callback(AppMessage::Called);
-        tools::serve(ctx.link().callback(AppMessage::Message));
+        layout::restore_pane_sizes();
+        let scope = ctx.link().clone();
+        let on_visible = ctx.link().callback(AppMessage::SetVisible);
+        let on_call = ctx.link().callback(AppMessage::HostCall);
+        tools::set_dispatcher(ctx.link().callback(AppMessage::Page));
         let mut app = App {
             page: Box::leak(Box::new(page)),
-            loading: Vec::new(),
-            has_settled: false,
-            has_left_home: false,
-            has_taken_over: false,
+            loading_chunks: Vec::new(),
+            has_loaded_chunks: false,
+            has_removed_home: false,
+            has_replaced_preview: false,
             title: None,
-            clock: Clock::new(ctx.link().callback(AppMessage::Tick), reduced),
-            unseen: false,
-            host: Host::new(browser::parameter("host"), move |call| called.emit(call)),
-            reported: Reported::default(),
-            measuring: None,
-            background: None,
-            saying: None,
-            is_linked: false,
-            preferences: preferences::Keeper::default(),
+            clock: FrameClock::new(ctx.link().callback(AppMessage::Tick), reduced),
+            is_hidden: false,
+            host: HostPage::new(browser::query_param("host"), move |call| on_call.emit(call)),
+            reported_to_host: HostSnapshot::default(),
+            height_timer: None,
+            background_timer: None,
+            announce_timer: None,
+            has_run_link: false,
+            preferences: preferences::PreferenceStore::default(),
             autosave: Autosave::new(lesson.is_some()),
-            autosave_pause: None,
-            pressed: f64::NEG_INFINITY,
-            _sight: SightWatch::new(move |sight| seen.emit(sight)),
-            _listeners: listeners(&on),
-            _drops: DropTarget::new(move |files| {
-                if browser::parameter("proofs").is_some() {
-                    return proofs::read(&files);
+            autosave_timer: None,
+            last_keydown_ms: f64::NEG_INFINITY,
+            _visibility: VisibilityObserver::new(move |visible| on_visible.emit(visible)),
+            _listeners: add_window_listeners(&scope),
+            _drop_target: DropTarget::new(move |files| {
+                if browser::query_param("proofs").is_some() {
+                    return submissions::read_files(&files);
                 }
-                let are_logs = files.iter().any(|file| incident::is_log(&file.name()));
-                if are_logs || browser::parameter("incident").is_some() {
-                    return incident::read(files);
+                let are_logs = files.iter().any(|file| incident::is_log_file(&file.name()));
+                if are_logs || browser::query_param("incident").is_some() {
+                    return incident::read_files(files);
                 }
                 match files.iter().any(|file| file.name().ends_with(".md")) {
-                    true => lesson::read_all(&files),
-                    false => share::read(&files),
+                    true => lesson::read_lesson_files(&files),
+                    false => share::read_first_file(&files),
                 }
             }),
         };
         app.read_url_parameters();
-        let kept = app.autosave.recall().filter(|_| !app.page.is_embedded);
-        if let Some(before) = app.autosave.recall_before() {
-            app.page.tools.share.keep_before(before);
+        let saved = app.autosave.load().filter(|_| !app.page.is_embedded);
+        if let Some(previous) = app.autosave.load_previous() {
+            app.page.tools.share.set_previous_run(previous);
         }
         // These pages do not show the workbench's run.
         let mut others = ["proofs", "incident"].into_iter();
         let shows_run =
-            !app.page.is_playground() && !others.any(|name| browser::parameter(name).is_some());
-        if link.is_none() && lesson.is_none() && kept.is_none() {
+            !app.page.is_playground() && !others.any(|name| browser::query_param(name).is_some());
+        if link.is_none() && lesson.is_none() && saved.is_none() {
             app.page.apply_url_parameters();
         }
-        if let Some((code, at)) = kept {
+        if let Some((code, at)) = saved {
             match (shows_run && link.is_none(), &lesson) {
-                (false, _) => app.page.keep_last_visit(&code, at.as_ref()),
-                (true, Some(_)) => app.page.tools.lesson.keep(saved_run(&code, at.as_ref())),
-                (true, None) => app.page.restore(code, at),
+                (false, _) => app.page.offer_last_run(&code, at.as_ref()),
+                (true, Some(_)) => app
+                    .page
+                    .tools
+                    .lesson
+                    .set_saved_run(decode_saved_run(&code, at.as_ref())),
+                (true, None) => app.page.restore_saved_run(code, at),
             }
         }
         if let Some(link) = link {
-            app.open_link(link);
+            app.open_run_link(link);
         }
-        if browser::parameter("proofs").is_some() {
-            app.page.turn_to(&Proofs);
-            app.open_proof();
+        if browser::query_param("proofs").is_some() {
+            app.page.set_route(&SubmissionsRoute);
+            app.open_submission();
         }
-        if browser::parameter("incident").is_some() {
-            app.begin_incident();
+        if browser::query_param("incident").is_some() {
+            app.open_incident();
         }
         if let Some(lesson) = lesson {
-            app.page.turn_to(&Lesson);
+            app.page.set_route(&LessonRoute);
             app.page.update(lesson::Message::Open(lesson).into());
         }
-        app.handle_press();
-        app.carry_out();
-        app.leave_link();
-        app.leave_home();
-        app.preferences = preferences::Keeper::new(app.page);
-        app.follow(true);
+        app.handle_static_click();
+        app.run_effects();
+        app.clear_stale_link();
+        app.remove_static_home();
+        app.preferences = preferences::PreferenceStore::new(app.page);
+        app.sync_clock(true);
         app
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: AppMessage) -> bool {
-        let sentence = self.page.run.side_frame.sentence.clone();
+        let status = self.page.player.panel_frame.sentence.clone();
         // Somebody who acts between two frames acts at the moment that they see.
         if matches!(
             event,
-            AppMessage::Message(_)
-                | AppMessage::Key(_)
-                | AppMessage::Arrived(_)
-                | AppMessage::Pressed
+            AppMessage::Page(_)
+                | AppMessage::KeyDown(_)
+                | AppMessage::ChunkLoaded(_)
+                | AppMessage::StaticClick
         ) {
-            self.pass();
+            self.advance_playback();
         }
         if !matches!(event, AppMessage::Tick(_)) {
-            self.page.turns.all();
+            self.page.render_slots.invalidate_all();
         }
         let redraw = match event {
-            AppMessage::Message(message) => {
-                self.page.layout.sheets_cover = preferences::is_phone();
-                self.page.layout.sidebar_fits = preferences::is_roomy();
+            AppMessage::Page(message) => {
+                self.page.layout.is_phone = preferences::is_phone();
+                self.page.layout.sidebar_fits = preferences::is_desktop();
                 self.page.update(message);
                 true
             }
-            AppMessage::Tick(Tick::Frame) => self.frame(),
-            AppMessage::Tick(Tick::Draw(new)) => {
-                let (schedule, rate) = (&self.page.schedule, self.page.run.rate());
-                let busy = schedule.is_busy(rate) && !schedule.is_slow();
-                self.clock.draws();
-                self.page.turns.frame(busy, new)
+            AppMessage::Tick(Tick::Advance) => self.on_frame_tick(),
+            AppMessage::Tick(Tick::Render(changed)) => {
+                let (schedule, rate) = (&self.page.schedule, self.page.player.rate());
+                let busy = schedule.is_busy(rate) && !schedule.is_slow_machine();
+                self.clock.before_render();
+                self.page.render_slots.begin_frame(busy, changed)
             }
-            AppMessage::Key(event) => self.press(&event),
-            AppMessage::Called(call) => {
-                self.page.call(call);
+            AppMessage::KeyDown(event) => self.on_keydown(&event),
+            AppMessage::HostCall(call) => {
+                self.page.handle_host_call(call);
                 true
             }
-            AppMessage::Arrived(chunk) => {
-                self.loading.retain(|other| *other != chunk);
-                self.page.arrive(chunk);
+            AppMessage::ChunkLoaded(chunk) => {
+                self.loading_chunks.retain(|other| *other != chunk);
+                self.page.on_chunk_settled(chunk);
                 true
             }
-            AppMessage::Pressed => self.handle_press(),
-            AppMessage::Address => self.open_address(),
-            AppMessage::Prints(prints) => {
-                self.page.print(prints);
+            AppMessage::StaticClick => self.handle_static_click(),
+            AppMessage::UrlChanged => self.open_url(),
+            AppMessage::SetPrinting(is_printing) => {
+                self.page.set_printing(is_printing);
                 true
             }
-            AppMessage::Seen(seen) => {
-                self.unseen = !seen;
+            AppMessage::SetVisible(is_visible) => {
+                self.is_hidden = !is_visible;
                 false
             }
-            AppMessage::Save(now) => {
-                self.autosave_pause = None;
-                if now {
-                    self.save(ctx, true);
+            AppMessage::Autosave(force) => {
+                self.autosave_timer = None;
+                if force {
+                    self.maybe_autosave(ctx, true);
                 }
                 false
             }
-            AppMessage::Background => {
-                self.background = None;
-                if let Some((next, _)) = self.page.background() {
+            AppMessage::RunBackgroundWork => {
+                self.background_timer = None;
+                if let Some((next, _)) = self.page.background_work() {
                     self.page.update(next);
                 }
                 true
             }
-            AppMessage::Measure => {
-                self.measuring = None;
+            AppMessage::ReportHeight => {
+                self.height_timer = None;
                 if let Some(host) = &mut self.host {
-                    host.tell_height();
+                    host.send_height();
                 }
                 false
             }
-            AppMessage::Say => {
-                self.saying = None;
-                self.page.said = self.page.run.sentence().into();
+            AppMessage::Announce => {
+                self.announce_timer = None;
+                self.page.announcement = self.page.player.status_line_text().into();
                 true
             }
         };
-        if self.preferences.remember_changes(self.page) {
-            self.page.said = self.page.run.sentence().into();
+        if self.preferences.save_changes(self.page) {
+            self.page.announcement = self.page.player.status_line_text().into();
         }
-        if sentence != self.page.run.side_frame.sentence {
-            self.put_off(ctx);
+        if status != self.page.player.panel_frame.sentence {
+            self.schedule_announcement(ctx);
         }
-        self.leave_link();
-        self.page.answer_calls();
-        self.carry_out();
-        self.leave_home();
-        self.tell_host();
+        self.clear_stale_link();
+        self.page.process_host_calls();
+        self.run_effects();
+        self.remove_static_home();
+        self.notify_host();
         self.schedule_background(ctx);
-        self.save(ctx, false);
+        self.maybe_autosave(ctx, false);
         if redraw {
-            self.clock.draws();
+            self.clock.before_render();
         }
-        if !self.clock.waits_to_draw() {
-            self.follow(redraw);
+        if !self.clock.is_render_pending() {
+            self.sync_clock(redraw);
         }
         redraw
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
-        self.clock.has_drawn(&mut self.page.schedule, first);
-        self.page.turns.drawn();
-        self.measure_later(ctx);
+        self.clock.after_render(&mut self.page.schedule, first);
+        self.page.render_slots.mark_rendered();
+        self.schedule_height_report(ctx);
         self.load_chunks(ctx);
         open_dialog("dialog.help");
-        if let Some(title) = self.page.title()
+        if let Some(title) = self.page.document_title()
             && self.title.as_ref() != Some(&title)
         {
-            browser::entitle(&title);
+            browser::set_title(&title);
             self.title = Some(title);
         }
-        self.carry_out_drawn();
-        self.take_over(ctx);
+        self.run_post_render_effects();
+        self.replace_preview(ctx);
         // If a key press has removed the focused element, the selected member gets the focus, or the switch of the
         // stage.
-        if browser::now_ms() - self.pressed < FOCUS_MS && !has_focus() {
-            let places = [".member[aria-pressed=true]", ".switch [aria-pressed=true]"];
-            let there = places.into_iter().find(|place| find(place).is_some());
-            there.into_iter().for_each(focus);
+        if browser::now_ms() - self.last_keydown_ms < REFOCUS_WINDOW_MS && !has_focused_element() {
+            let selectors = [".member[aria-pressed=true]", ".switch [aria-pressed=true]"];
+            let target = selectors
+                .into_iter()
+                .find(|selector| query_selector(selector).is_some());
+            target.into_iter().for_each(focus);
         }
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
-        self.page.draw()
+        self.page.view()
     }
 }
 
 impl App {
     /// Advances the run by the wall-clock time since the last turn, but works no longer than a frame on the screen lasts.
-    fn pass(&mut self) {
-        const TURN_MS: f64 = 16.0;
-        if let Some(us) = self.clock.pass() {
-            let began = browser::now_ms();
-            let enough = || browser::now_ms() - began >= TURN_MS;
-            let left_us = self.page.pass_until(us, &enough);
-            let lost_us = self.clock.leave(left_us, browser::now_ms() - began);
+    fn advance_playback(&mut self) {
+        const TIME_SLICE_MS: f64 = 16.0;
+        if let Some(us) = self.clock.take_elapsed_us() {
+            let start_ms = browser::now_ms();
+            let should_yield = || browser::now_ms() - start_ms >= TIME_SLICE_MS;
+            let left_us = self.page.advance_time_slice(us, &should_yield);
+            let lost_us = self.clock.carry_over(left_us, browser::now_ms() - start_ms);
             let passed_us = us.saturating_sub(left_us);
-            self.page.run.playback.watch(passed_us, lost_us);
+            self.page
+                .player
+                .playback
+                .record_speed_sample(passed_us, lost_us);
         }
     }
 
-    /// Handles [`Tick::Frame`]. What is new is drawn after a break.
-    fn frame(&mut self) -> bool {
-        self.clock.came();
-        if self.page.tools.share.progress().is_some() {
-            return self.open_more();
+    /// Handles [`Tick::Advance`]. What is new is drawn after a break.
+    fn on_frame_tick(&mut self) -> bool {
+        self.clock.clear_frame_timer();
+        if self.page.tools.share.open_progress().is_some() {
+            return self.continue_loading_run();
         }
-        let rate = self.page.run.rate();
-        self.pass();
-        if self.clock.goes_on() {
+        let rate = self.page.player.rate();
+        self.advance_playback();
+        if self.clock.is_catching_up() {
             return false;
         }
-        let new = self.page.frame();
+        let changed = self.page.refresh_frame();
         // During a break the browser would move the messages on at the old speed, and they would then jump back.
-        if self.page.run.playback.is_automatic() && self.page.run.rate() != rate {
+        if self.page.player.playback.is_auto_speed() && self.page.player.rate() != rate {
             return true;
         }
-        self.clock.draw_soon(new);
+        self.clock.schedule_render(changed);
         false
     }
 
     /// Replays more of the run that is being opened, not so long that the page cannot react in between.
-    fn open_more(&mut self) -> bool {
-        const SLICE_MS: f64 = 20.0;
-        const STEPS: u64 = 200;
-        self.page.turns.all();
-        let began = browser::now_ms();
-        while self.page.tools.share.progress().is_some() && browser::now_ms() - began < SLICE_MS {
-            self.page.update(share::Message::GoOn(STEPS).into());
+    fn continue_loading_run(&mut self) -> bool {
+        const LOAD_SLICE_MS: f64 = 20.0;
+        const BATCH_STEPS: u64 = 200;
+        self.page.render_slots.invalidate_all();
+        let start_ms = browser::now_ms();
+        while self.page.tools.share.open_progress().is_some()
+            && browser::now_ms() - start_ms < LOAD_SLICE_MS
+        {
+            self.page
+                .update(share::Message::ContinueOpening(BATCH_STEPS).into());
         }
         true
     }
 
     /// Tells the clock how the run continues. While the page is hidden, the run is paused.
-    fn follow(&mut self, drawn: bool) {
-        let (run, schedule) = (&self.page.run, &mut self.page.schedule);
-        let (rate, rest_ms) = match self.page.tools.share.progress() {
-            _ if self.unseen => (0.0, None),
+    fn sync_clock(&mut self, rendered: bool) {
+        let (player, schedule) = (&self.page.player, &mut self.page.schedule);
+        let (rate, delay_ms) = match self.page.tools.share.open_progress() {
+            _ if self.is_hidden => (0.0, None),
             Some(_) => (0.0, Some(0)),
             None => {
-                let rate = run.rate();
-                let rest_ms = || match self.clock.goes_on() {
+                let rate = player.rate();
+                let delay_ms = || match self.clock.is_catching_up() {
                     true => 0,
                     false => {
-                        let change_ms = run.next_speed_change_ms().map(|ms| ms.ceil() as u32);
+                        let change_ms = player.next_speed_change_ms().map(|ms| ms.ceil() as u32);
                         schedule
-                            .rest_ms(rate, run.coming())
+                            .next_delay_ms(rate, player.next_changes())
                             .min(change_ms.unwrap_or(u32::MAX))
                     }
                 };
-                (rate, run.playback.playing.then(rest_ms))
+                (rate, player.playback.is_playing.then(delay_ms))
             }
         };
-        let playing = Playing {
-            now: run.scene().position().time,
-            end: run.scene().end().time,
+        let state = PlaybackState {
+            now: player.scene().position().time,
+            end: player.scene().end().time,
             rate,
-            waits: run.playback.waits(),
-            rest_ms,
+            is_waiting: player.playback.is_waiting(),
+            next_frame_ms: delay_ms,
         };
-        self.clock.follow(playing, drawn);
+        self.clock.sync(state, rendered);
     }
 
     /// Schedules the sentence for a screen reader.
-    fn put_off(&mut self, ctx: &Context<Self>) {
-        let playing = self.page.run.playback.playing;
+    fn schedule_announcement(&mut self, ctx: &Context<Self>) {
+        let playing = self.page.player.playback.is_playing;
         // A screen reader reads the text of the lesson then.
         // The playground has a live region of its own.
-        if playing && self.page.kind.leads() || self.page.is_playground() {
+        if playing && self.page.route.is_lesson() || self.page.is_playground() {
             return;
         }
-        let is_coming = |(_, put_off_playing): &(Timeout, bool)| playing || !put_off_playing;
-        if !self.saying.as_ref().is_some_and(is_coming) {
-            let pause_ms = SAY_PAUSE_MS[usize::from(playing)];
-            self.saying = Some((later(ctx, pause_ms, AppMessage::Say), playing));
+        let is_pending = |(_, was_playing): &(Timeout, bool)| playing || !was_playing;
+        if !self.announce_timer.as_ref().is_some_and(is_pending) {
+            let delay_ms = ANNOUNCE_DELAY_MS[usize::from(playing)];
+            self.announce_timer = Some((send_after(ctx, delay_ms, AppMessage::Announce), playing));
         }
     }
 
     /// Stores the run in the browser, if it is time.
-    fn save(&mut self, ctx: &Context<Self>, now: bool) {
-        let waits = self.autosave_pause.is_some() && !self.autosave.is_behind(self.page);
+    fn maybe_autosave(&mut self, ctx: &Context<Self>, force: bool) {
+        let waits = self.autosave_timer.is_some() && !self.autosave.is_dirty(self.page);
         // The first run is not worth the one of the last visit, if that is not open.
         if self.page.is_embedded
             || self.page.is_playground()
-            || self.page.tools.share.progress().is_some()
-            || self.page.tools.share.has_last_visit()
-            || self.page.tools.lesson.is_coming()
-            || (waits && !now)
+            || self.page.tools.share.open_progress().is_some()
+            || self.page.tools.share.has_last_visit_run()
+            || self.page.tools.lesson.is_initial_load()
+            || (waits && !force)
         {
             return;
         }
-        if let Some(ms) = self.autosave.save(self.page, now) {
-            self.autosave_pause = Some(later(ctx, ms, AppMessage::Save(false)));
+        if let Some(ms) = self.autosave.save(self.page, force) {
+            self.autosave_timer = Some(send_after(ctx, ms, AppMessage::Autosave(false)));
         }
     }
 
-    fn press(&mut self, event: &KeyboardEvent) -> bool {
-        if has_focus() && event.key() != "Tab" {
-            self.pressed = browser::now_ms();
+    fn on_keydown(&mut self, event: &KeyboardEvent) -> bool {
+        if has_focused_element() && event.key() != "Tab" {
+            self.last_keydown_ms = browser::now_ms();
         }
         if event.alt_key() || event.default_prevented() || event.is_composing() {
             return false;
         }
-        self.page.layout.sidebar_stays =
-            preferences::is_roomy() && find("#left:focus-within").is_none();
+        self.page.layout.sidebar_ignores_escape =
+            preferences::is_desktop() && query_selector("#left:focus-within").is_none();
         let command = event.ctrl_key() || event.meta_key();
-        let key = pages::name(&event.key(), event.shift_key(), command);
-        let focus = Focus::of(event);
-        let message = pages::message(&key, focus, self.page.run.member);
-        let message = message.filter(|_| self.page.kind.has_shortcuts() || key == "Escape");
+        let key = pages::key_combo(&event.key(), event.shift_key(), command);
+        let focus = FocusKind::from_event(event);
+        let message = pages::shortcut_message(&key, focus, self.page.player.selected_member);
+        let message = message.filter(|_| self.page.route.has_shortcuts() || key == "Escape");
         // Slides around a frame turn with these.
-        let turns = ["PageUp", "PageDown", "Escape"].contains(&&key[..]);
+        let is_slide_key = ["PageUp", "PageDown", "Escape"].contains(&&key[..]);
         if let Some(host) = &self.host
-            && focus != Focus::Field
-            && (turns || message.is_none())
+            && focus != FocusKind::TextField
+            && (is_slide_key || message.is_none())
         {
-            host.tell("key", json!({ "key": event.key(), "code": event.code() }));
+            host.send_event("key", json!({ "key": event.key(), "code": event.code() }));
             if key != "Escape" {
                 return false;
             }
@@ -463,24 +477,28 @@ impl App {
 }
 
 /// Sends a message after a pause, as long as the result is kept.
-fn later(ctx: &Context<App>, pause_ms: u32, message: AppMessage) -> Timeout {
+fn send_after(ctx: &Context<App>, delay_ms: u32, message: AppMessage) -> Timeout {
     let link = ctx.link().clone();
-    Timeout::new(pause_ms, move || link.send_message(message))
+    Timeout::new(delay_ms, move || link.send_message(message))
 }
 
-fn listeners(link: &yew::html::Scope<App>) -> [Listener; 7] {
+fn add_window_listeners(link: &yew::html::Scope<App>) -> [Listener; 7] {
     let window = browser::window();
-    let on = |kind, event: fn(web_sys::Event) -> AppMessage| {
+    let on = |kind, to_message: fn(web_sys::Event) -> AppMessage| {
         let link = link.clone();
-        Listener::new(&window, kind, move |what| link.send_message(event(what)))
+        Listener::new(&window, kind, move |event| {
+            link.send_message(to_message(event))
+        })
     };
     [
-        on("keydown", |event| AppMessage::Key(event.unchecked_into())),
-        on("hashchange", |_| AppMessage::Address),
-        on("popstate", |_| AppMessage::Address),
-        on("beforeprint", |_| AppMessage::Prints(true)),
-        on("afterprint", |_| AppMessage::Prints(false)),
-        on("pagehide", |_| AppMessage::Save(true)),
-        on(browser::PRESS_EVENT, |_| AppMessage::Pressed),
+        on("keydown", |to_message| {
+            AppMessage::KeyDown(to_message.unchecked_into())
+        }),
+        on("hashchange", |_| AppMessage::UrlChanged),
+        on("popstate", |_| AppMessage::UrlChanged),
+        on("beforeprint", |_| AppMessage::SetPrinting(true)),
+        on("afterprint", |_| AppMessage::SetPrinting(false)),
+        on("pagehide", |_| AppMessage::Autosave(true)),
+        on(browser::STATIC_CLICK_EVENT, |_| AppMessage::StaticClick),
     ]
 }

@@ -1,10 +1,10 @@
-use super::{document, find, window};
+use super::{document, query_selector, window};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlDocument, HtmlInputElement};
 
 /// Selects the text of a field and copies it. Returns `false` if the browser does not allow it.
-pub fn copy(selector: &str) -> bool {
-    let Some(field) = find(selector) else {
+pub fn copy_field(selector: &str) -> bool {
+    let Some(field) = query_selector(selector) else {
         return false;
     };
     // A `<textarea>` has the same method.

@@ -6,27 +6,27 @@ use web_sys::{Element, HtmlElement};
 
 /// A lesson of the course.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Listed {
+pub struct ListedLesson {
     /// The name of its folder.
-    pub name: String,
+    pub slug: String,
     /// Its number, from 1.
     pub number: usize,
-    /// Its title in each language, in the order of `Language`.
+    /// Its title in each language, in the order of `SetLanguage`.
     pub titles: Vec<String>,
 }
 
-pub fn listed_lessons() -> Vec<Listed> {
+pub fn listed_lessons() -> Vec<ListedLesson> {
     let Ok(links) = document().query_selector_all("#welcome-page [data-lesson]") else {
         return Vec::new();
     };
     let links =
-        (0..links.length()).filter_map(|place| links.get(place)?.dyn_into::<HtmlElement>().ok());
+        (0..links.length()).filter_map(|index| links.get(index)?.dyn_into::<HtmlElement>().ok());
     let listed = links.zip(1..).filter_map(|(link, number)| {
         let titles = link.children();
-        let titles = (0..titles.length()).filter_map(|place| titles.item(place));
+        let titles = (0..titles.length()).filter_map(|index| titles.item(index));
         let titles = titles.filter_map(|title: Element| title.text_content());
-        Some(Listed {
-            name: link.dataset().get("lesson")?,
+        Some(ListedLesson {
+            slug: link.dataset().get("lesson")?,
             number,
             titles: titles.collect(),
         })

@@ -15,34 +15,34 @@ use yew::platform::spawn_local;
 use yew::{Callback, TargetCast};
 
 /// Downloads a text as a file, if the browser allows it.
-pub fn save_file(name: &str, text: &str) {
-    save_bytes(name, text.as_bytes());
+pub fn download_text(name: &str, text: &str) {
+    download_bytes(name, text.as_bytes());
 }
 
-pub fn save_bytes(name: &str, bytes: &[u8]) {
+pub fn download_bytes(name: &str, bytes: &[u8]) {
     // If the browser cannot save a file, it says so itself.
-    let _ = try_to_save(name, bytes);
+    let _ = try_download(name, bytes);
 }
 
-fn try_to_save(name: &str, bytes: &[u8]) -> Result<(), JsValue> {
+fn try_download(name: &str, bytes: &[u8]) -> Result<(), JsValue> {
     let blob = Blob::new_with_u8_array_sequence(&Array::of1(&Uint8Array::from(bytes)))?;
-    save_blob(name, &blob)
+    download_blob(name, &blob)
 }
 
-pub(super) fn save_blob(name: &str, blob: &Blob) -> Result<(), JsValue> {
+pub(super) fn download_blob(name: &str, blob: &Blob) -> Result<(), JsValue> {
     // With this type, no browser appends an extension to the name.
     let kind = "application/octet-stream";
     let blob = blob.slice_with_f64_and_f64_and_content_type(0.0, blob.size(), kind)?;
-    let address = Url::create_object_url_with_blob(&blob)?;
+    let url = Url::create_object_url_with_blob(&blob)?;
     let link: HtmlAnchorElement = document().create_element("a")?.unchecked_into();
-    link.set_href(&address);
+    link.set_href(&url);
     link.set_download(name);
     link.click();
-    Url::revoke_object_url(&address)
+    Url::revoke_object_url(&url)
 }
 
 /// The files in a list of the browser's.
-fn files_of(list: Option<FileList>) -> Vec<File> {
+fn file_list_to_vec(list: Option<FileList>) -> Vec<File> {
     let files = list.iter();
     let files = files.flat_map(|list| (0..list.length()).filter_map(|at| list.get(at)));
     files.collect()
@@ -50,47 +50,52 @@ fn files_of(list: Option<FileList>) -> Vec<File> {
 
 /// The files that somebody has chosen in a field. It forgets them: otherwise the browser would send no event when the
 /// same file is chosen again.
-pub fn chosen_files(event: &Event) -> Vec<File> {
+pub fn take_selected_files(event: &Event) -> Vec<File> {
     let field: HtmlInputElement = event.target_unchecked_into();
-    let files = files_of(field.files());
+    let files = file_list_to_vec(field.files());
     field.set_value("");
     files
 }
 
-/// Reads a file of at most `most` bytes, and calls `tell` with its text, or with a sentence that says why there is none:
+/// Reads a file of at most `limit` bytes, and calls `on_load` with its text, or with a sentence that says why there is none:
 /// `too_long` for a longer file.
-pub fn read_file(file: &File, most: usize, too_long: &str, tell: Callback<Result<String, String>>) {
-    if file.size() > most as f64 {
-        return tell.emit(Err(too_long.to_owned()));
+pub fn read_file(
+    file: &File,
+    limit: usize,
+    too_long: &str,
+    on_load: Callback<Result<String, String>>,
+) {
+    if file.size() > limit as f64 {
+        return on_load.emit(Err(too_long.to_owned()));
     }
     let file = file.clone();
     spawn_local(async move {
-        let text = bytes_of(&file)
+        let text = read_bytes(&file)
             .await
             .and_then(|bytes| decode_text(bytes).ok());
-        tell.emit(text.ok_or_else(|| tr!("recording.unreadable").to_owned()));
+        on_load.emit(text.ok_or_else(|| tr!("recording.unreadable").to_owned()));
     });
 }
 
 /// The content of a file, or of a piece of it. `None` if the browser cannot read it.
-pub(super) async fn bytes_of(blob: &Blob) -> Option<Vec<u8>> {
+pub(super) async fn read_bytes(blob: &Blob) -> Option<Vec<u8>> {
     let bytes = JsFuture::from(blob.array_buffer()).await.ok()?;
     Some(Uint8Array::new(&bytes).to_vec())
 }
 
 /// Accepts files that are dropped on the page, until this value is dropped itself. A folder stands for the files in it.
 pub struct DropTarget {
-    _over: Listener,
-    _drop: Listener,
+    _on_dragover: Listener,
+    _on_drop: Listener,
 }
 
 impl DropTarget {
-    /// Calls `dropped` with the files of each drop, anywhere on the page.
-    pub fn new(dropped: impl Fn(Vec<File>) + 'static) -> DropTarget {
+    /// Calls `on_drop` with the files of each drop, anywhere on the page.
+    pub fn new(on_drop: impl Fn(Vec<File>) + 'static) -> DropTarget {
         let window = window();
-        let dropped = Rc::new(dropped);
+        let on_drop = Rc::new(on_drop);
         DropTarget {
-            _over: Listener::new(&window, "dragover", |event: DragEvent| {
+            _on_dragover: Listener::new(&window, "dragover", |event: DragEvent| {
                 if event
                     .data_transfer()
                     .is_some_and(|data| data.types().includes(&JsValue::from_str("Files"), 0))
@@ -98,30 +103,30 @@ impl DropTarget {
                     event.prevent_default();
                 }
             }),
-            _drop: Listener::new(&window, "drop", move |event: DragEvent| {
+            _on_drop: Listener::new(&window, "drop", move |event: DragEvent| {
                 let Some(data) = event.data_transfer() else {
                     return;
                 };
                 let items = data.items();
                 let entry = |at| items.get(at)?.webkit_get_as_entry().ok()?;
                 let entries: Vec<FileSystemEntry> = (0..items.length()).filter_map(entry).collect();
-                let files = files_of(data.files());
+                let files = file_list_to_vec(data.files());
                 if files.is_empty() {
                     return;
                 }
                 event.prevent_default();
                 if !entries.iter().any(FileSystemEntry::is_directory) {
-                    return dropped(files);
+                    return on_drop(files);
                 }
-                let dropped = dropped.clone();
-                spawn_local(async move { dropped(files_in(entries).await) });
+                let on_drop = on_drop.clone();
+                spawn_local(async move { on_drop(collect_files(entries).await) });
             }),
         }
     }
 }
 
 /// The files among these entries, and directly in the folders among them.
-async fn files_in(entries: Vec<FileSystemEntry>) -> Vec<File> {
+async fn collect_files(entries: Vec<FileSystemEntry>) -> Vec<File> {
     let mut all = Vec::new();
     for entry in entries {
         if !entry.is_directory() {

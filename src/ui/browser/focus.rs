@@ -1,17 +1,17 @@
 //! Keyboard focus, and dialogs, which take it.
 
-use super::{document, find, is_framed};
+use super::{document, is_in_iframe, query_selector};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, HtmlElement, HtmlInputElement};
 
 /// Focuses the first element that can have the focus; hidden elements cannot. `selectors` has commas between them.
 pub fn focus(selectors: &str) {
     // A frame does not take the focus from the page that embeds it.
-    if is_framed() && !document().has_focus().unwrap_or(true) {
+    if is_in_iframe() && !document().has_focus().unwrap_or(true) {
         return;
     }
     for selector in selectors.split(", ") {
-        let Some(element) = find(selector) else {
+        let Some(element) = query_selector(selector) else {
             continue;
         };
         // SVG elements have the method `focus` too, though they are not HTML elements.
@@ -30,7 +30,7 @@ pub fn focus(selectors: &str) {
 
 /// Closes the menu of a button, which gets the focus back. Returns whether the menu was open.
 pub fn close_menu(button: &str) -> bool {
-    let Some(open) = find(&format!("{button}[aria-expanded=true]")) else {
+    let Some(open) = query_selector(&format!("{button}[aria-expanded=true]")) else {
         return false;
     };
     // Fails only for a name that no attribute can have.
@@ -39,14 +39,15 @@ pub fn close_menu(button: &str) -> bool {
     true
 }
 
-pub fn has_focus() -> bool {
+pub fn has_focused_element() -> bool {
     let active = document().active_element();
     active.is_some_and(|element| element.tag_name() != "BODY")
 }
 
 /// Opens a dialog as a modal one, unless it is open.
 pub fn open_dialog(selector: &str) {
-    let dialog = find(selector).and_then(|found| found.dyn_into::<HtmlDialogElement>().ok());
+    let dialog =
+        query_selector(selector).and_then(|found| found.dyn_into::<HtmlDialogElement>().ok());
     if let Some(dialog) = dialog.filter(|dialog| !dialog.open()) {
         // Fails only for a dialog that is open.
         let _ = dialog.show_modal();

@@ -1,51 +1,56 @@
 //! Wraps each browser API that the interface needs once. The rest of the interface does not call `web_sys` for them.
 
-mod address;
 mod animation;
 mod clipboard;
 mod course;
-mod crew;
-mod drawing;
+mod fetch;
+mod file_stream;
 mod files;
 mod focus;
 mod home;
 mod host;
-mod listen;
-mod load;
-mod pieces;
+mod listener;
 mod scroll;
-mod sight;
 mod size;
 mod storage;
+mod svg_export;
+mod url;
+mod visibility;
+mod worker_pool;
 
-pub(crate) use address::reload;
-pub use address::{
-    go_to, home, is_here_only, leave_incident, leave_linked_run, lesson, linked_incident,
-    linked_proof, linked_run, names_run, open_page, parameter, parameters, site,
+pub use animation::{LinearMotion, animate, with_view_transition};
+pub use clipboard::{copy_field, copy_text};
+pub use course::{ListedLesson, listed_lessons};
+pub use fetch::fetch_text;
+pub use file_stream::{AbortHandle, FileEvent, stream_files};
+pub use files::{DropTarget, download_bytes, download_text, read_file, take_selected_files};
+pub use focus::{close_menu, focus, has_focused_element, open_dialog};
+pub use home::{
+    PlaygroundUrl, STATIC_CLICK_EVENT, playground_url, remove_static_home, take_static_click,
 };
-pub use animation::{Movement, fly, glide};
-pub use clipboard::{copy, copy_text};
-pub use course::{Listed, listed_lessons};
-pub use crew::{Crew, serve};
-pub use drawing::{drawings, picture_address, save_picture};
-pub use files::{DropTarget, chosen_files, read_file, save_bytes, save_file};
-pub use focus::{close_menu, focus, has_focus, open_dialog};
-pub use home::{PRESS_EVENT, PlaygroundUrl, leave_home, playground_url, take_press};
-pub(crate) use home::{announce_ready, press, previewed_step};
-pub use host::{Call, Host};
-pub use listen::Listener;
-pub use load::load_text;
-pub use pieces::{Piece, Reading, read_pieces};
-pub use scroll::{ScrollWatch, reveal, scroll_into_view, scroll_to, show_end};
-pub use sight::{SightWatch, can_fill_screen, fill_screen, is_framed};
-pub use size::{SizeWatch, first_size, window_size};
-pub use storage::{recall, recall_here, remember, remember_here};
+pub(crate) use home::{announce_ready, emit_static_click, previewed_step};
+pub use host::{HostCall, HostPage};
+pub use listener::Listener;
+pub use scroll::{
+    InViewObserver, scroll_into_view, scroll_range_into_view, scroll_to, scroll_to_end,
+};
+pub use size::{SizeObserver, initial_size, window_size};
+pub use storage::{load_local, load_session_or_local, save_local, save_session_and_local};
+pub use svg_export::{capture_svgs, download_image, svg_data_url};
+pub(crate) use url::reload;
+pub use url::{
+    base_url, clear_linked_incident, clear_linked_run, has_run_or_lesson, is_local,
+    linked_incident, linked_lesson, linked_run, linked_submission, open_in_new_tab, push_query,
+    query_param, query_params, site_root,
+};
+pub use visibility::{VisibilityObserver, can_fullscreen, is_in_iframe, request_fullscreen};
+pub use worker_pool::{WorkerPool, run_worker};
 
 use web_sys::js_sys::Date;
 use web_sys::{Document, Element, Window};
 
 /// Returns whether there is a window. Tests and the prerenderer draw the page without one, as a new visitor gets it.
-fn is_page() -> bool {
+fn has_window() -> bool {
     cfg!(target_arch = "wasm32") && web_sys::window().is_some()
 }
 
@@ -62,7 +67,7 @@ fn document() -> Document {
 }
 
 pub fn media_matches(query: &str) -> bool {
-    if !is_page() {
+    if !has_window() {
         return false;
     }
     let list = window().match_media(query).ok().flatten();
@@ -75,19 +80,19 @@ pub fn now_ms() -> f64 {
 }
 
 /// The date and time in microseconds since 1970. `None` outside a browser.
-pub fn today_us() -> Option<i64> {
-    is_page().then(|| (Date::now() * 1_000.0) as i64)
+pub fn unix_time_us() -> Option<i64> {
+    has_window().then(|| (Date::now() * 1_000.0) as i64)
 }
 
 /// Writes a text into the element that the selector finds.
-pub fn write(selector: &str, text: &str) {
-    if let Some(element) = find(selector) {
+pub fn set_text_content(selector: &str, text: &str) {
+    if let Some(element) = query_selector(selector) {
         element.set_text_content(Some(text));
     }
 }
 
 /// Sets an attribute of the root element, for styles that depend on it.
-pub fn mark_root(name: &str, value: &str) {
+pub fn set_root_attribute(name: &str, value: &str) {
     if let Some(root) = document().document_element() {
         let _ = root.set_attribute(name, value);
     }
@@ -100,12 +105,12 @@ pub fn print() {
 }
 
 /// Gives the tab of the page a title.
-pub fn entitle(title: &str) {
+pub fn set_title(title: &str) {
     document().set_title(title);
 }
 
 /// The first element that the selector finds.
-pub fn find(selector: &str) -> Option<Element> {
+pub fn query_selector(selector: &str) -> Option<Element> {
     document().query_selector(selector).ok().flatten()
 }
 
@@ -113,7 +118,7 @@ pub fn find(selector: &str) -> Option<Element> {
 ///
 /// # Errors
 /// The browser has no source of randomness.
-pub fn fresh_seed() -> Result<u64, getrandom::Error> {
+pub fn random_seed() -> Result<u64, getrandom::Error> {
     // Short enough to read out and to type again.
     Ok(getrandom::u64()? % 1_000_000_000)
 }

@@ -1,44 +1,44 @@
-use super::{find, window};
+use super::{query_selector, window};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::js_sys::Array;
 use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry, IntersectionObserverInit};
 
 /// Watches whether an element is in sight inside one that scrolls, until this value is dropped.
-pub struct ScrollWatch {
+pub struct InViewObserver {
     observer: Option<IntersectionObserver>,
     _callback: Closure<dyn FnMut(Array)>,
 }
 
-impl ScrollWatch {
+impl InViewObserver {
     /// Calls `callback` now, and whenever the element comes into sight or leaves it.
     pub fn new(
         element: &Element,
         within: &Element,
         callback: impl Fn(bool) + 'static,
-    ) -> ScrollWatch {
+    ) -> InViewObserver {
         /// The part of the element that has to be in sight. All of it is not always counted as such, because of rounding.
-        const PART: f64 = 0.95;
+        const MIN_VISIBLE_RATIO: f64 = 0.95;
         let report = Closure::<dyn FnMut(Array)>::new(move |entries: Array| {
             let last: IntersectionObserverEntry = entries.pop().unchecked_into();
-            callback(last.intersection_ratio() >= PART);
+            callback(last.intersection_ratio() >= MIN_VISIBLE_RATIO);
         });
         let options = IntersectionObserverInit::new();
         options.set_root(Some(within));
-        options.set_threshold(&PART.into());
+        options.set_threshold(&MIN_VISIBLE_RATIO.into());
         let observer =
             IntersectionObserver::new_with_options(report.as_ref().unchecked_ref(), &options).ok();
         if let Some(observer) = &observer {
             observer.observe(element);
         }
-        ScrollWatch {
+        InViewObserver {
             observer,
             _callback: report,
         }
     }
 }
 
-impl Drop for ScrollWatch {
+impl Drop for InViewObserver {
     fn drop(&mut self) {
         if let Some(observer) = &self.observer {
             observer.disconnect();
@@ -49,25 +49,25 @@ impl Drop for ScrollWatch {
 /// Scrolls the element `within` until the element `selector` in it is visible.
 pub fn scroll_to(selector: &str, within: &str) {
     /// The space that is left above and below the element, in pixels.
-    const ROOM: f64 = 40.0;
-    if let (Some(element), Some(within)) = (find(selector), find(within)) {
+    const PADDING_PX: f64 = 40.0;
+    if let (Some(element), Some(within)) = (query_selector(selector), query_selector(within)) {
         let (inner, outer) = (
             element.get_bounding_client_rect(),
             within.get_bounding_client_rect(),
         );
-        let above = (inner.top() - ROOM - outer.top()).min(0.0);
-        let below = (inner.bottom() + ROOM - outer.bottom()).max(0.0);
+        let above = (inner.top() - PADDING_PX - outer.top()).min(0.0);
+        let below = (inner.bottom() + PADDING_PX - outer.bottom()).max(0.0);
         within.set_scroll_top(within.scroll_top() + (above + below) as i32);
     }
 }
 
 /// Scrolls an element as little as needed to show `height` pixels of its content from `top` on.
-pub fn reveal(element: &Element, top: i32, height: i32) {
-    let (from, room) = (element.scroll_top(), element.client_height());
+pub fn scroll_range_into_view(element: &Element, top: i32, height: i32) {
+    let (from, visible) = (element.scroll_top(), element.client_height());
     if top < from {
         element.set_scroll_top(top);
-    } else if top + height > from + room {
-        element.set_scroll_top(top + height - room);
+    } else if top + height > from + visible {
+        element.set_scroll_top(top + height - visible);
     }
 }
 
@@ -75,27 +75,28 @@ pub fn reveal(element: &Element, top: i32, height: i32) {
 /// browser's `scrollIntoView`, this never scrolls a host page.
 pub fn scroll_into_view(element: &Element) {
     /// The space that is left above and below the element, in pixels.
-    const MARGIN: f64 = 8.0;
+    const MARGIN_PX: f64 = 8.0;
     let scrolls = |ancestor: &Element| {
         let style = window().get_computed_style(ancestor).ok().flatten();
         let overflow = style.and_then(|style| style.get_property_value("overflow-y").ok());
         matches!(overflow.as_deref(), Some("auto" | "scroll"))
     };
-    let mut ancestors = std::iter::successors(element.parent_element(), |it| it.parent_element());
+    let mut ancestors =
+        std::iter::successors(element.parent_element(), |node| node.parent_element());
     if let Some(within) = ancestors.find(scrolls) {
         let (inner, outer) = (
             element.get_bounding_client_rect(),
             within.get_bounding_client_rect(),
         );
-        let below = (inner.bottom() + MARGIN - outer.bottom()).max(0.0);
-        let by = below.min(inner.top() - MARGIN - outer.top());
+        let below = (inner.bottom() + MARGIN_PX - outer.bottom()).max(0.0);
+        let by = below.min(inner.top() - MARGIN_PX - outer.top());
         within.set_scroll_top(within.scroll_top() + by as i32);
     }
 }
 
 /// Shows the end of a list that grows there (`sticky` in the style sheets): it is where such a list begins to scroll.
-pub fn show_end(selector: &str) {
-    if let Some(list) = find(selector) {
+pub fn scroll_to_end(selector: &str) {
+    if let Some(list) = query_selector(selector) {
         list.set_scroll_top(0);
     }
 }

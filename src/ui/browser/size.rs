@@ -1,23 +1,23 @@
 //! The sizes of elements and of the window.
 
-use super::{is_page, window};
+use super::{has_window, window};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
 
 /// Watches the size of an element until it is dropped.
-pub struct SizeWatch {
+pub struct SizeObserver {
     observer: Option<ResizeObserver>,
     _callback: Closure<dyn FnMut()>,
 }
 
-impl SizeWatch {
+impl SizeObserver {
     /// Calls `callback` with width and height in CSS pixels, now and whenever they change.
-    pub fn new(element: Element, callback: impl Fn(f64, f64) + 'static) -> SizeWatch {
-        SizeWatch::of(element, Box::new(callback))
+    pub fn new(element: Element, callback: impl Fn(f64, f64) + 'static) -> SizeObserver {
+        SizeObserver::from_boxed(element, Box::new(callback))
     }
 
-    fn of(element: Element, callback: Box<dyn Fn(f64, f64)>) -> SizeWatch {
+    fn from_boxed(element: Element, callback: Box<dyn Fn(f64, f64)>) -> SizeObserver {
         let watched = element.clone();
         let mut known = None;
         let mut report = move || {
@@ -34,14 +34,14 @@ impl SizeWatch {
         if let Some(observer) = &observer {
             observer.observe(&element);
         }
-        SizeWatch {
+        SizeObserver {
             observer,
             _callback: report,
         }
     }
 }
 
-impl Drop for SizeWatch {
+impl Drop for SizeObserver {
     fn drop(&mut self) {
         if let Some(observer) = &self.observer {
             observer.disconnect();
@@ -49,8 +49,8 @@ impl Drop for SizeWatch {
     }
 }
 
-/// The size of an element that is not drawn yet: unknown in a browser, which reports it to a [`SizeWatch`].
-pub fn first_size() -> (f64, f64) {
+/// The size of an element that is not drawn yet: unknown in a browser, which reports it to a [`SizeObserver`].
+pub fn initial_size() -> (f64, f64) {
     if cfg!(target_arch = "wasm32") {
         (0.0, 0.0)
     } else {
@@ -60,7 +60,7 @@ pub fn first_size() -> (f64, f64) {
 
 /// The width and the height of the window in CSS pixels.
 pub fn window_size() -> (i32, i32) {
-    if !is_page() {
+    if !has_window() {
         return (1440, 900);
     }
     let window = window();

@@ -1,11 +1,11 @@
 //! Values that the browser stores. Where it forbids that (a private window, a sandboxed frame), nothing is stored and
 //! everything else works.
 
-use super::{is_page, window};
+use super::{has_window, window};
 use web_sys::Storage;
 
 /// Stores a value for the next visit, if the browser allows it.
-pub fn remember(key: &str, value: &str) {
+pub fn save_local(key: &str, value: &str) {
     if let Ok(Some(storage)) = window().local_storage() {
         let _ = storage.set_item(key, value);
     }
@@ -20,18 +20,18 @@ fn storages() -> impl Iterator<Item = Storage> {
 }
 
 /// Stores a value for this tab and for the next visit. Returns `false` if it does not fit.
-pub fn remember_here(key: &str, value: &str) -> bool {
+pub fn save_session_and_local(key: &str, value: &str) -> bool {
     storages().all(|storage| storage.set_item(key, value).is_ok())
 }
 
 /// The value that this tab has stored, or else the value that any tab has stored last.
-pub fn recall_here(key: &str) -> Option<String> {
+pub fn load_session_or_local(key: &str) -> Option<String> {
     storages().find_map(|storage| storage.get_item(key).ok().flatten())
 }
 
-/// Reads a value that [`remember`] has stored.
-pub fn recall(key: &str) -> Option<String> {
-    if !is_page() {
+/// Reads a value that [`save_local`] has stored.
+pub fn load_local(key: &str) -> Option<String> {
+    if !has_window() {
         return None;
     }
     let storage = window().local_storage().ok().flatten()?;

@@ -1,18 +1,20 @@
 //! What is open on the page, the edges that a person moves, and what the top bars of all pages share.
 //!
-//! The layout knows the tools of the page only by the [`ViewId`](super::run::ViewId)s of their views. `pages` draws them
+//! The layout knows the tools of the page only by the [`ViewId`](super::player::ViewId)s of their views. `pages` draws them
 //! where they stand.
 
-mod edges;
+mod splitter;
 mod state;
 mod topbar;
 
-pub use edges::{Edge, edge, restore_edges};
+pub use splitter::{Splitter, restore_pane_sizes, view_splitter};
 pub use state::Layout;
-pub use topbar::{brand, language_button, lesson_switch, plain_bar, theme_button};
-pub(crate) use topbar::{logo, theme_icon};
+pub use topbar::{
+    view_brand, view_language_button, view_lesson_switch, view_plain_topbar, view_theme_button,
+};
+pub(crate) use topbar::{view_logo, view_theme_icon};
 
-pub use super::run::Area;
+pub use super::player::PageArea;
 use crate::words::Language;
 
 /// What a person asks of the layout.
@@ -21,21 +23,21 @@ pub enum Message {
     /// Opens or closes the sidebar, with the page that it had.
     ToggleSidebar,
     /// Opens an area as a sheet, or closes it.
-    ToggleSheet(Area),
+    ToggleSheet(PageArea),
     /// Shows the lesson alone (true), or in the workbench.
-    ShowLesson(bool),
+    SetLessonOnly(bool),
     /// Switches between the dark and the light theme.
     ToggleTheme,
     /// Opens the run of an embedded page in a new tab.
-    Full,
+    OpenInNewTab,
     /// Closes the note about the address.
-    Understood,
+    DismissUrlErrors,
     /// Prints the lesson or the run.
     Print,
     /// Tries again to load the chunks of the program that have failed.
-    TryAgain,
+    RetryChunks,
     /// Changes the language of the page.
-    Speak(Language),
+    SetLanguage(Language),
     /// Closes what was opened last.
     Escape,
 }

@@ -1,35 +1,37 @@
 //! What the top bars of several pages have in common.
 
 use super::Message;
-use crate::ui::browser::{glide, home};
-use crate::ui::elements::click;
-use crate::ui::run::ask;
+use crate::ui::browser::{base_url, with_view_transition};
+use crate::ui::components::on_click;
+use crate::ui::player::dispatcher;
 use crate::words::{Language, language, tr};
 use yew::prelude::*;
 
 /// The top bar of a page without a run.
-pub fn plain_bar(dark: bool) -> Html {
+pub fn view_plain_topbar(dark: bool) -> Html {
     html! {
         <header class="topbar">
-            {brand()}
+            {view_brand()}
             <span class="spacer"></span>
-            {language_button()}
-            {theme_button(dark)}
+            {view_language_button()}
+            {view_theme_button(dark)}
         </header>
     }
 }
 
 /// The name of the product, which is a link to the home page.
-pub fn brand() -> Html {
-    html! { <a class="brand" href={home()}>{logo()}{tr!("top.brand")}</a> }
+pub fn view_brand() -> Html {
+    html! { <a class="brand" href={base_url()}>{view_logo()}{tr!("top.brand")}</a> }
 }
 
-/// The switch between the lesson alone and the workbench with it. `alone`: which of them is shown.
-pub fn lesson_switch(alone: bool) -> Html {
-    let choice = |of: bool, name: &'static str| {
-        let onclick = move |_: MouseEvent| glide(move || ask().emit(Message::ShowLesson(of)));
+/// The switch between the lesson alone and the workbench with it. `lesson_only`: which of them is shown.
+pub fn view_lesson_switch(lesson_only: bool) -> Html {
+    let choice = |value: bool, name: &'static str| {
+        let onclick = move |_: MouseEvent| {
+            with_view_transition(move || dispatcher().emit(Message::SetLessonOnly(value)))
+        };
         html! {
-            <button type="button" aria-pressed={(of == alone).to_string()} data-press={format!("show-lesson:{of}")} {onclick}>{name}</button>
+            <button type="button" aria-pressed={(value == lesson_only).to_string()} data-press={format!("show-lesson:{value}")} {onclick}>{name}</button>
         }
     };
     html! {
@@ -39,18 +41,18 @@ pub fn lesson_switch(alone: bool) -> Html {
     }
 }
 
-pub fn theme_button(dark: bool) -> Html {
+pub fn view_theme_button(dark: bool) -> Html {
     let name = match dark {
         true => tr!("top.to-light"),
         false => tr!("top.to-dark"),
     };
     html! {
         <button type="button" id="theme" class="btn ghost icon" aria-label={name} title={name} data-press="theme"
-            onclick={click(Message::ToggleTheme)}>{theme_icon()}</button>
+            onclick={on_click(Message::ToggleTheme)}>{view_theme_icon()}</button>
     }
 }
 
-pub(crate) fn theme_icon() -> Html {
+pub(crate) fn view_theme_icon() -> Html {
     html! {
         <svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
             <circle cx="8" cy="8" r="6" fill="none" stroke="currentColor" stroke-width="1.5" />
@@ -60,10 +62,10 @@ pub(crate) fn theme_icon() -> Html {
 }
 
 /// The button that changes to the next language. It has the name of that language.
-pub fn language_button() -> Html {
+pub fn view_language_button() -> Html {
     let all = Language::ALL;
-    let here = all.iter().position(|other| *other == language());
-    let next = all[here.map_or(0, |here| (here + 1) % all.len())];
+    let index = all.iter().position(|other| *other == language());
+    let next = all[index.map_or(0, |index| (index + 1) % all.len())];
     let code = next
         .tag()
         .split('-')
@@ -73,11 +75,11 @@ pub fn language_button() -> Html {
     html! {
         <button type="button" id="language" class="btn ghost icon" lang={next.tag()} data-press={format!("speak:{}", next.tag())}
             aria-label={format!("{code}: {}", next.name())} title={next.name()}
-            onclick={click(Message::Speak(next))}>{code}</button>
+            onclick={on_click(Message::SetLanguage(next))}>{code}</button>
     }
 }
 
-pub(crate) fn logo() -> Html {
+pub(crate) fn view_logo() -> Html {
     html! {
         <svg width="22" height="22" viewBox="0 0 22 22" aria-hidden="true">
             <circle cx="11" cy="11" r="9" fill="none" stroke="var(--ink)" stroke-width="2" />

@@ -7,11 +7,14 @@
 //! A function of a chunk that is not loaded panics. Messages wait for their chunks (`waiting.rs`). Other callers check
 //! [`Chunk::is_loaded`] if they can do without it.
 
-use super::{Incident, Lesson, Member, Page, Playground, Proofs, Workbench};
+use super::{
+    IncidentRoute, LessonRoute, MemberRoute, Page, PlaygroundRoute, SubmissionsRoute,
+    WorkbenchRoute,
+};
 use crate::cluster::{OperationId, WorldOptions};
 use crate::raft::NodeId;
 use crate::script::{SCENARIOS, Scenario};
-use crate::ui::run::{Chunk, Run, Upkeep, ViewId};
+use crate::ui::player::{Chunk, Lifecycle, Player, ViewId};
 use crate::ui::tools::{self, Message, Tools};
 use crate::view::inspector::why::Topic;
 use crate::words::Language;
@@ -19,7 +22,7 @@ use std::cell::Cell;
 use yew::Html;
 
 #[cold]
-fn not_loaded(function: &str) -> ! {
+fn panic_not_loaded(function: &str) -> ! {
     panic!("{function} was called before its chunk was loaded")
 }
 
@@ -28,9 +31,9 @@ macro_rules! chunk {
     // A chunk with tools has three more.
     ($module:ident with the tools of $chunk:path { $($functions:tt)* }) => {
         chunk! { $module {
-            fn update(tools: &mut Tools, message: Message, run: &mut Run) { tools.update::<{ $chunk as u8 }>(message, run); }
-            fn keep_up(tools: &mut Tools, upkeep: Upkeep) { tools.keep_up::<{ $chunk as u8 }>(upkeep) }
-            fn background(tools: &Tools) -> Option<(Message, u32)> { tools.background::<{ $chunk as u8 }>() }
+            fn update(tools: &mut Tools, message: Message, player: &mut Player) { tools.update::<{ $chunk as u8 }>(message, player); }
+            fn apply_lifecycle(tools: &mut Tools, event: Lifecycle) { tools.apply_lifecycle::<{ $chunk as u8 }>(event) }
+            fn background_work(tools: &Tools) -> Option<(Message, u32)> { tools.background_work::<{ $chunk as u8 }>() }
             $($functions)*
         }}
     };
@@ -65,7 +68,7 @@ macro_rules! chunk {
             $($(#[$doc])* pub fn $name($($value: $kind),*) $(-> $result)? {
                 match LOADED.get() {
                     Some(code) => (code.$name)($($value),*),
-                    None => not_loaded(concat!(stringify!($module), "::", stringify!($name))),
+                    None => panic_not_loaded(concat!(stringify!($module), "::", stringify!($name))),
                 }
             })*
         }
@@ -80,68 +83,68 @@ pub(crate) fn link_lesson_chunk() {
     std::hint::black_box(lesson::CODE);
 }
 
-const CORE: u8 = Chunk::Core as u8;
+const CORE_CHUNK: u8 = Chunk::Core as u8;
 
 chunk! { playground with the tools of Chunk::Playground {
     fn create(alone: bool, has_finished_tour: bool) -> Option<Page> { Some(Page::new_playground(alone, has_finished_tour)) }
-    fn draw(page: &Page) -> Html { Playground::view(page) }
+    fn view(page: &Page) -> Html { PlaygroundRoute::view(page) }
     /// Counts wall-clock time. Returns whether the status line has to change.
-    fn pass(page: &mut Page, wall_us: u64) -> bool { page.tools.playground.pass(wall_us, &mut page.run) }
-    fn take_over(page: &mut Page) -> bool { page.tools.playground.take_over(&mut page.run) }
-    fn resume_after_action(page: &mut Page) -> bool { page.tools.playground.resume_after_action(&mut page.run) }
+    fn advance(page: &mut Page, wall_us: u64) -> bool { page.tools.playground.advance_timers(wall_us, &mut page.player) }
+    fn continue_recording(page: &mut Page) -> bool { page.tools.playground.resume_recording(&mut page.player) }
+    fn resume_after_action(page: &mut Page) -> bool { page.tools.playground.resume_after_action(&mut page.player) }
 }}
 
 chunk! { lesson with the tools of Chunk::Lesson {
-    fn draw(page: &Page) -> Html { Lesson::view(page) }
+    fn view(page: &Page) -> Html { LessonRoute::view(page) }
     /// Advances the open lesson by this much wall-clock time. Returns whether it has changed.
-    fn pass(page: &mut Page, wall_us: u64) -> bool { page.tools.lesson.pass(wall_us, &mut page.run) }
-    fn arrive(page: &mut Page) { page.tools.lesson.arrive(&mut page.run) }
-    fn look(page: &mut Page) { page.tools.lesson.look(&page.run) }
-    fn translate(page: &mut Page) { page.tools.lesson.translate(&mut page.run) }
+    fn advance(page: &mut Page, wall_us: u64) -> bool { page.tools.lesson.tick(wall_us, &mut page.player) }
+    fn on_step_changed(page: &mut Page) { page.tools.lesson.enter_phase(&mut page.player) }
+    fn check_user_action(page: &mut Page) { page.tools.lesson.hint_if_off_track(&page.player) }
+    fn on_language_changed(page: &mut Page) { page.tools.lesson.reload_for_language(&mut page.player) }
     fn reset_other_tools(page: &mut Page) { page.reset_tools_except_lesson() }
     fn refresh_knowledge(page: &mut Page, member: NodeId) { page.refresh_knowledge(member) }
     /// Runs a statement of the script language. Returns the error, if there is one.
-    fn run_statement(statement: &str, run: &mut Run) -> Option<String> { tools::lesson::run_statement(statement, run).err() }
+    fn run_statement(statement: &str, player: &mut Player) -> Option<String> { tools::lesson::run_statement(statement, player).err() }
 }}
 
 chunk! { workbench with the tools of Chunk::Workbench {
-    fn draw(page: &Page) -> Html { Workbench::view(page) }
-    fn draw_member(page: &Page) -> Html { Member::view(page) }
-    fn draw_proofs(page: &Page) -> Html { Proofs::view(page) }
-    fn draw_panel(page: &Page) -> Html { page.panel() }
-    fn draw_timeline(page: &Page) -> Html { tools::timeline::view(&page.tools.timeline, &page.run) }
-    fn draw_answer(page: &Page) -> Html { tools::inspector::page(&page.tools.inspector, ViewId::Why, &page.run) }
-    fn draw_futures(page: &Page) -> Html { tools::inspector::why::futures(&page.tools.inspector.why) }
-    fn draw_milestones(page: &Page) -> Html { tools::inspector::why::milestones(&page.tools.inspector.why, &page.run.frame.names) }
-    fn printout(page: &Page) -> Option<Html> { page.make_printout() }
+    fn view(page: &Page) -> Html { WorkbenchRoute::view(page) }
+    fn view_member_page(page: &Page) -> Html { MemberRoute::view(page) }
+    fn view_submissions(page: &Page) -> Html { SubmissionsRoute::view(page) }
+    fn view_open_panel(page: &Page) -> Html { page.view_open_panel() }
+    fn view_timeline(page: &Page) -> Html { tools::timeline::view(&page.tools.timeline, &page.player) }
+    fn view_explanation(page: &Page) -> Html { tools::inspector::view_page(&page.tools.inspector, ViewId::Why, &page.player) }
+    fn view_failure_scenarios(page: &Page) -> Html { tools::inspector::why::view_scenarios(&page.tools.inspector.why) }
+    fn view_milestones(page: &Page) -> Html { tools::inspector::why::view_milestones(&page.tools.inspector.why, &page.player.frame.names) }
+    fn render_printout(page: &Page) -> Option<Html> { page.render_printout() }
 
-    fn prepare(page: &mut Page, view: ViewId) { page.prepare(view) }
-    fn ask(page: &mut Page, topic: Option<Topic>) { page.ask(topic) }
-    fn show_operation(page: &mut Page, id: OperationId) { page.tools.inspector.operations.show(id, &page.run) }
-    fn compare(page: &mut Page, options: &WorldOptions, seed: u64) { page.tools.what_if.begin(options, seed, &page.run) }
-    fn refresh_futures(page: &mut Page) { page.tools.inspector.why.refresh_futures(&page.run) }
-    fn scenario(name: &str) -> Option<&'static Scenario> { SCENARIOS.iter().find(|scenario| scenario.name == name) }
+    fn prepare_view(page: &mut Page, view: ViewId) { page.prepare_view(view) }
+    fn ask_why(page: &mut Page, topic: Option<Topic>) { page.ask_why(topic) }
+    fn show_operation(page: &mut Page, id: OperationId) { page.tools.inspector.operations.select_and_reveal(id, &page.player) }
+    fn start_what_if(page: &mut Page, options: &WorldOptions, seed: u64) { page.tools.what_if.start_comparison(options, seed, &page.player) }
+    fn refresh_failure_scenarios(page: &mut Page) { page.tools.inspector.why.refresh_latest_write(&page.player) }
+    fn find_scenario(name: &str) -> Option<&'static Scenario> { SCENARIOS.iter().find(|scenario| scenario.name == name) }
     /// Makes the lesson chunk reachable from this one. It is never called.
     fn link_lesson() { link_lesson_chunk() }
     /// Does the work of a web worker.
-    fn work(text: &str, tell: &mut dyn FnMut(String)) { crate::view::worker_tasks::run_task(text, tell) }
+    fn run_worker_task(text: &str, tell: &mut dyn FnMut(String)) { crate::view::worker_tasks::run_task(text, tell) }
 }}
 
 chunk! { console with the tools of Chunk::Console {
-    fn draw(page: &Page) -> Html { tools::console::view(&page.tools.console, &page.run) }
-    fn follow(page: &mut Page) { page.tools.console.follow(&mut page.run) }
+    fn view(page: &Page) -> Html { tools::console::view(&page.tools.console, &page.player) }
+    fn sync_to_playhead(page: &mut Page) { page.tools.console.sync(&mut page.player) }
 }}
 
 chunk! { incident with the tools of Chunk::Incident {
-    fn draw(page: &Page) -> Html { Incident::view(page) }
-    fn begin_anew(page: &mut Page) { page.tools.incident.begin_anew(&mut page.run) }
+    fn view(page: &Page) -> Html { IncidentRoute::view(page) }
+    fn reset(page: &mut Page) { page.tools.incident.clear(&mut page.player) }
     fn show(page: &mut Page, scene: Option<Box<dyn crate::view::incident::IncidentPlayback>>) { page.show_incident(scene) }
     /// See [`workbench::link_lesson`].
     fn link_lesson() { link_lesson_chunk() }
 }}
 
 chunk! { translations {
-    fn speak(language: Language) { crate::words::set_language(language) }
+    fn set_language(language: Language) { crate::words::set_language(language) }
 }}
 
 impl Chunk {
@@ -172,7 +175,7 @@ impl Chunk {
 
     /// Leaves this thread with the first chunk alone, as a page begins in a browser.
     #[cfg(test)]
-    pub fn forget_all() {
+    pub fn unload_all() {
         playground::LOADED.take();
         lesson::LOADED.take();
         workbench::LOADED.take();
@@ -186,49 +189,67 @@ impl Chunk {
 impl Page {
     /// Has a tool do what a message asks for. Returns the message if it is for no tool.
     pub(super) fn update_tool(&mut self, message: Message) -> Option<Message> {
-        let (tools, run) = (&mut self.tools, &mut self.run);
+        let (tools, player) = (&mut self.tools, &mut self.player);
         match message.chunk() {
-            Chunk::Playground => playground::update(tools, message, run),
-            Chunk::Lesson => lesson::update(tools, message, run),
-            Chunk::Workbench => workbench::update(tools, message, run),
-            Chunk::Console => console::update(tools, message, run),
-            Chunk::Incident => incident::update(tools, message, run),
-            Chunk::Core | Chunk::Translations => return tools.update::<CORE>(message, run),
+            Chunk::Playground => playground::update(tools, message, player),
+            Chunk::Lesson => lesson::update(tools, message, player),
+            Chunk::Workbench => workbench::update(tools, message, player),
+            Chunk::Console => console::update(tools, message, player),
+            Chunk::Incident => incident::update(tools, message, player),
+            Chunk::Core | Chunk::Translations => {
+                return tools.update::<CORE_CHUNK>(message, player);
+            }
         }
         None
     }
 
     /// The message that continues the background work, and the pause before it in milliseconds.
-    pub fn background(&self) -> Option<(Message, u32)> {
-        let mut loaded = TOOLS.iter().filter(|(chunk, ..)| chunk.is_loaded());
+    pub fn background_work(&self) -> Option<(Message, u32)> {
+        let mut loaded = TOOL_HOOKS.iter().filter(|(chunk, ..)| chunk.is_loaded());
         loaded.find_map(|(_, _, background)| background(&self.tools))
     }
 }
 
-type KeepUp = fn(&mut Tools, Upkeep);
-type Background = fn(&Tools) -> Option<(Message, u32)>;
+type LifecycleFn = fn(&mut Tools, Lifecycle);
+type BackgroundWorkFn = fn(&Tools) -> Option<(Message, u32)>;
 
-/// The chunks that have tools. Tools are in their initial state, and need no upkeep, until their chunk is loaded.
-const TOOLS: [(Chunk, KeepUp, Background); 6] = [
+/// The chunks that have tools. Tools are in their initial state, and need no event, until their chunk is loaded.
+const TOOL_HOOKS: [(Chunk, LifecycleFn, BackgroundWorkFn); 6] = [
     (
         Chunk::Core,
-        Tools::keep_up::<CORE>,
-        Tools::background::<CORE>,
+        Tools::apply_lifecycle::<CORE_CHUNK>,
+        Tools::background_work::<CORE_CHUNK>,
     ),
     (
         Chunk::Playground,
-        playground::keep_up,
-        playground::background,
+        playground::apply_lifecycle,
+        playground::background_work,
     ),
-    (Chunk::Lesson, lesson::keep_up, lesson::background),
-    (Chunk::Workbench, workbench::keep_up, workbench::background),
-    (Chunk::Console, console::keep_up, console::background),
-    (Chunk::Incident, incident::keep_up, incident::background),
+    (
+        Chunk::Lesson,
+        lesson::apply_lifecycle,
+        lesson::background_work,
+    ),
+    (
+        Chunk::Workbench,
+        workbench::apply_lifecycle,
+        workbench::background_work,
+    ),
+    (
+        Chunk::Console,
+        console::apply_lifecycle,
+        console::background_work,
+    ),
+    (
+        Chunk::Incident,
+        incident::apply_lifecycle,
+        incident::background_work,
+    ),
 ];
 
-/// Applies `upkeep` to the tools of all loaded chunks.
-pub(super) fn keep_up(tools: &mut Tools, upkeep: Upkeep) {
-    for (_, keep_up, _) in TOOLS.iter().filter(|(chunk, ..)| chunk.is_loaded()) {
-        keep_up(tools, upkeep);
+/// Applies `event` to the tools of all loaded chunks.
+pub(super) fn apply_lifecycle(tools: &mut Tools, event: Lifecycle) {
+    for (_, apply, _) in TOOL_HOOKS.iter().filter(|(chunk, ..)| chunk.is_loaded()) {
+        apply(tools, event);
     }
 }

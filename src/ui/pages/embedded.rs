@@ -1,65 +1,65 @@
 //! Inside another page: the stage, the sentence, and the tools that the embedding page asks for.
 
-use super::{Kind, Page, Place, chunks};
-use crate::ui::elements::button;
+use super::{Page, Route, ViewPlacement, chunks};
+use crate::ui::components::button;
 use crate::ui::layout;
-use crate::ui::run::{Chunk, ViewId};
+use crate::ui::player::{Chunk, ViewId};
 use crate::ui::tools::{log, stage, timeline};
 use crate::words::tr;
 use yew::prelude::*;
 
-pub struct Embedded;
+pub struct EmbedRoute;
 
-impl Kind for Embedded {
+impl Route for EmbedRoute {
     fn name(&self) -> &'static str {
         "embedded"
     }
 
-    fn classes(&self, _: &Page) -> Classes {
+    fn css_classes(&self, _: &Page) -> Classes {
         classes!("embedded")
     }
 
-    fn draw(&self, page: &Page) -> Html {
-        let run = &page.run;
-        let shows = |view| page.layout.show.contains(&view);
+    fn view(&self, page: &Page) -> Html {
+        let player = &page.player;
+        let shows = |view| page.layout.embed_views.contains(&view);
         let parts = [
             (ViewId::Log, "has-log"),
             (ViewId::Write, "has-form"),
             (ViewId::Console, "has-console"),
         ];
-        let has = parts
+        let classes = parts
             .into_iter()
             .filter(|(view, _)| shows(*view))
             .map(|(_, class)| class);
         let panels = html! {
             <>
-                if shows(ViewId::Log) { {log::view(run, log::Look::Usual)} }
-                if shows(ViewId::Write) { <div class="write">{page.write()}</div> }
-                if shows(ViewId::Console) { <div class="write console-dock">{page.console()}</div> }
+                if shows(ViewId::Log) { {log::view(player, log::MatrixStyle::Standard)} }
+                if shows(ViewId::Write) { <div class="write">{page.view_write_form()}</div> }
+                if shows(ViewId::Console) { <div class="write console-dock">{page.view_console()}</div> }
             </>
         };
         html! {
             <>
                 <main>
                     <h1 class="visually-hidden">{tr!("top.brand")}</h1>
-                    {page.bench(html! { <div class="stagewrap">{stage::of_embed(&page.tools.stage, run)}</div> }, has.collect(), panels)}
+                    {page.view_stage_grid(html! { <div class="stagewrap">{stage::render_for_embed(&page.tools.stage, player)}</div> }, classes.collect(), panels)}
                 </main>
                 <footer class="transport" aria-label={tr!("play.title")}>
-                    if shows(ViewId::Branches) { {page.once_loaded(Chunk::Workbench, chunks::workbench::draw_timeline)} }
-                    {timeline::small(run)}
-                    {button("btn ghost", tr!("embed.full"), layout::Message::Full)}
+                    if shows(ViewId::Branches) { {page.view_when_loaded(Chunk::Workbench, chunks::workbench::view_timeline)} }
+                    {timeline::render_lesson_controls(player)}
+                    {button("btn ghost", tr!("embed.full"), layout::Message::OpenInNewTab)}
                 </footer>
-                {log::card(&page.tools.log)}
-                {page.panels()}
+                {log::render_tooltip(&page.tools.log)}
+                {page.view_overlays()}
             </>
         }
     }
 
-    fn place(&self, page: &Page, view: ViewId) -> Place {
+    fn placement(&self, page: &Page, view: ViewId) -> ViewPlacement {
         let shown = [ViewId::Stage, ViewId::Cut];
-        match shown.contains(&view) || page.layout.show.contains(&view) {
-            true => Place::Here,
-            false => Place::Nowhere,
+        match shown.contains(&view) || page.layout.embed_views.contains(&view) {
+            true => ViewPlacement::ThisRoute,
+            false => ViewPlacement::Unavailable,
         }
     }
 }

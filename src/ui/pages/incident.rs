@@ -1,56 +1,56 @@
 //! The page about the incident of a real cluster: its text beside the stage and the timeline.
 
-use super::{Kind, Page, Place, chunks};
-use crate::ui::layout::plain_bar;
-use crate::ui::run::{Area, Chunk, ViewId};
-use crate::ui::tools::{incident, sentence, timeline};
+use super::{Page, Route, ViewPlacement, chunks};
+use crate::ui::layout::view_plain_topbar;
+use crate::ui::player::{Chunk, PageArea, ViewId};
+use crate::ui::tools::{incident, status_line, timeline};
 use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
-pub struct Incident;
+pub struct IncidentRoute;
 
-impl Incident {
+impl IncidentRoute {
     pub(super) fn view(page: &Page) -> Html {
         let state = &page.tools.incident;
-        let opens = (!state.has_incident()).then_some("opens");
+        let empty_class = (!state.has_incident()).then_some("opens");
         html! {
             <>
-                {plain_bar(page.dark)}
-                <main class={classes!("incident", opens)}>
+                {view_plain_topbar(page.is_dark)}
+                <main class={classes!("incident", empty_class)}>
                     <div class="incident-words">{incident::view(state)}</div>
-                    if page.run.incident.is_some() { {world(page)} }
+                    if page.player.incident.is_some() { {view_scene(page)} }
                 </main>
-                {page.panels()}
+                {page.view_overlays()}
             </>
         }
     }
 }
 
-impl Kind for Incident {
+impl Route for IncidentRoute {
     fn name(&self) -> &'static str {
         "incident"
     }
 
-    fn classes(&self, _: &Page) -> Classes {
+    fn css_classes(&self, _: &Page) -> Classes {
         classes!("incident-page")
     }
 
-    fn draw(&self, page: &Page) -> Html {
-        chunks::incident::draw(page)
+    fn view(&self, page: &Page) -> Html {
+        chunks::incident::view(page)
     }
 
-    fn needs(&self) -> &'static [Chunk] {
-        Chunk::LOGS
+    fn required_chunks(&self) -> &'static [Chunk] {
+        Chunk::FOR_INCIDENT
     }
 
-    fn place(&self, _: &Page, view: ViewId) -> Place {
-        match view.row().area == Area::Stage || view == ViewId::Help {
-            true => Place::Here,
-            false => Place::Nowhere,
+    fn placement(&self, _: &Page, view: ViewId) -> ViewPlacement {
+        match view.info().area == PageArea::Stage || view == ViewId::Help {
+            true => ViewPlacement::ThisRoute,
+            false => ViewPlacement::Unavailable,
         }
     }
 
-    fn has_run(&self) -> bool {
+    fn shows_run(&self) -> bool {
         false
     }
 
@@ -59,16 +59,16 @@ impl Kind for Incident {
     }
 }
 
-fn world(page: &Page) -> Html {
-    let (run, scene) = (&page.run, page.run.scene());
+fn view_scene(page: &Page) -> Html {
+    let (player, scene) = (&page.player, page.player.scene());
     html! {
         <div class="incident-world">
-            {page.stages()}
-            {sentence::view(run, &page.said)}
+            {page.view_stage_area()}
+            {status_line::view(player, &page.announcement)}
             <footer class="incident-time" aria-label={tr!("play.title")}>
-                {timeline::small(run)}
+                {timeline::render_lesson_controls(player)}
                 <time class="mono" data-testid="incident-clock">{scene.clock(scene.position().time)}</time>
-                {timeline::view(&page.tools.timeline, run)}
+                {timeline::view(&page.tools.timeline, player)}
             </footer>
         </div>
     }

@@ -1,19 +1,19 @@
 //! Renders a lesson: its words with the tools of a task, the picture beside them, and the controls of the run.
 
-use super::{Kind, Page, Place, chunks};
+use super::{Page, Route, ViewPlacement, chunks};
 use crate::kv::Request;
 use crate::lessons::{StepPhase, UiPart};
 use crate::raft::NodeId;
-use crate::ui::browser::{close_menu, find, focus};
-use crate::ui::elements::{close_button, marks_button};
-use crate::ui::layout::{brand, language_button, lesson_switch, theme_button};
-use crate::ui::run::{Chunk, Navigation, Run, ViewId};
-use crate::ui::tools::{Message, knowledge, lesson, log, sentence, share, stage, timeline};
+use crate::ui::browser::{close_menu, focus, query_selector};
+use crate::ui::components::{close_button, legend_button};
+use crate::ui::layout::{view_brand, view_language_button, view_lesson_switch, view_theme_button};
+use crate::ui::player::{Chunk, Navigation, Player, ViewId};
+use crate::ui::tools::{Message, knowledge, lesson, log, share, stage, status_line, timeline};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
 /// What every lesson can show.
-const ALWAYS: [ViewId; 6] = [
+const ALWAYS_AVAILABLE_VIEWS: [ViewId; 6] = [
     ViewId::Stage,
     ViewId::Cut,
     ViewId::Help,
@@ -23,50 +23,50 @@ const ALWAYS: [ViewId; 6] = [
 ];
 
 /// The button that opens the menu of a phone.
-const MORE: &str = ".topbar .more";
+const MENU_BUTTON: &str = ".topbar .more";
 
-pub struct Lesson;
+pub struct LessonRoute;
 
-impl Lesson {
+impl LessonRoute {
     pub(super) fn view(page: &Page) -> Html {
-        let (run, state) = (&page.run, &page.tools.lesson);
-        let answers = page.layout.is_open(ViewId::Why);
+        let (player, state) = (&page.player, &page.tools.lesson);
+        let is_why_open = page.layout.is_open(ViewId::Why);
         // The order is that of reading, and of the Tab key.
         html! {
             <>
                 <header class="topbar">
-                    {brand()}
-                    {lesson::chooser(state)}
-                    {page.lesson_menu()}
+                    {view_brand()}
+                    {lesson::view_picker(state)}
+                    {page.view_lesson_menu()}
                 </header>
                 <main>
-                    <section class={classes!("words", answers.then_some("with-answer"))} aria-label={tr!("lesson.face")}>
-                        {lesson::reader(state, page.lesson_tool(UiPart::Write, Page::write))}
-                        if answers { {page.lesson_answer()} }
-                        {stage::cut_panel(&page.tools.stage, run)}
-                        {stage::notice(run)}
-                        {lesson::exploring(state)}
+                    <section class={classes!("words", is_why_open.then_some("with-answer"))} aria-label={tr!("lesson.face")}>
+                        {lesson::view_reader(state, page.view_lesson_tool(UiPart::Write, Page::view_write_form))}
+                        if is_why_open { {page.view_lesson_explanation()} }
+                        {stage::render_partition_panel(&page.tools.stage, player)}
+                        {stage::render_error(player)}
+                        {lesson::view_exploring_notice(state)}
                     </section>
-                    {lesson::foot(state)}
-                    {match Lesson.member(page) {
-                        Some(_) => page.lesson_member(),
-                        None => page.lesson_run(),
+                    {lesson::view_footer(state)}
+                    {match LessonRoute.viewed_member(page) {
+                        Some(_) => page.view_lesson_decision(),
+                        None => page.view_lesson_simulation(),
                     }}
                 </main>
-                {log::card(&page.tools.log)}
-                {page.panels()}
+                {log::render_tooltip(&page.tools.log)}
+                {page.view_overlays()}
             </>
         }
     }
 }
 
-impl Kind for Lesson {
+impl Route for LessonRoute {
     fn name(&self) -> &'static str {
         "lesson"
     }
 
     /// The kind of step, for the style sheet: it `asks` or `does`, has few members, and tables beside the ring.
-    fn classes(&self, page: &Page) -> Classes {
+    fn css_classes(&self, page: &Page) -> Classes {
         let state = &page.tools.lesson;
         let tables = [
             UiPart::Keys,
@@ -74,109 +74,115 @@ impl Kind for Lesson {
             UiPart::Futures,
             UiPart::Milestones,
         ];
-        let tables = tables.into_iter().filter(|part| state.shows(*part)).count();
+        let tables = tables
+            .into_iter()
+            .filter(|part| state.shows_part(*part))
+            .count();
         // Whoever watches a future needs the ring.
-        let has_futures = state.names(UiPart::Futures) && !state.is_exploring(&page.run);
+        let has_scenarios =
+            state.step_lists_part(UiPart::Futures) && !state.is_exploring(&page.player);
         let has_console = page.has_lesson_tool(UiPart::Console);
         // Beside a shop or the form, the console is a second tool, and gets less room.
         let is_about_console =
-            has_console && page.run.shop.is_none() && !state.shows(UiPart::Write);
-        let reads = state.sends(|request| matches!(request, Request::Range(_)));
-        let deletes = state.sends(|request| matches!(request, Request::DeleteRange(_)));
+            has_console && page.player.kubernetes.is_none() && !state.shows_part(UiPart::Write);
+        let reads = state.sends_request(|request| matches!(request, Request::Range(_)));
+        let deletes = state.sends_request(|request| matches!(request, Request::DeleteRange(_)));
         classes!(
             "lesson",
-            state.kind(),
-            match page.run.session.options().members {
+            state.step_css_kind(),
+            match page.player.session.options().members {
                 0..=2 => Some("few one-or-two"),
                 3 => Some("few"),
                 _ => None,
             },
             (tables > 0).then_some("with-table"),
             (tables > 1).then_some("with-tables"),
-            has_futures.then_some("with-futures"),
-            state.shows(UiPart::Milestones).then_some("with-milestones"),
+            has_scenarios.then_some("with-futures"),
+            state
+                .shows_part(UiPart::Milestones)
+                .then_some("with-milestones"),
             has_console.then_some("has-console"),
             is_about_console.then_some("about-console"),
             reads.then_some("reads"),
             deletes.then_some("deletes"),
-            page.run.shop.is_some().then_some("with-shop"),
+            page.player.kubernetes.is_some().then_some("with-shop"),
             page.layout.is_open(ViewId::Cut).then_some("with-cut"),
-            state.sums_up().then_some("with-morals"),
+            state.shows_summary().then_some("with-morals"),
         )
     }
 
-    fn draw(&self, page: &Page) -> Html {
-        chunks::lesson::draw(page)
+    fn view(&self, page: &Page) -> Html {
+        chunks::lesson::view(page)
     }
 
-    fn needs(&self) -> &'static [Chunk] {
+    fn required_chunks(&self) -> &'static [Chunk] {
         &[Chunk::Lesson]
     }
 
     /// What the text needs is beside it.
-    fn place(&self, page: &Page, view: ViewId) -> Place {
-        let shows = |part| page.tools.lesson.shows(part);
-        let is_here = match view {
+    fn placement(&self, page: &Page, view: ViewId) -> ViewPlacement {
+        let shows = |part| page.tools.lesson.shows_part(part);
+        let is_available = match view {
             ViewId::Log => shows(UiPart::Log),
             ViewId::Write => shows(UiPart::Write),
             ViewId::Console => shows(UiPart::Console),
             // The text is always visible.
-            ViewId::Lesson => return Place::Nowhere,
-            _ => ALWAYS.contains(&view),
+            ViewId::Lesson => return ViewPlacement::Unavailable,
+            _ => ALWAYS_AVAILABLE_VIEWS.contains(&view),
         };
-        if is_here {
-            Place::Here
+        if is_available {
+            ViewPlacement::ThisRoute
         } else {
-            Place::Workbench
+            ViewPlacement::Workbench
         }
     }
 
-    fn member(&self, page: &Page) -> Option<NodeId> {
-        let decides = page.tools.lesson.decides(&page.run);
-        decides.map(|decision| decision.member)
+    fn viewed_member(&self, page: &Page) -> Option<NodeId> {
+        let pending = page.tools.lesson.pending_decision(&page.player);
+        pending.map(|decision| decision.member)
     }
 
     /// While the learner decides, no key lets time pass, acts, or shows what the member cannot know.
-    fn divert(&self, page: &Page, message: Message) -> Option<Message> {
+    fn intercept_message(&self, page: &Page, message: Message) -> Option<Message> {
         let is_harmless = match &message {
             Message::Navigate(
                 Navigation::Open(view) | Navigation::Close(view) | Navigation::Toggle(view),
             ) => [ViewId::Help, ViewId::Share, ViewId::Embed].contains(view),
             Message::Navigate(_)
-            | Message::Control(_)
+            | Message::Player(_)
             | Message::Timeline(_)
             | Message::Stage(_) => false,
             _ => true,
         };
-        (is_harmless || self.member(page).is_none()).then_some(message)
+        (is_harmless || self.viewed_member(page).is_none()).then_some(message)
     }
 
-    fn follow(&self, page: &mut Page) {
-        page.hold(page.layout.is_open(ViewId::Why));
-        if page.tools.lesson.is_here() {
-            chunks::lesson::look(page);
+    fn after_update(&self, page: &mut Page) {
+        page.pause_for_explanation(page.layout.is_open(ViewId::Why));
+        if page.tools.lesson.is_active() {
+            chunks::lesson::check_user_action(page);
         }
     }
 
-    fn leads(&self) -> bool {
+    fn is_lesson(&self) -> bool {
         true
     }
 }
 
 impl Page {
     /// The buttons of the top bar. On a phone they are in a menu. It is no `popover`, which older phones lack.
-    fn lesson_menu(&self) -> Html {
+    fn view_lesson_menu(&self) -> Html {
         let toggle = |_| {
-            if !close_menu(MORE)
-                && let Some(button) = find(MORE)
+            if !close_menu(MENU_BUTTON)
+                && let Some(button) = query_selector(MENU_BUTTON)
             {
                 let _ = button.set_attribute("aria-expanded", "true");
                 // Safari gives no focus to a button that is pressed, and Escape has to arrive here.
-                focus(MORE);
+                focus(MENU_BUTTON);
             }
         };
         let escape = |event: KeyboardEvent| {
-            if event.key() == "Escape" && close_menu(MORE) {
+            if event.key() == "Escape" && close_menu(MENU_BUTTON) {
                 event.prevent_default();
             }
         };
@@ -185,116 +191,117 @@ impl Page {
                 <button type="button" class="btn ghost icon more" aria-expanded="false" aria-controls="lesson-more"
                     aria-label={tr!("command.more")} title={tr!("command.more")}
                     onclick={toggle} onkeydown={escape}>{"•••"}</button>
-                <div id="lesson-more" class="lesson-more" onclick={|_| _ = close_menu(MORE)} onkeydown={escape}>
-                    {lesson_switch(true)}
-                    {share::button(self.layout.is_open(ViewId::Share))}
-                    {language_button()}
-                    {theme_button(self.dark)}
+                <div id="lesson-more" class="lesson-more" onclick={|_| _ = close_menu(MENU_BUTTON)} onkeydown={escape}>
+                    {view_lesson_switch(true)}
+                    {share::view_button(self.layout.is_open(ViewId::Share))}
+                    {view_language_button()}
+                    {view_theme_button(self.is_dark)}
                 </div>
             </>
         }
     }
 
     /// The picture, the sentence and the controls of the run.
-    fn lesson_run(&self) -> Html {
-        let (run, state) = (&self.run, &self.tools.lesson);
-        let plays = state.phase().is_some_and(StepPhase::is_playing);
-        let tools = stage::tools(&self.tools.stage, run, state.cuts());
+    fn view_lesson_simulation(&self) -> Html {
+        let (player, state) = (&self.player, &self.tools.lesson);
+        let is_playing = state.phase().is_some_and(StepPhase::is_playing);
+        let tools =
+            stage::render_lesson_toolbar(&self.tools.stage, player, state.may_need_partition());
         html! {
             <>
                 <div class="lesson-picture">
-                    if state.sums_up() {
-                        {lesson::morals(state)}
+                    if state.shows_summary() {
+                        {lesson::view_rule_summary(state)}
                     } else {
                         <div class="stagewrap">
-                            if state.guide().is_some() { {stage::picture(&self.tools.stage, run, state.asks_now(run))} }
-                            {lesson::curtain(state)}
+                            if state.guide().is_some() { {stage::render_for_lesson(&self.tools.stage, player, state.is_asking(player))} }
+                            {lesson::view_curtain(state)}
                         </div>
                     }
-                    {self.lesson_table(UiPart::Keys, || lesson::stored(state, run))}
-                    {self.lesson_table(UiPart::Log, || lesson_log(state, run))}
-                    {self.lesson_table(UiPart::Futures, || self.once_loaded(Chunk::Workbench, chunks::workbench::draw_futures))}
-                    {self.lesson_table(UiPart::Milestones, || self.once_loaded(Chunk::Workbench, chunks::workbench::draw_milestones))}
-                    {self.lesson_tool(UiPart::Console, Page::console)}
+                    {self.view_lesson_table(UiPart::Keys, || lesson::view_key_table(state, player))}
+                    {self.view_lesson_table(UiPart::Log, || view_logs_with_legend(state, player))}
+                    {self.view_lesson_table(UiPart::Futures, || self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_failure_scenarios))}
+                    {self.view_lesson_table(UiPart::Milestones, || self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_milestones))}
+                    {self.view_lesson_tool(UiPart::Console, Page::view_console)}
                 </div>
-                <div class="lesson-tools" data-used={tools.is_some().to_string()}>{marks_button(run.shop.is_some())}{tools.unwrap_or_default()}</div>
-                <div class="lesson-say" data-plays={plays.to_string()}>
+                <div class="lesson-tools" data-used={tools.is_some().to_string()}>{legend_button(player.kubernetes.is_some())}{tools.unwrap_or_default()}</div>
+                <div class="lesson-say" data-plays={is_playing.to_string()}>
                     // While a question is open, the sentence would give away the answer.
-                    if state.asks_now(run) {
-                        {lesson::asks()}
-                    } else if let Some(lacks) = lesson::lacks(state, run) {
-                        {lacks}
+                    if state.is_asking(player) {
+                        {lesson::view_question_prompt()}
+                    } else if let Some(missing) = lesson::view_disabled_rule_notice(state, player) {
+                        {missing}
                     } else {
-                        {sentence::view(run, &self.said)}{lesson::stopped(state)}
+                        {status_line::view(player, &self.announcement)}{lesson::view_stopped_notice(state)}
                     }
                 </div>
                 <footer class="transport" aria-label={tr!("play.title")}>
-                    {timeline::small(run)}
-                    {lesson::line(state)}
+                    {timeline::render_lesson_controls(player)}
+                    {lesson::view_timeline(state)}
                 </footer>
             </>
         }
     }
 
     /// The same places while the learner decides: they have only what the member knows.
-    fn lesson_member(&self) -> Html {
+    fn view_lesson_decision(&self) -> Html {
         let (state, known) = (&self.tools.lesson, &self.tools.knowledge);
         html! {
             <>
                 <div class="lesson-picture of-member">
-                    {knowledge::picture(known)}
-                    <div class="lesson-table" data-named="true">{knowledge::table(known, false)}</div>
+                    {knowledge::view_diagram(known)}
+                    <div class="lesson-table" data-named="true">{knowledge::view_table(known, false)}</div>
                 </div>
-                <div class="lesson-tools" data-used="false">{marks_button(false)}</div>
-                <div class="lesson-say" data-plays="false">{lesson::waits()}</div>
-                <footer class="transport" aria-label={tr!("play.title")}>{lesson::line(state)}</footer>
+                <div class="lesson-tools" data-used="false">{legend_button(false)}</div>
+                <div class="lesson-say" data-plays="false">{lesson::view_decision_prompt()}</div>
+                <footer class="transport" aria-label={tr!("play.title")}>{lesson::view_timeline(state)}</footer>
             </>
         }
     }
 
     /// A table beside the ring, if the step is about it. Its place is there from the beginning of the step, so that the
     /// ring keeps its size.
-    fn lesson_table(&self, part: UiPart, draw: impl FnOnce() -> Html) -> Html {
+    fn view_lesson_table(&self, part: UiPart, render: impl FnOnce() -> Html) -> Html {
         let state = &self.tools.lesson;
-        if !state.shows(part) {
+        if !state.shows_part(part) {
             return Html::default();
         }
-        let highlighted = self.run.highlights.part(part).to_string();
-        let named = state.names(part).to_string();
+        let highlighted = self.player.highlights.has_part(part).to_string();
+        let named = state.step_lists_part(part).to_string();
         // The logs scroll by themselves.
         let tabindex = matches!(part, UiPart::Keys | UiPart::Milestones).then_some("0");
-        html! { <div class="lesson-table" data-spoken={highlighted} data-named={named} {tabindex}>{draw()}</div> }
+        html! { <div class="lesson-table" data-spoken={highlighted} data-named={named} {tabindex}>{render()}</div> }
     }
 
     fn has_lesson_tool(&self, part: UiPart) -> bool {
         let state = &self.tools.lesson;
-        state.shows(part) && state.phase() != Some(StepPhase::Finished)
+        state.shows_part(part) && state.phase() != Some(StepPhase::Finished)
     }
 
     /// The write form or the console, if the step has it.
-    fn lesson_tool(&self, part: UiPart, draw: fn(&Page) -> Html) -> Html {
-        let highlighted = self.run.highlights.part(part).to_string();
-        html! { if self.has_lesson_tool(part) { <div class="write" data-spoken={highlighted}>{draw(self)}</div> } }
+    fn view_lesson_tool(&self, part: UiPart, render: fn(&Page) -> Html) -> Html {
+        let highlighted = self.player.highlights.has_part(part).to_string();
+        html! { if self.has_lesson_tool(part) { <div class="write" data-spoken={highlighted}>{render(self)}</div> } }
     }
 
     /// The answer to a question, below the text.
-    fn lesson_answer(&self) -> Html {
+    fn view_lesson_explanation(&self) -> Html {
         let (page, title) = (self, tr!("why.page.title"));
         let close = Navigation::Close(ViewId::Why);
         html! {
             <section class="lesson-why" id="lesson-why" tabindex="-1" aria-label={title}>
                 <h2 class="visually-hidden">{title}</h2>
                 {close_button("lesson-why-close", close)}
-                {chunks::workbench::draw_answer(page)}
+                {chunks::workbench::view_explanation(page)}
             </section>
         }
     }
 }
 
 /// The logs, with a legend below them.
-fn lesson_log(state: &lesson::State, run: &Run) -> Html {
+fn view_logs_with_legend(state: &lesson::State, player: &Player) -> Html {
     // No sign is there before the lesson has told what it means.
-    let tells_certain = state.has_shown_certainty();
+    let shows_certain = state.has_shown_certainty();
     let states = [
         ("committed", key!("log.committed")),
         ("stored", key!("log.stored")),
@@ -306,10 +313,10 @@ fn lesson_log(state: &lesson::State, run: &Run) -> Html {
     });
     html! {
         <>
-            {log::view(run, log::Look::Taught { tells_certain })}
+            {log::view(player, log::MatrixStyle::Lesson { marks_certain: shows_certain })}
             <p class="log-legend" aria-hidden="true">
                 {for legend}
-                if tells_certain { <span><b class="certain">{tr!("log.underlined")}</b>{tr!("log.certain")}</span> }
+                if shows_certain { <span><b class="certain">{tr!("log.underlined")}</b>{tr!("log.certain")}</span> }
             </p>
         </>
     }

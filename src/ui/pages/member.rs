@@ -1,78 +1,78 @@
 //! *Be this member*: the run of the workbench, as the selected member knows it.
 
-use super::{Kind, Page, Place, Workbench, chunks};
+use super::{Page, Route, ViewPlacement, WorkbenchRoute, chunks};
 use crate::raft::NodeId;
-use crate::ui::elements::{click, play_button};
-use crate::ui::layout::{self, brand, language_button, theme_button};
-use crate::ui::run::{Chunk, Effect, Navigation, ViewId};
+use crate::ui::components::{on_click, play_button};
+use crate::ui::layout::{self, view_brand, view_language_button, view_theme_button};
+use crate::ui::player::{Chunk, Effect, Navigation, ViewId};
 use crate::ui::tools::{Message, knowledge, timeline};
 use crate::words::tr;
 use yew::prelude::*;
 
-pub struct Member;
+pub struct MemberRoute;
 
-impl Member {
+impl MemberRoute {
     pub(super) fn view(page: &Page) -> Html {
-        let (run, state) = (&page.run, &page.tools.knowledge);
-        let play = play_button(run.playback.playing, timeline::Message::Play);
+        let (player, state) = (&page.player, &page.tools.knowledge);
+        let play = play_button(player.playback.is_playing, timeline::Message::TogglePlay);
         html! {
             <>
                 <header class="topbar">
-                    <h1>{brand()}</h1>
-                    {knowledge::chooser(state, run)}
-                    <button type="button" class="btn primary" id="know-leave" onclick={click(Navigation::Be)}>{tr!("know.leave")}</button>
-                    {language_button()}
-                    {theme_button(page.dark)}
+                    <h1>{view_brand()}</h1>
+                    {knowledge::view_member_picker(state, player)}
+                    <button type="button" class="btn primary" id="know-leave" onclick={on_click(Navigation::ToggleMemberView)}>{tr!("know.leave")}</button>
+                    {view_language_button()}
+                    {view_theme_button(page.is_dark)}
                 </header>
                 <main>
-                    {knowledge::picture(state)}
-                    {knowledge::table(state, true)}
-                    {knowledge::sentence(state, run)}
+                    {knowledge::view_diagram(state)}
+                    {knowledge::view_table(state, true)}
+                    {knowledge::view_status_line(state, player)}
                 </main>
-                <footer class="transport" aria-label={tr!("play.title")}>{knowledge::transport(run, play)}</footer>
-                {page.panels()}
+                <footer class="transport" aria-label={tr!("play.title")}>{knowledge::view_transport(player, play)}</footer>
+                {page.view_overlays()}
             </>
         }
     }
 }
 
-impl Kind for Member {
+impl Route for MemberRoute {
     fn name(&self) -> &'static str {
         "member"
     }
 
-    fn classes(&self, _: &Page) -> Classes {
+    fn css_classes(&self, _: &Page) -> Classes {
         classes!("as-member")
     }
 
-    fn draw(&self, page: &Page) -> Html {
-        chunks::workbench::draw_member(page)
+    fn view(&self, page: &Page) -> Html {
+        chunks::workbench::view_member_page(page)
     }
 
-    fn needs(&self) -> &'static [Chunk] {
-        Chunk::TOOLS
+    fn required_chunks(&self) -> &'static [Chunk] {
+        Chunk::FOR_WORKBENCH
     }
 
-    fn place(&self, _: &Page, view: ViewId) -> Place {
+    fn placement(&self, _: &Page, view: ViewId) -> ViewPlacement {
         match view {
-            ViewId::Help => Place::Here,
-            _ => Place::Nowhere,
+            ViewId::Help => ViewPlacement::ThisRoute,
+            _ => ViewPlacement::Unavailable,
         }
     }
 
-    fn member(&self, page: &Page) -> Option<NodeId> {
-        Some(page.run.member)
+    fn viewed_member(&self, page: &Page) -> Option<NodeId> {
+        Some(page.player.selected_member)
     }
 
     /// A step leads to what happens to this member, and not to the next event anywhere.
-    fn divert(&self, page: &Page, message: Message) -> Option<Message> {
-        use timeline::Message::{Step, StepChosen};
+    fn intercept_message(&self, page: &Page, message: Message) -> Option<Message> {
+        use timeline::Message::{Step, StepWithCurrentFilter};
         Some(match message {
-            Message::Timeline(Step(_, forward) | StepChosen(forward)) => {
+            Message::Timeline(Step(_, forward) | StepWithCurrentFilter(forward)) => {
                 knowledge::Message::Step(forward).into()
             }
-            Message::Layout(layout::Message::Escape) if page.layout.panel.is_none() => {
-                Navigation::Be.into()
+            Message::Layout(layout::Message::Escape) if page.layout.overlay.is_none() => {
+                Navigation::ToggleMemberView.into()
             }
             _ => message,
         })
@@ -81,17 +81,17 @@ impl Kind for Member {
 
 impl Page {
     /// Whether this page leads to what one member knows.
-    pub(super) fn can_be(&self) -> bool {
-        self.kind.name() == Workbench.name()
+    pub(super) fn can_open_member_view(&self) -> bool {
+        self.route.name() == WorkbenchRoute.name()
     }
 
     /// Goes there, or back to the workbench.
-    pub(super) fn be(&mut self) {
-        if self.can_be() {
-            self.turn_to(&Member);
+    pub(super) fn toggle_member_view(&mut self) {
+        if self.can_open_member_view() {
+            self.set_route(&MemberRoute);
             self.effects.push(Effect::Focus("#know-leave"));
-        } else if self.kind.name() == Member.name() {
-            self.turn_to(&Workbench);
+        } else if self.route.name() == MemberRoute.name() {
+            self.set_route(&WorkbenchRoute);
             self.effects
                 .push(Effect::Focus(".action-bar .be, .member[aria-pressed=true]"));
         }

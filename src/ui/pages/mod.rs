@@ -1,78 +1,78 @@
 //! The pages: what each shows, and which tools it has. [`Page`] is the state of whatever is shown, and the one place where
 //! requests are carried out. Nothing here uses a browser, so that tests run it natively.
 
-mod begin;
-mod calls;
+mod chunk_loading;
 pub mod chunks;
+mod common_views;
 mod embedded;
+mod host_api;
 mod incident;
-mod keys;
 mod lesson;
 mod member;
 mod page;
 mod playground;
-mod press;
 mod printout;
-mod proofs;
 mod refresh;
+mod routing;
 mod saved_position;
-mod shared;
+mod scene_state;
+mod shortcuts;
+mod startup;
+mod static_buttons;
+mod submissions;
 #[cfg(test)]
 mod tests;
 mod title;
-mod turn;
 mod url_parameters;
-mod viewpoint;
-mod waiting;
 mod workbench;
 
-pub use calls::Reported;
-pub use embedded::Embedded;
-pub use incident::Incident;
-pub use keys::{Focus, message, name};
-pub use lesson::Lesson;
-pub use member::Member;
+pub use embedded::EmbedRoute;
+pub use host_api::HostSnapshot;
+pub use incident::IncidentRoute;
+pub use lesson::LessonRoute;
+pub use member::MemberRoute;
 pub use page::Page;
-pub use playground::Playground;
-pub use press::pressed;
-pub use proofs::Proofs;
-pub use saved_position::{SavedPosition, checksum, saved_run};
+pub use playground::PlaygroundRoute;
+pub use saved_position::{SavedPosition, checksum, decode_saved_run};
+pub use shortcuts::{FocusKind, key_combo, shortcut_message};
+pub use static_buttons::button_message;
+pub use submissions::SubmissionsRoute;
 pub use url_parameters::UrlParameters;
-pub use workbench::Workbench;
+pub use workbench::WorkbenchRoute;
 
 use crate::raft::NodeId;
-use crate::ui::run::{Chunk, ViewId};
+use crate::ui::player::{Chunk, ViewId};
 use crate::ui::tools::Message;
 use crate::words::Key;
 use yew::{Classes, Html};
 
 /// Where a view is shown when somebody asks for it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Place {
+pub enum ViewPlacement {
     /// On this page.
-    Here,
+    ThisRoute,
     /// In the workbench, which has everything.
     Workbench,
     /// Nowhere: this page has no such tool, and leads to no other page.
-    Nowhere,
+    Unavailable,
 }
 
 /// A kind of page. All of them share the run and the tools.
-pub trait Kind: Sync {
+pub trait Route: Sync {
     fn name(&self) -> &'static str;
 
     /// The classes of the whole page.
-    fn classes(&self, page: &Page) -> Classes;
+    fn css_classes(&self, page: &Page) -> Classes;
 
-    fn draw(&self, page: &Page) -> Html;
+    fn view(&self, page: &Page) -> Html;
 
     /// The chunks of the program without which it cannot be drawn.
-    fn needs(&self) -> &'static [Chunk] {
+    fn required_chunks(&self) -> &'static [Chunk] {
         &[]
     }
 
     /// Where a view is shown when somebody asks for it here.
-    fn place(&self, page: &Page, view: ViewId) -> Place;
+    fn placement(&self, page: &Page, view: ViewId) -> ViewPlacement;
 
     /// The title of the tab, if it is always the same.
     fn title(&self) -> Option<Key> {
@@ -80,25 +80,25 @@ pub trait Kind: Sync {
     }
 
     /// Whether it shows the run. Otherwise the run waits.
-    fn has_run(&self) -> bool {
+    fn shows_run(&self) -> bool {
         true
     }
 
     /// The member whose knowledge is shown in place of the whole run.
-    fn member(&self, _page: &Page) -> Option<NodeId> {
+    fn viewed_member(&self, _page: &Page) -> Option<NodeId> {
         None
     }
 
     /// What a message means here. `None` if it does nothing.
-    fn divert(&self, _page: &Page, message: Message) -> Option<Message> {
+    fn intercept_message(&self, _page: &Page, message: Message) -> Option<Message> {
         Some(message)
     }
 
     /// What follows everything that somebody does.
-    fn follow(&self, _page: &mut Page) {}
+    fn after_update(&self, _page: &mut Page) {}
 
     /// Cleans up before another kind of page is shown.
-    fn leave(&self, _page: &mut Page) {}
+    fn on_leave(&self, _page: &mut Page) {}
 
     /// Whether keyboard shortcuts other than Escape work.
     fn has_shortcuts(&self) -> bool {
@@ -106,7 +106,7 @@ pub trait Kind: Sync {
     }
 
     /// Whether the text of a lesson leads through the run.
-    fn leads(&self) -> bool {
+    fn is_lesson(&self) -> bool {
         false
     }
 }

@@ -1,19 +1,21 @@
 //! The state of the page, composed of that of the tools, and the one place where effects are carried out.
 
-use super::calls::Calls;
+use super::chunk_loading::{CORE_VIEWS, ChunkQueue};
+use super::host_api::HostCallQueue;
+use super::scene_state::SceneState;
 use super::url_parameters::UrlParameters;
-use super::viewpoint::Viewpoint;
-use super::waiting::{AT_HAND, Waiting};
-use super::{Incident, Kind, Lesson, Place, SavedPosition, Workbench, chunks};
+use super::{
+    IncidentRoute, LessonRoute, Route, SavedPosition, ViewPlacement, WorkbenchRoute, chunks,
+};
 use crate::lessons::is_script;
 use crate::raft::Term;
 use crate::timeline::Session;
-use crate::ui::elements::chart::Gesture;
-use crate::ui::elements::{close_definition, is_in_bar};
-use crate::ui::layout::{self, Area, Layout};
-use crate::ui::pace::{Schedule, Turns};
-use crate::ui::run::{Chunk, Effect, Navigation, Run, Tool as _, Upkeep, ViewId};
-use crate::ui::tools::inspector::why::entry;
+use crate::ui::components::chart::Gesture;
+use crate::ui::components::{close_definition, is_in_action_bar};
+use crate::ui::layout::{self, Layout, PageArea};
+use crate::ui::player::{Chunk, Effect, Lifecycle, Navigation, Player, Tool as _, ViewId};
+use crate::ui::scheduler::{FrameSchedule, RenderSlots};
+use crate::ui::tools::inspector::why::topic_for_index;
 use crate::ui::tools::{Message, Tools, incident, lesson, log, share};
 use crate::view::commands::CommandTarget;
 use crate::view::inspector::why::{Topic, default_topic};
@@ -22,66 +24,66 @@ use yew::{AttrValue, Html};
 
 pub struct Page {
     /// What kind of page is shown.
-    pub kind: &'static dyn Kind,
+    pub route: &'static dyn Route,
     /// Whether a page around this one decides what is shown. The run of the last visit has no place there.
     pub is_embedded: bool,
     /// The kind of page, and the number of the run, that somebody has left for the logs of a real cluster.
-    pub(super) left_for_incident: (&'static dyn Kind, u64),
-    pub run: Run,
-    pub schedule: Schedule,
+    pub(super) before_incident: (&'static dyn Route, u64),
+    pub player: Player,
+    pub schedule: FrameSchedule,
     pub layout: Layout,
     /// The viewpoint of the scene that is not shown: of the run, or of an incident.
-    pub(super) hidden: Viewpoint,
-    pub dark: bool,
+    pub(super) hidden_scene: SceneState,
+    pub is_dark: bool,
     /// What only a browser can do, and has not done yet.
     pub effects: Vec<Effect>,
     /// What the address asks for, until the run or the lesson is loaded.
     pub url_parameters: Option<UrlParameters>,
     /// What could not be read in the address.
-    pub mistakes: Vec<String>,
+    pub url_errors: Vec<String>,
     /// Calls of the embedding page.
-    pub calls: Calls,
+    pub host_calls: HostCallQueue,
     pub tools: Tools,
     /// What needs a chunk of the program that is not loaded yet.
-    pub(super) waiting: Waiting,
+    pub(super) chunk_queue: ChunkQueue,
     /// Which tools are drawn in a frame.
-    pub turns: Turns,
+    pub render_slots: RenderSlots,
     /// What goes on paper, while the browser prints.
     pub(super) printout: Option<Html>,
     /// What a screen reader was told last.
-    pub said: AttrValue,
+    pub announcement: AttrValue,
     /// Whether the lesson has advanced or the run has stopped by itself, and that is not drawn yet.
-    pub(super) has_turned: bool,
+    pub(super) needs_render: bool,
     /// Whether an answer is open beside a lesson.
-    reads: bool,
+    is_explanation_open: bool,
     /// How the stored run was left, and whether that belongs to its code; `None` once the run is loaded.
-    pub(super) left: Option<(SavedPosition, bool)>,
+    pub(super) pending_position: Option<(SavedPosition, bool)>,
 }
 
 impl Page {
     /// A page with this run, which plays.
     pub fn new(session: Session) -> Page {
         let mut page = Page {
-            kind: &Workbench,
+            route: &WorkbenchRoute,
             is_embedded: false,
-            left_for_incident: (&Workbench, 0),
-            run: Run::new(session),
-            schedule: Schedule::default(),
+            before_incident: (&WorkbenchRoute, 0),
+            player: Player::new(session),
+            schedule: FrameSchedule::default(),
             layout: Layout::default(),
-            hidden: Viewpoint::default(),
-            dark: false,
+            hidden_scene: SceneState::default(),
+            is_dark: false,
             effects: Vec::new(),
             url_parameters: None,
-            mistakes: Vec::new(),
-            calls: Calls::default(),
+            url_errors: Vec::new(),
+            host_calls: HostCallQueue::default(),
             tools: Tools::default(),
-            waiting: Waiting::default(),
-            turns: Turns::default(),
+            chunk_queue: ChunkQueue::default(),
+            render_slots: RenderSlots::default(),
             printout: None,
-            said: AttrValue::default(),
-            has_turned: false,
-            reads: false,
-            left: None,
+            announcement: AttrValue::default(),
+            needs_render: false,
+            is_explanation_open: false,
+            pending_position: None,
         };
         page.refresh();
         page
@@ -89,27 +91,27 @@ impl Page {
 
     /// Does what a message asks for, and refreshes what has changed by that.
     pub fn update(&mut self, message: Message) {
-        let (before, page) = (self.run.fingerprint(), self.kind.name());
-        let message = self.kind.divert(self, message);
-        let Some(message) = message.and_then(|message| self.unless_early(message)) else {
+        let (before, route) = (self.player.change_token(), self.route.name());
+        let message = self.route.intercept_message(self, message);
+        let Some(message) = message.and_then(|message| self.defer_unless_loaded(message)) else {
             return;
         };
-        let message = self.divert(message);
-        self.run.playback.touch();
+        let message = self.reroute_message(message);
+        self.player.playback.record_user_input();
         match self.update_tool(message) {
             Some(Message::Navigate(navigation)) => self.navigate(navigation),
-            Some(Message::Control(control)) => self.run.control(control),
-            Some(Message::Layout(message)) => self.arrange(message),
+            Some(Message::Player(control)) => self.player.message(control),
+            Some(Message::Layout(message)) => self.update_layout(message),
             _ => {}
         }
-        self.carry_out();
-        self.kind.follow(self);
-        let views = std::mem::replace(&mut self.run.views, self.layout.views());
-        if views != self.run.views || page != self.kind.name() {
+        self.apply_effects();
+        self.route.after_update(self);
+        let views = std::mem::replace(&mut self.player.open_views, self.layout.mounted_views());
+        if views != self.player.open_views || route != self.route.name() {
             // A cell that is removed under the pointer gets no `mouseleave`.
             self.close_entry_card();
         }
-        match self.run.fingerprint() == before {
+        match self.player.change_token() == before {
             true => self.refresh_tools(),
             false => self.refresh(),
         }
@@ -118,29 +120,29 @@ impl Page {
     fn close_entry_card(&mut self) {
         self.tools
             .log
-            .update(log::Message::Hover(None), &mut self.run);
+            .update(log::Message::Hover(None), &mut self.player);
     }
 
     /// Gives a message to another tool, where it means something else than usual.
-    fn divert(&mut self, message: Message) -> Message {
+    fn reroute_message(&mut self, message: Message) -> Message {
         match message {
             // A text that looks like a script is not a saved run, although both are `.txt` files.
-            Message::Share(share::Message::File(Ok(text))) if is_script(&text) => {
-                lesson::Message::File(Ok(text)).into()
+            Message::Share(share::Message::FileRead(Ok(text))) if is_script(&text) => {
+                lesson::Message::FileLoaded(Ok(text)).into()
             }
             // Logs were dropped on a run.
-            Message::Incident(incident::Message::Open(..)) => {
-                if self.kind.has_run() {
+            Message::Incident(incident::Message::ReadStarted(..)) => {
+                if self.route.shows_run() {
                     let back = if self.is_playground() {
-                        self.home()
+                        self.default_route()
                     } else {
-                        self.kind
+                        self.route
                     };
-                    self.left_for_incident = (back, self.run.number);
-                    self.turn_to(&Incident);
+                    self.before_incident = (back, self.player.generation);
+                    self.set_route(&IncidentRoute);
                     // Nobody has seen the logs that were read before.
-                    chunks::incident::begin_anew(self);
-                    self.effects.push(Effect::Address("?incident".to_owned()));
+                    chunks::incident::reset(self);
+                    self.effects.push(Effect::PushQuery("?incident".to_owned()));
                 }
                 message
             }
@@ -149,92 +151,93 @@ impl Page {
     }
 
     /// Has the run stand still while somebody reads.
-    pub(super) fn hold(&mut self, reads: bool) {
-        if std::mem::replace(&mut self.reads, reads) != reads {
-            self.run.playback.held = reads;
+    pub(super) fn pause_for_explanation(&mut self, is_open: bool) {
+        if std::mem::replace(&mut self.is_explanation_open, is_open) != is_open {
+            self.player.playback.is_scrubbing = is_open;
         }
     }
 
     /// Does what the tools have asked for.
-    pub(super) fn carry_out(&mut self) {
-        for effect in std::mem::take(&mut self.run.effects) {
+    pub(super) fn apply_effects(&mut self) {
+        for effect in std::mem::take(&mut self.player.effects) {
             match effect {
                 Effect::Navigate(navigation) => {
-                    if self.unless_early(navigation.into()).is_some() {
+                    if self.defer_unless_loaded(navigation.into()).is_some() {
                         self.navigate(navigation);
                     }
                 }
-                Effect::Compare(options, seed) => {
-                    if self.answer(ViewId::WhatIf) {
-                        chunks::workbench::compare(self, &options, seed);
+                Effect::CompareWith(options, seed) => {
+                    if self.open_and_focus(ViewId::WhatIf) {
+                        chunks::workbench::start_what_if(self, &options, seed);
                     }
                 }
-                Effect::Adopt(session, plays) => {
-                    self.adopt(*session, plays);
-                    self.layout.close_over();
+                Effect::ReplaceSession(session, is_playing) => {
+                    self.replace_session(*session, is_playing);
+                    self.layout.close_overlays();
                 }
-                Effect::Replaced(left) => {
-                    if let Some(left) = left {
-                        self.tools.share.leave(&left, false);
+                Effect::SessionReplaced(previous) => {
+                    if let Some(previous) = previous {
+                        self.tools.share.store_outgoing_run(&previous, false);
                     }
-                    self.run.renew();
+                    self.player.reset_for_new_run();
                     chunks::lesson::reset_other_tools(self);
                 }
-                Effect::Restarted => {
+                Effect::ClusterRestarted => {
                     self.layout.close(ViewId::Why);
-                    chunks::keep_up(&mut self.tools, Upkeep::Reset);
+                    chunks::apply_lifecycle(&mut self.tools, Lifecycle::Reset);
                 }
                 Effect::ShowLesson => self.show_lesson(true),
-                Effect::Watch(incident) => chunks::incident::show(self, incident),
-                Effect::Resume(session) => self.resume(*session),
-                Effect::Type(line) => {
-                    self.tools.console.line = line;
-                    self.turn_to(&Workbench);
-                    self.open(ViewId::Console);
+                Effect::ShowIncident(incident) => chunks::incident::show(self, incident),
+                Effect::ResumeSession(session) => self.resume_saved_run(*session),
+                Effect::PrefillConsole(line) => {
+                    self.tools.console.input = line;
+                    self.set_route(&WorkbenchRoute);
+                    self.open_view(ViewId::Console);
                 }
-                Effect::Fill(key, value) => self.tools.write.fill(key, value),
-                Effect::CloseBar => {
-                    self.tools.stage.close_bar();
+                Effect::PrefillWriteForm(key, value) => self.tools.request_form.prefill(key, value),
+                Effect::CloseActionBar => {
+                    self.tools.stage.close_action_bar();
                 }
-                Effect::Say(text) => self.run.status = Some(text),
-                Effect::Trouble(text) => self.tools.share.tell_trouble(text),
+                Effect::SetStatus(text) => self.player.status = Some(text),
+                Effect::ShowOpenError(text) => self.tools.share.set_error(text),
                 Effect::Focus(_)
-                | Effect::Load(..)
-                | Effect::Address(_)
-                | Effect::Visit(_)
-                | Effect::Save(..)
+                | Effect::Fetch(..)
+                | Effect::PushQuery(_)
+                | Effect::OpenInNewTab(_)
+                | Effect::Download(..)
                 | Effect::Print
-                | Effect::Remember(..)
-                | Effect::Answer(..) => self.effects.push(effect),
+                | Effect::SaveLocal(..)
+                | Effect::RespondToHost(..) => self.effects.push(effect),
             }
         }
         // A lesson that has just been opened asks for more, such as its words in the form.
-        if !self.run.effects.is_empty() {
-            self.carry_out();
+        if !self.player.effects.is_empty() {
+            self.apply_effects();
         }
     }
 
     /// Resets the other tools after the open lesson has replaced its run.
     pub(super) fn reset_tools_except_lesson(&mut self) {
         let lesson = std::mem::take(&mut self.tools.lesson);
-        chunks::keep_up(&mut self.tools, Upkeep::Reset);
+        chunks::apply_lifecycle(&mut self.tools, Lifecycle::Reset);
         self.tools.lesson = lesson;
     }
 
     fn navigate(&mut self, navigation: Navigation) {
         // A browser that refuses to print never says that it has finished.
-        self.print(false);
+        self.set_printing(false);
         match navigation {
-            Navigation::Open(view) => _ = self.open(view),
-            Navigation::Close(view) => self.close(view),
-            Navigation::Toggle(view) => self.toggle(view),
-            Navigation::Select(target, by_key) => self.select(target, by_key),
-            Navigation::Be => self.be(),
-            Navigation::Go(position) => self.run.go(position),
-            Navigation::Why(_) if self.kind.place(self, ViewId::Why) == Place::Nowhere => {}
-            Navigation::Why(topic) => chunks::workbench::ask(self, topic),
-            Navigation::Operation(id) => {
-                if self.answer(ViewId::Operations) {
+            Navigation::Open(view) => _ = self.open_view(view),
+            Navigation::Close(view) => self.close_view(view),
+            Navigation::Toggle(view) => self.toggle_view(view),
+            Navigation::Select(target, by_keyboard) => self.select(target, by_keyboard),
+            Navigation::ToggleMemberView => self.toggle_member_view(),
+            Navigation::Seek(position) => self.player.seek(position),
+            Navigation::Explain(_)
+                if self.route.placement(self, ViewId::Why) == ViewPlacement::Unavailable => {}
+            Navigation::Explain(topic) => chunks::workbench::ask_why(self, topic),
+            Navigation::ShowOperation(id) => {
+                if self.open_and_focus(ViewId::Operations) {
                     chunks::workbench::show_operation(self, id);
                 }
             }
@@ -245,230 +248,238 @@ impl Page {
         self.effects.extend(selectors.map(Effect::Focus));
     }
 
-    fn close(&mut self, view: ViewId) {
+    fn close_view(&mut self, view: ViewId) {
         let focus = self.layout.close(view);
         self.focus(focus);
     }
 
     /// Opens a view where it has its place, and lets its tool prepare for that. Returns `false` if there is no such place.
-    fn open(&mut self, view: ViewId) -> bool {
-        match self.kind.place(self, view) {
-            Place::Here => {}
-            Place::Workbench => self.turn_to(&Workbench),
-            Place::Nowhere => return false,
+    fn open_view(&mut self, view: ViewId) -> bool {
+        match self.route.placement(self, view) {
+            ViewPlacement::ThisRoute => {}
+            ViewPlacement::Workbench => self.set_route(&WorkbenchRoute),
+            ViewPlacement::Unavailable => return false,
         }
         let focus = self.layout.open(view);
         self.focus(focus);
         match view {
-            ViewId::Cut => self.tools.stage.prepare_cut(&self.run),
-            _ if AT_HAND.contains(&view) => {}
-            _ => chunks::workbench::prepare(self, view),
+            ViewId::Cut => self.tools.stage.propose_partition(&self.player),
+            _ if CORE_VIEWS.contains(&view) => {}
+            _ => chunks::workbench::prepare_view(self, view),
         }
         true
     }
 
     /// Has a tool of the workbench prepare for a view that has just opened.
-    pub(super) fn prepare(&mut self, view: ViewId) {
+    pub(super) fn prepare_view(&mut self, view: ViewId) {
         match view {
-            ViewId::Sequence => self.tools.sequence.update(Gesture::Fit, &mut self.run),
-            ViewId::Strip => {
-                let window = self.tools.timeline.window(&self.run);
-                self.tools.picture.present(&mut self.run, window);
-                self.tools.stage.close_bar();
-                self.layout.close_over();
+            ViewId::Sequence => self
+                .tools
+                .sequence
+                .update(Gesture::ZoomToFit, &mut self.player),
+            ViewId::Storyboard => {
+                let window = self.tools.timeline.window(&self.player);
+                self.tools.image_export.on_open(&mut self.player, window);
+                self.tools.stage.close_action_bar();
+                self.layout.close_overlays();
             }
-            ViewId::Settings => self.tools.settings.present(&self.run),
+            ViewId::Settings => self.tools.settings.load_from_run(&self.player),
             ViewId::Share => {
-                let explores = self.tools.lesson.is_exploring(&self.run);
-                let lesson = self.tools.lesson.given();
-                self.tools.share.present(&self.run, lesson, explores);
+                let is_exploring = self.tools.lesson.is_exploring(&self.player);
+                let lesson = self.tools.lesson.shareable_lesson();
+                self.tools.share.on_open(&self.player, lesson, is_exploring);
             }
             ViewId::Embed => {
-                let shows_run = self.tools.share.shares_moment();
-                self.tools
-                    .embed
-                    .take(&self.run, self.tools.lesson.given(), shows_run);
+                let shows_run = self.tools.share.shares_run();
+                self.tools.embed.on_open(
+                    &self.player,
+                    self.tools.lesson.shareable_lesson(),
+                    shows_run,
+                );
             }
             _ => {}
         }
     }
 
-    pub(super) fn ask(&mut self, mut topic: Option<Topic>) {
+    pub(super) fn ask_why(&mut self, mut topic: Option<Topic>) {
         if let Some(Topic::Entry(index, Term(0))) = topic {
-            topic = entry(index, &self.run);
+            topic = topic_for_index(index, &self.player);
         }
         // A lesson has only its sentence to ask about. Asking again shows what else can be asked.
-        if self.kind.leads() && !self.layout.is_open(ViewId::Why) {
-            topic = topic.or(Some(default_topic(&self.run.session)));
+        if self.route.is_lesson() && !self.layout.is_open(ViewId::Why) {
+            topic = topic.or(Some(default_topic(&self.player.session)));
         }
-        if self.answer(ViewId::Why) {
-            self.tools.inspector.why.ask(topic, &mut self.run);
+        if self.open_and_focus(ViewId::Why) {
+            self.tools.inspector.why.open_query(topic, &mut self.player);
         }
     }
 
     /// Shows an answer, and returns whether there is a place for it.
-    fn answer(&mut self, view: ViewId) -> bool {
+    fn open_and_focus(&mut self, view: ViewId) -> bool {
         // In a lesson. Elsewhere the view takes the focus itself.
         self.focus(Some("#lesson-why"));
-        self.open(view)
+        self.open_view(view)
     }
 
-    fn toggle(&mut self, view: ViewId) {
-        if view.row().area == Area::Panel {
-            self.run.notice = None;
+    fn toggle_view(&mut self, view: ViewId) {
+        if view.info().area == PageArea::Overlay {
+            self.player.error = None;
             close_definition();
         }
         match self.layout.is_open(view) {
-            true => self.close(view),
-            false => _ = self.open(view),
+            true => self.close_view(view),
+            false => _ = self.open_view(view),
         }
     }
 
     /// Does what is asked of the layout.
-    pub(super) fn arrange(&mut self, message: layout::Message) {
+    pub(super) fn update_layout(&mut self, message: layout::Message) {
         match message {
-            layout::Message::ToggleSidebar => self.toggle(self.layout.sidebar),
+            layout::Message::ToggleSidebar => self.toggle_view(self.layout.sidebar),
             layout::Message::ToggleSheet(area) => {
                 // On a phone, the action bar would take its room from the panel.
-                self.tools.stage.close_bar();
+                self.tools.stage.close_action_bar();
                 self.layout.toggle_sheet(area);
             }
-            layout::Message::ShowLesson(alone) => self.show_lesson(alone),
-            layout::Message::ToggleTheme => self.dark = !self.dark,
-            layout::Message::Speak(language) => self.speak(language),
-            layout::Message::Full => match self.run.link() {
-                Ok(link) => self.effects.push(Effect::Visit(link)),
-                Err(why) => self.run.status = Some(why),
+            layout::Message::SetLessonOnly(standalone) => self.show_lesson(standalone),
+            layout::Message::ToggleTheme => self.is_dark = !self.is_dark,
+            layout::Message::SetLanguage(language) => self.set_language(language),
+            layout::Message::OpenInNewTab => match self.player.share_fragment() {
+                Ok(link) => self.effects.push(Effect::OpenInNewTab(link)),
+                Err(error) => self.player.status = Some(error),
             },
             layout::Message::Print => {
-                self.print(true);
+                self.set_printing(true);
                 self.effects.push(Effect::Print);
             }
-            layout::Message::Understood => self.mistakes.clear(),
-            layout::Message::TryAgain => self.try_again(),
-            layout::Message::Escape => self.escape(),
+            layout::Message::DismissUrlErrors => self.url_errors.clear(),
+            layout::Message::RetryChunks => self.retry_failed_chunks(),
+            layout::Message::Escape => self.handle_escape(),
         }
     }
 
     /// Shows the lesson alone, or in the sidebar of the workbench.
-    fn show_lesson(&mut self, alone: bool) {
-        self.layout.close_over();
-        if alone {
-            self.turn_to(&Lesson);
+    fn show_lesson(&mut self, standalone: bool) {
+        self.layout.close_overlays();
+        if standalone {
+            self.set_route(&LessonRoute);
             return;
         }
-        self.turn_to(&Workbench);
+        self.set_route(&WorkbenchRoute);
         self.layout.sidebar = ViewId::Lesson;
         self.layout.sidebar_open |= self.layout.sidebar_fits;
         self.layout.stage = ViewId::Stage;
         // Whoever decides stays that member, until they ask to see all.
-        if let Some(decision) = self.tools.lesson.decides(&self.run) {
-            self.run.select(CommandTarget::Member(decision.member));
-            self.be();
+        if let Some(decision) = self.tools.lesson.pending_decision(&self.player) {
+            self.player.select(CommandTarget::Member(decision.member));
+            self.toggle_member_view();
         }
     }
 
-    fn speak(&mut self, language: Language) {
+    fn set_language(&mut self, language: Language) {
         // Without translations, the page is in English already.
         if language != Language::English || Chunk::Translations.is_loaded() {
-            chunks::translations::speak(language);
+            chunks::translations::set_language(language);
         }
-        self.run.notice = None;
-        self.run.status = None;
-        chunks::keep_up(&mut self.tools, Upkeep::ForgetWords);
-        self.hidden.forget_words();
-        if self.tools.lesson.is_here() {
-            chunks::lesson::translate(self);
+        self.player.error = None;
+        self.player.status = None;
+        chunks::apply_lifecycle(&mut self.tools, Lifecycle::LanguageChanged);
+        self.hidden_scene.language_changed();
+        if self.tools.lesson.is_active() {
+            chunks::lesson::on_language_changed(self);
         }
-        self.carry_out();
+        self.apply_effects();
         self.focus(Some("#language"));
     }
 
-    fn select(&mut self, target: CommandTarget, by_key: bool) {
-        if !self.run.select(target) {
+    fn select(&mut self, target: CommandTarget, by_keyboard: bool) {
+        if !self.player.select(target) {
             return;
         }
-        if self.run.incident.is_none() {
-            self.tools.stage.select(target);
+        if self.player.incident.is_none() {
+            self.tools.stage.on_select(target);
         }
-        if by_key {
+        if by_keyboard {
             self.focus(Some(".action-bar .btn, .inspector-body .btn"));
         }
-        if self.kind.place(self, ViewId::Selected) == Place::Nowhere {
+        if self.route.placement(self, ViewId::Selected) == ViewPlacement::Unavailable {
             return;
         }
         // The keys of the newly selected member are shown instead.
-        let keys =
+        let shows_keys =
             self.layout.inspector == ViewId::Keys && matches!(target, CommandTarget::Member(_));
-        if !keys {
+        if !shows_keys {
             self.layout.inspector = ViewId::Selected;
         }
         // If the action bar offers commands, the inspector need not open. On a phone it would also displace another panel.
-        let has_bar = self.tools.stage.bar && self.run.selection.commands.iter().any(is_in_bar);
-        if !has_bar && (by_key || !self.layout.sheets_cover) {
+        let has_bar = self.tools.stage.is_bar_open
+            && self.player.selection.commands.iter().any(is_in_action_bar);
+        if !has_bar && (by_keyboard || !self.layout.is_phone) {
             self.layout.open(self.layout.inspector);
         }
     }
 
     /// Replaces the run. What a person has chosen for the page stays.
-    pub(super) fn adopt(&mut self, session: Session, plays: bool) {
-        if self.run.incident.is_some() {
+    pub(super) fn replace_session(&mut self, session: Session, is_playing: bool) {
+        if self.player.incident.is_some() {
             // It says why there is another run.
-            let status = self.run.status.take();
-            self.turn_to(self.home());
-            self.run.status = status;
+            let status = self.player.status.take();
+            self.set_route(self.default_route());
+            self.player.status = status;
         }
         // The playground's run must not displace the workbench's, which is the one that can be reopened.
-        let is_untouched = self.run.is_untouched() || self.is_playground();
-        let left = self.run.adopt(session, plays);
-        self.tools.share.leave(&left, is_untouched);
-        chunks::keep_up(&mut self.tools, Upkeep::Reset);
-        if [ViewId::Both, ViewId::Strip].contains(&self.layout.stage) {
+        let is_untouched = self.player.is_untouched() || self.is_playground();
+        let previous = self.player.replace_session(session, is_playing);
+        self.tools.share.store_outgoing_run(&previous, is_untouched);
+        chunks::apply_lifecycle(&mut self.tools, Lifecycle::Reset);
+        if [ViewId::SideBySide, ViewId::Storyboard].contains(&self.layout.stage) {
             self.layout.stage = ViewId::Stage;
         }
-        if self.tools.lesson.is_here() {
-            chunks::lesson::arrive(self);
+        if self.tools.lesson.is_active() {
+            chunks::lesson::on_step_changed(self);
             if self.layout.is_open(ViewId::Why) {
                 // The answer was about the run before.
                 self.layout.close(ViewId::Why);
             }
-            self.turn_to(&Lesson);
-        } else if !(self.is_playground() && self.is_embedded && chunks::playground::take_over(self))
+            self.set_route(&LessonRoute);
+        } else if !(self.is_playground()
+            && self.is_embedded
+            && chunks::playground::continue_recording(self))
         {
-            self.turn_to(self.home());
+            self.set_route(self.default_route());
         }
         self.apply_url_parameters();
     }
 
     /// Closes what was opened last. The browser itself tells a dialog when it has to close.
-    fn escape(&mut self) {
+    fn handle_escape(&mut self) {
         self.close_entry_card();
-        if self.stop_waiting() || close_definition() {
+        if self.drop_deferred_messages() || close_definition() {
             return;
         }
-        if let Some(panel) = self.layout.panel {
-            self.close(panel);
+        if let Some(panel) = self.layout.overlay {
+            self.close_view(panel);
             return;
         }
         if self.is_playground() && self.layout.is_open(ViewId::Why) {
-            return self.close(ViewId::Why);
+            return self.close_view(ViewId::Why);
         }
-        if self.run.notice.take().is_some() {
+        if self.player.error.take().is_some() {
             return;
         }
         // The action bar and the sheet both belong to the selection, so they close together.
-        let bar = self.tools.stage.close_bar();
-        if bar {
+        let closed_bar = self.tools.stage.close_action_bar();
+        if closed_bar {
             self.focus(Some(".member[aria-pressed=true]"));
         }
-        if self.layout.sheet.take().is_some() || bar {
+        if self.layout.sheet.take().is_some() || closed_bar {
             return;
         }
-        if self.layout.stage == ViewId::Strip {
-            return self.close(ViewId::Strip);
+        if self.layout.stage == ViewId::Storyboard {
+            return self.close_view(ViewId::Storyboard);
         }
-        if self.layout.sidebar_open && !self.layout.sidebar_stays {
-            self.close(self.layout.sidebar);
+        if self.layout.sidebar_open && !self.layout.sidebar_ignores_escape {
+            self.close_view(self.layout.sidebar);
         }
     }
 }
@@ -476,9 +487,9 @@ impl Page {
 #[cfg(test)]
 impl Page {
     /// Takes some of the effects that are left for the browser.
-    pub fn take_effects<T>(&mut self, take: impl Fn(&Effect) -> Option<T>) -> Vec<T> {
-        let taken = self.effects.iter().filter_map(&take).collect();
-        self.effects.retain(|effect| take(effect).is_none());
+    pub fn take_effects<T>(&mut self, pick: impl Fn(&Effect) -> Option<T>) -> Vec<T> {
+        let taken = self.effects.iter().filter_map(&pick).collect();
+        self.effects.retain(|effect| pick(effect).is_none());
         taken
     }
 }

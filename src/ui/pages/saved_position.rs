@@ -3,28 +3,28 @@
 use super::{Page, chunks};
 use crate::sim::SimTime;
 use crate::timeline::{OpenError, Position, Saved};
-use crate::ui::run::Chunk;
-use crate::ui::tools::scenarios::Watched;
+use crate::ui::player::Chunk;
+use crate::ui::tools::scenarios::SavedScenario;
 
 /// The word for automatic speed, in place of the step of a fixed one.
-const AUTOMATIC: &str = "auto";
+const AUTO_SPEED_TOKEN: &str = "auto";
 
 /// The position in a run, and how the run was shown.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SavedPosition {
     /// The checksum of the code that this belongs to: the last characters of the code. The two texts are written at
     /// different times, so they may not belong together.
-    pub code: String,
+    pub run_checksum: String,
     /// The index of the current branch.
-    pub branch: usize,
+    pub branch_index: usize,
     pub playhead: Position,
     /// Where the branch ends.
-    pub end: Position,
-    pub playing: bool,
+    pub branch_end: Position,
+    pub is_playing: bool,
     /// The step of the speed, from 0; `None` for automatic speed.
-    pub speed: Option<usize>,
+    pub speed_step: Option<usize>,
     /// The scenario that is being watched, and whether the sidebar is open.
-    pub scenario: Option<(Watched, bool)>,
+    pub scenario: Option<(SavedScenario, bool)>,
 }
 
 /// The letters of a code that hold its checksum.
@@ -34,39 +34,39 @@ pub fn checksum(code: &str) -> &str {
 
 impl SavedPosition {
     /// The present position of the page's run. `code`: the code of the run, or its checksum.
-    pub fn of(page: &Page, code: &str) -> SavedPosition {
-        let session = &page.run.session;
-        let (current, playback) = (session.current_branch(), page.playback_of_run());
+    pub fn capture(page: &Page, code: &str) -> SavedPosition {
+        let session = &page.player.session;
+        let (current, playback) = (session.current_branch(), page.run_playback());
         let mut branches = session.branches();
         SavedPosition {
-            code: checksum(code).to_owned(),
-            branch: branches
+            run_checksum: checksum(code).to_owned(),
+            branch_index: branches
                 .position(|branch| branch.id == current)
                 .unwrap_or_default(),
             playhead: session.position(),
-            end: session.end(),
-            playing: playback.playing,
-            speed: (!playback.is_automatic()).then(|| playback.speed.step()),
-            scenario: (page.tools.scenarios.watched(&page.run))
+            branch_end: session.end(),
+            is_playing: playback.is_playing,
+            speed_step: (!playback.is_auto_speed()).then(|| playback.speed.step()),
+            scenario: (page.tools.scenarios.save(&page.player))
                 .map(|watched| (watched, page.layout.sidebar_open)),
         }
     }
 
     pub fn to_text(&self) -> String {
-        let (playhead, end) = (self.playhead, self.end);
-        let places = [playhead.step, playhead.time.0, end.step, end.time.0];
-        let places = places.map(|number| number.to_string()).join(" ");
-        let (code, branch) = (&self.code, self.branch);
+        let (playhead, end) = (self.playhead, self.branch_end);
+        let positions = [playhead.step, playhead.time.0, end.step, end.time.0];
+        let positions = positions.map(|number| number.to_string()).join(" ");
+        let (code, branch) = (&self.run_checksum, self.branch_index);
         let speed = self
-            .speed
-            .map_or(AUTOMATIC.to_owned(), |step| step.to_string());
+            .speed_step
+            .map_or(AUTO_SPEED_TOKEN.to_owned(), |step| step.to_string());
         let mut text = format!(
-            "{code} {branch} {places} {} {speed}",
-            u8::from(self.playing)
+            "{code} {branch} {positions} {} {speed}",
+            u8::from(self.is_playing)
         );
         if let Some((watched, open)) = &self.scenario {
-            let (name, branch) = (watched.scenario.name, watched.branch);
-            let (open, listing) = (u8::from(*open), u8::from(watched.listing));
+            let (name, branch) = (watched.scenario.name, watched.branch_number);
+            let (open, listing) = (u8::from(*open), u8::from(watched.shows_list));
             text += &format!(" {name} {branch} {open} {listing}");
         }
         text
@@ -74,31 +74,31 @@ impl SavedPosition {
 
     /// Reads what [`SavedPosition::to_text`] has written. `None` if the text is damaged.
     pub fn from_text(text: &str) -> Option<SavedPosition> {
-        let words: Vec<&str> = text.split(' ').collect();
-        let number = |at: usize| words.get(at)?.parse::<u64>().ok();
+        let fields: Vec<&str> = text.split(' ').collect();
+        let number = |at: usize| fields.get(at)?.parse::<u64>().ok();
         let index = |at: usize| usize::try_from(number(at)?).ok();
-        let place = |at: usize| {
+        let position_at = |at: usize| {
             let (step, time) = (number(at)?, SimTime(number(at + 1)?));
             Some(Position { step, time })
         };
         let mut position = SavedPosition {
-            code: words[0].to_owned(),
-            branch: index(1)?,
-            playhead: place(2)?,
-            end: place(4)?,
-            playing: number(6)? == 1,
-            speed: match *words.get(7)? {
-                AUTOMATIC => None,
+            run_checksum: fields[0].to_owned(),
+            branch_index: index(1)?,
+            playhead: position_at(2)?,
+            branch_end: position_at(4)?,
+            is_playing: number(6)? == 1,
+            speed_step: match *fields.get(7)? {
+                AUTO_SPEED_TOKEN => None,
                 _ => Some(index(7)?),
             },
             scenario: None,
         };
         // A lesson has no scenario to continue, and may lack the workbench.
-        if let Some(name) = words.get(8).filter(|_| Chunk::Workbench.is_loaded()) {
-            let watched = Watched {
-                scenario: chunks::workbench::scenario(name)?,
-                branch: index(9)?,
-                listing: number(11)? == 1,
+        if let Some(name) = fields.get(8).filter(|_| Chunk::Workbench.is_loaded()) {
+            let watched = SavedScenario {
+                scenario: chunks::workbench::find_scenario(name)?,
+                branch_number: index(9)?,
+                shows_list: number(11)? == 1,
             };
             position.scenario = Some((watched, number(10)? == 1));
         }
@@ -106,18 +106,18 @@ impl SavedPosition {
     }
 
     /// Whether this position belongs to this code.
-    pub fn is_of(&self, code: &str) -> bool {
-        self.code == checksum(code)
+    pub fn belongs_to(&self, code: &str) -> bool {
+        self.run_checksum == checksum(code)
     }
 
     /// Moves a run that was read from its code to this position, if the two belong together.
     pub fn apply(&self, code: &str, saved: &mut Saved) {
-        if !self.is_of(code) {
+        if !self.belongs_to(code) {
             return;
         }
-        if let Some(branch) = saved.branches.get_mut(self.branch) {
-            branch.end = branch.end.max(self.end);
-            saved.current = self.branch;
+        if let Some(branch) = saved.branches.get_mut(self.branch_index) {
+            branch.end = branch.end.max(self.branch_end);
+            saved.current = self.branch_index;
             saved.playhead = self.playhead;
         }
     }
@@ -125,13 +125,16 @@ impl SavedPosition {
 
 /// Reads a run from its code, and moves it to where it was left. If that is too far away to be played again, the run
 /// stays where somebody did something last.
-pub fn saved_run(code: &str, as_left: Option<&SavedPosition>) -> Result<Saved, OpenError> {
+pub fn decode_saved_run(
+    code: &str,
+    last_position: Option<&SavedPosition>,
+) -> Result<Saved, OpenError> {
     let saved = Saved::from_text(code)?;
-    let mut left = saved.clone();
-    if let Some(position) = as_left {
-        position.apply(code, &mut left);
+    let mut moved = saved.clone();
+    if let Some(position) = last_position {
+        position.apply(code, &mut moved);
     }
-    Ok(if left.check().is_ok() { left } else { saved })
+    Ok(if moved.check().is_ok() { moved } else { saved })
 }
 
 #[cfg(test)]
@@ -142,7 +145,7 @@ mod tests {
     use crate::script::SCENARIOS;
     use crate::timeline::{MAX_STEPS, Session};
 
-    fn place(step: u64, time: u64) -> Position {
+    fn position_at(step: u64, time: u64) -> Position {
         Position {
             step,
             time: SimTime(time),
@@ -150,20 +153,20 @@ mod tests {
     }
 
     #[test]
-    fn a_place_is_read_as_it_was_written() {
+    fn position_round_trips_through_text() {
         let position = SavedPosition {
-            code: "aB-_09".to_string(),
-            branch: 2,
-            playhead: place(17, 4_000),
-            end: place(20, 5_001),
-            playing: true,
-            speed: Some(5),
+            run_checksum: "aB-_09".to_string(),
+            branch_index: 2,
+            playhead: position_at(17, 4_000),
+            branch_end: position_at(20, 5_001),
+            is_playing: true,
+            speed_step: Some(5),
             scenario: None,
         };
-        let watched = Watched {
+        let watched = SavedScenario {
             scenario: &SCENARIOS[3],
-            branch: 2,
-            listing: false,
+            branch_number: 2,
+            shows_list: false,
         };
         for scenario in [None, Some((watched, true))] {
             let position = SavedPosition {
@@ -189,7 +192,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_is_taken_up_where_it_was_although_its_code_is_older() {
+    fn run_resumes_at_saved_position_newer_than_its_recording() {
         let mut session = Session::new(WorldOptions::with_members(3), 7).unwrap();
         session.advance(300_000);
         session.act(Action::Crash { member: NodeId(1) }).unwrap();
@@ -198,12 +201,12 @@ mod tests {
         let end = session.end();
         session.seek(SimTime(600_000));
         let position = SavedPosition {
-            code: checksum(&code).to_string(),
-            branch: 0,
+            run_checksum: checksum(&code).to_string(),
+            branch_index: 0,
             playhead: session.position(),
-            end,
-            playing: false,
-            speed: Some(3),
+            branch_end: end,
+            is_playing: false,
+            speed_step: Some(3),
             scenario: None,
         };
         let mut saved = Saved::from_text(&code).unwrap();
@@ -215,36 +218,39 @@ mod tests {
     }
 
     #[test]
-    fn a_run_that_was_left_too_far_away_is_taken_up_where_somebody_did_something_last() {
+    fn position_beyond_the_step_limit_is_ignored() {
         let mut session = Session::new(WorldOptions::with_members(3), 7).unwrap();
         session.advance(300_000);
         let code = session.save().to_base64url();
         let mut position = SavedPosition {
-            code: checksum(&code).to_string(),
-            branch: 0,
+            run_checksum: checksum(&code).to_string(),
+            branch_index: 0,
             playhead: session.position(),
-            end: place(MAX_STEPS + 1, 900_000_000),
-            playing: true,
-            speed: Some(3),
+            branch_end: position_at(MAX_STEPS + 1, 900_000_000),
+            is_playing: true,
+            speed_step: Some(3),
             scenario: None,
         };
-        assert_eq!(saved_run(&code, Some(&position)).unwrap(), session.save());
-        position.end = place(MAX_STEPS, 900_000_000);
-        let left = saved_run(&code, Some(&position)).unwrap();
-        assert_eq!(left.branches[0].end, position.end);
+        assert_eq!(
+            decode_saved_run(&code, Some(&position)).unwrap(),
+            session.save()
+        );
+        position.branch_end = position_at(MAX_STEPS, 900_000_000);
+        let restored = decode_saved_run(&code, Some(&position)).unwrap();
+        assert_eq!(restored.branches[0].end, position.branch_end);
     }
 
     #[test]
-    fn a_place_of_another_code_is_left_alone() {
+    fn position_of_another_run_is_ignored() {
         let session = Session::new(WorldOptions::with_members(3), 7).unwrap();
         let code = session.save().to_base64url();
         let position = SavedPosition {
-            code: "other".to_string(),
-            branch: 0,
-            playhead: place(5, 5),
-            end: place(9, 9),
-            playing: false,
-            speed: Some(3),
+            run_checksum: "other".to_string(),
+            branch_index: 0,
+            playhead: position_at(5, 5),
+            branch_end: position_at(9, 9),
+            is_playing: false,
+            speed_step: Some(3),
             scenario: None,
         };
         let mut saved = Saved::from_text(&code).unwrap();

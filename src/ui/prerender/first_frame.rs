@@ -1,38 +1,41 @@
 //! The playground as static HTML, which the home page shows until the Wasm module has loaded.
 
-use super::markup::{disable_controls, raw, remove_attributes, remove_between};
-use crate::ui::elements::render;
-use crate::ui::pace::StillAt;
+use super::markup::{disable_controls, raw_html, remove_attributes, remove_between};
+use crate::ui::components::render_to_string;
 use crate::ui::pages::Page;
-use crate::ui::run::{Run, ViewId};
+use crate::ui::player::{Player, ViewId};
+use crate::ui::scheduler::FrozenAt;
 use crate::ui::tools::stage;
 use crate::words::tr;
 use yew::prelude::*;
 
 /// The stages of a desktop and a phone. The style sheet shows one of them, scaled to the window.
-const STAGES: [(&str, (f64, f64)); 2] = [("roomy", (993.0, 620.0)), ("compact", (390.0, 340.0))];
+const STAGE_SIZES: [(&str, (f64, f64)); 2] =
+    [("roomy", (993.0, 620.0)), ("compact", (390.0, 340.0))];
 
 /// Renders the first frame in the current language.
-pub(super) async fn first_frame() -> String {
+pub(super) async fn render_first_frame() -> String {
     let mut page = Page::new_playground(false, false);
-    page.run.notice = Some((ViewId::Stage, tr!("playground.loading").to_owned()));
-    page.run.frame.flights = Default::default();
+    page.player.error = Some((ViewId::Stage, tr!("playground.loading").to_owned()));
+    page.player.frame.flights = Default::default();
     let mut stages = String::new();
-    for (class, size) in STAGES {
-        stages += &still_stage(&page.run, class, size).await;
+    for (class, size) in STAGE_SIZES {
+        stages += &render_static_stage(&page.player, class, size).await;
     }
-    let html =
-        render(html! { <div class="page playground">{page.playground(raw(stages))}</div> }).await;
+    let html = render_to_string(
+        html! { <div class="page playground">{page.view_playground(raw_html(stages))}</div> },
+    )
+    .await;
     // The Content Security Policy forbids style attributes, and ids would occur twice.
     let html = remove_attributes(&html, &["style", "id", "data-testid", "tabindex"]);
     disable_controls(&html).replace("role=\"alert\"", "role=\"status\"")
 }
 
-async fn still_stage(run: &Run, class: &str, (width, height): (f64, f64)) -> String {
-    let stage = stage::of_playground(run, Vec::new(), Some((width, height)));
-    let still = StillAt(run.session.now());
-    let html = render(
-        html! { <ContextProvider<StillAt> context={still}>{stage}</ContextProvider<StillAt>> },
+async fn render_static_stage(player: &Player, class: &str, (width, height): (f64, f64)) -> String {
+    let stage = stage::render_for_playground(player, Vec::new(), Some((width, height)));
+    let still = FrozenAt(player.session.now());
+    let html = render_to_string(
+        html! { <ContextProvider<FrozenAt> context={still}>{stage}</ContextProvider<FrozenAt>> },
     )
     .await;
     let html = remove_between(

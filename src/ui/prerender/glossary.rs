@@ -1,30 +1,31 @@
 //! The glossary page: all terms in alphabetical order, each with a link to the step that introduces it.
 
-use super::content::{Content, Document};
-use super::faq::plain_cluster;
-use super::static_page::Draft;
-use crate::ui::tools::lesson::term_name;
+use super::content::{LessonDocument, SiteContent};
+use super::faq::draw_plain_cluster;
+use super::static_page::PageDraft;
+use crate::ui::tools::lesson::view_term_name;
 use crate::view::lesson::{TermIntroduction, introductions};
 use crate::words::glossary::{Term, terms};
 use crate::words::{language, slug, tr};
 use yew::prelude::*;
 
-pub(super) fn draft(content: &Content) -> Draft {
-    let lessons: Vec<&Document> = content.lessons().collect();
-    let sources = lessons.iter().map(|it| &it.translation().source[..]);
+pub(super) fn glossary_page(content: &SiteContent) -> PageDraft {
+    let lessons: Vec<&LessonDocument> = content.lessons().collect();
+    let sources = lessons.iter().map(|item| &item.translation().source[..]);
     let introductions = introductions(&sources.collect::<Vec<_>>());
-    let mut sorted: Vec<(String, &Term)> = terms().iter().map(|it| (sort_key(it), it)).collect();
-    sorted.sort_by(|(one, _), (other, _)| one.cmp(other));
-    let groups = sorted.chunk_by(|(one, _), (other, _)| initial(one) == initial(other));
+    let mut sorted: Vec<(String, &Term)> =
+        terms().iter().map(|item| (sort_key(item), item)).collect();
+    sorted.sort_by(|(a, _), (b, _)| a.cmp(b));
+    let groups = sorted.chunk_by(|(a, _), (b, _)| index_letter(a) == index_letter(b));
     let letters = groups.clone().map(|group| {
-        let letter = initial(&group[0].0);
+        let letter = index_letter(&group[0].0);
         html! { <a href={format!("#{letter}")}>{letter}</a> }
     });
     let sections = groups.map(|group| {
-        let letter = initial(&group[0].0);
+        let letter = index_letter(&group[0].0);
         let entries = group.iter().map(|(_, term)| {
-            let introduction = introductions.iter().find(|it| it.term.key == term.key);
-            entry(term, introduction.map(|it| lesson_link(it, &lessons)))
+            let introduction = introductions.iter().find(|item| item.term.key == term.key);
+            view_entry(term, introduction.map(|item| lesson_link(item, &lessons)))
         });
         html! { <><h2 id={letter.clone()}>{letter}</h2><dl>{for entries}</dl></> }
     });
@@ -39,27 +40,27 @@ pub(super) fn draft(content: &Content) -> Draft {
             <article class="all">{for sections}</article>
         </main>
     };
-    Draft {
+    PageDraft {
         kind: "glossary",
         folder: "glossary".to_owned(),
         title: tr!("glossary.title").to_owned(),
         description,
-        picture: plain_cluster(3),
-        main,
+        preview_image: draw_plain_cluster(3),
+        main_html: main,
     }
 }
 
 /// Renders an entry. Its anchor is the same in all languages.
-fn entry(term: &Term, link: Option<Html>) -> Html {
+fn view_entry(term: &Term, link: Option<Html>) -> Html {
     html! {
         <div id={slug(term.english_name)}>
-            <dt>{term_name(term)}</dt>
+            <dt>{view_term_name(term)}</dt>
             <dd>{term.definition}{" "}{link}</dd>
         </div>
     }
 }
 
-fn lesson_link(introduction: &TermIntroduction, lessons: &[&Document]) -> Html {
+fn lesson_link(introduction: &TermIntroduction, lessons: &[&LessonDocument]) -> Html {
     let lesson = lessons[introduction.lesson];
     let (name, step, code) = (&lesson.name, introduction.step + 1, language().code());
     let text = tr!(
@@ -71,7 +72,7 @@ fn lesson_link(introduction: &TermIntroduction, lessons: &[&Document]) -> Html {
 }
 
 /// Returns the heading that a sort key is listed under.
-fn initial(key: &str) -> String {
+fn index_letter(key: &str) -> String {
     match key.chars().next() {
         Some(letter) if !letter.is_ascii_digit() => letter.to_string(),
         _ => "0-9".to_owned(),

@@ -1,40 +1,49 @@
 //! Fills in `index.html`. The page has each text in every language, and a style sheet shows one of them.
 
-use super::content::{Content, Document, Group};
-use super::first_frame::first_frame;
-use super::{ring, set_language};
-use crate::ui::elements::render;
+use super::content::{Group, LessonDocument, SiteContent};
+use super::first_frame::render_first_frame;
+use super::{set_language, stage_placeholder};
+use crate::ui::components::render_to_string;
 use crate::words::{Key, Language, language, tr};
 use yew::prelude::*;
 
 /// Replaces the comments that name a part, and the elements with a `say` attribute.
-pub(super) async fn fill(template: &str, content: &Content) -> Result<String, String> {
+pub(super) async fn fill_template(template: &str, content: &SiteContent) -> Result<String, String> {
     let mut frames = String::new();
     for language in Language::ALL {
         set_language(language);
         frames += &format!(
             "<div lang=\"{}\">{}</div>",
             language.tag(),
-            first_frame().await
+            render_first_frame().await
         );
     }
     let tags = Language::ALL.map(Language::tag).join(" ");
-    let mut page = fill_texts(template).await?;
+    let mut page = fill_translations(template).await?;
     for (name, html) in [
         (
             "languages",
-            render(html! { <meta name="languages" content={tags} /> }).await,
+            render_to_string(html! { <meta name="languages" content={tags} /> }).await,
         ),
-        ("next language", render(next_language()).await),
+        (
+            "next language",
+            render_to_string(language_switch_label()).await,
+        ),
         ("first frame", frames),
-        ("contents", render(contents(content)).await),
+        (
+            "contents",
+            render_to_string(view_content_counts(content)).await,
+        ),
         (
             "first lesson",
-            render(first_lesson(content.first_lesson())).await,
+            render_to_string(first_lesson_link(content.first_lesson())).await,
         ),
-        ("course", render(course(content)).await),
-        ("FAQ", render(faq(content)).await),
-        ("posters", render(ring::posters()).await),
+        ("course", render_to_string(view_course(content)).await),
+        ("FAQ", render_to_string(view_faq(content)).await),
+        (
+            "posters",
+            render_to_string(stage_placeholder::draw_posters()).await,
+        ),
     ] {
         let comment = format!("<!-- The {name} -->");
         if !page.contains(&comment) {
@@ -46,7 +55,7 @@ pub(super) async fn fill(template: &str, content: &Content) -> Result<String, St
 }
 
 /// Repeats each empty element with a `say` attribute for each language, with that text of the catalogue.
-async fn fill_texts(template: &str) -> Result<String, String> {
+async fn fill_translations(template: &str) -> Result<String, String> {
     let (mut page, mut rest) = (String::new(), template);
     while let Some((before, after)) = rest.split_once(" say=\"") {
         let parsed = before.rsplit_once('<').zip(after.split_once("\"></"));
@@ -56,7 +65,7 @@ async fn fill_texts(template: &str) -> Result<String, String> {
         page += before;
         for language in Language::ALL {
             set_language(language);
-            let text = render(html! { {tr(Key::named(key))} }).await;
+            let text = render_to_string(html! { {tr(Key::named(key))} }).await;
             page += &format!("<{start} lang=\"{}\">{text}</{name}>", language.tag());
         }
         rest = after;
@@ -65,7 +74,7 @@ async fn fill_texts(template: &str) -> Result<String, String> {
 }
 
 /// Renders a `<span>` for each language.
-fn in_each<T: Into<Html>>(content: impl Fn() -> T) -> Html {
+fn per_language<T: Into<Html>>(content: impl Fn() -> T) -> Html {
     let spans = Language::ALL.map(|language| {
         set_language(language);
         html! { <span lang={language.tag()}>{content().into()}</span> }
@@ -73,91 +82,94 @@ fn in_each<T: Into<Html>>(content: impl Fn() -> T) -> Html {
     spans.into_iter().collect()
 }
 
-fn next_language() -> Html {
-    in_each(|| {
+fn language_switch_label() -> Html {
+    per_language(|| {
         let next = Language::ALL[(language() as usize + 1) % Language::ALL.len()];
         html! { <span title={next.name()}>{next.code().to_ascii_uppercase()}</span> }
     })
 }
 
 /// Returns the lessons and the puzzles.
-fn split_puzzles(content: &Content) -> (Vec<&Document>, Vec<&Document>) {
+fn split_puzzles(content: &SiteContent) -> (Vec<&LessonDocument>, Vec<&LessonDocument>) {
     let mut lessons: Vec<_> = content.lessons().collect();
     let count = content.course.last().map_or(0, |group| group.items.len());
     let puzzles = lessons.split_off(lessons.len() - count);
     (lessons, puzzles)
 }
 
-fn minutes<'a>(lessons: impl IntoIterator<Item = &'a Document>) -> u32 {
-    lessons.into_iter().map(|it| it.lesson().minutes).sum()
+fn total_minutes<'a>(lessons: impl IntoIterator<Item = &'a LessonDocument>) -> u32 {
+    lessons
+        .into_iter()
+        .map(|document| document.lesson().minutes)
+        .sum()
 }
 
-fn contents(content: &Content) -> Html {
+fn view_content_counts(content: &SiteContent) -> Html {
     let (lessons, puzzles) = split_puzzles(content);
     html! {
         <>
-            {in_each(|| tr!("welcome.contents", lessons = lessons.len(), puzzles = puzzles.len()))}
+            {per_language(|| tr!("welcome.contents", lessons = lessons.len(), puzzles = puzzles.len()))}
             // The single file has no FAQ pages, and leaves out everything with `data-page`.
-            <i data-page="">{in_each(|| tr!("welcome.contents-faq", questions = content.questions().count()))}</i>
+            <i data-page="">{per_language(|| tr!("welcome.contents-faq", questions = content.questions().count()))}</i>
         </>
     }
 }
 
-fn first_lesson(first: &Document) -> Html {
+fn first_lesson_link(first: &LessonDocument) -> Html {
     html! {
         <>
-            <a class="btn primary" href={format!("{}/", first.folder)}>{in_each(|| tr!("welcome.first"))}</a>
-            <small>{in_each(|| tr!("welcome.minutes", n = first.lesson().minutes))}</small>
+            <a class="btn primary" href={format!("{}/", first.folder)}>{per_language(|| tr!("welcome.first"))}</a>
+            <small>{per_language(|| tr!("welcome.minutes", n = first.lesson().minutes))}</small>
         </>
     }
 }
 
 /// Renders collapsible groups, of which the first is open. `note` is shown beside a group's title.
-fn groups<T>(
+fn view_groups<T>(
     groups: &[Group<T>],
     note: impl Fn(&[T]) -> String,
     mut link: impl FnMut(&T) -> Html,
 ) -> Html {
     let groups = groups.iter().enumerate().map(|(i, group)| html! {
         <details open={i == 0}>
-            <summary>{in_each(|| group.title.get())}<small>{note(&group.items)}</small></summary>
+            <summary>{per_language(|| group.title.get())}<small>{note(&group.items)}</small></summary>
             <ol>{for group.items.iter().map(|item| html! { <li>{link(item)}</li> })}</ol>
         </details>
     });
     groups.collect()
 }
 
-fn course(content: &Content) -> Html {
+fn view_course(content: &SiteContent) -> Html {
     let (lessons, _) = split_puzzles(content);
-    let sum = in_each(|| {
+    let sum = per_language(|| {
         tr!(
             "welcome.sum",
             lessons = lessons.len(),
-            minutes = minutes(lessons.iter().copied())
+            minutes = total_minutes(lessons.iter().copied())
         )
     });
     let mut number = 0;
-    let link = |lesson: &Document| {
+    let link = |lesson: &LessonDocument| {
         number += 1;
         html! {
             <a href={format!("{}/", lesson.folder)} data-lesson={lesson.name.clone()} data-number={number.to_string()}
-                data-members={lesson.members().to_string()}>{in_each(|| lesson.title())}</a>
+                data-members={lesson.member_count().to_string()}>{per_language(|| lesson.title())}</a>
         }
     };
     html! {
         <>
-            <p><b>{in_each(|| tr!("welcome.course"))}</b><span>{sum}</span></p>
-            {groups(&content.course, |lessons| format!("{} min", minutes(lessons)), link)}
+            <p><b>{per_language(|| tr!("welcome.course"))}</b><span>{sum}</span></p>
+            {view_groups(&content.course, |lessons| format!("{} min", total_minutes(lessons)), link)}
         </>
     }
 }
 
-fn faq(content: &Content) -> Html {
+fn view_faq(content: &SiteContent) -> Html {
     html! {
         <>
-            <p><b>{in_each(|| tr!("welcome.faq"))}</b><a href="questions/">{in_each(|| tr!("welcome.search"))}</a></p>
-            {groups(&content.faq, |questions| questions.len().to_string(), |question| html! {
-                <a href={format!("{}/", question.document.folder)}>{in_each(|| question.document.title())}</a>
+            <p><b>{per_language(|| tr!("welcome.faq"))}</b><a href="questions/">{per_language(|| tr!("welcome.search"))}</a></p>
+            {view_groups(&content.faq, |questions| questions.len().to_string(), |question| html! {
+                <a href={format!("{}/", question.document.folder)}>{per_language(|| question.document.title())}</a>
             })}
         </>
     }

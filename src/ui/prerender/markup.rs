@@ -4,7 +4,7 @@ use serde::Serialize;
 use yew::prelude::*;
 
 /// Wraps text that is HTML already.
-pub(super) fn raw(html: impl Into<AttrValue>) -> Html {
+pub(super) fn raw_html(html: impl Into<AttrValue>) -> Html {
     Html::from_html_unchecked(html.into())
 }
 
@@ -17,7 +17,7 @@ pub(super) fn remove_between(html: &str, start: &str, end: &str) -> String {
 }
 
 /// Applies `edit` to each tag, from `<` to `>`. Yew escapes both characters in text and in attribute values.
-pub(super) fn edit_tags(html: &str, edit: impl Fn(&str) -> String) -> String {
+pub(super) fn map_tags(html: &str, edit: impl Fn(&str) -> String) -> String {
     let mut edited = String::new();
     for part in html.split_inclusive('>') {
         let (text, tag) = part.split_at(part.find('<').unwrap_or(part.len()));
@@ -27,7 +27,7 @@ pub(super) fn edit_tags(html: &str, edit: impl Fn(&str) -> String) -> String {
 }
 
 pub(super) fn remove_attributes(html: &str, names: &[&str]) -> String {
-    edit_tags(html, |mut tag| {
+    map_tags(html, |mut tag| {
         let mut kept = String::new();
         while let Some((before, value, after)) = split_at_value(tag) {
             match before.rsplit_once(' ') {
@@ -49,7 +49,7 @@ fn split_at_value(tag: &str) -> Option<(&str, &str, &str)> {
 
 /// Disables the controls that cannot work before the app has loaded: all but the buttons with `data-press`.
 pub(super) fn disable_controls(html: &str) -> String {
-    edit_tags(html, |tag| {
+    map_tags(html, |tag| {
         let is_field = ["<input ", "<select ", "<textarea "]
             .iter()
             .any(|start| tag.starts_with(start));
@@ -66,9 +66,9 @@ pub(super) fn disable_controls(html: &str) -> String {
 
 /// Distinct pieces of HTML. Animations and previews refer to them by index, since little changes from one state to the next.
 #[derive(Default, Serialize)]
-pub(super) struct Parts(Vec<String>);
+pub(super) struct HtmlInterner(Vec<String>);
 
-impl Parts {
+impl HtmlInterner {
     /// Returns the index of a piece, which is added if it is new.
     pub fn intern(&mut self, html: &str) -> usize {
         let known = self.0.iter().position(|part| part == html);
@@ -79,7 +79,7 @@ impl Parts {
     }
 
     /// Cuts HTML into pieces, and returns their indexes.
-    pub fn split(&mut self, html: &str) -> Vec<usize> {
+    pub fn split_and_intern(&mut self, html: &str) -> Vec<usize> {
         let pieces = html
             .split_inclusive("</div>")
             .flat_map(|piece| piece.split_inclusive("</g>"));

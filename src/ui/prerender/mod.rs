@@ -11,18 +11,18 @@ mod home;
 mod lesson_page;
 mod markup;
 mod preview;
-mod ring;
+mod stage_placeholder;
 mod static_page;
 #[cfg(test)]
 mod tests;
 mod text;
 mod urls;
 
-use crate::ui::elements::render;
+use crate::ui::components::render_to_string;
 use crate::ui::pages::chunks;
-use crate::ui::run::Chunk;
+use crate::ui::player::Chunk;
 use crate::words::Language;
-use content::{Content, Files};
+use content::{Files, SiteContent};
 use serde::{Deserialize, Serialize};
 use static_page::StaticPage;
 use std::pin::Pin;
@@ -51,7 +51,7 @@ struct Output {
 /// # Errors
 /// A message that names the file to change.
 pub async fn prerender(input: String) -> Result<String, String> {
-    let rendering = start(input);
+    let rendering = chunk_entry_point(input);
     #[cfg(feature = "split")]
     let rendering = rendering.await;
     rendering.await
@@ -59,7 +59,7 @@ pub async fn prerender(input: String) -> Result<String, String> {
 
 /// The entry point of the chunk. With the feature `split`, it becomes an `async fn` that loads the chunk first.
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(prerender))]
-fn start(input: String) -> Pin<Box<dyn Future<Output = Result<String, String>>>> {
+fn chunk_entry_point(input: String) -> Pin<Box<dyn Future<Output = Result<String, String>>>> {
     chunks::link_lesson_chunk();
     Box::pin(async move {
         let input = serde_json::from_str(&input).map_err(|error| error.to_string())?;
@@ -70,29 +70,32 @@ fn start(input: String) -> Pin<Box<dyn Future<Output = Result<String, String>>>>
 async fn render_site(Input { template, files }: Input) -> Result<Output, String> {
     for chunk in [Chunk::Playground, Chunk::Translations]
         .iter()
-        .chain(Chunk::LOGS)
+        .chain(Chunk::FOR_INCIDENT)
     {
         chunk.load().await;
     }
     // A story is the same in all languages.
     set_language(Language::English);
-    let content = Content::read(&files)?;
+    let content = SiteContent::read(&files)?;
     let mut pages = Vec::new();
     for language in Language::ALL {
         set_language(language);
-        pages.extend(faq::pages(&content).await);
-        pages.extend(lesson_page::pages(&content).await);
-        pages.push(glossary::draft(&content).render().await);
+        pages.extend(faq::render_pages(&content).await);
+        pages.extend(lesson_page::render_pages(&content).await);
+        pages.push(glossary::glossary_page(&content).render().await);
     }
     Ok(Output {
-        home: home::fill(&template, &content).await?,
-        home_picture: render(faq::plain_cluster(crate::view::playground::TOUR_MEMBERS)).await,
+        home: home::fill_template(&template, &content).await?,
+        home_picture: render_to_string(faq::draw_plain_cluster(
+            crate::view::playground::TOUR_MEMBERS,
+        ))
+        .await,
         pages,
-        previews: preview::files(&content).await?,
+        previews: preview::render_previews(&content).await?,
     })
 }
 
 /// Sets the language of the following renders.
 fn set_language(language: Language) {
-    chunks::translations::speak(language);
+    chunks::translations::set_language(language);
 }

@@ -1,13 +1,13 @@
 //! Previews: the app's own markup for each step of a lesson, and for the pages without a lesson. `start/preview.js` shows one
 //! until the Wasm module has loaded.
 
-use super::content::{Content, Document, Files};
-use super::markup::{Parts, disable_controls, edit_tags, remove_attributes};
-use super::{ring, set_language};
-use crate::ui::browser::{Listed, home};
-use crate::ui::elements::render;
-use crate::ui::pace::Shared;
-use crate::ui::pages::{Incident, Kind, Lesson, Page, Proofs, Workbench};
+use super::content::{Files, LessonDocument, SiteContent};
+use super::markup::{HtmlInterner, disable_controls, map_tags, remove_attributes};
+use super::{set_language, stage_placeholder};
+use crate::ui::browser::{ListedLesson, base_url};
+use crate::ui::components::render_to_string;
+use crate::ui::pages::{IncidentRoute, LessonRoute, Page, Route, SubmissionsRoute, WorkbenchRoute};
+use crate::ui::scheduler::Shared;
 use crate::ui::tools::lesson;
 use crate::view::embed::role_letters;
 use crate::words::{Language, language, tr};
@@ -15,8 +15,8 @@ use serde_json::{Value, json};
 use yew::html;
 
 /// Returns the files of `previews/`, by their paths in the site.
-pub(super) async fn files(content: &Content) -> Result<Files, String> {
-    let course = Shared::new(listed_lessons(content));
+pub(super) async fn render_previews(content: &SiteContent) -> Result<Files, String> {
+    let course = Shared::new(lesson_list(content));
     let mut files = Files::new();
     for language in Language::ALL {
         set_language(language);
@@ -24,31 +24,34 @@ pub(super) async fn files(content: &Content) -> Result<Files, String> {
         let lessons = content.lessons().map(|lesson| (&lesson.name, lesson));
         let questions = content
             .questions()
-            .map(|it| (&it.document.folder, &it.document));
+            .map(|question| (&question.document.folder, &question.document));
         for (name, document) in lessons.chain(questions) {
             let preview = lesson_preview(name, document, course.clone(), &mut files).await?;
             files.insert(path(&document.folder), preview.to_string());
         }
-        for kind in [&Workbench as &dyn Kind, &Proofs, &Incident] {
-            let mut page = Page::first_workbench();
-            page.turn_to(kind);
-            let mut parts = Parts::default();
-            let preview =
-                json!({ "steps": [snapshot(&page, &mut parts, &mut files).await], "parts": parts });
+        for kind in [
+            &WorkbenchRoute as &dyn Route,
+            &SubmissionsRoute,
+            &IncidentRoute,
+        ] {
+            let mut page = Page::default_workbench();
+            page.set_route(kind);
+            let mut parts = HtmlInterner::default();
+            let preview = json!({ "steps": [render_snapshot(&page, &mut parts, &mut files).await], "parts": parts });
             files.insert(path(kind.name()), preview.to_string());
         }
     }
     Ok(files)
 }
 
-fn listed_lessons(content: &Content) -> Vec<Listed> {
+fn lesson_list(content: &SiteContent) -> Vec<ListedLesson> {
     let lessons = content.lessons().zip(1..).map(|(lesson, number)| {
         let titles = Language::ALL.map(|language| {
             set_language(language);
             lesson.title()
         });
-        Listed {
-            name: lesson.name.clone(),
+        ListedLesson {
+            slug: lesson.name.clone(),
             number,
             titles: titles.into(),
         }
@@ -59,33 +62,33 @@ fn listed_lessons(content: &Content) -> Vec<Listed> {
 /// Opens a lesson as the app does for `?lesson=NAME&step=N`, and takes a snapshot of each step and of the end.
 async fn lesson_preview(
     name: &str,
-    document: &Document,
-    course: Shared<Vec<Listed>>,
+    document: &LessonDocument,
+    course: Shared<Vec<ListedLesson>>,
     files: &mut Files,
 ) -> Result<Value, String> {
     let translation = document.translation();
-    let mut page = Page::first_workbench();
+    let mut page = Page::default_workbench();
     page.tools.lesson.course = course;
     // `start/preview.js` removes the note about marked answers unless the URL asks for it.
-    page.tools.lesson.is_marked = true;
-    page.turn_to(&Lesson);
+    page.tools.lesson.is_lms_graded = true;
+    page.set_route(&LessonRoute);
     page.update(lesson::Message::Open(name.to_owned()).into());
     let requested = format!("{}/{}.md", document.folder, language().code());
     page.update(lesson::Message::Loaded(requested, Ok(translation.source.clone())).into());
-    if let Some(error) = page.tools.lesson.trouble() {
+    if let Some(error) = page.tools.lesson.error() {
         return Err(format!(
             "{}/{}.md does not play: {error}",
             document.folder,
             translation.language.code()
         ));
     }
-    let mut parts = Parts::default();
-    let legend = page.tools.lesson.met.clone();
-    let mut steps = vec![snapshot(&page, &mut parts, files).await];
+    let mut parts = HtmlInterner::default();
+    let legend = page.tools.lesson.symbols.clone();
+    let mut steps = vec![render_snapshot(&page, &mut parts, files).await];
     for step in 1..=translation.lesson.steps.len() {
-        page.tools.lesson.met = legend.clone();
-        page.update(lesson::Message::Step(step).into());
-        steps.push(snapshot(&page, &mut parts, files).await);
+        page.tools.lesson.symbols = legend.clone();
+        page.update(lesson::Message::GoToStep(step).into());
+        steps.push(render_snapshot(&page, &mut parts, files).await);
     }
     Ok(
         json!({ "source": format!("{}/{}", document.folder, translation.language.code()), "steps": steps, "parts": parts }),
@@ -93,8 +96,10 @@ async fn lesson_preview(
 }
 
 /// Renders a page, and adds the layout table of its ring to `files`. The stage has no size yet, so a placeholder stands in for it.
-async fn snapshot(page: &Page, parts: &mut Parts, files: &mut Files) -> Value {
-    let html = render(page.draw()).await.replace(&home(), "./");
+async fn render_snapshot(page: &Page, parts: &mut HtmlInterner, files: &mut Files) -> Value {
+    let html = render_to_string(page.view())
+        .await
+        .replace(&base_url(), "./");
     // Ids would occur twice while the app takes over. The Content Security Policy allows styles only through the DOM.
     let html = remove_attributes(
         &html,
@@ -107,26 +112,27 @@ async fn snapshot(page: &Page, parts: &mut Parts, files: &mut Files) -> Value {
             "for",
         ],
     );
-    let html = edit_tags(&html, |tag| tag.replace(" style=\"", " data-style=\""));
-    let mut snapshot =
-        json!({ "title": page.title(), "html": parts.split(&disable_controls(&html)) });
+    let html = map_tags(&html, |tag| tag.replace(" style=\"", " data-style=\""));
+    let mut snapshot = json!({ "title": page.document_title(), "html": parts.split_and_intern(&disable_controls(&html)) });
     let members: Vec<_> = page
-        .run
+        .player
         .frame
         .members
         .iter()
         .map(|member| (**member).clone())
         .collect();
-    if page.run.shop.is_some() || members.len() > ring::MAX_MEMBERS {
+    if page.player.kubernetes.is_some() || members.len() > stage_placeholder::MAX_MEMBERS {
         let note = html! { <p class="stage-loading">{tr!("playground.loading")}</p> };
-        snapshot["placeholder"] = parts.split(&render(note).await).into();
-    } else if page.kind.has_run() {
-        let table = format!("previews/ring-{}-{}.json", page.kind.name(), members.len());
-        let svg = render(ring::placeholder(&role_letters(&members))).await;
-        (snapshot["placeholder"], snapshot["layout"]) = (parts.split(&svg).into(), json!(table));
-        files
-            .entry(table)
-            .or_insert_with(|| ring::layout_table(members.len(), page.kind.leads()));
+        snapshot["placeholder"] = parts.split_and_intern(&render_to_string(note).await).into();
+    } else if page.route.shows_run() {
+        let table = format!("previews/ring-{}-{}.json", page.route.name(), members.len());
+        let svg =
+            render_to_string(stage_placeholder::draw_placeholder(&role_letters(&members))).await;
+        (snapshot["placeholder"], snapshot["layout"]) =
+            (parts.split_and_intern(&svg).into(), json!(table));
+        files.entry(table).or_insert_with(|| {
+            stage_placeholder::layout_samples_json(members.len(), page.route.is_lesson())
+        });
     }
     snapshot
 }

@@ -1,16 +1,16 @@
 //! The common parts of the pages that need no Wasm module. `scripts/site/` adds the `<head>`.
 
 use super::text::split_first_sentence;
-use super::urls::file_name;
-use crate::ui::elements::render;
-use crate::ui::layout::{logo, theme_icon};
+use super::urls::page_file_name;
+use crate::ui::components::render_to_string;
+use crate::ui::layout::{view_logo, view_theme_icon};
 use crate::view::lesson::glossary_url;
 use crate::words::{Language, language, tr};
 use serde::Serialize;
 use yew::prelude::*;
 
 /// A page before rendering, in the current language.
-pub(super) struct Draft {
+pub(super) struct PageDraft {
     /// `question`, `still-question`, `list`, `lesson` or `glossary`. It selects the style sheets and the script.
     pub kind: &'static str,
     /// The page's folder in the site: `questions/ports`.
@@ -18,8 +18,8 @@ pub(super) struct Draft {
     pub title: String,
     pub description: String,
     /// The SVG for the link preview.
-    pub picture: Html,
-    pub main: Html,
+    pub preview_image: Html,
+    pub main_html: Html,
 }
 
 #[derive(Serialize)]
@@ -39,9 +39,9 @@ pub(super) struct StaticPage {
     pub body: String,
 }
 
-impl Draft {
+impl PageDraft {
     pub async fn render(self) -> StaticPage {
-        let path = |language| format!("{}/{}", self.folder, file_name(language));
+        let path = |language| format!("{}/{}", self.folder, page_file_name(language));
         let root = "../".repeat(self.folder.split('/').count());
         let description = self.description.replace('`', "");
         StaticPage {
@@ -54,29 +54,29 @@ impl Draft {
             title: self.title,
             summary: split_first_sentence(&description).0.to_owned(),
             description,
-            picture: render(self.picture).await,
-            body: render(html! { <>{top_bar(&root)}{self.main}</> }).await,
+            picture: render_to_string(self.preview_image).await,
+            body: render_to_string(html! { <>{view_top_bar(&root)}{self.main_html}</> }).await,
         }
     }
 }
 
-fn top_bar(root: &str) -> Html {
+fn view_top_bar(root: &str) -> Html {
     let others = Language::ALL
         .into_iter()
         .filter(|other| *other != language());
     let others = others.map(|other| html! {
-        <a href={format!("./{}", file_name(other))} lang={other.tag()} hreflang={other.tag()} title={other.name()}>
+        <a href={format!("./{}", page_file_name(other))} lang={other.tag()} hreflang={other.tag()} title={other.name()}>
             {other.code().to_ascii_uppercase()}
         </a>
     });
     html! {
         <header class="bar">
-            <a class="brand" href={root.to_owned()}>{logo()}{tr!("top.brand")}</a>
-            <a href={format!("{root}questions/{}", file_name(language()))}>{tr!("question.all")}</a>
+            <a class="brand" href={root.to_owned()}>{view_logo()}{tr!("top.brand")}</a>
+            <a href={format!("{root}questions/{}", page_file_name(language()))}>{tr!("question.all")}</a>
             <a href={format!("{root}{}", glossary_url())}>{tr!("glossary.title")}</a>
             <a class="wide" href={root.to_owned()}>{tr!("question.course")}</a>
             {for others}
-            <button type="button" id="theme" title={tr!("welcome.theme")} aria-label={tr!("welcome.theme")}>{theme_icon()}</button>
+            <button type="button" id="theme" title={tr!("welcome.theme")} aria-label={tr!("welcome.theme")}>{view_theme_icon()}</button>
         </header>
     }
 }

@@ -3,40 +3,40 @@ use futures::executor::block_on;
 use scraper::{Html, Selector};
 use serde_json::{Value, json};
 
-const LESSON: &str = "---\ntitle: <b>Who</b> & why\nminutes: 2\nlearn: One `--flag=1` leads. More.\n---\n\
+const LESSON_SOURCE: &str = "---\ntitle: <b>Who</b> & why\nminutes: 2\nlearn: One `--flag=1` leads. More.\n---\n\
     ```quorum\nstart 3 members\nwait until leader\n```\n\
     ## Read\nThe [leader](#leader) is <script>alert(1)</script> style=\"x\". See [keys](../keys/en.md).\n\
     ## Guess\n```ask\nWhat happens?\n- Nothing. | No.\n+ An election. | Yes.\n```\n```quorum\ncrash leader\nwait 3s\n```\n";
-const QUESTION: &str = "two-leaders";
+const QUESTION_NAME: &str = "two-leaders";
 
 /// A site with one lesson in English only, and one question in all languages.
-fn files(entry: Value) -> Files {
+fn site_files(config: Value) -> Files {
     let mut files = Files::new();
     for name in ["en.md", "pt.md"] {
-        let path = format!("questions/{QUESTION}/{name}");
+        let path = format!("questions/{QUESTION_NAME}/{name}");
         files.insert(path.clone(), std::fs::read_to_string(path).unwrap());
     }
     let list = |key: &str, item| json!([{ "title": { "en": "Group" }, key: [item] }]).to_string();
-    files.insert("questions/questions.json".into(), list("questions", entry));
+    files.insert("questions/questions.json".into(), list("questions", config));
     files.insert("lessons/course.json".into(), list("lessons", json!("keys")));
-    files.insert("lessons/keys/en.md".into(), LESSON.into());
+    files.insert("lessons/keys/en.md".into(), LESSON_SOURCE.into());
     files
 }
 
-fn entry() -> Value {
-    json!({ "name": QUESTION, "moment": 2, "lesson": "keys&step=2" })
+fn faq_config() -> Value {
+    json!({ "name": QUESTION_NAME, "moment": 2, "lesson": "keys&step=2" })
 }
 
-fn site_of(files: Files) -> Result<Output, String> {
+fn build_site(files: Files) -> Result<Output, String> {
     let template = std::fs::read_to_string("index.html").unwrap();
     block_on(render_site(Input { template, files }))
 }
 
-fn site() -> Output {
-    site_of(files(entry())).unwrap()
+fn default_site() -> Output {
+    build_site(site_files(faq_config())).unwrap()
 }
 
-fn body<'a>(site: &'a Output, path: &str) -> &'a str {
+fn page_body<'a>(site: &'a Output, path: &str) -> &'a str {
     &site
         .pages
         .iter()
@@ -57,12 +57,12 @@ fn select(html: &str, selector: &str, attribute: &str) -> Vec<String> {
         .collect()
 }
 
-fn preview(site: &Output, name: &str) -> Value {
+fn preview_json(site: &Output, name: &str) -> Value {
     serde_json::from_str(&site.previews[&format!("previews/{name}.json")]).unwrap()
 }
 
 /// Concatenates the `parts` of a preview or an animation that have these indexes.
-fn join(file: &Value, indexes: &Value) -> String {
+fn join_parts(file: &Value, indexes: &Value) -> String {
     let indexes = indexes
         .as_array()
         .unwrap()
@@ -74,8 +74,8 @@ fn join(file: &Value, indexes: &Value) -> String {
 }
 
 #[test]
-fn home_page_has_its_texts_the_course_and_the_first_frame_in_each_language() {
-    let home = site().home;
+fn home_page_has_texts_course_and_first_frame_in_each_language() {
+    let home = default_site().home;
     assert_eq!(
         select(&home, "#welcome-course span", ""),
         ["Course", "Curso"]
@@ -106,8 +106,8 @@ fn home_page_has_its_texts_the_course_and_the_first_frame_in_each_language() {
 
 #[test]
 fn lesson_page_escapes_text_and_falls_back_to_english() {
-    let site = site();
-    let page = body(&site, "lessons/keys/pt.html");
+    let site = default_site();
+    let page = page_body(&site, "lessons/keys/pt.html");
     assert_eq!(select(page, "main", "lang"), ["en"]);
     assert_eq!(select(page, "h1", ""), ["<b>Who</b> & why"]);
     assert!(select(page, "script", "").is_empty());
@@ -117,12 +117,12 @@ fn lesson_page_escapes_text_and_falls_back_to_english() {
 }
 
 #[test]
-fn lesson_page_has_the_moral_of_a_decision() {
-    let mut files = files(entry());
+fn lesson_page_shows_the_rule_behind_a_decision() {
+    let mut files = site_files(faq_config());
     let text = std::fs::read_to_string("lessons/you-are-infra3/en.md").unwrap();
     files.insert("lessons/keys/en.md".into(), text);
-    let site = site_of(files).unwrap();
-    let answers = select(body(&site, "lessons/keys/"), "details p", "");
+    let site = build_site(files).unwrap();
+    let answers = select(page_body(&site, "lessons/keys/"), "details p", "");
     assert!(answers.contains(
         &"Vote only once per term. Election Safety: each term has at most one leader.".to_owned()
     ));
@@ -130,10 +130,10 @@ fn lesson_page_has_the_moral_of_a_decision() {
 
 #[test]
 fn preview_has_each_step_and_the_end_with_only_usable_buttons_enabled() {
-    let site = site();
-    let preview = preview(&site, "lessons/keys.pt");
+    let site = default_site();
+    let preview = preview_json(&site, "lessons/keys.pt");
     assert_eq!(preview["source"], "lessons/keys/en");
-    let steps = [0, 1, 2].map(|step| join(&preview, &preview["steps"][step]["html"]));
+    let steps = [0, 1, 2].map(|step| join_parts(&preview, &preview["steps"][step]["html"]));
     let html = |step: usize| steps[step].as_str();
     let headings = [0, 1, 2].map(|step| select(html(step), "h1", "").concat());
     assert_eq!(headings, ["Read", "Guess", "Resumo"]);
@@ -146,11 +146,11 @@ fn preview_has_each_step_and_the_end_with_only_usable_buttons_enabled() {
         ["answer:0", "answer:1"]
     );
     for name in select(html(1), "button:not([disabled])", "data-press") {
-        assert!(crate::ui::pages::pressed(&name).is_some(), "{name}");
+        assert!(crate::ui::pages::button_message(&name).is_some(), "{name}");
     }
     assert_eq!(
         select(
-            &join(&preview, &preview["steps"][0]["placeholder"]),
+            &join_parts(&preview, &preview["steps"][0]["placeholder"]),
             ".L, .f",
             ""
         )
@@ -164,9 +164,9 @@ fn preview_has_each_step_and_the_end_with_only_usable_buttons_enabled() {
 }
 
 #[test]
-fn question_page_shows_the_end_of_its_key_scene() {
-    let site = site();
-    let page = body(&site, "questions/two-leaders/");
+fn faq_page_shows_the_end_state_of_its_initial_scene() {
+    let site = default_site();
+    let page = page_body(&site, "questions/two-leaders/");
     assert_eq!(
         select(page, ".stage .one", "data-role"),
         ["follower", "believes", "leader"]
@@ -187,7 +187,10 @@ fn question_page_shows_the_end_of_its_key_scene() {
         .rfind(|keyframe| keyframe["picture"].is_array())
         .unwrap();
     assert!(
-        page.contains(&format!("<g>{}</g>", join(&animation, &last["picture"]))),
+        page.contains(&format!(
+            "<g>{}</g>",
+            join_parts(&animation, &last["picture"])
+        )),
         "the last keyframe is that picture"
     );
     let lost = keyframes
@@ -199,12 +202,12 @@ fn question_page_shows_the_end_of_its_key_scene() {
 #[test]
 fn invalid_content_is_reported_with_the_file_to_change() {
     let with_field = |name: &str, value: Value| {
-        let mut entry = entry();
-        entry[name] = value;
-        files(entry)
+        let mut config = faq_config();
+        config[name] = value;
+        site_files(config)
     };
     let with_file = |path: &str, text: &str| {
-        let mut files = files(entry());
+        let mut files = site_files(faq_config());
         files.insert(path.to_owned(), text.to_owned());
         files
     };
@@ -219,7 +222,7 @@ fn invalid_content_is_reported_with_the_file_to_change() {
             "course.json needs at least one group",
         ),
         (
-            with_file("questions/why/en.md", LESSON),
+            with_file("questions/why/en.md", LESSON_SOURCE),
             "questions/why is in no group",
         ),
         (
@@ -229,18 +232,18 @@ fn invalid_content_is_reported_with_the_file_to_change() {
         (
             with_file(
                 "lessons/keys/en.md",
-                &LESSON.replace("wait 3s", "expect leader"),
+                &LESSON_SOURCE.replace("wait 3s", "expect leader"),
             ),
             "keys/en.md does not play",
         ),
         (
-            with_file(question, LESSON),
+            with_file(question, LESSON_SOURCE),
             "en.md:12: on an FAQ page, steps without a script must come last",
         ),
         (
             with_file(
                 "questions/two-leaders/pt.md",
-                &LESSON
+                &LESSON_SOURCE
                     .replace(
                         "## Read
 ", "",
@@ -268,7 +271,10 @@ wait 3s",
             "questions/gone/en.md is missing",
         ),
         (with_field("momment", json!(2)), "unknown field `momment`"),
-        (files(json!({ "name": QUESTION })), "missing field `moment`"),
+        (
+            site_files(json!({ "name": QUESTION_NAME })),
+            "missing field `moment`",
+        ),
         (with_field("moment", json!(0)), "a step from 1 to 3"),
         (
             with_field("related", json!(["how"])),
@@ -279,18 +285,18 @@ wait 3s",
             "links to kees, which is not a lesson",
         ),
     ] {
-        let error = site_of(files).err().unwrap_or_default();
+        let error = build_site(files).err().unwrap_or_default();
         assert!(error.contains(expected), "{expected}: {error}");
     }
 }
 
 #[test]
-fn glossary_page_is_sorted_and_links_a_term_to_the_step_that_introduces_it() {
-    let mut files = files(entry());
-    let lesson = LESSON.replace("What happens?", "Is there a **failover**?");
+fn glossary_is_sorted_and_links_terms_to_their_lesson_steps() {
+    let mut files = site_files(faq_config());
+    let lesson = LESSON_SOURCE.replace("What happens?", "Is there a **failover**?");
     files.insert("lessons/keys/en.md".into(), lesson);
-    let site = site_of(files).unwrap();
-    let page = body(&site, "glossary/");
+    let site = build_site(files).unwrap();
+    let page = page_body(&site, "glossary/");
     let names = select(page, "dt", "");
     assert_eq!(names.len(), crate::words::glossary::terms().len());
     assert!(names.is_sorted_by_key(|name| name.to_lowercase()));
@@ -303,15 +309,15 @@ fn glossary_page_is_sorted_and_links_a_term_to_the_step_that_introduces_it() {
         ["Lesson 1: <b>Who</b> & why"]
     );
     assert_eq!(
-        select(body(&site, "lessons/keys/"), ".key-terms dt", ""),
+        select(page_body(&site, "lessons/keys/"), ".key-terms dt", ""),
         ["failover"]
     );
 }
 
 #[test]
-fn translated_glossary_page_has_the_english_names_and_ignores_accents_when_sorting() {
-    let site = site();
-    let page = body(&site, "glossary/pt.html");
+fn translated_glossary_has_english_names_and_sorts_without_accents() {
+    let site = default_site();
+    let page = page_body(&site, "glossary/pt.html");
     assert_eq!(
         select(page, "#network-partition dt", ""),
         ["partição de rede (network partition)"]

@@ -1,16 +1,16 @@
 //! Lesson text for the static pages. Unlike in the app, links lead to other static pages, and nothing can be selected.
 
-use super::urls::file_name;
+use super::urls::page_file_name;
 use crate::lessons::{Block, Link, StyledSpan, Text};
-use crate::ui::tools::lesson::code_spans;
+use crate::ui::tools::lesson::parse_code_spans;
 use crate::words::{Key, TemplatePart, language, template_parts};
 use yew::prelude::*;
 
-pub(super) fn blocks(text: &Text) -> Html {
+pub(super) fn view_blocks(text: &Text) -> Html {
     let blocks = text.blocks.iter().map(|block| match block {
-        Block::Paragraph(line) => html! { <p>{spans(line)}</p> },
+        Block::Paragraph(line) => html! { <p>{view_spans(line)}</p> },
         Block::List(start, items) => {
-            let items = items.iter().map(|item| html! { <li>{spans(item)}</li> });
+            let items = items.iter().map(|item| html! { <li>{view_spans(item)}</li> });
             match start {
                 Some(start) => html! { <ol start={start.to_string()}>{for items}</ol> },
                 None => html! { <ul>{for items}</ul> },
@@ -19,7 +19,7 @@ pub(super) fn blocks(text: &Text) -> Html {
         Block::Table(rows) => {
             let rows = rows.iter().enumerate().map(|(row, cells)| {
                 let tag = |cell: &[StyledSpan]| if row == 0 && !cell.is_empty() { "th" } else { "td" };
-                html! { <tr>{for cells.iter().map(|cell| html! { <@{tag(cell)}>{spans(cell)}</@> })}</tr> }
+                html! { <tr>{for cells.iter().map(|cell| html! { <@{tag(cell)}>{view_spans(cell)}</@> })}</tr> }
             });
             html! { <table><tbody>{for rows}</tbody></table> }
         }
@@ -30,21 +30,24 @@ pub(super) fn blocks(text: &Text) -> Html {
 }
 
 /// Renders all text on one line, without paragraphs.
-pub(super) fn inline(text: &Text) -> Html {
+pub(super) fn view_inline(text: &Text) -> Html {
     let blocks = text.blocks.iter().enumerate().map(|(i, block)| {
         let block = Text {
             blocks: vec![block.clone()],
             marks: Vec::new(),
         };
-        html! { <>if i > 0 { {" "} }{spans(&block.spans().cloned().collect::<Vec<_>>())}</> }
+        html! { <>if i > 0 { {" "} }{view_spans(&block.spans().cloned().collect::<Vec<_>>())}</> }
     });
     blocks.collect()
 }
 
-pub(super) fn spans(line: &[StyledSpan]) -> Html {
+pub(super) fn view_spans(line: &[StyledSpan]) -> Html {
     // The bold words that start a list item may contain code, and are one element all the same.
     let runs = line.chunk_by(|a, b| a.strong == b.strong).map(|run| {
-        let html = run.chunk_by(|a, b| a.link == b.link).map(link).collect();
+        let html = run
+            .chunk_by(|a, b| a.link == b.link)
+            .map(view_linked_spans)
+            .collect();
         if run[0].strong {
             html! { <strong>{html}</strong> }
         } else {
@@ -55,10 +58,10 @@ pub(super) fn spans(line: &[StyledSpan]) -> Html {
 }
 
 /// Renders spans that have the same link, or none.
-fn link(run: &[StyledSpan]) -> Html {
+fn view_linked_spans(run: &[StyledSpan]) -> Html {
     let html = run.iter().map(|span| {
         let text = if span.code {
-            code(&span.text)
+            view_code(&span.text)
         } else {
             html! { {span.text.clone()} }
         };
@@ -72,23 +75,23 @@ fn link(run: &[StyledSpan]) -> Html {
         None => html.collect(),
         Some(Link::Mark(_)) => html! { <b>{for html}</b> },
         Some(Link::Lesson(name)) => {
-            html! { <a href={format!("../{name}/{}", file_name(language()))}>{for html}</a> }
+            html! { <a href={format!("../{name}/{}", page_file_name(language()))}>{for html}</a> }
         }
         Some(Link::Web(url)) => html! { <a href={url.clone()}>{for html}</a> },
     }
 }
 
-fn code(text: &str) -> Html {
-    html! { <code>{unbroken_options(text)}</code> }
+fn view_code(text: &str) -> Html {
+    html! { <code>{nowrap_cli_options(text)}</code> }
 }
 
 /// Renders plain text in which backticks mark code, such as the front matter's `learn`.
-pub(super) fn with_code(text: &str) -> Html {
-    spans(&code_spans(text))
+pub(super) fn view_backticked(text: &str) -> Html {
+    view_spans(&parse_code_spans(text))
 }
 
 /// Renders text in which command-line options such as `--force-new-cluster` do not wrap at their hyphens.
-pub(super) fn unbroken_options(text: &str) -> Html {
+pub(super) fn nowrap_cli_options(text: &str) -> Html {
     let is_in_word = |letter: char| letter.is_alphanumeric() || ['-', '_'].contains(&letter);
     let words = text
         .split_inclusive(|letter| !is_in_word(letter))
@@ -118,7 +121,7 @@ pub(super) fn split_first_sentence(text: &str) -> (&str, &str) {
 /// Renders a text of the catalogue whose placeholders are filled with markup.
 pub(super) fn interpolate(key: Key, values: &[(&str, Html)]) -> Html {
     let pieces = template_parts(key).map(|piece| match piece {
-        TemplatePart::Words(words) => html! { {words} },
+        TemplatePart::Words(text) => html! { {text} },
         TemplatePart::Place(name) => values
             .iter()
             .filter(|(key, _)| *key == name)

@@ -3,7 +3,7 @@
 use crate::words::{Language, language};
 
 /// Returns the last segment of a page's URL. It is empty in English, where the page is its folder's index.
-pub(super) fn file_name(language: Language) -> String {
+pub(super) fn page_file_name(language: Language) -> String {
     match language {
         Language::English => String::new(),
         other => format!("{}.html", other.code()),

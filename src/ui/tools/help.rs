@@ -1,24 +1,24 @@
 //! The dialog with all keyboard shortcuts, and with what the marks mean.
 
-use crate::ui::browser::site;
-use crate::ui::elements::{Dialog, close_button, legend};
-use crate::ui::run::{Navigation, ViewId, ask};
+use crate::ui::browser::site_root;
+use crate::ui::components::{Dialog, close_button, view_legend};
+use crate::ui::player::{Navigation, ViewId, dispatcher};
 use crate::view::lesson::glossary_url;
 use crate::words::{Key, tr};
 use yew::prelude::*;
 
 /// Keys that do the same thing, or its opposite, and what that is.
-pub type Keys = (Vec<&'static str>, Key);
+pub type Shortcut = (Vec<&'static str>, Key);
 
 /// The dialog with these keys, and with what the marks mean. `can_act`: whether a person can do anything to the members.
-pub fn dialog(keys: &[Keys], can_act: bool, has_shop: bool) -> Html {
+pub fn render_dialog(keys: &[Shortcut], can_act: bool, has_kubernetes: bool) -> Html {
     let (title, close) = (tr!("top.keys"), Navigation::Close(ViewId::Help));
-    let rows = keys.iter().map(|(keys, what)| {
+    let rows = keys.iter().map(|(keys, label)| {
         let keys = keys.iter().map(|key| html! { <kbd>{*key}</kbd> });
-        html! { <div><dt>{for keys}</dt><dd>{tr(*what)}</dd></div> }
+        html! { <div><dt>{for keys}</dt><dd>{tr(*label)}</dd></div> }
     });
     html! {
-        <Dialog class="help" label={title} close={ask().reform(move |()| close)}>
+        <Dialog class="help" label={title} on_close={dispatcher().reform(move |()| close)}>
             <div class="row between">
                 <h2>{title}</h2>
                 {close_button("close-help", close)}
@@ -26,8 +26,8 @@ pub fn dialog(keys: &[Keys], can_act: bool, has_shop: bool) -> Html {
             <dl>{for rows}</dl>
             if can_act { <p class="dim">{tr!("key.pointer")}</p> }
             <h2>{tr!("marks.title")}</h2>
-            {legend(has_shop)}
-            if let Some(site) = site() {
+            {view_legend(has_kubernetes)}
+            if let Some(site) = site_root() {
                 <p><a href={site + &glossary_url()} target="_blank">{tr!("glossary.all")}</a></p>
             }
         </Dialog>

@@ -1,7 +1,7 @@
 //! The tools of the page, each as a person would name it. A tool knows no other tool: it asks for what concerns others
-//! with [`Run::ask`], and `pages` carries that out.
+//! with [`Player::emit`], and `pages` carries that out.
 //!
-//! A tool has a `State`, which is a [`Tool`](super::run::Tool), a `Message` (what a person can ask of it; an empty `enum` if
+//! A tool has a `State`, which is a [`Tool`](super::player::Tool), a `Message` (what a person can ask of it; an empty `enum` if
 //! that is nothing), and a function `view`, which renders it. In the sidebar, that is the `view` of the trait. What
 //! the tool shows comes from the module of the same name in [`crate::view`], if that takes more than a few lines.
 //!
@@ -14,70 +14,70 @@
 //! - `styles`: a style sheet, if it needs one, and its line in `index.css`
 
 pub mod branches;
+pub mod cluster_export;
 pub mod console;
 pub mod embed;
 pub mod help;
+pub mod image_export;
 pub mod incident;
 pub mod inspector;
 pub mod knowledge;
 pub mod lesson;
 pub mod log;
-pub mod picture;
 pub mod planner;
 pub mod playground;
-pub mod proofs;
-pub mod real;
 mod register;
+pub mod request_form;
 pub mod scenarios;
 pub mod search;
-pub mod sentence;
 pub mod sequence;
 pub mod settings;
 pub mod share;
 pub mod stage;
+pub mod status_line;
+pub mod submissions;
 pub mod timeline;
 pub mod vitals;
 pub mod what_if;
-pub mod write;
 
 use super::layout;
-use super::run::{
-    Area, Chunk, Control, Navigation, Request, Run, Tool as _, Tracked, Upkeep, ViewId, ViewRow,
-    requests,
+use super::player::{
+    Cached, Chunk, Dispatch, Lifecycle, Navigation, PageArea, Player, PlayerMessage, Tool as _,
+    ViewId, ViewInfo, impl_dispatch,
 };
 use crate::words::key;
-use register::{is_in, register};
+use register::{is_in_chunk, register_tools};
 use std::cell::RefCell;
 use yew::{Callback, Html};
 
-const INSPECTOR: &str = "#open-inspector, .say-why";
+const INSPECTOR_OPENERS: &str = "#open-inspector, .say-why";
 
-register! {
+register_tools! {
     sidebar {
         // tool   module     its title            its tab           its key, and what the help says of it
         Lesson    lesson     "lesson.face"        "left-lesson";
         Scenarios scenarios  "sidebar.scenarios"  "left-scenarios"  ["l" "sidebar.key"];
         Planner   planner    "sidebar.planner"    "left-planner"    ["q" "planner.key"];
-        Real      real       "sidebar.real"       "left-real"       ["r" "real.key"];
+        ClusterExport      cluster_export       "sidebar.real"       "left-real"       ["r" "real.key"];
         WhatIf    what_if    "sidebar.what-if"    "left-what-if";
         Search    search     "sidebar.search"     "left-search";
     }
     tools {
-        Proofs(proofs)
+        Submissions(submissions)
         Incident(incident)
         Stage(stage)
         Playground(playground)
         Sequence(sequence)
         Knowledge(knowledge)
         Log(log)
-        Write(write)
+        Write(request_form)
         Console(console)
         Timeline(timeline)
         Branches(branches)
         Inspector(inspector)
         Settings(settings)
         Embed(embed)
-        Picture(picture)
+        ImageExport(image_export)
         Share(share)
     }
     views {
@@ -87,70 +87,70 @@ register! {
         /// Messages over time.
         Sequence    Stage     "sequence.title"      ""                ""                  ""
         /// Two rings side by side: of this run, and of the run with other settings.
-        Both        Stage     "what-if.both"        ""                ""                  ""
+        SideBySide  Stage     "what-if.both"        ""                ""                  ""
         /// Four pictures of a stretch of the run.
-        Strip       Stage     "picture.title"       ""                "#stretch-from"     "#share"
+        Storyboard  Stage     "picture.title"       ""                "#stretch-from"     "#share"
         Log         Log       "play.sheet-log"      ""                ""                  "#open-log"
         /// The form that writes and reads.
         Write       Dock      "console.form"        ""                "#key"              ""
         /// The etcdctl console.
         Console     Dock      "console.title"       ""                "#console-line"     ""
         /// What is selected.
-        Selected    Inspector "why.tab.selected"    "tab-selected"    ""                  INSPECTOR
+        Selected    Inspector "why.tab.selected"    "tab-selected"    ""                  INSPECTOR_OPENERS
         /// Answers to questions.
-        Why         Inspector "why.page.title"      "tab-why"         ""                  INSPECTOR
+        Why         Inspector "why.page.title"      "tab-why"         ""                  INSPECTOR_OPENERS
         /// The keys that a member has stored.
-        Keys        Inspector "tab.keys"            "tab-keys"        ""                  INSPECTOR
+        Keys        Inspector "tab.keys"            "tab-keys"        ""                  INSPECTOR_OPENERS
         /// The operations of clients.
-        Operations  Inspector "tab.clients"         "tab-clients"     ""                  INSPECTOR
+        Operations  Inspector "tab.clients"         "tab-clients"     ""                  INSPECTOR_OPENERS
         /// The properties that are checked.
-        Checks      Inspector "tab.checks"          "tab-checks"      ""                  INSPECTOR
+        Checks      Inspector "tab.checks"          "tab-checks"      ""                  INSPECTOR_OPENERS
         /// The cut that is being prepared.
-        Cut         Panel     "stage.cut"           ""                ".cut-panel .chip"  "#cut"
+        Cut         Overlay     "stage.cut"           ""                ".cut-panel .chip"  "#cut"
         /// The settings of another cluster.
-        Settings    Panel     "top.new-cluster"     ""                "#members"          "#new-cluster"
-        Branches    Panel     "time.branches"       ""                ""                  "#branches"
+        Settings    Overlay     "top.new-cluster"     ""                "#members"          "#new-cluster"
+        Branches    Overlay     "time.branches"       ""                ""                  "#branches"
         /// Links and files.
-        Share       Panel     "recording.share"     ""                ""                  "#share"
+        Share       Overlay     "recording.share"     ""                ""                  "#share"
         /// The HTML that embeds the cluster in another page.
-        Embed       Panel     "embed.title"         ""                ""                  "#share"
+        Embed       Overlay     "embed.title"         ""                ""                  "#share"
         /// The keyboard shortcuts.
-        Help        Panel     "top.keys"            ""                ""                  "#help"
+        Help        Overlay     "top.keys"            ""                ""                  "#help"
     }
 }
 
 impl ViewId {
     /// The views that an embedding page can show beside the stage, by their names in an address.
-    pub const EMBEDDED: [(&'static str, ViewId); 4] = [
+    pub const EMBEDDABLE: [(&'static str, ViewId); 4] = [
         ("log", ViewId::Log),
         ("write", ViewId::Write),
         ("console", ViewId::Console),
         ("timeline", ViewId::Branches),
     ];
 
-    pub fn row(self) -> &'static ViewRow {
-        &ROWS[usize::from(self.0)]
+    pub fn info(self) -> &'static ViewInfo {
+        &VIEW_INFOS[usize::from(self.0)]
     }
 
     /// The views of an area, in the order of its tabs.
-    pub fn of(area: Area) -> impl Iterator<Item = ViewId> {
+    pub fn in_area(area: PageArea) -> impl Iterator<Item = ViewId> {
         let all = ViewId::ALL.iter().copied();
-        all.filter(move |view| view.row().area == area)
+        all.filter(move |view| view.info().area == area)
     }
 }
 
 thread_local! {
     /// Leads to the page. There is one in a window, as there is one language.
-    static PAGE: RefCell<Callback<Message>> = RefCell::new(Callback::noop());
+    static DISPATCHER: RefCell<Callback<Message>> = RefCell::new(Callback::noop());
 }
 
 /// Has a page do from now on what people ask for.
-pub fn serve(page: Callback<Message>) {
-    PAGE.set(page);
+pub fn set_dispatcher(callback: Callback<Message>) {
+    DISPATCHER.set(callback);
 }
 
-impl Request for Message {
+impl Dispatch for Message {
     fn callback() -> Callback<Message> {
-        PAGE.with_borrow(Clone::clone)
+        DISPATCHER.with_borrow(Clone::clone)
     }
 }

@@ -1,7 +1,7 @@
 //! Makes everything that follows from the table of the tools.
 
 /// See the table in `mod.rs`.
-macro_rules! register {
+macro_rules! register_tools {
     (
         sidebar { $($tool:ident $own:ident $name:literal $own_tab:literal $([$key:literal $help:literal])?;)* }
         tools { $($variant:ident($module:ident))* }
@@ -9,31 +9,31 @@ macro_rules! register {
     ) => {
         /// The places of the rows.
         #[repr(u8)]
-        enum Place { $($tool,)* $($view,)* }
+        enum ViewIndex { $($tool,)* $($view,)* }
 
         #[expect(non_upper_case_globals, reason = "they are used like the variants of an enum")]
         impl ViewId {
-            $(pub const $tool: ViewId = ViewId(Place::$tool as u8);)*
-            $($(#[$doc])* pub const $view: ViewId = ViewId(Place::$view as u8);)*
+            $(pub const $tool: ViewId = ViewId(ViewIndex::$tool as u8);)*
+            $($(#[$doc])* pub const $view: ViewId = ViewId(ViewIndex::$view as u8);)*
             pub const ALL: &[ViewId] = &[$(ViewId::$tool,)* $(ViewId::$view,)*];
         }
 
-        const ROWS: &[ViewRow] = &[
-            $(ViewRow {
-                area: Area::Sidebar,
+        const VIEW_INFOS: &[ViewInfo] = &[
+            $(ViewInfo {
+                area: PageArea::Sidebar,
                 title: key!($name),
-                tab: $own_tab,
-                focus: "#left [aria-selected=true]",
-                button: "#open-left, #open-left-sheet",
-                key: [$(Some(($key, key!($help))),)? None][0],
+                tab_id: $own_tab,
+                focus_selector: "#left [aria-selected=true]",
+                opener_selector: "#open-left, #open-left-sheet",
+                shortcut: [$(Some(($key, key!($help))),)? None][0],
             },)*
-            $(ViewRow {
-                area: Area::$area,
+            $(ViewInfo {
+                area: PageArea::$area,
                 title: key!($title),
-                tab: $tab,
-                focus: $focus,
-                button: $button,
-                key: None,
+                tab_id: $tab,
+                focus_selector: $focus,
+                opener_selector: $button,
+                shortcut: None,
             },)*
         ];
 
@@ -41,16 +41,16 @@ macro_rules! register {
         #[derive(Clone, PartialEq, Debug)]
         pub enum Message {
             Navigate(Navigation),
-            Control(Control),
+            Player(PlayerMessage),
             Layout(layout::Message),
             $($tool($own::Message),)*
             $($variant($module::Message),)*
         }
 
-        requests! {
+        impl_dispatch! {
             Message {
                 Navigate(Navigation),
-                Control(Control),
+                Player(PlayerMessage),
                 Layout(layout::Message),
                 $($tool($own::Message),)*
                 $($variant($module::Message),)*
@@ -59,8 +59,8 @@ macro_rules! register {
 
         #[derive(Default)]
         pub struct Tools {
-            $(pub $own: Tracked<$own::State>,)*
-            $(pub $module: Tracked<$module::State>,)*
+            $(pub $own: Cached<$own::State>,)*
+            $(pub $module: Cached<$module::State>,)*
         }
 
         impl Message {
@@ -77,26 +77,26 @@ macro_rules! register {
         /// Each function is for the tools of one chunk, whose number is `C`. So it is compiled without the code of the others.
         impl Tools {
             /// Has a tool do what a message asks for. Returns the message if it is for none of them.
-            pub fn update<const C: u8>(&mut self, message: Message, run: &mut Run) -> Option<Message> {
+            pub fn update<const C: u8>(&mut self, message: Message, player: &mut Player) -> Option<Message> {
                 match message {
-                    $(Message::$tool(message) if is_in!($own, C) => self.$own.update(message, run),)*
-                    $(Message::$variant(message) if is_in!($module, C) => self.$module.update(message, run),)*
+                    $(Message::$tool(message) if is_in_chunk!($own, C) => self.$own.update(message, player),)*
+                    $(Message::$variant(message) if is_in_chunk!($module, C) => self.$module.update(message, player),)*
                     other => return Some(other),
                 }
                 None
             }
 
-            pub fn keep_up<const C: u8>(&mut self, upkeep: Upkeep) {
-                $(if is_in!($own, C) { self.$own.keep_up(upkeep) })*
-                $(if is_in!($module, C) { self.$module.keep_up(upkeep) })*
+            pub fn apply_lifecycle<const C: u8>(&mut self, event: Lifecycle) {
+                $(if is_in_chunk!($own, C) { self.$own.apply(event) })*
+                $(if is_in_chunk!($module, C) { self.$module.apply(event) })*
             }
 
             /// The message that continues the background work, and the pause before it in milliseconds.
-            pub fn background<const C: u8>(&self) -> Option<(Message, u32)> {
-                $(if is_in!($own, C) && let Some((message, ms)) = self.$own.background() {
+            pub fn background_work<const C: u8>(&self) -> Option<(Message, u32)> {
+                $(if is_in_chunk!($own, C) && let Some((message, ms)) = self.$own.background_work() {
                     return Some((message.into(), ms));
                 })*
-                $(if is_in!($module, C) && let Some((message, ms)) = self.$module.background() {
+                $(if is_in_chunk!($module, C) && let Some((message, ms)) = self.$module.background_work() {
                     return Some((message.into(), ms));
                 })*
                 None
@@ -105,17 +105,17 @@ macro_rules! register {
 
         impl Tools {
             /// Draws a tool of the sidebar.
-            pub fn sidebar(&self, view: ViewId, run: &Run) -> Html {
+            pub fn view_sidebar(&self, view: ViewId, player: &Player) -> Html {
                 match view {
-                    $(ViewId::$tool => self.$own.view(run),)*
+                    $(ViewId::$tool => self.$own.view(player),)*
                     _ => Html::default(),
                 }
             }
 
             /// Whether a tool of the sidebar has anything to show.
-            pub fn is_begun(&self, view: ViewId) -> bool {
+            pub fn has_content(&self, view: ViewId) -> bool {
                 match view {
-                    $(ViewId::$tool => self.$own.is_begun(),)*
+                    $(ViewId::$tool => self.$own.has_content(),)*
                     _ => false,
                 }
             }
@@ -124,9 +124,9 @@ macro_rules! register {
 }
 
 /// Whether a tool is in the chunk with this number. The compiler knows the answer.
-macro_rules! is_in {
+macro_rules! is_in_chunk {
     ($module:ident, $chunk:ident) => {
         (const { $module::State::CHUNK as u8 == $chunk })
     };
 }
-pub(super) use {is_in, register};
+pub(super) use {is_in_chunk, register_tools};

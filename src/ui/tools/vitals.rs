@@ -1,66 +1,66 @@
 //! The few numbers that sum up the state of the cluster, in the top bar.
 
-use crate::ui::elements::{click, define, term_style};
-use crate::ui::pace::{Memo, Shared, memo};
-use crate::ui::run::{Navigation, Run, ViewId};
+use crate::ui::components::{on_click, term_button, term_style};
+use crate::ui::player::{Navigation, Player, ViewId};
+use crate::ui::scheduler::{Memo, Shared, memo};
 use crate::view::{Names, Vitals, WriteAvailability, names::duration};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
-pub fn view(run: &Run) -> Html {
-    memo(Shown {
-        vitals: run.side_frame.vitals.clone(),
-        names: run.side_frame.names.clone(),
+pub fn view(player: &Player) -> Html {
+    memo(VitalsProps {
+        vitals: player.panel_frame.vitals.clone(),
+        names: player.panel_frame.names.clone(),
     })
 }
 
 #[derive(PartialEq)]
-struct Shown {
+struct VitalsProps {
     vitals: Shared<Vitals>,
     names: Shared<Names>,
 }
 
-fn vital(name: Html, key: &'static str, value: String) -> Html {
+fn render_stat(name: Html, key: &'static str, value: String) -> Html {
     html! { <div class={classes!("vital", format!("vital-{key}"))}>{name}<b data-vital={key}>{value}</b></div> }
 }
 
 /// Renders the availability for writes, and the number of further failures that the cluster tolerates.
-fn writes(vitals: &Vitals) -> Html {
-    let (class, told) = match vitals.writes {
+fn render_availability(vitals: &Vitals) -> Html {
+    let (class, text) = match vitals.writes {
         WriteAvailability::Possible => ("vital available", tr!("vital.available").to_owned()),
         WriteAvailability::Starting => ("vital", tr!("vital.writes-starting").to_owned()),
         WriteAvailability::NoneFor(us) => {
             ("vital warn", tr!("vital.unavailable", time = duration(us)))
         }
     };
-    let can_lose = vitals
+    let tolerance = vitals
         .fault_tolerance()
         .filter(|_| vitals.writes == WriteAvailability::Possible);
     html! {
         <>
-            <div {class} title={tr!("vital.availability")}><b data-vital="writes">{told}</b></div>
-            if let Some(more) = can_lose {
-                {vital(define(key!("word.quorum"), tr!("vital.can-lose")), "can-lose", tr!("vital.more", n = more))}
+            <div {class} title={tr!("vital.availability")}><b data-vital="writes">{text}</b></div>
+            if let Some(more) = tolerance {
+                {render_stat(term_button(key!("word.quorum"), tr!("vital.can-lose")), "can-lose", tr!("vital.more", n = more))}
             }
         </>
     }
 }
 
-impl Memo for Shown {
+impl Memo for VitalsProps {
     fn view(&self) -> Html {
         let vitals: &Vitals = &self.vitals;
         let leader = vitals.leader.map(|id| self.names.member(id));
         // Only members that run tell these numbers.
-        let told = |number: u64| match vitals.reachable {
+        let display = |number: u64| match vitals.reachable {
             0 => "–".to_owned(),
             _ => number.to_string(),
         };
         html! {
             <section class="vitals" aria-label={tr!("top.vitals")} style={term_style(vitals.term)} data-leader={leader}>
-                if vitals.violated { {violation()} }
-                {writes(vitals)}
-                {vital(define(key!("word.term"), tr!("vital.term")), "term", told(vitals.term.0))}
-                {vital(define(key!("word.revision"), tr!("vital.revision")), "revision", told(vitals.revision))}
+                if vitals.violated { {render_violation()} }
+                {render_availability(vitals)}
+                {render_stat(term_button(key!("word.term"), tr!("vital.term")), "term", display(vitals.term.0))}
+                {render_stat(term_button(key!("word.revision"), tr!("vital.revision")), "revision", display(vitals.revision))}
                 if !vitals.modified.is_empty() {
                     <div class="vital warn" title={vitals.modified.join(", ")}>
                         <span>{tr!("vital.modified")}</span>
@@ -73,9 +73,9 @@ impl Memo for Shown {
 }
 
 /// Renders the notice that a safety property is violated. A click shows all properties.
-fn violation() -> Html {
+fn render_violation() -> Html {
     html! {
-        <button type="button" class="vital violated" title={tr!("vital.checks")} onclick={click(Navigation::Open(ViewId::Checks))}>
+        <button type="button" class="vital violated" title={tr!("vital.checks")} onclick={on_click(Navigation::Open(ViewId::Checks))}>
             <b data-vital="violated">{"✕ "}{tr!("vital.violated")}</b>
             <span class="visually-hidden">{", "}{tr!("vital.checks")}</span>
         </button>

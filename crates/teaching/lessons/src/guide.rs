@@ -236,7 +236,7 @@ impl Guide {
     }
 
     /// The run with which the learner has done the task of this step, up to where it was done: for a
-    /// [proof](super::Proof).
+    /// [proof](super::Submission).
     pub fn solved_run(&self) -> Option<&Recording> {
         self.solved_run.as_ref()
     }

@@ -2,143 +2,157 @@
 
 use super::*;
 use crate::cluster::Action;
-use crate::ui::run::Effect;
+use crate::ui::player::Effect;
 use crate::ui::tools::what_if;
 
 /// A run of three members, beside the one with a network that is five times as slow.
-fn both() -> Page {
-    let mut page = page(3);
+fn side_by_side_page() -> Page {
+    let mut page = new_page(3);
     page.advance(1_000_000);
-    let mut others = page.run.session.options().clone();
-    others.network.latency_us *= 5;
-    let seed = page.run.session.seed();
-    page.run.ask(Effect::Compare(Box::new(others), seed));
-    page.carry_out();
-    play(&mut page);
-    page.send(what_if::Message::Both);
+    let mut options = page.player.session.options().clone();
+    options.network.latency_us *= 5;
+    let seed = page.player.session.seed();
+    page.player
+        .emit(Effect::CompareWith(Box::new(options), seed));
+    page.apply_effects();
+    finish_tasks(&mut page);
+    page.send(what_if::Message::ShowSideBySide);
     page
 }
 
 /// Finishes all background work.
-fn play(page: &mut Page) {
-    while let Some((next, _)) = page.background() {
+fn finish_tasks(page: &mut Page) {
+    while let Some((next, _)) = page.background_work() {
         page.update(next);
     }
 }
 
-fn other(page: &Page) -> &Session {
-    &page.tools.what_if.other().expect("it is watched").session
+fn other_session(page: &Page) -> &Session {
+    &page
+        .tools
+        .what_if
+        .variant_player()
+        .expect("it is watched")
+        .session
 }
 
 #[test]
-fn the_focus_goes_to_the_comparison_that_somebody_has_begun() {
-    let mut page = page(3);
-    let others = Box::new(page.run.session.options().clone());
-    page.run.ask(Effect::Compare(others, 8));
-    page.carry_out();
-    assert_eq!(page.focused(), Some(ViewId::WhatIf.row().focus));
+fn starting_a_comparison_moves_the_focus_to_it() {
+    let mut page = new_page(3);
+    let options = Box::new(page.player.session.options().clone());
+    page.player.emit(Effect::CompareWith(options, 8));
+    page.apply_effects();
+    assert_eq!(
+        page.focus_selector(),
+        Some(ViewId::WhatIf.info().focus_selector)
+    );
 }
 
 #[test]
-fn both_runs_have_one_playhead() {
-    let mut page = both();
-    assert_eq!(page.layout.stage, ViewId::Both);
+fn both_runs_share_one_playhead() {
+    let mut page = side_by_side_page();
+    assert_eq!(page.layout.stage, ViewId::SideBySide);
     for _ in 0..5 {
         page.frame_after(400_000);
-        assert_eq!(other(&page).now(), page.run.session.now());
+        assert_eq!(other_session(&page).now(), page.player.session.now());
     }
-    page.send(Time::Start);
-    assert_eq!(other(&page).now(), page.run.session.now());
-    assert_eq!(page.run.session.steps(), 0);
+    page.send(Time::SeekToStart);
+    assert_eq!(other_session(&page).now(), page.player.session.now());
+    assert_eq!(page.player.session.steps(), 0);
 }
 
 #[test]
-fn what_is_done_in_the_run_is_done_in_the_other_one() {
-    let mut page = both();
-    let leader = page.run.session.world().leader().unwrap().id();
-    page.run.playback.playing = false;
-    page.send(Control::Switch(Command::Crash, leader));
-    play(&mut page);
-    let actions = other(&page).recording().actions;
+fn actions_are_mirrored_in_the_other_run() {
+    let mut page = side_by_side_page();
+    let leader = page.player.session.world().leader().unwrap().id();
+    page.player.playback.is_playing = false;
+    page.send(PlayerMessage::ToggleFault(Command::Crash, leader));
+    finish_tasks(&mut page);
+    let actions = other_session(&page).recording().actions;
     assert!(
         matches!(actions[..], [ref only] if matches!(only.action, Action::Crash { .. })),
         "{actions:?}"
     );
-    assert_eq!(other(&page).now(), page.run.session.now());
+    assert_eq!(other_session(&page).now(), page.player.session.now());
 }
 
 #[test]
-fn nobody_does_anything_in_the_other_run_alone_and_it_leaves_with_its_run() {
-    let mut page = both();
+fn other_run_is_read_only_and_closes_with_the_main_run() {
+    let mut page = side_by_side_page();
     assert!(
         !page
             .tools
             .what_if
-            .other()
+            .variant_player()
             .unwrap()
-            .allowed
+            .permissions
             .permits_action(&Action::Heal)
     );
     let next = Session::new(WorldOptions::with_members(3), 9).unwrap();
-    page.run.ask(Effect::Adopt(Box::new(next), true));
-    page.carry_out();
-    assert!(page.tools.what_if.other().is_none());
+    page.player
+        .emit(Effect::ReplaceSession(Box::new(next), true));
+    page.apply_effects();
+    assert!(page.tools.what_if.variant_player().is_none());
 }
 
 #[test]
-fn both_runs_speak_the_language_of_the_page() {
-    let mut page = both();
-    page.run.playback.playing = false;
-    let words = |page: &Page| {
-        let other = page.tools.what_if.other().expect("it is watched");
+fn other_run_follows_the_ui_language() {
+    let mut page = side_by_side_page();
+    page.player.playback.is_playing = false;
+    let status_text = |page: &Page| {
+        let other = page.tools.what_if.variant_player().expect("it is watched");
         other.frame.names.plain_text(&other.frame.sentence)
     };
-    let english = words(&page);
-    page.send(layout::Message::Speak(Language::Portuguese));
-    let portuguese = words(&page);
-    page.send(layout::Message::Speak(Language::English));
+    let english = status_text(&page);
+    page.send(layout::Message::SetLanguage(Language::Portuguese));
+    let portuguese = status_text(&page);
+    page.send(layout::Message::SetLanguage(Language::English));
     assert_ne!(portuguese, english);
-    assert_eq!(words(&page), english);
+    assert_eq!(status_text(&page), english);
 }
 
 #[test]
 fn watching_the_other_run_keeps_the_comparison_and_offers_the_way_back() {
-    let mut page = both();
+    let mut page = side_by_side_page();
     let (options, position) = (
-        page.run.session.options().clone(),
-        page.run.session.position(),
+        page.player.session.options().clone(),
+        page.player.session.position(),
     );
-    page.send(what_if::Message::Watch);
-    assert_ne!(*page.run.session.options(), options);
-    assert!(page.drawn().has(".what-if table"));
+    page.send(what_if::Message::OpenVariant);
+    assert_ne!(*page.player.session.options(), options);
+    assert!(page.dom().has(".what-if table"));
     assert!(
         page.text("[data-testid=what-if-away]")
             .contains("Back to your run")
     );
-    page.send(what_if::Message::Back);
+    page.send(what_if::Message::ReturnToOriginal);
     assert_eq!(
-        (page.run.session.options(), page.run.session.position()),
+        (
+            page.player.session.options(),
+            page.player.session.position()
+        ),
         (&options, position)
     );
-    assert!(page.drawn().has(".what-if table") && !page.drawn().has("[data-testid=what-if-away]"));
+    assert!(page.dom().has(".what-if table") && !page.dom().has("[data-testid=what-if-away]"));
     // Any other run ends the comparison.
-    page.send(what_if::Message::Watch);
+    page.send(what_if::Message::OpenVariant);
     let next = Session::new(WorldOptions::with_members(3), 9).unwrap();
-    page.run.ask(Effect::Adopt(Box::new(next), false));
-    page.carry_out();
-    assert!(!page.drawn().has(".what-if table"));
+    page.player
+        .emit(Effect::ReplaceSession(Box::new(next), false));
+    page.apply_effects();
+    assert!(!page.dom().has(".what-if table"));
 }
 
 #[test]
 fn columns_of_medians_are_headed_by_the_settings() {
-    let mut page = both();
-    let headings = |page: &Page| page.drawn().texts(".what-if thead th");
+    let mut page = side_by_side_page();
+    let headings = |page: &Page| page.dom().texts(".what-if thead th");
     assert_eq!(headings(&page), ["this run", "other run"]);
     assert_eq!(
         page.text("[data-testid=what-if-safety]"),
         "No run violates a safety property."
     );
-    page.send(what_if::Message::Many);
-    play(&mut page);
+    page.send(what_if::Message::RunManySeeds);
+    finish_tasks(&mut page);
     assert_eq!(headings(&page), ["these settings", "other settings"]);
 }

@@ -1,36 +1,36 @@
 //! The lesson "You are infra3": what a learner sees before a decision, and after it.
 
-use super::lesson::learning;
+use super::lesson::lesson_page;
 use super::*;
 use crate::lessons::StepPhase;
-use crate::ui::pages::{Reported, UrlParameters};
+use crate::ui::pages::{HostSnapshot, UrlParameters};
 use crate::ui::tools::lesson::Message as Learner;
 use crate::words::set_language;
 use std::fs;
 
-const NAME: &str = "you-are-infra3";
+const LESSON: &str = "you-are-infra3";
 
-fn deciding(number: usize) -> Page {
-    let mut page = learning(NAME);
-    page.send(Learner::Step(number - 1));
+fn at_decision(number: usize) -> Page {
+    let mut page = lesson_page(LESSON);
+    page.send(Learner::GoToStep(number - 1));
     page
 }
 
 impl Page {
     /// Decides, and watches to where the run stops.
-    fn decide(&mut self, rightly: bool) {
+    fn decide(&mut self, is_correct: bool) {
         let question = self.tools.lesson.guide().unwrap().question().unwrap();
-        let place = question
+        let index = question
             .choices
             .iter()
-            .position(|it| it.is_right == rightly);
-        self.send(Learner::Answer(place.unwrap()));
-        self.watch(StepPhase::Stopped);
+            .position(|choice| choice.is_right == is_correct);
+        self.send(Learner::Answer(index.unwrap()));
+        self.play_to_phase(StepPhase::Stopped);
     }
 
     /// All of the page, also what only a screen reader finds.
-    pub(super) fn source(&self) -> String {
-        self.drawn().one(".page").html()
+    pub(super) fn html(&self) -> String {
+        self.dom().find(".page").html()
     }
 }
 
@@ -54,61 +54,60 @@ const DECISIONS: [(&str, &str, &[&str]); 8] = [
 ];
 
 #[test]
-fn each_wrong_answer_shows_who_suffers_and_then_the_right_one_leads_on() {
-    let mut page = learning(NAME);
-    for (mail, promise, clients) in DECISIONS {
-        page.watch(StepPhase::Asking);
-        let asked = page.source();
-        assert_eq!(page.text(".mail"), mail);
+fn wrong_decision_shows_its_consequence_and_correct_one_continues() {
+    let mut page = lesson_page(LESSON);
+    for (message, property, clients) in DECISIONS {
+        page.play_to_phase(StepPhase::Asking);
+        let before = page.html();
+        assert_eq!(page.text(".mail"), message);
         page.decide(false);
-        let drawn = page.drawn();
-        let heading = match promise {
+        let dom = page.dom();
+        let heading = match property {
             "" => "No safety violation, but a client gets no response",
             _ => "Safety violation",
         };
         assert_eq!(
             (
-                &drawn.text(".consequence h2")[..],
-                &drawn.texts(".consequence p").concat()[..]
+                &dom.text(".consequence h2")[..],
+                &dom.texts(".consequence p").concat()[..]
             ),
-            (heading, promise)
+            (heading, property)
         );
-        let marks = drawn.attributes(".consequence li", "data-bad").into_iter();
+        let marks = dom.attributes(".consequence li", "data-bad").into_iter();
         let marks = marks.map(|is_bad| if is_bad == "true" { "✕ " } else { "" });
-        let told: Vec<String> = marks
-            .zip(drawn.texts(".consequence li"))
+        let rows: Vec<String> = marks
+            .zip(dom.texts(".consequence li"))
             .map(|(mark, text)| format!("{mark}{text}"))
             .collect();
-        assert_eq!(told, clients);
+        assert_eq!(rows, clients);
         assert!(
-            page.tools.lesson.said.contains(heading),
+            page.tools.lesson.announcement.contains(heading),
             "a screen reader says it"
         );
         assert_eq!(
             (
-                drawn.all(".stage .member").len(),
-                drawn.all(".logrow[data-member]").len()
+                dom.find_all(".stage .member").len(),
+                dom.find_all(".logrow[data-member]").len()
             ),
             (5, 5)
         );
-        assert_eq!(drawn.text(".member-text[data-of='3'] .name"), "you");
-        assert!(!drawn.has("[data-right=true]"), "the answer is not marked");
+        assert_eq!(dom.text(".member-text[data-of='3'] .name"), "you");
+        assert!(!dom.has("[data-right=true]"), "the answer is not marked");
         assert!(
-            drawn
-                .text("[data-testid=sentence]")
+            dom.text("[data-testid=sentence]")
                 .starts_with("Rule disabled in this run: ")
         );
-        assert_eq!(drawn.text("#lesson-next"), "Back to your decision");
+        assert_eq!(dom.text("#lesson-next"), "Back to your decision");
 
         page.send(Learner::Next);
-        assert_eq!(page.source(), asked, "time has gone back");
+        assert_eq!(page.html(), before, "time has gone back");
         page.decide(true);
         assert_eq!(page.text(".consequence h2"), "Rule to remember");
-        assert!(page.run.session.branch_violations().is_empty());
+        assert!(page.player.session.branch_violations().is_empty());
         page.send(Learner::Next);
     }
-    let end = page.drawn();
-    assert_eq!(end.all(".morals tbody tr small").len(), 8);
+    let end = page.dom();
+    assert_eq!(end.find_all(".morals tbody tr small").len(), 8);
     assert!(
         end.text(".morals tbody tr")
             .ends_with("Election Safety: each term has at most one leader.")
@@ -118,8 +117,8 @@ fn each_wrong_answer_shows_who_suffers_and_then_the_right_one_leads_on() {
 #[test]
 fn election_timer_of_a_decision_is_as_short_as_in_other_lessons() {
     for number in 1..=DECISIONS.len() {
-        let has = deciding(number).text(".has");
-        if let Some((_, left)) = has.split_once("Expires in ") {
+        let state = at_decision(number).text(".has");
+        if let Some((_, left)) = state.split_once("Expires in ") {
             let (amount, unit) = left.split_once(char::is_whitespace).unwrap();
             let is_short = unit.starts_with("ms") || amount.parse::<f64>().unwrap() <= 2.0;
             assert!(is_short, "decision {number}: {left}");
@@ -130,60 +129,60 @@ fn election_timer_of_a_decision_is_as_short_as_in_other_lessons() {
 }
 
 #[test]
-fn what_comes_of_a_decision_plays_at_one_speed_and_unmarked_to_its_end() {
-    let mut page = deciding(2);
-    let usual = page.run.playback.speed;
+fn consequence_plays_at_constant_speed_and_is_revealed_at_its_end() {
+    let mut page = at_decision(2);
+    let speed = page.player.playback.speed;
     page.send(Learner::Answer(0));
     while page.tools.lesson.phase() == Some(StepPhase::Playing) {
-        assert_eq!(page.run.playback.speed, usual);
-        assert!(!page.drawn().has(".dead-end, .consequence"));
+        assert_eq!(page.player.playback.speed, speed);
+        assert!(!page.dom().has(".dead-end, .consequence"));
         page.frame_after(300_000);
     }
-    assert!(page.drawn().has(".dead-end"));
+    assert!(page.dom().has(".dead-end"));
 }
 
 #[test]
-fn the_playhead_is_at_the_decision_that_somebody_jumps_to() {
+fn jumping_to_a_decision_moves_the_playhead_to_it() {
     for number in 1..=DECISIONS.len() {
-        let drawn = deciding(number).drawn();
+        let dom = at_decision(number).dom();
         assert_eq!(
-            drawn.attribute(".lesson-line .head", "style"),
-            drawn.attribute(".lesson-line [aria-current]", "style"),
+            dom.attribute(".lesson-line .head", "style"),
+            dom.attribute(".lesson-line [aria-current]", "style"),
             "decision {number}"
         );
     }
 }
 
 #[test]
-fn the_end_tells_only_of_the_rules_that_the_learner_has_broken() {
-    let mut page = deciding(2);
+fn summary_flags_only_the_rules_that_the_student_violated() {
+    let mut page = at_decision(2);
     page.decide(false);
-    page.send(Learner::Step(8));
-    let tried = page.drawn().texts(".morals tr:has(small) .nth");
+    page.send(Learner::GoToStep(8));
+    let tried = page.dom().texts(".morals tr:has(small) .nth");
     assert_eq!(tried, ["2"]);
 }
 
 /// In these runs the others do something else. No message tells infra3.
 #[test]
-fn nothing_on_the_page_depends_on_what_infra3_cannot_know() {
-    let text = fs::read_to_string(format!("lessons/{NAME}/en.md")).unwrap();
-    let shown = |text: &str, step: usize| {
-        let mut page = page(5);
-        page.send(Learner::File(Ok(text.to_owned())));
+fn page_is_independent_of_what_infra3_cannot_know() {
+    let text = fs::read_to_string(format!("lessons/{LESSON}/en.md")).unwrap();
+    let snapshot = |text: &str, step: usize| {
+        let mut page = new_page(5);
+        page.send(Learner::FileLoaded(Ok(text.to_owned())));
         page.send(Learner::ToggleScript);
-        page.send(Learner::Step(step));
+        page.send(Learner::GoToStep(step));
         assert!(
-            page.drawn().has(".knows .me"),
+            page.dom().has(".knows .me"),
             "{:?}",
-            page.tools.lesson.trouble()
+            page.tools.lesson.error()
         );
         (
-            page.source(),
-            page.run
+            page.html(),
+            page.player
                 .frame
                 .members
                 .iter()
-                .map(|it| it.role)
+                .map(|member| member.role)
                 .collect::<Vec<_>>(),
         )
     };
@@ -211,16 +210,19 @@ fn nothing_on_the_page_depends_on_what_infra3_cannot_know() {
             "crash infra1 infra4 infra5\nwait 1.05s\n",
         ),
     ] {
-        let (one, other) = (shown(&text, step), shown(&text.replace(from, to), step));
-        assert_ne!(one.1, other.1, "the others differ");
-        assert_eq!(one.0, other.0, "step {step}");
+        let (base, other) = (
+            snapshot(&text, step),
+            snapshot(&text.replace(from, to), step),
+        );
+        assert_ne!(base.1, other.1, "the others differ");
+        assert_eq!(base.0, other.0, "step {step}");
     }
 }
 
 #[test]
-fn while_the_learner_decides_neither_time_nor_a_key_changes_the_page() {
-    let mut page = deciding(5);
-    let asked = page.source();
+fn page_ignores_time_and_keys_during_a_decision() {
+    let mut page = at_decision(5);
+    let before = page.html();
     let keys = [
         " ",
         "ArrowRight",
@@ -242,75 +244,75 @@ fn while_the_learner_decides_neither_time_nor_a_key_changes_the_page() {
         "l",
     ];
     for key in keys {
-        page.press(&[key]);
+        page.press_keys(&[key]);
         page.frame_after(3_000_000);
-        assert_eq!(page.source(), asked, "{key}");
+        assert_eq!(page.html(), before, "{key}");
     }
     page.url_parameters = Some(UrlParameters {
-        play: Some(true),
+        autoplay: Some(true),
         ..UrlParameters::default()
     });
     page.apply_url_parameters();
     page.frame_after(3_000_000);
-    assert_eq!(page.source(), asked);
-    page.press(&["?"]);
-    assert!(page.drawn().has("dialog"));
+    assert_eq!(page.html(), before);
+    page.press_keys(&["?"]);
+    assert!(page.dom().has("dialog"));
 }
 
 #[test]
-fn in_the_workbench_the_learner_is_still_infra3_and_the_next_decision_leaves_it() {
-    let mut page = deciding(5);
-    page.send(layout::Message::ShowLesson(false));
+fn workbench_keeps_the_member_view_and_next_returns_to_the_lesson() {
+    let mut page = at_decision(5);
+    page.send(layout::Message::SetLessonOnly(false));
     assert_eq!(page.text("#know-who [selected]"), "You are infra3");
     assert_eq!(page.text(".mail"), DECISIONS[4].0);
-    page.send(Navigation::Be);
-    assert_eq!(page.drawn().all(".stage .member").len(), 5);
+    page.send(Navigation::ToggleMemberView);
+    assert_eq!(page.dom().find_all(".stage .member").len(), 5);
     page.send(Learner::Next);
     assert_eq!(
-        (page.kind.name(), &page.text(".mail")[..]),
+        (page.route.name(), &page.text(".mail")[..]),
         ("lesson", DECISIONS[5].0)
     );
 }
 
 #[test]
-fn the_tools_forget_the_run_of_the_step_before() {
-    let mut page = deciding(1);
+fn changing_the_step_resets_the_tools() {
+    let mut page = at_decision(1);
     page.decide(false);
     page.send(Navigation::Select(CommandTarget::Member(NodeId(2)), false));
-    let number = page.run.number;
-    assert!(page.tools.stage.bar && page.drawn().has(".dead-end"));
-    page.send(Learner::Step(1));
-    assert!(page.run.number > number && !page.tools.stage.bar);
-    assert!(!page.drawn().has(".dead-end"));
+    let number = page.player.generation;
+    assert!(page.tools.stage.is_bar_open && page.dom().has(".dead-end"));
+    page.send(Learner::GoToStep(1));
+    assert!(page.player.generation > number && !page.tools.stage.is_bar_open);
+    assert!(!page.dom().has(".dead-end"));
 }
 
 #[test]
-fn a_run_in_which_the_learner_has_acted_can_be_restored() {
-    let mut page = deciding(4);
-    let before = page.tools.share.before().cloned();
+fn run_changed_by_the_student_can_be_restored() {
+    let mut page = at_decision(4);
+    let before = page.tools.share.previous_run().cloned();
     page.decide(false);
     page.send(Learner::Next);
     assert_eq!(
-        page.tools.share.before(),
+        page.tools.share.previous_run(),
         before.as_ref(),
         "nobody has acted"
     );
     page.decide(false);
-    page.press(&["1", "c"]);
-    let explored = page.run.session.save().to_base64url();
-    page.send(Learner::Step(5));
+    page.press_keys(&["1", "c"]);
+    let explored = page.player.session.save().to_base64url();
+    page.send(Learner::GoToStep(5));
     assert_eq!(
-        page.tools.share.before().map(|code| &code[..]),
+        page.tools.share.previous_run().map(|code| &code[..]),
         Some(&explored[..])
     );
 }
 
 #[test]
-fn another_language_keeps_what_has_come_of_the_answer() {
-    let mut page = deciding(3);
+fn language_change_keeps_the_consequence() {
+    let mut page = at_decision(3);
     page.decide(false);
-    page.send(layout::Message::Speak(Language::Portuguese));
-    page.load();
+    page.send(layout::Message::SetLanguage(Language::Portuguese));
+    page.fetch_files();
     let outcome = page.text(".consequence");
     set_language(Language::English);
     assert!(
@@ -320,17 +322,19 @@ fn another_language_keeps_what_has_come_of_the_answer() {
 }
 
 #[test]
-fn a_page_around_the_lesson_hears_of_both_answers() {
-    let mut page = deciding(1);
+fn host_page_receives_events_for_wrong_and_correct_answers() {
+    let mut page = at_decision(1);
     let mut answers = Vec::new();
-    for rightly in [false, true] {
-        let before = Reported::of(&page);
-        page.decide(rightly);
-        let events = before.until(&Reported::of(&page)).into_iter();
+    for is_correct in [false, true] {
+        let before = HostSnapshot::capture(&page);
+        page.decide(is_correct);
+        let events = before
+            .diff_events(&HostSnapshot::capture(&page))
+            .into_iter();
         answers.extend(
             events
                 .filter(|(name, _)| *name == "answer")
-                .map(|(_, it)| it["right"] == true),
+                .map(|(_, data)| data["right"] == true),
         );
         page.send(Learner::Next);
     }
@@ -338,30 +342,30 @@ fn a_page_around_the_lesson_hears_of_both_answers() {
 }
 
 #[test]
-fn two_leaders_of_one_term_are_both_called_so_and_their_logs_do_not_agree() {
-    let mut page = deciding(1);
+fn two_leaders_in_one_term_are_both_labelled_and_their_logs_diverge() {
+    let mut page = at_decision(1);
     page.decide(false);
-    let notes = page.drawn().texts(".member-text[data-role=leader] .note");
-    let roles: Vec<_> = notes.iter().map(|it| it.split(" · ").next()).collect();
+    let notes = page.dom().texts(".member-text[data-role=leader] .note");
+    let roles: Vec<_> = notes.iter().map(|note| note.split(" · ").next()).collect();
     assert_eq!(roles, [Some("leader"); 2]);
-    let sentence = page.run.sentence();
+    let sentence = page.player.status_line_text();
     assert!(sentence.ends_with("It is ahead of 2 members"), "{sentence}");
 }
 
 #[test]
-fn a_skip_that_comes_too_late_skips_neither_what_came_of_an_answer_nor_a_decision() {
-    let mut page = deciding(2);
-    let place = |page: &Page| {
+fn late_skip_does_not_skip_a_consequence_or_a_decision() {
+    let mut page = at_decision(2);
+    let progress = |page: &Page| {
         let guide = page.tools.lesson.guide().unwrap();
         (guide.step_index() + 1, guide.phase())
     };
     page.send(Learner::Answer(1));
     for _ in 0..2 {
         page.send(Learner::Skip);
-        assert_eq!(place(&page), (2, StepPhase::Stopped));
+        assert_eq!(progress(&page), (2, StepPhase::Stopped));
     }
     page.send(Learner::Next);
-    page.watch(StepPhase::Asking);
+    page.play_to_phase(StepPhase::Asking);
     page.send(Learner::Skip);
-    assert_eq!(place(&page), (3, StepPhase::Asking));
+    assert_eq!(progress(&page), (3, StepPhase::Asking));
 }

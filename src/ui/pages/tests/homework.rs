@@ -2,12 +2,12 @@
 
 use super::*;
 use crate::lessons::{Homework, Lesson as Parsed, check_file};
-use crate::ui::tools::lesson::{self, Edit};
-use crate::ui::tools::proofs;
+use crate::ui::tools::lesson::{self, FormMessage};
+use crate::ui::tools::submissions;
 use crate::words::set_language;
 
 /// The homework of the manual.
-fn text() -> &'static str {
+fn homework_text() -> &'static str {
     let manual = include_str!("../../../../docs/homework.md");
     manual
         .split("````")
@@ -17,45 +17,48 @@ fn text() -> &'static str {
 }
 
 /// The page of a student who has opened it from the server.
-fn student() -> Page {
-    let mut page = page(5);
+fn student_page() -> Page {
+    let mut page = new_page(5);
     page.send(lesson::Message::Open("mine.md".to_owned()));
     page.send(lesson::Message::Loaded(
         "mine.md".to_owned(),
-        Ok(text().to_owned()),
+        Ok(homework_text().to_owned()),
     ));
     page
 }
 
 /// Lets the lesson play until it shows this.
 fn play_until(page: &mut Page, selector: &str) {
-    let is_there = (0..200).any(|_| {
+    let is_shown = (0..200).any(|_| {
         page.frame_after(200_000);
-        page.drawn().has(selector)
+        page.dom().has(selector)
     });
-    assert!(is_there, "{selector}");
+    assert!(is_shown, "{selector}");
 }
 
 fn isolate_the_leader(page: &mut Page) {
-    page.send(lesson::Message::Step(1));
-    let leader = page.run.session.world().leader().unwrap().id();
-    page.send(stage::Message::CutOff(vec![leader]));
+    page.send(lesson::Message::GoToStep(1));
+    let leader = page.player.session.world().leader().unwrap().id();
+    page.send(stage::Message::Isolate(vec![leader]));
     play_until(page, ".goal[data-reached=true]");
 }
 
-fn link(page: &mut Page) -> String {
-    page.send(lesson::Message::Proof(Edit::Copy));
-    page.tools.lesson.proof().unwrap()
+fn submission_link(page: &mut Page) -> String {
+    page.send(lesson::Message::Submission(FormMessage::CopyLink));
+    page.tools.lesson.submission_link().unwrap()
 }
 
 #[test]
-fn the_homework_of_the_manual_has_no_flaw() {
-    assert_eq!(check_file(&Parsed::parse(text()).unwrap(), text()), []);
+fn example_homework_passes_lint() {
+    assert_eq!(
+        check_file(&Parsed::parse(homework_text()).unwrap(), homework_text()),
+        []
+    );
 }
 
 #[test]
 fn script_hides_the_solution_until_the_task_is_done() {
-    let mut page = student();
+    let mut page = student_page();
     page.send(lesson::Message::ToggleScript);
     let script = page.text(".lesson-script");
     assert!(
@@ -63,47 +66,49 @@ fn script_hides_the_solution_until_the_task_is_done() {
         "{script}"
     );
     // The script stays open from step to step.
-    page.send(lesson::Message::Step(1));
+    page.send(lesson::Message::GoToStep(1));
     assert_eq!(
         page.text(".lesson-script"),
         "# The solution appears here once you complete the task."
     );
     isolate_the_leader(&mut page);
     assert!(page.text(".lesson-script").contains("isolate old"));
-    page.send(lesson::Message::Step(2));
+    page.send(lesson::Message::GoToStep(2));
     assert!(!page.text(".lesson-script").contains("heal"));
 }
 
 #[test]
-fn two_leaders_are_certain_whenever_a_student_acts() {
-    for waits_ms in (0..40_000).step_by(1_700) {
-        let mut page = student();
-        page.send(lesson::Message::Step(1));
-        page.run.session.advance(waits_ms * 1_000);
-        let leader = page.run.session.world().leader().unwrap().id();
-        page.send(stage::Message::CutOff(vec![leader]));
-        page.run.session.advance(20_000_000);
+fn isolating_the_leader_at_any_time_yields_two_leaders() {
+    for delay_ms in (0..40_000).step_by(1_700) {
+        let mut page = student_page();
+        page.send(lesson::Message::GoToStep(1));
+        page.player.session.advance(delay_ms * 1_000);
+        let leader = page.player.session.world().leader().unwrap().id();
+        page.send(stage::Message::Isolate(vec![leader]));
+        page.player.session.advance(20_000_000);
         page.refresh();
         assert_eq!(
-            page.drawn().all(".stage .member[data-role=leader]").len(),
+            page.dom()
+                .find_all(".stage .member[data-role=leader]")
+                .len(),
             2,
-            "{waits_ms}"
+            "{delay_ms}"
         );
     }
 }
 
 #[test]
-fn a_task_that_the_lesson_has_shown_proves_nothing_but_can_be_explained() {
-    let mut page = student();
-    page.send(lesson::Message::Step(1));
-    page.send(lesson::Message::ShowMe);
+fn task_solved_by_show_me_submits_only_the_explanation() {
+    let mut page = student_page();
+    page.send(lesson::Message::GoToStep(1));
+    page.send(lesson::Message::ShowSolution);
     play_until(&mut page, ".explain");
-    assert!(!page.drawn().has("#my-proof"));
-    page.send(lesson::Message::Proof(Edit::Explain(
+    assert!(!page.dom().has("#my-proof"));
+    page.send(lesson::Message::Submission(FormMessage::SetExplanation(
         Some(1),
         "Because.".to_owned(),
     )));
-    let homework = Homework::from_link(&link(&mut page)).unwrap();
+    let homework = Homework::from_link(&submission_link(&mut page)).unwrap();
     assert_eq!(
         (homework.runs.len(), homework.explanation(Some(1))),
         (0, Some("Because."))
@@ -111,16 +116,18 @@ fn a_task_that_the_lesson_has_shown_proves_nothing_but_can_be_explained() {
 }
 
 #[test]
-fn the_next_lesson_has_the_name_and_nothing_else() {
-    let mut page = student();
-    page.send(lesson::Message::Proof(Edit::By("Ana".to_owned())));
+fn next_lesson_keeps_only_the_students_name() {
+    let mut page = student_page();
+    page.send(lesson::Message::Submission(FormMessage::SetName(
+        "Ana".to_owned(),
+    )));
     isolate_the_leader(&mut page);
     page.send(lesson::Message::Open("next.md".to_owned()));
     page.send(lesson::Message::Loaded(
         "next.md".to_owned(),
-        Ok(text().to_owned()),
+        Ok(homework_text().to_owned()),
     ));
-    let homework = Homework::from_link(&link(&mut page)).unwrap();
+    let homework = Homework::from_link(&submission_link(&mut page)).unwrap();
     assert_eq!(
         (&homework.by[..], &homework.lesson[..], homework.is_empty()),
         ("Ana", "next.md", true)
@@ -128,90 +135,89 @@ fn the_next_lesson_has_the_name_and_nothing_else() {
 }
 
 #[test]
-fn the_form_halfway_does_not_ask_what_comes_later() {
-    let mut page = student();
-    page.send(lesson::Message::Proof(Edit::Show(true)));
-    assert!(page.drawn().has("dialog.proof") && !page.drawn().has("dialog .explain"));
+fn submission_form_omits_questions_of_later_steps() {
+    let mut page = student_page();
+    page.send(lesson::Message::Submission(FormMessage::SetOpen(true)));
+    assert!(page.dom().has("dialog.proof") && !page.dom().has("dialog .explain"));
     isolate_the_leader(&mut page);
-    page.send(lesson::Message::Proof(Edit::Show(true)));
-    assert!(page.drawn().has("dialog .explain"));
+    page.send(lesson::Message::Submission(FormMessage::SetOpen(true)));
+    assert!(page.dom().has("dialog .explain"));
     assert!(
-        page.drawn().text("dialog").contains("lost when you close"),
+        page.dom().text("dialog").contains("lost when you close"),
         "no browser stores it here"
     );
 }
 
 #[test]
-fn the_teacher_gets_the_english_lesson_if_there_is_no_other_and_a_file_is_told_by_its_content() {
-    let mut page = student();
+fn grader_detects_files_by_content_and_falls_back_to_english() {
+    let mut page = student_page();
     isolate_the_leader(&mut page);
-    let link = link(&mut page).replace("mine.md", "mine");
-    let mut teacher = super::page(5);
-    teacher.turn_to(&Proofs);
-    teacher.send(proofs::Message::File(Ok("Name\nAna\n".to_owned())));
+    let link = submission_link(&mut page).replace("mine.md", "mine");
+    let mut teacher = super::new_page(5);
+    teacher.set_route(&SubmissionsRoute);
+    teacher.send(submissions::Message::FileRead(Ok("Name\nAna\n".to_owned())));
     assert!(
         teacher
-            .drawn()
+            .dom()
             .text(".mistakes")
             .starts_with("No submission link")
     );
-    teacher.send(proofs::Message::File(Err("No text.".to_owned())));
-    assert!(teacher.drawn().text(".mistakes").contains("CSV UTF-8"));
+    teacher.send(submissions::Message::FileRead(Err("No text.".to_owned())));
+    assert!(teacher.dom().text(".mistakes").contains("CSV UTF-8"));
     set_language(Language::Portuguese);
-    teacher.send(proofs::Message::File(Ok(format!(
+    teacher.send(submissions::Message::FileRead(Ok(format!(
         "Name,Link\nAna,{link}\n"
     ))));
-    for answer in [Ok("<html>Not found</html>"), Ok(text())] {
-        let asked = teacher.take_effects(|effect| match effect {
-            Effect::Load(address, _) => Some(address.clone()),
+    for response in [Ok("<html>Not found</html>"), Ok(homework_text())] {
+        let urls = teacher.take_effects(|effect| match effect {
+            Effect::Fetch(url, _) => Some(url.clone()),
             _ => None,
         });
-        teacher.send(proofs::Message::Loaded(
-            asked[0].clone(),
-            answer.map(str::to_owned),
+        teacher.send(submissions::Message::LessonLoaded(
+            urls[0].clone(),
+            response.map(str::to_owned),
         ));
     }
-    teacher.send(proofs::Message::GoOn);
-    teacher.send(layout::Message::Speak(Language::English));
+    teacher.send(submissions::Message::GradeBatch);
+    teacher.send(layout::Message::SetLanguage(Language::English));
     assert_eq!(
-        teacher.drawn().text("tbody .unfinished"),
+        teacher.dom().text("tbody .unfinished"),
         "Missing: the task in step 1, the explanation in step 2, the task in step 3."
     );
 }
 
 #[test]
-fn a_printout_stays_while_sizes_change_and_goes_when_somebody_goes_on() {
-    let mut page = page(3);
+fn printout_survives_a_resize_and_closes_on_navigation() {
+    let mut page = new_page(3);
     page.send(layout::Message::Print);
-    page.send(Time::Gesture(Gesture::Size(0.0, 0.0)));
-    assert!(page.drawn().has(".printout"));
+    page.send(Time::Gesture(Gesture::Resize(0.0, 0.0)));
+    assert!(page.dom().has(".printout"));
     page.send(Navigation::Close(ViewId::Share));
-    assert!(!page.drawn().has(".printout"));
+    assert!(!page.dom().has(".printout"));
 }
 
 #[test]
-fn the_handout_has_room_for_the_explanation_and_the_learner_stays_where_they_are() {
-    let mut page = student();
+fn handout_has_space_for_the_explanation_and_printing_keeps_the_step() {
+    let mut page = student_page();
     isolate_the_leader(&mut page);
-    let (position, phase) = (page.run.session.position(), page.tools.lesson.phase());
-    page.print(true);
-    let drawn = page.drawn();
+    let (position, phase) = (page.player.session.position(), page.tools.lesson.phase());
+    page.set_printing(true);
+    let dom = page.dom();
     assert_eq!(
-        drawn.texts(".printout .step h2"),
+        dom.texts(".printout .step h2"),
         ["1. Write", "2. Two leaders", "3. One leader again"]
     );
     assert!(
-        drawn
-            .text(".printout .to-explain")
+        dom.text(".printout .to-explain")
             .starts_with("Only one of the two")
     );
     assert_eq!(
-        drawn.all(".printout .member[data-role=leader]").len(),
+        dom.find_all(".printout .member[data-role=leader]").len(),
         4,
         "two in the last step"
     );
     assert_eq!(
-        (page.run.session.position(), page.tools.lesson.phase()),
+        (page.player.session.position(), page.tools.lesson.phase()),
         (position, phase)
     );
 }

@@ -3,74 +3,78 @@
 use super::*;
 use crate::raft::NodeId;
 use crate::sim::SimTime;
-use crate::ui::browser::{Piece, Reading};
-use crate::ui::pages::Workbench;
+use crate::ui::browser::{AbortHandle, FileEvent};
+use crate::ui::pages::WorkbenchRoute;
 use crate::ui::tools::incident;
 use crate::view::RoleView;
 use crate::view::stage::aria_labels::member_label;
 use crate::view::stage::geometry::Point;
 
-const LOGS: &str = concat!(
+const LOGS_DIR: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
     "/crates/operations/incident/tests/incidents/leader-killed"
 );
 
 /// A page with the logs of three members, above a run in which something was done.
 fn page_with_incident() -> Page {
-    let mut page = page(5);
+    let mut page = new_page(5);
     page.advance(2_000_000);
-    page.send(Control::Switch(Command::Crash, NodeId(2)));
-    read(&mut page, &["infra1", "infra2", "infra3"]);
+    page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(2)));
+    load_logs(&mut page, &["infra1", "infra2", "infra3"]);
     page
 }
 
 /// Reads the logs of these members.
-pub(super) fn read(page: &mut Page, members: &[&str]) {
-    let reading = Reading::default();
-    page.send(incident::Message::Open(reading.clone(), 1));
-    let mut tell = |piece| page.send(incident::Message::Piece(reading.clone(), piece));
+pub(super) fn load_logs(page: &mut Page, members: &[&str]) {
+    let reading = AbortHandle::default();
+    page.send(incident::Message::ReadStarted(reading.clone(), 1));
+    let mut send = |piece| page.send(incident::Message::FileRead(reading.clone(), piece));
     for member in members {
         let name = format!("{member}.log.gz");
-        let bytes = std::fs::read(format!("{LOGS}/{name}")).unwrap();
-        tell(Piece::Begins(name));
-        tell(Piece::Bytes(bytes));
-        tell(Piece::Ends);
+        let bytes = std::fs::read(format!("{LOGS_DIR}/{name}")).unwrap();
+        send(FileEvent::FileStart(name));
+        send(FileEvent::Bytes(bytes));
+        send(FileEvent::FileEnd);
     }
-    tell(Piece::All);
+    send(FileEvent::Finished);
 }
 
-fn now(page: &Page) -> SimTime {
-    page.run.scene().position().time
+fn playhead(page: &Page) -> SimTime {
+    page.player.scene().position().time
 }
 
-fn clock(page: &Page) -> String {
-    page.run.scene().clock(now(page))
+fn clock_text(page: &Page) -> String {
+    page.player.scene().clock(playhead(page))
 }
 
 #[test]
-fn logs_are_shown_at_the_worst_moment_and_the_run_waits() {
+fn incident_opens_at_the_worst_moment_and_leaves_the_run_untouched() {
     let mut page = page_with_incident();
-    let run = page.run.session.position();
-    assert!(clock(&page).ends_with("20:13:20.502"), "{}", clock(&page));
-    assert_eq!(page.run.frame.members.len(), 3);
-    assert_eq!(page.tools.timeline.picture.lanes.len(), 3);
-    let label = member_label(&page.run.frame.members[0], None);
+    let run = page.player.session.position();
+    assert!(
+        clock_text(&page).ends_with("20:13:20.502"),
+        "{}",
+        clock_text(&page)
+    );
+    assert_eq!(page.player.frame.members.len(), 3);
+    assert_eq!(page.tools.timeline.timeline.lanes.len(), 3);
+    let label = member_label(&page.player.frame.members[0], None);
     assert_eq!(label, "infra1, follower in term 2", "nobody knows its data");
-    let sentence = page.run.sentence();
+    let sentence = page.player.status_line_text();
     assert!(sentence.contains("infra3"), "{sentence}");
     // Nothing can be done to it, and what is done is not done to the run either.
-    let edits = page.run.session.edits();
-    page.send(Control::Switch(Command::Crash, NodeId(1)));
+    let edits = page.player.session.edits();
+    page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(1)));
     page.send(Time::Undo);
     page.send(Navigation::Open(ViewId::Write));
     page.send(Navigation::Select(CommandTarget::Member(NodeId(3)), false));
-    assert!(page.run.selection.commands.is_empty());
+    assert!(page.player.selection.commands.is_empty());
     assert_eq!(
-        (page.run.member, page.run.notice.clone()),
+        (page.player.selected_member, page.player.error.clone()),
         (NodeId(3), None)
     );
     assert_eq!(
-        (page.run.session.position(), page.run.session.edits()),
+        (page.player.session.position(), page.player.session.edits()),
         (run, edits)
     );
 }
@@ -78,214 +82,231 @@ fn logs_are_shown_at_the_worst_moment_and_the_run_waits() {
 #[test]
 fn an_incident_plays_to_its_end_and_is_dragged_stepped_and_zoomed() {
     let mut page = page_with_incident();
-    let end = page.run.scene().end().time;
-    page.send(Time::Play);
+    let end = page.player.scene().end().time;
+    page.send(Time::TogglePlay);
     for _ in 0..200 {
         page.frame_after(500_000);
     }
-    assert_eq!((now(&page), page.run.playback.playing), (end, false));
-    page.send(Time::Play);
-    assert!(page.run.playback.playing && now(&page) < end, "once more");
-    page.send(Time::Gesture(Gesture::Size(1_000.0, 80.0)));
-    page.send(Time::Gesture(Gesture::Down(1, Point::default())));
-    let dragged = now(&page);
+    assert_eq!(
+        (playhead(&page), page.player.playback.is_playing),
+        (end, false)
+    );
+    page.send(Time::TogglePlay);
+    assert!(
+        page.player.playback.is_playing && playhead(&page) < end,
+        "once more"
+    );
+    page.send(Time::Gesture(Gesture::Resize(1_000.0, 80.0)));
+    page.send(Time::Gesture(Gesture::PointerDown(1, Point::default())));
+    let dragged = playhead(&page);
     page.frame_after(500_000);
-    assert_eq!(now(&page), dragged, "a finger holds the playhead");
-    page.send(Time::Gesture(Gesture::Cancel(1)));
+    assert_eq!(playhead(&page), dragged, "a finger holds the playhead");
+    page.send(Time::Gesture(Gesture::PointerCancel(1)));
     page.send(Time::Zoom(8));
-    let window = page.tools.timeline.picture.window;
-    assert!(window.span_us < page.run.scene().whole().span_us);
+    let window = page.tools.timeline.timeline.window;
+    assert!(window.span_us < page.player.scene().whole().span_us);
     page.send(Time::Step(StepFilter::Message, true));
-    assert!(now(&page) > dragged && !page.run.playback.playing);
+    assert!(playhead(&page) > dragged && !page.player.playback.is_playing);
     page.send(Time::Faster);
-    assert_eq!(page.run.speed_words().0, "2.5×");
+    assert_eq!(page.player.speed_labels().0, "2.5×");
 }
 
 #[test]
-fn messages_over_time_show_the_whole_finding_and_lead_to_their_times() {
+fn sequence_diagram_shows_the_finding_and_seeks_on_click() {
     let mut page = page_with_incident();
     page.send(Navigation::Open(ViewId::Sequence));
-    page.send(Gesture::Size(1_000.0, 400.0));
-    page.send(Time::Live);
-    let picture = page.tools.sequence.picture.clone().unwrap();
+    page.send(Gesture::Resize(1_000.0, 400.0));
+    page.send(Time::SeekToEnd);
+    let picture = page.tools.sequence.diagram.clone().unwrap();
     let spot = picture.spots.first().expect("votes are in sight").clone();
-    page.send(Gesture::Down(1, spot.from));
-    page.send(Gesture::Up(1, spot.from));
+    page.send(Gesture::PointerDown(1, spot.from));
+    page.send(Gesture::PointerUp(1, spot.from));
     let sent = page.tools.sequence.pane.plot().time_at(spot.from.x);
-    assert_eq!(now(&page), sent);
+    assert_eq!(playhead(&page), sent);
 }
 
 #[test]
-fn members_have_their_names_everywhere_and_the_run_has_its_own_again() {
+fn renaming_a_member_affects_the_incident_but_not_the_run() {
     let mut page = page_with_incident();
-    let before = now(&page);
-    page.send(incident::Message::Call(0, "blue".to_owned()));
-    let names = |page: &Page| page.run.frame.names.members(&[NodeId(1), NodeId(2)]);
+    let before = playhead(&page);
+    page.send(incident::Message::RenameMember(0, "blue".to_owned()));
+    let names = |page: &Page| page.player.frame.names.members(&[NodeId(1), NodeId(2)]);
     assert_eq!(names(&page), "blue, infra2");
-    assert_eq!(page.run.frame.members[0].name, "blue");
-    assert_eq!(now(&page), before);
-    page.send(Time::Play);
-    page.turn_to(&Workbench);
+    assert_eq!(page.player.frame.members[0].name, "blue");
+    assert_eq!(playhead(&page), before);
+    page.send(Time::TogglePlay);
+    page.set_route(&WorkbenchRoute);
     assert_eq!(
-        (names(&page), page.run.playback.playing),
+        (names(&page), page.player.playback.is_playing),
         ("infra1, infra2".to_owned(), false)
     );
-    page.turn_to(&Incident);
+    page.set_route(&IncidentRoute);
     assert_eq!(names(&page), "blue, infra2");
-    page.send(incident::Message::PlayHere);
-    assert!(page.run.incident.is_none());
+    page.send(incident::Message::Simulate);
+    assert!(page.player.incident.is_none());
     assert_eq!(names(&page), "infra1, infra2");
-    page.turn_to(&Incident);
+    page.set_route(&IncidentRoute);
     assert_eq!(
-        (names(&page), now(&page)),
+        (names(&page), playhead(&page)),
         ("blue, infra2".to_owned(), before)
     );
 }
 
 #[test]
-fn a_look_at_an_incident_changes_nothing_in_the_run() {
-    let mut page = page(5);
+fn viewing_an_incident_does_not_change_the_run() {
+    let mut page = new_page(5);
     page.advance(2_000_000);
-    page.send(Control::Switch(Command::Crash, NodeId(2)));
+    page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(2)));
     page.send(Time::Undo);
-    page.send(Time::Speed(Speed::FASTEST));
+    page.send(Time::SetSpeed(Speed::MAX_STEP));
     page.send(Time::Zoom(4));
     page.send(Navigation::Select(CommandTarget::Member(NodeId(5)), false));
     page.send(Navigation::Open(ViewId::Sequence));
     page.send(Navigation::Open(ViewId::Cut));
-    let looks = |page: &Page| {
-        let run = &page.run;
-        let zoom = page.tools.timeline.window(run);
-        let chosen = (run.selection.target, page.layout.stage);
-        (run.playback.speed, run.status.clone(), zoom, chosen)
+    let ui_state = |page: &Page| {
+        let player = &page.player;
+        let zoom = page.tools.timeline.window(player);
+        let chosen = (player.selection.target, page.layout.stage);
+        (player.playback.speed, player.status.clone(), zoom, chosen)
     };
-    let before = looks(&page);
-    read(&mut page, &["infra1"]);
-    let (speed, status, _, chosen) = looks(&page);
+    let before = ui_state(&page);
+    load_logs(&mut page, &["infra1"]);
+    let (speed, status, _, chosen) = ui_state(&page);
     assert_eq!((speed, status), (Speed::default(), None));
     assert_eq!(chosen, (CommandTarget::Member(NodeId(1)), ViewId::Stage));
-    assert_eq!(page.layout.panel, None, "nobody can cut it");
-    assert_eq!(page.playback_of_run().speed, before.0, "that is stored");
+    assert_eq!(page.layout.overlay, None, "nobody can cut it");
+    assert_eq!(page.run_playback().speed, before.0, "that is stored");
     page.send(Time::Slower);
     page.send(Time::Zoom(4));
-    let zoom = looks(&page).2;
-    page.send(Time::Live);
-    page.send(Time::StepChosen(true));
-    assert!(page.run.status.is_some(), "there is no next one");
-    page.send(Time::Play);
-    assert_eq!(page.run.status, None);
+    let zoom = ui_state(&page).2;
+    page.send(Time::SeekToEnd);
+    page.send(Time::StepWithCurrentFilter(true));
+    assert!(page.player.status.is_some(), "there is no next one");
+    page.send(Time::TogglePlay);
+    assert_eq!(page.player.status, None);
     page.send(Navigation::Select(CommandTarget::Member(NodeId(3)), false));
-    page.turn_to(&Workbench);
-    assert_eq!(looks(&page), before);
-    page.send(Time::Play);
+    page.set_route(&WorkbenchRoute);
+    assert_eq!(ui_state(&page), before);
+    page.send(Time::TogglePlay);
     page.frame_after(100_000);
-    assert!(page.run.frame.members[1].role != RoleView::Crashed);
-    page.turn_to(&Incident);
-    assert_eq!(page.run.playback.speed, Speed::default().slower());
-    assert_eq!(looks(&page).2.span_us, zoom.span_us);
-    page.send(incident::Message::PlayHere);
-    assert_eq!(page.run.playback.speed, before.0);
-    assert!(page.run.status.clone().unwrap().contains("simulated"));
+    assert!(page.player.frame.members[1].role != RoleView::Crashed);
+    page.set_route(&IncidentRoute);
+    assert_eq!(page.player.playback.speed, Speed::default().slower());
+    assert_eq!(ui_state(&page).2.span_us, zoom.span_us);
+    page.send(incident::Message::Simulate);
+    assert_eq!(page.player.playback.speed, before.0);
+    assert!(page.player.status.clone().unwrap().contains("simulated"));
 }
 
 #[test]
-fn who_returns_from_an_incident_finds_the_same_page_in_the_present_language() {
-    let mut page = page(3);
-    page.turn_to(&Embedded);
-    page.send(Control::Switch(Command::Crash, NodeId(2)));
+fn leaving_an_incident_restores_the_route_in_the_current_language() {
+    let mut page = new_page(3);
+    page.set_route(&EmbedRoute);
+    page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(2)));
     page.send(Time::Undo);
-    page.send(Time::Gesture(Gesture::Down(1, Point::default())));
-    assert!(page.run.playback.held);
-    let stop = Some(page.run.session.end());
-    page.run.stops_at = stop;
-    read(&mut page, &["infra1"]);
-    page.send(Time::Start);
-    page.send(layout::Message::Speak(Language::Portuguese));
+    page.send(Time::Gesture(Gesture::PointerDown(1, Point::default())));
+    assert!(page.player.playback.is_scrubbing);
+    let stop = Some(page.player.session.end());
+    page.player.stops_at = stop;
+    load_logs(&mut page, &["infra1"]);
+    page.send(Time::SeekToStart);
+    page.send(layout::Message::SetLanguage(Language::Portuguese));
     assert!(page.return_to_run());
-    assert_eq!(page.run.stops_at, stop);
-    let told = page.run.status.clone();
-    page.send(Time::Gesture(Gesture::Move(1, Point::default())));
-    assert!(!page.run.playback.held, "the finger has gone up elsewhere");
-    page.send(layout::Message::Speak(Language::English));
-    assert_eq!((page.kind.name(), told), ("embedded", None));
+    assert_eq!(page.player.stops_at, stop);
+    let status = page.player.status.clone();
+    page.send(Time::Gesture(Gesture::PointerMove(1, Point::default())));
+    assert!(
+        !page.player.playback.is_scrubbing,
+        "the finger has gone up elsewhere"
+    );
+    page.send(layout::Message::SetLanguage(Language::English));
+    assert_eq!((page.route.name(), status), ("embedded", None));
 }
 
 #[test]
-fn messages_over_time_show_the_finding_also_when_logs_are_added() {
-    let mut page = page(5);
-    read(&mut page, &["infra1"]);
+fn sequence_diagram_shows_the_finding_after_logs_are_added() {
+    let mut page = new_page(5);
+    load_logs(&mut page, &["infra1"]);
     page.send(Navigation::Open(ViewId::Sequence));
-    page.send(Gesture::Size(1_000.0, 400.0));
-    read(&mut page, &["infra2", "infra3"]);
-    let shown = page.tools.sequence.pane.view;
-    assert_eq!(Some(shown), page.run.scene().first_view());
-    page.send(incident::Message::Call(0, "blue".to_owned()));
-    let picture = page.tools.sequence.picture.as_ref().unwrap();
+    page.send(Gesture::Resize(1_000.0, 400.0));
+    load_logs(&mut page, &["infra2", "infra3"]);
+    let shown = page.tools.sequence.pane.window;
+    assert_eq!(Some(shown), page.player.scene().first_view());
+    page.send(incident::Message::RenameMember(0, "blue".to_owned()));
+    let picture = page.tools.sequence.diagram.as_ref().unwrap();
     assert_eq!(picture.lanes[0].name, "blue");
 }
 
 #[test]
-fn the_keys_of_an_incident_are_those_that_do_something() {
+fn incident_help_lists_only_applicable_shortcuts() {
     let mut page = page_with_incident();
     page.send(Navigation::Select(CommandTarget::Member(NodeId(2)), false));
     page.send(layout::Message::Escape);
-    assert_eq!(page.focused(), None, "there is no action bar to close");
+    assert_eq!(
+        page.focus_selector(),
+        None,
+        "there is no action bar to close"
+    );
     page.send(Navigation::Open(ViewId::Help));
-    let help = page.drawn().text(".help dl");
+    let help = page.dom().text(".help dl");
     assert!(help.contains("select a member"), "{help}");
     assert!(!help.contains("crash") && !help.contains("planner"));
     assert!(!help.contains("partition") && !help.contains(" cut "));
 }
 
 #[test]
-fn whoever_returns_hears_whether_another_run_has_taken_the_place_of_theirs() {
+fn leaving_an_incident_reports_whether_the_run_was_replaced() {
     let mut page = page_with_incident();
-    page.send(incident::Message::PlayHere);
-    page.turn_to(&Incident);
+    page.send(incident::Message::Simulate);
+    page.set_route(&IncidentRoute);
     assert!(!page.return_to_run());
-    page.turn_to(&Incident);
+    page.set_route(&IncidentRoute);
     assert!(page.shows_scene());
-    page.send(incident::Message::Another);
+    page.send(incident::Message::CloseIncident);
     assert!(!page.shows_scene(), "keys would act on a hidden run");
-    assert!(!page.drawn().has(".incident-world"));
+    assert!(!page.dom().has(".incident-world"));
 }
 
 #[test]
-fn logs_that_are_dropped_on_a_run_are_not_added_to_those_of_before() {
+fn logs_dropped_on_a_run_start_a_new_incident() {
     let mut page = page_with_incident();
-    page.turn_to(&Workbench);
-    read(&mut page, &["infra1"]);
-    let has_log = |page: &Page| page.drawn().text(".remarks");
-    assert!(has_log(&page).contains("No log was provided for infra2 and infra3"));
-    read(&mut page, &["infra2"]);
+    page.set_route(&WorkbenchRoute);
+    load_logs(&mut page, &["infra1"]);
+    let remarks = |page: &Page| page.dom().text(".remarks");
+    assert!(remarks(&page).contains("No log was provided for infra2 and infra3"));
+    load_logs(&mut page, &["infra2"]);
     assert!(
-        has_log(&page).contains("No log was provided for infra3"),
+        remarks(&page).contains("No log was provided for infra3"),
         "here they are"
     );
 }
 
 #[test]
-fn whoever_returns_to_an_answer_can_play_while_it_is_open() {
-    let mut page = page(3);
-    page.turn_to(&Lesson);
+fn run_plays_after_returning_to_an_open_explanation() {
+    let mut page = new_page(3);
+    page.set_route(&LessonRoute);
     page.send(Navigation::Open(ViewId::Why));
-    read(&mut page, &["infra1"]);
+    load_logs(&mut page, &["infra1"]);
     page.return_to_run();
-    page.send(Time::Play);
-    let before = page.run.session.now();
+    page.send(Time::TogglePlay);
+    let before = page.player.session.now();
     page.frame_after(100_000);
-    assert!(page.run.session.now() > before);
+    assert!(page.player.session.now() > before);
 }
 
 #[test]
-fn long_names_lose_what_they_share_where_there_is_little_room() {
+fn long_member_names_are_shortened_by_their_common_suffix() {
     let mut page = page_with_incident();
-    for place in 0..3 {
-        let name = format!("ip-10-0-1-1{place}.eu-west-1.compute.internal");
-        page.send(incident::Message::Call(place, name));
+    for index in 0..3 {
+        let name = format!("ip-10-0-1-1{index}.eu-west-1.compute.internal");
+        page.send(incident::Message::RenameMember(index, name));
     }
-    let members = page.run.frame.members.iter();
+    let members = page.player.frame.members.iter();
     let names: Vec<&str> = members.map(|member| &member.name[..]).collect();
     assert_eq!(names, ["ip-10-0-1-10", "ip-10-0-1-11", "ip-10-0-1-12"]);
-    assert!(page.run.sentence().contains("ip-10-0-1-12.eu-west-1"));
+    assert!(
+        page.player
+            .status_line_text()
+            .contains("ip-10-0-1-12.eu-west-1")
+    );
 }

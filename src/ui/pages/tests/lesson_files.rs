@@ -1,6 +1,6 @@
 //! The files of a lesson: their languages and their mistakes.
 
-use super::lesson::learning;
+use super::lesson::lesson_page;
 use super::*;
 use crate::lessons::StepPhase;
 use crate::ui::tools::{lesson, share};
@@ -8,42 +8,42 @@ use crate::words::set_language;
 use std::fs;
 
 #[test]
-fn the_editor_says_what_the_checker_finds() {
-    let mut page = page(5);
+fn editor_shows_lint_errors() {
+    let mut page = new_page(5);
     page.send(lesson::Message::Open(String::new()));
     let text = "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 3 members\nwait until leader\n```\n\
                 ## Do\nWords.\n```do\ngoal value name = joe at all\n```\n```quorum\ncrash infra1\n```\n";
-    page.send(lesson::Message::Write(text.to_owned()));
+    page.send(lesson::Message::SetDraft(text.to_owned()));
     assert_eq!(page.text(".mistakes"), "");
-    let (check, _) = page.background().unwrap();
+    let (check, _) = page.background_work().unwrap();
     page.send(check);
     assert!(page.text(".mistakes").contains("does not reach this goal"));
-    assert!(page.background().is_none(), "once is enough");
+    assert!(page.background_work().is_none(), "once is enough");
 }
 
 #[test]
-fn another_language_changes_the_words_and_nothing_else() {
-    let mut page = learning("leader-crashes");
+fn language_change_keeps_the_phase_and_position() {
+    let mut page = lesson_page("leader-crashes");
     page.send(lesson::Message::Next);
-    let here = page.run.session.position();
-    page.send(layout::Message::Speak(Language::Portuguese));
-    page.load();
-    let said = page.tools.lesson.said.clone();
+    let before = page.player.session.position();
+    page.send(layout::Message::SetLanguage(Language::Portuguese));
+    page.fetch_files();
+    let text = page.tools.lesson.announcement.clone();
     set_language(Language::English);
     assert_eq!(
-        (page.tools.lesson.phase(), page.run.session.position()),
-        (Some(StepPhase::Asking), here)
+        (page.tools.lesson.phase(), page.player.session.position()),
+        (Some(StepPhase::Asking), before)
     );
-    assert!(said.contains("líder"), "{said}");
+    assert!(text.contains("líder"), "{text}");
 }
 
 #[test]
-fn a_lesson_with_mistakes_says_where_they_are() {
-    let mut page = learning("no-such-lesson");
+fn lesson_errors_name_the_file_and_position() {
+    let mut page = lesson_page("no-such-lesson");
     assert!(
         page.tools
             .lesson
-            .trouble()
+            .error()
             .unwrap()
             .contains("lessons/no-such-lesson/en.md")
     );
@@ -53,53 +53,61 @@ fn a_lesson_with_mistakes_says_where_they_are() {
         "own.md".to_owned(),
         Ok(text.to_owned()),
     ));
-    assert!(page.tools.lesson.trouble().unwrap().contains("own.md:8:1"));
+    assert!(page.tools.lesson.error().unwrap().contains("own.md:8:1"));
 }
 
 #[test]
-fn a_script_that_is_dropped_on_the_page_is_a_lesson() {
-    let mut page = page(5);
+fn dropped_script_opens_as_a_lesson() {
+    let mut page = new_page(5);
     let script = "# Two.\nstart 2 members\n# They elect a leader.\nwait until leader\n# It crashes.\ncrash leader\n";
-    page.send(share::Message::File(Ok(script.to_owned())));
-    assert_eq!((page.kind.name(), page.run.frame.ids.len()), ("lesson", 2));
+    page.send(share::Message::FileRead(Ok(script.to_owned())));
+    assert_eq!(
+        (page.route.name(), page.player.frame.member_ids.len()),
+        ("lesson", 2)
+    );
     page.send(lesson::Message::Next);
-    page.watch(StepPhase::Playing);
-    page.send(lesson::Message::File(Err("it is too long".to_owned())));
-    assert!(page.tools.lesson.trouble().is_some());
+    page.play_to_phase(StepPhase::Playing);
+    page.send(lesson::Message::FileLoaded(
+        Err("it is too long".to_owned()),
+    ));
+    assert!(page.tools.lesson.error().is_some());
 }
 
 #[test]
-fn a_lesson_in_several_files_is_read_in_the_language_that_is_spoken() {
+fn multilingual_lesson_uses_the_ui_language() {
     let file = |title: &str| {
         let step = "```quorum\nstart 3 members\n```\n\n## One\n\nWords.\n";
         Ok(format!(
             "---\ntitle: {title}\nminutes: 1\nlearn: {title}\n---\n\n{step}"
         ))
     };
-    let mut page = page(5);
-    page.send(lesson::Message::Languages);
+    let mut page = new_page(5);
+    page.send(lesson::Message::ClearTranslations);
     for (code, title) in [("pt", "Chaves"), ("en", "Keys")] {
-        page.send(lesson::Message::Translation(code.to_owned(), file(title)));
+        page.send(lesson::Message::TranslationLoaded(
+            code.to_owned(),
+            file(title),
+        ));
     }
-    let learned = |page: &mut Page| {
+    let summary = |page: &mut Page| {
         page.send(lesson::Message::Next);
-        page.tools.lesson.said.clone()
+        page.tools.lesson.announcement.clone()
     };
-    assert_eq!(learned(&mut page), "Keys");
-    page.send(layout::Message::Speak(Language::Portuguese));
-    let said = page.tools.lesson.said.clone();
+    assert_eq!(summary(&mut page), "Keys");
+    page.send(layout::Message::SetLanguage(Language::Portuguese));
+    let text = page.tools.lesson.announcement.clone();
     set_language(Language::English);
-    assert_eq!(said, "Chaves");
+    assert_eq!(text, "Chaves");
 }
 
 #[test]
-fn a_lesson_that_a_language_lacks_is_shown_in_english() {
+fn missing_translation_falls_back_to_english() {
     set_language(Language::Portuguese);
-    let mut page = page(5);
+    let mut page = new_page(5);
     page.send(lesson::Message::Open("keys".to_owned()));
-    let wanted = page.wanted().pop().unwrap();
+    let wanted = page.take_fetch_urls().pop().unwrap();
     page.send(lesson::Message::Loaded(wanted, Err("404".to_owned())));
-    assert_eq!(page.wanted(), ["lessons/keys/en.md"]);
+    assert_eq!(page.take_fetch_urls(), ["lessons/keys/en.md"]);
     let text = fs::read_to_string("lessons/keys/en.md").unwrap();
     page.send(lesson::Message::Loaded(
         "lessons/keys/en.md".to_owned(),
@@ -110,15 +118,15 @@ fn a_lesson_that_a_language_lacks_is_shown_in_english() {
 }
 
 #[test]
-fn a_file_that_is_called_by_a_language_has_others_beside_it() {
-    let mut page = page(5);
+fn file_named_after_a_language_loads_sibling_translations() {
+    let mut page = new_page(5);
     let text = fs::read_to_string("lessons/keys/en.md").unwrap();
     page.send(lesson::Message::Open("mine/first/en.md".to_owned()));
-    let wanted = page.wanted();
+    let wanted = page.take_fetch_urls();
     assert_eq!(wanted, ["mine/first/en.md"]);
     page.send(lesson::Message::Loaded(wanted[0].clone(), Ok(text)));
-    page.send(layout::Message::Speak(Language::Portuguese));
-    let wanted = page.wanted().pop();
+    page.send(layout::Message::SetLanguage(Language::Portuguese));
+    let wanted = page.take_fetch_urls().pop();
     page.send(lesson::Message::Loaded(
         "mine/first/pt.md".to_owned(),
         Err("404".to_owned()),
@@ -126,7 +134,7 @@ fn a_file_that_is_called_by_a_language_has_others_beside_it() {
     set_language(Language::English);
     assert_eq!(wanted.as_deref(), Some("mine/first/pt.md"));
     assert_eq!(
-        page.wanted(),
+        page.take_fetch_urls(),
         ["mine/first/en.md"],
         "it is read as it is then"
     );
@@ -140,9 +148,9 @@ fn a_pasted_lesson_or_script_is_read() {
         format!("````md\n{lesson}````\n"),
         "```\nstart\u{a0}2 members\nwait until leader\n```\n".to_owned(),
     ] {
-        let mut page = page(5);
-        page.send(lesson::Message::File(Ok(text.clone())));
-        assert_eq!(page.tools.lesson.trouble(), None, "{text}");
-        assert_eq!(page.run.frame.ids.len(), 2, "{text}");
+        let mut page = new_page(5);
+        page.send(lesson::Message::FileLoaded(Ok(text.clone())));
+        assert_eq!(page.tools.lesson.error(), None, "{text}");
+        assert_eq!(page.player.frame.member_ids.len(), 2, "{text}");
     }
 }

@@ -3,40 +3,42 @@
 mod chunks;
 mod compare;
 mod decision;
-mod drawn;
+mod dom;
 mod faults;
-mod given;
+mod fuzz;
+mod glossary;
 mod homework;
 mod incident;
+mod keys_tab;
+mod kubernetes;
 mod lesson;
 mod lesson_files;
+mod lesson_sharing;
 mod majority;
-mod member;
+mod member_view;
 mod new_cluster;
-mod pace;
 mod playground;
 mod puzzle;
-mod random;
-mod shop;
-mod shown;
-mod site;
-mod store;
-mod terms;
-mod visits;
+mod reload;
+mod rendering;
+mod scheduler;
+mod titles_and_links;
 mod why;
 
-use super::{Embedded, Incident, Lesson, Page, Proofs};
+use super::{EmbedRoute, IncidentRoute, LessonRoute, Page, SubmissionsRoute};
 use crate::cluster::{OperationId, WorldOptions};
 use crate::raft::NodeId;
 use crate::timeline::{Session, StepFilter};
-use crate::ui::elements::chart::Gesture;
+use crate::ui::components::chart::Gesture;
 use crate::ui::layout;
-use crate::ui::pace::Schedule;
-use crate::ui::run::{Control, Effect, Navigation, Speed, ViewId, ask};
+use crate::ui::player::{Effect, Navigation, PlayerMessage, Speed, ViewId, dispatcher};
+use crate::ui::scheduler::FrameSchedule;
 use crate::ui::tools::inspector::keys;
+use crate::ui::tools::request_form::Verb;
 use crate::ui::tools::timeline::Message as Time;
-use crate::ui::tools::write::Verb;
-use crate::ui::tools::{self, Message, console, inspector, planner, real, settings, stage, write};
+use crate::ui::tools::{
+    self, Message, cluster_export, console, inspector, planner, request_form, settings, stage,
+};
 use crate::view::cluster_export::ExportTarget;
 use crate::view::commands::{Command, CommandTarget};
 use crate::view::inspector::why::Topic;
@@ -46,7 +48,7 @@ use std::rc::Rc;
 use yew::Callback;
 
 /// A page with a fresh cluster that plays.
-fn page(members: usize) -> Page {
+fn new_page(members: usize) -> Page {
     Page::new(Session::new(WorldOptions::with_members(members), 7).unwrap())
 }
 
@@ -56,24 +58,24 @@ impl Page {
     }
 
     /// Advances the run by this much wall-clock time, however long that takes.
-    fn pass(&mut self, wall_us: u64) {
-        self.pass_until(wall_us, &|| false);
+    fn elapse(&mut self, wall_us: u64) {
+        self.advance_time_slice(wall_us, &|| false);
     }
 
     /// Makes the next frame, after this much wall-clock time.
     fn frame_after(&mut self, wall_us: u64) {
-        self.pass(wall_us);
-        self.frame();
+        self.elapse(wall_us);
+        self.refresh_frame();
     }
 
     /// Advances the run by `us` microseconds, and refreshes the whole page.
     fn advance(&mut self, us: u64) {
-        self.run.session.advance(us);
+        self.player.session.advance(us);
         self.refresh();
     }
 
     /// Where the focus goes next.
-    fn focused(&self) -> Option<&'static str> {
+    fn focus_selector(&self) -> Option<&'static str> {
         let mut latest = self.effects.iter().rev();
         latest.find_map(|effect| match effect {
             Effect::Focus(selectors) => Some(*selectors),
@@ -82,154 +84,159 @@ impl Page {
     }
 
     /// Takes the addresses of the texts that the browser has to load.
-    fn wanted(&mut self) -> Vec<String> {
+    fn take_fetch_urls(&mut self) -> Vec<String> {
         self.take_effects(|effect| match effect {
-            Effect::Load(address, _) => Some(address.clone()),
+            Effect::Fetch(url, _) => Some(url.clone()),
             _ => None,
         })
     }
 
     /// Takes the names and texts of the files that the browser has to save.
-    fn saved(&mut self) -> Vec<(String, String)> {
+    fn take_downloads(&mut self) -> Vec<(String, String)> {
         self.take_effects(|effect| match effect {
-            Effect::Save(name, text) => Some((name.clone(), text.clone())),
+            Effect::Download(name, text) => Some((name.clone(), text.clone())),
             _ => None,
         })
     }
 
-    fn enter(&mut self, line: &str) {
-        self.send(console::Message::Type(line.to_owned()));
-        self.send(console::Message::Enter);
+    fn run_command(&mut self, line: &str) {
+        self.send(console::Message::SetInput(line.to_owned()));
+        self.send(console::Message::Submit);
     }
 }
 
-fn toggle(place: ViewId) -> Navigation {
-    Navigation::Toggle(place)
+fn toggle(view: ViewId) -> Navigation {
+    Navigation::Toggle(view)
 }
 
 #[test]
-fn what_a_button_asks_for_comes_to_the_part_that_it_is_for() {
-    let heard = Rc::new(RefCell::new(Vec::new()));
-    let hears = heard.clone();
-    tools::serve(Callback::from(move |message| {
-        hears.borrow_mut().push(message);
+fn dispatcher_routes_messages_to_their_tool() {
+    let received = Rc::new(RefCell::new(Vec::new()));
+    let sink = received.clone();
+    tools::set_dispatcher(Callback::from(move |message| {
+        sink.borrow_mut().push(message);
     }));
     let open = Navigation::Open(ViewId::Log);
-    ask().emit(open);
-    let close = keys::Message::Open(None);
-    ask().emit(close.clone());
+    dispatcher().emit(open);
+    let close = keys::Message::Select(None);
+    dispatcher().emit(close.clone());
     let for_inspector = inspector::Message::Keys(close);
-    assert_eq!(*heard.borrow(), [open.into(), for_inspector.into()]);
+    assert_eq!(*received.borrow(), [open.into(), for_inspector.into()]);
 }
 
 #[test]
 fn a_step_back_undoes_a_step_and_an_action() {
-    let mut page = page(3);
+    let mut page = new_page(3);
     for _ in 0..30 {
         page.send(Time::Step(StepFilter::Step, true));
     }
-    let (before, shown) = (page.run.session.steps(), page.run.frame.step);
-    page.send(write::Message::Send(Verb::Put));
-    let answers = |page: &Page| page.tools.write.answers.iter().count();
+    let (before, shown) = (page.player.session.steps(), page.player.frame.step);
+    page.send(request_form::Message::Send(Verb::Put));
+    let answers = |page: &Page| page.tools.request_form.responses.iter().count();
     assert_eq!(answers(&page), 1);
     page.send(Time::Step(StepFilter::Step, true));
     for _ in 0..2 {
         page.send(Time::Step(StepFilter::Step, false));
     }
-    assert_eq!(page.run.session.steps(), before);
-    assert_eq!((page.run.frame.step, answers(&page)), (shown, 0));
+    assert_eq!(page.player.session.steps(), before);
+    assert_eq!((page.player.frame.step, answers(&page)), (shown, 0));
     page.send(Time::Step(StepFilter::Step, true));
     assert_eq!(answers(&page), 1, "what happened is kept");
 }
 
 #[test]
-fn another_cluster_keeps_what_was_chosen_for_the_page_and_forgets_the_rest() {
-    let mut page = page(5);
-    page.send(Time::Speed(12));
-    page.send(Time::StepBy(StepFilter::Election));
-    page.send(write::Message::Key("colour".to_owned()));
-    page.send(Control::TalkTo(NodeId(4)));
+fn new_cluster_keeps_preferences_and_resets_other_state() {
+    let mut page = new_page(5);
+    page.send(Time::SetSpeed(12));
+    page.send(Time::SetStepFilter(StepFilter::Election));
+    page.send(request_form::Message::SetKey("colour".to_owned()));
+    page.send(PlayerMessage::SetEndpoint(NodeId(4)));
     page.send(Navigation::Select(CommandTarget::Member(NodeId(5)), false));
     page.send(Navigation::Open(ViewId::Checks));
     page.send(toggle(ViewId::Settings));
-    page.send(settings::Message::Members("3".to_owned()));
-    page.send(settings::Message::Seed("42".to_owned()));
+    page.send(settings::Message::SetMembers("3".to_owned()));
+    page.send(settings::Message::SetSeed("42".to_owned()));
     page.send(settings::Message::Start);
-    assert_eq!((page.layout.panel, page.layout.sheet), (None, None));
-    assert_eq!(page.focused(), Some(".play"));
-    assert_eq!(page.run.session.seed(), 42);
-    assert_eq!(page.run.frame.members.len(), 3);
-    assert_eq!(page.tools.timeline.picture.lanes.len(), 3);
-    assert!(page.run.playback.playing);
-    assert_eq!((page.run.member, page.run.through), (NodeId(1), NodeId(1)));
-    assert!(!page.tools.stage.bar);
+    assert_eq!((page.layout.overlay, page.layout.sheet), (None, None));
+    assert_eq!(page.focus_selector(), Some(".play"));
+    assert_eq!(page.player.session.seed(), 42);
+    assert_eq!(page.player.frame.members.len(), 3);
+    assert_eq!(page.tools.timeline.timeline.lanes.len(), 3);
+    assert!(page.player.playback.is_playing);
+    assert_eq!(
+        (page.player.selected_member, page.player.endpoint),
+        (NodeId(1), NodeId(1))
+    );
+    assert!(!page.tools.stage.is_bar_open);
 
-    assert_eq!(page.run.playback.speed, Speed::at(12));
-    assert_eq!(page.tools.timeline.step_by, StepFilter::Election);
-    assert_eq!(page.tools.write.key, "colour");
+    assert_eq!(page.player.playback.speed, Speed::from_step(12));
+    assert_eq!(page.tools.timeline.step_filter, StepFilter::Election);
+    assert_eq!(page.tools.request_form.key, "colour");
     assert_eq!(page.layout.inspector, ViewId::Checks);
 }
 
 #[test]
 fn escape_closes_one_thing_at_a_time() {
-    let mut page = page(5);
+    let mut page = new_page(5);
     page.send(Navigation::Select(CommandTarget::Member(NodeId(2)), false));
     page.send(toggle(ViewId::Help));
     page.send(layout::Message::Escape);
-    assert_eq!(page.layout.panel, None);
-    assert_eq!(page.focused(), Some("#help"));
-    assert!(page.tools.stage.bar);
+    assert_eq!(page.layout.overlay, None);
+    assert_eq!(page.focus_selector(), Some("#help"));
+    assert!(page.tools.stage.is_bar_open);
     page.send(layout::Message::Escape);
-    assert!(!page.tools.stage.bar);
+    assert!(!page.tools.stage.is_bar_open);
 }
 
 #[test]
-fn the_sidebar_opens_at_the_page_that_is_asked_for_and_closes() {
-    let mut page = page(3);
+fn sidebar_opens_at_the_requested_tab_and_closes() {
+    let mut page = new_page(3);
     page.send(toggle(ViewId::Scenarios));
     page.send(toggle(ViewId::Planner));
     assert!(page.layout.is_open(ViewId::Planner));
     page.send(toggle(ViewId::Planner));
     assert!(!page.layout.sidebar_open);
-    assert_eq!(page.focused(), Some("#open-left, #open-left-sheet"));
+    assert_eq!(page.focus_selector(), Some("#open-left, #open-left-sheet"));
     page.send(layout::Message::ToggleSidebar);
     assert!(page.layout.is_open(ViewId::Planner), "as it was");
 }
 
 #[test]
-fn a_sidebar_that_stands_beside_the_stage_stays_when_something_else_is_escaped_from() {
-    let mut page = page(3);
+fn escape_does_not_close_a_docked_sidebar() {
+    let mut page = new_page(3);
     page.send(toggle(ViewId::Scenarios));
-    page.layout.sidebar_stays = true;
+    page.layout.sidebar_ignores_escape = true;
     page.send(layout::Message::Escape);
     assert!(page.layout.sidebar_open);
-    page.layout.sidebar_stays = false;
+    page.layout.sidebar_ignores_escape = false;
     page.send(layout::Message::Escape);
     assert!(!page.layout.sidebar_open);
 }
 
 #[test]
-fn a_split_is_tried_beside_the_planner() {
-    let mut page = page(3);
+fn trying_a_partition_keeps_the_planner_open() {
+    let mut page = new_page(3);
     page.send(toggle(ViewId::Planner));
-    page.send(planner::Message::Try(vec![3, 3]));
-    assert_eq!(page.run.frame.groups.len(), 2);
-    assert!(page.run.playback.playing && page.layout.is_open(ViewId::Planner));
+    page.send(planner::Message::SimulateSplit(vec![3, 3]));
+    assert_eq!(page.player.frame.groups.len(), 2);
+    assert!(page.player.playback.is_playing && page.layout.is_open(ViewId::Planner));
 }
 
 #[test]
-fn the_files_for_real_follow_what_is_done() {
-    let mut page = page(3);
-    page.send(toggle(ViewId::Real));
-    page.send(real::Message::Form(ExportTarget::Compose));
-    page.send(real::Message::File("commands.sh".to_owned()));
+fn exported_commands_reflect_the_runs_actions() {
+    let mut page = new_page(3);
+    page.send(toggle(ViewId::ClusterExport));
+    page.send(cluster_export::Message::SetTarget(ExportTarget::Compose));
+    page.send(cluster_export::Message::SelectFile(
+        "commands.sh".to_owned(),
+    ));
     let crashes = |page: &mut Page| {
-        page.send(real::Message::Save);
-        let (_, text) = page.saved().pop().unwrap();
+        page.send(cluster_export::Message::Download);
+        let (_, text) = page.take_downloads().pop().unwrap();
         text.contains("docker compose kill infra2")
     };
     assert!(!crashes(&mut page));
-    page.send(Control::Switch(Command::Crash, NodeId(2)));
+    page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(2)));
     page.frame_after(1_000_000);
     assert!(crashes(&mut page));
     page.send(Time::Undo);
@@ -237,109 +244,112 @@ fn the_files_for_real_follow_what_is_done() {
 }
 
 #[test]
-fn the_console_answers_at_once_in_a_run_that_stands() {
-    let mut page = page(3);
-    page.send(Time::Play);
-    let steps = page.run.session.steps();
-    page.enter("echo joe");
-    let shown = &page.tools.console.screen.shown;
+fn console_responds_immediately_while_paused() {
+    let mut page = new_page(3);
+    page.send(Time::TogglePlay);
+    let steps = page.player.session.steps();
+    page.run_command("echo joe");
+    let shown = &page.tools.console.screen.visible;
     assert_eq!(shown.last().unwrap().text, "joe\n");
     page.send(console::Message::Clear);
-    assert!(page.tools.console.screen.shown.is_empty());
-    assert_eq!(page.run.session.steps(), steps);
+    assert!(page.tools.console.screen.visible.is_empty());
+    assert_eq!(page.player.session.steps(), steps);
 }
 
 #[test]
-fn evidence_and_questions_open_their_pages_of_the_inspector() {
-    let mut page = page(3);
+fn evidence_and_why_links_open_their_inspector_tabs() {
+    let mut page = new_page(3);
     page.advance(1_000_000);
-    page.send(write::Message::Send(Verb::Put));
+    page.send(request_form::Message::Send(Verb::Put));
     page.advance(500_000);
     page.send(Navigation::Open(ViewId::Checks));
-    page.send(Navigation::Operation(OperationId(1)));
+    page.send(Navigation::ShowOperation(OperationId(1)));
     assert!(page.layout.is_open(ViewId::Operations));
-    page.send(Navigation::Why(Some(Topic::Operation(OperationId(1)))));
+    page.send(Navigation::Explain(Some(Topic::Operation(OperationId(1)))));
     assert!(page.layout.is_open(ViewId::Why));
     page.send(Navigation::Select(CommandTarget::Member(NodeId(3)), false));
     assert!(page.layout.is_open(ViewId::Selected));
 }
 
 #[test]
-fn the_keys_stay_in_sight_when_another_member_is_selected() {
-    let mut page = page(3);
+fn keys_tab_stays_open_when_another_member_is_selected() {
+    let mut page = new_page(3);
     page.advance(1_000_000);
-    page.send(write::Message::Send(Verb::Put));
+    page.send(request_form::Message::Send(Verb::Put));
     page.advance(500_000);
     page.send(Navigation::Open(ViewId::Keys));
-    assert_eq!(page.tools.inspector.keys(), 1);
+    assert_eq!(page.tools.inspector.key_count(), 1);
     page.send(Navigation::Select(CommandTarget::Member(NodeId(3)), false));
     assert!(page.layout.is_open(ViewId::Keys));
     page.send(Navigation::Select(CommandTarget::Network, false));
     assert!(page.layout.is_open(ViewId::Selected));
-    assert_eq!(page.tools.inspector.keys(), 0, "they cost nothing any more");
+    assert_eq!(
+        page.tools.inspector.key_count(),
+        0,
+        "they cost nothing any more"
+    );
 }
 
 #[test]
-fn messages_over_time_cost_nothing_while_they_are_not_shown() {
-    let mut page = page(3);
+fn hidden_sequence_diagram_is_not_recomputed() {
+    let mut page = new_page(3);
     page.send(toggle(ViewId::Sequence));
-    page.send(Gesture::Size(900.0, 400.0));
+    page.send(Gesture::Resize(900.0, 400.0));
     page.advance(1_000_000);
-    let before = page.tools.sequence.picture.clone();
+    let before = page.tools.sequence.diagram.clone();
     page.advance(1_000_000);
-    assert!(before.is_some() && page.tools.sequence.picture != before);
+    assert!(before.is_some() && page.tools.sequence.diagram != before);
 
     page.send(toggle(ViewId::Sequence));
-    let before = page.tools.sequence.picture.clone();
+    let before = page.tools.sequence.diagram.clone();
     page.advance(1_000_000);
-    assert!(page.tools.sequence.picture == before);
+    assert!(page.tools.sequence.diagram == before);
     page.send(toggle(ViewId::Sequence));
-    assert!(page.tools.sequence.picture != before);
+    assert!(page.tools.sequence.diagram != before);
 }
 
 #[test]
-fn frames_come_as_often_as_the_stage_needs_them_whatever_else_is_opened() {
-    let mut page = page(3);
-    page.schedule = Schedule::watched(false);
-    for place in [
+fn frame_rate_follows_the_main_view_regardless_of_other_panels() {
+    let mut page = new_page(3);
+    page.schedule = FrameSchedule::interactive(false);
+    for view in [
         ViewId::Sequence,
         ViewId::Planner,
         ViewId::Planner,
         ViewId::Help,
     ] {
-        page.send(toggle(place));
-        assert!(page.schedule.is_sequence, "{place:?}");
+        page.send(toggle(view));
+        assert!(page.schedule.is_sequence_view, "{view:?}");
     }
     page.send(toggle(ViewId::Sequence));
-    assert!(!page.schedule.is_sequence);
+    assert!(!page.schedule.is_sequence_view);
 }
 
 #[test]
-fn all_of_the_page_speaks_the_chosen_language() {
-    let mut page = page(3);
-    page.send(Time::Play);
-    let english = page.run.side_frame.sentence.clone();
-    page.send(layout::Message::Speak(Language::Portuguese));
-    assert_ne!(*page.run.side_frame.sentence, *english);
-    page.send(layout::Message::Speak(Language::English));
-    assert_eq!(*page.run.side_frame.sentence, *english);
+fn language_change_updates_the_side_panels() {
+    let mut page = new_page(3);
+    page.send(Time::TogglePlay);
+    let english = page.player.panel_frame.sentence.clone();
+    page.send(layout::Message::SetLanguage(Language::Portuguese));
+    assert_ne!(*page.player.panel_frame.sentence, *english);
+    page.send(layout::Message::SetLanguage(Language::English));
+    assert_eq!(*page.player.panel_frame.sentence, *english);
 }
 
 #[test]
-fn the_whole_page_is_drawn_without_a_browser() {
-    let mut page = page(5);
+fn page_renders_without_a_browser() {
+    let mut page = new_page(5);
     page.advance(2_000_000);
-    let drawn = page.drawn();
-    let leader = page.run.frame.vitals.leader;
+    let dom = page.dom();
+    let leader = page.player.frame.vitals.leader;
     assert!(leader.is_some());
     assert_eq!(
-        drawn
-            .roles()
+        dom.member_roles()
             .iter()
             .filter(|role| **role == "leader")
             .count(),
         1
     );
-    assert_eq!(drawn.all(".logrow[data-member]").len(), 5);
-    assert_eq!(drawn.buttons("Put").len(), 1);
+    assert_eq!(dom.find_all(".logrow[data-member]").len(), 5);
+    assert_eq!(dom.buttons_named("Put").len(), 1);
 }

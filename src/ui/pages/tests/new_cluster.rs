@@ -6,13 +6,13 @@ use crate::view::settings::Preset;
 #[test]
 fn every_preset_elects_a_leader_without_a_warning() {
     for preset in Preset::ALL {
-        let mut page = page(5);
+        let mut page = new_page(5);
         page.send(toggle(ViewId::Settings));
-        page.send(settings::Message::Preset(preset));
-        assert!(!page.drawn().has("[data-testid=warnings] li"), "{preset:?}");
+        page.send(settings::Message::SetPreset(preset));
+        assert!(!page.dom().has("[data-testid=warnings] li"), "{preset:?}");
         page.send(settings::Message::Start);
         page.advance(20_000_000);
-        assert!(page.drawn().roles().contains(&"leader"), "{preset:?}");
+        assert!(page.dom().member_roles().contains(&"leader"), "{preset:?}");
         page.send(toggle(ViewId::Settings));
         let selected = page.text("[aria-labelledby=preset] [aria-pressed=true]");
         assert_eq!(selected, crate::words::tr(preset.name()));
@@ -26,16 +26,20 @@ fn a_partition_from_the_planner_accepts_writes_only_with_a_majority() {
         (vec![3, 3], false),
         (vec![3, 2, 2], false),
     ] {
-        let mut page = page(3);
+        let mut page = new_page(3);
         page.send(toggle(ViewId::Planner));
-        page.send(planner::Message::Try(sides.clone()));
+        page.send(planner::Message::SimulateSplit(sides.clone()));
         page.advance(10_000_000);
-        let drawn = page.drawn();
+        let drawn = page.dom();
         assert!(drawn.has("[data-testid=wall]") && drawn.has("[data-testid=planner]"));
-        assert_eq!(drawn.roles().len(), sides.iter().sum::<usize>());
-        assert_eq!(drawn.roles().contains(&"leader"), has_majority, "{sides:?}");
+        assert_eq!(drawn.member_roles().len(), sides.iter().sum::<usize>());
         assert_eq!(
-            drawn.vital("writes").starts_with("unavailable"),
+            drawn.member_roles().contains(&"leader"),
+            has_majority,
+            "{sides:?}"
+        );
+        assert_eq!(
+            drawn.header_stat("writes").starts_with("unavailable"),
             !has_majority
         );
     }

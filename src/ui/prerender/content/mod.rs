@@ -7,21 +7,23 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 
-mod story;
+mod scenes;
 
-pub(super) use story::{Event, Member, Message, Outcome, Role, Scene, State, Trouble};
+pub(super) use scenes::{
+    ClientOutcome, ClusterState, FaqMember, FaqMessage, FaqRole, MemberFault, Scene, SceneEvent,
+};
 
 /// File contents by path.
 pub(super) type Files = BTreeMap<String, String>;
 
-const COURSE: &str = "lessons/course.json";
-const QUESTIONS: &str = "questions/questions.json";
+const COURSE_PATH: &str = "lessons/course.json";
+const QUESTIONS_PATH: &str = "questions/questions.json";
 
 /// A text by language code.
 #[derive(Deserialize)]
-pub(super) struct Localized(BTreeMap<String, String>);
+pub(super) struct LocalizedText(BTreeMap<String, String>);
 
-impl Localized {
+impl LocalizedText {
     /// Returns the text in the current language, or else in English.
     pub fn get(&self) -> String {
         let text = self.0.get(language().code()).or(self.0.get("en"));
@@ -37,7 +39,7 @@ pub(super) struct Translation {
 }
 
 /// A lesson or a question in all its languages.
-pub(super) struct Document {
+pub(super) struct LessonDocument {
     /// The name of its folder.
     pub name: String,
     /// The path of its folder: `lessons/keys`.
@@ -46,8 +48,8 @@ pub(super) struct Document {
     translations: Vec<Translation>,
 }
 
-impl Document {
-    fn read(parent: &str, name: &str, files: &Files) -> Result<Document, String> {
+impl LessonDocument {
+    fn read(parent: &str, name: &str, files: &Files) -> Result<LessonDocument, String> {
         let folder = format!("{parent}/{name}");
         let mut translations = Vec::new();
         for language in Language::ALL {
@@ -67,7 +69,7 @@ impl Document {
                 lesson,
             });
         }
-        Ok(Document {
+        Ok(LessonDocument {
             name: name.to_owned(),
             folder,
             translations,
@@ -76,11 +78,11 @@ impl Document {
 
     /// Returns the file in the current language, or else the English one.
     pub fn translation(&self) -> &Translation {
-        let own = self
+        let current = self
             .translations
             .iter()
-            .find(|it| it.language == language());
-        own.unwrap_or(&self.translations[0])
+            .find(|file| file.language == language());
+        current.unwrap_or(&self.translations[0])
     }
 
     pub fn lesson(&self) -> &Lesson {
@@ -92,13 +94,13 @@ impl Document {
     }
 
     /// Returns the `lang` attribute for its text, if that is not in the current language.
-    pub fn foreign_tag(&self) -> Option<&'static str> {
-        let own = self.translation().language;
-        (own != language()).then(|| own.tag())
+    pub fn fallback_lang_tag(&self) -> Option<&'static str> {
+        let actual = self.translation().language;
+        (actual != language()).then(|| actual.tag())
     }
 
     /// Returns the size of its first cluster.
-    pub fn members(&self) -> usize {
+    pub fn member_count(&self) -> usize {
         self.translations[0].lesson.script.start.options.members
     }
 }
@@ -106,7 +108,7 @@ impl Document {
 /// An entry of `questions.json`. `docs/lessons.md` describes the fields.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Entry {
+pub(super) struct FaqConfig {
     name: String,
     moment: usize,
     #[serde(default)]
@@ -114,100 +116,104 @@ pub(super) struct Entry {
     #[serde(default)]
     pub words: Vec<String>,
     pub lesson: Option<String>,
-    pub client: Option<Localized>,
+    pub client: Option<LocalizedText>,
     #[serde(default)]
     pub ports: bool,
     #[serde(default)]
     pub shop: bool,
 }
 
-pub(super) struct Question {
-    pub entry: Entry,
-    pub document: Document,
+pub(super) struct FaqQuestion {
+    pub config: FaqConfig,
+    pub document: LessonDocument,
     /// One scene for each of the first steps. The other steps are only read.
     pub scenes: Vec<Scene>,
     /// The index of the scene whose end the page shows first.
-    pub moment: usize,
+    pub initial_scene: usize,
     /// The URL fragment of the run at that moment.
-    pub link: String,
+    pub run_fragment: String,
 }
 
-impl Question {
-    fn read(entry: Entry, files: &Files) -> Result<Question, String> {
-        let document = Document::read("questions", &entry.name, files)?;
+impl FaqQuestion {
+    fn read(config: FaqConfig, files: &Files) -> Result<FaqQuestion, String> {
+        let document = LessonDocument::read("questions", &config.name, files)?;
         let folder = &document.folder;
         for Translation {
             language, lesson, ..
         } in &document.translations
         {
-            let flaws = [
+            let lints = [
                 lint_faq(lesson),
                 compare_translation(lesson, &document.translations[0].lesson),
             ];
-            if let Some(flaw) = flaws.iter().flatten().next() {
+            if let Some(lint) = lints.iter().flatten().next() {
                 return Err(format!(
                     "{folder}/{}.md:{}: {}",
                     language.code(),
-                    flaw.line,
-                    flaw.message
+                    lint.line,
+                    lint.message
                 ));
             }
         }
         let rows = animation_rows(&document.translations[0].lesson)
             .map_err(|failure| format!("{folder}/en.md does not play: {failure}"))?;
-        let scenes = story::parse(&rows)
+        let scenes = scenes::parse(&rows)
             .map_err(|row| format!("{folder}: the FAQ cannot show this event: {row}"))?;
-        let moment = entry.moment.wrapping_sub(1);
-        let link = scenes.get(moment).and_then(|scene| scene.link.clone()).ok_or_else(|| {
-            let (name, count) = (&entry.name, scenes.len());
-            format!("{QUESTIONS}: set \"moment\" of {name} to a step from 1 to {count} whose run fits into a link.")
+        let initial_scene = config.moment.wrapping_sub(1);
+        let run_fragment = scenes.get(initial_scene).and_then(|scene| scene.run_fragment.clone()).ok_or_else(|| {
+            let (name, count) = (&config.name, scenes.len());
+            format!("{QUESTIONS_PATH}: set \"moment\" of {name} to a step from 1 to {count} whose run fits into a link.")
         })?;
-        let mut clients = scenes.iter().flat_map(|scene| scene.end.clients.keys());
+        let mut clients = scenes
+            .iter()
+            .flat_map(|scene| scene.end_state.clients.keys());
         if let Some(client) = clients.find(|name| !["A", "B"].contains(&name.as_str())) {
             return Err(format!(
                 "{folder}: the picture has no room for client {client}. Use only A and B."
             ));
         }
-        Ok(Question {
-            entry,
+        Ok(FaqQuestion {
+            config,
             document,
             scenes,
-            moment,
-            link,
+            initial_scene,
+            run_fragment,
         })
     }
 
     /// Returns the state that the page shows first.
-    pub fn key_state(&self) -> &State {
-        &self.scenes[self.moment].end
+    pub fn initial_state(&self) -> &ClusterState {
+        &self.scenes[self.initial_scene].end_state
     }
 }
 
 /// A group of `course.json` or `questions.json`.
 #[derive(Deserialize)]
 pub(super) struct Group<T> {
-    pub title: Localized,
+    pub title: LocalizedText,
     #[serde(alias = "lessons", alias = "questions")]
     pub items: Vec<T>,
 }
 
-pub(super) struct Content {
+pub(super) struct SiteContent {
     /// The last group has the puzzles.
-    pub course: Vec<Group<Document>>,
-    pub faq: Vec<Group<Question>>,
+    pub course: Vec<Group<LessonDocument>>,
+    pub faq: Vec<Group<FaqQuestion>>,
 }
 
-impl Content {
-    pub fn read(files: &Files) -> Result<Content, String> {
-        let content = Content {
-            course: read_groups(COURSE, files, |name: String| {
-                Document::read("lessons", &name, files)
+impl SiteContent {
+    pub fn read(files: &Files) -> Result<SiteContent, String> {
+        let content = SiteContent {
+            course: read_groups(COURSE_PATH, files, |name: String| {
+                LessonDocument::read("lessons", &name, files)
             })?,
-            faq: read_groups(QUESTIONS, files, |entry| Question::read(entry, files))?,
+            faq: read_groups(QUESTIONS_PATH, files, |config| {
+                FaqQuestion::read(config, files)
+            })?,
         };
         content
             .check_references(files)
-            .map_err(|error| format!("{QUESTIONS}: {error}"))?;
+            .map_err(|error| format!("{QUESTIONS_PATH}: {error}"))?;
         Ok(content)
     }
 
@@ -215,55 +221,55 @@ impl Content {
         let mut folders = files
             .keys()
             .filter_map(|path| Some(path.strip_prefix("questions/")?.split_once('/')?.0));
-        if let Some(folder) = folders.find(|name| self.question(name).is_none()) {
+        if let Some(folder) = folders.find(|name| self.find_question(name).is_none()) {
             return Err(format!("questions/{folder} is in no group."));
         }
-        for Question { entry, .. } in self.questions() {
-            if let Some(other) = entry
+        for FaqQuestion { config, .. } in self.questions() {
+            if let Some(other) = config
                 .related
                 .iter()
-                .find(|name| self.question(name).is_none())
+                .find(|name| self.find_question(name).is_none())
             {
                 return Err(format!(
                     "{} is related to {other}, which is not a question.",
-                    entry.name
+                    config.name
                 ));
             }
-            if let Some(target) = entry
+            if let Some(target) = config
                 .lesson
                 .as_ref()
-                .filter(|target| self.lesson(target).is_none())
+                .filter(|target| self.find_lesson(target).is_none())
             {
                 return Err(format!(
                     "{} links to {target}, which is not a lesson.",
-                    entry.name
+                    config.name
                 ));
             }
         }
         Ok(())
     }
 
-    pub fn lessons(&self) -> impl Iterator<Item = &Document> {
+    pub fn lessons(&self) -> impl Iterator<Item = &LessonDocument> {
         self.course.iter().flat_map(|group| &group.items)
     }
 
-    pub fn questions(&self) -> impl Iterator<Item = &Question> {
+    pub fn questions(&self) -> impl Iterator<Item = &FaqQuestion> {
         self.faq.iter().flat_map(|group| &group.items)
     }
 
-    pub fn first_lesson(&self) -> &Document {
+    pub fn first_lesson(&self) -> &LessonDocument {
         &self.course[0].items[0]
     }
 
     /// Finds a lesson by its name, which URL parameters may follow: `keys&step=2`.
-    pub fn lesson(&self, target: &str) -> Option<&Document> {
+    pub fn find_lesson(&self, target: &str) -> Option<&LessonDocument> {
         self.lessons()
             .find(|lesson| target.split('&').next() == Some(&lesson.name))
     }
 
-    pub fn question(&self, name: &str) -> Option<&Question> {
+    pub fn find_question(&self, name: &str) -> Option<&FaqQuestion> {
         self.questions()
-            .find(|question| question.entry.name == name)
+            .find(|question| question.config.name == name)
     }
 }
 

@@ -1,59 +1,59 @@
 //! The keyframes of a question's animation, which `start/faq-player.js` plays.
 
-use super::picture::{Layout, clients, hue};
+use super::diagram::{DiagramLayout, term_color_class, view_client_cards};
 use crate::lessons::Step;
-use crate::ui::elements::render;
-use crate::ui::prerender::content::{Event, Message, Question, Scene};
-use crate::ui::prerender::markup::Parts;
+use crate::ui::components::render_to_string;
+use crate::ui::prerender::content::{FaqMessage, FaqQuestion, Scene, SceneEvent};
+use crate::ui::prerender::markup::HtmlInterner;
 use crate::view::stage::geometry::format_coord;
 use serde_json::{Value, json};
 use yew::prelude::*;
 
 /// Returns the animation as JSON. `steps` has the caption of each scene.
-pub(super) async fn json(question: &Question, steps: &[Step]) -> String {
-    let layout = Layout::of(question);
-    let (mut parts, mut scenes) = (Parts::default(), Vec::new());
+pub(super) async fn to_json(question: &FaqQuestion, steps: &[Step]) -> String {
+    let layout = DiagramLayout::new(question);
+    let (mut parts, mut scenes) = (HtmlInterner::default(), Vec::new());
     for (scene, step) in question.scenes.iter().zip(steps) {
         let mut keyframes = Vec::new();
-        for row in &scene.rows {
-            keyframes.push(match &row.event {
-                Event::Changed(state) => {
-                    let picture = parts.split(&render(layout.draw(state)).await);
-                    let clients = parts.split(&render(clients(question, state)).await);
-                    json!({ "ms": row.ms, "picture": picture, "clients": clients })
+        for frame in &scene.keyframes {
+            keyframes.push(match &frame.event {
+                SceneEvent::StateChanged(state) => {
+                    let picture = parts.split_and_intern(&render_to_string(layout.draw_cluster(state)).await);
+                    let clients = parts.split_and_intern(&render_to_string(view_client_cards(question, state)).await);
+                    json!({ "ms": frame.at_ms, "picture": picture, "clients": clients })
                 }
-                Event::Sent(message) => {
-                    json!({ "ms": row.ms, "message": flight(message, &layout, &mut parts).await })
+                SceneEvent::MessageSent(message) => {
+                    json!({ "ms": frame.at_ms, "message": message_json(message, &layout, &mut parts).await })
                 }
             });
         }
         scenes.push(json!({ "ms": duration_ms(scene, step), "keyframes": keyframes }));
     }
-    json!({ "parts": parts, "scenes": scenes, "moment": question.moment }).to_string()
+    json!({ "parts": parts, "scenes": scenes, "moment": question.initial_scene }).to_string()
 }
 
-async fn flight(message: &Message, layout: &Layout, parts: &mut Parts) -> Value {
+async fn message_json(
+    message: &FaqMessage,
+    layout: &DiagramLayout,
+    parts: &mut HtmlInterner,
+) -> Value {
     let [from, to] = layout
-        .path(&message.from, &message.to)
+        .message_path(&message.from, &message.to)
         .map(|at| [at.x.round() as i64, at.y.round() as i64]);
     let width = message.label.chars().count() as f64 * 7.2 + 14.0;
-    let corner = if message.shape == "granted" {
-        "11"
-    } else {
-        "4"
-    };
+    let corner = if message.kind == "granted" { "11" } else { "4" };
     let card = html! {
         <>
             <rect x={format_coord(-width / 2.0)} y="-11" width={format_coord(width)} height="22" rx={corner} />
             <text y="4">{message.label.clone()}</text>
         </>
     };
-    let is_response = ["granted", "refused"].contains(&message.shape.as_str());
-    let classes = hue(message.term) + if is_response { " answer" } else { "" };
-    let mut flight = json!({ "from": from, "to": to, "ms": message.duration_ms, "part": parts.intern(&render(card).await), "classes": classes });
-    if message.shape == "lost" {
+    let is_response = ["granted", "refused"].contains(&message.kind.as_str());
+    let classes = term_color_class(message.term) + if is_response { " answer" } else { "" };
+    let mut flight = json!({ "from": from, "to": to, "ms": message.duration_ms, "part": parts.intern(&render_to_string(card).await), "classes": classes });
+    if message.kind == "lost" {
         let cross = html! { <path class="loss" d="M-6 -6l12 12m0 -12l-12 12" /> };
-        flight["loss"] = parts.intern(&render(cross).await).into();
+        flight["loss"] = parts.intern(&render_to_string(cross).await).into();
     }
     flight
 }
@@ -67,9 +67,9 @@ pub(super) fn caption_length(step: &Step) -> u64 {
 
 /// Returns how long a scene lasts: until its last message has arrived and its caption can have been read.
 pub(super) fn duration_ms(scene: &Scene, step: &Step) -> u64 {
-    let ends = scene.rows.iter().map(|row| match &row.event {
-        Event::Sent(message) => row.ms + message.duration_ms,
-        Event::Changed(_) => row.ms,
+    let ends = scene.keyframes.iter().map(|frame| match &frame.event {
+        SceneEvent::MessageSent(message) => frame.at_ms + message.duration_ms,
+        SceneEvent::StateChanged(_) => frame.at_ms,
     });
     (ends.max().unwrap_or_default() + 1_200).max(1_500 + 45 * caption_length(step))
 }

@@ -1,32 +1,32 @@
 //! The list of all questions. `start/list.js` searches it.
 
-use super::picture::{key_picture, thumbnail};
-use crate::ui::prerender::content::{Content, Question};
-use crate::ui::prerender::static_page::Draft;
-use crate::ui::prerender::text::{interpolate, split_first_sentence, with_code};
-use crate::ui::prerender::urls::file_name;
+use super::diagram::{draw_initial_state, draw_thumbnail};
+use crate::ui::prerender::content::{FaqQuestion, SiteContent};
+use crate::ui::prerender::static_page::PageDraft;
+use crate::ui::prerender::text::{interpolate, split_first_sentence, view_backticked};
+use crate::ui::prerender::urls::page_file_name;
 use crate::words::{key, language, tr};
 use yew::prelude::*;
 
-pub(super) fn draft(content: &Content) -> Draft {
+pub(super) fn list_page(content: &SiteContent) -> PageDraft {
     let description = tr!("question.about", n = content.questions().count());
     let examples = tr!("question.examples")
         .split("; ")
         .enumerate()
-        .map(|(i, words)| {
+        .map(|(i, example)| {
             html! {
-                <>{if i == 0 { " " } else { ", " }}<button type="button">{words}</button></>
+                <>{if i == 0 { " " } else { ", " }}<button type="button">{example}</button></>
             }
         });
     let first = content.first_lesson();
-    let href = format!("../{}/{}", first.folder, file_name(language()));
+    let href = format!("../{}/{}", first.folder, page_file_name(language()));
     let invitation = [
         ("lesson", html! { <a {href}>{tr!("question.begin")}</a> }),
         ("n", html! { {first.lesson().minutes} }),
     ];
     let groups = content.faq.iter().map(|group| {
         html! {
-            <><h2>{group.title.get()}</h2><ul>{for group.items.iter().map(item)}</ul></>
+            <><h2>{group.title.get()}</h2><ul>{for group.items.iter().map(view_list_item)}</ul></>
         }
     });
     let main = html! {
@@ -48,23 +48,23 @@ pub(super) fn draft(content: &Content) -> Draft {
             </section>
         </main>
     };
-    Draft {
+    PageDraft {
         kind: "list",
         folder: "questions".to_owned(),
         title: tr!("question.title").to_owned(),
         description,
-        picture: key_picture(&content.faq[0].items[0]),
-        main,
+        preview_image: draw_initial_state(&content.faq[0].items[0]),
+        main_html: main,
     }
 }
 
-fn item(question: &Question) -> Html {
+fn view_list_item(question: &FaqQuestion) -> Html {
     let document = &question.document;
     let (answer, _) = split_first_sentence(&document.lesson().learn);
     html! {
-        <li data-words={question.entry.words.join("; ")}>
-            <a href={format!("{}/{}", document.name, file_name(language()))}>
-                {thumbnail(question.key_state())}<b>{document.title()}</b><span>{with_code(answer)}</span>
+        <li data-words={question.config.words.join("; ")}>
+            <a href={format!("{}/{}", document.name, page_file_name(language()))}>
+                {draw_thumbnail(question.initial_state())}<b>{document.title()}</b><span>{view_backticked(answer)}</span>
                 <small class="matches" data-label={tr!("question.matches")}></small>
             </a>
         </li>

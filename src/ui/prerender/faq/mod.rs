@@ -1,22 +1,22 @@
 //! The FAQ: a static page for each question, and their searchable list.
 
 mod animation;
+mod diagram;
 mod list;
-mod picture;
 mod question;
 mod quorum;
 
-pub(super) use picture::plain_cluster;
+pub(super) use diagram::draw_plain_cluster;
 
-use super::content::Content;
+use super::content::SiteContent;
 use super::static_page::StaticPage;
 
 /// Renders all FAQ pages in the current language.
-pub(super) async fn pages(content: &Content) -> Vec<StaticPage> {
-    let mut pages = vec![list::draft(content).render().await];
+pub(super) async fn render_pages(content: &SiteContent) -> Vec<StaticPage> {
+    let mut pages = vec![list::list_page(content).render().await];
     for group in &content.faq {
         for item in &group.items {
-            let draft = question::draft(item, group.title.get(), content).await;
+            let draft = question::question_page(item, group.title.get(), content).await;
             pages.push(draft.render().await);
         }
     }

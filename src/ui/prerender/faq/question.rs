@@ -1,76 +1,83 @@
 //! The page of a question: the answer, the animated scenes, and the instructions.
 
 use super::animation;
-use super::picture::{clients, hue, key_picture, thumbnail};
+use super::diagram::{draw_initial_state, draw_thumbnail, term_color_class, view_client_cards};
 use crate::lessons::Step;
-use crate::ui::prerender::content::{Content, Event, Outcome, Question, Role, Scene};
-use crate::ui::prerender::markup::raw;
-use crate::ui::prerender::static_page::Draft;
-use crate::ui::prerender::text::{
-    blocks, inline, interpolate, split_first_sentence, unbroken_options, with_code,
+use crate::ui::prerender::content::{
+    ClientOutcome, FaqQuestion, FaqRole, Scene, SceneEvent, SiteContent,
 };
-use crate::ui::prerender::urls::{app_url, file_name};
+use crate::ui::prerender::markup::raw_html;
+use crate::ui::prerender::static_page::PageDraft;
+use crate::ui::prerender::text::{
+    interpolate, nowrap_cli_options, split_first_sentence, view_backticked, view_blocks,
+    view_inline,
+};
+use crate::ui::prerender::urls::{app_url, page_file_name};
 use crate::words::{key, language, tr};
 use yew::prelude::*;
 
-pub(super) async fn draft(question: &Question, group: String, content: &Content) -> Draft {
+pub(super) async fn question_page(
+    question: &FaqQuestion,
+    group: String,
+    content: &SiteContent,
+) -> PageDraft {
     let document = &question.document;
     let lesson = document.lesson();
     let (played, instructions) = lesson.steps.split_at(question.scenes.len());
     let (answer, details) = split_first_sentence(&lesson.learn);
     // Only the app can play a shop.
-    let (kind, figure) = if question.entry.shop {
-        ("still-question", still_figure(question, played))
+    let (kind, figure) = if question.config.shop {
+        ("still-question", static_figure(question, played))
     } else {
         (
             "question",
-            animated_figure(question, played, animation::json(question, played).await),
+            animated_figure(question, played, animation::to_json(question, played).await),
         )
     };
     let sections = instructions.iter().enumerate().map(|(i, step)| {
         html! {
-            <><h2 id={(i == 0).then_some("read")}>{step.title.clone()}</h2>{blocks(&step.text)}</>
+            <><h2 id={(i == 0).then_some("read")}>{step.title.clone()}</h2>{view_blocks(&step.text)}</>
         }
     });
     let main = html! {
-        <main class="page" lang={document.foreign_tag()}>
+        <main class="page" lang={document.fallback_lang_tag()}>
             <section class="intro">
                 // scripts/site/pages.mjs puts the page's URL here, for printouts.
-                {raw("<!-- URL -->")}
-                <p class="at"><a href={format!("../{}", file_name(language()))}>{group}</a></p>
-                <h1>{unbroken_options(&lesson.title)}</h1>
-                <p class="answer"><b>{with_code(answer)}</b>{" "}{with_code(details)}</p>
+                {raw_html("<!-- URL -->")}
+                <p class="at"><a href={format!("../{}", page_file_name(language()))}>{group}</a></p>
+                <h1>{nowrap_cli_options(&lesson.title)}</h1>
+                <p class="answer"><b>{view_backticked(answer)}</b>{" "}{view_backticked(details)}</p>
                 if let Some(first) = instructions.first() { <p class="down"><a href="#read">{first.title.clone()}</a></p> }
             </section>
             {figure}
-            <section class="more">{try_it(question, content)}{for sections}{related(question, content)}</section>
+            <section class="more">{view_try_links(question, content)}{for sections}{view_related_questions(question, content)}</section>
         </main>
     };
-    Draft {
+    PageDraft {
         kind,
         folder: document.folder.clone(),
         title: document.title(),
         description: lesson.learn.clone(),
-        picture: key_picture(question),
-        main,
+        preview_image: draw_initial_state(question),
+        main_html: main,
     }
 }
 
 /// Renders the links into the app.
-fn try_it(question: &Question, content: &Content) -> Html {
-    let target = question.entry.lesson.as_ref();
+fn view_try_links(question: &FaqQuestion, content: &SiteContent) -> Html {
+    let target = question.config.lesson.as_ref();
     let lesson = target.and_then(|target| {
         Some((
             app_url(&format!("lesson={target}")),
-            content.lesson(target)?,
+            content.find_lesson(target)?,
         ))
     });
     let (run, how) = (
-        app_url("play=yes") + &question.link,
+        app_url("play=yes") + &question.run_fragment,
         html! { {tr!("question.try-how")} },
     );
     let (href, hint) = match lesson {
-        Some((href, _)) if question.entry.shop => (href, how),
+        Some((href, _)) if question.config.shop => (href, how),
         Some((href, lesson)) => {
             let link = html! { <a {href}>{lesson.title()}</a> };
             (
@@ -83,32 +90,32 @@ fn try_it(question: &Question, content: &Content) -> Html {
     html! { <p class="try"><a class="btn" {href}>{tr!("question.try")}</a>{" "}<span>{hint}</span></p> }
 }
 
-fn related(question: &Question, content: &Content) -> Html {
+fn view_related_questions(question: &FaqQuestion, content: &SiteContent) -> Html {
     let others = question
-        .entry
+        .config
         .related
         .iter()
-        .filter_map(|name| content.question(name));
-    let items = others.map(|Question { document, .. }| html! {
-        <li><a href={format!("../{}/{}", document.name, file_name(language()))}>{document.title()}</a></li>
+        .filter_map(|name| content.find_question(name));
+    let items = others.map(|FaqQuestion { document, .. }| html! {
+        <li><a href={format!("../{}/{}", document.name, page_file_name(language()))}>{document.title()}</a></li>
     });
     html! {
-        if !question.entry.related.is_empty() {
+        if !question.config.related.is_empty() {
             <nav class="related" aria-labelledby="related"><h2 id="related">{tr!("question.related")}</h2><ul>{for items}</ul></nav>
         }
     }
 }
 
-fn still_figure(question: &Question, steps: &[Step]) -> Html {
+fn static_figure(question: &FaqQuestion, steps: &[Step]) -> Html {
     html! {
         <figure class="world">
-            <div class="stage"><div>{key_picture(question)}</div></div>
-            <figcaption class="says alone" id="says">{blocks(&steps[question.moment].text)}</figcaption>
+            <div class="stage"><div>{draw_initial_state(question)}</div></div>
+            <figcaption class="says alone" id="says">{view_blocks(&steps[question.initial_scene].text)}</figcaption>
         </figure>
     }
 }
 
-fn animated_figure(question: &Question, steps: &[Step], json: String) -> Html {
+fn animated_figure(question: &FaqQuestion, steps: &[Step], json: String) -> Html {
     let scenes = question.scenes.iter().zip(steps);
     let durations: Vec<u64> = scenes
         .clone()
@@ -119,72 +126,72 @@ fn animated_figure(question: &Question, steps: &[Step], json: String) -> Html {
         .iter()
         .max_by_key(|step| animation::caption_length(step));
     let items = scenes.enumerate().map(|(i, (scene, step))| {
-        let (is_ok, summary) = summary(scene);
+        let (is_ok, summary) = summarize_scene(scene);
         let href = app_url(&format!("lesson={}&step={}", question.document.folder, i + 1));
         html! {
-            <li><a {href} aria-current={(i == question.moment).then_some("step")}>
-                {thumbnail(&scene.end)}<b>{step.title.clone()}</b>
-                <span class={is_ok.then_some("ok")}>{summary}</span><span class="said">{inline(&step.text)}</span>
+            <li><a {href} aria-current={(i == question.initial_scene).then_some("step")}>
+                {draw_thumbnail(&scene.end_state)}<b>{step.title.clone()}</b>
+                <span class={is_ok.then_some("ok")}>{summary}</span><span class="said">{view_inline(&step.text)}</span>
             </a></li>
         }
     });
     html! {
         <figure class="world">
             <div class="stage"><div>
-                {key_picture(question)}<div class="clients">{clients(question, question.key_state())}</div>
+                {draw_initial_state(question)}<div class="clients">{view_client_cards(question, question.initial_state())}</div>
             </div></div>
             <figcaption class="says">
                 <button type="button" class="play" data-offers="watch">
                     <svg width="14" height="16" viewBox="0 0 14 16" aria-hidden="true">
                         <path class="plays" d="M1 1l12 7-12 7z" /><path class="pauses" d="M1 1h4v14h-4zM8 1h4v14h-4z" />
                     </svg>
-                    <span class="watch">{raw(tr!("question.watch", n = seconds))}</span>
+                    <span class="watch">{raw_html(tr!("question.watch", n = seconds))}</span>
                     <span class="pause">{tr!("play.pause")}</span>
                     <span class="go-on">{tr!("question.go-on")}</span>
                     <span class="again">{tr!("question.again")}</span>
                 </button>
                 <p>
-                    <span id="says" aria-live="polite">{inline(&steps[question.moment].text)}</span>
+                    <span id="says" aria-live="polite">{view_inline(&steps[question.initial_scene].text)}</span>
                     // It reserves room for every caption.
-                    <span aria-hidden="true">{for longest.map(|step| inline(&step.text))}</span>
+                    <span aria-hidden="true">{for longest.map(|step| view_inline(&step.text))}</span>
                 </p>
             </figcaption>
-            <div class="scenes">{leader_bar(&question.scenes, &durations)}<i class="now"></i><ol>{for items}</ol></div>
-            {raw(format!("<script type=\"application/json\" id=\"animation\">{}</script>", json.replace("</", "<\\/")))}
+            <div class="scenes">{leader_timeline_bar(&question.scenes, &durations)}<i class="now"></i><ol>{for items}</ol></div>
+            {raw_html(format!("<script type=\"application/json\" id=\"animation\">{}</script>", json.replace("</", "<\\/")))}
         </figure>
     }
 }
 
 /// Returns whether a scene ends well, and a summary: the last response, or else the leader.
-fn summary(scene: &Scene) -> (bool, String) {
-    const MAX_LETTERS: usize = 12;
-    let clients = &scene.end.clients;
+fn summarize_scene(scene: &Scene) -> (bool, String) {
+    const MAX_CHARS: usize = 12;
+    let clients = &scene.end_state.clients;
     match scene
-        .last_answered
+        .last_answered_client
         .as_ref()
         .map(|name| &clients[name].outcome)
     {
-        Some(Outcome::Ok(value)) if value.chars().count() > MAX_LETTERS => {
-            let start: String = value.chars().take(MAX_LETTERS - 1).collect();
+        Some(ClientOutcome::Ok(value)) if value.chars().count() > MAX_CHARS => {
+            let start: String = value.chars().take(MAX_CHARS - 1).collect();
             return (true, format!("✓ {start}…"));
         }
-        Some(Outcome::Ok(value)) => return (true, format!("✓ {value}")),
-        Some(Outcome::Error(error))
+        Some(ClientOutcome::Ok(value)) => return (true, format!("✓ {value}")),
+        Some(ClientOutcome::Error(error))
             if error.contains("deadline") || error.contains("timed out") =>
         {
             return (false, tr!("question.no-answer").to_owned());
         }
-        Some(Outcome::Error(_)) => return (false, tr!("question.refused").to_owned()),
+        Some(ClientOutcome::Error(_)) => return (false, tr!("question.refused").to_owned()),
         _ if clients
             .values()
-            .any(|client| client.outcome == Outcome::Pending) =>
+            .any(|client| client.outcome == ClientOutcome::Pending) =>
         {
             return (false, tr!("question.waits").to_owned());
         }
         _ => {}
     }
     let leaders = scene
-        .end
+        .end_state
         .members
         .iter()
         .filter(|(_, member)| member.role.acts_as_leader());
@@ -197,21 +204,22 @@ fn summary(scene: &Scene) -> (bool, String) {
 }
 
 /// Renders a bar over all scenes, colored by the term of the leader at each time.
-fn leader_bar(scenes: &[Scene], durations_ms: &[u64]) -> Html {
+fn leader_timeline_bar(scenes: &[Scene], durations_ms: &[u64]) -> Html {
     // The start of each segment in percent, and its class.
     let mut starts: Vec<(f64, String)> = Vec::new();
     for (i, (scene, duration_ms)) in scenes.iter().zip(durations_ms).enumerate() {
-        for row in &scene.rows {
-            let Event::Changed(state) = &row.event else {
+        for keyframe in &scene.keyframes {
+            let SceneEvent::StateChanged(state) = &keyframe.event else {
                 continue;
             };
             let leader = state
                 .members
                 .values()
-                .find(|member| member.role == Role::Leader);
-            let class = leader.map_or("nobody".to_owned(), |leader| hue(leader.term));
+                .find(|member| member.role == FaqRole::Leader);
+            let class = leader.map_or("nobody".to_owned(), |leader| term_color_class(leader.term));
             starts.push((
-                100.0 * (i as f64 + row.ms as f64 / *duration_ms as f64) / scenes.len() as f64,
+                100.0 * (i as f64 + keyframe.at_ms as f64 / *duration_ms as f64)
+                    / scenes.len() as f64,
                 class,
             ));
         }

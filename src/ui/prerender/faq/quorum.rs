@@ -1,8 +1,8 @@
 //! The quorum in the pictures of the FAQ: a candidate's meter, and the sides of a partition.
 
-use super::picture::{centroid, step_towards};
+use super::diagram::{centroid, step_towards};
 use crate::raft::quorum::majority;
-use crate::ui::prerender::content::{Role, State};
+use crate::ui::prerender::content::{ClusterState, FaqRole};
 use crate::view::stage::cut::polyline;
 use crate::view::stage::geometry::{Point, format_coord};
 use crate::words::tr;
@@ -10,52 +10,56 @@ use std::collections::BTreeMap;
 use yew::prelude::*;
 
 /// Draws a slot for each voter at the height `y`, filled from the left, with a tick after the quorum.
-pub fn meter(votes: &[bool], y: f64) -> Html {
-    const PITCH: f64 = 15.0;
-    const TICK: f64 = 6.0;
+pub fn draw_vote_meter(votes: &[bool], y: f64) -> Html {
+    const SLOT_SPACING: f64 = 15.0;
+    const TICK_GAP: f64 = 6.0;
     if votes.is_empty() {
         return Html::default();
     }
     let (granted, quorum) = (
-        votes.iter().filter(|it| **it).count(),
+        votes.iter().filter(|vote| **vote).count(),
         majority(votes.len()),
     );
-    let left = -(votes.len() as f64 * PITCH + TICK) / 2.0;
+    let left = -(votes.len() as f64 * SLOT_SPACING + TICK_GAP) / 2.0;
     let slots = (0..votes.len()).map(|slot| {
-        let x = left + (slot as f64 + 0.5) * PITCH + if slot < quorum { 0.0 } else { TICK };
+        let x = left + (slot as f64 + 0.5) * SLOT_SPACING + if slot < quorum { 0.0 } else { TICK_GAP };
         html! { <circle class={classes!("vote", (slot < granted).then_some("yes"))} r="5" cx={format_coord(x)} cy={format_coord(y)} /> }
     });
-    let tick = Point::new(left + quorum as f64 * PITCH + TICK / 2.0, y);
+    let tick = Point::new(left + quorum as f64 * SLOT_SPACING + TICK_GAP / 2.0, y);
     html! { <>{for slots}<path class="tick" d={polyline(&[tick.moved(0.0, -9.0), tick.moved(0.0, 9.0)])} /></> }
 }
 
 /// Returns a tint behind the members of each side, and a label with its number of running voters. Both are empty without a
 /// partition.
-pub fn sides(state: &State, places: &BTreeMap<u64, Point>, radius: f64) -> (Html, Html) {
+pub fn draw_partition_sides(
+    state: &ClusterState,
+    positions: &BTreeMap<u64, Point>,
+    radius: f64,
+) -> (Html, Html) {
     let started = |id: &&u64| {
         state
             .members
             .get(id)
-            .is_some_and(|it| it.role != Role::Unstarted)
+            .is_some_and(|member| member.role != FaqRole::Unstarted)
     };
     let sides = state
-        .sides
+        .partition_sides
         .iter()
         .map(|side| side.iter().filter(started).copied().collect());
     let sides: Vec<Vec<u64>> = sides.filter(|side: &Vec<u64>| !side.is_empty()).collect();
     if sides.len() < 2 {
         return Default::default();
     }
-    let points = |ids: &[u64]| -> Vec<Point> { ids.iter().map(|id| places[id]).collect() };
+    let points = |ids: &[u64]| -> Vec<Point> { ids.iter().map(|id| positions[id]).collect() };
     let center = centroid(&points(&sides.concat()));
     let total = state
         .members
         .values()
-        .filter(|it| it.role != Role::Learner)
+        .filter(|member| member.role != FaqRole::Learner)
         .count();
-    let each = sides.iter().map(|side| {
+    let drawn = sides.iter().map(|side| {
         let roles = side.iter().map(|id| state.members[id].role);
-        let running = roles.filter(|role| role.is_running() && *role != Role::Learner).count();
+        let running = roles.filter(|role| role.is_running() && *role != FaqRole::Learner).count();
         let has_quorum = (running >= majority(total)).then_some("quorum");
         let points = points(side);
         let at = step_towards(center, centroid(&points), 42.0);
@@ -69,26 +73,26 @@ pub fn sides(state: &State, places: &BTreeMap<u64, Point>, radius: f64) -> (Html
         };
         (tint, label)
     });
-    let (tints, labels): (Vec<Html>, Vec<Html>) = each.unzip();
+    let (tints, labels): (Vec<Html>, Vec<Html>) = drawn.unzip();
     (html! { {for tints} }, html! { {for labels} })
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::prerender::content::Member;
+    use crate::ui::prerender::content::FaqMember;
 
     fn render(html: Html) -> String {
-        futures::executor::block_on(crate::ui::elements::render(html))
+        futures::executor::block_on(crate::ui::components::render_to_string(html))
     }
 
     #[test]
     fn meter_fills_from_the_left_and_marks_the_quorum() {
-        let html = render(meter(&[false, true, false, true, false], 0.0));
+        let html = render(draw_vote_meter(&[false, true, false, true, false], 0.0));
         let filled: Vec<bool> = html
             .split("<circle")
             .skip(1)
-            .map(|it| it.contains("yes"))
+            .map(|circle| circle.contains("yes"))
             .collect();
         assert_eq!(filled, [true, true, false, false, false]);
         // Between the third slot, at -3, and the fourth, at 18.
@@ -97,21 +101,24 @@ mod tests {
 
     #[test]
     fn side_counts_only_its_running_members() {
-        for (third, label, green) in [(Role::Follower, "3 of 5", 1), (Role::Crashed, "2 of 5", 0)] {
-            let member = |id| Member {
-                role: if id == 3 { third } else { Role::Follower },
+        for (third, label, green) in [
+            (FaqRole::Follower, "3 of 5", 1),
+            (FaqRole::Crashed, "2 of 5", 0),
+        ] {
+            let member = |id| FaqMember {
+                role: if id == 3 { third } else { FaqRole::Follower },
                 term: 1,
                 votes: Vec::new(),
-                trouble: None,
-                writes: Vec::new(),
+                fault: None,
+                latest_writes: Vec::new(),
             };
-            let state = State {
+            let state = ClusterState {
                 members: (1..=5).map(|id| (id, member(id))).collect(),
-                sides: vec![vec![1, 2, 3], vec![4, 5]],
-                ..State::default()
+                partition_sides: vec![vec![1, 2, 3], vec![4, 5]],
+                ..ClusterState::default()
             };
-            let places = (1..=5).map(|id| (id, Point::new(id as f64, 0.0))).collect();
-            let (tints, labels) = sides(&state, &places, 40.0);
+            let positions = (1..=5).map(|id| (id, Point::new(id as f64, 0.0))).collect();
+            let (tints, labels) = draw_partition_sides(&state, &positions, 40.0);
             assert_eq!(render(tints).matches("quorum").count(), green);
             assert!(
                 render(labels)

@@ -1,74 +1,80 @@
 //! Job control: commands in the background can be stopped, brought back and killed. Each is a client of its own.
 
 use super::console_command::ConsoleCommand;
-use super::{State, Style};
+use super::{OutputStyle, State};
 use crate::cluster::Signal;
 use crate::etcdctl::{JobCommand, JobSignal, JobState, SIGKILL_EXIT_CODE, was_interrupted};
-use crate::ui::run::Run;
+use crate::ui::player::Player;
 use crate::view::client_name;
 
 impl State {
     /// Gives a command the next job number, and prints it.
-    pub(super) fn number(&mut self, running: &mut ConsoleCommand) {
-        let number = self.latest_job().unwrap_or(0) + 1;
-        running.job = Some(number);
+    pub(super) fn assign_job_number(&mut self, running: &mut ConsoleCommand) {
+        let number = self.latest_job_number().unwrap_or(0) + 1;
+        running.job_number = Some(number);
         let text = format!("[{number}] {}", client_name(running.client));
-        self.screen.print_line(running.began, Style::Remark, &text);
+        self.screen
+            .print_line(running.start_step, OutputStyle::Info, &text);
     }
 
-    fn latest_job(&self) -> Option<usize> {
-        let jobs = self.background.iter().filter_map(|running| running.job);
+    fn latest_job_number(&self) -> Option<usize> {
+        let jobs = self
+            .background
+            .iter()
+            .filter_map(|running| running.job_number);
         jobs.max()
     }
 
     /// Prints which commands in the background have ended, and forgets them.
-    pub(super) fn tell_ended_jobs(&mut self) {
-        let latest = self.latest_job();
+    pub(super) fn report_ended_jobs(&mut self) {
+        let latest = self.latest_job_number();
         self.background.retain(|running| {
-            let Some(code) = running.exit else {
+            let Some(code) = running.exit_code else {
                 return true;
             };
-            let signal = running.signal.filter(|_| was_interrupted(code));
+            let signal = running.kill_signal.filter(|_| was_interrupted(code));
             let by_signal = signal.and_then(JobSignal::exit_code);
             let state = JobState::Ended(by_signal.unwrap_or(code));
             let line = running.job_line(latest, state);
-            self.screen.print_line(running.now, Style::Remark, &line);
+            self.screen
+                .print_line(running.last_event_step, OutputStyle::Info, &line);
             false
         });
     }
 
     /// Ctrl-Z: stops the command in the foreground, which becomes a job.
-    pub(super) fn suspend(&mut self, run: &mut Run) {
+    pub(super) fn suspend(&mut self, player: &mut Player) {
         let Some(mut running) = self.foreground.take() else {
             return;
         };
         self.shell.abandon();
-        self.ahead.clear();
-        if let Err(why) = run.session.act(running.signal(Signal::Stop)) {
-            let step = run.session.steps();
-            self.screen.print_line(step, Style::Err, &why.to_string());
+        self.typeahead.clear();
+        if let Err(error) = player.session.act(running.signal_action(Signal::Stop)) {
+            let step = player.session.steps();
+            self.screen
+                .print_line(step, OutputStyle::Stderr, &error.to_string());
             self.foreground = Some(running);
             return;
         }
-        self.number(&mut running);
-        let line = running.job_line(running.job, JobState::Stopped);
-        self.remark(&line, run);
+        self.assign_job_number(&mut running);
+        let line = running.job_line(running.job_number, JobState::Stopped);
+        self.print_info(&line, player);
         self.background.push(running);
     }
 
     /// Carries out `jobs`, `fg`, `bg` or `kill`.
-    pub(super) fn job(&mut self, job: JobCommand, run: &mut Run) {
-        let step = run.session.steps();
-        let latest = self.latest_job();
+    pub(super) fn run_job_builtin(&mut self, job: JobCommand, player: &mut Player) {
+        let step = player.session.steps();
+        let latest = self.latest_job_number();
         let wanted = match job {
             JobCommand::List => {
                 for running in &self.background {
-                    let state = match run.session.world().is_stopped(running.client) {
+                    let state = match player.session.world().is_stopped(running.client) {
                         true => JobState::Stopped,
                         false => JobState::Running,
                     };
                     let line = running.job_line(latest, state);
-                    self.screen.print_line(step, Style::Out, &line);
+                    self.screen.print_line(step, OutputStyle::Stdout, &line);
                 }
                 return;
             }
@@ -77,40 +83,44 @@ impl State {
             | JobCommand::Back(number)
             | JobCommand::Signal(number, _) => Some(number),
         };
-        let mut all = self.background.iter();
-        let Some(place) = wanted.and_then(|_| all.position(|running| running.job == wanted)) else {
+        let mut jobs = self.background.iter();
+        let Some(index) =
+            wanted.and_then(|_| jobs.position(|running| running.job_number == wanted))
+        else {
             let text = "no such job; `jobs` lists them";
-            self.screen.print_line(step, Style::Err, text);
+            self.screen.print_line(step, OutputStyle::Stderr, text);
             return self.shell.set_status(1);
         };
-        let mut running = self.background.remove(place);
-        let stopped = run.session.world().is_stopped(running.client);
+        let mut running = self.background.remove(index);
+        let stopped = player.session.world().is_stopped(running.client);
         let signal = match job {
             JobCommand::Signal(_, JobSignal::Stop) => (!stopped).then_some(Signal::Stop),
             JobCommand::Signal(_, JobSignal::Kill) => Some(Signal::Kill),
             _ => stopped.then_some(Signal::Continue),
         };
         // If the signal is refused, the process has ended, and the signal would change nothing.
-        let done = signal.is_some_and(|signal| run.session.act(running.signal(signal)).is_ok());
-        running.now = run.session.steps();
+        let done =
+            signal.is_some_and(|signal| player.session.act(running.signal_action(signal)).is_ok());
+        running.last_event_step = player.session.steps();
         match job {
             JobCommand::Front(_) => {
-                self.screen.print_line(step, Style::Remark, running.line());
-                running.job = None;
+                self.screen
+                    .print_line(step, OutputStyle::Info, running.first_line());
+                running.job_number = None;
             }
             JobCommand::Signal(
                 _,
                 signal @ (JobSignal::End | JobSignal::Interrupt | JobSignal::HangUp),
             ) => {
-                running.signal = Some(signal);
+                running.kill_signal = Some(signal);
                 let reaction = running.process.interrupt();
-                self.react(&mut running, reaction, run);
+                self.apply_reaction(&mut running, reaction, player);
             }
             JobCommand::Signal(_, JobSignal::Kill) if done => {
-                running.exit = Some(SIGKILL_EXIT_CODE)
+                running.exit_code = Some(SIGKILL_EXIT_CODE)
             }
             _ => {}
         }
-        self.put_back(running);
+        self.store_command(running);
     }
 }

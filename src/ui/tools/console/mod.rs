@@ -6,105 +6,105 @@
 //! the fork.
 
 mod console_command;
-mod follow;
+mod history_search;
 mod jobs;
 mod panel;
 mod screen;
-mod search;
+mod sync;
 #[cfg(test)]
 mod tests;
 
 pub use panel::view;
-pub use screen::{Printed, Screen, Style};
+pub use screen::{OutputBlock, OutputStyle, Screen};
 
 use crate::cluster::{Action, World};
 use crate::etcdctl::{LineResult, Reaction, Shell};
 use crate::timeline::BranchId;
-use crate::ui::run::{Chunk, Permission, Run, Tool};
+use crate::ui::player::{Chunk, Permission, Player, Tool};
 use crate::view::{client_views, lossy_text, request_form::choose_client};
 use crate::words::tr;
-use console_command::{ConsoleCommand, client_for};
-use search::Search;
+use console_command::{ConsoleCommand, required_client};
+use history_search::HistorySearch;
 use std::collections::VecDeque;
 
 /// What a person does at the console.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
     /// The input line has changed.
-    Type(String),
-    Enter,
+    SetInput(String),
+    Submit,
     /// Several lines are pasted. All but the last one are entered.
     Paste(String),
     /// Tab: complete the last word.
-    Complete,
+    TabComplete,
     /// The line before (`true`) or after in the history.
-    Recall(bool),
+    RecallHistory(bool),
     /// Ctrl-R: look for a line of the history that holds what is typed; again: for an older one.
-    Seek,
+    SearchHistory,
     /// Escape or an arrow: the line that was found becomes the input line.
-    Take,
+    AcceptSearch,
     /// Ctrl-G: look no further; the input line is what it was before.
-    GiveUp,
+    CancelSearch,
     /// Ctrl-C.
     Interrupt,
     /// Ctrl-Z: the command stops, and the shell accepts lines again.
     Suspend,
     /// Ctrl-D.
-    Close,
+    CloseStdin,
     /// Ctrl-L.
     Clear,
 }
 
 #[derive(Default)]
 pub struct State {
-    pub line: String,
+    pub input: String,
     pub screen: Screen,
     shell: Shell,
     /// Which line of the history is recalled, counted from the end.
-    recalled: usize,
+    history_offset: usize,
     /// While a line of the history is looked for, the input line is what it has to contain.
-    search: Option<Search>,
+    search: Option<HistorySearch>,
     foreground: Option<ConsoleCommand>,
     background: Vec<ConsoleCommand>,
     /// Lines that were typed while a command ran that reads no input. The shell runs them next.
-    ahead: VecDeque<String>,
+    typeahead: VecDeque<String>,
     /// The step and the exit code of the last command, until the whole line is done.
-    unsaid: Option<(u64, u8)>,
+    pending_exit: Option<(u64, u8)>,
     /// The branch, and how many of its facts have been looked at.
     branch: Option<BranchId>,
-    seen: usize,
+    trace_cursor: usize,
 }
 
 impl Tool for State {
     type Message = Message;
     const CHUNK: Chunk = Chunk::Console;
 
-    fn update(&mut self, message: Message, run: &mut Run) {
+    fn update(&mut self, message: Message, player: &mut Player) {
         match message {
-            Message::Type(line) => self.edit(line),
-            Message::Enter => self.enter(run),
+            Message::SetInput(line) => self.set_input(line),
+            Message::Submit => self.submit_line(player),
             Message::Paste(text) => {
-                self.give_up();
+                self.cancel_search();
                 for part in text.split_inclusive('\n') {
-                    self.line.push_str(part.trim_end_matches(['\n', '\r']));
+                    self.input.push_str(part.trim_end_matches(['\n', '\r']));
                     if part.ends_with('\n') {
-                        self.enter(run);
+                        self.submit_line(player);
                     }
                 }
             }
-            Message::Complete => self.complete(run),
-            Message::Recall(before) => self.recall(before),
-            Message::Seek => self.seek(),
-            Message::Take => _ = self.take(),
-            Message::GiveUp => _ = self.give_up(),
-            Message::Interrupt if self.give_up() => {}
-            Message::Interrupt => self.interrupt(run),
-            Message::Suspend => self.suspend(run),
-            Message::Close => self.close_input(run),
+            Message::TabComplete => self.tab_complete(player),
+            Message::RecallHistory(is_older) => self.recall_history(is_older),
+            Message::SearchHistory => self.search_history(),
+            Message::AcceptSearch => _ = self.accept_search(),
+            Message::CancelSearch => _ = self.cancel_search(),
+            Message::Interrupt if self.cancel_search() => {}
+            Message::Interrupt => self.interrupt(player),
+            Message::Suspend => self.suspend(player),
+            Message::CloseStdin => self.close_input(player),
             Message::Clear => self.screen.clear(),
         }
         // The output is visible at once, also while the run is paused.
-        self.follow(run);
+        self.sync(player);
     }
 
     /// Opens another terminal.
@@ -118,13 +118,13 @@ impl Tool for State {
 
 impl State {
     /// The prompt before the input line; empty while a command runs that reads no input.
-    pub fn prompt(&self, run: &Run) -> String {
+    pub fn prompt(&self, player: &Player) -> String {
         match &self.foreground {
             Some(running) if running.process.awaits_input() => "> ".to_owned(),
             Some(_) => String::new(),
             None => format!(
                 "{} {}",
-                run.scene().names().member(run.through),
+                player.scene().names().member(player.endpoint),
                 self.shell.prompt()
             ),
         }
@@ -135,165 +135,166 @@ impl State {
         self.foreground.is_some()
     }
 
-    fn enter(&mut self, run: &mut Run) {
-        if self.search.is_some() && !self.take() {
+    fn submit_line(&mut self, player: &mut Player) {
+        if self.search.is_some() && !self.accept_search() {
             return;
         }
-        let line = std::mem::take(&mut self.line);
-        self.recalled = 0;
-        if !run.permits(Permission::Write) {
-            return self.remark(tr!("embed.not-allowed"), run);
+        let line = std::mem::take(&mut self.input);
+        self.history_offset = 0;
+        if !player.permits(Permission::Write) {
+            return self.print_info(tr!("embed.not-allowed"), player);
         }
         let Some(mut running) = self.foreground.take() else {
-            return self.run_line(line, run);
+            return self.run_line(line, player);
         };
         let prompt = if running.process.awaits_input() {
             "> "
         } else {
             ""
         };
-        self.print_typed(&format!("{prompt}{line}"), run);
+        self.echo_input(&format!("{prompt}{line}"), player);
         if running.process.awaits_input() {
-            let reaction = running.input(&line);
-            self.react(&mut running, reaction, run);
+            let reaction = running.send_input(&line);
+            self.apply_reaction(&mut running, reaction, player);
         } else {
             if !line.is_empty() {
-                self.remark(tr!("console.waits"), run);
+                self.print_info(tr!("console.waits"), player);
             }
-            self.ahead.push_back(line);
+            self.typeahead.push_back(line);
         }
         self.foreground = Some(running);
-        self.reap(run);
+        self.reap_finished(player);
     }
 
-    fn run_line(&mut self, line: String, run: &mut Run) {
+    fn run_line(&mut self, line: String, player: &mut Player) {
         let line = match self.shell.expand_history(&line) {
             Ok(line) => line,
-            Err(why) => {
-                self.print_typed(&format!("{}{line}", self.prompt(run)), run);
-                let step = run.session.steps();
-                return self.screen.print_line(step, Style::Err, &why);
+            Err(error) => {
+                self.echo_input(&format!("{}{line}", self.prompt(player)), player);
+                let step = player.session.steps();
+                return self.screen.print_line(step, OutputStyle::Stderr, &error);
             }
         };
-        self.print_typed(&format!("{}{line}", self.prompt(run)), run);
+        self.echo_input(&format!("{}{line}", self.prompt(player)), player);
         // The default endpoint is the member that the person talks to.
-        let member = run.frame.member(run.through);
+        let member = player.frame.member(player.endpoint);
         let endpoint = member.map(|member| member.address.clone());
         self.shell.env.set_endpoint(endpoint);
-        self.shell.env.sync_with(run.session.world());
+        self.shell.env.sync_with(player.session.world());
         let entered = self.shell.enter(&line);
-        self.entered(entered, Some(run.session.steps()), run);
+        self.result(entered, Some(player.session.steps()), player);
     }
 
-    /// Carries out the next part of a line. `typed`: the step at which the line was typed, if this is its first part.
-    fn entered(&mut self, entered: LineResult, typed: Option<u64>, run: &mut Run) {
-        let step = run.session.steps();
+    /// Carries out the next part of a line. `typed_at`: the step at which the line was typed, if this is its first part.
+    fn result(&mut self, entered: LineResult, typed_at: Option<u64>, player: &mut Player) {
+        let step = player.session.steps();
         match entered {
             LineResult::Done(output, code) => {
                 self.screen.print_output(step, &output);
-                self.unsaid = Some((step, code));
+                self.pending_exit = Some((step, code));
             }
             LineResult::Clear => self.screen.clear(),
             LineResult::More => {}
-            LineResult::Job(job) => self.job(job, run),
+            LineResult::Job(job) => self.run_job_builtin(job, player),
             LineResult::Begun(process, reaction) => {
                 // The present clients: the frame may be older than the last command.
-                let any = || choose_client(&client_views(&run.session), run.through);
+                let any = || choose_client(&client_views(&player.session), player.endpoint);
                 let client = reaction
                     .start
                     .first()
-                    .and_then(client_for)
+                    .and_then(required_client)
                     .unwrap_or_else(any);
-                let acts = will_act(&reaction, run.session.world());
-                if acts && !run.session.is_live() {
-                    run.session.fork();
-                    self.follow_branch(run);
+                let acts = will_act(&reaction, player.session.world());
+                if acts && !player.session.is_live() {
+                    player.session.fork();
+                    self.sync_branch(player);
                 }
                 // The action is the next step. Before that step, the line must not be visible.
-                let began = step + u64::from(acts);
-                if typed.is_some() {
-                    self.screen.put_off_last(step, began);
+                let start_step = step + u64::from(acts);
+                if typed_at.is_some() {
+                    self.screen.postpone_last(step, start_step);
                 }
                 let line = self.shell.command_text().to_owned();
-                let mut running = ConsoleCommand::new(process, line, client, began);
+                let mut running = ConsoleCommand::new(process, line, client, start_step);
                 if self.shell.is_background() {
-                    self.number(&mut running);
+                    self.assign_job_number(&mut running);
                 }
-                self.react(&mut running, reaction, run);
-                self.put_back(running);
+                self.apply_reaction(&mut running, reaction, player);
+                self.store_command(running);
             }
         }
-        if typed.is_some() {
-            self.reap(run);
+        if typed_at.is_some() {
+            self.reap_finished(player);
         }
     }
 
-    fn complete(&mut self, run: &Run) {
+    fn tab_complete(&mut self, player: &Player) {
         if self.search.is_some() {
-            self.take();
+            self.accept_search();
             return;
         }
-        let member = run.session.world().member(run.through);
+        let member = player.session.world().member(player.endpoint);
         let server = member.and_then(|member| member.server());
         let keys = server.into_iter().flat_map(|server| server.store().iter());
         let keys: Vec<String> = keys.map(|kv| lossy_text(&kv.key)).collect();
-        let found = self.shell.complete(&self.line, &keys);
+        let found = self.shell.complete(&self.input, &keys);
         let common = found.common().to_owned();
-        if common.len() > self.line.len() - found.from {
-            self.line.replace_range(found.from.., &common);
+        if common.len() > self.input.len() - found.from {
+            self.input.replace_range(found.from.., &common);
         }
         match &found.words[..] {
-            [_] => self.line.push(' '),
+            [_] => self.input.push(' '),
             [] => {}
-            words => self.remark(&words.join("  "), run),
+            words => self.print_info(&words.join("  "), player),
         }
     }
 
-    fn recall(&mut self, before: bool) {
+    fn recall_history(&mut self, is_older: bool) {
         if self.search.is_some() {
-            self.take();
+            self.accept_search();
             return;
         }
         let history = self.shell.history();
-        self.recalled = match before {
-            true => (self.recalled + 1).min(history.len()),
-            false => self.recalled.saturating_sub(1),
+        self.history_offset = match is_older {
+            true => (self.history_offset + 1).min(history.len()),
+            false => self.history_offset.saturating_sub(1),
         };
-        let line = history.len().checked_sub(self.recalled);
+        let line = history.len().checked_sub(self.history_offset);
         let line = line.and_then(|at| history.get(at));
-        self.line = line.cloned().unwrap_or_default();
+        self.input = line.cloned().unwrap_or_default();
     }
 
-    fn interrupt(&mut self, run: &mut Run) {
-        let line = std::mem::take(&mut self.line);
-        self.print_typed(&format!("{}{line}^C", self.prompt(run)), run);
+    fn interrupt(&mut self, player: &mut Player) {
+        let line = std::mem::take(&mut self.input);
+        self.echo_input(&format!("{}{line}^C", self.prompt(player)), player);
         self.shell.abandon();
-        self.ahead.clear();
+        self.typeahead.clear();
         let running = self.foreground.take().or_else(|| self.background.pop());
         if let Some(mut running) = running {
             let reaction = running.process.interrupt();
-            self.react(&mut running, reaction, run);
-            self.put_back(running);
-            self.reap(run);
+            self.apply_reaction(&mut running, reaction, player);
+            self.store_command(running);
+            self.reap_finished(player);
         }
     }
 
-    fn close_input(&mut self, run: &mut Run) {
+    fn close_input(&mut self, player: &mut Player) {
         if let Some(mut running) = self.foreground.take() {
             let reaction = running.process.close_input();
-            self.react(&mut running, reaction, run);
+            self.apply_reaction(&mut running, reaction, player);
             self.foreground = Some(running);
-            self.reap(run);
+            self.reap_finished(player);
         }
     }
 
-    fn remark(&mut self, text: &str, run: &Run) {
+    fn print_info(&mut self, text: &str, player: &Player) {
         self.screen
-            .print_line(run.session.steps(), Style::Remark, text);
+            .print_line(player.session.steps(), OutputStyle::Info, text);
     }
 
-    fn print_typed(&mut self, text: &str, run: &Run) {
-        self.screen.print(run.session.steps(), Style::Typed, text);
+    fn echo_input(&mut self, text: &str, player: &Player) {
+        self.screen
+            .print(player.session.steps(), OutputStyle::Input, text);
     }
 }
 

@@ -1,10 +1,12 @@
-use super::screen::joined;
-use super::{Message, Printed, State, Style};
+use super::screen::join_partial_lines;
+use super::{Message, OutputBlock, OutputStyle, State};
 use crate::raft::NodeId;
-use crate::ui::browser::{focus, show_end};
-use crate::ui::elements::{click, error, feed, play_again, through, typing};
-use crate::ui::pace::{Memo, Shared, keyed_memo, memo};
-use crate::ui::run::{Run, ViewId, ask};
+use crate::ui::browser::{focus, scroll_to_end};
+use crate::ui::components::{
+    autoscroll_list, endpoint_select, error_alert, on_click, on_input, resume_button,
+};
+use crate::ui::player::{Player, ViewId, dispatcher};
+use crate::ui::scheduler::{Memo, Shared, keyed_memo, memo};
 use crate::view::Names;
 use crate::words::tr;
 use wasm_bindgen::JsCast;
@@ -13,80 +15,87 @@ use yew::prelude::*;
 
 /// Renders the console. After the input line is the choice of the member to talk to, and above it what a search in the
 /// history has found.
-pub fn view(state: &State, run: &Run) -> Html {
+pub fn view(state: &State, player: &Player) -> Html {
     let search = state.search.as_ref();
-    let sought = search.map(|search| match &search.found {
+    let search_text = search.map(|search| match &search.matched_line {
         Some(line) => line.clone(),
-        None if state.line.is_empty() => tr!("console.search-keys").to_owned(),
+        None if state.input.is_empty() => tr!("console.search-keys").to_owned(),
         None => tr!("console.not-found").to_owned(),
     });
     let prompt = match search {
         Some(_) => tr!("console.search").to_owned(),
-        None => state.prompt(run),
+        None => state.prompt(player),
     };
-    let console = memo(Console {
-        shown: state.screen.shown.clone(),
+    let console = memo(ConsoleProps {
+        output: state.screen.visible.clone(),
         prompt,
-        sought,
-        line: state.line.clone(),
-        busy: state.is_busy(),
-        stands: state.is_busy() && !run.playback.playing,
-        ids: run.side_frame.ids.clone(),
-        names: run.side_frame.names.clone(),
-        through: run.through,
-        has_shop: run.shop.is_some(),
+        search_text,
+        input: state.input.clone(),
+        is_busy: state.is_busy(),
+        is_waiting_for_play: state.is_busy() && !player.playback.is_playing,
+        member_ids: player.panel_frame.member_ids.clone(),
+        names: player.panel_frame.names.clone(),
+        endpoint: player.endpoint,
+        has_kubernetes: player.kubernetes.is_some(),
     });
     // The dock shows its errors here, whether the form or the console is open.
-    html! { <>{console}{error("write-error", run.notice_at(ViewId::Write))}</> }
+    html! { <>{console}{error_alert("write-error", player.error_for(ViewId::Write))}</> }
 }
 
 #[derive(PartialEq)]
-struct Console {
-    shown: Shared<Vec<Printed>>,
-    has_shop: bool,
+struct ConsoleProps {
+    output: Shared<Vec<OutputBlock>>,
+    has_kubernetes: bool,
     prompt: String,
     /// What a search in the history has found, or how it works.
-    sought: Option<String>,
-    line: String,
-    busy: bool,
+    search_text: Option<String>,
+    input: String,
+    is_busy: bool,
     /// Whether a command waits although the run is paused.
-    stands: bool,
-    ids: Shared<Vec<NodeId>>,
+    is_waiting_for_play: bool,
+    member_ids: Shared<Vec<NodeId>>,
     names: Shared<Names>,
-    through: NodeId,
+    endpoint: NodeId,
 }
 
-/// What a key does in the line; `None` leaves it to the browser. `seeks`: a line of the history is looked for.
-pub(super) fn by_key(name: &str, control: bool, line: &str, seeks: bool) -> Option<Message> {
-    Some(match name {
-        "Enter" => Message::Enter,
-        "Escape" | "ArrowLeft" | "ArrowRight" | "Home" | "End" if seeks => Message::Take,
-        "a" | "e" if control && seeks => Message::Take,
-        "g" if control && seeks => Message::GiveUp,
+/// What a key does in the line; `None` leaves it to the browser. `searching`: a line of the history is looked for.
+pub(super) fn message_for_key(
+    key: &str,
+    control: bool,
+    line: &str,
+    searching: bool,
+) -> Option<Message> {
+    Some(match key {
+        "Enter" => Message::Submit,
+        "Escape" | "ArrowLeft" | "ArrowRight" | "Home" | "End" if searching => {
+            Message::AcceptSearch
+        }
+        "a" | "e" if control && searching => Message::AcceptSearch,
+        "g" if control && searching => Message::CancelSearch,
         // On an empty line Tab goes to the next control, as everywhere.
-        "Tab" if !line.is_empty() => Message::Complete,
-        "ArrowUp" => Message::Recall(true),
-        "ArrowDown" => Message::Recall(false),
+        "Tab" if !line.is_empty() => Message::TabComplete,
+        "ArrowUp" => Message::RecallHistory(true),
+        "ArrowDown" => Message::RecallHistory(false),
         "c" if control => Message::Interrupt,
         "z" if control && line.is_empty() => Message::Suspend,
-        "d" if control && line.is_empty() => Message::Close,
+        "d" if control && line.is_empty() => Message::CloseStdin,
         "l" if control => Message::Clear,
-        "r" if control => Message::Seek,
+        "r" if control => Message::SearchHistory,
         _ => return None,
     })
 }
 
-/// What the line becomes and where the cursor stands in it, both by the keys of a terminal. `at`: where it stands, in characters.
-pub(super) fn edited(name: &str, line: &str, at: usize) -> Option<(String, usize)> {
-    let letters: Vec<char> = line.chars().collect();
-    let at = at.min(letters.len());
-    let (before, after) = letters.split_at(at);
+/// What the line becomes and where the cursor stands in it, both by the keys of a terminal. `cursor`: where it stands, in characters.
+pub(super) fn apply_edit_key(key: &str, line: &str, cursor: usize) -> Option<(String, usize)> {
+    let chars: Vec<char> = line.chars().collect();
+    let cursor = cursor.min(chars.len());
+    let (before, after) = chars.split_at(cursor);
     let without = |from: usize| (before[..from].iter().chain(after).collect(), from);
-    Some(match name {
+    Some(match key {
         "a" => (line.to_owned(), 0),
-        "e" => (line.to_owned(), letters.len()),
+        "e" => (line.to_owned(), chars.len()),
         "u" => without(0),
-        "k" => (before.iter().collect(), at),
+        "k" => (before.iter().collect(), cursor),
         "w" => {
             let end = before
                 .iter()
@@ -99,65 +108,65 @@ pub(super) fn edited(name: &str, line: &str, at: usize) -> Option<(String, usize
     })
 }
 
-impl Memo for Printed {
+impl Memo for OutputBlock {
     fn view(&self) -> Html {
         let class = match self.style {
-            Style::Typed => "typed",
-            Style::Out if self.text.starts_with("+-") => "out table",
-            Style::Out => "out",
-            Style::Err => "err",
-            Style::Remark => "remark",
+            OutputStyle::Input => "typed",
+            OutputStyle::Stdout if self.text.starts_with("+-") => "out table",
+            OutputStyle::Stdout => "out",
+            OutputStyle::Stderr => "err",
+            OutputStyle::Info => "remark",
         };
         let text = self.text.strip_suffix('\n').unwrap_or(&self.text);
         html! { <pre {class}>{text.to_owned()}</pre> }
     }
 }
 
-impl Memo for Console {
+impl Memo for ConsoleProps {
     fn view(&self) -> Html {
-        let (line, seeks) = (self.line.clone(), self.sought.is_some());
-        let onkeydown = move |event: KeyboardEvent| on_key(&event, &line, seeks);
-        let oninput = typing(Message::Type);
-        let texts = joined(&self.shown).into_iter().enumerate();
+        let (line, searching) = (self.input.clone(), self.search_text.is_some());
+        let onkeydown = move |event: KeyboardEvent| on_keydown(&event, &line, searching);
+        let oninput = on_input(Message::SetInput);
+        let texts = join_partial_lines(&self.output).into_iter().enumerate();
         let texts = texts.map(|(at, printed)| keyed_memo(at as u64, printed));
-        let examples = match self.has_shop {
+        let examples = match self.has_kubernetes {
             true => tr!("console.empty-shop"),
             false => tr!("console.empty"),
         };
         let output = html! {
             <>
                 // On a phone the line may be below the edge, and people tap what they see of the console.
-                if self.shown.is_empty() { <p class="faint" onclick={|_| { focus("#console-line"); }}>{examples}</p> }
+                if self.output.is_empty() { <p class="faint" onclick={|_| { focus("#console-line"); }}>{examples}</p> }
                 {for texts}
-                if self.stands {
+                if self.is_waiting_for_play {
                     <p class="waits" data-testid="stands">
-                        {tr!("write.stands")}{" "}{play_again()}
+                        {tr!("write.stands")}{" "}{resume_button()}
                     </p>
                 }
             </>
         };
-        let name = match self.sought {
+        let name = match self.search_text {
             Some(_) => tr!("console.search"),
             None => tr!("console.line"),
         };
         html! {
             <div class="console">
-                {feed("screen", tr!("console.output"), output)}
+                {autoscroll_list("screen", tr!("console.output"), output)}
                 // It is always there, so that screen readers say what changes in it.
-                <output for="console-line" class={if self.sought.is_some() { "sought" } else { "visually-hidden" }}>
-                    {self.sought.clone()}
+                <output for="console-line" class={if self.search_text.is_some() { "sought" } else { "visually-hidden" }}>
+                    {self.search_text.clone()}
                 </output>
                 <div class="console-line">
                     <label for="console-line">{self.prompt.clone()}</label>
                     <input id="console-line" type="text" autocomplete="off" autocapitalize="off"
-                        autocorrect="off" spellcheck="false" value={self.line.clone()} {oninput}
+                        autocorrect="off" spellcheck="false" value={self.input.clone()} {oninput}
                         {onkeydown} onpaste={on_paste} aria-label={name} />
-                    if self.busy {
-                        <button type="button" class="btn" onclick={click(Message::Interrupt)}>
+                    if self.is_busy {
+                        <button type="button" class="btn" onclick={on_click(Message::Interrupt)}>
                             {tr!("console.interrupt")}
                         </button>
                     }
-                    {through((&self.ids, &self.names), self.through)}
+                    {endpoint_select((&self.member_ids, &self.names), self.endpoint)}
                 </div>
             </div>
         }
@@ -171,36 +180,36 @@ fn on_paste(event: Event) {
     let text = data.and_then(|data| data.get_data("text").ok());
     if let Some(text) = text.filter(|text| text.contains('\n')) {
         event.prevent_default();
-        ask().emit(Message::Paste(text));
+        dispatcher().emit(Message::Paste(text));
     }
 }
 
-fn on_key(event: &KeyboardEvent, line: &str, seeks: bool) {
+fn on_keydown(event: &KeyboardEvent, line: &str, searching: bool) {
     if event.shift_key() || event.alt_key() || event.meta_key() {
         return;
     }
     let field: HtmlInputElement = event.target_unchecked_into();
-    if let Some(message) = by_key(&event.key(), event.ctrl_key(), line, seeks) {
+    if let Some(message) = message_for_key(&event.key(), event.ctrl_key(), line, searching) {
         event.prevent_default();
         // A busy page clears the field later, but what is typed until then belongs to the next line.
-        if message == Message::Enter {
+        if message == Message::Submit {
             field.set_value("");
-            show_end(".screen");
+            scroll_to_end(".screen");
         }
-        return ask().emit(message);
+        return dispatcher().emit(message);
     }
     let at = field.selection_start().ok().flatten().unwrap_or(0) as usize;
     // A browser counts characters beyond the first 65,536 twice.
     let value = field.value();
     let before: Vec<u16> = value.encode_utf16().take(at).collect();
     let at = String::from_utf16_lossy(&before).chars().count();
-    let edited = edited(&event.key(), &value, at).filter(|_| event.ctrl_key());
+    let edited = apply_edit_key(&event.key(), &value, at).filter(|_| event.ctrl_key());
     if let Some((line, at)) = edited {
         event.prevent_default();
         let at: usize = line.chars().take(at).map(char::len_utf16).sum();
         field.set_value(&line);
         // It fails only for fields that hold no text.
         let _ = field.set_selection_range(at as u32, at as u32);
-        ask().emit(Message::Type(line));
+        dispatcher().emit(Message::SetInput(line));
     }
 }

@@ -1,59 +1,59 @@
 //! Tests of the console, without a browser.
 
-use super::panel::{by_key, edited};
-use super::screen::joined;
-use super::{Message, State, Style};
+use super::panel::{apply_edit_key, message_for_key};
+use super::screen::join_partial_lines;
+use super::{Message, OutputStyle, State};
 use crate::cluster::{Action, Certificates, DataChange, WorldOptions, default_peer_url};
 use crate::raft::NodeId;
 use crate::timeline::Session;
-use crate::ui::run::{Allowed, Permission, Run, Tool};
+use crate::ui::player::{Permission, Permissions, Player, Tool};
 use crate::view::inspector::checks::checks;
 use crate::view::settings::set_up_by_kubeadm;
 
 /// A run with its console.
-struct Page {
-    run: Run,
+struct Harness {
+    player: Player,
     console: State,
 }
 
-impl Page {
-    fn new() -> Page {
+impl Harness {
+    fn new() -> Harness {
         let session = Session::new(WorldOptions::with_members(3), 7).unwrap();
-        let mut page = Page {
-            run: Run::new(session),
+        let mut page = Harness {
+            player: Player::new(session),
             console: State::default(),
         };
-        page.pass(1_000_000);
+        page.advance(1_000_000);
         page
     }
 
     fn refresh(&mut self) {
-        self.console.follow(&mut self.run);
-        self.run.refresh(0);
+        self.console.sync(&mut self.player);
+        self.player.refresh(0);
     }
 
-    fn pass(&mut self, us: u64) {
-        self.run.session.advance(us);
+    fn advance(&mut self, us: u64) {
+        self.player.session.advance(us);
         self.refresh();
     }
 
     /// Plays some seconds of the run, frame by frame.
-    fn play(&mut self, seconds: u64) {
-        (0..seconds * 50).for_each(|_| self.pass(20_000));
+    fn play_secs(&mut self, seconds: u64) {
+        (0..seconds * 50).for_each(|_| self.advance(20_000));
     }
 
     fn send(&mut self, message: Message) {
-        self.console.update(message, &mut self.run);
+        self.console.update(message, &mut self.player);
         self.refresh();
     }
 
-    fn enter(&mut self, line: &str) {
-        self.send(Message::Type(line.to_owned()));
-        self.send(Message::Enter);
+    fn run_line(&mut self, line: &str) {
+        self.send(Message::SetInput(line.to_owned()));
+        self.send(Message::Submit);
     }
 
-    fn text(&self) -> String {
-        let texts = joined(&self.console.screen.shown).into_iter();
+    fn output(&self) -> String {
+        let texts = join_partial_lines(&self.console.screen.visible).into_iter();
         texts
             .map(|printed| printed.text.trim_end().to_owned() + "\n")
             .collect()
@@ -62,21 +62,21 @@ impl Page {
 
 #[test]
 fn several_lines_are_pasted_at_once() {
-    let mut page = Page::new();
+    let mut page = Harness::new();
     page.send(Message::Paste(
         "echo one \\\n  two\r\necho three\necho fo".to_owned(),
     ));
     assert!(
-        page.text()
+        page.output()
             .ends_with("one two\ninfra1 $ echo three\nthree\n"),
         "{}",
-        page.text()
+        page.output()
     );
-    assert_eq!(page.console.line, "echo fo");
+    assert_eq!(page.console.input, "echo fo");
 }
 
 #[test]
-fn kubeadm_renews_the_certificates_of_the_member_that_one_talks_to() {
+fn kubeadm_renews_the_certificates_of_the_current_endpoint() {
     let mut session = Session::new(WorldOptions::with_members(3), 7).unwrap();
     set_up_by_kubeadm(&mut session).unwrap();
     let certificates = Certificates {
@@ -85,83 +85,103 @@ fn kubeadm_renews_the_certificates_of_the_member_that_one_talks_to() {
     };
     let change = Box::new(DataChange::Certificates(certificates));
     session.act(Action::Data { change }).unwrap();
-    let mut page = Page::new();
-    page.run = Run::new(session);
-    page.enter("kubeadm certs check-expiration | grep -c invalid");
-    assert!(page.text().ends_with("\n0\n[exit 1]\n"), "{}", page.text());
-    page.run.talk_to(NodeId(2));
-    page.enter("kubeadm certs check-expiration | grep -c invalid");
-    assert!(page.text().ends_with("\n4\n"), "{}", page.text());
+    let mut page = Harness::new();
+    page.player = Player::new(session);
+    page.run_line("kubeadm certs check-expiration | grep -c invalid");
+    assert!(
+        page.output().ends_with("\n0\n[exit 1]\n"),
+        "{}",
+        page.output()
+    );
+    page.player.pin_endpoint(NodeId(2));
+    page.run_line("kubeadm certs check-expiration | grep -c invalid");
+    assert!(page.output().ends_with("\n4\n"), "{}", page.output());
     let pki = "/etc/kubernetes/pki/etcd";
     let get = format!(
         "etcdctl --cacert={pki}/ca.crt --cert={pki}/server.crt --key={pki}/server.key get a"
     );
-    page.enter(&get);
-    page.pass(6_000_000);
+    page.run_line(&get);
+    page.advance(6_000_000);
     let expired = "x509: certificate has expired";
-    assert!(page.text().contains(expired), "{}", page.text());
-    page.enter("kubeadm certs renew all");
-    assert!(!page.run.session.world().has_expired_certificates(NodeId(2)));
+    assert!(page.output().contains(expired), "{}", page.output());
+    page.run_line("kubeadm certs renew all");
+    assert!(
+        !page
+            .player
+            .session
+            .world()
+            .has_expired_certificates(NodeId(2))
+    );
 }
 
 #[test]
-fn a_refusal_calls_a_member_by_its_name() {
-    let mut page = Page::new();
-    page.enter("etcdctl member add --peer-urls http://127.0.0.1:42380 spare");
-    page.pass(1_000_000);
+fn error_refers_to_a_member_by_its_name() {
+    let mut page = Harness::new();
+    page.run_line("etcdctl member add --peer-urls http://127.0.0.1:42380 spare");
+    page.advance(1_000_000);
     let member = NodeId(4);
-    page.run.session.act(Action::Join { member }).unwrap();
-    page.pass(1_000_000);
-    page.enter("rm -rf spare.etcd");
-    let why = "spare is running; crash it before replacing its disk\n[exit 1]\n";
-    assert!(page.text().ends_with(why), "{}", page.text());
+    page.player.session.act(Action::Join { member }).unwrap();
+    page.advance(1_000_000);
+    page.run_line("rm -rf spare.etcd");
+    let error = "spare is running; crash it before replacing its disk\n[exit 1]\n";
+    assert!(page.output().ends_with(error), "{}", page.output());
 }
 
 /// Loses a member and restores it, as courses teach it, all at the console.
 #[test]
 fn a_member_is_restored_from_a_snapshot_at_the_console() {
-    let mut page = Page::new();
-    page.enter("etcdctl put name joe");
-    page.pass(1_000_000);
-    page.enter("etcdctl snapshot save backup.db");
-    page.pass(1_000_000);
+    let mut page = Harness::new();
+    page.run_line("etcdctl put name joe");
+    page.advance(1_000_000);
+    page.run_line("etcdctl snapshot save backup.db");
+    page.advance(1_000_000);
     for member in page
-        .run
+        .player
         .session
         .world()
         .members()
         .map(|m| m.id())
         .collect::<Vec<_>>()
     {
-        page.run.session.act(Action::Crash { member }).unwrap();
+        page.player.session.act(Action::Crash { member }).unwrap();
     }
-    page.enter("rm -rf infra1.etcd");
+    page.run_line("rm -rf infra1.etcd");
     let urls = "--initial-cluster infra1=http://127.0.0.1:2380 --initial-advertise-peer-urls http://127.0.0.1:2380";
-    page.enter(&format!(
+    page.run_line(&format!(
         "etcdutl snapshot restore backup.db --data-dir infra1.etcd --name infra1 {urls}"
     ));
-    page.enter("ls infra1.etcd/member");
-    assert!(page.text().ends_with("snap\nwal\n"), "{}", page.text());
-    page.enter(&format!("etcd --name infra1 {urls}"));
-    page.pass(2_000_000);
-    page.enter("etcdctl get name | tail -1");
-    page.pass(1_000_000);
-    assert!(page.text().ends_with("joe\n"), "{}", page.text());
-    page.enter("etcd --name infra9 --initial-cluster-state existing");
+    page.run_line("ls infra1.etcd/member");
+    assert!(page.output().ends_with("snap\nwal\n"), "{}", page.output());
+    page.run_line(&format!("etcd --name infra1 {urls}"));
+    page.advance(2_000_000);
+    page.run_line("etcdctl get name | tail -1");
+    page.advance(1_000_000);
+    assert!(page.output().ends_with("joe\n"), "{}", page.output());
+    page.run_line("etcd --name infra9 --initial-cluster-state existing");
     // infra9 would have the addresses of infra1.
-    assert!(page.text().contains("infra1 is running"), "{}", page.text());
+    assert!(
+        page.output().contains("infra1 is running"),
+        "{}",
+        page.output()
+    );
 }
 
 /// With the members and the token that the cluster had before, it has the same id again.
 #[test]
-fn restored_members_say_where_their_clients_find_them() {
-    let mut page = Page::new();
-    page.enter("etcdctl snapshot save backup.db");
-    page.pass(1_000_000);
-    let members: Vec<NodeId> = page.run.session.world().members().map(|m| m.id()).collect();
+fn restored_members_advertise_their_client_urls() {
+    let mut page = Harness::new();
+    page.run_line("etcdctl snapshot save backup.db");
+    page.advance(1_000_000);
+    let members: Vec<NodeId> = page
+        .player
+        .session
+        .world()
+        .members()
+        .map(|m| m.id())
+        .collect();
     for member in &members {
         let member = *member;
-        page.run.session.act(Action::Crash { member }).unwrap();
+        page.player.session.act(Action::Crash { member }).unwrap();
     }
     let address = |member: &NodeId| default_peer_url(*member);
     let all = members
@@ -177,36 +197,42 @@ fn restored_members_say_where_their_clients_find_them() {
     };
     for member in &members {
         let restore = format!("--data-dir infra{member}.etcd {}", flags(member));
-        page.enter(&format!("rm -rf infra{member}.etcd"));
-        page.enter(&format!("etcdutl snapshot restore backup.db {restore}"));
+        page.run_line(&format!("rm -rf infra{member}.etcd"));
+        page.run_line(&format!("etcdutl snapshot restore backup.db {restore}"));
     }
     for member in &members {
-        page.enter(&format!("etcd {}", flags(member)));
+        page.run_line(&format!("etcd {}", flags(member)));
     }
-    page.pass(5_000_000);
-    page.enter("etcdctl endpoint health --cluster 2>&1 | grep -c 'is healthy'");
-    page.pass(1_000_000);
+    page.advance(5_000_000);
+    page.run_line("etcdctl endpoint health --cluster 2>&1 | grep -c 'is healthy'");
+    page.advance(1_000_000);
     assert!(
-        page.text().ends_with("'is healthy'\n3\n"),
+        page.output().ends_with("'is healthy'\n3\n"),
         "{}",
-        page.text()
+        page.output()
     );
 }
 
 /// The lines of etcd's manual (Operations guide, Disaster recovery), with the addresses of the machines here.
 #[test]
 fn a_cluster_is_restored_as_the_manual_says() {
-    let mut page = Page::new();
-    page.enter("etcdctl put name joe");
-    page.pass(1_000_000);
-    page.enter("etcdctl snapshot save snapshot.db");
-    page.pass(1_000_000);
-    let members: Vec<NodeId> = page.run.session.world().members().map(|m| m.id()).collect();
+    let mut page = Harness::new();
+    page.run_line("etcdctl put name joe");
+    page.advance(1_000_000);
+    page.run_line("etcdctl snapshot save snapshot.db");
+    page.advance(1_000_000);
+    let members: Vec<NodeId> = page
+        .player
+        .session
+        .world()
+        .members()
+        .map(|m| m.id())
+        .collect();
     for member in &members {
         let member = *member;
-        page.run.session.act(Action::Crash { member }).unwrap();
+        page.player.session.act(Action::Crash { member }).unwrap();
     }
-    page.pass(1_000_000);
+    page.advance(1_000_000);
     let hosts = ["127.0.0.1:2", "127.0.0.1:22", "127.0.0.1:32"];
     let all = "m1=http://127.0.0.1:2380,m2=http://127.0.0.1:22380,m3=http://127.0.0.1:32380";
     for (host, name) in hosts.iter().zip(["m1", "m2", "m3"]) {
@@ -221,17 +247,17 @@ fn a_cluster_is_restored_as_the_manual_says() {
   --advertise-client-urls http://{host}379 \\\n  --listen-peer-urls http://{host}380 &\n"
         )));
     }
-    page.play(5);
-    page.enter("etcdctl endpoint health --cluster 2>&1 | grep -c 'is healthy'");
-    page.play(1);
-    page.enter("etcdctl get name | tail -1");
-    page.play(1);
-    let text = page.text();
+    page.play_secs(5);
+    page.run_line("etcdctl endpoint health --cluster 2>&1 | grep -c 'is healthy'");
+    page.play_secs(1);
+    page.run_line("etcdctl get name | tail -1");
+    page.play_secs(1);
+    let text = page.output();
     assert!(
         text.contains("'is healthy'\n3\n") && text.ends_with("\njoe\n"),
         "{text}"
     );
-    let world = page.run.session.world();
+    let world = page.player.session.world();
     let machines = world.members().filter(|member| member.server().is_some());
     let mut machines: Vec<NodeId> = machines.map(|member| member.machine()).collect();
     machines.sort();
@@ -239,16 +265,16 @@ fn a_cluster_is_restored_as_the_manual_says() {
 }
 
 #[test]
-fn commands_take_the_time_of_the_run() {
-    let mut page = Page::new();
-    page.enter("etcdctl put name joe");
+fn commands_complete_in_simulated_time() {
+    let mut page = Harness::new();
+    page.run_line("etcdctl put name joe");
     assert!(page.console.is_busy());
-    assert_eq!(page.text(), "infra1 $ etcdctl put name joe\n");
-    page.pass(500_000);
-    page.enter("etcdctl get name");
-    page.pass(500_000);
+    assert_eq!(page.output(), "infra1 $ etcdctl put name joe\n");
+    page.advance(500_000);
+    page.run_line("etcdctl get name");
+    page.advance(500_000);
     assert_eq!(
-        page.text(),
+        page.output(),
         "infra1 $ etcdctl put name joe\nOK\ninfra1 $ etcdctl get name\nname\njoe\n"
     );
     assert!(!page.console.is_busy());
@@ -256,155 +282,162 @@ fn commands_take_the_time_of_the_run() {
 
 #[test]
 fn a_failure_shows_its_exit_code() {
-    let mut page = Page::new();
-    page.enter("etcdctl gte name");
-    let mut shown = page.console.screen.shown.iter();
-    assert!(shown.any(|printed| printed.style == Style::Err));
+    let mut page = Harness::new();
+    page.run_line("etcdctl gte name");
+    let mut shown = page.console.screen.visible.iter();
+    assert!(shown.any(|printed| printed.style == OutputStyle::Stderr));
     let last = page
         .console
         .screen
-        .shown
+        .visible
         .last()
         .expect("something was printed");
-    assert_eq!(last.style, Style::Remark);
+    assert_eq!(last.style, OutputStyle::Info);
 }
 
 #[test]
 fn a_watch_runs_in_the_background_and_prints_as_events_come() {
-    let mut page = Page::new();
-    page.enter("etcdctl watch name &");
-    page.pass(300_000);
+    let mut page = Harness::new();
+    page.run_line("etcdctl watch name &");
+    page.advance(300_000);
     assert!(!page.console.is_busy());
-    page.enter("etcdctl put name ann");
-    page.pass(500_000);
-    assert!(page.text().contains("PUT\nname\nann"), "{}", page.text());
+    page.run_line("etcdctl put name ann");
+    page.advance(500_000);
+    assert!(
+        page.output().contains("PUT\nname\nann"),
+        "{}",
+        page.output()
+    );
     page.send(Message::Interrupt);
-    page.pass(300_000);
-    let before = page.text();
-    page.enter("etcdctl put name bob");
-    page.pass(500_000);
-    assert_eq!(page.text(), before + "infra1 $ etcdctl put name bob\nOK\n");
+    page.advance(300_000);
+    let before = page.output();
+    page.run_line("etcdctl put name bob");
+    page.advance(500_000);
+    assert_eq!(
+        page.output(),
+        before + "infra1 $ etcdctl put name bob\nOK\n"
+    );
 }
 
 #[test]
-fn what_is_typed_while_a_command_runs_is_run_after_it() {
-    let mut page = Page::new();
+fn typeahead_runs_after_the_current_command() {
+    let mut page = Harness::new();
     for line in ["etcdctl put name joe", "etcdctl get name", "echo done"] {
-        page.enter(line);
+        page.run_line(line);
     }
     assert!(page.console.is_busy());
-    page.pass(500_000);
-    page.pass(500_000);
-    let printed = page.text();
+    page.advance(500_000);
+    page.advance(500_000);
+    let printed = page.output();
     let ends = "OK\ninfra1 $ etcdctl get name\nname\njoe\ninfra1 $ echo done\ndone\n";
     assert!(printed.ends_with(ends), "{printed}");
 
-    page.enter("etcdctl watch name");
-    page.enter("echo never");
+    page.run_line("etcdctl watch name");
+    page.run_line("echo never");
     page.send(Message::Interrupt);
-    page.pass(300_000);
-    assert!(!page.text().contains("$ echo never"), "Ctrl-C forgets it");
+    page.advance(300_000);
+    assert!(!page.output().contains("$ echo never"), "Ctrl-C forgets it");
 }
 
 #[test]
-fn version_2_talks_to_the_same_member() {
-    let mut page = Page::new();
-    page.enter("ETCDCTL_API=2 etcdctl set /a 1");
-    page.pass(500_000);
-    page.enter("export ETCDCTL_API=2");
-    page.enter("etcdctl cluster-health");
-    page.pass(500_000);
-    let printed = page.text();
+fn v2_api_uses_the_same_endpoint() {
+    let mut page = Harness::new();
+    page.run_line("ETCDCTL_API=2 etcdctl set /a 1");
+    page.advance(500_000);
+    page.run_line("export ETCDCTL_API=2");
+    page.run_line("etcdctl cluster-health");
+    page.advance(500_000);
+    let printed = page.output();
     assert!(printed.contains("set /a 1\n1\n"), "{printed}");
     assert!(printed.contains("cluster is healthy"), "{printed}");
 }
 
 #[test]
-fn the_past_shows_what_was_printed_then() {
-    let mut page = Page::new();
-    page.enter("etcdctl put name joe");
-    let step = page.run.session.steps();
-    page.pass(500_000);
-    assert!(page.text().ends_with("OK\n"));
-    page.run.session.seek_step(step);
+fn seeking_back_hides_later_output() {
+    let mut page = Harness::new();
+    page.run_line("etcdctl put name joe");
+    let step = page.player.session.steps();
+    page.advance(500_000);
+    assert!(page.output().ends_with("OK\n"));
+    page.player.session.seek_step(step);
     page.refresh();
-    assert_eq!(page.text(), "infra1 $ etcdctl put name joe\n");
-    page.run.session.go_live();
+    assert_eq!(page.output(), "infra1 $ etcdctl put name joe\n");
+    page.player.session.go_live();
     page.refresh();
-    assert!(page.text().ends_with("OK\n"));
+    assert!(page.output().ends_with("OK\n"));
 }
 
 #[test]
-fn another_branch_forgets_what_came_after_the_fork() {
-    let mut page = Page::new();
-    let step = page.run.session.steps();
-    page.enter("etcdctl put name joe");
-    page.pass(500_000);
-    page.run.session.seek_step(step);
-    page.enter("etcdctl put name ann");
-    page.pass(500_000);
-    assert_eq!(page.text(), "infra1 $ etcdctl put name ann\nOK\n");
+fn new_branch_discards_output_after_the_fork() {
+    let mut page = Harness::new();
+    let step = page.player.session.steps();
+    page.run_line("etcdctl put name joe");
+    page.advance(500_000);
+    page.player.session.seek_step(step);
+    page.run_line("etcdctl put name ann");
+    page.advance(500_000);
+    assert_eq!(page.output(), "infra1 $ etcdctl put name ann\nOK\n");
 }
 
 #[test]
-fn a_branch_of_a_branch_keeps_what_both_have_in_common() {
-    let mut page = Page::new();
-    let step = page.run.session.steps();
-    page.pass(500_000);
-    page.run.session.seek_step(step);
-    page.enter("etcdctl put name joe");
-    page.pass(500_000);
-    let (step, before) = (page.run.session.steps(), page.text());
-    page.enter("etcdctl put name ann");
-    page.pass(500_000);
-    page.run.session.seek_step(step);
-    page.enter("etcdctl get name");
-    page.pass(500_000);
-    assert_eq!(page.run.session.branches().count(), 3);
+fn nested_branch_keeps_the_shared_output() {
+    let mut page = Harness::new();
+    let step = page.player.session.steps();
+    page.advance(500_000);
+    page.player.session.seek_step(step);
+    page.run_line("etcdctl put name joe");
+    page.advance(500_000);
+    let (step, before) = (page.player.session.steps(), page.output());
+    page.run_line("etcdctl put name ann");
+    page.advance(500_000);
+    page.player.session.seek_step(step);
+    page.run_line("etcdctl get name");
+    page.advance(500_000);
+    assert_eq!(page.player.session.branches().count(), 3);
     let expected = before + "infra1 $ etcdctl get name\nname\njoe\n";
-    assert_eq!(page.text(), expected);
+    assert_eq!(page.output(), expected);
 }
 
 #[test]
-fn another_run_has_an_empty_screen_and_the_same_history() {
-    let mut page = Page::new();
-    page.enter("echo a");
+fn reset_clears_the_screen_and_keeps_the_history() {
+    let mut page = Harness::new();
+    page.run_line("echo a");
     page.console.reset();
     page.refresh();
-    assert_eq!(page.text(), "");
-    page.send(Message::Recall(true));
-    assert_eq!(page.console.line, "echo a");
+    assert_eq!(page.output(), "");
+    page.send(Message::RecallHistory(true));
+    assert_eq!(page.console.input, "echo a");
 }
 
 #[test]
 fn words_are_completed_and_lines_recalled() {
-    let mut page = Page::new();
-    page.send(Message::Type("etcdctl endp".into()));
-    page.send(Message::Complete);
-    assert_eq!(page.console.line, "etcdctl endpoint ");
-    page.enter("echo a");
-    page.enter("echo b");
-    page.send(Message::Recall(true));
-    page.send(Message::Recall(true));
-    assert_eq!(page.console.line, "echo a");
-    page.send(Message::Recall(false));
-    assert_eq!(page.console.line, "echo b");
+    let mut page = Harness::new();
+    page.send(Message::SetInput("etcdctl endp".into()));
+    page.send(Message::TabComplete);
+    assert_eq!(page.console.input, "etcdctl endpoint ");
+    page.run_line("echo a");
+    page.run_line("echo b");
+    page.send(Message::RecallHistory(true));
+    page.send(Message::RecallHistory(true));
+    assert_eq!(page.console.input, "echo a");
+    page.send(Message::RecallHistory(false));
+    assert_eq!(page.console.input, "echo b");
 }
 
 #[test]
 fn transactions_read_the_lines_that_follow() {
-    let mut page = Page::new();
-    page.enter("etcdctl txn -i");
+    let mut page = Harness::new();
+    page.run_line("etcdctl txn -i");
     for line in ["", "put name joe", "", ""] {
-        page.enter(line);
+        page.run_line(line);
     }
-    page.pass(500_000);
-    assert!(page.text().contains("SUCCESS"), "{}", page.text());
+    page.advance(500_000);
+    assert!(page.output().contains("SUCCESS"), "{}", page.output());
     for line in ["etcdctl txn <<EOF", "", "put name ann", "", "", "EOF"] {
-        page.enter(line);
+        page.run_line(line);
     }
-    page.pass(500_000);
-    let typed = page.run.session.save().branches[0].actions.clone();
+    page.advance(500_000);
+    let typed = page.player.session.save().branches[0].actions.clone();
     let typed: Vec<String> = typed
         .iter()
         .filter_map(|done| match &done.action {
@@ -422,17 +455,29 @@ fn transactions_read_the_lines_that_follow() {
 }
 
 #[test]
-fn keys_of_the_line() {
-    assert_eq!(by_key("Tab", false, "", false), None);
-    assert_eq!(by_key("Tab", false, "e", false), Some(Message::Complete));
-    assert_eq!(by_key("c", true, "x", false), Some(Message::Interrupt));
-    assert_eq!(by_key("c", false, "x", false), None);
+fn keys_map_to_console_messages() {
+    assert_eq!(message_for_key("Tab", false, "", false), None);
+    assert_eq!(
+        message_for_key("Tab", false, "e", false),
+        Some(Message::TabComplete)
+    );
+    assert_eq!(
+        message_for_key("c", true, "x", false),
+        Some(Message::Interrupt)
+    );
+    assert_eq!(message_for_key("c", false, "x", false), None);
     for key in ["Escape", "ArrowRight"] {
-        assert_eq!(by_key(key, false, "x", false), None);
-        assert_eq!(by_key(key, false, "x", true), Some(Message::Take));
+        assert_eq!(message_for_key(key, false, "x", false), None);
+        assert_eq!(
+            message_for_key(key, false, "x", true),
+            Some(Message::AcceptSearch)
+        );
     }
-    assert_eq!(by_key("g", true, "x", false), None);
-    assert_eq!(by_key("g", true, "x", true), Some(Message::GiveUp));
+    assert_eq!(message_for_key("g", true, "x", false), None);
+    assert_eq!(
+        message_for_key("g", true, "x", true),
+        Some(Message::CancelSearch)
+    );
 }
 
 #[test]
@@ -445,189 +490,197 @@ fn the_line_is_edited_as_in_a_terminal() {
         ("w", "etcdctl get foo ", 16, ("etcdctl get ", 12)),
         ("w", "foo bar", 3, (" bar", 0)),
     ] {
-        let (line, at) = edited(key, line, at).unwrap();
+        let (line, at) = apply_edit_key(key, line, at).unwrap();
         assert_eq!((&line[..], at), expected, "{key}");
     }
-    assert_eq!(edited("x", "a", 1), None);
+    assert_eq!(apply_edit_key("x", "a", 1), None);
 }
 
 #[test]
-fn lines_are_found_and_repeated() {
-    let mut page = Page::new();
+fn history_expansion_repeats_lines_and_arguments() {
+    let mut page = Harness::new();
     for line in ["echo one", "echo two", "seq 1", "echo !! '!'"] {
-        page.enter(line);
+        page.run_line(line);
     }
     assert!(
-        page.text().contains("$ echo seq 1 '!'\nseq 1 !"),
+        page.output().contains("$ echo seq 1 '!'\nseq 1 !"),
         "{}",
-        page.text()
+        page.output()
     );
-    page.enter("echo !$:h");
-    assert!(page.text().contains("!$: event not found"));
-    page.enter("echo !$");
-    assert!(page.text().ends_with("$ echo '!'\n!\n"), "{}", page.text());
+    page.run_line("echo !$:h");
+    assert!(page.output().contains("!$: event not found"));
+    page.run_line("echo !$");
+    assert!(
+        page.output().ends_with("$ echo '!'\n!\n"),
+        "{}",
+        page.output()
+    );
 }
 
 /// Ctrl-R looks for what is typed after it, or was typed before it.
 #[test]
 fn the_history_is_searched_as_in_bash() {
-    let mut page = Page::new();
+    let mut page = Harness::new();
     for line in ["echo one", "echo two", "seq 1", "echo three", "seq 2"] {
-        page.enter(line);
+        page.run_line(line);
     }
-    let found = |page: &Page| page.console.search.as_ref().unwrap().found.clone();
-    let seek = |page: &mut Page, text: &str| {
-        page.send(Message::Seek);
+    let found = |page: &Harness| page.console.search.as_ref().unwrap().matched_line.clone();
+    let search = |page: &mut Harness, text: &str| {
+        page.send(Message::SearchHistory);
         for end in 1..=text.len() {
-            page.send(Message::Type(text[..end].to_owned()));
+            page.send(Message::SetInput(text[..end].to_owned()));
         }
     };
-    seek(&mut page, "ech");
+    search(&mut page, "ech");
     assert_eq!(found(&page).unwrap(), "echo three");
     for older in ["echo two", "echo one", "echo one"] {
-        page.send(Message::Seek);
+        page.send(Message::SearchHistory);
         assert_eq!(found(&page).unwrap(), older);
     }
-    page.send(Message::Type("echo".to_owned()));
+    page.send(Message::SetInput("echo".to_owned()));
     assert_eq!(found(&page).unwrap(), "echo one");
-    page.send(Message::Type("e".to_owned()));
+    page.send(Message::SetInput("e".to_owned()));
     assert_eq!(found(&page).unwrap(), "seq 2");
-    page.send(Message::Type("echo t".to_owned()));
-    page.send(Message::Enter);
+    page.send(Message::SetInput("echo t".to_owned()));
+    page.send(Message::Submit);
     assert!(
-        page.text().ends_with("$ echo three\nthree\n"),
+        page.output().ends_with("$ echo three\nthree\n"),
         "{}",
-        page.text()
+        page.output()
     );
-    assert_eq!(page.console.line, "");
+    assert_eq!(page.console.input, "");
 
     // What was typed before stays, and nothing runs that was not shown.
-    let shown = page.text();
-    for gives_up in [Message::GiveUp, Message::Interrupt, Message::Enter] {
-        page.send(Message::Type("draft".to_owned()));
-        seek(&mut page, "nothing");
+    let shown = page.output();
+    for cancel in [Message::CancelSearch, Message::Interrupt, Message::Submit] {
+        page.send(Message::SetInput("draft".to_owned()));
+        search(&mut page, "nothing");
         assert_eq!(found(&page), None);
-        page.send(gives_up);
+        page.send(cancel);
         assert_eq!(
-            (&page.console.line[..], page.text()),
+            (&page.console.input[..], page.output()),
             ("draft", shown.clone())
         );
     }
-    page.send(Message::Type("seq".to_owned()));
-    page.send(Message::Seek);
+    page.send(Message::SetInput("seq".to_owned()));
+    page.send(Message::SearchHistory);
     assert_eq!(found(&page).unwrap(), "seq 2");
-    for takes in [Message::Take, Message::Recall(true), Message::Complete] {
-        seek(&mut page, "two");
-        page.send(takes);
-        assert_eq!(page.console.line, "echo two");
+    for accept in [
+        Message::AcceptSearch,
+        Message::RecallHistory(true),
+        Message::TabComplete,
+    ] {
+        search(&mut page, "two");
+        page.send(accept);
+        assert_eq!(page.console.input, "echo two");
     }
-    page.send(Message::Recall(true));
-    assert_eq!(page.console.line, "echo one");
-    assert_eq!(page.text(), shown);
+    page.send(Message::RecallHistory(true));
+    assert_eq!(page.console.input, "echo one");
+    assert_eq!(page.output(), shown);
 }
 
 #[test]
-fn who_may_not_write_cannot_do_so_in_the_console_either() {
-    let mut page = Page::new();
-    page.run.allowed = Allowed::only(vec![Permission::Crash]);
-    page.enter("etcdctl put name joe");
-    page.pass(1_000_000);
+fn console_requires_the_write_permission() {
+    let mut page = Harness::new();
+    page.player.permissions = Permissions::only(vec![Permission::Crash]);
+    page.run_line("etcdctl put name joe");
+    page.advance(1_000_000);
     assert!(
-        page.text().contains("has disabled this action"),
+        page.output().contains("has disabled this action"),
         "{}",
-        page.text()
+        page.output()
     );
-    assert!(page.run.session.operations().is_empty());
+    assert!(page.player.session.operations().is_empty());
 }
 
 /// In a cluster that kubeadm has set up, etcd answers only clients with a certificate of its own authority.
 #[test]
-fn a_control_plane_is_asked_with_certificates() {
-    let mut page = Page::new();
+fn kubeadm_cluster_requires_client_certificates() {
+    let mut page = Harness::new();
     for member in [1, 2, 3].map(crate::raft::NodeId) {
-        page.run.session.act(Action::Crash { member }).unwrap();
+        page.player.session.act(Action::Crash { member }).unwrap();
     }
     let launch = Box::new(crate::cluster::Launch::kubeadm());
     let machine = crate::raft::NodeId(1);
-    page.run
+    page.player
         .session
         .act(Action::Launch { machine, launch })
         .unwrap();
-    page.pass(2_000_000);
+    page.advance(2_000_000);
     let pki = "/etc/kubernetes/pki/etcd";
     let secured = format!(
         "ETCDCTL_API=3 etcdctl --endpoints=https://127.0.0.1:2379 --cacert={pki}/ca.crt --cert={pki}/server.crt --key={pki}/server.key"
     );
-    page.enter(&format!("{secured} put a 1"));
-    page.pass(1_000_000);
-    assert!(page.text().ends_with("OK\n"), "{}", page.text());
-    page.enter("etcdctl --endpoints=https://127.0.0.1:2379 get a");
-    page.pass(6_000_000);
+    page.run_line(&format!("{secured} put a 1"));
+    page.advance(1_000_000);
+    assert!(page.output().ends_with("OK\n"), "{}", page.output());
+    page.run_line("etcdctl --endpoints=https://127.0.0.1:2379 get a");
+    page.advance(6_000_000);
     assert!(
-        page.text().contains("context deadline exceeded"),
+        page.output().contains("context deadline exceeded"),
         "{}",
-        page.text()
+        page.output()
     );
 }
 
 #[test]
-fn a_command_is_told_what_another_has_printed() {
-    let mut page = Page::new();
-    page.enter("etcdctl put a 1 && etcdctl put b $(etcdctl get a --print-value-only)2; etcdctl get b | tail -1");
-    page.play(2);
-    assert!(page.text().ends_with("OK\nOK\n12\n"), "{}", page.text());
-    page.enter("for i in 1 2 3; do etcdctl put k$i v; done | cat");
-    page.play(1);
-    assert!(page.text().ends_with("OK\nOK\nOK\n"), "{}", page.text());
-    page.enter("for i in {1..20}; do etcdctl put k$i v > /dev/null; done; etcdctl get k --prefix --keys-only | grep -c k");
-    page.play(5);
-    assert!(page.text().ends_with("\n20\n"), "{}", page.text());
-    page.enter("sleep 2; etcdctl get a");
-    page.play(1);
-    assert!(page.console.is_busy() && !page.text().ends_with("a\n1\n"));
-    page.play(2);
-    assert!(page.text().ends_with("a\n1\n"), "{}", page.text());
+fn substitutions_loops_and_sleep_wait_for_cluster_commands() {
+    let mut page = Harness::new();
+    page.run_line("etcdctl put a 1 && etcdctl put b $(etcdctl get a --print-value-only)2; etcdctl get b | tail -1");
+    page.play_secs(2);
+    assert!(page.output().ends_with("OK\nOK\n12\n"), "{}", page.output());
+    page.run_line("for i in 1 2 3; do etcdctl put k$i v; done | cat");
+    page.play_secs(1);
+    assert!(page.output().ends_with("OK\nOK\nOK\n"), "{}", page.output());
+    page.run_line("for i in {1..20}; do etcdctl put k$i v > /dev/null; done; etcdctl get k --prefix --keys-only | grep -c k");
+    page.play_secs(5);
+    assert!(page.output().ends_with("\n20\n"), "{}", page.output());
+    page.run_line("sleep 2; etcdctl get a");
+    page.play_secs(1);
+    assert!(page.console.is_busy() && !page.output().ends_with("a\n1\n"));
+    page.play_secs(2);
+    assert!(page.output().ends_with("a\n1\n"), "{}", page.output());
 }
 
 #[test]
-fn a_command_finds_what_the_one_before_it_has_moved() {
-    let mut page = Page::new();
-    page.enter("cp -r infra1.etcd x.etcd && mv x.etcd y.etcd; ls");
-    page.play(1);
-    let text = page.text();
+fn command_sees_file_changes_from_earlier_in_the_line() {
+    let mut page = Harness::new();
+    page.run_line("cp -r infra1.etcd x.etcd && mv x.etcd y.etcd; ls");
+    page.play_secs(1);
+    let text = page.output();
     assert!(text.ends_with("infra3.etcd\ny.etcd\n"), "{text}");
 }
 
 #[test]
-fn a_text_without_an_end_of_line_stays_before_what_the_next_command_prints() {
-    let mut page = Page::new();
-    page.enter("etcdctl put a 1");
-    page.play(1);
+fn output_without_a_newline_joins_the_next_commands_output() {
+    let mut page = Harness::new();
+    page.run_line("etcdctl put a 1");
+    page.play_secs(1);
     for line in [
         "echo -n x; etcdctl get a --print-value-only",
         "printf x; sleep 1; echo 1",
     ] {
-        page.enter(line);
-        page.play(2);
+        page.run_line(line);
+        page.play_secs(2);
         assert!(
-            page.text().ends_with(&format!("{line}\nx1\n")),
+            page.output().ends_with(&format!("{line}\nx1\n")),
             "{}",
-            page.text()
+            page.output()
         );
     }
 }
 
 /// Whoever has repaired a cluster reads that the restore is the cause, and not a mistake of Raft.
 #[test]
-fn after_a_restore_the_checks_say_what_it_has_lost() {
-    let mut page = Page::new();
-    page.enter("etcdctl put a 1 && etcdctl snapshot save s.db && etcdctl put a 2");
-    page.play(1);
+fn violations_after_a_restore_name_the_restore_as_the_cause() {
+    let mut page = Harness::new();
+    page.run_line("etcdctl put a 1 && etcdctl snapshot save s.db && etcdctl put a 2");
+    page.play_secs(1);
     let members = [1, 2, 3].map(NodeId);
     let all = members.map(|id| format!("infra{id}={}", default_peer_url(id)));
     for member in members {
-        page.run.session.act(Action::Crash { member }).unwrap();
-        page.enter(&format!(
+        page.player.session.act(Action::Crash { member }).unwrap();
+        page.run_line(&format!(
             "rm -rf infra{member}.etcd; etcdutl snapshot restore s.db --name=infra{member} --data-dir=infra{member}.etcd \
              --initial-advertise-peer-urls={} --initial-cluster={}",
             default_peer_url(member),
@@ -635,63 +688,67 @@ fn after_a_restore_the_checks_say_what_it_has_lost() {
         ));
     }
     for member in members {
-        page.run.session.act(Action::Restart { member }).unwrap();
+        page.player.session.act(Action::Restart { member }).unwrap();
     }
-    page.play(2);
-    page.enter("etcdctl get a");
-    page.play(1);
-    assert!(page.text().ends_with("a\n1\n"), "{}", page.text());
-    let checks = checks(&page.run.session);
+    page.play_secs(2);
+    page.run_line("etcdctl get a");
+    page.play_secs(1);
+    assert!(page.output().ends_with("a\n1\n"), "{}", page.output());
+    let checks = checks(&page.player.session);
     assert!(checks.violated > 0);
     for found in checks.rows.iter().flat_map(|row| &row.violations) {
-        let said = &found.last().unwrap().claim;
+        let claim = &found.last().unwrap().claim;
         assert!(
-            said.contains("an operator has restored a snapshot"),
-            "{said}"
+            claim.contains("an operator has restored a snapshot"),
+            "{claim}"
         );
     }
 }
 
 /// Each command in the background is a client of its own, which can be stopped, brought back and killed.
 #[test]
-fn commands_in_the_background_are_clients() {
-    let mut page = Page::new();
-    page.enter("etcdctl lock l");
-    page.pass(500_000);
+fn background_jobs_are_clients_that_can_be_stopped_and_killed() {
+    let mut page = Harness::new();
+    page.run_line("etcdctl lock l");
+    page.advance(500_000);
     page.send(Message::Suspend);
-    assert!(page.text().contains("[1]+  Stopped"), "{}", page.text());
-    page.enter("etcdctl watch a &");
-    page.enter("etcdctl watch b &");
-    page.pass(500_000);
-    let clients = crate::view::client_views(&page.run.session);
+    assert!(page.output().contains("[1]+  Stopped"), "{}", page.output());
+    page.run_line("etcdctl watch a &");
+    page.run_line("etcdctl watch b &");
+    page.advance(500_000);
+    let clients = crate::view::client_views(&page.player.session);
     assert_eq!(clients.iter().filter(|client| client.busy).count(), 3);
     assert_eq!(clients.iter().filter(|client| client.paused).count(), 1);
-    page.enter("jobs");
+    page.run_line("jobs");
     assert!(
-        page.text()
+        page.output()
             .contains("[1]   Stopped                 etcdctl lock l\n[2]   Running"),
         "{}",
-        page.text()
+        page.output()
     );
-    page.enter("kill -9 %2; kill %3");
-    page.pass(500_000);
-    assert!(page.text().contains("[2]   Killed"), "{}", page.text());
-    assert!(page.text().contains("[3]+  Terminated"), "{}", page.text());
-    page.enter("fg");
-    page.pass(500_000);
+    page.run_line("kill -9 %2; kill %3");
+    page.advance(500_000);
+    assert!(page.output().contains("[2]   Killed"), "{}", page.output());
+    assert!(
+        page.output().contains("[3]+  Terminated"),
+        "{}",
+        page.output()
+    );
+    page.run_line("fg");
+    page.advance(500_000);
     assert!(page.console.is_busy());
     page.send(Message::Interrupt);
-    page.pass(500_000);
-    assert!(!page.console.is_busy(), "{}", page.text());
-    let clients = crate::view::client_views(&page.run.session);
+    page.advance(500_000);
+    assert!(!page.console.is_busy(), "{}", page.output());
+    let clients = crate::view::client_views(&page.player.session);
     assert!(clients.iter().all(|client| !client.busy && !client.paused));
 }
 
 #[test]
-fn the_date_goes_on_within_a_line() {
-    let mut page = Page::new();
-    page.enter("date +%T; sleep 3; date +%T");
-    page.play(4);
-    let text = page.text();
+fn date_advances_within_a_line() {
+    let mut page = Harness::new();
+    page.run_line("date +%T; sleep 3; date +%T");
+    page.play_secs(4);
+    let text = page.output();
     assert!(text.contains("20:00:01\n20:00:04\n"), "{text}");
 }

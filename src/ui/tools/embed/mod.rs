@@ -1,11 +1,11 @@
 //! The dialog with the HTML that embeds the run or the lesson in another page, and with a preview.
 
-mod package;
 mod panel;
+mod scorm;
 #[cfg(test)]
 mod tests;
 
-use crate::ui::run::{Effect, Permission, Run, Tool, ViewId};
+use crate::ui::player::{Effect, Permission, Player, Tool, ViewId};
 use crate::view::embed::{
     EmbedContent, EmbedFormat, Embedding, POSTER_FILE_NAME, ShareableLesson, poster_svg,
     role_letters,
@@ -13,48 +13,48 @@ use crate::view::embed::{
 use crate::view::frame;
 use crate::view::playground::supports_session;
 use crate::words::tr;
-pub use panel::dialog;
+pub use panel::view_dialog;
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
     /// Show the lesson, or the run as it is.
-    Lesson(bool),
+    SetEmbedLesson(bool),
     /// Show the run on this page.
-    Page(Shown),
-    /// Show the part at this place of [`ViewId::EMBEDDED`], or leave it out.
-    Part(usize),
+    SetPage(EmbedPage),
+    /// Show the part at this place of [`ViewId::EMBEDDABLE`], or leave it out.
+    TogglePanel(usize),
     /// Allow what is at this place of [`Permission::ALL`], or forbid it.
-    Allow(usize),
+    TogglePermission(usize),
     /// The step of the lesson to begin with, as typed; empty for the first.
-    Step(String),
+    SetStep(String),
     /// The width as typed; empty for all the room there is.
-    Width(String),
+    SetWidth(String),
     /// The height as typed.
-    Height(String),
+    SetHeight(String),
     /// The language; empty for that of the reader.
-    Language(String),
+    SetLanguage(String),
     /// The theme; empty for that of the reader.
-    Theme(String),
+    SetTheme(String),
     /// Show a picture until somebody presses it.
-    Poster(bool),
+    SetPoster(bool),
     /// Write the code for a page of this kind.
-    Form(EmbedFormat),
+    SetFormat(EmbedFormat),
     /// Whether the browser has copied the code.
     Copied(bool),
     /// Save the picture.
-    Picture,
+    SaveImage,
     /// The package for a learning platform is saved, or could not be made.
-    Packed(Result<(), String>),
+    PackageSaved(Result<(), String>),
 }
 
 /// The page that shows an embedded run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
-pub enum Shown {
+pub enum EmbedPage {
     #[default]
     Playground,
     /// The stage with the chosen parts.
-    Parts,
+    CustomPanels,
     Workbench,
 }
 
@@ -63,95 +63,95 @@ pub struct State {
     /// The run when the dialog was opened, as the fragment of a link, or why there is none.
     link: Option<Result<String, String>>,
     /// A letter for each member's state, as in the parameter `poster`; and the picture as a file.
-    letters: String,
-    picture: String,
+    poster_code: String,
+    poster_svg: String,
     /// The lesson that is open, if one is.
     lesson: Option<ShareableLesson>,
-    shows_run: bool,
-    page: Shown,
+    embeds_run: bool,
+    page: EmbedPage,
     /// Whether the playground can continue the run.
     fits_playground: bool,
-    /// Which parts differ from [`USUAL`].
-    toggled: [bool; ViewId::EMBEDDED.len()],
+    /// Which parts differ from [`DEFAULT_PANELS`].
+    toggled_panels: [bool; ViewId::EMBEDDABLE.len()],
     forbidden: [bool; Permission::ALL.len()],
-    step: String,
+    start_step: String,
     width: String,
     height: String,
     language: String,
     theme: String,
-    at_once: bool,
-    form: EmbedFormat,
+    skips_poster: bool,
+    format: EmbedFormat,
     copied: Option<bool>,
-    packed: Option<Result<(), String>>,
+    package_result: Option<Result<(), String>>,
 }
 
 /// The parts that are chosen at first. A frame of the usual height has no room for more.
-const USUAL: [bool; ViewId::EMBEDDED.len()] = [true, true, false, false];
+const DEFAULT_PANELS: [bool; ViewId::EMBEDDABLE.len()] = [true, true, false, false];
 /// The least and the usual height, in pixels.
-const HEIGHTS: [u32; 2] = [320, 500];
+const MIN_AND_DEFAULT_HEIGHT_PX: [u32; 2] = [320, 500];
 
 impl Tool for State {
     type Message = Message;
 
-    fn update(&mut self, message: Message, run: &mut Run) {
+    fn update(&mut self, message: Message, player: &mut Player) {
         self.copied = None;
         match message {
-            Message::Lesson(lesson) => self.shows_run = !lesson,
-            Message::Page(page) => self.page = page,
-            Message::Part(place) => self.toggled[place] = !self.toggled[place],
-            Message::Allow(place) => self.forbidden[place] = !self.forbidden[place],
-            Message::Step(text) => self.step = text,
-            Message::Width(text) => self.width = text,
-            Message::Height(text) => self.height = text,
-            Message::Language(language) => self.language = language,
-            Message::Theme(theme) => self.theme = theme,
-            Message::Poster(poster) => self.at_once = !poster,
-            Message::Form(form) => self.form = form,
+            Message::SetEmbedLesson(lesson) => self.embeds_run = !lesson,
+            Message::SetPage(page) => self.page = page,
+            Message::TogglePanel(index) => self.toggled_panels[index] = !self.toggled_panels[index],
+            Message::TogglePermission(index) => self.forbidden[index] = !self.forbidden[index],
+            Message::SetStep(text) => self.start_step = text,
+            Message::SetWidth(text) => self.width = text,
+            Message::SetHeight(text) => self.height = text,
+            Message::SetLanguage(language) => self.language = language,
+            Message::SetTheme(theme) => self.theme = theme,
+            Message::SetPoster(poster) => self.skips_poster = !poster,
+            Message::SetFormat(format) => self.format = format,
             Message::Copied(copied) => self.copied = Some(copied),
-            Message::Packed(packed) => self.packed = Some(packed),
-            Message::Picture => run.ask(Effect::Save(
+            Message::PackageSaved(result) => self.package_result = Some(result),
+            Message::SaveImage => player.emit(Effect::Download(
                 POSTER_FILE_NAME.to_owned(),
-                self.picture.clone(),
+                self.poster_svg.clone(),
             )),
         }
     }
 }
 
 impl State {
-    /// Takes the present run and the open lesson. `shows_run`: whether to embed the run, and not the lesson.
-    pub fn take(&mut self, run: &Run, lesson: Option<ShareableLesson>, shows_run: bool) {
-        self.link = Some(run.link());
-        self.shows_run = shows_run;
-        self.fits_playground = supports_session(&run.session);
-        let now = frame(&run.session);
-        (self.letters, self.picture) = (role_letters(&now.members), poster_svg(&now));
+    /// Takes the present run and the open lesson. `embeds_run`: whether to embed the run, and not the lesson.
+    pub fn on_open(&mut self, player: &Player, lesson: Option<ShareableLesson>, embeds_run: bool) {
+        self.link = Some(player.share_fragment());
+        self.embeds_run = embeds_run;
+        self.fits_playground = supports_session(&player.session);
+        let now = frame(&player.session);
+        (self.poster_code, self.poster_svg) = (role_letters(&now.members), poster_svg(&now));
         self.lesson = lesson;
-        (self.copied, self.packed) = (None, None);
+        (self.copied, self.package_result) = (None, None);
     }
 
     /// Returns the chosen page, or the nearest one that can show the run.
-    fn page(&self) -> Shown {
+    fn effective_page(&self) -> EmbedPage {
         match self.page {
-            Shown::Playground if !self.fits_playground => Shown::Parts,
+            EmbedPage::Playground if !self.fits_playground => EmbedPage::CustomPanels,
             page => page,
         }
     }
 
     /// Which parts are left out.
-    fn hidden(&self) -> [bool; USUAL.len()] {
-        std::array::from_fn(|place| USUAL[place] == self.toggled[place])
+    fn hidden_panels(&self) -> [bool; DEFAULT_PANELS.len()] {
+        std::array::from_fn(|index| DEFAULT_PANELS[index] == self.toggled_panels[index])
     }
 
     /// The lesson, if that is what the code embeds.
-    fn chosen(&self) -> Option<&ShareableLesson> {
-        self.lesson.as_ref().filter(|_| !self.shows_run)
+    fn embedded_lesson(&self) -> Option<&ShareableLesson> {
+        self.lesson.as_ref().filter(|_| !self.embeds_run)
     }
 
     /// What the code embeds, or why that is impossible.
     fn embedding(&self) -> Result<Embedding, String> {
-        let (subject, title) = match (self.chosen(), &self.link) {
+        let (subject, title) = match (self.embedded_lesson(), &self.link) {
             (Some(lesson), _) => {
-                let step = self.step.trim().parse().unwrap_or(1).max(1);
+                let step = self.start_step.trim().parse().unwrap_or(1).max(1);
                 (lesson.content_at_step(step)?, lesson.title.clone())
             }
             (None, Some(link)) => (
@@ -170,15 +170,17 @@ impl State {
                 names.join(",")
             }
         };
-        if self.chosen().is_none() {
-            let names = ViewId::EMBEDDED.map(|(name, _)| name);
-            match self.page() {
-                Shown::Playground => parameters.push(("playground", String::new())),
-                Shown::Parts => parameters.push(("show", list(&names, &self.hidden(), "stage"))),
-                Shown::Workbench => {}
+        if self.embedded_lesson().is_none() {
+            let names = ViewId::EMBEDDABLE.map(|(name, _)| name);
+            match self.effective_page() {
+                EmbedPage::Playground => parameters.push(("playground", String::new())),
+                EmbedPage::CustomPanels => {
+                    parameters.push(("show", list(&names, &self.hidden_panels(), "stage")))
+                }
+                EmbedPage::Workbench => {}
             }
             // The playground plays by itself, and so does a run once its poster is pressed.
-            if self.at_once && self.page() != Shown::Playground {
+            if self.skips_poster && self.effective_page() != EmbedPage::Playground {
                 parameters.push(("play", "yes".to_owned()));
             }
         }
@@ -186,20 +188,20 @@ impl State {
             let names = Permission::ALL.map(|(name, _)| name);
             parameters.push(("allow", list(&names, &self.forbidden, "play")));
         }
-        let for_visit = [("lang", &self.language), ("theme", &self.theme)];
-        let for_visit = for_visit.into_iter().filter(|(_, value)| !value.is_empty());
-        parameters.extend(for_visit.map(|(name, value)| (name, value.clone())));
-        if !self.at_once {
-            parameters.push(("poster", self.letters.clone()));
+        let overrides = [("lang", &self.language), ("theme", &self.theme)];
+        let overrides = overrides.into_iter().filter(|(_, value)| !value.is_empty());
+        parameters.extend(overrides.map(|(name, value)| (name, value.clone())));
+        if !self.skips_poster {
+            parameters.push(("poster", self.poster_code.clone()));
         }
-        let [least, usual] = HEIGHTS;
+        let [min, default] = MIN_AND_DEFAULT_HEIGHT_PX;
         let height = self.height.trim().parse();
         Ok(Embedding {
             subject,
             title,
             parameters,
             width: self.width.trim().parse().unwrap_or(0),
-            height: height.unwrap_or(usual).max(least),
+            height: height.unwrap_or(default).max(min),
         })
     }
 }

@@ -1,54 +1,65 @@
 use super::*;
 
-const INCIDENTS: &str = concat!(
+const FIXTURES_DIR: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
     "/crates/operations/incident/tests/incidents"
 );
-const FOLDER: &str = concat!(
+const LEADER_KILLED_DIR: &str = concat!(
     env!("CARGO_MANIFEST_DIR"),
     "/crates/operations/incident/tests/incidents/leader-killed"
 );
 
 /// The page after these files were read.
-fn read(files: &[(&str, Vec<u8>)]) -> State {
+fn read_logs(files: &[(&str, Vec<u8>)]) -> State {
     let mut state = State::default();
-    add(&mut state, files);
+    add_logs(&mut state, files);
     state
 }
 
-fn add(state: &mut State, files: &[(&str, Vec<u8>)]) {
-    let reading = Reading::default();
-    state.update(Message::Open(reading.clone(), 1), &mut Run::any());
-    let mut tell = |piece| {
-        state.update(Message::Piece(reading.clone(), piece), &mut Run::any());
+fn add_logs(state: &mut State, files: &[(&str, Vec<u8>)]) {
+    let handle = AbortHandle::default();
+    state.update(
+        Message::ReadStarted(handle.clone(), 1),
+        &mut Player::for_test(),
+    );
+    let mut send = |piece| {
+        state.update(
+            Message::FileRead(handle.clone(), piece),
+            &mut Player::for_test(),
+        );
     };
     for (name, bytes) in files {
-        tell(Piece::Begins((*name).to_owned()));
+        send(FileEvent::FileStart((*name).to_owned()));
         for piece in bytes.chunks(20_000) {
-            tell(Piece::Bytes(piece.to_vec()));
+            send(FileEvent::Bytes(piece.to_vec()));
         }
-        tell(Piece::Ends);
+        send(FileEvent::FileEnd);
     }
-    tell(Piece::All);
+    send(FileEvent::Finished);
 }
 
 /// What is said of the first finding.
-fn told(state: &State) -> String {
+fn first_finding(state: &State) -> String {
     let findings = crate::incident::sentences::describe_findings(&state.drawn.incident);
     findings[0].what.clone()
 }
 
-fn killed() -> State {
+fn leader_killed() -> State {
     let names = ["infra1.log.gz", "infra2.log.gz", "infra3.log.gz"];
-    read(&names.map(|name| (name, std::fs::read(format!("{FOLDER}/{name}")).unwrap())))
+    read_logs(&names.map(|name| {
+        (
+            name,
+            std::fs::read(format!("{LEADER_KILLED_DIR}/{name}")).unwrap(),
+        )
+    }))
 }
 
 #[test]
-fn a_line_leads_into_its_log_and_on_from_there() {
-    let mut state = killed();
-    let line = state.found.findings[0].lines[0];
-    state.update(Message::ToggleFinding(0), &mut Run::any());
-    state.update(Message::Read(line), &mut Run::any());
+fn quoted_line_opens_scrollable_log_excerpt() {
+    let mut state = leader_killed();
+    let line = state.incident.findings[0].lines[0];
+    state.update(Message::ToggleFinding(0), &mut Player::for_test());
+    state.update(Message::OpenLogAt(line), &mut Player::for_test());
     let excerpt = state.excerpt.clone().unwrap();
     assert!(
         excerpt
@@ -56,67 +67,84 @@ fn a_line_leads_into_its_log_and_on_from_there() {
             .iter()
             .any(|(number, text)| *number == line.number && text.contains("unexpected EOF"))
     );
-    state.update(Message::ReadOn(false), &mut Run::any());
+    state.update(Message::ScrollLog(false), &mut Player::for_test());
     assert!(state.excerpt.as_ref().unwrap().lines[0].0 < excerpt.lines[0].0);
-    state.update(Message::CloseLog, &mut Run::any());
+    state.update(Message::CloseLog, &mut Player::for_test());
     assert!(state.excerpt.is_none());
 }
 
 #[test]
-fn members_are_called_as_somebody_wants_and_nothing_real_is_shared() {
-    let mut state = killed();
-    state.update(Message::Call(2, "blue".to_owned()), &mut Run::any());
-    assert!(told(&state).contains("blue exited"));
-    let mut run = Run::any();
-    state.update(Message::Save, &mut run);
-    let Some(Effect::Save(name, text)) = run.effects.pop() else {
+fn members_can_be_renamed_and_shared_incident_is_masked() {
+    let mut state = leader_killed();
+    state.update(
+        Message::RenameMember(2, "blue".to_owned()),
+        &mut Player::for_test(),
+    );
+    assert!(first_finding(&state).contains("blue exited"));
+    let mut player = Player::for_test();
+    state.update(Message::SaveIncident, &mut player);
+    let Some(Effect::Download(name, text)) = player.effects.pop() else {
         panic!("nothing is saved");
     };
     assert!(
         name.starts_with("incident-2026-12-20") && !text.contains("10.0.0."),
         "{name}"
     );
-    let opened = read(&[(&name, text.into_bytes())]);
-    assert_eq!(opened.found.findings.len(), state.found.findings.len());
-    let code = state.shared().to_link().expect("it fits");
+    let opened = read_logs(&[(&name, text.into_bytes())]);
+    assert_eq!(
+        opened.incident.findings.len(),
+        state.incident.findings.len()
+    );
+    let code = state.incident_to_share().to_link().expect("it fits");
     let mut linked = State::default();
-    linked.update(Message::Linked(code), &mut Run::any());
-    assert_eq!(told(&linked), told(&opened));
-    assert_ne!(told(&linked), told(&state));
+    linked.update(Message::OpenLink(code), &mut Player::for_test());
+    assert_eq!(first_finding(&linked), first_finding(&opened));
+    assert_ne!(first_finding(&linked), first_finding(&state));
 }
 
 #[test]
-fn members_keep_the_names_that_somebody_gave_them_when_logs_are_added() {
-    let log = |name| (name, std::fs::read(format!("{FOLDER}/{name}")).unwrap());
-    let mut state = read(&[log("infra1.log.gz")]);
-    let place = state.called.iter().position(|name| name == "infra3");
-    let rename = Message::Call(place.unwrap(), "blue".to_owned());
-    state.update(rename, &mut Run::any());
-    add(&mut state, &[log("infra2.log.gz")]);
-    let named = |name: &str| state.called.iter().filter(|one| *one == name).count();
+fn custom_member_names_survive_adding_logs() {
+    let log = |name| {
+        (
+            name,
+            std::fs::read(format!("{LEADER_KILLED_DIR}/{name}")).unwrap(),
+        )
+    };
+    let mut state = read_logs(&[log("infra1.log.gz")]);
+    let index = state.member_names.iter().position(|name| name == "infra3");
+    let rename = Message::RenameMember(index.unwrap(), "blue".to_owned());
+    state.update(rename, &mut Player::for_test());
+    add_logs(&mut state, &[log("infra2.log.gz")]);
+    let named = |name: &str| {
+        state
+            .member_names
+            .iter()
+            .filter(|alias| *alias == name)
+            .count()
+    };
     assert_eq!((named("blue"), named("infra3"), named("infra1")), (1, 0, 1));
 }
 
 #[test]
-fn what_is_pasted_is_read_like_a_file() {
-    let saved = killed().shown().to_file();
+fn pasted_text_is_read_like_a_file() {
+    let saved = leader_killed().renamed_incident().to_file();
     let mut state = State::default();
     for (text, finds) in [("", false), ("Dear diary", false), (&saved, true)] {
-        state.update(Message::Paste(text.to_owned()), &mut Run::any());
+        state.update(Message::Paste(text.to_owned()), &mut Player::for_test());
         assert_eq!(state.has_incident(), finds, "{text}");
         assert_eq!(state.error.is_some(), text == "Dear diary", "{text}");
     }
 }
 
 #[test]
-fn what_cannot_be_read_is_told() {
-    let told = |state: State| state.error.unwrap_or_default();
+fn unreadable_input_shows_error() {
+    let error = |state: State| state.error.unwrap_or_default();
     assert!(
-        told(read(&[("notes.txt", b"Dear diary".to_vec())]))
+        error(read_logs(&[("notes.txt", b"Dear diary".to_vec())]))
             .contains("recognisable etcd log lines")
     );
     assert!(
-        told(read(&[(
+        error(read_logs(&[(
             "x.gz",
             vec![0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff, 0xff, 0xff]
         )]))
@@ -124,18 +152,18 @@ fn what_cannot_be_read_is_told() {
     );
     let mut state = State::default();
     for code in ["", "x", "AAAA"] {
-        state.update(Message::Linked(code.to_owned()), &mut Run::any());
+        state.update(Message::OpenLink(code.to_owned()), &mut Player::for_test());
         assert!(state.error.take().is_some(), "{code}");
     }
 }
 
 #[test]
-fn the_same_night_is_played_by_a_simulated_cluster() {
-    let mut state = killed();
-    let mut run = Run::any();
-    state.update(Message::PlayHere, &mut run);
-    let mut effects = run.effects.into_iter();
-    let Some(Effect::Adopt(session, false)) = effects.next() else {
+fn incident_is_replayed_in_simulated_cluster() {
+    let mut state = leader_killed();
+    let mut player = Player::for_test();
+    state.update(Message::Simulate, &mut player);
+    let mut effects = player.effects.into_iter();
+    let Some(Effect::ReplaceSession(session, false)) = effects.next() else {
         panic!("{:?}", state.error);
     };
     let crash = session
@@ -146,14 +174,14 @@ fn the_same_night_is_played_by_a_simulated_cluster() {
     let wait = crash.unwrap().at.time.since(session.now());
     assert_eq!(wait, 2_000_000, "it begins two seconds before");
     assert!(session.branch_operations().len() > 20, "a client writes");
-    let Some(Effect::Say(differs)) = effects.next() else {
+    let Some(Effect::SetStatus(text)) = effects.next() else {
         panic!("it does not say how it differs");
     };
-    assert!(differs.contains("a client writes 2 times"), "{differs}");
+    assert!(text.contains("a client writes 2 times"), "{text}");
 }
 
 #[test]
-fn a_member_that_was_replaced_is_replaced_here_too() {
+fn replay_reproduces_member_replacement() {
     let names = [
         "infra1.log.gz",
         "infra2.log.gz",
@@ -163,11 +191,11 @@ fn a_member_that_was_replaced_is_replaced_here_too() {
     let file = |name| {
         (
             name,
-            std::fs::read(format!("{INCIDENTS}/member-replaced/{name}")).unwrap(),
+            std::fs::read(format!("{FIXTURES_DIR}/member-replaced/{name}")).unwrap(),
         )
     };
-    let state = read(&names.map(file));
-    let (mut session, _) = replay(&state.drawn, WRITES).unwrap();
+    let state = read_logs(&names.map(file));
+    let (mut session, _) = replay(&state.drawn, DEFAULT_WRITES_PER_SEC).unwrap();
     session.go_live();
     let leader = session.world().leader().unwrap();
     let voters: Vec<u64> = leader
@@ -183,34 +211,45 @@ fn a_member_that_was_replaced_is_replaced_here_too() {
 }
 
 #[test]
-fn more_logs_are_added_to_those_that_are_there() {
+fn added_logs_merge_with_loaded_logs() {
     let names = ["infra1.log.gz", "infra2.log.gz", "infra3.log.gz"];
-    let file = |name: &'static str| (name, std::fs::read(format!("{FOLDER}/{name}")).unwrap());
-    let mut state = read(&[file(names[0])]);
+    let file = |name: &'static str| {
+        (
+            name,
+            std::fs::read(format!("{LEADER_KILLED_DIR}/{name}")).unwrap(),
+        )
+    };
+    let mut state = read_logs(&[file(names[0])]);
     let missing = |state: &State| {
-        let members = state.found.members.iter();
+        let members = state.incident.members.iter();
         members.filter(|member| !member.has_log).count()
     };
     assert_eq!(missing(&state), 2);
-    add(&mut state, &[file(names[1]), file(names[2])]);
+    add_logs(&mut state, &[file(names[1]), file(names[2])]);
     assert_eq!(missing(&state), 0);
-    assert_eq!(state.found.findings, killed().found.findings);
+    assert_eq!(state.incident.findings, leader_killed().incident.findings);
     // Whoever stops keeps what was there.
-    let reading = Reading::default();
-    state.update(Message::Open(reading.clone(), 9), &mut Run::any());
+    let handle = AbortHandle::default();
     state.update(
-        Message::Piece(reading, Piece::Begins("x.log".to_owned())),
-        &mut Run::any(),
+        Message::ReadStarted(handle.clone(), 9),
+        &mut Player::for_test(),
     );
-    state.update(Message::Stop, &mut Run::any());
-    assert_eq!(state.reader.files.len(), 3);
+    state.update(
+        Message::FileRead(handle, FileEvent::FileStart("x.log".to_owned())),
+        &mut Player::for_test(),
+    );
+    state.update(Message::CancelRead, &mut Player::for_test());
+    assert_eq!(state.log_reader.files.len(), 3);
 }
 
 #[test]
-fn a_report_for_a_ticket_says_what_happened_and_names_nobody() {
-    let mut state = killed();
-    state.update(Message::Call(2, "blue".to_owned()), &mut Run::any());
-    state.update(Message::Report, &mut Run::any());
+fn report_describes_findings_with_names_masked() {
+    let mut state = leader_killed();
+    state.update(
+        Message::RenameMember(2, "blue".to_owned()),
+        &mut Player::for_test(),
+    );
+    state.update(Message::CopyReport, &mut Player::for_test());
     let (text, _) = state.report.clone().unwrap();
     assert!(
         text.contains("infra3 exited without logging a shutdown"),
@@ -220,11 +259,11 @@ fn a_report_for_a_ticket_says_what_happened_and_names_nobody() {
         !text.contains("blue") && !text.contains("10.0.0."),
         "{text}"
     );
-    let mut run = Run::any();
-    state.update(Message::Mask(false), &mut run);
+    let mut player = Player::for_test();
+    state.update(Message::SetMasked(false), &mut player);
     assert_eq!(state.report, None, "it would be another one");
-    state.update(Message::SaveReport, &mut run);
-    let Some(Effect::Save(name, page)) = run.effects.pop() else {
+    state.update(Message::SaveReport, &mut player);
+    let Some(Effect::Download(name, page)) = player.effects.pop() else {
         panic!("nothing is saved");
     };
     assert!(name.ends_with(".html") && page.contains("<svg") && page.contains("blue"));

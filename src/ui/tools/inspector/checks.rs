@@ -2,8 +2,8 @@
 
 use crate::cluster::Property;
 use crate::timeline::Position;
-use crate::ui::elements::click;
-use crate::ui::run::{Navigation, ViewId};
+use crate::ui::components::on_click;
+use crate::ui::player::{Navigation, ViewId};
 use crate::view::inspector::checks::{
     CheckRow, CheckStatus, ChecksView, DisabledRule, EvidenceView,
 };
@@ -17,31 +17,32 @@ pub fn view(view: &ChecksView) -> Html {
             <div class="sect">
                 <h2>{tr!("checks.about")}</h2>
                 if view.violated == 0 {
-                    <p><span class="ok">{"✓ "}</span>{tr!("checks.held", n = grouped(view.checked))}</p>
+                    <p><span class="ok">{"✓ "}</span>{tr!("checks.held", n = group_digits(view.checked))}</p>
                 } else {
                     <p class="error">{format!("✕ {}", tr!("checks.broken", n = view.violated))}</p>
                 }
-                <ul class="check-list">{for view.rows.iter().map(|row| self::row(row, view.now))}</ul>
+                <ul class="check-list">{for view.rows.iter().map(|row| self::view_property(row, view.now))}</ul>
             </div>
             <div class="sect">
-                <button type="button" class="btn" onclick={click(Navigation::Open(ViewId::Search))}>{
+                <button type="button" class="btn" onclick={on_click(Navigation::Open(ViewId::Search))}>{
                     tr!("search.open")
                 }</button>
             </div>
             if !view.rules.is_empty() {
                 <div class="sect">
                     <h2>{tr!("checks.rules")}</h2>
-                    <ul class="check-list">{for view.rules.iter().map(rule)}</ul>
+                    <ul class="check-list">{for view.rules.iter().map(view_disabled_rule)}</ul>
                 </div>
             }
         </div>
     }
 }
 
-fn row(row: &CheckRow, now: Position) -> Html {
-    let (class, sign, verdict) = verdict(row);
-    let linear = row.property == Property::Linearizability;
-    let told = !matches!(row.verdict, CheckStatus::Holds) || row.later.is_some() || linear;
+fn view_property(row: &CheckRow, now: Position) -> Html {
+    let (class, sign, verdict) = describe_verdict(row);
+    let is_linearizability = row.property == Property::Linearizability;
+    let shows_verdict =
+        !matches!(row.verdict, CheckStatus::Holds) || row.later.is_some() || is_linearizability;
     let more = row.violated.saturating_sub(row.violations.len() as u64);
     html! {
         <li>
@@ -49,11 +50,11 @@ fn row(row: &CheckRow, now: Position) -> Html {
                 <summary>
                     <span {class} aria-hidden="true">{sign}</span>
                     <span>{row.name.clone()}{" "}
-                        <span class={if told { class } else { "visually-hidden" }}>{verdict}</span></span>
-                    <span class="mono faint">{tr!("checks.count", n = grouped(row.checked))}</span>
+                        <span class={if shows_verdict { class } else { "visually-hidden" }}>{verdict}</span></span>
+                    <span class="mono faint">{tr!("checks.count", n = group_digits(row.checked))}</span>
                 </summary>
                 <p class="faint">{row.demand}</p>
-                {for row.violations.iter().map(|evidence| violation(evidence, now))}
+                {for row.violations.iter().map(|evidence| view_violation(evidence, now))}
                 if more > 0 && !row.violations.is_empty() {
                     <p class="faint">{tr!("checks.more", n = more)}</p>
                 }
@@ -63,83 +64,85 @@ fn row(row: &CheckRow, now: Position) -> Html {
 }
 
 /// What contradicts the property, in the order in which it happened.
-fn violation(evidence: &[EvidenceView], now: Position) -> Html {
+fn view_violation(evidence: &[EvidenceView], now: Position) -> Html {
     let last = evidence.len().saturating_sub(1);
-    let facts = evidence.iter().enumerate().map(|(place, fact)| {
-        let name = match place == last {
+    let items = evidence.iter().enumerate().map(|(index, item)| {
+        let name = match index == last {
             true => tr!("checks.after"),
             false => tr!("checks.earlier"),
         };
-        self::fact(name, fact, now)
+        self::view_evidence(name, item, now)
     });
-    html! { <ol class="evidence" data-testid="evidence">{for facts}</ol> }
+    html! { <ol class="evidence" data-testid="evidence">{for items}</ol> }
 }
 
-fn fact(name: &'static str, fact: &EvidenceView, now: Position) -> Html {
+fn view_evidence(name: &'static str, fact: &EvidenceView, now: Position) -> Html {
     let (at, claim) = (fact.at, fact.claim.clone());
-    let here = at.step == now.step;
+    let is_current = at.step == now.step;
     let claim = match fact.operation {
         Some(id) => html! {
             <button type="button" class="asked" title={tr!("checks.in-clients")}
-                onclick={click(Navigation::Operation(id))}><code>{claim}</code></button>
+                onclick={on_click(Navigation::ShowOperation(id))}><code>{claim}</code></button>
         },
         None => html! { {claim} },
     };
     html! {
-        <li aria-current={here.then_some("step")}>
+        <li aria-current={is_current.then_some("step")}>
             <span><b>{name}</b>{" "}{claim}</span>
-            <button type="button" class="moment" onclick={click(Navigation::Go(at))}
+            <button type="button" class="moment" onclick={on_click(Navigation::Seek(at))}
                 aria-label={tr!("why.page.go", time = at.time)}>{names::seconds(at.time)}</button>
         </li>
     }
 }
 
 /// The verdict on a property: a class, a sign, and words.
-fn verdict(row: &CheckRow) -> (&'static str, &'static str, String) {
-    let linear = row.property == Property::Linearizability;
-    let words = |key| tr(key).to_owned();
+fn describe_verdict(row: &CheckRow) -> (&'static str, &'static str, String) {
+    let is_linearizability = row.property == Property::Linearizability;
+    let text = |key| tr(key).to_owned();
     match row.verdict {
-        CheckStatus::Violated if linear => ("error", "✕", words(key!("checks.linear.violated"))),
+        CheckStatus::Violated if is_linearizability => {
+            ("error", "✕", text(key!("checks.linear.violated")))
+        }
         CheckStatus::Violated => {
-            let words = tr!("checks.violated", n = row.violated);
-            ("error", "✕", words)
+            let text = tr!("checks.violated", n = row.violated);
+            ("error", "✕", text)
         }
         CheckStatus::Unknown { budget, groups } => {
-            let fills: [(&str, &dyn std::fmt::Display); 2] =
-                [("groups", &groups), ("budget", &grouped(budget))];
-            ("warn", "?", tr_with(key!("checks.unknown"), &fills))
+            let args: [(&str, &dyn std::fmt::Display); 2] =
+                [("groups", &groups), ("budget", &group_digits(budget))];
+            ("warn", "?", tr_with(key!("checks.unknown"), &args))
         }
-        CheckStatus::NotYet if row.later.is_none() => ("faint", "·", words(key!("checks.not-yet"))),
+        CheckStatus::NotYet if row.later.is_none() => ("faint", "·", text(key!("checks.not-yet"))),
         CheckStatus::Holds | CheckStatus::NotYet => match row.later {
             Some(at) => {
-                let words = tr!("checks.later", time = at.time);
-                ("warn", "✓", words)
+                let text = tr!("checks.later", time = at.time);
+                ("warn", "✓", text)
             }
-            None if linear => ("ok", "✓", words(key!("checks.linear.holds"))),
-            None => ("ok", "✓", words(key!("checks.holds"))),
+            None if is_linearizability => ("ok", "✓", text(key!("checks.linear.holds"))),
+            None => ("ok", "✓", text(key!("checks.holds"))),
         },
     }
 }
 
 /// A rule that is switched off in this run.
-fn rule(rule: &DisabledRule) -> Html {
-    let fills: [(&str, &dyn std::fmt::Display); 2] =
+fn view_disabled_rule(rule: &DisabledRule) -> Html {
+    let args: [(&str, &dyn std::fmt::Display); 2] =
         [("section", &rule.section), ("property", &rule.property)];
     html! {
         <li class="rule-off">
             <p>{rule.sentence}</p>
             <p class="warn">{format!("⚠ {}", tr!("checks.rule-off", without = rule.without))}</p>
-            <p class="faint">{tr_with(key!("checks.rule"), &fills)}</p>
+            <p class="faint">{tr_with(key!("checks.rule"), &args)}</p>
         </li>
     }
 }
 
 /// A number with its digits in groups of three.
-fn grouped(number: u64) -> String {
+fn group_digits(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();
-    for (place, digit) in digits.chars().enumerate() {
-        if place > 0 && (digits.len() - place).is_multiple_of(3) {
+    for (index, digit) in digits.chars().enumerate() {
+        if index > 0 && (digits.len() - index).is_multiple_of(3) {
             text.push('\u{202f}');
         }
         text.push(digit);

@@ -1,28 +1,28 @@
 //! Temporary faults that will end, and planned ones.
 
-use crate::ui::elements::sentence;
-use crate::ui::run::SharedFrame;
+use crate::ui::components::view_spans;
+use crate::ui::player::SharedFrame;
 use crate::view::names;
 use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
 /// The list of faults. Renders nothing if there are none.
-pub fn faults(frame: &SharedFrame) -> Html {
+pub fn view_faults(frame: &SharedFrame) -> Html {
     if frame.faults.is_empty() {
         return Html::default();
     }
-    let each = frame.faults.iter().map(|fault| {
+    let items = frame.faults.iter().map(|fault| {
         let key = match fault.planned {
             true => key!("faults.planned"),
             false => key!("faults.until"),
         };
         let when = tr_with(key, &[("time", &names::seconds(fault.at))]);
-        html! { <li>{sentence(&fault.sentence, &frame.names)}{" "}<span class="faint">{when}</span></li> }
+        html! { <li>{view_spans(&fault.sentence, &frame.names)}{" "}<span class="faint">{when}</span></li> }
     });
     html! {
         <div class="sect faults">
             <h2>{tr!("faults.running")}</h2>
-            <ul class="plain">{for each}</ul>
+            <ul class="plain">{for items}</ul>
         </div>
     }
 }

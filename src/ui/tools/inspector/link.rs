@@ -1,34 +1,34 @@
 //! The page of a link: its state in each direction, and what can be done to it.
 
-use super::form::form;
+use super::fault_form::view_form;
 use crate::cluster::Address;
-use crate::ui::elements::{command_bar, error, target_name};
-use crate::ui::run::{Run, ViewId};
+use crate::ui::components::{error_alert, target_name, view_action_bar};
+use crate::ui::player::{Player, ViewId};
 use crate::view::commands::CommandTarget;
 use crate::words::tr;
 use yew::prelude::*;
 
-pub fn view(from: Address, to: Address, run: &Run) -> Html {
+pub fn view(from: Address, to: Address, player: &Player) -> Html {
     html! {
         <div class="sect" data-testid="link">
-            <b class="title">{target_name(CommandTarget::Link(from, to), &run.side_frame.names)}</b>
-            {command_bar(&run.selection, &run.side_frame.names, ViewId::Selected)}
-            {error("link-error", run.notice_at(ViewId::Selected))}
-            <dl class="ends">{direction(from, to, run)}{direction(to, from, run)}</dl>
-            {form(run)}
+            <b class="title">{target_name(CommandTarget::Link(from, to), &player.panel_frame.names)}</b>
+            {view_action_bar(&player.selection, &player.panel_frame.names, ViewId::Selected)}
+            {error_alert("link-error", player.error_for(ViewId::Selected))}
+            <dl class="ends">{view_direction(from, to, player)}{view_direction(to, from, player)}</dl>
+            {view_form(player)}
         </div>
     }
 }
 
 /// The state of the link in one direction.
-fn direction(from: Address, to: Address, run: &Run) -> Html {
+fn view_direction(from: Address, to: Address, player: &Player) -> Html {
     let ends = (from, to);
-    let mut unusual = run.side_frame.links.iter();
-    let state = match unusual.find(|link| (link.from, link.to) == ends) {
+    let mut links = player.panel_frame.links.iter();
+    let state = match links.find(|link| (link.from, link.to) == ends) {
         Some(link) => link.label.clone(),
         None => tr!("link.well").to_owned(),
     };
-    let names = &run.side_frame.names;
+    let names = &player.panel_frame.names;
     let name = format!("{} → {}", names.address_name(from), names.address_name(to));
     html! { <><dt>{name}</dt><dd>{state}</dd></> }
 }

@@ -1,10 +1,12 @@
 //! The page of a member: its state, its keys, and the command that would start it with real etcd.
 
 use super::Message;
-use super::faults::faults;
-use super::form::form;
-use crate::ui::elements::{be_button, button, click, command_bar, define, error, term_style};
-use crate::ui::run::{Navigation, Run, ViewId};
+use super::fault_form::view_form;
+use super::faults::view_faults;
+use crate::ui::components::{
+    button, error_alert, member_view_button, on_click, term_button, term_style, view_action_bar,
+};
+use crate::ui::player::{Navigation, Player, ViewId};
 use crate::view::cluster_export;
 use crate::view::inspector::member::{
     DiskView, disk_view, log_on_disk_text, log_range_text, lost_writes_text, synced_index_text,
@@ -16,31 +18,31 @@ use yew::prelude::*;
 #[derive(Default)]
 pub struct State {
     /// Whether the command that starts the member is shown.
-    pub(super) flags: bool,
+    pub(super) shows_command: bool,
     /// The command that would start the member with real etcd, if it is shown.
-    pub(super) command: Option<String>,
+    pub(super) start_command: Option<String>,
     /// What the disk of the member holds, if it is down.
     pub(super) disk: Option<DiskView>,
 }
 
 impl State {
     /// Updates the command, and what the disk holds.
-    pub fn refresh(&mut self, run: &Run) {
-        let world = run.session.world();
-        self.disk = disk_view(&run.session, run.member);
-        self.command = self
-            .flags
-            .then(|| cluster_export::multiline_start_command(world, run.member));
+    pub fn refresh(&mut self, player: &Player) {
+        let world = player.session.world();
+        self.disk = disk_view(&player.session, player.selected_member);
+        self.start_command = self
+            .shows_command
+            .then(|| cluster_export::multiline_start_command(world, player.selected_member));
     }
 
     /// Draws the page of the selected member.
-    pub fn view(&self, run: &Run) -> Html {
-        let Some(member) = run.side_frame.member(run.member) else {
-            let words = tr!(
+    pub fn view(&self, player: &Player) -> Html {
+        let Some(member) = player.panel_frame.member(player.selected_member) else {
+            let text = tr!(
                 "look.absent",
-                member = run.side_frame.names.member(run.member)
+                member = player.panel_frame.names.member(player.selected_member)
             );
-            return html! { <p class="sect dim">{words}</p> };
+            return html! { <p class="sect dim">{text}</p> };
         };
         let disk = self.disk.as_ref();
         let disk = disk.filter(|disk| disk.member == member.id);
@@ -57,22 +59,22 @@ impl State {
                             <span class="dim" data-testid="role">{role}</span></p>
                         <span class="mono faint">{member.address.clone()}</span>
                     </div>
-                    {command_bar(&run.selection, &run.side_frame.names, ViewId::Selected)}
-                    {error("member-error", run.notice_at(ViewId::Selected))}
-                    {be_button()}
-                    {facts(member, disk, &run.side_frame.names)}
-                    {form(run)}
+                    {view_action_bar(&player.selection, &player.panel_frame.names, ViewId::Selected)}
+                    {error_alert("member-error", player.error_for(ViewId::Selected))}
+                    {member_view_button()}
+                    {view_details(member, disk, &player.panel_frame.names)}
+                    {view_form(player)}
                 </div>
-                {faults(&run.side_frame)}
-                {keys(member, disk)}
-                {flags(member, self.command.as_deref())}
+                {view_faults(&player.panel_frame)}
+                {view_keys(member, disk)}
+                {view_start_command(member, self.start_command.as_deref())}
             </>
         }
     }
 }
 
 /// The first keys, and a button that leads to all of them. Nobody can list those of a member that is down.
-fn keys(member: &MemberView, disk: Option<&DiskView>) -> Html {
+fn view_keys(member: &MemberView, disk: Option<&DiskView>) -> Html {
     let is_down = member.role == RoleView::Crashed;
     let (keys, more) = match is_down {
         true => disk.map_or((&[][..], 0), |disk| (&disk.keys, disk.more_keys)),
@@ -109,27 +111,27 @@ fn keys(member: &MemberView, disk: Option<&DiskView>) -> Html {
 }
 
 /// The command line that starts the member with real etcd.
-fn flags(member: &MemberView, command: Option<&str>) -> Html {
+fn view_start_command(member: &MemberView, command: Option<&str>) -> Html {
     html! {
         <div class="sect start-flags">
             <button type="button" class="btn ghost" aria-expanded={command.is_some().to_string()}
-                onclick={click(Message::Flags)}>{tr!("real.flags")}</button>
+                onclick={on_click(Message::ToggleStartCommand)}>{tr!("real.flags")}</button>
             if let Some(command) = command {
                 <pre tabindex="0" data-testid="flags" lang="en">{command.to_owned()}</pre>
-                {button("btn", tr!("sidebar.real"), Navigation::Toggle(ViewId::Real))}
+                {button("btn", tr!("sidebar.real"), Navigation::Toggle(ViewId::ClusterExport))}
             }
             if member.role == RoleView::Crashed {
-                {button("btn", tr!("real.start"), Message::Start)}
+                {button("btn", tr!("real.start"), Message::TypeStartCommand)}
             }
         </div>
     }
 }
 
 /// The state of the member: of its process or, while it is down, what its disk holds.
-fn facts(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> Html {
+fn view_details(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> Html {
     let none = || tr!("vital.none").to_owned();
     let name = |text: &'static str| html! { {text} };
-    let fact = |name: Html, test: &'static str, value: String| {
+    let row = |name: Html, test: &'static str, value: String| {
         html! { <><dt>{name}</dt><dd data-fact={test}>{value}</dd></> }
     };
     let is_down = member.role == RoleView::Crashed;
@@ -139,8 +141,8 @@ fn facts(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> Html {
     };
     let voted = member.voted_for.map_or_else(none, |id| names.member(id));
     let leader = member.leader.map_or_else(none, |id| names.member(id));
-    let commit = define(key!("word.commit-index"), tr!("look.commit"));
-    let applied = define(key!("word.applied"), tr!("look.applied"));
+    let commit = term_button(key!("word.commit-index"), tr!("look.commit"));
+    let applied = term_button(key!("word.applied"), tr!("look.applied"));
     let revision = match is_down {
         true => disk.map(|disk| disk.revision),
         false => Some(member.revision),
@@ -151,24 +153,24 @@ fn facts(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> Html {
         <>
             if is_down { <p class="on-disk" data-testid="on-disk">{tr!("look.on-disk")}{" "}{lost}</p> }
             <dl>
-                <dt>{define(key!("word.term"), tr!("vital.term"))}</dt>
+                <dt>{term_button(key!("word.term"), tr!("vital.term"))}</dt>
                 <dd class="term" data-fact="term" style={term_style(member.term)}>{member.term.0}</dd>
-                {fact(define(key!("word.log"), tr!("look.log")), "log", log)}
-                {fact(commit, "commit", member.commit.to_string())}
-                if !is_down { {fact(applied, "applied", member.applied.to_string())} }
-                {fact(name(tr!("look.voted")), "voted", voted)}
+                {row(term_button(key!("word.log"), tr!("look.log")), "log", log)}
+                {row(commit, "commit", member.commit.to_string())}
+                if !is_down { {row(applied, "applied", member.applied.to_string())} }
+                {row(name(tr!("look.voted")), "voted", voted)}
                 if !is_down {
-                    {fact(define(key!("word.leader"), tr!("role.leader")), "leader", leader)}
-                    {fact(name(tr!("look.disk")), "disk", synced_index_text(member.synced))}
+                    {row(term_button(key!("word.leader"), tr!("role.leader")), "leader", leader)}
+                    {row(name(tr!("look.disk")), "disk", synced_index_text(member.synced))}
                 }
                 if let Some(revision) = revision {
-                    {fact(define(key!("word.revision"), tr!("vital.revision")), "revision", revision.to_string())}
+                    {row(term_button(key!("word.revision"), tr!("vital.revision")), "revision", revision.to_string())}
                 }
                 if let Some(progress) = member.progress {
-                    {fact(define(key!("word.progress"), tr!("log.progress")), "progress", names::format_progress(progress))}
+                    {row(term_button(key!("word.progress"), tr!("log.progress")), "progress", names::format_progress(progress))}
                 }
                 if !remarks.is_empty() {
-                    {fact(name(tr!("command.machine")), "machine", remarks.join(", "))}
+                    {row(name(tr!("command.machine")), "machine", remarks.join(", "))}
                 }
             </dl>
         </>

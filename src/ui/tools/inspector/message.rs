@@ -1,41 +1,41 @@
 //! The page of a message: its fields, named as in the Raft paper, and whether it has arrived.
 
-use super::form::form;
+use super::fault_form::view_form;
 use crate::cluster::LossReason;
-use crate::ui::elements::{button, command_bar, error, term_style};
-use crate::ui::run::{Navigation, Run, ViewId};
+use crate::ui::components::{button, error_alert, term_style, view_action_bar};
+use crate::ui::player::{Navigation, Player, ViewId};
 use crate::view::inspector::why::Topic;
 use crate::view::{MessageState, names::seconds};
 use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
-pub fn view(run: &Run) -> Html {
-    let Some(message) = &run.message else {
+pub fn view(player: &Player) -> Html {
+    let Some(message) = &player.selected_message else {
         return html! { <div class="sect"><p class="faint">{tr!("message.gone")}</p></div> };
     };
-    let names = &run.side_frame.names;
+    let names = &player.panel_frame.names;
     let fields = message.fields.iter().map(|(name, value)| {
         html! { <><dt>{*name}</dt><dd data-field={*name}>{value.clone()}</dd></> }
     });
     let lost = matches!(message.state, MessageState::Lost(..));
-    let why = Navigation::Why(Some(Topic::Message(message.id)));
+    let why = Navigation::Explain(Some(Topic::Message(message.id)));
     html! {
         <div class="sect" data-testid="message" style={message.term.map_or("", term_style)}>
             <p><b class="title name">{message.label.clone()}</b>{" "}<span class="dim">{message.kind}</span></p>
             <p>{format!("{} → {}", names.address_name(message.from), names.address_name(message.to))}{", "}
                 {tr!("message.sent", time = seconds(message.sent))}</p>
-            <p data-testid="message-state" class={if lost { "error" } else { "dim" }}>{state(message.state)}</p>
-            {command_bar(&run.selection, names, ViewId::Selected)}
+            <p data-testid="message-state" class={if lost { "error" } else { "dim" }}>{describe_delivery(message.state)}</p>
+            {view_action_bar(&player.selection, names, ViewId::Selected)}
             {button("btn", tr!("why.page.ask"), why)}
-            {error("message-error", run.notice_at(ViewId::Selected))}
+            {error_alert("message-error", player.error_for(ViewId::Selected))}
             <dl class="fields">{for fields}</dl>
-            if !run.selection.commands.is_empty() { {form(run)} }
+            if !player.selection.commands.is_empty() { {view_form(player)} }
         </div>
     }
 }
 
 /// Says whether the message has arrived, or why it was lost.
-fn state(state: MessageState) -> String {
+fn describe_delivery(state: MessageState) -> String {
     let (key, at) = match state {
         MessageState::Flying(at) => (key!("message.flying"), at),
         MessageState::Held(at, true) => (key!("message.held"), at),

@@ -8,27 +8,27 @@
 
 mod checks;
 mod client;
+mod fault_form;
 mod faults;
-mod form;
 pub mod keys;
 mod link;
 pub mod member;
 mod message;
 mod network;
 pub mod operations;
-pub mod places;
-mod recent;
+mod recent_events;
 mod tabs;
 #[cfg(test)]
-mod tests;
+mod test_support;
 #[cfg(test)]
-mod trial;
+mod tests;
+pub mod topology;
 pub mod why;
 
 use crate::cluster::ClientId;
 use crate::raft::NodeId;
-use crate::ui::elements::{sheet_head, target_name};
-use crate::ui::run::{Effect, Navigation, Priority, Run, Tool, ViewId, requests};
+use crate::ui::components::{sheet_header, target_name};
+use crate::ui::player::{Effect, Navigation, Player, RefreshPriority, Tool, ViewId, impl_dispatch};
 use crate::view::cluster_export;
 use crate::view::commands::{self, Command, CommandTarget, Parameter};
 use crate::view::inspector::checks::{ChecksView, checks};
@@ -40,39 +40,39 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
     /// The inspector has become visible or hidden.
-    Seen(bool),
+    SetVisible(bool),
     /// Selects a client that has not sent anything yet.
     NewClient,
     /// Resets what this command changes to its value at the start of the run.
-    Usual(Command),
+    RestoreDefault(Command),
     /// Changes a number that a command needs.
-    Number(Parameter, String),
+    SetParameter(Parameter, String),
     /// Changes how long the next fault lasts.
-    Lasts(String),
+    SetFaultDuration(String),
     /// Changes when the next fault happens.
-    At(String),
+    SetFaultTime(String),
     /// Chooses the ends of a link.
-    Link(NodeId, NodeId),
+    SetLinkEnds(NodeId, NodeId),
     /// Shows the command that would start the member with real etcd, or hides it.
-    Flags,
+    ToggleStartCommand,
     /// Types the command that starts the member into the console.
-    Start,
+    TypeStartCommand,
     /// For the answer to a question.
-    Answer(why::Message),
+    Why(why::Message),
     /// For the page of the keys.
     Keys(keys::Message),
     /// For the page of the operations.
     Operations(operations::Message),
     /// For the regions and zones on the page of the network.
-    Places(places::Message),
+    Topology(topology::Message),
 }
 
-requests! {
+impl_dispatch! {
     Message {
-        Answer(why::Message),
+        Why(why::Message),
         Keys(keys::Message),
         Operations(operations::Message),
-        Places(places::Message),
+        Topology(topology::Message),
     }
 }
 
@@ -84,85 +84,92 @@ pub struct State {
     keys: keys::State,
     pub operations: operations::State,
     checks: Option<ChecksView>,
-    places: places::State,
+    topology: topology::State,
 }
 
 impl Tool for State {
     type Message = Message;
-    const PRIORITY: Priority = Priority::Details;
+    const PRIORITY: RefreshPriority = RefreshPriority::Details;
 
-    fn update(&mut self, message: Message, run: &mut Run) {
+    fn update(&mut self, message: Message, player: &mut Player) {
         match message {
             Message::NewClient => {
-                let client = CommandTarget::Client(unused_client(run));
-                run.ask(Navigation::Select(client, true));
+                let client = CommandTarget::Client(unused_client(player));
+                player.emit(Navigation::Select(client, true));
             }
-            Message::Start => {
-                let line = cluster_export::console_start_command(run.session.world(), run.member);
-                run.ask(Effect::Type(line));
+            Message::TypeStartCommand => {
+                let line = cluster_export::console_start_command(
+                    player.session.world(),
+                    player.selected_member,
+                );
+                player.emit(Effect::PrefillConsole(line));
             }
-            Message::Flags => self.member.flags = !self.member.flags,
-            Message::Seen(seen) => self.is_hidden = !seen,
-            Message::Usual(command) => set_back(command, run),
-            Message::Number(parameter, text) => run.change_selection(|selection| {
-                selection.typed.insert(parameter, text);
+            Message::ToggleStartCommand => self.member.shows_command = !self.member.shows_command,
+            Message::SetVisible(is_visible) => self.is_hidden = !is_visible,
+            Message::RestoreDefault(command) => restore_default(command, player),
+            Message::SetParameter(parameter, text) => player.update_selection(|selection| {
+                selection.inputs.insert(parameter, text);
             }),
-            Message::Lasts(text) => run.change_selection(|selection| selection.lasts = text),
-            Message::At(text) => run.change_selection(|selection| selection.at = text),
-            Message::Link(from, to) => {
-                run.change_selection(|selection| selection.link = (from, to));
+            Message::SetFaultDuration(text) => {
+                player.update_selection(|selection| selection.duration_input = text)
             }
-            Message::Answer(message) => self.why.update(message, run),
-            Message::Keys(message) => self.keys.update_and_show(message, run),
-            Message::Operations(message) => self.operations.update(message, run),
-            Message::Places(message) => self.places.update(message, run),
+            Message::SetFaultTime(text) => {
+                player.update_selection(|selection| selection.start_input = text)
+            }
+            Message::SetLinkEnds(from, to) => {
+                player.update_selection(|selection| selection.link_ends = (from, to));
+            }
+            Message::Why(message) => self.why.update(message, player),
+            Message::Keys(message) => self.keys.update_and_highlight(message, player),
+            Message::Operations(message) => self.operations.update(message, player),
+            Message::Topology(message) => self.topology.update(message, player),
         }
     }
 
     /// Refreshes the open page, and drops what the others showed.
-    fn refresh(&mut self, run: &Run) {
+    fn refresh(&mut self, player: &Player) {
         let is_hidden = self.is_hidden;
-        let shows = |page| !is_hidden && run.views.contains(&page);
+        let shows = |page| !is_hidden && player.open_views.contains(&page);
         if shows(ViewId::Selected) {
-            self.member.refresh(run);
+            self.member.refresh(player);
         }
         if shows(ViewId::Why) {
-            self.why.refresh(run);
+            self.why.refresh(player);
         }
         match shows(ViewId::Keys) {
-            true => self.keys.refresh(run),
+            true => self.keys.refresh(player),
             false => self.keys.hide(),
         }
         match shows(ViewId::Operations) {
-            true => self.operations.refresh(run),
+            true => self.operations.refresh(player),
             false => self.operations.hide(),
         }
-        self.checks = shows(ViewId::Checks).then(|| checks(&run.session));
+        self.checks = shows(ViewId::Checks).then(|| checks(&player.session));
     }
 
     fn reset(&mut self) {
         *self = State {
             is_hidden: self.is_hidden,
             member: std::mem::take(&mut self.member),
-            operations: self.operations.for_another_run(),
+            operations: self.operations.for_new_run(),
             ..State::default()
         };
     }
 
-    fn forget_words(&mut self) {
+    fn language_changed(&mut self) {
         // The whole page is drawn anew, so the list of keys is at its top.
         self.keys.hide();
-        self.operations.forget_words();
-        self.why.forget_words();
+        self.operations.language_changed();
+        self.why.language_changed();
     }
 }
 
 impl State {
     /// The moment that this page was made for, if that takes long.
     #[cfg(test)]
-    pub fn looked_up_for(&self, page: ViewId) -> Option<crate::timeline::Position> {
+    pub fn computed_at(&self, page: ViewId) -> Option<crate::timeline::Position> {
         match page {
-            ViewId::Why => Some(self.why.now),
+            ViewId::Why => Some(self.why.playhead),
             ViewId::Checks => self.checks.as_ref().map(|view| view.now),
             _ => None,
         }
@@ -170,63 +177,69 @@ impl State {
 
     /// How many keys the list has.
     #[cfg(test)]
-    pub fn keys(&self) -> usize {
+    pub fn key_count(&self) -> usize {
         self.keys.view.as_ref().map_or(0, |view| view.total)
     }
 }
 
 /// The first client that has nothing to do and has not sent anything yet, or the first one if there is none.
-fn unused_client(run: &Run) -> ClientId {
-    let works = |id: &ClientId| run.session.world().workload_of(*id).is_some();
-    let used = |id: &ClientId| works(id) || run.frame.clients.iter().any(|client| client.id == *id);
+fn unused_client(player: &Player) -> ClientId {
+    let has_workload = |id: &ClientId| player.session.world().workload_of(*id).is_some();
+    let used = |id: &ClientId| {
+        has_workload(id) || player.frame.clients.iter().any(|client| client.id == *id)
+    };
     let mut ids = (0..ClientId::COUNT).map(ClientId);
     ids.find(|id| !used(id)).unwrap_or(ClientId(0))
 }
 
 /// Resets what the command changes to its value at the start of the run.
-fn set_back(command: Command, run: &mut Run) {
-    let (world, target, way) = (run.session.world(), run.selection.target, run.selection.way);
+fn restore_default(command: Command, player: &mut Player) {
+    let (world, target, way) = (
+        player.session.world(),
+        player.selection.target,
+        player.selection.direction,
+    );
     // A temporary fault may have ended since the button was drawn.
-    let Some(usual) = commands::reset_values(world, target, way, command) else {
+    let Some(defaults) = commands::reset_values(world, target, way, command) else {
         return;
     };
-    let action = commands::action(world, target, way, command, &usual);
-    run.try_action(action, ViewId::Selected);
+    let action = commands::action(world, target, way, command, &defaults);
+    player.try_action(action, ViewId::Selected);
 }
 
-/// Renders the inspector around the `body` of a page. `open`: whether it is open, where it is a drawer. `edge`: the
+/// Renders the inspector around the `body` of a page. `open`: whether it is open, where it is a drawer. `resizer`: the
 /// handle that makes it wider.
-pub fn view(page: ViewId, body: Html, run: &Run, open: bool, edge: Html) -> Html {
-    let selected = match run.selection.target {
+pub fn view(page: ViewId, body: Html, player: &Player, open: bool, resizer: Html) -> Html {
+    let selected = match player.selection.target {
         // The names of both ends would be too long.
         CommandTarget::Link(..) => tr!("why.tab.selected").to_owned(),
-        target => target_name(target, &run.side_frame.names),
+        target => target_name(target, &player.panel_frame.names),
     };
     html! {
         <aside class="inspector drawer" id="sheet-member" data-open={open.to_string()}
             aria-label={tr!("look.member")}>
-            {sheet_head(tr!("look.member"), Html::default(), Navigation::Close(ViewId::Selected))}
-            {edge}
-            <Tabs {page} {selected} />
-            <div class="inspector-body" role="tabpanel" aria-labelledby={page.row().tab}>{body}</div>
+            {sheet_header(tr!("look.member"), Html::default(), Navigation::Close(ViewId::Selected))}
+            {resizer}
+            <Tabs active_page={page} selection_label={selected} />
+            <div class="inspector-body" role="tabpanel" aria-labelledby={page.info().tab_id}>{body}</div>
         </aside>
     }
 }
 
-pub fn page(state: &State, page: ViewId, run: &Run) -> Html {
-    let names = &run.side_frame.names;
-    let selected = match (page, run.selection.target) {
-        (ViewId::Why, _) => return why::panel(&state.why, names),
-        (ViewId::Keys, _) => return keys::panel(&state.keys, names),
+pub fn view_page(state: &State, page: ViewId, player: &Player) -> Html {
+    let names = &player.panel_frame.names;
+    let selected = match (page, player.selection.target) {
+        (ViewId::Why, _) => return why::view_panel(&state.why, names),
+        (ViewId::Keys, _) => return keys::view_panel(&state.keys, names),
         (ViewId::Operations, _) => {
-            return operations::panel(&state.operations);
+            return operations::view_panel(&state.operations);
         }
         (ViewId::Checks, _) => return state.checks.as_ref().map(checks::view).unwrap_or_default(),
-        (_, CommandTarget::Member(_)) => state.member.view(run),
-        (_, CommandTarget::Link(from, to)) => link::view(from, to, run),
-        (_, CommandTarget::Message(_)) => message::view(run),
-        (_, CommandTarget::Client(id)) => client::view(id, run),
-        (_, CommandTarget::Network) => network::view(&state.places, run),
+        (_, CommandTarget::Member(_)) => state.member.view(player),
+        (_, CommandTarget::Link(from, to)) => link::view(from, to, player),
+        (_, CommandTarget::Message(_)) => message::view(player),
+        (_, CommandTarget::Client(id)) => client::view(id, player),
+        (_, CommandTarget::Network) => network::view(&state.topology, player),
     };
-    html! { <>{selected}{recent::view(run)}</> }
+    html! { <>{selected}{recent_events::view(player)}</> }
 }

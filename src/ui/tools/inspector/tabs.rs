@@ -1,18 +1,18 @@
 //! The tabs of the inspector, one per page.
 
 use super::Message;
-use crate::ui::browser::SizeWatch;
-use crate::ui::elements::tab;
-use crate::ui::run::{Area, ViewId, ask};
+use crate::ui::browser::SizeObserver;
+use crate::ui::components::tab_button;
+use crate::ui::player::{PageArea, ViewId, dispatcher};
 use crate::words::tr;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct TabsProps {
     /// The open page.
-    pub page: ViewId,
+    pub active_page: ViewId,
     /// The name of the selected thing.
-    pub selected: String,
+    pub selection_label: String,
 }
 
 /// The tabs also report whether the inspector is visible: in a closed drawer they have no size.
@@ -21,16 +21,16 @@ pub fn Tabs(props: &TabsProps) -> Html {
     let node = use_node_ref();
     let tabs = node.clone();
     use_effect_with((), move |()| {
-        let tell = move |width, _| ask().emit(Message::Seen(width > 0.0));
-        let watch = tabs.cast().map(|tabs| SizeWatch::new(tabs, tell));
-        move || drop(watch)
+        let on_resize = move |width, _| dispatcher().emit(Message::SetVisible(width > 0.0));
+        let observer = tabs.cast().map(|tabs| SizeObserver::new(tabs, on_resize));
+        move || drop(observer)
     });
-    let tabs = ViewId::of(Area::Inspector).map(|page| {
+    let tabs = ViewId::in_area(PageArea::Inspector).map(|page| {
         let name = match page {
-            ViewId::Selected => props.selected.clone(),
-            _ => tr(page.row().title).to_owned(),
+            ViewId::Selected => props.selection_label.clone(),
+            _ => tr(page.info().title).to_owned(),
         };
-        tab(page, props.page == page, name)
+        tab_button(page, props.active_page == page, name)
     });
     html! {
         <div class="tabs" role="tablist" aria-label={tr!("why.tabs")} ref={node}>

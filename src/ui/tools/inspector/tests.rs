@@ -1,168 +1,195 @@
-use super::trial::{pass, written};
+use super::test_support::{advance, player_with_keys};
 use super::*;
 use crate::cluster::{OperationId, WorldOptions};
 use crate::raft::Index;
 use crate::timeline::Session;
-use crate::ui::run::Control;
+use crate::ui::player::PlayerMessage;
 
 /// Sends a message, and refreshes the page as the app does.
-fn send(state: &mut State, message: Message, page: ViewId, run: &mut Run) {
-    state.update(message, run);
-    assert!(run.effects.is_empty());
-    run.refresh(0);
-    refresh(state, page, run);
+fn send(state: &mut State, message: Message, page: ViewId, player: &mut Player) {
+    state.update(message, player);
+    assert!(player.effects.is_empty());
+    player.refresh(0);
+    refresh(state, page, player);
 }
 
 /// Presses a button of the selected thing.
-fn control(state: &mut State, control: Control, run: &mut Run) {
-    run.control(control);
-    run.refresh(0);
-    refresh(state, ViewId::Selected, run);
+fn press_control(state: &mut State, control: PlayerMessage, player: &mut Player) {
+    player.message(control);
+    player.refresh(0);
+    refresh(state, ViewId::Selected, player);
 }
 
 /// Refreshes the inspector while this page is open.
-fn refresh(state: &mut State, page: ViewId, run: &mut Run) {
-    run.views = vec![page];
-    state.refresh(run);
+fn refresh(state: &mut State, page: ViewId, player: &mut Player) {
+    player.open_views = vec![page];
+    state.refresh(player);
 }
 
 /// The pages that have something to show.
-fn looked_up(state: &State) -> Vec<ViewId> {
+fn pages_with_data(state: &State) -> Vec<ViewId> {
     let pages = [
         (ViewId::Keys, state.keys.view.is_some()),
-        (ViewId::Operations, state.operations.picture.is_some()),
+        (ViewId::Operations, state.operations.diagram.is_some()),
         (ViewId::Checks, state.checks.is_some()),
     ];
-    let there = pages.into_iter().filter(|(_, there)| *there);
-    there.map(|(page, _)| page).collect()
+    let filled = pages.into_iter().filter(|(_, filled)| *filled);
+    filled.map(|(page, _)| page).collect()
 }
 
 #[test]
-fn a_page_costs_nothing_while_it_is_not_shown() {
-    let mut run = written(2);
+fn hidden_page_is_not_computed() {
+    let mut player = player_with_keys(2);
     let mut state = State::default();
-    refresh(&mut state, ViewId::Selected, &mut run);
-    assert_eq!(looked_up(&state), []);
-    refresh(&mut state, ViewId::Keys, &mut run);
-    assert_eq!(looked_up(&state), [ViewId::Keys]);
-    refresh(&mut state, ViewId::Checks, &mut run);
-    assert_eq!(looked_up(&state), [ViewId::Checks]);
-    send(&mut state, Message::Seen(false), ViewId::Checks, &mut run);
-    assert_eq!(looked_up(&state), [], "the drawer is closed");
-    pass(&mut run, 10_000);
-    refresh(&mut state, ViewId::Checks, &mut run);
-    assert_eq!(looked_up(&state), []);
-    send(&mut state, Message::Seen(true), ViewId::Checks, &mut run);
-    assert_eq!(looked_up(&state), [ViewId::Checks]);
+    refresh(&mut state, ViewId::Selected, &mut player);
+    assert_eq!(pages_with_data(&state), []);
+    refresh(&mut state, ViewId::Keys, &mut player);
+    assert_eq!(pages_with_data(&state), [ViewId::Keys]);
+    refresh(&mut state, ViewId::Checks, &mut player);
+    assert_eq!(pages_with_data(&state), [ViewId::Checks]);
+    send(
+        &mut state,
+        Message::SetVisible(false),
+        ViewId::Checks,
+        &mut player,
+    );
+    assert_eq!(pages_with_data(&state), [], "the drawer is closed");
+    advance(&mut player, 10_000);
+    refresh(&mut state, ViewId::Checks, &mut player);
+    assert_eq!(pages_with_data(&state), []);
+    send(
+        &mut state,
+        Message::SetVisible(true),
+        ViewId::Checks,
+        &mut player,
+    );
+    assert_eq!(pages_with_data(&state), [ViewId::Checks]);
 }
 
 #[test]
-fn a_new_client_is_one_that_has_not_sent_anything() {
-    let mut run = written(1);
-    State::default().update(Message::NewClient, &mut run);
+fn new_client_selects_unused_id() {
+    let mut player = player_with_keys(1);
+    State::default().update(Message::NewClient, &mut player);
     let unused = Navigation::Select(CommandTarget::Client(ClientId(1)), true);
-    assert!(matches!(run.effects[..], [Effect::Navigate(to)] if to == unused));
+    assert!(matches!(player.effects[..], [Effect::Navigate(to)] if to == unused));
 }
 
 #[test]
-fn a_command_takes_the_numbers_that_are_typed_and_is_set_back() {
-    let mut run = written(0);
+fn command_uses_typed_parameters_and_restores_default() {
+    let mut player = player_with_keys(0);
     let mut state = State::default();
-    let member = run.member;
-    let faster = |run: &Run| {
-        let view = run.selection.commands.iter();
+    let member = player.selected_member;
+    let faster = |player: &Player| {
+        let view = player.selection.commands.iter();
         let mut view = view.filter(|view| view.command == Command::ClockRate);
         view.next().unwrap().changed
     };
-    let place = Command::ClockRate.parameters()[0];
+    let parameter = Command::ClockRate.parameters()[0];
     send(
         &mut state,
-        Message::Number(place, "20".into()),
+        Message::SetParameter(parameter, "20".into()),
         ViewId::Selected,
-        &mut run,
+        &mut player,
     );
-    let clock = Control::Do(Command::ClockRate, ViewId::Selected);
-    control(&mut state, clock, &mut run);
-    assert!(faster(&run), "{:?}", run.notice);
+    let clock = PlayerMessage::RunCommand(Command::ClockRate, ViewId::Selected);
+    press_control(&mut state, clock, &mut player);
+    assert!(faster(&player), "{:?}", player.error);
     send(
         &mut state,
-        Message::Usual(Command::ClockRate),
+        Message::RestoreDefault(Command::ClockRate),
         ViewId::Selected,
-        &mut run,
+        &mut player,
     );
-    assert!(!faster(&run));
+    assert!(!faster(&player));
     send(
         &mut state,
-        Message::Number(place, "fast".into()),
+        Message::SetParameter(parameter, "fast".into()),
         ViewId::Selected,
-        &mut run,
+        &mut player,
     );
-    control(&mut state, clock, &mut run);
-    assert!(run.notice_at(ViewId::Selected).is_some() && !faster(&run));
-    assert_eq!(run.member, member);
+    press_control(&mut state, clock, &mut player);
+    assert!(player.error_for(ViewId::Selected).is_some() && !faster(&player));
+    assert_eq!(player.selected_member, member);
 }
 
 #[test]
-fn a_fault_for_a_while_and_later_is_planned_as_typed() {
-    let mut run = written(0);
+fn fault_with_duration_and_start_time_is_scheduled() {
+    let mut player = player_with_keys(0);
     let mut state = State::default();
-    for typed in [Message::Lasts("2".into()), Message::At("9".into())] {
-        send(&mut state, typed, ViewId::Selected, &mut run);
+    for typed in [
+        Message::SetFaultDuration("2".into()),
+        Message::SetFaultTime("9".into()),
+    ] {
+        send(&mut state, typed, ViewId::Selected, &mut player);
     }
-    let crash = Control::Do(Command::Crash, ViewId::Selected);
-    control(&mut state, crash, &mut run);
-    let fault = &run.frame.faults[0];
+    let crash = PlayerMessage::RunCommand(Command::Crash, ViewId::Selected);
+    press_control(&mut state, crash, &mut player);
+    let fault = &player.frame.faults[0];
     assert!(fault.planned && fault.at.0 == 9_000_000);
 }
 
 #[test]
-fn the_disk_of_a_member_is_shown_while_the_member_is_down() {
-    let mut run = written(2);
+fn disk_is_shown_only_while_member_is_down() {
+    let mut player = player_with_keys(2);
     let mut state = State::default();
-    refresh(&mut state, ViewId::Selected, &mut run);
+    refresh(&mut state, ViewId::Selected, &mut player);
     assert_eq!(state.member.disk, None);
-    let crash = Control::Do(Command::Crash, ViewId::Selected);
-    control(&mut state, crash, &mut run);
+    let crash = PlayerMessage::RunCommand(Command::Crash, ViewId::Selected);
+    press_control(&mut state, crash, &mut player);
     let keys = state.member.disk.as_ref().map(|disk| disk.keys.len());
     assert_eq!(keys, Some(2));
-    let restart = Control::Do(Command::Restart, ViewId::Selected);
-    control(&mut state, restart, &mut run);
+    let restart = PlayerMessage::RunCommand(Command::Restart, ViewId::Selected);
+    press_control(&mut state, restart, &mut player);
     assert_eq!(state.member.disk, None);
 }
 
 #[test]
-fn the_command_that_starts_a_member_is_shown_when_it_is_asked_for() {
-    let mut run = written(0);
+fn toggle_shows_start_command() {
+    let mut player = player_with_keys(0);
     let mut state = State::default();
-    refresh(&mut state, ViewId::Selected, &mut run);
-    assert_eq!(state.member.command, None);
-    send(&mut state, Message::Flags, ViewId::Selected, &mut run);
-    let name = format!("--name infra{}", run.member);
-    assert!(state.member.command.as_ref().unwrap().contains(&name));
+    refresh(&mut state, ViewId::Selected, &mut player);
+    assert_eq!(state.member.start_command, None);
+    send(
+        &mut state,
+        Message::ToggleStartCommand,
+        ViewId::Selected,
+        &mut player,
+    );
+    let name = format!("--name infra{}", player.selected_member);
+    assert!(state.member.start_command.as_ref().unwrap().contains(&name));
 }
 
 #[test]
-fn what_is_asked_about_is_known_to_others() {
-    let mut run = written(1);
+fn queried_entry_is_exposed_by_player() {
+    let mut player = player_with_keys(1);
     let mut state = State::default();
-    assert_eq!(run.asked_entry(), None);
-    state.why.ask(why::entry(Index(1), &run), &mut run);
-    assert_eq!(run.asked_entry(), Some(Index(1)));
-    state.why.ask(None, &mut run);
-    assert_eq!(run.asked_entry(), None);
+    assert_eq!(player.explained_entry(), None);
+    state
+        .why
+        .open_query(why::topic_for_index(Index(1), &player), &mut player);
+    assert_eq!(player.explained_entry(), Some(Index(1)));
+    state.why.open_query(None, &mut player);
+    assert_eq!(player.explained_entry(), None);
 }
 
 #[test]
-fn another_run_begins_without_the_choices_of_the_last_one() {
-    let mut run = written(1);
+fn new_run_clears_query_but_keeps_start_command_open() {
+    let mut player = player_with_keys(1);
     let mut state = State::default();
-    send(&mut state, Message::Flags, ViewId::Selected, &mut run);
-    state.operations.show(OperationId(1), &run);
-    state.why.ask(why::entry(Index(1), &run), &mut run);
+    send(
+        &mut state,
+        Message::ToggleStartCommand,
+        ViewId::Selected,
+        &mut player,
+    );
+    state.operations.select_and_reveal(OperationId(1), &player);
+    state
+        .why
+        .open_query(why::topic_for_index(Index(1), &player), &mut player);
     let next = Session::new(WorldOptions::with_members(3), 2).unwrap();
-    run.adopt(next, false);
+    player.replace_session(next, false);
     state.reset();
-    assert_eq!(run.asked_entry(), None);
-    refresh(&mut state, ViewId::Selected, &mut run);
-    assert!(state.member.command.is_some(), "it stays open");
+    assert_eq!(player.explained_entry(), None);
+    refresh(&mut state, ViewId::Selected, &mut player);
+    assert!(state.member.start_command.is_some(), "it stays open");
 }

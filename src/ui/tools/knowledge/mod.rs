@@ -3,24 +3,24 @@
 //! Everything here is drawn from [`Knowledge`], and nothing from the frame of the run.
 
 mod controls;
-mod picture;
+mod diagram;
 mod table;
 
-pub use controls::{chooser, sentence, transport};
-pub use picture::picture;
-pub use table::table;
+pub use controls::{view_member_picker, view_status_line, view_transport};
+pub use diagram::view_diagram;
+pub use table::view_table;
 
 use crate::cluster::TraceEvent;
 use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::timeline::BranchId;
-use crate::ui::run::{Chunk, Run, Tool};
+use crate::ui::player::{Chunk, Player, Tool};
 use crate::view::knowledge::{
     Knowledge, MessageHistory, knowledge, seek_member_event, vote_position,
 };
 
 /// From so many members on there is no room for the names of all.
-const CROWD: usize = 8;
+const CROWDED_MEMBER_COUNT: usize = 8;
 
 /// What a person can ask who is a member.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -28,36 +28,36 @@ pub enum Message {
     /// Goes to the next thing that happens to the member (`true`), or to the one before.
     Step(bool),
     /// Goes to the moment of its vote.
-    Vote,
+    SeekToVote,
     Seek(SimTime),
 }
 
 /// Whose mailbox it is, and in which run: the number of the run, its branch, and how often it was edited.
-type Owner = (NodeId, u64, BranchId, u64);
+type HistoryCacheKey = (NodeId, u64, BranchId, u64);
 
 #[derive(Default)]
 pub struct State {
-    mailbox: Option<(Owner, MessageHistory)>,
+    message_history: Option<(HistoryCacheKey, MessageHistory)>,
     /// `None` if there is no such member at this moment.
-    pub known: Option<Knowledge>,
+    pub knowledge: Option<Knowledge>,
 }
 
 impl Tool for State {
     type Message = Message;
     const CHUNK: Chunk = Chunk::Lesson;
 
-    fn update(&mut self, message: Message, run: &mut Run) {
+    fn update(&mut self, message: Message, player: &mut Player) {
         match message {
             Message::Step(forward) => {
-                seek_member_event(&mut run.session, run.member, forward);
-                run.go(run.session.position());
+                seek_member_event(&mut player.session, player.selected_member, forward);
+                player.seek(player.session.position());
             }
-            Message::Vote => {
-                if let Some(vote) = vote_position(&run.session, run.member) {
-                    run.go(vote);
+            Message::SeekToVote => {
+                if let Some(vote) = vote_position(&player.session, player.selected_member) {
+                    player.seek(vote);
                 }
             }
-            Message::Seek(time) => run.go_to(time),
+            Message::Seek(time) => player.seek_time(time),
         }
     }
 
@@ -68,18 +68,24 @@ impl Tool for State {
 
 impl State {
     /// Looks up what a member knows now. `arrival`: a message at its door.
-    pub fn look(&mut self, run: &Run, member: NodeId, arrival: Option<&TraceEvent>) {
-        let session = &run.session;
-        let owner = (
+    pub fn refresh_member(
+        &mut self,
+        player: &Player,
+        member: NodeId,
+        arrival: Option<&TraceEvent>,
+    ) {
+        let session = &player.session;
+        let cache_key = (
             member,
-            run.number,
+            player.generation,
             session.current_branch(),
             session.edits(),
         );
-        self.mailbox.take_if(|(other, _)| *other != owner);
-        let (_, mailbox) = { &mut self.mailbox }
-            .get_or_insert_with(|| (owner, MessageHistory::new(session, member)));
-        mailbox.sync_to_playhead(session);
-        self.known = knowledge(session, mailbox, arrival);
+        self.message_history
+            .take_if(|(other, _)| *other != cache_key);
+        let (_, history) = { &mut self.message_history }
+            .get_or_insert_with(|| (cache_key, MessageHistory::new(session, member)));
+        history.sync_to_playhead(session);
+        self.knowledge = knowledge(session, history, arrival);
     }
 }

@@ -1,9 +1,9 @@
 //! A decision: the curtain that rises after it, what has come of it, and the rules at the end of the lesson.
 
-use super::{Open, State};
+use super::{OpenLesson, State};
 use crate::lessons::{Guide, Moral, PlayedDecision, StepPhase, StyledSpan};
-use crate::ui::elements::button;
-use crate::ui::run::{Navigation, Run};
+use crate::ui::components::button;
+use crate::ui::player::{Navigation, Player};
 use crate::view::lesson::{ClientExchange, PageText, RuleImpact};
 use crate::view::rules;
 use crate::words::tr;
@@ -11,55 +11,57 @@ use yew::prelude::*;
 
 impl State {
     /// The decision that the learner has to make now.
-    pub fn decides(&self, run: &Run) -> Option<&PlayedDecision> {
-        self.guide()?.decision().filter(|_| self.asks_now(run))
+    pub fn pending_decision(&self, player: &Player) -> Option<&PlayedDecision> {
+        self.guide()?.decision().filter(|_| self.is_asking(player))
     }
 
     /// Whether the rules of the lesson have the place of the picture.
-    pub fn sums_up(&self) -> bool {
-        self.guide().is_some_and(sums_up)
+    pub fn shows_summary(&self) -> bool {
+        self.guide().is_some_and(shows_summary)
     }
 }
 
-fn sums_up(guide: &Guide) -> bool {
-    guide.phase() == StepPhase::Finished && all_morals(guide).next().is_some()
+fn shows_summary(guide: &Guide) -> bool {
+    guide.phase() == StepPhase::Finished && step_rules(guide).next().is_some()
 }
 
-fn all_morals(guide: &Guide) -> impl Iterator<Item = (usize, &Moral)> {
+fn step_rules(guide: &Guide) -> impl Iterator<Item = (usize, &Moral)> {
     (0..guide.lesson().steps.len()).filter_map(|step| Some((step, guide.moral(step)?)))
 }
 
 /// Replaces the sentence while the learner decides.
-pub fn waits() -> Html {
+pub fn view_decision_prompt() -> Html {
     html! { <div class="say asks"><p><b>{tr!("know.waits")}</b>{" "}{tr!("know.only")}</p></div> }
 }
 
 /// Replaces the sentence where a run without a rule has stopped.
-pub fn lacks(state: &State, run: &Run) -> Option<Html> {
+pub fn view_disabled_rule_notice(state: &State, player: &Player) -> Option<Html> {
     let guide = state
         .guide()
         .filter(|guide| guide.phase() == StepPhase::Stopped);
-    let rule = guide?.broken_rule().filter(|_| !state.is_exploring(run))?;
+    let rule = guide?
+        .broken_rule()
+        .filter(|_| !state.is_exploring(player))?;
     Some(html! {
         <div class="say">
             <p class="sentence" data-testid="sentence">{tr!("lesson.lacks", rule = rules::description(rule))}</p>
-            {button("btn ghost say-why", tr!("why.page.ask"), Navigation::Why(None))}
+            {button("btn ghost say-why", tr!("why.page.ask"), Navigation::Explain(None))}
         </div>
     })
 }
 
 /// Lies on the ring when that comes into sight, and rises.
-pub fn curtain(state: &State) -> Html {
+pub fn view_curtain(state: &State) -> Html {
     let has_decided =
         |guide: &Guide| guide.decision().is_some() && guide.phase() == StepPhase::Playing;
     html! { if state.guide().is_some_and(has_decided) { <div class="curtain" /> } }
 }
 
 /// The heading of what has come of an answer, and the sentence below it.
-fn verdict(open: &Open) -> Option<(&'static str, Vec<StyledSpan>)> {
+fn describe_outcome(open: &OpenLesson) -> Option<(&'static str, Vec<StyledSpan>)> {
     let guide = &open.guide;
     let moral = guide.moral(guide.step_index());
-    match &open.harm {
+    match &open.rule_violation {
         Some(RuleImpact {
             broken: Some(broken),
             ..
@@ -86,54 +88,55 @@ fn verdict(open: &Open) -> Option<(&'static str, Vec<StyledSpan>)> {
 }
 
 /// The promise that an answer breaks and the clients who suffer, or else the rule that it keeps.
-pub(super) fn outcome(open: &Open) -> Html {
-    let Some((heading, sentence)) = verdict(open) else {
+pub(super) fn view_outcome(open: &OpenLesson) -> Html {
+    let Some((heading, sentence)) = describe_outcome(open) else {
         return Html::default();
     };
-    let clients = open.harm.iter().flat_map(|harm| &harm.clients);
-    let clients: Vec<Html> = clients.map(exchange).collect();
+    let clients = open.rule_violation.iter().flat_map(|harm| &harm.clients);
+    let clients: Vec<Html> = clients.map(view_client_exchange).collect();
     html! {
-        <section class="consequence" data-harm={open.harm.is_some().to_string()} data-testid="outcome">
+        <section class="consequence" data-harm={open.rule_violation.is_some().to_string()} data-testid="outcome">
             <h2>{heading}</h2>
-            if !sentence.is_empty() { <p>{spans(&sentence)}</p> }
+            if !sentence.is_empty() { <p>{view_spans(&sentence)}</p> }
             if !clients.is_empty() { <ul>{clients}</ul> }
         </section>
     }
 }
 
-fn exchange(one: &ClientExchange) -> Html {
+fn view_client_exchange(exchange: &ClientExchange) -> Html {
     html! {
-        <li data-bad={one.is_bad.to_string()}>
-            <span>{one.client.clone()}</span>{" "}<code>{one.command.clone()}</code>{" "}<b>{one.answer.clone()}</b>
+        <li data-bad={exchange.is_bad.to_string()}>
+            <span>{exchange.client.clone()}</span>{" "}<code>{exchange.command.clone()}</code>{" "}<b>{exchange.answer.clone()}</b>
         </li>
     }
 }
 
 /// The same for a screen reader, behind the reply.
-pub(super) fn said(open: &Open) -> String {
-    let Some((heading, sentence)) = verdict(open) else {
+pub(super) fn outcome_announcement(open: &OpenLesson) -> String {
+    let Some((heading, sentence)) = describe_outcome(open) else {
         return String::new();
     };
     let sentence: String = sentence.iter().map(|span| &span.text[..]).collect();
-    let clients = open.harm.iter().flat_map(|harm| &harm.clients);
-    let clients = clients.map(|one| format!(" {}, {}: {}.", one.client, one.command, one.answer));
+    let clients = open.rule_violation.iter().flat_map(|harm| &harm.clients);
+    let clients =
+        clients.map(|call| format!(" {}, {}: {}.", call.client, call.command, call.answer));
     format!(" {heading}: {sentence}{}", clients.collect::<String>())
 }
 
 /// All rules of the lesson, each with what it protects.
-pub fn morals(state: &State) -> Html {
+pub fn view_rule_summary(state: &State) -> Html {
     let Some(open) = &state.open else {
         return Html::default();
     };
-    let rows = all_morals(&open.guide).map(|(step, moral)| {
+    let rows = step_rules(&open.guide).map(|(step, moral)| {
         html! {
             <tr>
                 <td class="nth"><span>{step + 1}</span></td>
                 <th scope="row">
-                    {spans(&moral.rule)}
-                    if open.tried.contains(&step) { <small>{tr!("lesson.tried")}</small> }
+                    {view_spans(&moral.rule)}
+                    if open.rule_breaking_steps.contains(&step) { <small>{tr!("lesson.tried")}</small> }
                 </th>
-                <td>{spans(&moral.promise)}</td>
+                <td>{view_spans(&moral.promise)}</td>
             </tr>
         }
     });
@@ -147,6 +150,6 @@ pub fn morals(state: &State) -> Html {
     }
 }
 
-fn spans(spans: &[StyledSpan]) -> Html {
-    super::words::spans(spans, &PageText::default(), "")
+fn view_spans(spans: &[StyledSpan]) -> Html {
+    super::rich_text::view_spans(spans, &PageText::default(), "")
 }

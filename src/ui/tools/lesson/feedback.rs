@@ -1,10 +1,10 @@
 //! Keeps the feedback on a task in view: a hint, the reason why an attempt does not count, or the conclusion.
 
-use crate::ui::browser::{SizeWatch, find};
+use crate::ui::browser::{SizeObserver, query_selector};
 use yew::prelude::*;
 
 /// The space that is left above and below the feedback, in pixels.
-const MARGIN: f64 = 6.0;
+const SCROLL_MARGIN_PX: f64 = 6.0;
 
 #[derive(Properties, PartialEq)]
 pub struct FeedbackProps {
@@ -17,26 +17,27 @@ pub struct FeedbackProps {
 #[function_component]
 pub fn Feedback(props: &FeedbackProps) -> Html {
     use_effect_with(props.text.clone(), |_| {
-        let watch = find(".lesson-text").map(|text| SizeWatch::new(text, |_, _| reveal()));
-        move || drop(watch)
+        let observer = query_selector(".lesson-text")
+            .map(|text| SizeObserver::new(text, |_, _| scroll_into_view()));
+        move || drop(observer)
     });
     html! { <div class="lesson-feedback">{props.children.clone()}</div> }
 }
 
 /// Scrolls to the end of the feedback, but never past the beginning of the conclusion or of the latest hint.
-pub(super) fn reveal() {
+pub(super) fn scroll_into_view() {
     // Scrolling would move the field away from a student who is typing an explanation.
-    if find(".lesson-feedback textarea:focus").is_some() {
+    if query_selector(".lesson-feedback textarea:focus").is_some() {
         return;
     }
-    let edges = |selector| find(selector).map(|found| found.get_bounding_client_rect());
-    let (Some(text), Some(all)) = (find(".lesson-text"), edges(".lesson-feedback")) else {
+    let rect = |selector| query_selector(selector).map(|found| found.get_bounding_client_rect());
+    let (Some(text), Some(all)) = (query_selector(".lesson-text"), rect(".lesson-feedback")) else {
         return;
     };
-    let latest = edges(".lesson-feedback > .lesson-hint > p:last-of-type");
+    let latest = rect(".lesson-feedback > .lesson-hint > p:last-of-type");
     let latest = latest.as_ref().unwrap_or(&all);
     let area = text.get_bounding_client_rect();
-    let below = (all.bottom() + MARGIN - area.bottom()).max(0.0);
-    let down = below.min(latest.top() - MARGIN - area.top());
+    let below = (all.bottom() + SCROLL_MARGIN_PX - area.bottom()).max(0.0);
+    let down = below.min(latest.top() - SCROLL_MARGIN_PX - area.top());
     text.set_scroll_top(text.scroll_top() + down.ceil() as i32);
 }

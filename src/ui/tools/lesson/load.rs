@@ -1,16 +1,16 @@
 //! Loads lessons: from the course, from another file of the page's site, from a link, from the editor, or from a file
 //! that somebody opens.
 
-use super::own::{EXAMPLE, OWN};
-use super::proof::recalled;
-use super::{Message, Open, State};
+use super::editor::{DRAFT_NAME, EXAMPLE_LESSON};
+use super::submission::load_homework;
+use super::{Message, OpenLesson, State};
 use crate::base::pasted;
 use crate::lessons::{
     Guide, Lesson, LessonLinkError, SharedLesson, from_script, play_with_edition_fallback,
     step_epilogues,
 };
 use crate::script::Failure;
-use crate::ui::run::{Effect, Navigation, Run, ViewId};
+use crate::ui::player::{Effect, Navigation, Player, ViewId};
 use crate::view::Wording;
 use crate::view::embed::EmbedContent;
 use crate::view::lesson::{self as view, source_urls};
@@ -21,60 +21,64 @@ use std::fmt::Display;
 
 impl State {
     /// Opens another lesson, which may have to be loaded first.
-    pub(super) fn want(&mut self, name: String, run: &mut Run) {
-        self.writes = name.is_empty();
-        if self.writes {
-            let text = self.own.as_deref().unwrap_or(EXAMPLE).to_owned();
-            return self.write(text, run);
+    pub(super) fn load(&mut self, name: String, player: &mut Player) {
+        self.is_editing = name.is_empty();
+        if self.is_editing {
+            let text = self.draft.as_deref().unwrap_or(EXAMPLE_LESSON).to_owned();
+            return self.set_draft(text, player);
         }
         if let Some(handout) = SharedLesson::from_link(&name) {
-            return self.take(handout, run);
+            return self.open_handout(handout, player);
         }
         let [address, _] = source_urls(&name);
-        run.ask(Effect::load(address, Message::Loaded));
-        (self.trouble, self.wanted) = (None, Some(name));
+        player.emit(Effect::fetch(address, Message::Loaded));
+        (self.error, self.loading_name) = (None, Some(name));
     }
 
-    pub(super) fn choose(&mut self, name: String, run: &mut Run) {
+    pub(super) fn navigate_to(&mut self, name: String, player: &mut Player) {
         let address = EmbedContent::Lesson(name.clone(), 1).url("", &[]);
-        run.ask(Effect::Address(address));
-        self.want(name, run);
+        player.emit(Effect::PushQuery(address));
+        self.load(name, player);
     }
 
     /// Opens a lesson whose full text came in a link.
-    fn take(&mut self, handout: Result<SharedLesson, LessonLinkError>, run: &mut Run) {
-        self.wanted = None;
+    fn open_handout(
+        &mut self,
+        handout: Result<SharedLesson, LessonLinkError>,
+        player: &mut Player,
+    ) {
+        self.loading_name = None;
         match handout {
             Ok(handout) => {
                 let text = handout.in_language(language().code()).to_owned();
-                self.read(handout.name(), handout.to_link(), "lesson", text, run);
+                self.parse_and_open(handout.name(), handout.to_link(), "lesson", text, player);
             }
             Err(error) => {
-                self.trouble = Some(error.wording());
-                run.ask(Navigation::Open(ViewId::Lesson));
+                self.error = Some(error.wording());
+                player.emit(Navigation::Open(ViewId::Lesson));
             }
         }
     }
 
     /// Opens one's own lesson, after each change of its text.
-    pub(super) fn write(&mut self, text: String, run: &mut Run) {
-        self.own = Some(text.as_str().into());
-        (self.unchecked, self.flaws) = (true, String::new());
+    pub(super) fn set_draft(&mut self, text: String, player: &mut Player) {
+        self.draft = Some(text.as_str().into());
+        (self.needs_lint, self.lint_output) = (true, String::new());
         if !self.translations.is_empty() {
             self.translations
                 .insert(language().code().to_owned(), text.clone());
         }
-        self.read(OWN.to_owned(), String::new(), "lesson", text, run);
+        self.parse_and_open(DRAFT_NAME.to_owned(), String::new(), "lesson", text, player);
     }
 
     /// Opens a lesson or a script from a file.
-    pub(super) fn open_file(&mut self, file: Result<String, String>, run: &mut Run) {
+    pub(super) fn open_file(&mut self, file: Result<String, String>, player: &mut Player) {
         match file {
-            Ok(text) => self.write(from_script(&text).unwrap_or(text), run),
-            Err(why) => self.trouble = Some(why),
+            Ok(text) => self.set_draft(from_script(&text).unwrap_or(text), player),
+            Err(why) => self.error = Some(why),
         }
-        if self.trouble.is_some() {
-            run.ask(Navigation::Open(ViewId::Lesson));
+        if self.error.is_some() {
+            player.emit(Navigation::Open(ViewId::Lesson));
         }
     }
 
@@ -84,79 +88,92 @@ impl State {
         &mut self,
         code: String,
         file: Result<String, String>,
-        run: &mut Run,
+        player: &mut Player,
     ) {
-        let is_better = code == language().code() || self.translations.is_empty();
+        let is_preferred = code == language().code() || self.translations.is_empty();
         if let Ok(text) = &file {
             self.translations.insert(code, text.clone());
         }
-        if is_better || file.is_err() {
-            self.open_file(file, run);
+        if is_preferred || file.is_err() {
+            self.open_file(file, player);
         }
     }
 
     /// Takes a text that has been loaded, if it belongs to the lesson that was asked for.
-    pub(super) fn take_text(&mut self, from: &str, text: Result<String, String>, run: &mut Run) {
+    pub(super) fn handle_loaded(
+        &mut self,
+        from: &str,
+        text: Result<String, String>,
+        player: &mut Player,
+    ) {
         let is_wanted = |name: &mut String| source_urls(name).iter().any(|address| address == from);
-        let Some(name) = self.wanted.take_if(is_wanted) else {
+        let Some(name) = self.loading_name.take_if(is_wanted) else {
             return;
         };
         let [_, first] = source_urls(&name);
         match text {
-            Ok(text) => self.read(name.clone(), name, from, text, run),
+            Ok(text) => self.parse_and_open(name.clone(), name, from, text, player),
             Err(_) if from != first => {
-                self.wanted = Some(name);
-                run.ask(Effect::load(first, Message::Loaded));
+                self.loading_name = Some(name);
+                player.emit(Effect::fetch(first, Message::Loaded));
             }
             Err(why) => {
-                let fills: [(&str, &dyn Display); 2] = [("address", &from), ("why", &why)];
-                self.trouble = Some(tr_with(key!("lesson.missing"), &fills));
+                let args: [(&str, &dyn Display); 2] = [("address", &from), ("why", &why)];
+                self.error = Some(tr_with(key!("lesson.missing"), &args));
             }
         }
     }
 
     /// Reads a lesson and opens it, or says what is wrong with it.
-    fn read(&mut self, name: String, address: String, from: &str, text: String, run: &mut Run) {
+    fn parse_and_open(
+        &mut self,
+        name: String,
+        address: String,
+        from: &str,
+        text: String,
+        player: &mut Player,
+    ) {
         let (text, lesson) = pasted::parse_with_cleanup(&text, Lesson::parse);
         let (text, lesson) = (
             text.into_owned(),
             lesson.map_err(|errors| errors.render(from)),
         );
-        let begun = lesson.and_then(|lesson| self.begin(name, address, text, lesson, run));
-        self.trouble = begun.err();
+        let result =
+            lesson.and_then(|lesson| self.open_parsed(name, address, text, lesson, player));
+        self.error = result.err();
     }
 
     /// Opens a lesson: where it was left, or at its beginning.
-    fn begin(
+    fn open_parsed(
         &mut self,
         name: String,
         address: String,
         text: String,
         mut lesson: Lesson,
-        run: &mut Run,
+        player: &mut Player,
     ) -> Result<(), String> {
         if let Some(open) = self.open.as_mut().filter(|open| open.name == name)
             && open.guide.translate(lesson.clone())
         {
-            let begins_anew = open.guide.load_extras(&text, &mut run.session);
+            let restarts = open.guide.load_extras(&text, &mut player.session);
             open.assignment = Assignment::new(lesson, &text);
             open.key_terms = view::key_terms(&text);
-            (open.afterwords, open.text) = (step_epilogues(&text), text);
-            match begins_anew {
-                true => self.arrive(run),
-                false => self.tell(run),
+            (open.epilogues, open.source) = (step_epilogues(&text), text);
+            match restarts {
+                true => self.enter_phase(player),
+                false => self.update_announcement(player),
             }
             return Ok(());
         }
-        let step = self.progress.step(&name);
+        let step = self.progress.resume_step(&name);
         let failed = |failure: Failure| failure.to_string();
         let (run_of_lesson, played) =
             play_with_edition_fallback(&mut lesson, &text).map_err(failed)?;
         let reigns = view::leader_changes(&run_of_lesson);
-        let (mut session, mut guide) = match self.kept.take() {
-            Some(mut kept) => {
-                let guide = Guide::resume(lesson, step, &mut kept).map_err(failed)?;
-                (kept, guide)
+        let (mut session, mut guide) = match self.saved_session.take() {
+            Some(mut saved) => {
+                let guide = Guide::resume(lesson, step, &mut saved).map_err(failed)?;
+                (saved, guide)
             }
             None => {
                 let mut session = run_of_lesson;
@@ -165,40 +182,40 @@ impl State {
                 (session, guide)
             }
         };
-        run.status = None;
+        player.status = None;
         guide.load_extras(&text, &mut session);
         let assignment = Assignment::new(guide.lesson().clone(), &text);
-        let mut homework = recalled(&name, &assignment);
+        let mut homework = load_homework(&name, &assignment);
         if let Some(before) = self.open.as_ref().filter(|_| homework.by.is_empty()) {
             homework.by.clone_from(&before.homework.by);
         }
-        self.next = Some(Open {
+        self.pending_open = Some(OpenLesson {
             homework,
             assignment,
             name,
-            address,
-            afterwords: step_epilogues(&text),
+            locator: address,
+            epilogues: step_epilogues(&text),
             key_terms: view::key_terms(&text),
-            text,
-            seen: guide.played_step().from,
-            runs: guide.session_generation(),
+            source: text,
+            furthest_seen: guide.played_step().from,
+            run_generation: guide.session_generation(),
             guide,
-            reigns,
-            harm: None,
-            tried: BTreeSet::new(),
+            leader_intervals: reigns,
+            rule_violation: None,
+            rule_breaking_steps: BTreeSet::new(),
         });
-        run.ask(Effect::Adopt(Box::new(session), true));
+        player.emit(Effect::ReplaceSession(Box::new(session), true));
         Ok(())
     }
 
     /// Loads the lesson in the new language of the page.
-    pub fn translate(&mut self, run: &mut Run) {
-        match self.address().map(str::to_owned) {
+    pub fn reload_for_language(&mut self, player: &mut Player) {
+        match self.locator().map(str::to_owned) {
             None => {}
-            Some(address) if !address.is_empty() => self.want(address, run),
+            Some(address) if !address.is_empty() => self.load(address, player),
             Some(_) => {
                 if let Some(text) = self.translations.get(language().code()).cloned() {
-                    self.write(text, run);
+                    self.set_draft(text, player);
                 }
             }
         }

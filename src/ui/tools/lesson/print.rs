@@ -1,13 +1,13 @@
 //! A lesson on paper: all its steps, with the questions unanswered, and room for the explanations.
 
 use super::State;
-use super::terms::key_terms;
-use super::words::{plain_span, spans, words};
+use super::rich_text::{view_spans, view_text, view_unlinked_span};
+use super::terms::view_key_terms;
 use crate::cluster::TraceEvent;
 use crate::lessons::{Guide, UiPart, explain_prompts, play_with_edition_fallback};
 use crate::raft::NodeId;
-use crate::ui::pace::Shared;
-use crate::ui::run::{Highlights, Run};
+use crate::ui::player::{Highlights, Player};
+use crate::ui::scheduler::Shared;
 use crate::view::lesson::{self as view, LessonPage, PageText};
 use crate::words::tr;
 use yew::prelude::*;
@@ -15,53 +15,53 @@ use yew::prelude::*;
 /// A step, as it is when a learner comes to it.
 pub struct PrintedStep {
     /// Its heading, its text, and its question or its task.
-    pub words: Html,
+    pub content: Html,
     /// The question that learners answer in their own words, with lines for that.
-    pub explain: Html,
-    pub run: Run,
+    pub explanation_prompt: Html,
+    pub player: Player,
     /// Whether the step has a question, which its picture must not answer.
-    pub asks: bool,
+    pub has_question: bool,
     /// The parts of the page that it speaks of.
     pub parts: Vec<UiPart>,
     /// The member as which the learner decides, and the message at its door.
-    pub decides: Option<(NodeId, Option<TraceEvent>)>,
+    pub decision: Option<(NodeId, Option<TraceEvent>)>,
 }
 
 /// The steps of the open lesson. It is played anew, so the learner stays where they are.
-pub fn printed(state: &State) -> Option<Vec<PrintedStep>> {
+pub fn printed_steps(state: &State) -> Option<Vec<PrintedStep>> {
     let open = state.open.as_ref()?;
     let mut lesson = open.guide.lesson().clone();
-    let (mut session, played) = play_with_edition_fallback(&mut lesson, &open.text).ok()?;
+    let (mut session, played) = play_with_edition_fallback(&mut lesson, &open.source).ok()?;
     let mut guide = Guide::new(lesson, played, &mut session);
-    guide.load_extras(&open.text, &mut session);
-    let steps = explain_prompts(&open.text)
+    guide.load_extras(&open.source, &mut session);
+    let steps = explain_prompts(&open.source)
         .into_iter()
         .enumerate()
         .map(|(step, question)| {
             guide.open_step(step, &mut session);
-            let mut run = Run::still(session.clone());
-            run.highlight(Shared::new(Highlights {
-                halos: guide.highlights().into_iter().cloned().collect(),
+            let mut player = Player::paused(session.clone());
+            player.set_highlights(Shared::new(Highlights {
+                items: guide.highlights().into_iter().cloned().collect(),
                 ..Highlights::default()
             }));
             let explain = question.map(|text| {
-                let question = words(
+                let question = view_text(
                     &PageText {
                         text,
                         ..PageText::default()
                     },
-                    &open.address,
+                    &open.locator,
                 );
                 let written = open.homework.explanation(Some(step)).map(str::to_owned);
                 html! { <div class="to-explain">{question}<p class="ruled">{written}</p></div> }
             });
             PrintedStep {
-                words: step_words(&view::page(&guide, &session), &open.address),
-                explain: explain.unwrap_or_default(),
-                run,
-                asks: guide.step().question.is_some(),
+                content: view_step(&view::page(&guide, &session), &open.locator),
+                explanation_prompt: explain.unwrap_or_default(),
+                player,
+                has_question: guide.step().question.is_some(),
                 parts: guide.step().parts().collect(),
-                decides: guide
+                decision: guide
                     .decision()
                     .map(|decision| (decision.member, decision.arrival.clone())),
             }
@@ -70,23 +70,23 @@ pub fn printed(state: &State) -> Option<Vec<PrintedStep>> {
 }
 
 /// Renders the key terms of the open lesson.
-pub(crate) fn printed_terms(state: &State) -> Option<Html> {
-    Some(key_terms(&state.open.as_ref()?.key_terms, None))
+pub(crate) fn view_printed_terms(state: &State) -> Option<Html> {
+    Some(view_key_terms(&state.open.as_ref()?.key_terms, None))
 }
 
-fn step_words(page: &LessonPage, address: &str) -> Html {
+fn view_step(page: &LessonPage, address: &str) -> Html {
     let question = page.question.as_ref().map(|(question, choices)| {
-        let choices = choices.iter().map(|choice| html! { <li>{for choice.iter().map(plain_span)}</li> });
-        html! { <><div class="asked">{words(question, address)}</div><ul class="boxes">{for choices}</ul></> }
+        let choices = choices.iter().map(|choice| html! { <li>{for choice.iter().map(view_unlinked_span)}</li> });
+        html! { <><div class="asked">{view_text(question, address)}</div><ul class="boxes">{for choices}</ul></> }
     });
     let goals = page.goals.0.iter().map(|goal| match goal.is_empty() {
         true => html! { <li>{tr!("lesson.goal")}</li> },
-        false => html! { <li>{spans(goal, &PageText::default(), address)}</li> },
+        false => html! { <li>{view_spans(goal, &PageText::default(), address)}</li> },
     });
     html! {
         <>
             <h2>{format!("{}. {}", page.step.0, page.heading)}</h2>
-            {words(&page.text, address)}
+            {view_text(&page.text, address)}
             {question}
             if !page.goals.0.is_empty() { <ul class="boxes">{for goals}</ul> }
         </>

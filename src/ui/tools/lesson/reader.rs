@@ -1,18 +1,18 @@
 //! The text of a lesson: the words of the step, the question with its answers, the task with its goals and hints, the
 //! end.
 
-use super::decision::outcome;
+use super::decision::view_outcome;
+use super::editor::{DRAFT_NAME, view_editor};
 use super::feedback::Feedback;
-use super::foot::own_run;
-use super::own::{OWN, editor};
-use super::proof::{explain, proof};
-use super::puzzle::{advice, puzzle};
-use super::terms::key_terms;
-use super::words::{plain, plain_span, spans, with_code, words};
-use super::{Message, Open, State};
+use super::footer::view_student_run_link;
+use super::puzzle::{view_puzzle_controls, view_puzzle_feedback};
+use super::rich_text::{plain_text, view_spans, view_text, view_unlinked_span, view_with_code};
+use super::submission::{view_step_explanation, view_submission};
+use super::terms::view_key_terms;
+use super::{Message, OpenLesson, State};
 use crate::lessons::{StepPhase, StyledSpan};
-use crate::ui::browser::{can_fill_screen, fill_screen, home, site};
-use crate::ui::elements::{button, click, close_definition, marks};
+use crate::ui::browser::{base_url, can_fullscreen, request_fullscreen, site_root};
+use crate::ui::components::{button, close_definition, on_click, view_symbols};
 use crate::view::embed::EmbedContent;
 use crate::view::lesson::{LessonPage, PageText, glossary_url, visible_script};
 use crate::words::tr;
@@ -20,33 +20,33 @@ use yew::prelude::*;
 
 /// The text, or the editor. Before a lesson is there, says that it is being loaded, or why it could not be. `tools` are
 /// those that a task needs.
-pub fn reader(state: &State, tools: Html) -> Html {
-    if state.writes {
-        return editor(state);
+pub fn view_reader(state: &State, tools: Html) -> Html {
+    if state.is_editing {
+        return view_editor(state);
     }
-    let content = match (&state.trouble, &state.page, &state.open) {
-        (Some(trouble), ..) => html! {
+    let content = match (&state.error, &state.page, &state.open) {
+        (Some(error), ..) => html! {
             <div class="lesson-text" role="alert">
                 <h1>{tr!("lesson.trouble")}</h1>
-                <pre tabindex="0">{trouble.clone()}</pre>
-                <a href={home()}>{tr!("lesson.course")}</a>
+                <pre tabindex="0">{error.clone()}</pre>
+                <a href={base_url()}>{tr!("lesson.course")}</a>
             </div>
         },
-        (None, Some(page), Some(open)) => step(page, open, state, tools),
+        (None, Some(page), Some(open)) => view_step(page, open, state, tools),
         _ => {
             html! { <div class="lesson-text"><p class="dim">{tr!("lesson.loading")}</p></div> }
         }
     };
-    html! { <>{content}<p class="visually-hidden" aria-live="polite">{state.said.clone()}</p></> }
+    html! { <>{content}<p class="visually-hidden" aria-live="polite">{state.announcement.clone()}</p></> }
 }
 
 /// The page of a step, or the end of the lesson.
-fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
+fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -> Html {
     let (number, all) = page.step;
     // With a key for each step, the text of a new one is at its top.
-    let place = format!("{number} {}", page.phase == StepPhase::Finished);
+    let step_id = format!("{number} {}", page.phase == StepPhase::Finished);
     if page.phase == StepPhase::Finished {
-        return html! { <div class="lesson-step" key={place}><div class="lesson-text">{end(page, open, proof(open, state))}</div></div> };
+        return html! { <div class="lesson-step" key={step_id}><div class="lesson-text">{view_end_screen(page, open, view_submission(open, state))}</div></div> };
     }
     let name = match state.shows_script {
         true => tr!("lesson.hide-script"),
@@ -58,66 +58,66 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
         decision.is_some() && page.answer.is_none(),
         decision.is_some() && page.answer.is_some(),
     );
-    let full = EmbedContent::Lesson(open.address.clone(), number).url("", &[]);
+    let full = EmbedContent::Lesson(open.locator.clone(), number).url("", &[]);
     let text = html! {
         // A tooltip doesn't scroll with its term. Touch scrolling starts with `pointercancel`.
-        <div class="lesson-text" data-asks={asks(page)}
+        <div class="lesson-text" data-asks={question_css_state(page)}
             onwheel={|_| _ = close_definition()} onpointercancel={|_| _ = close_definition()}>
             <div class="lesson-at">
                 <span data-testid="lesson-step">{tr!("lesson.step", n = number, all = all)}</span>
-                if can_fill_screen() {
-                    <button type="button" class="quiet full" onclick={|_| fill_screen()}>{tr!("embed.fill")}</button>
-                } else if !state.is_marked {
+                if can_fullscreen() {
+                    <button type="button" class="quiet full" onclick={|_| request_fullscreen()}>{tr!("embed.fill")}</button>
+                } else if !state.is_lms_graded {
                     // What is done in another window does not count for a learning platform.
                     <a class="quiet full" target="_blank" href={full}>{tr!("embed.full")}</a>
                 }
-                if open.name == OWN { {button("quiet", tr!("lesson.write"), Message::ToggleWriting)} }
+                if open.name == DRAFT_NAME { {button("quiet", tr!("lesson.write"), Message::ToggleEditor)} }
                 if !decides {
                     <button type="button" class="quiet" aria-expanded={state.shows_script.to_string()}
-                        onclick={click(Message::ToggleScript)}>{name}</button>
+                        onclick={on_click(Message::ToggleScript)}>{name}</button>
                 }
             </div>
             <h1 id="lesson-words" tabindex="-1">{page.heading.clone()}</h1>
             if state.shows_script && !decides {
                 <pre class="lesson-script" tabindex="0" lang="en"><code>{
-                    visible_script(&open.text, &open.guide)
+                    visible_script(&open.source, &open.guide)
                 }</code></pre>
             }
             if page.phase == StepPhase::GoingOn {
-                <div class="goes-on">{afterword(open, tr!("lesson.goes-on"))}</div>
+                <div class="goes-on">{view_epilogue(open, tr!("lesson.goes-on"))}</div>
             } else {
-                {own_run(page)}
-                if !has_decided { {words(&page.text, &open.address)} }
-                if !state.met.new.is_empty() {
-                    <section class="new-marks" aria-label={tr!("marks.new")}>{marks(&state.met.new)}</section>
+                {view_student_run_link(page)}
+                if !has_decided { {view_text(&page.text, &open.locator)} }
+                if !state.symbols.introduced.is_empty() {
+                    <section class="new-marks" aria-label={tr!("marks.new")}>{view_symbols(&state.symbols.introduced)}</section>
                 }
-                {question(page, open, state.is_marked)}
-                {outcome(open)}
-                {feedback(page, open, state)}
-                if page.goals.0.is_empty() { {explain(open)} }
+                {view_question(page, open, state.is_lms_graded)}
+                {view_outcome(open)}
+                {view_feedback(page, open, state)}
+                if page.goals.0.is_empty() { {view_step_explanation(open)} }
             }
-            {proof(open, state)}
+            {view_submission(open, state)}
         </div>
     };
     // The goals and the form stay in view while the text above them scrolls.
     html! {
-        <div class="lesson-step" key={place}>
+        <div class="lesson-step" key={step_id}>
             {text}
-            if page.phase != StepPhase::GoingOn { <div class="lesson-task">{goals(page, open)}{tools}</div> }
+            if page.phase != StepPhase::GoingOn { <div class="lesson-task">{view_goals(page, open)}{tools}</div> }
         </div>
     }
 }
 
 /// What is read now that the story has been played; `otherwise` if the lesson says nothing.
-fn afterword(open: &Open, otherwise: &'static str) -> Html {
-    let said = open.afterwords.get(open.guide.step_index());
-    match said.filter(|text| !text.blocks.is_empty()) {
+fn view_epilogue(open: &OpenLesson, otherwise: &'static str) -> Html {
+    let epilogue = open.epilogues.get(open.guide.step_index());
+    match epilogue.filter(|text| !text.blocks.is_empty()) {
         Some(text) => {
             let read = PageText {
                 text: text.clone(),
                 ..PageText::default()
             };
-            words(&read, &open.address)
+            view_text(&read, &open.locator)
         }
         None if otherwise.is_empty() => Html::default(),
         None => html! { <p>{otherwise}</p> },
@@ -125,7 +125,7 @@ fn afterword(open: &Open, otherwise: &'static str) -> Html {
 }
 
 /// The state of the question, for the style sheet, which shows less text beside the answers. `None` without a question.
-fn asks(page: &LessonPage) -> Option<&'static str> {
+fn question_css_state(page: &LessonPage) -> Option<&'static str> {
     page.question.as_ref()?;
     match page.phase {
         StepPhase::Asking => Some("open"),
@@ -135,34 +135,34 @@ fn asks(page: &LessonPage) -> Option<&'static str> {
     }
 }
 
-fn question(page: &LessonPage, open: &Open, is_marked: bool) -> Html {
+fn view_question(page: &LessonPage, open: &OpenLesson, is_graded: bool) -> Html {
     let Some((question, choices)) = &page.question else {
         return Html::default();
     };
     let answers = choices
         .iter()
         .enumerate()
-        .map(|(place, choice)| answer(page, open, place, choice));
+        .map(|(index, choice)| view_choice(page, open, index, choice));
     html! {
-        <div class="lesson-question" id="lesson-question" role="group" tabindex="-1" aria-label={plain(&question.text)}>
-            {words(question, &open.address)}
+        <div class="lesson-question" id="lesson-question" role="group" tabindex="-1" aria-label={plain_text(&question.text)}>
+            {view_text(question, &open.locator)}
             <div class="choices">{for answers}</div>
-            if is_marked && page.phase == StepPhase::Asking { <p class="small">{tr!("lesson.marked")}</p> }
+            if is_graded && page.phase == StepPhase::Asking { <p class="small">{tr!("lesson.marked")}</p> }
         </div>
     }
 }
 
-fn answer(page: &LessonPage, open: &Open, place: usize, choice: &[StyledSpan]) -> Html {
-    let letter = char::from(b'A' + place as u8).to_string();
-    let text: Html = choice.iter().map(plain_span).collect();
-    if page.answer.is_some_and(|answer| answer != place) {
+fn view_choice(page: &LessonPage, open: &OpenLesson, index: usize, choice: &[StyledSpan]) -> Html {
+    let letter = char::from(b'A' + index as u8).to_string();
+    let text: Html = choice.iter().map(view_unlinked_span).collect();
+    if page.answer.is_some_and(|answer| answer != index) {
         // A wrong answer is played, and not marked.
         if open.guide.decision().is_some()
-            && (open.guide.broken_rule().is_some() || page.right != Some(place))
+            && (open.guide.broken_rule().is_some() || page.right != Some(index))
         {
             return Html::default();
         }
-        let is_right = page.right == Some(place);
+        let is_right = page.right == Some(index);
         let sign = if is_right { "✓".to_owned() } else { letter };
         return html! {
             <div class="choice other" data-right={is_right.to_string()}>
@@ -173,7 +173,7 @@ fn answer(page: &LessonPage, open: &Open, place: usize, choice: &[StyledSpan]) -
     }
     if page.answer.is_none() {
         return html! {
-            <button type="button" class="choice" data-press={format!("answer:{place}")} onclick={click(Message::Answer(place))}>
+            <button type="button" class="choice" data-press={format!("answer:{index}")} onclick={on_click(Message::Answer(index))}>
                 <span class="letter">{letter}</span><span>{text}</span>
             </button>
         };
@@ -190,26 +190,26 @@ fn answer(page: &LessonPage, open: &Open, place: usize, choice: &[StyledSpan]) -
             <span class="letter">{sign}</span>
             <span><span class="guess">{name}</span>{text}</span>
             if let Some((reply, _)) = &page.reply {
-                <div class="choice-reply" data-testid="reply">{words(reply, &open.address)}</div>
+                <div class="choice-reply" data-testid="reply">{view_text(reply, &open.locator)}</div>
             }
         </div>
     }
 }
 
-fn goals(page: &LessonPage, open: &Open) -> Html {
+fn view_goals(page: &LessonPage, open: &OpenLesson) -> Html {
     let (goals, reached) = &page.goals;
     if goals.is_empty() {
         return Html::default();
     }
     let nothing = PageText::default();
-    let goals = goals.iter().enumerate().map(|(place, goal)| {
-        let is_reached = place < *reached;
+    let goals = goals.iter().enumerate().map(|(index, goal)| {
+        let is_reached = index < *reached;
         let sign = if is_reached { "✓" } else { "" };
         html! {
             <li class="goal" data-reached={is_reached.to_string()}>
                 <i aria-hidden="true">{sign}</i>
                 <span>
-                    if goal.is_empty() { {tr!("lesson.goal")} } else { {spans(goal, &nothing, &open.address)} }
+                    if goal.is_empty() { {tr!("lesson.goal")} } else { {view_spans(goal, &nothing, &open.locator)} }
                     if is_reached { <span class="visually-hidden">{tr!("lesson.reached")}</span> }
                 </span>
             </li>
@@ -219,55 +219,55 @@ fn goals(page: &LessonPage, open: &Open) -> Html {
 }
 
 /// The moves of a puzzle, and the hints or the conclusion of a task.
-fn feedback(page: &LessonPage, open: &Open, state: &State) -> Html {
-    let seen = html! {
+fn view_feedback(page: &LessonPage, open: &OpenLesson, state: &State) -> Html {
+    let conclusion = html! {
         if matches!(page.phase, StepPhase::Done { .. }) {
-            <Feedback text=""><div class="seen">{afterword(open, "")}{explain(open)}</div></Feedback>
+            <Feedback text=""><div class="seen">{view_epilogue(open, "")}{view_step_explanation(open)}</div></Feedback>
         }
     };
     match &state.puzzle {
         Some(found) => {
-            html! { <>{puzzle(page, found)}{advice(page, found, open, state)}{seen}</> }
+            html! { <>{view_puzzle_controls(page, found)}{view_puzzle_feedback(page, found, open, state)}{conclusion}</> }
         }
-        None => html! { <>{seen}{help(page, open, state.pace.offers)}</> },
+        None => html! { <>{conclusion}{view_hints(page, open, state.pacer.offers_solution)}</> },
     }
 }
 
-fn help(page: &LessonPage, open: &Open, offers: bool) -> Html {
+fn view_hints(page: &LessonPage, open: &OpenLesson, offers: bool) -> Html {
     let hints = &page.hints;
     if page.phase != StepPhase::Doing || (hints.is_empty() && !offers) {
         return Html::default();
     }
     let offer = offers.then(|| tr!("lesson.show-me"));
-    let text = hints.iter().map(|hint| plain(&hint.text));
+    let text = hints.iter().map(|hint| plain_text(&hint.text));
     let text: String = text.chain(offer.map(str::to_owned)).collect();
-    let hints = hints.iter().map(|hint| words(hint, &open.address));
+    let hints = hints.iter().map(|hint| view_text(hint, &open.locator));
     html! {
         <Feedback {text}>
             <div class="lesson-hint" data-testid="hint">
                 <h2>{tr!("lesson.hint")}</h2>
                 {for hints}
-                if let Some(offer) = offer { {button("btn", offer, Message::ShowMe)} }
+                if let Some(offer) = offer { {button("btn", offer, Message::ShowSolution)} }
             </div>
         </Feedback>
     }
 }
 
-fn end(page: &LessonPage, open: &Open, proof: Html) -> Html {
+fn view_end_screen(page: &LessonPage, open: &OpenLesson, submission: Html) -> Html {
     let (learn, more) = &page.end;
     html! {
         <>
             <div class="lesson-at of-all"><span>{page.title.clone()}</span></div>
             <h1 id="lesson-words" tabindex="-1">{tr!("lesson.known")}</h1>
-            <p class="known">{with_code(learn)}</p>
-            {proof}
+            <p class="known">{view_with_code(learn)}</p>
+            {submission}
             if let Some(more) = more {
                 <div class="lesson-hint">
                     <h2>{tr!("lesson.more")}</h2>
-                    <p>{with_code(more)}</p>
+                    <p>{view_with_code(more)}</p>
                 </div>
             }
-            {key_terms(&open.key_terms, site().map(|site| site + &glossary_url()))}
+            {view_key_terms(&open.key_terms, site_root().map(|site| site + &glossary_url()))}
         </>
     }
 }

@@ -1,13 +1,13 @@
 use crate::script::{Progress, Runner, Script, StatementKind, Verdict};
-use crate::ui::run::Run;
+use crate::ui::player::Player;
 
 /// Carries out a statement of the script language in the present run.
 ///
 /// # Errors
 /// The statement cannot be read, is impossible now, or waits.
-pub fn run_statement(statement: &str, run: &mut Run) -> Result<(), String> {
+pub fn run_statement(statement: &str, player: &mut Player) -> Result<(), String> {
     // A script has to begin with a cluster, but the run already has one.
-    let members = run.frame.ids.len().clamp(1, 9);
+    let members = player.frame.member_ids.len().clamp(1, 9);
     let script = Script::parse(&format!("start {members} members\n{statement}"));
     let script = script.map_err(|errors| errors.render("act").replace("act:2:", "act:1:"))?;
     let waits = |kind: &StatementKind| {
@@ -23,16 +23,16 @@ pub fn run_statement(statement: &str, run: &mut Run) -> Result<(), String> {
     {
         return Err("act does not wait; listen to the events instead".to_owned());
     }
-    let branch = run.session.current_branch();
+    let branch = player.session.current_branch();
     let mut runner = Runner::new(script);
-    let now = run.session.now();
+    let now = player.session.now();
     loop {
-        match runner.next(&mut run.session, now) {
+        match runner.next(&mut player.session, now) {
             Progress::Finished(Verdict::Failed(failure)) => return Err(failure.found),
             Progress::Finished(Verdict::Passed) | Progress::Paused => break,
             Progress::Began { .. } | Progress::Moved => {}
         }
     }
-    run.report_branch(branch);
+    player.report_new_branch(branch);
     Ok(())
 }

@@ -1,15 +1,15 @@
 //! Renders glossary terms in a lesson: tooltips in the text, and the list of key terms.
 
-use crate::ui::elements::define_inline;
+use crate::ui::components::inline_term;
 use crate::words::glossary::{Term, find_mentions, lookup};
 use crate::words::tr;
 use yew::prelude::*;
 
 /// Renders text with a tooltip on each glossary term that is not in `seen` yet, and adds those terms to `seen`.
-pub fn with_tooltips(text: &str, is_bold: bool, seen: &mut Vec<&'static str>) -> Html {
+pub fn view_with_tooltips(text: &str, is_bold: bool, seen: &mut Vec<&'static str>) -> Html {
     if is_bold && let Some(term) = lookup(text) {
         seen.push(term.key);
-        return define_inline(term.tooltip, text);
+        return inline_term(term.tooltip, text);
     }
     let (mut parts, mut end) = (Vec::new(), 0);
     for (range, term) in find_mentions(text) {
@@ -17,7 +17,7 @@ pub fn with_tooltips(text: &str, is_bold: bool, seen: &mut Vec<&'static str>) ->
             seen.push(term.key);
             parts.push(html! { {text[end..range.start].to_owned()} });
             end = range.end;
-            parts.push(define_inline(term.tooltip, &text[range]));
+            parts.push(inline_term(term.tooltip, &text[range]));
         }
     }
     parts.push(html! { {text[end..].to_owned()} });
@@ -25,7 +25,7 @@ pub fn with_tooltips(text: &str, is_bold: bool, seen: &mut Vec<&'static str>) ->
 }
 
 /// Renders a term's name, followed by the English name if that differs.
-pub fn term_name(term: &Term) -> Html {
+pub fn view_term_name(term: &Term) -> Html {
     html! {
         <>
             {term.name}
@@ -35,12 +35,12 @@ pub fn term_name(term: &Term) -> Html {
 }
 
 /// Renders terms with their definitions, and a link to the glossary if its URL is given. Renders nothing without terms.
-pub fn key_terms(terms: &[&'static Term], glossary_url: Option<String>) -> Html {
+pub fn view_key_terms(terms: &[&'static Term], glossary_url: Option<String>) -> Html {
     if terms.is_empty() {
         return Html::default();
     }
     let entries = terms.iter().map(|term| {
-        html! { <div><dt>{term_name(term)}</dt>{" "}<dd>{term.definition}</dd></div> }
+        html! { <div><dt>{view_term_name(term)}</dt>{" "}<dd>{term.definition}</dd></div> }
     });
     html! {
         <section class="key-terms">

@@ -2,47 +2,47 @@
 //!
 //! Only the columns in view exist as elements, however long the logs are.
 
-use super::cells;
-use super::row::{Row, offset};
+use super::cell_events;
+use super::row::{LogRowProps, cells_style};
 use crate::raft::{Index, NodeId, Term};
-use crate::ui::browser::SizeWatch;
-use crate::ui::pace::{Memo, SharedList, keyed_memo, memo};
-use crate::ui::run::Run;
+use crate::ui::browser::SizeObserver;
+use crate::ui::player::Player;
+use crate::ui::scheduler::{Memo, SharedList, keyed_memo, memo};
 use crate::view::{CellState, LogRow, MemberView};
 use crate::words::tr;
 use web_sys::Element;
 use yew::prelude::*;
 
 /// How many columns are rendered beyond each edge of the view.
-const MARGIN: usize = 4;
+const OVERSCAN_COLUMNS: usize = 4;
 /// The width of a column with its gap, in CSS pixels: where there are many entries, and where there are few.
-const COLUMN: u32 = 59;
-const WIDE_COLUMN: u32 = 84;
+const COLUMN_PX: u32 = 59;
+const WIDE_COLUMN_PX: u32 = 84;
 /// From this width on there is room for the names and five wide columns.
-const ROOM_FOR_WIDE: i32 = 92 + 5 * 84;
+const MIN_WIDE_LAYOUT_PX: i32 = 92 + 5 * 84;
 /// The width of the names beside cells with values, and the least width of such a column. The style sheet agrees.
-const VALUE_NAMES: i32 = 52;
-const VALUE_COLUMN: i32 = 44;
+const VALUE_ROW_HEADER_PX: i32 = 52;
+const MIN_VALUE_COLUMN_PX: i32 = 44;
 
 #[derive(Properties, PartialEq)]
-struct LogsProps {
+struct LogMatrixProps {
     /// The first and last column.
-    pub columns: (Index, Index),
+    pub index_range: (Index, Index),
     /// The last entry whose index is marked as certain.
-    pub certain: Index,
+    pub certain_index: Index,
     pub rows: SharedList<LogRow>,
     /// The members, for the ends of the rows.
     pub members: SharedList<MemberView>,
     pub selected: NodeId,
     /// The entry that is asked about.
-    pub asked: Option<Index>,
-    /// The entries that a lesson speaks of: see [`Row::spoken`].
-    pub spoken: Vec<(Index, Option<Term>)>,
+    pub explained: Option<Index>,
+    /// The entries that a lesson speaks of: see [`LogRowProps::highlighted`].
+    pub highlighted: Vec<(Index, Option<Term>)>,
     /// Whether columns are wide where there is room for several of them.
-    pub wide: bool,
-    /// Whether the cells show values: see [`values`].
+    pub prefers_wide: bool,
+    /// Whether the cells show values: see [`render_values`].
     #[prop_or_default]
-    pub has_values: bool,
+    pub shows_values: bool,
     /// The cells whose entries were just overwritten.
     #[prop_or_default]
     pub overwritten: Vec<(NodeId, Index)>,
@@ -50,21 +50,21 @@ struct LogsProps {
 
 /// The columns that exist as elements: positions from the first column on.
 #[derive(Clone, Copy, PartialEq)]
-struct View {
+struct ColumnRange {
     from: usize,
     to: usize,
 }
 
-impl View {
+impl ColumnRange {
     /// The columns of this width in view when the element is scrolled by `left` and `width` wide.
-    fn new(left: f64, width: f64, column: u32) -> View {
+    fn new(left: f64, width: f64, column: u32) -> ColumnRange {
         let first = (left / f64::from(column)) as usize;
         let count = (width / f64::from(column)) as usize + 1;
         // Rounded, so that not every pixel of scrolling renders the matrix again.
-        let from = first.saturating_sub(MARGIN) / MARGIN * MARGIN;
-        View {
+        let from = first.saturating_sub(OVERSCAN_COLUMNS) / OVERSCAN_COLUMNS * OVERSCAN_COLUMNS;
+        ColumnRange {
             from,
-            to: (first + count + 2 * MARGIN) / MARGIN * MARGIN,
+            to: (first + count + 2 * OVERSCAN_COLUMNS) / OVERSCAN_COLUMNS * OVERSCAN_COLUMNS,
         }
     }
 }
@@ -72,90 +72,90 @@ impl View {
 enum MatrixMessage {
     Scrolled,
     /// The matrix, or the room for it, has another width.
-    Sized,
+    Resized,
 }
 
-struct Logs {
+struct LogMatrix {
     scroller: NodeRef,
     matrix: NodeRef,
-    view: View,
+    visible: ColumnRange,
     /// The width of a column.
-    column: u32,
+    column_width: u32,
     /// Whether the latest entries are shown, also when there are more of them.
-    stuck: bool,
+    follows_tail: bool,
     /// The widths of the content and of the room for it, in pixels, when they changed last.
-    width: i32,
-    room: i32,
-    watches: Option<[SizeWatch; 2]>,
+    scroll_width: i32,
+    client_width: i32,
+    resize_observers: Option<[SizeObserver; 2]>,
 }
 
 /// Who shows the logs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Look {
-    Usual,
+pub enum MatrixStyle {
+    Standard,
     /// A lesson. Columns are wide where there is room for several of them.
-    Taught {
-        tells_certain: bool,
+    Lesson {
+        marks_certain: bool,
     },
 }
 
 /// Renders the logs.
-pub fn view(run: &Run, look: Look) -> Html {
-    let (frame, wide) = (&run.side_frame, look != Look::Usual);
-    let certain = match look {
-        Look::Taught {
-            tells_certain: false,
+pub fn view(player: &Player, style: MatrixStyle) -> Html {
+    let (frame, wide) = (&player.panel_frame, style != MatrixStyle::Standard);
+    let certain = match style {
+        MatrixStyle::Lesson {
+            marks_certain: false,
         } => Index(0),
-        _ => frame.certain,
+        _ => frame.certain_index,
     };
     html! {
-        <Logs columns={frame.columns} {certain} rows={frame.rows.clone()} members={frame.members.clone()} selected={run.member}
-            asked={run.asked_entry()} spoken={spoken(run)} {wide} />
+        <LogMatrix index_range={frame.log_range} certain_index={certain} rows={frame.log_rows.clone()} members={frame.members.clone()} selected={player.selected_member}
+            explained={player.explained_entry()} highlighted={highlighted_entries(player)} prefers_wide={wide} />
     }
 }
 
-/// Renders the logs of a run with a [`Run::key`]: larger cells that show its values, and nothing but the names beside them.
-pub fn values(run: &Run) -> Html {
-    let frame = &run.frame;
-    let overwritten = run.replication.overwritten.iter();
-    let overwritten: Vec<_> = overwritten.map(|it| (it.member, it.index)).collect();
+/// Renders the logs of a run with a [`Player::playground_key`]: larger cells that show its values, and nothing but the names beside them.
+pub fn render_values(player: &Player) -> Html {
+    let frame = &player.frame;
+    let overwritten = player.replication.overwritten.iter();
+    let overwritten: Vec<_> = overwritten.map(|cell| (cell.member, cell.index)).collect();
     html! {
-        <Logs columns={frame.columns} certain={Index(0)} rows={frame.rows.clone()} members={frame.members.clone()}
-            selected={run.member} asked={run.asked_entry()} spoken={Vec::new()} wide=false has_values=true {overwritten} />
+        <LogMatrix index_range={frame.log_range} certain_index={Index(0)} rows={frame.log_rows.clone()} members={frame.members.clone()}
+            selected={player.selected_member} explained={player.explained_entry()} highlighted={Vec::new()} prefers_wide=false shows_values=true {overwritten} />
     }
 }
 
 /// The entries that a lesson speaks of. If it also speaks of one member, it means the entries of that one, and copies of
 /// them.
-fn spoken(run: &Run) -> Vec<(Index, Option<Term>)> {
-    let frame = &run.side_frame;
-    let members = frame.rows.iter().map(|row| row.member);
-    let mut spoken_of = members.filter(|member| run.highlights.member(*member));
-    let owner = spoken_of.next().filter(|_| spoken_of.next().is_none());
-    let row = frame.rows.iter().find(|row| Some(row.member) == owner);
+fn highlighted_entries(player: &Player) -> Vec<(Index, Option<Term>)> {
+    let frame = &player.panel_frame;
+    let members = frame.log_rows.iter().map(|row| row.member);
+    let mut highlighted = members.filter(|member| player.highlights.has_member(*member));
+    let owner = highlighted.next().filter(|_| highlighted.next().is_none());
+    let row = frame.log_rows.iter().find(|row| Some(row.member) == owner);
     let term = |index: Index| {
-        let place = index.0.checked_sub(frame.columns.0.0)?;
-        let cell = row?.cells.get(place as usize)?;
+        let offset = index.0.checked_sub(frame.log_range.0.0)?;
+        let cell = row?.cells.get(offset as usize)?;
         (cell.state != CellState::Missing).then_some(cell.term)
     };
-    let entries = run.highlights.entries().into_iter();
+    let entries = player.highlights.log_indexes().into_iter();
     entries.map(|index| (index, term(index))).collect()
 }
 
-impl Component for Logs {
+impl Component for LogMatrix {
     type Message = MatrixMessage;
-    type Properties = LogsProps;
+    type Properties = LogMatrixProps;
 
     fn create(_: &Context<Self>) -> Self {
-        Logs {
+        LogMatrix {
             scroller: NodeRef::default(),
             matrix: NodeRef::default(),
-            view: View::new(0.0, 1200.0, COLUMN),
-            column: COLUMN,
-            stuck: true,
-            width: 0,
-            room: 0,
-            watches: None,
+            visible: ColumnRange::new(0.0, 1200.0, COLUMN_PX),
+            column_width: COLUMN_PX,
+            follows_tail: true,
+            scroll_width: 0,
+            client_width: 0,
+            resize_observers: None,
         }
     }
 
@@ -163,41 +163,47 @@ impl Component for Logs {
         let Some(element) = self.scroller.cast::<Element>() else {
             return false;
         };
-        let room = element.client_width();
+        let available = element.client_width();
         match event {
-            MatrixMessage::Sized => {
-                (self.width, self.room) = (element.scroll_width(), room);
+            MatrixMessage::Resized => {
+                (self.scroll_width, self.client_width) = (element.scroll_width(), available);
                 // While everything fits, as at the beginning of a run, the matrix will show the latest entries.
-                self.stuck |= self.width <= room;
-                self.show(ctx.props(), &element);
+                self.follows_tail |= self.scroll_width <= available;
+                self.auto_scroll(ctx.props(), &element);
             }
             // A lesson has scrolled to what it speaks of, and not the person.
-            MatrixMessage::Scrolled if !ctx.props().spoken.is_empty() => {}
+            MatrixMessage::Scrolled if !ctx.props().highlighted.is_empty() => {}
             // The browser has scrolled, since there is another width: that is told next.
             MatrixMessage::Scrolled
-                if (element.scroll_width(), room) != (self.width, self.room) => {}
+                if (element.scroll_width(), available)
+                    != (self.scroll_width, self.client_width) => {}
             MatrixMessage::Scrolled => {
-                self.stuck = self.width - element.scroll_left() - room < self.column as i32;
+                self.follows_tail = self.scroll_width - element.scroll_left() - available
+                    < self.column_width as i32;
             }
         }
-        let column = match ctx.props().wide && room >= ROOM_FOR_WIDE {
+        let column = match ctx.props().prefers_wide && available >= MIN_WIDE_LAYOUT_PX {
             // Five columns fill the room, or as many as fit.
-            _ if ctx.props().has_values => {
-                let cells = (room - VALUE_NAMES).max(VALUE_COLUMN);
-                (cells / (cells / VALUE_COLUMN).min(5)) as u32
+            _ if ctx.props().shows_values => {
+                let cells = (available - VALUE_ROW_HEADER_PX).max(MIN_VALUE_COLUMN_PX);
+                (cells / (cells / MIN_VALUE_COLUMN_PX).min(5)) as u32
             }
-            true => WIDE_COLUMN,
-            false => COLUMN,
+            true => WIDE_COLUMN_PX,
+            false => COLUMN_PX,
         };
-        let view = View::new(f64::from(element.scroll_left()), f64::from(room), column);
-        let changed = (view, column) != (self.view, self.column);
-        (self.view, self.column) = (view, column);
+        let view = ColumnRange::new(
+            f64::from(element.scroll_left()),
+            f64::from(available),
+            column,
+        );
+        let changed = (view, column) != (self.visible, self.column_width);
+        (self.visible, self.column_width) = (view, column);
         changed
     }
 
-    fn changed(&mut self, ctx: &Context<Self>, before: &LogsProps) -> bool {
-        if ctx.props().spoken != before.spoken {
-            ctx.link().send_message(MatrixMessage::Sized);
+    fn changed(&mut self, ctx: &Context<Self>, before: &LogMatrixProps) -> bool {
+        if ctx.props().highlighted != before.highlighted {
+            ctx.link().send_message(MatrixMessage::Resized);
         }
         true
     }
@@ -210,17 +216,17 @@ impl Component for Logs {
         // `ResizeObserver` reports the width after the layout.
         let watch = |node: &NodeRef| {
             let link = ctx.link().clone();
-            let tell = move |_, _| link.send_message(MatrixMessage::Sized);
-            Some(SizeWatch::new(node.cast::<Element>()?, tell))
+            let on_resize = move |_, _| link.send_message(MatrixMessage::Resized);
+            Some(SizeObserver::new(node.cast::<Element>()?, on_resize))
         };
         let watches = watch(&self.matrix).zip(watch(&self.scroller));
-        self.watches = watches.map(<[SizeWatch; 2]>::from);
+        self.resize_observers = watches.map(<[SizeObserver; 2]>::from);
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let (dense, selected) = (props.rows.len() > 6, props.selected);
-        let class = if props.has_values {
+        let class = if props.shows_values {
             "value-log"
         } else {
             "logs"
@@ -228,64 +234,64 @@ impl Component for Logs {
         let head = html! { <><h2>{tr!("log.title")}</h2><span class="legend">{tr!("value.log-legend")}</span></> };
         html! {
             <section class={classes!(class, dense.then_some("dense"))} id="sheet-log"
-                style={format!("--column:{}px", self.column)} aria-label={tr!("log.title")}>
-                if props.has_values { {head} } else { <div class="sheet-head">{head}</div> }
+                style={format!("--column:{}px", self.column_width)} aria-label={tr!("log.title")}>
+                if props.shows_values { {head} } else { <div class="sheet-head">{head}</div> }
                 <div class="scroller" ref={&self.scroller} tabindex="0" role="group"
                     aria-label={tr!("log.title")} onscroll={ctx.link().callback(|_| MatrixMessage::Scrolled)}
-                    onclick={cells::click} onmouseover={cells::hover} onfocusin={cells::focus} onmouseleave={cells::leave}
-                    onkeydown={move |event| cells::key(&event, selected)}>
-                    {self.matrix(props)}
+                    onclick={cell_events::on_click} onmouseover={cell_events::on_hover} onfocusin={cell_events::on_focus} onmouseleave={cell_events::on_mouse_leave}
+                    onkeydown={move |event| cell_events::on_key_down(&event, selected)}>
+                    {self.render_grid(props)}
                 </div>
             </section>
         }
     }
 }
 
-impl Logs {
+impl LogMatrix {
     /// Scrolls to the latest entries, or as far back as a lesson needs that speaks of an earlier one.
-    fn show(&self, props: &LogsProps, element: &Element) {
-        let end = self.width - element.client_width();
-        let first = props.spoken.iter().map(|(index, _)| index).min();
-        let spoken = first.map(|entry| entry.0.saturating_sub(props.columns.0.0) as i32);
-        match spoken.map(|place| place * self.column as i32) {
+    fn auto_scroll(&self, props: &LogMatrixProps, element: &Element) {
+        let end = self.scroll_width - element.client_width();
+        let first = props.highlighted.iter().map(|(index, _)| index).min();
+        let target = first.map(|entry| entry.0.saturating_sub(props.index_range.0.0) as i32);
+        match target.map(|offset| offset * self.column_width as i32) {
             Some(left) => element.set_scroll_left(left.min(end)),
-            None if self.stuck => element.set_scroll_left(end),
+            None if self.follows_tail => element.set_scroll_left(end),
             None => {}
         }
     }
 
-    fn matrix(&self, props: &LogsProps) -> Html {
-        let (first, last) = (props.columns.0.0, props.columns.1.0);
+    fn render_grid(&self, props: &LogMatrixProps) -> Html {
+        let (first, last) = (props.index_range.0.0, props.index_range.1.0);
         let count = (last + 1).saturating_sub(first) as usize;
-        let (from, to) = (self.view.from.min(count), self.view.to.min(count));
-        let head = Head {
-            first,
+        let (from, to) = (self.visible.from.min(count), self.visible.to.min(count));
+        let head = HeaderProps {
+            first_index: first,
             from,
             to,
-            count,
-            column: self.column,
+            column_count: count,
+            column_width: self.column_width,
             // What lies behind the last column changes nothing.
-            certain: props.certain.min(props.columns.1),
+            certain_index: props.certain_index.min(props.index_range.1),
         };
         let rows = props.rows.iter().zip(props.members.iter());
         let rows = rows.map(|(row, member)| {
-            let ends = Row {
+            let row_props = LogRowProps {
                 row: row.clone(),
                 name: member.name.clone(),
                 term: member.term,
                 role: member.role,
-                first,
-                columns: (from, to),
-                column: self.column,
-                selected: props.selected == row.member,
-                asked: props.asked,
-                spoken: props.spoken.clone(),
-                has_values: props.has_values,
+                first_index: first,
+                visible: (from, to),
+                column_width: self.column_width,
+                is_selected: props.selected == row.member,
+                explained: props.explained,
+                highlighted: props.highlighted.clone(),
+                shows_values: props.shows_values,
                 overwritten: { props.overwritten.iter() }
                     .filter_map(|(member, index)| (*member == row.member).then_some(*index))
                     .collect(),
             };
-            keyed_memo(row.member.0, ends)
+            keyed_memo(row.member.0, row_props)
         });
         html! {
             <div class="matrix" ref={&self.matrix} role="grid" aria-label={tr!("log.title")}
@@ -299,20 +305,20 @@ impl Logs {
 
 /// The indexes of the columns.
 #[derive(PartialEq)]
-struct Head {
-    first: u64,
+struct HeaderProps {
+    first_index: u64,
     from: usize,
     to: usize,
-    count: usize,
-    column: u32,
-    certain: Index,
+    column_count: usize,
+    column_width: u32,
+    certain_index: Index,
 }
 
-impl Memo for Head {
+impl Memo for HeaderProps {
     fn view(&self) -> Html {
         let numbers = (self.from..self.to).map(|i| {
-            let index = self.first + i as u64;
-            let is_certain = index <= self.certain.0;
+            let index = self.first_index + i as u64;
+            let is_certain = index <= self.certain_index.0;
             html! {
                 <span class="index" role="columnheader" key={index} data-certain={is_certain.then_some("true")}
                     title={is_certain.then(|| tr!("log.certain"))}>{index}</span>
@@ -321,10 +327,10 @@ impl Memo for Head {
         html! {
             <div class="logrow head" role="row">
                 <span class="rowname" role="columnheader">{tr!("look.member")}</span>
-                if self.count == 0 {
+                if self.column_count == 0 {
                     <span class="empty" role="columnheader">{tr!("log.empty")}</span>
                 } else {
-                    <div class="cells" style={offset(self.from, self.count, self.column)}>{for numbers}</div>
+                    <div class="cells" style={cells_style(self.from, self.column_count, self.column_width)}>{for numbers}</div>
                 }
             </div>
         }
@@ -337,42 +343,42 @@ mod tests {
     use crate::cluster::WorldOptions;
     use crate::lessons::Highlight;
     use crate::timeline::Session;
-    use crate::ui::run::Highlights;
+    use crate::ui::player::Highlights;
 
     #[test]
-    fn only_the_columns_in_view_exist() {
-        let view = View::new(59.0 * 1000.0, 590.0, 59);
+    fn only_visible_columns_are_rendered() {
+        let view = ColumnRange::new(59.0 * 1000.0, 590.0, 59);
         assert!(view.from <= 1000 && view.from >= 990);
         assert!(view.to >= 1011 && view.to <= 1025);
     }
 
     #[test]
-    fn a_lesson_that_speaks_of_an_entry_and_a_member_means_copies_of_that_entry() {
+    fn highlighting_an_entry_and_a_member_selects_that_members_term() {
         let session = Session::new(WorldOptions::with_members(3), 1).unwrap();
-        let mut run = Run::new(session);
-        run.session.advance(1_000_000);
-        let leader = run.session.world().leader().unwrap().id();
-        run.refresh(0);
-        run.refresh_side();
-        let mut speak_of = |halos: Vec<Highlight>| {
-            run.highlights.refresh(Highlights {
-                halos,
-                alone: true,
-                you: None,
+        let mut player = Player::new(session);
+        player.session.advance(1_000_000);
+        let leader = player.session.world().leader().unwrap().id();
+        player.refresh(0);
+        player.refresh_panels();
+        let mut highlight = |items: Vec<Highlight>| {
+            player.highlights.set_if_changed(Highlights {
+                items,
+                dims_others: true,
+                student_member: None,
             });
-            spoken(&run)
+            highlighted_entries(&player)
         };
         let (first, member) = (Highlight::Entry(Index(1)), Highlight::Members(vec![leader]));
-        assert_eq!(speak_of(vec![first.clone()]), [(Index(1), None)]);
+        assert_eq!(highlight(vec![first.clone()]), [(Index(1), None)]);
         assert_eq!(
-            speak_of(vec![member.clone(), first]),
+            highlight(vec![member.clone(), first]),
             [(Index(1), Some(Term(1)))]
         );
-        assert_eq!(speak_of(vec![member]), []);
+        assert_eq!(highlight(vec![member]), []);
     }
 
     #[test]
-    fn a_pixel_of_scrolling_changes_nothing() {
-        assert!(View::new(100.0, 590.0, 59) == View::new(101.0, 590.0, 59));
+    fn scrolling_one_pixel_keeps_the_column_range() {
+        assert!(ColumnRange::new(100.0, 590.0, 59) == ColumnRange::new(101.0, 590.0, 59));
     }
 }

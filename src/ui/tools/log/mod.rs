@@ -1,59 +1,65 @@
 //! The logs of all members, one above the other. An entry under the pointer, or with the focus, shows its life on a card;
 //! a click asks why it is committed or not.
 
-mod card;
-mod cells;
+mod cell_events;
 mod matrix;
+mod print_table;
 mod row;
-mod table;
+mod tooltip;
 
 use crate::raft::{Index, Term};
-use crate::ui::pace::{Shared, memo};
-use crate::ui::run::{Chunk, Run, Tool};
+use crate::ui::player::{Chunk, Player, Tool};
+use crate::ui::scheduler::{Shared, memo};
 use crate::view::inspector::why::entry_history;
-use card::Card;
-pub use matrix::{Look, values, view};
-pub use table::table;
+pub use matrix::{MatrixStyle, render_values, view};
+pub use print_table::render_print_table;
+use tooltip::EntryTooltipProps;
 use yew::prelude::*;
 
 /// What a person can ask of the logs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Message {
     /// Shows the life of this entry on a card, or closes the card.
-    Hover(Option<Hovered>),
+    Hover(Option<HoveredEntry>),
 }
 
 /// An entry whose cell has the pointer over it, or the focus.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Hovered {
+pub struct HoveredEntry {
     pub index: Index,
     /// The term of the entry; 0 if it is only in snapshots.
     pub term: Term,
     /// The left and the lower edge of the entry's cell, in pixels of the window.
-    pub at: (i32, i32),
+    pub anchor: (i32, i32),
 }
 
 #[derive(Default)]
 pub struct State {
-    hovered: Option<Hovered>,
-    card: Option<Shared<Card>>,
+    hovered: Option<HoveredEntry>,
+    tooltip: Option<Shared<EntryTooltipProps>>,
 }
 
 impl Tool for State {
     type Message = Message;
     const CHUNK: Chunk = Chunk::Core;
 
-    fn update(&mut self, Message::Hover(hovered): Message, _: &mut Run) {
+    fn update(&mut self, Message::Hover(hovered): Message, _: &mut Player) {
         self.hovered = hovered;
     }
 
-    fn refresh(&mut self, run: &Run) {
-        let card = self.hovered.map(|Hovered { index, term, at }| Card {
-            life: entry_history(&run.session, index, term),
-            at,
-            names: run.frame.names.clone(),
-        });
-        Shared::refresh_option(&mut self.card, card);
+    fn refresh(&mut self, player: &Player) {
+        let tooltip = self.hovered.map(
+            |HoveredEntry {
+                 index,
+                 term,
+                 anchor: at,
+             }| EntryTooltipProps {
+                history: entry_history(&player.session, index, term),
+                anchor: at,
+                names: player.frame.names.clone(),
+            },
+        );
+        Shared::set_option(&mut self.tooltip, tooltip);
     }
 
     fn reset(&mut self) {
@@ -62,8 +68,8 @@ impl Tool for State {
 }
 
 /// Renders the card. It covers other tools, so it is not inside the logs.
-pub fn card(state: &State) -> Html {
-    state.card.clone().map_or_else(Html::default, memo)
+pub fn render_tooltip(state: &State) -> Html {
+    state.tooltip.clone().map_or_else(Html::default, memo)
 }
 
 #[cfg(test)]
@@ -73,36 +79,42 @@ mod tests {
     use crate::timeline::Session;
 
     /// A run with a leader, and its first entry.
-    fn run() -> (Run, Hovered) {
-        let mut run = Run::new(Session::new(WorldOptions::with_members(3), 1).unwrap());
-        run.session.advance(1_000_000);
-        let leader = run.session.world().leader().unwrap();
+    fn player_with_entry() -> (Player, HoveredEntry) {
+        let mut player = Player::new(Session::new(WorldOptions::with_members(3), 1).unwrap());
+        player.session.advance(1_000_000);
+        let leader = player.session.world().leader().unwrap();
         let node = leader.server().unwrap().node();
         let index = node.last_index();
-        let hovered = Hovered {
+        let hovered = HoveredEntry {
             index,
             term: node.term_at(index).unwrap(),
-            at: (10, 20),
+            anchor: (10, 20),
         };
-        (run, hovered)
+        (player, hovered)
     }
 
     #[test]
-    fn the_entry_under_the_pointer_shows_its_life() {
-        let (mut run, hovered) = run();
+    fn hovering_an_entry_shows_its_history() {
+        let (mut player, hovered) = player_with_entry();
         let mut log = State::default();
-        log.refresh(&run);
-        assert!(log.card.is_none());
-        log.update(Message::Hover(Some(hovered)), &mut run);
-        log.refresh(&run);
-        let card = log.card.clone().unwrap();
-        assert_eq!((card.life.index, card.at), (hovered.index, hovered.at));
-        assert_eq!(card.life.copies.len(), 3);
-        run.session.advance(1_000);
-        log.refresh(&run);
-        assert!(log.card == Some(card), "the same life is not drawn again");
-        log.update(Message::Hover(None), &mut run);
-        log.refresh(&run);
-        assert!(log.card.is_none());
+        log.refresh(&player);
+        assert!(log.tooltip.is_none());
+        log.update(Message::Hover(Some(hovered)), &mut player);
+        log.refresh(&player);
+        let tooltip = log.tooltip.clone().unwrap();
+        assert_eq!(
+            (tooltip.history.index, tooltip.anchor),
+            (hovered.index, hovered.anchor)
+        );
+        assert_eq!(tooltip.history.copies.len(), 3);
+        player.session.advance(1_000);
+        log.refresh(&player);
+        assert!(
+            log.tooltip == Some(tooltip),
+            "the same life is not drawn again"
+        );
+        log.update(Message::Hover(None), &mut player);
+        log.refresh(&player);
+        assert!(log.tooltip.is_none());
     }
 }

@@ -4,8 +4,8 @@ mod zones;
 
 use crate::raft::quorum::majority;
 use crate::timeline::Session;
-use crate::ui::elements::{button, click, segment, typing};
-use crate::ui::run::{Effect, Run, Tool};
+use crate::ui::components::{button, on_click, on_input, segment_button};
+use crate::ui::player::{Effect, Player, Tool};
 use crate::view::planner::{
     DEFAULT_RATE_INDEX, Downtime, FAILURE_RATES_PER_10K, MAX_CLUSTER_SIZE, MAX_ZONES, Split,
     availability_percent, cluster_with_lost_zone, fault_tolerance, nines, split_cluster, splits,
@@ -19,22 +19,22 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
     /// Plan for this many members.
-    Members(usize),
+    SetMembers(usize),
     /// Plan with the chance of failure at this place of [`FAILURE_RATES_PER_10K`].
-    Chance(usize),
+    SetFailureRate(usize),
     /// Start a cluster that is split into sides of these sizes.
-    Try(Vec<usize>),
+    SimulateSplit(Vec<usize>),
     /// Spread the members over this many zones.
-    Zones(usize),
+    SetZones(usize),
     /// Start a cluster that is spread like this, and cut this zone off.
-    Lose(Zone),
+    SimulateZoneLoss(Zone),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct State {
     members: usize,
     /// The index in [`FAILURE_RATES_PER_10K`] of the chance that a member fails.
-    chance: usize,
+    failure_rate_index: usize,
     /// Over how many zones the members are spread.
     zones: usize,
 }
@@ -43,7 +43,7 @@ impl Default for State {
     fn default() -> State {
         State {
             members: 5,
-            chance: DEFAULT_RATE_INDEX,
+            failure_rate_index: DEFAULT_RATE_INDEX,
             zones: MAX_ZONES,
         }
     }
@@ -52,76 +52,79 @@ impl Default for State {
 impl Tool for State {
     type Message = Message;
 
-    fn update(&mut self, message: Message, run: &mut Run) {
+    fn update(&mut self, message: Message, player: &mut Player) {
         match message {
-            Message::Members(members) => self.members = members.clamp(1, MAX_CLUSTER_SIZE),
-            Message::Chance(chance) => self.chance = chance.min(FAILURE_RATES_PER_10K.len() - 1),
-            Message::Try(sides) => {
-                let words = match sides[..] {
-                    [all] => tr!("planner.started", n = all),
-                    _ => tr!("planner.tried", shape = shape(&sides, " | ")),
-                };
-                watch(split_cluster(&sides).ok(), words, run);
+            Message::SetMembers(members) => self.members = members.clamp(1, MAX_CLUSTER_SIZE),
+            Message::SetFailureRate(chance) => {
+                self.failure_rate_index = chance.min(FAILURE_RATES_PER_10K.len() - 1)
             }
-            Message::Zones(zones) => self.zones = zones.clamp(1, MAX_ZONES),
-            Message::Lose(zone) => {
-                let words = tr!("planner.lost", zone = zone.letter());
-                watch(
+            Message::SimulateSplit(sides) => {
+                let status = match sides[..] {
+                    [all] => tr!("planner.started", n = all),
+                    _ => tr!("planner.tried", shape = format_sides(&sides, " | ")),
+                };
+                open_session(split_cluster(&sides).ok(), status, player);
+            }
+            Message::SetZones(zones) => self.zones = zones.clamp(1, MAX_ZONES),
+            Message::SimulateZoneLoss(zone) => {
+                let status = tr!("planner.lost", zone = zone.letter());
+                open_session(
                     cluster_with_lost_zone(self.members, self.zones, zone),
-                    words,
-                    run,
+                    status,
+                    player,
                 );
             }
         }
     }
 
-    fn view(&self, _: &Run) -> Html {
+    fn view(&self, _: &Player) -> Html {
         let (plan, members) = (*self, self.members);
         let (quorum, may_fail) = (majority(members), fault_tolerance(members));
         let start = tr!("planner.start", n = members);
         html! {
             <div class="sect planner" data-testid="planner">
-                {numbers("planner-members", key!("planner.members"), MAX_CLUSTER_SIZE, members, Message::Members)}
+                {view_number_picker("planner-members", key!("planner.members"), MAX_CLUSTER_SIZE, members, Message::SetMembers)}
                 <div class="planner-sum" role="status">
                     <p><b data-testid="planner-quorum">{quorum}</b>
                         {tr!("planner.quorum", n = members)}</p>
                     <p><b data-testid="planner-tolerated">{may_fail}</b>{tr!("planner.tolerated")}</p>
                 </div>
-                <p data-testid="planner-why">{why(plan)}</p>
-                {button("btn primary", start, Message::Try(vec![members]))}
+                <p data-testid="planner-why">{explain_cluster_size(plan)}</p>
+                {button("btn primary", start, Message::SimulateSplit(vec![members]))}
                 {zones::view(members, plan.zones)}
-                {cuts(members, 2, tr!("planner.two"))}
-                {cuts(members, 3, tr!("planner.three"))}
-                {availability(plan)}
+                {view_splits(members, 2, tr!("planner.two"))}
+                {view_splits(members, 3, tr!("planner.three"))}
+                {view_availability(plan)}
             </div>
         }
     }
 }
 
 /// Shows this cluster, if it is possible, and says what it is.
-fn watch(session: Option<Session>, words: String, run: &mut Run) {
+fn open_session(session: Option<Session>, status: String, player: &mut Player) {
     if let Some(session) = session {
-        run.status = Some(words);
-        run.ask(Effect::Adopt(Box::new(session), true));
+        player.status = Some(status);
+        player.emit(Effect::ReplaceSession(Box::new(session), true));
     }
 }
 
-/// The sizes of the sides, joined by `between`.
-fn shape(sides: &[usize], between: &str) -> String {
+/// The sizes of the sides, joined by `separator`.
+fn format_sides(sides: &[usize], separator: &str) -> String {
     let sizes: Vec<String> = sides.iter().map(usize::to_string).collect();
-    sizes.join(between)
+    sizes.join(separator)
 }
 
-/// The choice of a number from 1 to `most`.
-fn numbers(
+/// The choice of a number from 1 to `max`.
+fn view_number_picker(
     id: &'static str,
     name: Key,
-    most: usize,
+    max: usize,
     chosen: usize,
     message: fn(usize) -> Message,
 ) -> Html {
-    let segment = |number: usize| segment(number.to_string(), number == chosen, message(number));
-    let numbers = (1..=most).map(segment);
+    let segment =
+        |number: usize| segment_button(number.to_string(), number == chosen, message(number));
+    let numbers = (1..=max).map(segment);
     html! {
         <div class="field">
             <span {id}>{tr(name)}</span>
@@ -131,10 +134,11 @@ fn numbers(
 }
 
 /// Explains the chosen number of members: an even one tolerates no more failures than the odd one below it.
-fn why(plan: State) -> String {
+fn explain_cluster_size(plan: State) -> String {
     let members = plan.members;
     let half = members / 2;
-    let percent = |members| availability_percent(members, FAILURE_RATES_PER_10K[plan.chance]);
+    let percent =
+        |members| availability_percent(members, FAILURE_RATES_PER_10K[plan.failure_rate_index]);
     match members {
         1 => tr!("planner.one").to_owned(),
         _ if members % 2 == 1 => tr!(
@@ -157,13 +161,13 @@ fn why(plan: State) -> String {
 }
 
 /// A table of the ways to cut the members into this many sides.
-fn cuts(members: usize, sides: usize, title: &'static str) -> Html {
+fn view_splits(members: usize, sides: usize, title: &'static str) -> Html {
     let rows = splits(members, sides);
     if rows.is_empty() {
         return Html::default();
     }
     let rows = rows.into_iter().map(|Split { sides, ways, spare }| {
-        let (shape, short) = (shape(&sides, " | "), shape(&sides, "-"));
+        let (shape, short) = (format_sides(&sides, " | "), format_sides(&sides, "-"));
         let outcome = match spare {
             None => tr!("planner.none").to_owned(),
             Some(0) => tr!("planner.just", n = sides[0]),
@@ -176,7 +180,7 @@ fn cuts(members: usize, sides: usize, title: &'static str) -> Html {
                 <td>{outcome}</td>
                 <td class="num">{ways}</td>
                 <td><button type="button" class="btn" aria-label={name}
-                    onclick={click(Message::Try(sides))}>{tr!("planner.try")}</button></td>
+                    onclick={on_click(Message::SimulateSplit(sides))}>{tr!("planner.try")}</button></td>
             </tr>
         }
     });
@@ -195,7 +199,7 @@ fn cuts(members: usize, sides: usize, title: &'static str) -> Html {
 }
 
 /// A chance in ten-thousandths, in percent.
-fn percent(chance: u32) -> String {
+fn format_percent(chance: u32) -> String {
     match chance % 100 {
         0 => (chance / 100).to_string(),
         rest if rest % 10 == 0 => format!("{}.{}", chance / 100, rest / 10),
@@ -203,11 +207,11 @@ fn percent(chance: u32) -> String {
     }
 }
 
-fn availability(plan: State) -> Html {
-    let chance = FAILURE_RATES_PER_10K[plan.chance];
-    let text = percent(chance);
-    let choose = typing(|place| Message::Chance(place.parse().unwrap_or_default()));
-    let said = tr!("planner.chance-said", percent = text);
+fn view_availability(plan: State) -> Html {
+    let chance = FAILURE_RATES_PER_10K[plan.failure_rate_index];
+    let text = format_percent(chance);
+    let choose = on_input(|index| Message::SetFailureRate(index.parse().unwrap_or_default()));
+    let value_text = tr!("planner.chance-said", percent = text);
     let rows = (1..=MAX_CLUSTER_SIZE).map(|members| {
         let down = match yearly_downtime(members, chance) {
             Downtime::Days(n) => tr!("planner.days", n = n),
@@ -238,9 +242,9 @@ fn availability(plan: State) -> Html {
                 <label for="planner-chance">{tr!("planner.chance")}</label>
                 <output for="planner-chance" class="mono">{text}{" %"}</output>
                 <input id="planner-chance" type="range" min="0" max={(FAILURE_RATES_PER_10K.len() - 1).to_string()}
-                    value={plan.chance.to_string()} oninput={choose} aria-valuetext={said} />
+                    value={plan.failure_rate_index.to_string()} oninput={choose} aria-valuetext={value_text} />
             </div>
-            {plot(plan.members, chance)}
+            {view_nines_chart(plan.members, chance)}
             <table class="availability" id="planner-table">
                 <caption class="visually-hidden">{tr!("planner.availability")}</caption>
                 <thead><tr>
@@ -258,20 +262,20 @@ fn availability(plan: State) -> Html {
 }
 
 /// The availability as bars, one nine more on each line.
-fn plot(chosen: usize, chance: u32) -> Html {
+fn view_nines_chart(chosen: usize, chance: u32) -> Html {
     /// Width, height of the bars, and room at the left and below.
-    const SIZE: (u32, u32) = (332, 120);
-    const ROOM: (u32, u32) = (58, 16);
+    const SIZE_PX: (u32, u32) = (332, 120);
+    const MARGIN_PX: (u32, u32) = (58, 16);
     let all: Vec<u32> = (1..=MAX_CLUSTER_SIZE)
         .map(|members| nines(members, chance))
         .collect();
-    let most = all.iter().max().copied().unwrap_or_default();
-    let lines = most.div_ceil(100).max(1);
-    let each = lines.div_ceil(6);
-    let top = lines.div_ceil(each) * each * 100;
-    let height = |nines: u32| nines * SIZE.1 / top;
-    let grid = (0..=top / 100).step_by(each as usize).map(|nines| {
-        let y = 8 + SIZE.1 - height(nines * 100);
+    let max = all.iter().max().copied().unwrap_or_default();
+    let lines = max.div_ceil(100).max(1);
+    let grid_step = lines.div_ceil(6);
+    let top = lines.div_ceil(grid_step) * grid_step * 100;
+    let height = |nines: u32| nines * SIZE_PX.1 / top;
+    let grid = (0..=top / 100).step_by(grid_step as usize).map(|nines| {
+        let y = 8 + SIZE_PX.1 - height(nines * 100);
         let text = match nines {
             0 => "0 %".to_owned(),
             1 => "90 %".to_owned(),
@@ -281,15 +285,15 @@ fn plot(chosen: usize, chance: u32) -> Html {
         };
         html! {
             <>
-                <path d={format!("M{} {y}H{}", ROOM.0, SIZE.0)} />
-                <text x={(ROOM.0 - 6).to_string()} y={(y + 4).to_string()} text-anchor="end">{text}</text>
+                <path d={format!("M{} {y}H{}", MARGIN_PX.0, SIZE_PX.0)} />
+                <text x={(MARGIN_PX.0 - 6).to_string()} y={(y + 4).to_string()} text-anchor="end">{text}</text>
             </>
         }
     });
-    let step = (SIZE.0 - ROOM.0) / MAX_CLUSTER_SIZE as u32;
-    let bars = all.iter().enumerate().map(|(place, nines)| {
-        let members = place + 1;
-        let (x, tall) = (ROOM.0 + place as u32 * step + 5, height(*nines).max(1));
+    let step = (SIZE_PX.0 - MARGIN_PX.0) / MAX_CLUSTER_SIZE as u32;
+    let bars = all.iter().enumerate().map(|(index, nines)| {
+        let members = index + 1;
+        let (x, bar_height) = (MARGIN_PX.0 + index as u32 * step + 5, height(*nines).max(1));
         let kind = match members % 2 {
             _ if members == chosen => "bar chosen",
             0 => "bar even",
@@ -297,16 +301,16 @@ fn plot(chosen: usize, chance: u32) -> Html {
         };
         html! {
             <>
-                <rect class={kind} x={x.to_string()} y={(8 + SIZE.1 - tall).to_string()}
-                    width={(step - 10).to_string()} height={tall.to_string()} />
-                <text x={(x + step / 2 - 5).to_string()} y={(8 + SIZE.1 + ROOM.1 - 2).to_string()}
+                <rect class={kind} x={x.to_string()} y={(8 + SIZE_PX.1 - bar_height).to_string()}
+                    width={(step - 10).to_string()} height={bar_height.to_string()} />
+                <text x={(x + step / 2 - 5).to_string()} y={(8 + SIZE_PX.1 + MARGIN_PX.1 - 2).to_string()}
                     text-anchor="middle">{members}</text>
             </>
         }
     });
     html! {
-        <svg class="plot" viewBox={format!("0 0 {} {}", SIZE.0, 8 + SIZE.1 + ROOM.1)} role="img"
-            aria-label={tr!("planner.plot", percent = percent(chance))} aria-describedby="planner-table">
+        <svg class="plot" viewBox={format!("0 0 {} {}", SIZE_PX.0, 8 + SIZE_PX.1 + MARGIN_PX.1)} role="img"
+            aria-label={tr!("planner.plot", percent = format_percent(chance))} aria-describedby="planner-table">
             {for grid}{for bars}
         </svg>
     }
@@ -318,42 +322,44 @@ mod tests {
     use crate::cluster::WorldOptions;
 
     #[test]
-    fn a_split_is_tried_and_the_plan_stays() {
+    fn simulating_a_split_opens_a_run_and_keeps_the_form() {
         let session = Session::new(WorldOptions::with_members(3), 7).unwrap();
-        let (mut state, mut run) = (State::default(), Run::new(session));
-        state.update(Message::Members(6), &mut run);
-        state.update(Message::Try(vec![3, 3]), &mut run);
-        let [Effect::Adopt(session, true)] = &std::mem::take(&mut run.effects)[..] else {
+        let (mut state, mut player) = (State::default(), Player::new(session));
+        state.update(Message::SetMembers(6), &mut player);
+        state.update(Message::SimulateSplit(vec![3, 3]), &mut player);
+        let [Effect::ReplaceSession(session, true)] = &std::mem::take(&mut player.effects)[..]
+        else {
             panic!("a run is to be watched");
         };
         assert_eq!(session.options().members, 6);
         assert!(session.is_live());
-        assert!(run.status.as_ref().unwrap().contains("3 | 3"));
+        assert!(player.status.as_ref().unwrap().contains("3 | 3"));
         assert_eq!(state.members, 6);
-        state.update(Message::Try(vec![]), &mut run);
-        assert!(run.effects.is_empty());
-        state.update(Message::Members(99), &mut run);
-        state.update(Message::Chance(99), &mut run);
+        state.update(Message::SimulateSplit(vec![]), &mut player);
+        assert!(player.effects.is_empty());
+        state.update(Message::SetMembers(99), &mut player);
+        state.update(Message::SetFailureRate(99), &mut player);
         assert_eq!(
-            (state.members, state.chance),
+            (state.members, state.failure_rate_index),
             (MAX_CLUSTER_SIZE, FAILURE_RATES_PER_10K.len() - 1)
         );
     }
 
     #[test]
-    fn a_zone_is_lost_and_the_plan_stays() {
+    fn simulating_zone_loss_opens_a_run_and_keeps_the_form() {
         let session = Session::new(WorldOptions::with_members(3), 7).unwrap();
-        let (mut state, mut run) = (State::default(), Run::new(session));
-        state.update(Message::Lose(Zone::B), &mut run);
-        let [Effect::Adopt(session, true)] = &std::mem::take(&mut run.effects)[..] else {
+        let (mut state, mut player) = (State::default(), Player::new(session));
+        state.update(Message::SimulateZoneLoss(Zone::B), &mut player);
+        let [Effect::ReplaceSession(session, true)] = &std::mem::take(&mut player.effects)[..]
+        else {
             panic!("a run is to be watched");
         };
         assert_eq!(session.options().members, 5);
-        assert!(run.status.is_some());
-        state.update(Message::Zones(99), &mut run);
+        assert!(player.status.is_some());
+        state.update(Message::SetZones(99), &mut player);
         assert_eq!(state.zones, MAX_ZONES);
-        state.update(Message::Zones(1), &mut run);
-        state.update(Message::Lose(Zone::A), &mut run);
-        assert!(run.effects.is_empty());
+        state.update(Message::SetZones(1), &mut player);
+        state.update(Message::SimulateZoneLoss(Zone::A), &mut player);
+        assert!(player.effects.is_empty());
     }
 }

@@ -1,21 +1,21 @@
 //! Members that are spread over zones: what is left when one of them is lost.
 
-use super::{Message, numbers};
-use crate::ui::elements::click;
+use super::{Message, view_number_picker};
+use crate::ui::components::on_click;
 use crate::view::planner::{MAX_ZONES, zone_losses};
 use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
 /// The choice of a number of zones, and a table of them.
 pub fn view(members: usize, chosen: usize) -> Html {
-    let all = zone_losses(members, chosen);
-    let why = match chosen {
-        _ if all.iter().all(|zone| zone.goes_on) => key!("planner.zones-safe"),
+    let losses = zone_losses(members, chosen);
+    let explanation = match chosen {
+        _ if losses.iter().all(|zone| zone.goes_on) => key!("planner.zones-safe"),
         1 => key!("planner.zones-one"),
         2 => key!("planner.zones-two"),
         _ => key!("planner.zones-few"),
     };
-    let rows = all.iter().map(|zone| {
+    let rows = losses.iter().map(|zone| {
         let outcome = match zone.goes_on {
             true => key!("planner.zone-stands"),
             false => key!("planner.zone-stops"),
@@ -29,15 +29,15 @@ pub fn view(members: usize, chosen: usize) -> Html {
                 <td>{outcome}</td>
                 <td>if zone.left > 0 {
                     <button type="button" class="btn" aria-label={name}
-                        onclick={click(Message::Lose(zone.zone))}>{tr!("planner.try")}</button>
+                        onclick={on_click(Message::SimulateZoneLoss(zone.zone))}>{tr!("planner.try")}</button>
                 }</td>
             </tr>
         }
     });
     html! {
         <>
-            {numbers("planner-zones", key!("planner.zones"), MAX_ZONES, chosen, Message::Zones)}
-            <p data-testid="planner-zones">{tr(why)}</p>
+            {view_number_picker("planner-zones", key!("planner.zones"), MAX_ZONES, chosen, Message::SetZones)}
+            <p data-testid="planner-zones">{tr(explanation)}</p>
             <table class="cuts zones">
                 <caption>{tr!("planner.zone-lost")}</caption>
                 <thead><tr>

@@ -3,8 +3,8 @@
 use super::{Message, State};
 use crate::raft::quorum::majority;
 use crate::sim::SimTime;
-use crate::ui::elements::{chosen, click, define, term_style, typed};
-use crate::ui::run::{Permission, Run, Speed, ask};
+use crate::ui::components::{input_value, on_click, selected_index, term_button, term_style};
+use crate::ui::player::{Permission, Player, Speed, dispatcher};
 use crate::view::names::duration;
 use crate::view::playground::{CLUSTER_SIZES, CrashButton, TourButton, TrackSegment};
 use crate::view::stage::geometry::format_coord;
@@ -17,27 +17,28 @@ const FIXED_SPEEDS: [usize; 5] = [2, 4, 6, 8, 9];
 const SLIDER_STEP_MS: u64 = 10;
 
 /// A button that stays focusable while it has nothing to do. A press then says why.
-fn button(
-    press: &'static str,
+fn render_button(
+    id: &'static str,
     class: Classes,
-    is_idle: bool,
+    is_disabled: bool,
     message: Message,
     content: Html,
 ) -> Html {
     html! {
-        <button type="button" class={classes!("btn", class)} data-press={press} aria-disabled={is_idle.then_some("true")}
-            onclick={click(message)}>{content}</button>
+        <button type="button" class={classes!("btn", class)} data-press={id} aria-disabled={is_disabled.then_some("true")}
+            onclick={on_click(message)}>{content}</button>
     }
 }
 
 /// Renders *Crash the leader*, *Partition the network* and the play button.
-pub fn actions(state: &State, run: &Run) -> Html {
-    let class = |control| classes!((state.highlight() == Some(control)).then_some("suggested"));
+pub fn render_action_buttons(state: &State, player: &Player) -> Html {
+    let class =
+        |control| classes!((state.suggested_button() == Some(control)).then_some("suggested"));
     let crash = match state.crash_button {
-        CrashButton::Restart(id) => tr!("value.restart", member = run.frame.names.member(id)),
+        CrashButton::Restart(id) => tr!("value.restart", member = player.frame.names.member(id)),
         _ => tr!("playground.crash-leader").to_owned(),
     };
-    let network = if run.frame.groups.len() > 1 {
+    let network = if player.frame.groups.len() > 1 {
         html! { {tr!("playground.heal")} }
     } else {
         html! {
@@ -50,51 +51,51 @@ pub fn actions(state: &State, run: &Run) -> Html {
     let has_no_leader = state.crash_button == CrashButton::NoLeader;
     html! {
         <div class="pg-actions">
-            if run.permits(Permission::Crash) {
-                {button("crash", class(TourButton::Crash), has_no_leader, Message::CrashOrRestart, html! { {crash} })}
+            if player.permits(Permission::Crash) {
+                {render_button("crash", class(TourButton::Crash), has_no_leader, Message::CrashOrRestart, html! { {crash} })}
             }
-            if run.permits(Permission::Cut) {
-                {button("network", class(TourButton::Partition), run.frame.ids.len() < 2, Message::PartitionOrHeal, network)}
+            if player.permits(Permission::Partition) {
+                {render_button("network", class(TourButton::Partition), player.frame.member_ids.len() < 2, Message::PartitionOrHeal, network)}
             }
-            {play_button(run)}
+            {render_play_button(player)}
         </div>
     }
 }
 
-fn play_button(run: &Run) -> Html {
-    let (name, shape) = if run.playback.seems_to_play() {
+fn render_play_button(player: &Player) -> Html {
+    let (name, shape) = if player.playback.appears_playing() {
         (tr!("play.pause"), "M2.5 1H6v12H2.5zM8 1h3.5v12H8z")
     } else {
         (tr!("play.play"), "M3.5 1l10 6-10 6z")
     };
     html! {
         <button type="button" class="btn pg-play" data-press="play" aria-label={name} title={name}
-            data-speed={run.playback.present_label()} onclick={click(Message::PlayOrPause)}>
+            data-speed={player.playback.speed_label()} onclick={on_click(Message::PlayOrPause)}>
             <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><path d={shape} fill="currentColor" /></svg>
         </button>
     }
 }
 
 /// Renders the rewind slider, the speed menu and *Reset*.
-pub fn transport(state: &State, run: &Run) -> Html {
+pub fn render_playback_bar(state: &State, player: &Player) -> Html {
     html! {
         <div class="pg-transport">
-            if run.permits(Permission::Time) {
-                {slider(state, run)}
-                {speed_menu(run)}
+            if player.permits(Permission::ControlPlayback) {
+                {render_rewind_slider(state, player)}
+                {render_speed_menu(player)}
             }
-            {button("reset", classes!("ghost"), false, Message::Reset, html! { {tr!("playground.reset")} })}
+            {render_button("reset", classes!("ghost"), false, Message::Reset, html! { {tr!("playground.reset")} })}
         </div>
     }
 }
 
-fn slider(state: &State, run: &Run) -> Html {
-    let rewind = &state.rewind;
+fn render_rewind_slider(state: &State, player: &Player) -> Html {
+    let rewind = &state.rewind_track;
     let step_us = SLIDER_STEP_MS * 1_000;
     let steps = |time: SimTime| time.since(rewind.from).div_ceil(step_us).to_string();
     let from = rewind.from;
-    let oninput = ask().reform(move |event: InputEvent| {
-        let steps: u64 = typed(&event).parse().unwrap_or_default();
+    let oninput = dispatcher().reform(move |event: InputEvent| {
+        let steps: u64 = input_value(&event).parse().unwrap_or_default();
         Message::Seek(from.after(steps * step_us))
     });
     let band = |band: &TrackSegment| {
@@ -103,7 +104,7 @@ fn slider(state: &State, run: &Run) -> Html {
                 class={if band.term.is_some() { "led" } else { "outage" }} style={band.term.map(term_style)} />
         }
     };
-    let now = run.session.now();
+    let now = player.session.now();
     let clock = duration(now.0);
     html! {
         <>
@@ -126,45 +127,46 @@ fn slider(state: &State, run: &Run) -> Html {
 }
 
 /// Renders the present speed, over an invisible menu: a closed `<select>` could only show the chosen option.
-fn speed_menu(run: &Run) -> Html {
-    let playback = &run.playback;
-    let fixed = (!playback.is_automatic()).then_some(playback.speed);
+fn render_speed_menu(player: &Player) -> Html {
+    let playback = &player.playback;
+    let fixed = (!playback.is_auto_speed()).then_some(playback.speed);
     // A URL can set a speed that the menu does not offer.
-    let all = (0..=Speed::FASTEST).map(Speed::at);
+    let all = (0..=Speed::MAX_STEP).map(Speed::from_step);
     let offered = all.filter(|speed| FIXED_SPEEDS.contains(&speed.step()) || Some(*speed) == fixed);
     let choices: Vec<Option<Speed>> = [None].into_iter().chain(offered.map(Some)).collect();
     let options = choices.iter().map(|choice| {
-        let text = choice.map_or(tr!("playground.auto").to_owned(), Speed::words);
+        let text = choice.map_or(tr!("playground.auto").to_owned(), Speed::long_label);
         html! { <option selected={*choice == fixed}>{text}</option> }
     });
     let options: Html = options.collect();
-    let onchange = ask().reform(move |event: Event| Message::SetSpeed(choices[chosen(&event)]));
-    let present = if playback.seems_to_play() {
-        playback.present_words()
+    let onchange =
+        dispatcher().reform(move |event: Event| Message::SetSpeed(choices[selected_index(&event)]));
+    let current = if playback.appears_playing() {
+        playback.long_speed_label()
     } else {
         tr!("playground.paused").to_owned()
     };
     html! {
         <span class="pg-speed">
-            <span data-testid="speed">{present}</span>
+            <span data-testid="speed">{current}</span>
             <select aria-label={tr!("play.speed")} {onchange}>{options}</select>
         </span>
     }
 }
 
 /// Renders the number of members, with the quorum and the fault tolerance.
-pub fn size(run: &Run) -> Html {
-    let members = run.frame.ids.len();
+pub fn render_cluster_size(player: &Player) -> Html {
+    let members = player.frame.member_ids.len();
     let quorum = majority(members);
     let resize = |grows: bool| {
-        let (press, name, sign, limit) = if grows {
+        let (id, name, sign, limit) = if grows {
             ("more", tr!("playground.more"), "+", CLUSTER_SIZES.end())
         } else {
             ("fewer", tr!("playground.fewer"), "−", CLUSTER_SIZES.start())
         };
         html! {
-            <button type="button" class="btn" data-press={press} aria-label={name} title={name}
-                aria-disabled={(members == *limit).then_some("true")} onclick={click(Message::Resize(grows))}>{sign}</button>
+            <button type="button" class="btn" data-press={id} aria-label={name} title={name}
+                aria-disabled={(members == *limit).then_some("true")} onclick={on_click(Message::ResizeCluster(grows))}>{sign}</button>
         }
     };
     let count = match members {
@@ -175,7 +177,7 @@ pub fn size(run: &Run) -> Html {
         <section class="pg-size" aria-label={tr!("playground.size")}>
             {resize(false)}<b role="status">{count}</b>{resize(true)}
             <p>
-                <span>{define(key!("word.quorum"), tr!("playground.quorum"))}{" "}<b>{quorum}</b></span>
+                <span>{term_button(key!("word.quorum"), tr!("playground.quorum"))}{" "}<b>{quorum}</b></span>
                 <span>{tr!("playground.tolerance")}{" "}<b>{members - quorum}</b></span>
             </p>
         </section>

@@ -5,20 +5,20 @@ mod clients;
 mod controls;
 mod status;
 mod tour;
-mod writes;
+mod write_list;
 
-pub use clients::client_cards;
-pub use controls::{actions, size, transport};
-pub use status::status_line;
-pub use tour::{restart_tour, tour};
-pub use writes::writes;
+pub use clients::render_client_cards;
+pub use controls::{render_action_buttons, render_cluster_size, render_playback_bar};
+pub use status::render_status_line;
+pub use tour::{render_restart_tour_button, render_tour};
+pub use write_list::render_writes;
 
 use crate::cluster::{Action, ClientId};
 use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::timeline::{BranchId, Session};
-use crate::ui::pace::Shared;
-use crate::ui::run::{Chunk, Effect, Priority, Run, Speed, Tool, ViewId, Wait};
+use crate::ui::player::{Chunk, Effect, Player, RefreshPriority, Speed, Tool, ViewId, Wait};
+use crate::ui::scheduler::Shared;
 use crate::view::playground::{
     self, CLIENTS, CLUSTER_SIZES, ClientCard, ClientSettings, CrashButton, KEY, Prompt,
     RewindTrack, TOUR_MEMBERS, Tour, TourButton, WriteTracker, WriteView,
@@ -27,30 +27,30 @@ use crate::words::tr;
 use status::StatusLine;
 
 /// The time for which an error stays in the status line of a playing run, in microseconds.
-const ERROR_SHOWN_US: u64 = 5_000_000;
+const ERROR_DISPLAY_US: u64 = 5_000_000;
 
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub enum Message {
     Write(ClientId),
     /// The text in a client's field has changed.
-    Type(ClientId, String),
+    SetValue(ClientId, String),
     /// Connects a client to another member.
-    Connect(ClientId, NodeId),
+    SetEndpoint(ClientId, NodeId),
     /// Crashes the leader, or restarts the member that the button names.
     CrashOrRestart,
     PartitionOrHeal,
     /// Starts a new cluster of the same size.
     Reset,
     /// Starts a new cluster with one more member (`true`), or one fewer.
-    Resize(bool),
+    ResizeCluster(bool),
     /// Starts a new cluster with the tour at its first step.
     RestartTour,
     PlayOrPause,
     /// Moves the playhead, and pauses unless it is at the end.
     Seek(SimTime),
     /// Moves the playhead, and plays.
-    Replay(SimTime),
+    PlayFrom(SimTime),
     /// Sets a fixed speed, or automatic speed.
     SetSpeed(Option<Speed>),
 }
@@ -65,17 +65,17 @@ pub struct State {
     /// The cached outcomes, with the run and the branch that they belong to.
     outcomes: (Option<(u64, BranchId)>, WriteTracker),
     /// The run's number and edit count at the last call of [`State::resume_after_action`].
-    edits: (u64, u64),
+    seen_edits: (u64, u64),
     /// The wall-clock time for which the present error has been shown, in microseconds.
     error_age_us: u64,
     status: StatusLine,
-    pub cards: Vec<ClientCard>,
+    pub client_cards: Vec<ClientCard>,
     writes: Shared<Vec<WriteView>>,
-    prompt: Option<Prompt>,
+    tour_prompt: Option<Prompt>,
     crash_button: CrashButton,
-    rewind: RewindTrack,
+    rewind_track: RewindTrack,
     /// The run that the URL has opened, which *Reset* returns to.
-    origin: Option<Box<Session>>,
+    initial_session: Option<Box<Session>>,
 }
 
 impl Default for State {
@@ -85,15 +85,15 @@ impl Default for State {
             tour: None,
             has_finished_tour: false,
             outcomes: Default::default(),
-            edits: (0, 0),
+            seen_edits: (0, 0),
             error_age_us: 0,
             status: StatusLine::default(),
-            cards: Vec::new(),
+            client_cards: Vec::new(),
             writes: Shared::default(),
-            prompt: None,
+            tour_prompt: None,
             crash_button: CrashButton::NoLeader,
-            rewind: RewindTrack::default(),
-            origin: None,
+            rewind_track: RewindTrack::default(),
+            initial_session: None,
         }
     }
 }
@@ -101,105 +101,110 @@ impl Default for State {
 impl Tool for State {
     type Message = Message;
     const CHUNK: Chunk = Chunk::Playground;
-    const PRIORITY: Priority = Priority::Stage;
+    const PRIORITY: RefreshPriority = RefreshPriority::Stage;
 
-    fn update(&mut self, message: Message, run: &mut Run) {
-        (run.notice, self.error_age_us) = (None, 0);
-        if let Err(error) = self.handle(message, run) {
-            run.notice = Some((ViewId::Stage, error));
+    fn update(&mut self, message: Message, player: &mut Player) {
+        (player.error, self.error_age_us) = (None, 0);
+        if let Err(error) = self.handle(message, player) {
+            player.error = Some((ViewId::Stage, error));
         }
     }
 
-    fn refresh(&mut self, run: &Run) {
-        if run.key.is_none() {
+    fn refresh(&mut self, player: &Player) {
+        if player.playground_key.is_none() {
             return;
         }
-        let (replication, session) = (&run.replication, &run.session);
-        let branch = Some((run.number, session.current_branch()));
+        let (replication, session) = (&player.replication, &player.session);
+        let branch = Some((player.generation, session.current_branch()));
         if self.outcomes.0 != branch {
             self.outcomes = (branch, WriteTracker::default());
         }
-        self.writes.refresh(self.outcomes.1.recent_writes(session));
+        self.writes
+            .set_if_changed(self.outcomes.1.recent_writes(session));
         if !session.is_live() {
             self.clients.sync_endpoints(&self.writes);
         }
         self.clients.fail_over(session.world());
         let (clients, writes) = (&self.clients, &self.writes[..]);
-        self.cards = CLIENTS.map(|client| clients.card(client, writes)).to_vec();
+        self.client_cards = CLIENTS.map(|client| clients.card(client, writes)).to_vec();
         let status = playground::status_line(session, replication, writes, clients);
-        self.status.offer(status, !run.playback.playing);
-        self.prompt = self.tour.as_mut().map(|tour| {
+        self.status.set_latest(status, !player.playback.is_playing);
+        self.tour_prompt = self.tour.as_mut().map(|tour| {
             tour.update_progress(session, replication, writes);
             tour.prompt(session, replication, writes, clients)
         });
         self.has_finished_tour |= self.tour.as_ref().is_some_and(Tour::is_finished);
         self.crash_button = playground::crash_button(session);
-        self.rewind = RewindTrack::new(session);
+        self.rewind_track = RewindTrack::new(session);
     }
 
-    fn forget_words(&mut self) {
+    fn language_changed(&mut self) {
         self.status = StatusLine::default();
     }
 }
 
 impl State {
     /// Takes over a recorded run and plays it. Returns `false` if the playground cannot show it.
-    pub(crate) fn take_over(&mut self, run: &mut Run) -> bool {
-        let can_continue = playground::supports_session(&run.session);
+    pub(crate) fn resume_recording(&mut self, player: &mut Player) -> bool {
+        let can_continue = playground::supports_session(&player.session);
         if can_continue {
-            self.origin = Some(Box::new(run.session.clone()));
-            run.playback.playing = true;
-            self.start(run, false);
+            self.initial_session = Some(Box::new(player.session.clone()));
+            player.playback.is_playing = true;
+            self.start(player, false);
         }
         can_continue
     }
 
     /// Begins with the present run.
-    pub fn start(&mut self, run: &mut Run, with_tour: bool) {
-        run.key = Some(KEY);
-        self.clients = ClientSettings::from_session(&run.session);
+    pub fn start(&mut self, player: &mut Player, with_tour: bool) {
+        player.playground_key = Some(KEY);
+        self.clients = ClientSettings::from_session(&player.session);
         self.tour = with_tour.then(Tour::default);
-        self.status = StatusLine::of_new_cluster();
-        self.edits = (run.number, run.session.edits());
+        self.status = StatusLine::for_new_cluster();
+        self.seen_edits = (player.generation, player.session.edits());
     }
 
     /// Counts wall-clock time while the run plays. Returns whether the status line has to change.
-    pub fn pass(&mut self, wall_us: u64, run: &mut Run) -> bool {
-        self.error_age_us = run
-            .notice
+    pub fn advance_timers(&mut self, wall_us: u64, player: &mut Player) -> bool {
+        self.error_age_us = player
+            .error
             .as_ref()
             .map_or(0, |_| self.error_age_us + wall_us);
-        let has_expired = self.error_age_us >= ERROR_SHOWN_US && run.notice.take().is_some();
-        self.status.pass(wall_us) || has_expired
+        let has_expired = self.error_age_us >= ERROR_DISPLAY_US && player.error.take().is_some();
+        self.status.advance_timer(wall_us) || has_expired
     }
 
     /// Resumes playback after an action, so that its result is seen, unless the tour waits for a write first. Returns
     /// whether there was an action since the last call.
-    pub fn resume_after_action(&mut self, run: &mut Run) -> bool {
-        let edits = (run.number, run.session.edits());
-        let has_acted = std::mem::replace(&mut self.edits, edits) != edits;
+    pub fn resume_after_action(&mut self, player: &mut Player) -> bool {
+        let edits = (player.generation, player.session.edits());
+        let has_acted = std::mem::replace(&mut self.seen_edits, edits) != edits;
         if has_acted {
-            let waits = { self.tour.as_ref() }.is_some_and(|it| it.awaits_write(&run.session));
-            run.playback.playing = true;
-            run.playback.wait = if waits { Wait::Acts } else { Wait::Not };
+            let waits =
+                { self.tour.as_ref() }.is_some_and(|tour| tour.awaits_write(&player.session));
+            player.playback.is_playing = true;
+            player.playback.wait = if waits { Wait::ForUser } else { Wait::None };
         }
         has_acted
     }
 
     /// Returns the button that the status line or the tour points to.
-    fn highlight(&self) -> Option<TourButton> {
-        let retry = self.status.retry().map(TourButton::Write);
-        retry.or(self.prompt.as_ref().and_then(|prompt| prompt.highlight))
+    fn suggested_button(&self) -> Option<TourButton> {
+        let retry = self.status.client_to_retry().map(TourButton::Write);
+        retry.or(self
+            .tour_prompt
+            .as_ref()
+            .and_then(|prompt| prompt.highlight))
     }
 
-    fn handle(&mut self, message: Message, run: &mut Run) -> Result<(), String> {
-        let (world, members) = (run.session.world(), run.session.options().members);
+    fn handle(&mut self, message: Message, player: &mut Player) -> Result<(), String> {
+        let (world, members) = (player.session.world(), player.session.options().members);
         let action = match message {
             Message::Write(client) => {
                 let card = self.clients.card(client, &self.writes);
                 self.clients.write_action(&card, world)?
             }
-            Message::CrashOrRestart => match playground::crash_button(&run.session) {
+            Message::CrashOrRestart => match playground::crash_button(&player.session) {
                 CrashButton::Crash(member) => Action::Crash { member },
                 CrashButton::Restart(member) => Action::Restart { member },
                 _ => return Err(tr!("playground.no-leader").to_owned()),
@@ -207,56 +212,62 @@ impl State {
             Message::PartitionOrHeal if playground::is_partitioned(world) => Action::Heal,
             Message::PartitionOrHeal => playground::partition_action(world, &mut self.clients)
                 .ok_or(tr!("playground.no-network"))?,
-            other => return self.adjust(other, members, run),
+            other => return self.handle_ui_message(other, members, player),
         };
-        run.try_action(action, ViewId::Stage);
+        player.try_action(action, ViewId::Stage);
         Ok(())
     }
 
     /// Handles the messages that are no action of the run.
-    fn adjust(&mut self, message: Message, members: usize, run: &mut Run) -> Result<(), String> {
+    fn handle_ui_message(
+        &mut self,
+        message: Message,
+        members: usize,
+        player: &mut Player,
+    ) -> Result<(), String> {
         match message {
-            Message::Type(client, text) => self.clients.set_value(client, text),
-            Message::Connect(client, member) => self.clients.connect(client, member),
+            Message::SetValue(client, text) => self.clients.set_value(client, text),
+            Message::SetEndpoint(client, member) => self.clients.connect(client, member),
             Message::Reset => {
-                let with_tour = self.tour.as_ref().is_some_and(|it| !it.is_finished());
-                self.restart(members, with_tour, run);
+                let with_tour = self.tour.as_ref().is_some_and(|tour| !tour.is_finished());
+                self.restart_cluster(members, with_tour, player);
             }
-            Message::Resize(grows) => {
+            Message::ResizeCluster(grows) => {
                 let members = if grows { members + 1 } else { members - 1 };
                 if !CLUSTER_SIZES.contains(&members) {
                     return Err(tr!("playground.size-limit").to_owned());
                 }
-                self.restart(members, false, run);
+                self.restart_cluster(members, false, player);
             }
             Message::RestartTour => {
-                self.restart(TOUR_MEMBERS, true, run);
-                run.ask(Effect::Focus("[data-press=write-a]"));
+                self.restart_cluster(TOUR_MEMBERS, true, player);
+                player.emit(Effect::Focus("[data-press=write-a]"));
             }
-            Message::PlayOrPause => run.toggle(),
-            Message::Seek(time) | Message::Replay(time) => {
-                run.go_to(time);
-                run.playback.wait = Wait::Not;
-                run.playback.playing = message == Message::Replay(time) || run.session.is_live();
+            Message::PlayOrPause => player.toggle_playback(),
+            Message::Seek(time) | Message::PlayFrom(time) => {
+                player.seek_time(time);
+                player.playback.wait = Wait::None;
+                player.playback.is_playing =
+                    message == Message::PlayFrom(time) || player.session.is_live();
                 self.status = StatusLine::default();
             }
-            Message::SetSpeed(Some(speed)) => run.playback.set_speed(speed),
-            Message::SetSpeed(None) => run.playback.set_automatic(),
+            Message::SetSpeed(Some(speed)) => player.playback.set_speed(speed),
+            Message::SetSpeed(None) => player.playback.enable_auto_speed(),
             Message::Write(_) | Message::CrashOrRestart | Message::PartitionOrHeal => {}
         }
         Ok(())
     }
 
-    fn restart(&mut self, members: usize, with_tour: bool, run: &mut Run) {
+    fn restart_cluster(&mut self, members: usize, with_tour: bool, player: &mut Player) {
         let origin = self
-            .origin
+            .initial_session
             .as_deref()
-            .filter(|it| it.options().members == members);
+            .filter(|session| session.options().members == members);
         let session = origin
             .cloned()
             .unwrap_or_else(|| playground::new_cluster(members));
-        run.adopt(session, true);
-        self.start(run, with_tour);
-        run.ask(Effect::Restarted);
+        player.replace_session(session, true);
+        self.start(player, with_tour);
+        player.emit(Effect::ClusterRestarted);
     }
 }

@@ -2,8 +2,8 @@
 
 use super::State;
 use crate::cluster::ClientId;
-use crate::ui::elements::{button, sentence, tone_name};
-use crate::ui::run::{Navigation, Run, ViewId};
+use crate::ui::components::{button, tone_name, view_spans};
+use crate::ui::player::{Navigation, Player, ViewId};
 use crate::view::inspector::why::Topic;
 use crate::view::playground::{PlaygroundStatus, WriteTone};
 use crate::view::{Names, TextSpan};
@@ -11,79 +11,82 @@ use crate::words::tr;
 use yew::prelude::*;
 
 /// The least time for which a sentence stays on screen, in microseconds.
-const READING_US: u64 = 1_500_000;
+const MIN_DISPLAY_US: u64 = 1_500_000;
 /// The same for a commit, if nothing has happened since. A visitor's next action often comes a moment after the commit, and
 /// its sentence should not have to wait for one that says nothing new.
-const COMMIT_SHOWN_US: u64 = 8_000_000;
+const COMMIT_DISPLAY_US: u64 = 8_000_000;
 
 /// The sentence on screen. A newer one waits until it has been there long enough to be read.
 #[derive(Default)]
 pub struct StatusLine {
-    shown: Option<PlaygroundStatus>,
+    displayed: Option<PlaygroundStatus>,
     age_us: u64,
     latest: PlaygroundStatus,
 }
 
 impl StatusLine {
     /// Returns the line of a new cluster. Its first sentence only describes the picture, so the first action replaces it at once.
-    pub fn of_new_cluster() -> StatusLine {
+    pub fn for_new_cluster() -> StatusLine {
         StatusLine {
-            age_us: READING_US,
+            age_us: MIN_DISPLAY_US,
             ..StatusLine::default()
         }
     }
 
-    /// Offers the present status. `at_once` skips the wait, for a paused run.
-    pub fn offer(&mut self, status: PlaygroundStatus, at_once: bool) {
+    /// Offers the present status. `immediate` skips the wait, for a paused run.
+    pub fn set_latest(&mut self, status: PlaygroundStatus, immediate: bool) {
         self.latest = status;
-        if self.shown.is_none() {
-            self.shown = Some(self.latest.clone());
-        } else if self.is_outdated() && (at_once || self.was_read()) {
-            (self.shown, self.age_us) = (Some(self.latest.clone()), 0);
+        if self.displayed.is_none() {
+            self.displayed = Some(self.latest.clone());
+        } else if self.is_outdated() && (immediate || self.is_shown_long_enough()) {
+            (self.displayed, self.age_us) = (Some(self.latest.clone()), 0);
         }
     }
 
     /// Counts wall-clock time. Returns whether a newer sentence is due.
-    pub fn pass(&mut self, wall_us: u64) -> bool {
+    pub fn advance_timer(&mut self, wall_us: u64) -> bool {
         self.age_us += wall_us;
-        self.is_outdated() && self.was_read()
+        self.is_outdated() && self.is_shown_long_enough()
     }
 
     /// Returns the client that the sentence on screen asks to write again, as long as that advice holds.
-    pub fn retry(&self) -> Option<ClientId> {
-        self.shown
+    pub fn client_to_retry(&self) -> Option<ClientId> {
+        self.displayed
             .as_ref()?
             .retry_client
             .and(self.latest.retry_client)
     }
 
-    fn was_read(&self) -> bool {
+    fn is_shown_long_enough(&self) -> bool {
         let is_commit = self
-            .shown
+            .displayed
             .as_ref()
-            .is_some_and(|it| it.tone == WriteTone::Good);
+            .is_some_and(|s| s.tone == WriteTone::Good);
         self.age_us
             >= if is_commit && self.latest.is_steady {
-                COMMIT_SHOWN_US
+                COMMIT_DISPLAY_US
             } else {
-                READING_US
+                MIN_DISPLAY_US
             }
     }
 
     fn is_outdated(&self) -> bool {
-        self.shown.as_ref().map(|it| &it.text) != Some(&self.latest.text)
+        self.displayed.as_ref().map(|s| &s.text) != Some(&self.latest.text)
     }
 }
 
-pub fn status_line(state: &State, run: &Run) -> Html {
-    let (error, status) = (run.notice_at(ViewId::Stage), state.status.shown.as_ref());
+pub fn render_status_line(state: &State, player: &Player) -> Html {
+    let (error, status) = (
+        player.error_for(ViewId::Stage),
+        state.status.displayed.as_ref(),
+    );
     let status = status.filter(|_| error.is_none());
-    let why = status.map(|it| Navigation::Why(Some(it.why_topic.unwrap_or(Topic::Leader))));
+    let why = status.map(|s| Navigation::Explain(Some(s.why_topic.unwrap_or(Topic::Leader))));
     html! {
         <div class="pg-status">
             <p>
                 <span role="alert" class="pg-error">{error}</span>
-                <span role="status" data-testid="status" data-tone={status.map(|it| tone_name(it.tone))}>{status.map(|it| marked_up(&it.text, &run.frame.names))}</span>
+                <span role="status" data-testid="status" data-tone={status.map(|s| tone_name(s.tone))}>{status.map(|s| render_markup(&s.text, &player.frame.names))}</span>
                 {" "}
                 {why.map(|why| button("say-why pg-why", tr!("why.page.ask"), why))}
             </p>
@@ -93,21 +96,21 @@ pub fn status_line(state: &State, run: &Run) -> Html {
 
 /// Renders a sentence in which `**` marks emphasis, and brackets a link to the course. Only the catalogue's own words are
 /// read for these marks: a value is a [`TextSpan::Code`].
-pub fn marked_up(spans: &[TextSpan], names: &Names) -> Html {
+pub fn render_markup(spans: &[TextSpan], names: &Names) -> Html {
     let rendered = spans.iter().map(|span| {
         let TextSpan::Text(text) = span else {
-            return sentence(std::slice::from_ref(span), names);
+            return view_spans(std::slice::from_ref(span), names);
         };
         let emphasized = |text: &str| -> Html {
             let parts = text.split("**").enumerate();
-            let parts = parts.map(|(place, part)| match place % 2 {
+            let parts = parts.map(|(i, part)| match i % 2 {
                 0 => html! { {part.to_owned()} },
                 _ => html! { <b>{part.to_owned()}</b> },
             });
             parts.collect()
         };
         let parts = text.split(['[', ']']).enumerate();
-        let parts = parts.map(|(place, part)| match place % 2 {
+        let parts = parts.map(|(i, part)| match i % 2 {
             0 => emphasized(part),
             _ => html! { <a href="#course">{part.to_owned()}</a> },
         });

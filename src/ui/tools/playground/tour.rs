@@ -1,25 +1,25 @@
 //! The *Try this* box.
 
-use super::status::marked_up;
+use super::status::render_markup;
 use super::{Message, State};
-use crate::ui::elements::button;
-use crate::ui::run::Run;
+use crate::ui::components::button;
+use crate::ui::player::Player;
 use crate::view::playground::TOUR_STEPS;
 use crate::words::tr;
 use yew::prelude::*;
 
 /// Renders the button that starts the tour, unless the tour is in progress.
-pub fn restart_tour(state: &State) -> Html {
+pub fn render_restart_tour_button(state: &State) -> Html {
     html! {
-        if state.prompt.as_ref().is_none_or(|prompt| prompt.step == TOUR_STEPS) {
+        if state.tour_prompt.as_ref().is_none_or(|prompt| prompt.step == TOUR_STEPS) {
             <div class="pg-tour-again">{button("btn ghost", tr!("tour.again"), Message::RestartTour)}</div>
         }
     }
 }
 
 /// Renders the tour's suggestion, while the tour is shown.
-pub fn tour(state: &State, run: &Run) -> Html {
-    let Some(prompt) = &state.prompt else {
+pub fn render_tour(state: &State, player: &Player) -> Html {
+    let Some(prompt) = &state.tour_prompt else {
         return Html::default();
     };
     let progress = tr!(
@@ -33,7 +33,7 @@ pub fn tour(state: &State, run: &Run) -> Html {
         <section class="pg-tour" aria-label={tr!("tour.title")} data-step={prompt.step.to_string()}>
             <h2>{tr!("tour.title")}</h2>
             <span class="pg-steps" role="img" aria-label={progress}>{for steps}</span>
-            <p role="status">{marked_up(&prompt.text, &run.frame.names)}</p>
+            <p role="status">{render_markup(&prompt.text, &player.frame.names)}</p>
         </section>
     }
 }

@@ -6,7 +6,7 @@ mod tests;
 
 use crate::script::Scenario;
 use crate::timeline::{BranchId, Position};
-use crate::ui::run::{Effect, Run, Tool};
+use crate::ui::player::{Effect, Player, Tool};
 use crate::view::scenarios::{
     ScriptProgress, ScriptTimeline, open, script_progress, script_timeline,
 };
@@ -16,43 +16,43 @@ use yew::Html;
 /// What a person can ask of the scenarios.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
-    Watch(&'static Scenario),
+    Open(&'static Scenario),
     /// Show the list of scenarios.
-    List,
+    ShowList,
     /// Go to where this statement begins.
-    Go(Position),
+    Seek(Position),
     /// Play to where the next statement begins, or the script ends. If the run already plays to there, jump there.
-    Next,
+    NextStep,
     /// Go to where the previous statement begins.
-    Previous,
+    PreviousStep,
     /// Leave one's own branch, and return to that of the scenario.
-    Return,
+    ReturnToScript,
     /// Show the script, or its sentences.
     ToggleScript,
 }
 
 /// A scenario that is being watched.
-struct Watching {
+struct ActiveScenario {
     scenario: &'static Scenario,
     shows_script: bool,
     /// The branch on which it was played. It may be deleted.
     branch: BranchId,
     /// How far the playhead is.
-    reached: ScriptProgress,
+    progress: ScriptProgress,
 }
 
-impl Watching {
-    fn new(scenario: &'static Scenario, branch: BranchId) -> Watching {
-        Watching {
+impl ActiveScenario {
+    fn new(scenario: &'static Scenario, branch: BranchId) -> ActiveScenario {
+        ActiveScenario {
             scenario,
             shows_script: false,
             branch,
-            reached: ScriptProgress::default(),
+            progress: ScriptProgress::default(),
         }
     }
 
     /// How it went: statement by statement if the script is shown, otherwise in sentences.
-    fn played(&self) -> ScriptTimeline {
+    fn timeline(&self) -> ScriptTimeline {
         let statements = script_timeline(self.scenario);
         match self.shows_script {
             true => statements,
@@ -63,138 +63,142 @@ impl Watching {
 
 /// A scenario that is being watched, as the browser stores it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Watched {
+pub struct SavedScenario {
     pub scenario: &'static Scenario,
     /// The branch on which it was played, counted from 1; 0 if that was deleted.
-    pub branch: usize,
+    pub branch_number: usize,
     /// Whether the list of scenarios is open instead.
-    pub listing: bool,
+    pub shows_list: bool,
 }
 
 #[derive(Default)]
 pub struct State {
     /// The scenario of the present run.
-    watching: Option<Watching>,
+    active: Option<ActiveScenario>,
     /// The scenario that will be watched once its run has replaced the present one.
-    next: Option<Watching>,
+    pending: Option<ActiveScenario>,
     /// Whether the list is open although a scenario is being watched.
-    listing: bool,
+    shows_list: bool,
 }
 
 impl Tool for State {
     type Message = Message;
 
-    fn update(&mut self, message: Message, run: &mut Run) {
+    fn update(&mut self, message: Message, player: &mut Player) {
         match message {
-            Message::Watch(scenario) => self.watch(scenario, run),
-            Message::List => {
-                self.listing = true;
-                run.ask(Effect::Focus(".scenario[aria-current], .scenario"));
+            Message::Open(scenario) => self.open_scenario(scenario, player),
+            Message::ShowList => {
+                self.shows_list = true;
+                player.emit(Effect::Focus(".scenario[aria-current], .scenario"));
             }
-            Message::Go(place) => {
-                self.return_to_script(run);
-                go(run, place);
+            Message::Seek(position) => {
+                self.return_to_script(player);
+                seek_and_pause(player, position);
             }
-            Message::Next => self.step(run, ScriptTimeline::next_boundary, |run, place| {
-                run.play_to(place);
-                run.status = None;
-            }),
-            Message::Previous => self.step(run, ScriptTimeline::previous_boundary, go),
+            Message::NextStep => {
+                self.move_to_step(player, ScriptTimeline::next_boundary, |player, position| {
+                    player.play_to(position);
+                    player.status = None;
+                })
+            }
+            Message::PreviousStep => {
+                self.move_to_step(player, ScriptTimeline::previous_boundary, seek_and_pause)
+            }
             Message::ToggleScript => {
-                if let Some(watching) = &mut self.watching {
-                    watching.shows_script = !watching.shows_script;
+                if let Some(active) = &mut self.active {
+                    active.shows_script = !active.shows_script;
                 }
             }
-            Message::Return => {
-                self.return_to_script(run);
-                run.playback.playing = false;
-                run.status = None;
+            Message::ReturnToScript => {
+                self.return_to_script(player);
+                player.playback.is_playing = false;
+                player.status = None;
             }
         }
     }
 
-    fn refresh(&mut self, run: &Run) {
-        if let Some(watching) = &mut self.watching {
-            watching.reached = script_progress(&watching.played(), &run.session, watching.branch);
+    fn refresh(&mut self, player: &Player) {
+        if let Some(active) = &mut self.active {
+            active.progress = script_progress(&active.timeline(), &player.session, active.branch);
         }
     }
 
     /// The next run has a scenario only if it was opened for one.
     fn reset(&mut self) {
-        (self.watching, self.listing) = (self.next.take(), false);
+        (self.active, self.shows_list) = (self.pending.take(), false);
     }
 
-    fn view(&self, _: &Run) -> Html {
+    fn view(&self, _: &Player) -> Html {
         page::view(self)
     }
 }
 
 impl State {
     /// Whether the page of a scenario is open.
-    pub fn is_watching(&self) -> bool {
-        self.watching.is_some() && !self.listing
+    pub fn is_scenario_open(&self) -> bool {
+        self.active.is_some() && !self.shows_list
     }
 
-    fn watch(&mut self, scenario: &'static Scenario, run: &mut Run) {
+    fn open_scenario(&mut self, scenario: &'static Scenario, player: &mut Player) {
         let session = match open(scenario) {
             Ok((session, _)) => session,
-            Err(error) => return run.ask(Effect::Trouble(error)),
+            Err(error) => return player.emit(Effect::ShowOpenError(error)),
         };
-        self.next = Some(Watching::new(scenario, session.current_branch()));
+        self.pending = Some(ActiveScenario::new(scenario, session.current_branch()));
         let title = tr(scenario.title);
-        run.status = Some(tr!("scenario.opened", title = title));
-        run.ask(Effect::Adopt(Box::new(session), true));
-        run.ask(Effect::Focus("#scenario-next"));
+        player.status = Some(tr!("scenario.opened", title = title));
+        player.emit(Effect::ReplaceSession(Box::new(session), true));
+        player.emit(Effect::Focus("#scenario-next"));
     }
 
-    fn step(
+    fn move_to_step(
         &self,
-        run: &mut Run,
+        player: &mut Player,
         find: fn(&ScriptTimeline, Position) -> Option<Position>,
-        go: fn(&mut Run, Position),
+        seek: fn(&mut Player, Position),
     ) {
-        self.return_to_script(run);
-        let here = run.session.position();
-        let watching = self.watching.as_ref();
-        if let Some(place) = watching.and_then(|watching| find(&watching.played(), here)) {
-            go(run, place);
+        self.return_to_script(player);
+        let current = player.session.position();
+        let active = self.active.as_ref();
+        if let Some(position) = active.and_then(|active| find(&active.timeline(), current)) {
+            seek(player, position);
         }
     }
 
     /// Returns to the branch of the script.
-    fn return_to_script(&self, run: &mut Run) {
-        let branch = self.watching.as_ref().map(|watching| watching.branch);
-        if let Some(branch) = branch.filter(|branch| *branch != run.session.current_branch()) {
+    fn return_to_script(&self, player: &mut Player) {
+        let branch = self.active.as_ref().map(|active| active.branch);
+        if let Some(branch) = branch.filter(|branch| *branch != player.session.current_branch()) {
             // If the branch was deleted, the playhead stays where it is.
-            let _ = run.session.switch_branch(branch);
+            let _ = player.session.switch_branch(branch);
         }
     }
 
     /// The scenario that is being watched, for the browser to store.
-    pub fn watched(&self, run: &Run) -> Option<Watched> {
-        let watching = self.watching.as_ref()?;
-        let mut branches = run.session.branches();
-        let branch = branches.position(|branch| branch.id == watching.branch);
-        Some(Watched {
-            scenario: watching.scenario,
-            branch: branch.map_or(0, |at| at + 1),
-            listing: self.listing,
+    pub fn save(&self, player: &Player) -> Option<SavedScenario> {
+        let active = self.active.as_ref()?;
+        let mut branches = player.session.branches();
+        let branch = branches.position(|branch| branch.id == active.branch);
+        Some(SavedScenario {
+            scenario: active.scenario,
+            branch_number: branch.map_or(0, |index| index + 1),
+            shows_list: self.shows_list,
         })
     }
 
     /// Continues a stored scenario in the restored run.
-    pub fn watch_again(&mut self, watched: Watched, run: &Run) {
-        let branch = watched.branch.checked_sub(1);
-        let branch = branch.and_then(|at| run.session.branches().nth(at));
+    pub fn restore(&mut self, saved: SavedScenario, player: &Player) {
+        let branch = saved.branch_number.checked_sub(1);
+        let branch = branch.and_then(|index| player.session.branches().nth(index));
         // No branch has this id, so a deleted branch is never the current one.
         let branch = branch.map_or(BranchId(u32::MAX), |branch| branch.id);
-        self.watching = Some(Watching::new(watched.scenario, branch));
-        self.listing = watched.listing;
+        self.active = Some(ActiveScenario::new(saved.scenario, branch));
+        self.shows_list = saved.shows_list;
     }
 }
 
 /// Jumps to a position in the script, and pauses.
-fn go(run: &mut Run, place: Position) {
-    run.go(place);
-    run.status = None;
+fn seek_and_pause(player: &mut Player, position: Position) {
+    player.seek(position);
+    player.status = None;
 }

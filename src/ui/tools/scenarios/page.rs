@@ -1,9 +1,9 @@
 //! Renders the list of scenarios, or the page of one with its script.
 
-use super::{Message, State, Watching};
+use super::{ActiveScenario, Message, State};
 use crate::script::Scenario;
-use crate::ui::browser::{scroll_to, site};
-use crate::ui::elements::{button, click};
+use crate::ui::browser::{scroll_to, site_root};
+use crate::ui::components::{button, on_click};
 use crate::view::lesson::faq_url;
 use crate::view::names::seconds;
 use crate::view::scenarios::{ScriptProgress, Step, listed_by_theme, translate_comment};
@@ -11,19 +11,19 @@ use crate::words::{key, tr};
 use yew::prelude::*;
 
 pub fn view(state: &State) -> Html {
-    match &state.watching {
-        Some(watching) if !state.listing => watching.view(),
-        _ => list(),
+    match &state.active {
+        Some(active) if !state.shows_list => active.view(),
+        _ => view_list(),
     }
 }
 
-fn list() -> Html {
-    let each = |scenario: &&'static Scenario| {
+fn view_list() -> Html {
+    let view_item = |scenario: &&'static Scenario| {
         let scenario = *scenario;
         html! {
             <li>
                 <button type="button" class="scenario" data-scenario={scenario.name}
-                    onclick={click(Message::Watch(scenario))}>
+                    onclick={on_click(Message::Open(scenario))}>
                     <b>{tr(scenario.title)}</b>
                     <span>{tr(scenario.text)}</span>
                 </button>
@@ -34,7 +34,7 @@ fn list() -> Html {
         html! {
             <section>
                 <h2>{tr(theme.name())}</h2>
-                <ul class="scenarios">{for scenarios.iter().map(each)}</ul>
+                <ul class="scenarios">{for scenarios.iter().map(view_item)}</ul>
             </section>
         }
     });
@@ -42,16 +42,16 @@ fn list() -> Html {
         <div class="sect">
             <p class="dim">{tr!("scenario.about")}</p>
             {for themes}
-            if let Some(site) = site() {
+            if let Some(site) = site_root() {
                 <p><a href={site + &faq_url()}>{tr!("scenario.questions")}</a></p>
             }
         </div>
     }
 }
 
-impl Watching {
+impl ActiveScenario {
     fn view(&self) -> Html {
-        let (scenario, reached) = (self.scenario, self.reached);
+        let (scenario, progress) = (self.scenario, self.progress);
         let toggle = match self.shows_script {
             true => key!("lesson.hide-script"),
             false => key!("lesson.script"),
@@ -59,31 +59,31 @@ impl Watching {
         html! {
             <>
                 <div class="sect scenario-page" data-testid="scenario" data-scenario={scenario.name}>
-                    {button("btn ghost scenario-all", tr!("scenario.all"), Message::List)}
+                    {button("btn ghost scenario-all", tr!("scenario.all"), Message::ShowList)}
                     <h2 class="scenario-title">{tr(scenario.title)}</h2>
                     <p>{tr(scenario.text)}</p>
                     {button("quiet", tr(toggle), Message::ToggleScript)}
-                    {self.script()}
-                    <LineInSight {scenario} {reached} />
+                    {self.view_script()}
+                    <ScrollToCurrentLine {scenario} {progress} />
                 </div>
-                {self.foot()}
+                {self.view_footer()}
             </>
         }
     }
 
     /// How far the script has got, and the buttons for the previous and the next step.
-    fn foot(&self) -> Html {
-        let reached = self.reached;
-        let all = self.played().steps.len();
-        let state = match reached.is_own {
+    fn view_footer(&self) -> Html {
+        let progress = self.progress;
+        let total = self.timeline().steps.len();
+        let state = match progress.is_own {
             true => Some(("own", tr!("scenario.own"))),
-            false if reached.done == all => Some(("passed", tr!("scenario.passed"))),
+            false if progress.done == total => Some(("passed", tr!("scenario.passed"))),
             false => None,
         };
-        let (back, on) = reached.ends;
+        let (back, forward) = progress.ends;
         let step = |id: &'static str, name: &'static str, message: Message, possible: bool| {
             html! {
-                <button type="button" {id} class="btn" disabled={!possible} onclick={click(message)}>{name}</button>
+                <button type="button" {id} class="btn" disabled={!possible} onclick={on_click(message)}>{name}</button>
             }
         };
         html! {
@@ -91,36 +91,36 @@ impl Watching {
                 <div class="scenario-state" role="status" data-testid="scenario-state">
                     if let Some((kind, text)) = state {
                         <p data-state={kind}>{text}</p>
-                        if reached.is_own {
-                            {button("btn", tr!("scenario.return"), Message::Return)}
+                        if progress.is_own {
+                            {button("btn", tr!("scenario.return"), Message::ReturnToScript)}
                         }
                     }
                 </div>
                 <div class="row between">
-                    {step("scenario-before", tr!("scenario.before"), Message::Previous, back)}
+                    {step("scenario-before", tr!("scenario.before"), Message::PreviousStep, back)}
                     <span class="mono dim" data-testid="scenario-step">
-                        {tr!("scenario.step", n = reached.done.min(all), all = all)}
+                        {tr!("scenario.step", n = progress.done.min(total), all = total)}
                     </span>
-                    {step("scenario-next", tr!("scenario.next"), Message::Next, on)}
+                    {step("scenario-next", tr!("scenario.next"), Message::NextStep, forward)}
                 </div>
             </div>
         }
     }
 
     /// The scenario in sentences, or its script line by line. A click on a step goes there.
-    fn script(&self) -> Html {
-        let steps = self.played().steps;
+    fn view_script(&self) -> Html {
+        let steps = self.timeline().steps;
         let lines = self.scenario.script.lines().zip(1..).map(|(text, line)| {
-            let sentence = text.strip_prefix("# ");
-            let sentence = sentence.map(|english| translate_comment(self.scenario, line, english));
+            let caption = text.strip_prefix("# ");
+            let caption = caption.map(|english| translate_comment(self.scenario, line, english));
             let code = html! { <code lang="en">{text}</code> };
             match steps.iter().position(|step| step.line == line) {
-                Some(place) => {
-                    let text = sentence.map_or(code, |sentence| html! { {sentence} });
-                    self.step(place, &steps[place], text)
+                Some(index) => {
+                    let text = caption.map_or(code, |caption| html! { {caption} });
+                    self.view_step(index, &steps[index], text)
                 }
                 None if !self.shows_script => Html::default(),
-                None if sentence.is_some() => html! { <li class="script-comment">{sentence}</li> },
+                None if caption.is_some() => html! { <li class="script-comment">{caption}</li> },
                 None if text.is_empty() => {
                     html! { <li class="script-gap" aria-hidden="true"></li> }
                 }
@@ -135,11 +135,11 @@ impl Watching {
         html! { <ol class="script" aria-label={tr!("scenario.script")}>{for lines}</ol> }
     }
 
-    fn step(&self, place: usize, step: &Step, text: Html) -> Html {
-        let reached = self.reached;
-        let (mark, state, name) = match place < reached.done {
+    fn view_step(&self, index: usize, step: &Step, text: Html) -> Html {
+        let progress = self.progress;
+        let (symbol, state, name) = match index < progress.done {
             true => ("✓", "done", tr!("scenario.line.done")),
-            false if place > reached.done || reached.is_own => {
+            false if index > progress.done || progress.is_own => {
                 ("", "ahead", tr!("scenario.line.ahead"))
             }
             false => ("▶", "now", tr!("scenario.line.now")),
@@ -149,8 +149,8 @@ impl Watching {
             <li data-state={state} data-line={step.line.to_string()}>
                 <button type="button" class="script-line" aria-current={(state == "now").then_some("step")}
                     title={tr!("scenario.go", time = moment)}
-                    onclick={click(Message::Go(step.from))}>
-                    <i aria-hidden="true">{mark}</i><span>{text}</span>
+                    onclick={on_click(Message::Seek(step.from))}>
+                    <i aria-hidden="true">{symbol}</i><span>{text}</span>
                     <span class="visually-hidden">{name}</span>
                     <span class="script-time">{moment}</span>
                 </button>
@@ -160,15 +160,15 @@ impl Watching {
 }
 
 #[derive(Clone, Copy, PartialEq, Properties)]
-struct Line {
+struct ScrollToLineProps {
     scenario: &'static Scenario,
-    reached: ScriptProgress,
+    progress: ScriptProgress,
 }
 
 /// Renders nothing, but scrolls to the present line of the script whenever it changes.
 #[function_component]
-fn LineInSight(line: &Line) -> Html {
-    use_effect_with(*line, |_| {
+fn ScrollToCurrentLine(props: &ScrollToLineProps) -> Html {
+    use_effect_with(*props, |_| {
         scroll_to(".script [aria-current]", ".scenario-page");
     });
     Html::default()

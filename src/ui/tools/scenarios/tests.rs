@@ -5,162 +5,171 @@ use crate::cluster::{Action, WorldOptions};
 use crate::raft::NodeId;
 use crate::script::SCENARIOS;
 use crate::timeline::Session;
-use crate::ui::run::ViewId;
+use crate::ui::player::ViewId;
 
 /// The scenarios beside a run.
-struct Page {
+struct Fixture {
     state: State,
-    run: Run,
+    player: Player,
 }
 
-impl Page {
-    fn new() -> Page {
+impl Fixture {
+    fn new() -> Fixture {
         let session = Session::new(WorldOptions::with_members(3), 7).unwrap();
-        Page {
+        Fixture {
             state: State::default(),
-            run: Run::new(session),
+            player: Player::new(session),
         }
     }
 
     fn send(&mut self, message: Message) {
-        self.state.update(message, &mut self.run);
-        for effect in std::mem::take(&mut self.run.effects) {
-            if let Effect::Adopt(session, plays) = effect {
-                self.adopt(*session, plays);
+        self.state.update(message, &mut self.player);
+        for effect in std::mem::take(&mut self.player.effects) {
+            if let Effect::ReplaceSession(session, plays) = effect {
+                self.load_session(*session, plays);
             }
         }
-        self.state.refresh(&self.run);
+        self.state.refresh(&self.player);
     }
 
-    fn adopt(&mut self, session: Session, plays: bool) {
-        self.run.adopt(session, plays);
+    fn load_session(&mut self, session: Session, plays: bool) {
+        self.player.replace_session(session, plays);
         self.state.reset();
     }
 
-    fn watch(&mut self, name: &str) {
+    fn open_with_script(&mut self, name: &str) {
         let found = SCENARIOS.iter().find(|scenario| scenario.name == name);
-        self.send(Message::Watch(found.unwrap()));
+        self.send(Message::Open(found.unwrap()));
         self.send(Message::ToggleScript);
     }
 
     /// Goes to a statement, counted from 0.
-    fn go(&mut self, statement: usize) {
-        let place = self.watching().played().steps[statement].from;
-        self.send(Message::Go(place));
+    fn seek_statement(&mut self, statement: usize) {
+        let position = self.active().timeline().steps[statement].from;
+        self.send(Message::Seek(position));
     }
 
-    fn crash(&mut self) {
+    fn crash_member(&mut self) {
         let member = NodeId(1);
-        assert!(self.run.try_action(Action::Crash { member }, ViewId::Stage));
-        self.run.session.advance(500_000);
-        self.state.refresh(&self.run);
+        assert!(
+            self.player
+                .try_action(Action::Crash { member }, ViewId::Stage)
+        );
+        self.player.session.advance(500_000);
+        self.state.refresh(&self.player);
     }
 
-    fn watching(&self) -> &Watching {
-        self.state.watching.as_ref().unwrap()
+    fn active(&self) -> &ActiveScenario {
+        self.state.active.as_ref().unwrap()
     }
 
     /// The page after it was left and loaded again.
-    fn reloaded(&self) -> Page {
-        let watched = self.state.watched(&self.run);
-        let mut fresh = Page::new();
-        fresh.adopt(self.run.session.save().replay().unwrap(), false);
-        if let Some(watched) = watched {
-            fresh.state.watch_again(watched, &fresh.run);
+    fn reloaded(&self) -> Fixture {
+        let saved = self.state.save(&self.player);
+        let mut fresh = Fixture::new();
+        fresh.load_session(self.player.session.save().replay().unwrap(), false);
+        if let Some(saved) = saved {
+            fresh.state.restore(saved, &fresh.player);
             fresh.send(Message::ToggleScript);
         }
-        fresh.state.refresh(&fresh.run);
+        fresh.state.refresh(&fresh.player);
         fresh
     }
 }
 
 #[test]
-fn a_scenario_is_a_run_that_plays_from_its_beginning() {
-    let mut page = Page::new();
-    page.watch("leader-crash");
-    assert!(page.run.playback.playing);
-    assert_eq!(page.run.session.steps(), 0);
-    assert!(page.run.status.as_ref().unwrap().contains("leader crashes"));
-    page.run.session.advance(300_000);
-    page.state.refresh(&page.run);
-    let before = page.watching().reached.done;
+fn scenario_plays_from_the_start() {
+    let mut page = Fixture::new();
+    page.open_with_script("leader-crash");
+    assert!(page.player.playback.is_playing);
+    assert_eq!(page.player.session.steps(), 0);
+    assert!(
+        page.player
+            .status
+            .as_ref()
+            .unwrap()
+            .contains("leader crashes")
+    );
+    page.player.session.advance(300_000);
+    page.state.refresh(&page.player);
+    let before = page.active().progress.done;
     assert!(before > 0, "the script is followed while it plays");
-    page.send(Message::Next);
-    assert_eq!(page.watching().reached.done, before, "it plays to there");
+    page.send(Message::NextStep);
+    assert_eq!(page.active().progress.done, before, "it plays to there");
     let wall = (0..6_000).find(|_| {
-        page.run.pass(100_000);
-        !page.run.playback.playing
+        page.player.advance(100_000);
+        !page.player.playback.is_playing
     });
-    page.state.refresh(&page.run);
+    page.state.refresh(&page.player);
     assert!(wall.is_some(), "it arrives");
-    assert!(page.watching().reached.done > before);
-    while page.watching().reached.ends.1 {
-        page.send(Message::Next);
+    assert!(page.active().progress.done > before);
+    while page.active().progress.ends.1 {
+        page.send(Message::NextStep);
     }
-    let all = page.watching().played().steps.len();
-    assert_eq!(page.watching().reached.done, all);
-    page.send(Message::Previous);
-    assert_eq!(page.watching().reached.done, all - 1);
-    page.go(0);
-    assert_eq!(page.run.session.steps(), 0);
+    let all = page.active().timeline().steps.len();
+    assert_eq!(page.active().progress.done, all);
+    page.send(Message::PreviousStep);
+    assert_eq!(page.active().progress.done, all - 1);
+    page.seek_statement(0);
+    assert_eq!(page.player.session.steps(), 0);
 }
 
 #[test]
 fn acting_by_hand_is_undone_by_returning_to_the_scenario() {
-    let mut page = Page::new();
-    page.watch("leader-crash");
-    page.go(3);
-    let there = page.watching().reached.done;
-    let main = page.run.session.current_branch();
-    page.crash();
-    assert!(page.watching().reached.is_own);
-    page.send(Message::Return);
-    assert_eq!(page.run.session.current_branch(), main);
-    assert!(page.watching().reached.done >= there);
+    let mut page = Fixture::new();
+    page.open_with_script("leader-crash");
+    page.seek_statement(3);
+    let before = page.active().progress.done;
+    let main = page.player.session.current_branch();
+    page.crash_member();
+    assert!(page.active().progress.is_own);
+    page.send(Message::ReturnToScript);
+    assert_eq!(page.player.session.current_branch(), main);
+    assert!(page.active().progress.done >= before);
     let other = Session::new(WorldOptions::with_members(5), 1).unwrap();
-    page.adopt(other, true);
-    assert_eq!(page.state.watched(&page.run), None, "it is no scenario");
+    page.load_session(other, true);
+    assert_eq!(page.state.save(&page.player), None, "it is no scenario");
 }
 
 #[test]
-fn a_page_that_is_loaded_again_knows_its_scenario() {
-    let mut page = Page::new();
-    page.watch("leader-crash");
-    page.go(3);
-    let again = page.reloaded();
-    assert_eq!(again.watching().scenario, page.watching().scenario);
-    assert_eq!(again.watching().reached, page.watching().reached);
-    assert!(!again.state.listing);
+fn reload_restores_the_scenario() {
+    let mut page = Fixture::new();
+    page.open_with_script("leader-crash");
+    page.seek_statement(3);
+    let reloaded = page.reloaded();
+    assert_eq!(reloaded.active().scenario, page.active().scenario);
+    assert_eq!(reloaded.active().progress, page.active().progress);
+    assert!(!reloaded.state.shows_list);
 }
 
 #[test]
-fn a_page_that_is_loaded_again_knows_the_way_back_to_its_scenario() {
-    let mut page = Page::new();
-    page.watch("leader-crash");
-    page.go(3);
-    let there = page.watching().reached.done;
-    page.crash();
-    page.send(Message::List);
-    let mut again = page.reloaded();
-    assert!(again.state.listing, "as it was left");
-    assert!(again.watching().reached.is_own);
-    again.send(Message::Return);
-    assert!(!again.watching().reached.is_own);
-    assert!(again.watching().reached.done >= there);
-    assert!(Page::new().reloaded().state.watching.is_none());
+fn reload_keeps_the_scenario_branch() {
+    let mut page = Fixture::new();
+    page.open_with_script("leader-crash");
+    page.seek_statement(3);
+    let before = page.active().progress.done;
+    page.crash_member();
+    page.send(Message::ShowList);
+    let mut reloaded = page.reloaded();
+    assert!(reloaded.state.shows_list, "as it was left");
+    assert!(reloaded.active().progress.is_own);
+    reloaded.send(Message::ReturnToScript);
+    assert!(!reloaded.active().progress.is_own);
+    assert!(reloaded.active().progress.done >= before);
+    assert!(Fixture::new().reloaded().state.active.is_none());
 }
 
 #[test]
-fn at_first_a_scenario_is_told_in_sentences() {
-    let mut page = Page::new();
-    page.watch("leader-crash");
-    let statements = page.watching().played().steps.len();
+fn steps_are_grouped_by_comment_by_default() {
+    let mut page = Fixture::new();
+    page.open_with_script("leader-crash");
+    let statements = page.active().timeline().steps.len();
     page.send(Message::ToggleScript);
-    let watching = page.watching();
-    assert!(watching.played().steps.len() < statements);
-    let lines: Vec<&str> = watching.scenario.script.lines().collect();
-    let sentences = watching
-        .played()
+    let active = page.active();
+    assert!(active.timeline().steps.len() < statements);
+    let lines: Vec<&str> = active.scenario.script.lines().collect();
+    let sentences = active
+        .timeline()
         .steps
         .into_iter()
         .map(|step| lines[step.line - 1]);
@@ -169,10 +178,10 @@ fn at_first_a_scenario_is_told_in_sentences() {
         "{:?}",
         sentences.collect::<Vec<_>>()
     );
-    page.send(Message::Next);
-    page.send(Message::Next);
+    page.send(Message::NextStep);
+    page.send(Message::NextStep);
     assert_eq!(
-        page.watching().reached.done,
+        page.active().progress.done,
         1,
         "whoever asks twice is there"
     );

@@ -4,8 +4,8 @@ mod page;
 
 use crate::chaos::Profile;
 use crate::raft::rules::Rule;
-use crate::ui::browser::Crew;
-use crate::ui::run::{Effect, Navigation, Run, Tool};
+use crate::ui::browser::WorkerPool;
+use crate::ui::player::{Effect, Navigation, Player, Tool};
 use crate::view::inspector::why::Topic;
 use crate::view::search::{
     MAX_RUNS, Search, SearchQuery, SearchShard, ShardReport, parse_condition,
@@ -15,33 +15,33 @@ use crate::words::tr;
 use yew::Html;
 
 /// How many members a cluster may have here. With more of them a run takes longer, and shows nothing else.
-const MEMBERS: usize = 7;
+const MAX_MEMBERS: usize = 7;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
-    Members(usize),
+    SetMembers(usize),
     /// Choose what may happen, by its index in [`Profile::ALL`].
-    Profile(usize),
+    SetProfile(usize),
     /// Switch off the rule at this index of [`Rule::ALL`], or none if there is no such rule.
-    Without(usize),
+    DisableRule(usize),
     /// Search for a run in which this condition holds.
-    Never(String),
+    SetCondition(String),
     /// Begin the search.
-    Begin,
+    Start,
     /// Read the progress of the workers, or try the next runs if there are none.
-    GoOn,
+    Advance,
     /// Stop the search.
     Stop,
     /// Watch the run that was found.
-    Watch,
+    OpenCounterexample,
 }
 
 /// What a person has chosen.
 struct Form {
     /// Its condition is that of the last search.
-    wanted: SearchQuery,
+    query: SearchQuery,
     /// The condition that must never hold; empty to check all properties.
-    never: String,
+    condition_text: String,
     /// The error in the condition.
     error: Option<String>,
 }
@@ -49,13 +49,13 @@ struct Form {
 impl Default for Form {
     fn default() -> Form {
         Form {
-            wanted: SearchQuery {
+            query: SearchQuery {
                 members: 3,
                 profile: Profile::Everything,
                 without: None,
                 condition: None,
             },
-            never: String::new(),
+            condition_text: String::new(),
             error: None,
         }
     }
@@ -66,54 +66,59 @@ pub struct State {
     form: Form,
     search: Option<Box<Search>>,
     /// The workers that search. Without workers, the page searches between two frames.
-    crew: Option<Crew>,
-    hunt: Option<Box<SearchShard>>,
+    workers: Option<WorkerPool>,
+    local_shard: Option<Box<SearchShard>>,
     /// How many seconds the search will still take at most.
-    left: Option<u64>,
+    seconds_left: Option<u64>,
 }
 
 impl Tool for State {
     type Message = Message;
 
-    fn update(&mut self, message: Message, run: &mut Run) {
+    fn update(&mut self, message: Message, player: &mut Player) {
         let form = &mut self.form;
         match message {
-            Message::Members(members) => form.wanted.members = members.clamp(1, MEMBERS),
-            Message::Profile(place) => {
-                form.wanted.profile = Profile::ALL[place.min(Profile::ALL.len() - 1)];
+            Message::SetMembers(members) => form.query.members = members.clamp(1, MAX_MEMBERS),
+            Message::SetProfile(index) => {
+                form.query.profile = Profile::ALL[index.min(Profile::ALL.len() - 1)];
             }
-            Message::Without(place) => form.wanted.without = Rule::ALL.get(place).copied(),
-            Message::Never(condition) => (form.never, form.error) = (condition, None),
-            Message::Begin => match parse_condition(&form.never) {
+            Message::DisableRule(index) => form.query.without = Rule::ALL.get(index).copied(),
+            Message::SetCondition(condition) => {
+                (form.condition_text, form.error) = (condition, None)
+            }
+            Message::Start => match parse_condition(&form.condition_text) {
                 Ok(condition) => {
-                    form.wanted.condition = condition;
-                    self.begin();
+                    form.query.condition = condition;
+                    self.start();
                 }
                 Err(error) => form.error = Some(error),
             },
-            Message::GoOn => self.go_on(),
+            Message::Advance => self.advance(),
             Message::Stop => {
                 if let Some(search) = &mut self.search {
                     search.stop();
                 }
             }
-            Message::Watch => self.watch(run),
+            Message::OpenCounterexample => self.open_counterexample(player),
         }
         if !self.has_more() {
-            (self.crew, self.hunt) = (None, None);
+            (self.workers, self.local_shard) = (None, None);
         }
     }
 
-    fn background(&self) -> Option<(Message, u32)> {
-        let pause_ms = self.crew.as_ref().map_or(0, |_| Crew::PAUSE_MS);
-        self.has_more().then_some((Message::GoOn, pause_ms))
+    fn background_work(&self) -> Option<(Message, u32)> {
+        let pause_ms = self
+            .workers
+            .as_ref()
+            .map_or(0, |_| WorkerPool::POLL_INTERVAL_MS);
+        self.has_more().then_some((Message::Advance, pause_ms))
     }
 
-    fn view(&self, _: &Run) -> Html {
+    fn view(&self, _: &Player) -> Html {
         page::view(self)
     }
 
-    fn is_begun(&self) -> bool {
+    fn has_content(&self) -> bool {
         self.search.is_some()
     }
 }
@@ -125,68 +130,68 @@ impl State {
     }
 
     /// Opens the run that was found. For a lost write, it also opens that write's *Why?*.
-    fn watch(&self, run: &mut Run) {
+    fn open_counterexample(&self, player: &mut Player) {
         let Some((search, session)) = self
             .search
             .as_ref()
-            .and_then(|it| Some((it, it.session()?)))
+            .and_then(|current| Some((current, current.session()?)))
         else {
             return;
         };
-        run.status = Some(tr!("search.watched").to_owned());
-        run.ask(Effect::Adopt(Box::new(session), false));
+        player.status = Some(tr!("search.watched").to_owned());
+        player.emit(Effect::ReplaceSession(Box::new(session), false));
         if let Some(write) = search.lost_write() {
-            run.status = Some(tr!("search.watched-lost").to_owned());
-            run.ask(Navigation::Why(Some(Topic::Operation(write))));
+            player.status = Some(tr!("search.watched-lost").to_owned());
+            player.emit(Navigation::Explain(Some(Topic::Operation(write))));
         }
     }
 
-    fn begin(&mut self) {
-        let wanted = self.form.wanted.clone();
-        let search = Search::new(wanted.clone(), Crew::size());
-        self.crew = Crew::new(
+    fn start(&mut self) {
+        let query = self.form.query.clone();
+        let search = Search::new(query.clone(), WorkerPool::default_size());
+        self.workers = WorkerPool::new(
             search
                 .shards()
-                .map(|hunt| worker_tasks::shard(&hunt))
+                .map(|shard| worker_tasks::shard(&shard))
                 .collect(),
         );
-        match self.crew {
-            Some(_) => (self.search, self.left) = (Some(Box::new(search)), None),
-            None => self.begin_here(wanted),
+        match self.workers {
+            Some(_) => (self.search, self.seconds_left) = (Some(Box::new(search)), None),
+            None => self.start_on_main_thread(query),
         }
     }
 
-    fn begin_here(&mut self, wanted: SearchQuery) {
-        let search = Search::new(wanted, 1);
-        (self.crew, self.left) = (None, None);
-        self.hunt = search.shards().next().map(Box::new);
+    fn start_on_main_thread(&mut self, query: SearchQuery) {
+        let search = Search::new(query, 1);
+        (self.workers, self.seconds_left) = (None, None);
+        self.local_shard = search.shards().next().map(Box::new);
         self.search = Some(Box::new(search));
     }
 
-    fn go_on(&mut self) {
+    fn advance(&mut self) {
         let Some(search) = &mut self.search else {
             return;
         };
-        if let Some(hunt) = &mut self.hunt {
-            search.apply_report(0, hunt.advance().clone());
+        if let Some(shard) = &mut self.local_shard {
+            search.apply_report(0, shard.advance().clone());
         }
-        let Some(crew) = &self.crew else {
+        let Some(workers) = &self.workers else {
             return;
         };
-        if crew.has_failed() {
-            let wanted = search.query().clone();
-            return self.begin_here(wanted);
+        if workers.has_failed() {
+            let query = search.query().clone();
+            return self.start_on_main_thread(query);
         }
-        for (thread, told) in crew.take() {
-            if let Some(report) = ShardReport::from_json(&told) {
+        for (thread, json) in workers.take_messages() {
+            if let Some(report) = ShardReport::from_json(&json) {
                 search.apply_report(thread, report);
             }
         }
         if let Some(finder) = search.shrinking_thread() {
-            crew.leave(finder);
+            workers.terminate_others(finder);
         }
         let tried = search.progress().tried.min(MAX_RUNS);
-        let left = crew.ms() / 1_000.0 * (MAX_RUNS - tried) as f64 / tried as f64;
-        self.left = (tried > 0).then_some(left as u64);
+        let left = workers.elapsed_ms() / 1_000.0 * (MAX_RUNS - tried) as f64 / tried as f64;
+        self.seconds_left = (tried > 0).then_some(left as u64);
     }
 }

@@ -1,11 +1,11 @@
 //! The page of the search.
 
-use super::{Form, MEMBERS, Message, State};
+use super::{Form, MAX_MEMBERS, Message, State};
 use crate::chaos::Profile;
 use crate::raft::rules::Rule;
 use crate::ui::browser::scroll_into_view;
-use crate::ui::elements::{button, chosen, click, error, typing};
-use crate::ui::run::ask;
+use crate::ui::components::{button, error_alert, on_click, on_input, selected_index};
+use crate::ui::player::dispatcher;
 use crate::view::names::seconds;
 use crate::view::rules;
 use crate::view::search::{
@@ -18,26 +18,26 @@ use yew::prelude::*;
 pub fn view(state: &State) -> Html {
     let search = state.search.as_ref();
     let progress = search.map(|search| search.progress()).unwrap_or_default();
-    let searches = state.has_more();
+    let is_searching = state.has_more();
     html! {
         <div class="sect search" data-testid="search">
             <p>{tr!("search.about")}</p>
-            {state.form.choices()}
-            {state.form.never()}
-            <Results has_begun={search.is_some()} {searches} has_found={progress.found.is_some()}>
+            {state.form.view_options()}
+            {state.form.view_condition()}
+            <Results has_started={search.is_some()} {is_searching} has_found={progress.found.is_some()}>
                 <div class="row">
-                    if searches {
+                    if is_searching {
                         {button("btn", tr!("what-if.stop"), Message::Stop)}
                         <progress max={MAX_RUNS.to_string()} value={progress.tried.to_string()}
                             aria-label={tr!("what-if.plays")} />
                     } else {
-                        {button("btn primary", tr!("search.begin"), Message::Begin)}
+                        {button("btn primary", tr!("search.begin"), Message::Start)}
                     }
                 </div>
-                if state.search.is_some() { <p class="small" data-testid="search-sum">{state.sum(&progress)}</p> }
+                if state.search.is_some() { <p class="small" data-testid="search-sum">{state.progress_text(&progress)}</p> }
                 <div role="status">
-                    if let Some(found) = &progress.found { {outcome(found)} }
-                    else if let Some(search) = search.filter(|_| !searches) { <p><b>{search.no_result_text()}</b></p> }
+                    if let Some(found) = &progress.found { {view_counterexample(found)} }
+                    else if let Some(search) = search.filter(|_| !is_searching) { <p><b>{search.no_result_text()}</b></p> }
                 </div>
             </Results>
         </div>
@@ -46,8 +46,8 @@ pub fn view(state: &State) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct ResultsProps {
-    has_begun: bool,
-    searches: bool,
+    has_started: bool,
+    is_searching: bool,
     has_found: bool,
     children: Html,
 }
@@ -59,9 +59,9 @@ fn Results(props: &ResultsProps) -> Html {
     let element = use_node_ref();
     let target = element.clone();
     use_effect_with(
-        (props.has_begun, props.searches, props.has_found),
-        move |(has_begun, ..)| {
-            if let Some(target) = target.cast().filter(|_| *has_begun) {
+        (props.has_started, props.is_searching, props.has_found),
+        move |(has_started, ..)| {
+            if let Some(target) = target.cast().filter(|_| *has_started) {
                 scroll_into_view(&target);
             }
         },
@@ -70,63 +70,63 @@ fn Results(props: &ResultsProps) -> Html {
 }
 
 impl Form {
-    fn choices(&self) -> Html {
+    fn view_options(&self) -> Html {
         let profiles = Profile::ALL.map(|profile| tr(profile_name(profile)));
-        let wanted = &self.wanted;
+        let query = &self.query;
         let profile = Profile::ALL
             .iter()
-            .position(|other| *other == wanted.profile);
+            .position(|other| *other == query.profile);
         let rules = Rule::ALL.map(rules::description).into_iter();
         let rules: Vec<&str> = rules.chain([tr!("search.all-rules")]).collect();
         let off = Rule::ALL
             .iter()
-            .position(|rule| Some(*rule) == wanted.without);
-        let sizes: Vec<String> = (1..=MEMBERS).map(|size| size.to_string()).collect();
+            .position(|rule| Some(*rule) == query.without);
+        let sizes: Vec<String> = (1..=MAX_MEMBERS).map(|size| size.to_string()).collect();
         let sizes: Vec<&str> = sizes.iter().map(String::as_str).collect();
         html! {
             <>
-                {choice("search-profile", key!("search.profile"), &profiles, profile.unwrap_or(0), Message::Profile)}
-                {choice("search-rule", key!("search.rule"), &rules, off.unwrap_or(Rule::ALL.len()), Message::Without)}
-                {choice("search-members", key!("planner.members"), &sizes, wanted.members - 1, |place| Message::Members(place + 1))}
+                {view_select("search-profile", key!("search.profile"), &profiles, profile.unwrap_or(0), Message::SetProfile)}
+                {view_select("search-rule", key!("search.rule"), &rules, off.unwrap_or(Rule::ALL.len()), Message::DisableRule)}
+                {view_select("search-members", key!("planner.members"), &sizes, query.members - 1, |index| Message::SetMembers(index + 1))}
             </>
         }
     }
 
     /// The condition that must never hold.
-    fn never(&self) -> Html {
-        let (never, why) = (&self.never, &self.error);
-        let often = PRESET_CONDITIONS.map(|(name, condition)| {
-            let message = Message::Never(condition.to_owned());
+    fn view_condition(&self) -> Html {
+        let (text, problem) = (&self.condition_text, &self.error);
+        let presets = PRESET_CONDITIONS.map(|(name, condition)| {
+            let message = Message::SetCondition(condition.to_owned());
             html! {
-                <button type="button" class="btn ghost" aria-pressed={(never == condition).to_string()}
-                    onclick={click(message)}>{tr(name)}</button>
+                <button type="button" class="btn ghost" aria-pressed={(text == condition).to_string()}
+                    onclick={on_click(message)}>{tr(name)}</button>
             }
         });
         html! {
             <div class="field">
                 <label for="search-never">{tr!("search.never")}</label>
-                <input id="search-never" type="text" autocomplete="off" spellcheck="false" value={never.clone()}
-                    placeholder={tr!("search.always")} aria-invalid={why.is_some().to_string()}
-                    aria-describedby="search-never-about search-error" oninput={typing(Message::Never)} />
-                <div class="often" role="group" aria-label={tr!("search.often")}>{for often}</div>
+                <input id="search-never" type="text" autocomplete="off" spellcheck="false" value={text.clone()}
+                    placeholder={tr!("search.always")} aria-invalid={problem.is_some().to_string()}
+                    aria-describedby="search-never-about search-error" oninput={on_input(Message::SetCondition)} />
+                <div class="often" role="group" aria-label={tr!("search.often")}>{for presets}</div>
                 <span class="small dim" id="search-never-about">{tr!("search.never-about")}</span>
-                {error("search-error", why.clone())}
+                {error_alert("search-error", problem.clone())}
             </div>
         }
     }
 }
 
 /// A list of choices, of which one is the present one.
-fn choice(
+fn view_select(
     id: &'static str,
     name: Key,
     choices: &[&str],
-    present: usize,
+    current: usize,
     message: fn(usize) -> Message,
 ) -> Html {
-    let onchange = ask().reform(move |event: Event| message(chosen(&event)));
-    let options = choices.iter().enumerate().map(|(place, name)| {
-        html! { <option selected={place == present}>{(*name).to_owned()}</option> }
+    let onchange = dispatcher().reform(move |event: Event| message(selected_index(&event)));
+    let options = choices.iter().enumerate().map(|(index, name)| {
+        html! { <option selected={index == current}>{(*name).to_owned()}</option> }
     });
     html! {
         <div class="field">
@@ -138,11 +138,11 @@ fn choice(
 
 impl State {
     /// How many runs there were, and how long the rest will take.
-    fn sum(&self, progress: &SearchProgress) -> String {
+    fn progress_text(&self, progress: &SearchProgress) -> String {
         let counts: [(&str, &dyn Display); 2] =
             [("n", &progress.tried), ("steps", &progress.steps)];
-        let searches = self.has_more() && progress.found.is_none();
-        let left = self.left.filter(|_| searches);
+        let is_searching = self.has_more() && progress.found.is_none();
+        let left = self.seconds_left.filter(|_| is_searching);
         let left = left.map(|left| match left {
             0..=90 => tr!("search.seconds-left", n = left),
             _ => tr!("search.minutes-left", n = left.div_ceil(60)),
@@ -152,16 +152,16 @@ impl State {
 }
 
 /// The run that was found.
-fn outcome(found: &CounterexampleView) -> Html {
-    let steps = found.steps.iter().map(|(time, words)| {
-        html! { <li><span class="mono faint">{seconds(*time)}</span>{" "}{words.clone()}</li> }
+fn view_counterexample(found: &CounterexampleView) -> Html {
+    let steps = found.steps.iter().map(|(time, text)| {
+        html! { <li><span class="mono faint">{seconds(*time)}</span>{" "}{text.clone()}</li> }
     });
     html! {
         <>
             <p class="error" data-testid="search-failure">{format!("✕ {}", found.failure)}</p>
             <p data-shortest={found.is_shortest.to_string()} data-testid="search-size">{found.size.clone()}</p>
             <ol class="plain small">{for steps}</ol>
-            {button("btn primary", tr!("search.watch"), Message::Watch)}
+            {button("btn primary", tr!("search.watch"), Message::OpenCounterexample)}
         </>
     }
 }

@@ -4,9 +4,11 @@
 use crate::cluster::Address;
 use crate::sim::{FlightId, SimTime};
 use crate::timeline::{BranchId, Position};
-use crate::ui::elements::chart::{Chart, ChartNames, ChartProps, Did, Gesture, Pane, REACH};
-use crate::ui::pace::Shared;
-use crate::ui::run::{Effect, Navigation, Priority, Run, Tool, ViewId, ask};
+use crate::ui::components::chart::{
+    Chart, ChartConfig, ChartProps, ChartViewport, Gesture, GestureResult, HIT_RADIUS_PX,
+};
+use crate::ui::player::{Effect, Navigation, Player, RefreshPriority, Tool, ViewId, dispatcher};
+use crate::ui::scheduler::Shared;
 use crate::view::commands::CommandTarget;
 use crate::view::inspector::why::Topic;
 use crate::view::sequence::{Diagram, DiagramOptions, Selectable, TimeWindow, sequence, svg};
@@ -16,21 +18,21 @@ use crate::words::{key, tr_with};
 use yew::prelude::*;
 
 /// The size of the picture that is saved as a file, in pixels.
-const PAPER: (f64, f64) = (1120.0, 520.0);
+const EXPORT_SIZE_PX: (f64, f64) = (1120.0, 520.0);
 
-const NAMES: &ChartNames = &ChartNames {
+const CHART_NAMES: &ChartConfig = &ChartConfig {
     class: "stage sequence",
-    test: "sequence",
-    prefix: "sq",
-    label: key!("sequence.plot"),
-    left_out: key!("sequence.left-out"),
-    can_be_saved: true,
+    test_id: "sequence",
+    id_prefix: "sq",
+    aria_label: key!("sequence.plot"),
+    omitted_text: key!("sequence.left-out"),
+    can_export: true,
 };
 
 /// Of what is no run there is no file: its owner saves it.
-const STILL: &ChartNames = &ChartNames {
-    can_be_saved: false,
-    ..*NAMES
+const INCIDENT_CHART_NAMES: &ChartConfig = &ChartConfig {
+    can_export: false,
+    ..*CHART_NAMES
 };
 
 /// What a person does with the chart.
@@ -38,175 +40,184 @@ pub type Message = Gesture;
 
 pub struct State {
     /// The picture; `None` until its size is known.
-    pub picture: Option<Shared<Diagram>>,
-    pub pane: Pane,
+    pub diagram: Option<Shared<Diagram>>,
+    pub pane: ChartViewport,
     /// What the picture was made from.
-    made_of: Option<(BranchId, u64, Names, DiagramOptions)>,
+    cache_key: Option<(BranchId, u64, Names, DiagramOptions)>,
     /// The playhead when the picture was made.
-    made_at: SimTime,
+    drawn_at: SimTime,
 }
 
 impl Default for State {
     fn default() -> State {
         State {
-            picture: None,
-            pane: Pane::new(TimeWindow::default(), 0),
-            made_of: None,
-            made_at: SimTime::ZERO,
+            diagram: None,
+            pane: ChartViewport::new(TimeWindow::default(), 0),
+            cache_key: None,
+            drawn_at: SimTime::ZERO,
         }
     }
 }
 
 impl Tool for State {
     type Message = Message;
-    const PRIORITY: Priority = Priority::Stage;
+    const PRIORITY: RefreshPriority = RefreshPriority::Stage;
 
-    fn update(&mut self, message: Message, run: &mut Run) {
+    fn update(&mut self, message: Message, player: &mut Player) {
         // The picture may have moved since it was made, so positions have to be updated first.
-        self.refresh(run);
+        self.refresh(player);
         let selected = match message {
-            Gesture::Save => return run.ask(save(self, run)),
-            Gesture::Fit => {
-                if let Some(view) = run.scene().first_view() {
-                    (self.pane.view, self.pane.follows) = (view, false);
+            Gesture::SaveSvg => return player.emit(save_svg_effect(self, player)),
+            Gesture::ZoomToFit => {
+                if let Some(view) = player.scene().first_view() {
+                    (self.pane.window, self.pane.follows_playhead) = (view, false);
                 }
                 None
             }
-            Gesture::Choose(forward) => {
-                let chosen = chosen(run).map(Selectable::Message);
-                let picture = self.picture.as_ref();
-                let next = picture.and_then(|picture| picture.next_target(chosen, forward));
-                next.and_then(|spot| target(spot.thing))
+            Gesture::MoveSelection(forward) => {
+                let current = selected_message(player).map(Selectable::Message);
+                let diagram = self.diagram.as_ref();
+                let next = diagram.and_then(|diagram| diagram.next_target(current, forward));
+                next.and_then(|hit| selection_target(hit.thing))
             }
             gesture => {
-                let scene = run.scene();
+                let scene = player.scene();
                 let (now, end) = (scene.position().time, scene.end().time);
                 match self
                     .pane
-                    .gesture(gesture, self.picture.as_deref(), now, end)
+                    .handle_gesture(gesture, self.diagram.as_deref(), now, end)
                 {
-                    Did::Clicked(at) => self.click(at, run),
-                    Did::Nothing | Did::Moved => None,
+                    GestureResult::Clicked(at) => self.handle_click(at, player),
+                    GestureResult::Unchanged | GestureResult::WindowChanged => None,
                 }
             }
         };
         if let Some(target) = selected {
-            run.ask(Navigation::Select(target, false));
+            player.emit(Navigation::Select(target, false));
         }
     }
 
-    fn refresh(&mut self, run: &Run) {
-        if !run.views.contains(&ViewId::Sequence) {
+    fn refresh(&mut self, player: &Player) {
+        if !player.open_views.contains(&ViewId::Sequence) {
             return;
         }
-        let (scene, Position { step, time: now }) = (run.scene(), run.scene().position());
-        self.pane.longest_us = scene.longest_view_us();
-        self.pane.follow(now);
-        let wanted = DiagramOptions {
-            view: self.pane.view,
+        let (scene, Position { step, time: now }) = (player.scene(), player.scene().position());
+        self.pane.max_span_us = scene.longest_view_us();
+        self.pane.follow_playhead(now);
+        let options = DiagramOptions {
+            view: self.pane.window,
             size: self.pane.size,
-            member: Some(run.member),
-            message: chosen(run),
-            entry: run.asked_entry(),
+            member: Some(player.selected_member),
+            message: selected_message(player),
+            entry: player.explained_entry(),
         };
-        let made_of = Some((run.session.current_branch(), step, scene.names(), wanted));
-        if self.pane.is_measured() && self.made_of != made_of {
-            self.made_of = made_of;
-            self.made_at = now;
-            self.picture = Some(Shared::new(match &run.incident {
-                Some(incident) => incident.messages(&wanted),
-                None => sequence(&run.session, &wanted),
+        let cache_key = Some((
+            player.session.current_branch(),
+            step,
+            scene.names(),
+            options,
+        ));
+        if self.pane.is_measured() && self.cache_key != cache_key {
+            self.cache_key = cache_key;
+            self.drawn_at = now;
+            self.diagram = Some(Shared::new(match &player.incident {
+                Some(incident) => incident.messages(&options),
+                None => sequence(&player.session, &options),
             }));
         }
     }
 
     fn reset(&mut self) {
         *self = State {
-            pane: self.pane.for_another_run(),
+            pane: self.pane.for_new_run(),
             ..State::default()
         };
     }
 
-    fn forget_words(&mut self) {
-        self.made_of = None;
+    fn language_changed(&mut self) {
+        self.cache_key = None;
     }
 }
 
 impl State {
     /// A click selects the message there; on the axis it goes to that moment.
-    fn click(&mut self, at: Point, run: &mut Run) -> Option<CommandTarget> {
+    fn handle_click(&mut self, at: Point, player: &mut Player) -> Option<CommandTarget> {
         let plot = self.pane.plot();
         if at.y < plot.vertical_extent().0 {
-            self.pane.follows = false;
-            run.go_to(plot.time_at(at.x));
+            self.pane.follows_playhead = false;
+            player.seek_time(plot.time_at(at.x));
             return None;
         }
-        let spot = self.picture.as_ref()?.hit_test(at, REACH)?;
-        if run.incident.is_some() {
+        let hit = self.diagram.as_ref()?.hit_test(at, HIT_RADIUS_PX)?;
+        if player.incident.is_some() {
             // Of these messages only their times are known.
-            self.pane.follows = false;
-            run.go_to(plot.time_at(spot.from.x));
+            self.pane.follows_playhead = false;
+            player.seek_time(plot.time_at(hit.from.x));
             return None;
         }
-        target(spot.thing)
+        selection_target(hit.thing)
     }
 }
 
 /// Saves the picture as a file.
-fn save(state: &State, run: &Run) -> Effect {
-    let file = format!("quorum-{}.svg", names::seconds(run.session.now()));
-    Effect::Save(file, paper(state, run))
+fn save_svg_effect(state: &State, player: &Player) -> Effect {
+    let file = format!("quorum-{}.svg", names::seconds(player.session.now()));
+    Effect::Download(file, export_svg(state, player))
 }
 
 /// What is in sight, as the text of an SVG file.
-pub fn paper(state: &State, run: &Run) -> String {
-    let (view, session) = (state.pane.view, &run.session);
-    let wanted = DiagramOptions {
+pub fn export_svg(state: &State, player: &Player) -> String {
+    let (view, session) = (state.pane.window, &player.session);
+    let options = DiagramOptions {
         view,
-        size: PAPER,
+        size: EXPORT_SIZE_PX,
         member: None,
-        message: chosen(run),
-        entry: run.asked_entry(),
+        message: selected_message(player),
+        entry: player.explained_entry(),
     };
-    let picture = sequence(session, &wanted);
-    let members = picture.lanes.iter();
+    let diagram = sequence(session, &options);
+    let members = diagram.lanes.iter();
     let members = members.filter(|lane| matches!(lane.of, Some(Address::Member(_))));
-    let fills: [(&str, &dyn std::fmt::Display); 4] = [
+    let args: [(&str, &dyn std::fmt::Display); 4] = [
         ("members", &members.count()),
         ("seed", &session.seed()),
         ("from", &view.start()),
         ("to", &view.to().min(session.now())),
     ];
-    let name = tr_with(key!("sequence.paper.run"), &fills);
-    svg(&picture, PAPER, &name)
+    let name = tr_with(key!("sequence.paper.run"), &args);
+    svg(&diagram, EXPORT_SIZE_PX, &name)
 }
 
 /// The message that is selected, or that the open question is about.
-fn chosen(run: &Run) -> Option<FlightId> {
-    match (run.selection.target, run.question) {
+fn selected_message(player: &Player) -> Option<FlightId> {
+    match (player.selection.target, player.why_topic) {
         (CommandTarget::Message(flight), _) | (_, Some(Topic::Message(flight))) => Some(flight),
         _ => None,
     }
 }
 
 /// What a click on something in the picture selects.
-fn target(thing: Selectable) -> Option<CommandTarget> {
+fn selection_target(thing: Selectable) -> Option<CommandTarget> {
     match thing {
         Selectable::Message(flight) => Some(CommandTarget::Message(flight)),
         Selectable::Operation(_) | Selectable::Deed(_) => None,
     }
 }
 
-pub fn view(state: &State, run: &Run) -> Html {
+pub fn view(state: &State, player: &Player) -> Html {
     let props = ChartProps {
-        names: if run.incident.is_some() { STILL } else { NAMES },
-        picture: state.picture.clone(),
+        config: if player.incident.is_some() {
+            INCIDENT_CHART_NAMES
+        } else {
+            CHART_NAMES
+        },
+        diagram: state.diagram.clone(),
         pane: state.pane.clone(),
-        drawn_at: state.made_at,
-        chosen: chosen(run).map(Selectable::Message),
-        can_fit: false,
-        send: ask(),
-        by_key: false,
+        rendered_at: state.drawn_at,
+        selected: selected_message(player).map(Selectable::Message),
+        can_zoom_to_fit: false,
+        on_gesture: dispatcher(),
+        focus_on_select: false,
     };
     html! { <Chart ..props /> }
 }

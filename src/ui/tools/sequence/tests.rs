@@ -4,184 +4,187 @@ use crate::raft::NodeId;
 use crate::timeline::Session;
 
 /// A run that is paused after its first second, and the view of it.
-struct Shown {
-    run: Run,
+struct Fixture {
+    player: Player,
     state: State,
 }
 
-fn shown() -> Shown {
+fn fixture() -> Fixture {
     let session = Session::new(WorldOptions::with_members(3), 1).unwrap();
-    let mut shown = Shown {
-        run: Run::new(session),
+    let mut app = Fixture {
+        player: Player::new(session),
         state: State::default(),
     };
-    shown.run.playback.playing = false;
-    shown.run.views = vec![ViewId::Sequence];
-    shown.run.session.advance(1_000_000);
-    shown.send(Gesture::Size(900.0, 400.0));
-    shown
+    app.player.playback.is_playing = false;
+    app.player.open_views = vec![ViewId::Sequence];
+    app.player.session.advance(1_000_000);
+    app.send(Gesture::Resize(900.0, 400.0));
+    app
 }
 
-impl Shown {
+impl Fixture {
     /// Sends a gesture, carries out its selections, and refreshes the view. Returns the other effects.
     fn send(&mut self, gesture: Gesture) -> Vec<Effect> {
-        self.state.update(gesture, &mut self.run);
-        let mut effects = std::mem::take(&mut self.run.effects);
+        self.state.update(gesture, &mut self.player);
+        let mut effects = std::mem::take(&mut self.player.effects);
         effects.retain(|effect| match effect {
-            Effect::Navigate(Navigation::Select(target, _)) => !self.run.select(*target),
+            Effect::Navigate(Navigation::Select(target, _)) => !self.player.select(*target),
             _ => true,
         });
-        self.run.refresh(0);
-        self.state.refresh(&self.run);
+        self.player.refresh(0);
+        self.state.refresh(&self.player);
         effects
     }
 
     fn view(&self) -> TimeWindow {
-        self.state.pane.view
+        self.state.pane.window
     }
 
-    fn chosen(&self) -> Option<FlightId> {
-        chosen(&self.run)
+    fn selected_message(&self) -> Option<FlightId> {
+        selected_message(&self.player)
     }
 }
 
-fn at(x: f64, y: f64) -> Point {
+fn point(x: f64, y: f64) -> Point {
     Point::new(x, y)
 }
 
 #[test]
-fn it_is_made_once_its_size_is_known_and_anew_only_when_something_happened() {
+fn diagram_is_built_once_measured_and_rebuilt_only_on_change() {
     let mut state = State::default();
-    let mut shown = shown();
-    state.refresh(&shown.run);
-    assert!(state.picture.is_none());
-    let before = shown.state.picture.clone();
-    shown.state.refresh(&shown.run);
-    assert!(before.is_some() && shown.state.picture == before);
-    shown.run.session.advance(100_000);
-    shown.state.refresh(&shown.run);
-    assert!(shown.state.picture != before);
+    let mut app = fixture();
+    state.refresh(&app.player);
+    assert!(state.diagram.is_none());
+    let before = app.state.diagram.clone();
+    app.state.refresh(&app.player);
+    assert!(before.is_some() && app.state.diagram == before);
+    app.player.session.advance(100_000);
+    app.state.refresh(&app.player);
+    assert!(app.state.diagram != before);
 }
 
 #[test]
-fn a_drag_moves_in_time_and_is_no_click() {
-    let mut shown = shown();
-    let (view, now) = (shown.view(), shown.run.session.position());
-    shown.send(Gesture::Down(1, at(300.0, 5.0)));
-    shown.send(Gesture::Move(1, at(302.0, 5.0)));
-    assert_eq!(shown.view(), view);
-    shown.send(Gesture::Move(1, at(500.0, 5.0)));
-    shown.send(Gesture::Up(1, at(500.0, 5.0)));
-    assert!(shown.view().from < view.from);
-    assert_eq!(shown.view().span_us, view.span_us);
-    assert_eq!(shown.run.session.position(), now);
-    shown.send(Gesture::Follow);
-    assert_eq!(shown.view(), view);
+fn drag_pans_without_clicking() {
+    let mut app = fixture();
+    let (view, now) = (app.view(), app.player.session.position());
+    app.send(Gesture::PointerDown(1, point(300.0, 5.0)));
+    app.send(Gesture::PointerMove(1, point(302.0, 5.0)));
+    assert_eq!(app.view(), view);
+    app.send(Gesture::PointerMove(1, point(500.0, 5.0)));
+    app.send(Gesture::PointerUp(1, point(500.0, 5.0)));
+    assert!(app.view().from < view.from);
+    assert_eq!(app.view().span_us, view.span_us);
+    assert_eq!(app.player.session.position(), now);
+    app.send(Gesture::FollowPlayhead);
+    assert_eq!(app.view(), view);
 }
 
 #[test]
-fn two_fingers_zoom() {
-    let mut shown = shown();
-    let span = shown.view().span_us;
-    shown.send(Gesture::Down(1, at(300.0, 100.0)));
-    shown.send(Gesture::Down(2, at(500.0, 100.0)));
-    shown.send(Gesture::Move(2, at(700.0, 100.0)));
-    assert_eq!(shown.view().span_us, span / 2);
-    shown.send(Gesture::Cancel(2));
-    shown.send(Gesture::Up(1, at(300.0, 100.0)));
-    assert_eq!(shown.view().span_us, span / 2);
+fn pinch_zooms() {
+    let mut app = fixture();
+    let span = app.view().span_us;
+    app.send(Gesture::PointerDown(1, point(300.0, 100.0)));
+    app.send(Gesture::PointerDown(2, point(500.0, 100.0)));
+    app.send(Gesture::PointerMove(2, point(700.0, 100.0)));
+    assert_eq!(app.view().span_us, span / 2);
+    app.send(Gesture::PointerCancel(2));
+    app.send(Gesture::PointerUp(1, point(300.0, 100.0)));
+    assert_eq!(app.view().span_us, span / 2);
 }
 
 #[test]
-fn the_wheel_zooms_around_the_playhead_while_it_is_followed() {
-    let mut shown = shown();
-    let span = shown.view().span_us;
-    shown.send(Gesture::Wheel(at(200.0, 100.0), 0.0, -1.0));
-    assert_eq!(shown.view().span_us, span * 8 / 10);
-    assert!(shown.state.pane.follows);
-    let plot = shown.state.pane.plot();
-    let share = plot.fraction_at(plot.x(shown.run.session.now()));
+fn wheel_zooms_around_followed_playhead() {
+    let mut app = fixture();
+    let span = app.view().span_us;
+    app.send(Gesture::Wheel(point(200.0, 100.0), 0.0, -1.0));
+    assert_eq!(app.view().span_us, span * 8 / 10);
+    assert!(app.state.pane.follows_playhead);
+    let plot = app.state.pane.plot();
+    let share = plot.fraction_at(plot.x(app.player.session.now()));
     assert!((share - 0.85).abs() < 0.01);
-    shown.send(Gesture::Wheel(at(200.0, 100.0), 40.0, 0.0));
-    assert!(!shown.state.pane.follows, "sideways it moves");
+    app.send(Gesture::Wheel(point(200.0, 100.0), 40.0, 0.0));
+    assert!(!app.state.pane.follows_playhead, "sideways it moves");
 }
 
 #[test]
-fn the_keys_zoom_around_the_playhead_that_is_in_sight() {
-    let mut shown = shown();
-    shown.send(Gesture::Pan(50));
-    assert!(!shown.state.pane.follows);
-    let now = shown.run.session.now();
-    let before = shown.state.pane.plot().x(now);
-    shown.send(Gesture::Zoom(500));
-    let after = shown.state.pane.plot().x(now);
+fn keyboard_zooms_around_visible_playhead() {
+    let mut app = fixture();
+    app.send(Gesture::Pan(50));
+    assert!(!app.state.pane.follows_playhead);
+    let now = app.player.session.now();
+    let before = app.state.pane.plot().x(now);
+    app.send(Gesture::Zoom(500));
+    let after = app.state.pane.plot().x(now);
     assert!((before - after).abs() < 1.0, "{before} {after}");
 }
 
 #[test]
-fn a_click_on_a_message_selects_it_and_keys_go_on_from_there() {
-    let mut shown = shown();
-    let line = shown.state.picture.as_ref().unwrap().spots[1].clone();
-    let place = line.from.towards(line.to, 0.5);
-    shown.send(Gesture::Down(1, place));
-    shown.send(Gesture::Up(1, place));
-    let chosen = shown.chosen().expect("a message is selected");
-    let spots = &shown.state.picture.as_ref().unwrap().spots;
+fn click_selects_message_and_keyboard_moves_selection() {
+    let mut app = fixture();
+    let line = app.state.diagram.as_ref().unwrap().spots[1].clone();
+    let middle = line.from.towards(line.to, 0.5);
+    app.send(Gesture::PointerDown(1, middle));
+    app.send(Gesture::PointerUp(1, middle));
+    let selected = app.selected_message().expect("a message is selected");
+    let spots = &app.state.diagram.as_ref().unwrap().spots;
     assert!(
         spots
             .iter()
-            .any(|spot| spot.thing == Selectable::Message(chosen))
+            .any(|spot| spot.thing == Selectable::Message(selected))
     );
-    shown.send(Gesture::Choose(true));
-    assert_ne!(shown.chosen(), Some(chosen));
-    shown.send(Gesture::Choose(false));
-    assert_eq!(shown.chosen(), Some(chosen));
+    app.send(Gesture::MoveSelection(true));
+    assert_ne!(app.selected_message(), Some(selected));
+    app.send(Gesture::MoveSelection(false));
+    assert_eq!(app.selected_message(), Some(selected));
 }
 
 #[test]
-fn a_message_that_is_asked_about_stands_out_unless_one_is_selected() {
-    let mut shown = shown();
-    let spots = shown.state.picture.as_ref().unwrap().spots.iter();
+fn queried_message_is_highlighted_unless_another_is_selected() {
+    let mut app = fixture();
+    let spots = app.state.diagram.as_ref().unwrap().spots.iter();
     let messages = spots.filter_map(|spot| match spot.thing {
         Selectable::Message(flight) => Some(flight),
         _ => None,
     });
     let messages: Vec<FlightId> = messages.take(2).collect();
-    shown.run.question = Some(Topic::Message(messages[0]));
-    shown.state.refresh(&shown.run);
-    assert_eq!(shown.chosen(), Some(messages[0]));
-    let shapes = &shown.state.picture.as_ref().unwrap().shapes;
+    app.player.why_topic = Some(Topic::Message(messages[0]));
+    app.state.refresh(&app.player);
+    assert_eq!(app.selected_message(), Some(messages[0]));
+    let shapes = &app.state.diagram.as_ref().unwrap().shapes;
     assert!(shapes.iter().any(|shape| shape.selected));
-    shown.run.select(CommandTarget::Message(messages[1]));
-    assert_eq!(shown.chosen(), Some(messages[1]));
+    app.player.select(CommandTarget::Message(messages[1]));
+    assert_eq!(app.selected_message(), Some(messages[1]));
 }
 
 #[test]
-fn a_click_on_the_axis_goes_to_that_moment() {
-    let mut shown = shown();
-    let plot = shown.state.pane.plot();
-    shown.send(Gesture::Down(1, at(300.0, 6.0)));
-    shown.send(Gesture::Up(1, at(300.0, 6.0)));
-    assert!(shown.run.session.now() <= plot.time_at(300.0));
-    assert!(shown.run.session.now() < shown.run.session.end().time);
-    assert!(!shown.state.pane.follows, "the picture stays where it is");
+fn click_on_axis_seeks() {
+    let mut app = fixture();
+    let plot = app.state.pane.plot();
+    app.send(Gesture::PointerDown(1, point(300.0, 6.0)));
+    app.send(Gesture::PointerUp(1, point(300.0, 6.0)));
+    assert!(app.player.session.now() <= plot.time_at(300.0));
+    assert!(app.player.session.now() < app.player.session.end().time);
+    assert!(
+        !app.state.pane.follows_playhead,
+        "the picture stays where it is"
+    );
 }
 
 #[test]
-fn the_selected_member_is_the_one_of_the_page() {
-    let mut shown = shown();
-    shown.run.select(CommandTarget::Member(NodeId(2)));
-    shown.state.refresh(&shown.run);
-    let lanes = &shown.state.picture.as_ref().unwrap().lanes;
+fn selected_members_lane_is_highlighted() {
+    let mut app = fixture();
+    app.player.select(CommandTarget::Member(NodeId(2)));
+    app.state.refresh(&app.player);
+    let lanes = &app.state.diagram.as_ref().unwrap().lanes;
     let selected: Vec<bool> = lanes.iter().map(|lane| lane.selected).collect();
     assert_eq!(selected, [false, true, false]);
 }
 
 #[test]
-fn it_is_saved_as_a_picture_named_after_its_moment() {
-    let mut shown = shown();
-    let effects = shown.send(Gesture::Save);
-    let [Effect::Save(name, text)] = &effects[..] else {
+fn save_exports_svg_named_after_playhead_time() {
+    let mut app = fixture();
+    let effects = app.send(Gesture::SaveSvg);
+    let [Effect::Download(name, text)] = &effects[..] else {
         panic!("one file is saved")
     };
     assert_eq!(name, "quorum-1.000.svg");
@@ -189,11 +192,11 @@ fn it_is_saved_as_a_picture_named_after_its_moment() {
 }
 
 #[test]
-fn another_run_begins_with_the_same_time_in_sight() {
-    let mut shown = shown();
-    shown.send(Gesture::Zoom(500));
-    let span_us = shown.view().span_us;
-    shown.state.reset();
-    assert!(shown.state.picture.is_none() && shown.state.pane.is_measured());
-    assert_eq!(shown.view().span_us, span_us);
+fn new_run_keeps_zoom_level() {
+    let mut app = fixture();
+    app.send(Gesture::Zoom(500));
+    let span_us = app.view().span_us;
+    app.state.reset();
+    assert!(app.state.diagram.is_none() && app.state.pane.is_measured());
+    assert_eq!(app.view().span_us, span_us);
 }

@@ -1,86 +1,88 @@
-use super::options::form;
-use super::places::{arrangements, placement};
-use super::{Message, State, Typed};
-use crate::ui::browser::fresh_seed;
-use crate::ui::elements::{button, click, define, error, field, segment};
-use crate::ui::pace::{Memo, memo};
-use crate::ui::run::{Navigation, Run, ViewId, ask};
+use super::options::view_options;
+use super::topology::{view_arrangement_select, view_placement};
+use super::{Message, NumberInput, State};
+use crate::ui::browser::random_seed;
+use crate::ui::components::{
+    button, error_alert, on_click, segment_button, term_button, validated_input,
+};
+use crate::ui::player::{Navigation, Player, ViewId, dispatcher};
+use crate::ui::scheduler::{Memo, memo};
 use crate::view::settings::Preset;
 use crate::view::topology::{Placement, PlacementError};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
-pub fn view(state: &State, run: &Run) -> Html {
-    memo(Panel {
+pub fn view(state: &State, player: &Player) -> Html {
+    memo(PanelProps {
         state: state.clone(),
-        stands: state.plan == Placement::from_session(&run.session)
-            && state.shop == run.shop.is_some(),
-        notice: run.notice_at(ViewId::Settings),
+        can_compare: state.placement == Placement::from_session(&player.session)
+            && state.has_kubernetes_demo == player.kubernetes.is_some(),
+        start_error: player.error_for(ViewId::Settings),
     })
 }
 
 #[derive(PartialEq)]
-struct Panel {
+struct PanelProps {
     state: State,
     /// Whether the members have the same regions and zones in the present run, and the same shop.
-    stands: bool,
+    can_compare: bool,
     /// Why the last attempt to start failed.
-    notice: Option<String>,
+    start_error: Option<String>,
 }
 
-impl Memo for Panel {
+impl Memo for PanelProps {
     fn view(&self) -> Html {
         let state = &self.state;
-        let onsubmit = ask().reform(|event: SubmitEvent| {
+        let onsubmit = dispatcher().reform(|event: SubmitEvent| {
             event.prevent_default();
             Message::Start
         });
-        let fresh = ask().reform(|_: MouseEvent| Message::FreshSeed(fresh_seed().ok()));
-        let (options, wrong) = state.options();
-        let trip = match state.distances(&options) {
-            Err(PlacementError::RoundTrip(pair, sentence)) => Some((pair, sentence)),
+        let fresh = dispatcher().reform(|_: MouseEvent| Message::SetRandomSeed(random_seed().ok()));
+        let (options, errors) = state.parse_options();
+        let rtt_error = match state.distances(&options) {
+            Err(PlacementError::RoundTrip(pair, text)) => Some((pair, text)),
             _ => None,
         };
         html! {
             <form class="panel new-cluster" {onsubmit} novalidate=true aria-label={tr!("top.new-cluster")}>
                 <div class="field">
                     <label for="members">{tr!("new.members")}</label>
-                    {number("members", &state.members, Message::Members)}
+                    {view_number_input("members", &state.members, Message::SetMembers)}
                 </div>
-                {error("members-error", state.members.error.clone())}
+                {error_alert("members-error", state.members.error.clone())}
                 <div class="field">
                     <span>
                         <label for="seed">{tr!("new.seed")}</label>{" "}
-                        {define(key!("word.seed"), "?")}
+                        {term_button(key!("word.seed"), "?")}
                     </span>
-                    {number("seed", &state.seed, Message::Seed)}
+                    {view_number_input("seed", &state.seed, Message::SetSeed)}
                     <button type="button" class="btn" onclick={fresh}>{tr!("new.fresh-seed")}</button>
                 </div>
-                {error("seed-error", state.seed.error.clone())}
+                {error_alert("seed-error", state.seed.error.clone())}
                 <div class="field">
                     <span id="preset">{tr!("set.preset")}</span>
-                    {self.presets()}
+                    {self.view_presets()}
                 </div>
                 <label class="switch">
-                    <input type="checkbox" checked={state.shop} onclick={click(Message::Shop)} />
+                    <input type="checkbox" checked={state.has_kubernetes_demo} onclick={on_click(Message::ToggleKubernetesDemo)} />
                     {tr!("set.shop")}
                 </label>
                 <label class="switch">
-                    <input type="checkbox" checked={state.kubeadm} onclick={click(Message::Kubeadm)} />
+                    <input type="checkbox" checked={state.uses_kubeadm} onclick={on_click(Message::ToggleKubeadm)} />
                     {tr!("set.kubeadm")}
                 </label>
-                if !state.kubeadm {
-                    {arrangements(state)}
-                    if let Some(plan) = &state.plan { {placement(plan, trip)} }
+                if !state.uses_kubeadm {
+                    {view_arrangement_select(state)}
+                    if let Some(plan) = &state.placement { {view_placement(plan, rtt_error)} }
                 }
-                {expect(&state.warnings(&options))}
-                {form(state, &wrong)}
-                {error("start-error", self.notice.clone())}
+                {view_warnings(&state.warnings(&options))}
+                {view_options(state, &errors)}
+                {error_alert("start-error", self.start_error.clone())}
                 <div class="row foot">
                     <button type="submit" class="btn primary">{tr!("new.start")}</button>
-                    if !state.kubeadm && self.stands {
+                    if !state.uses_kubeadm && self.can_compare {
                         <button type="button" class="btn" title={tr!("what-if.about")}
-                            onclick={click(Message::Compare)}>{tr!("what-if.compare")}</button>
+                            onclick={on_click(Message::Compare)}>{tr!("what-if.compare")}</button>
                     }
                     {button("btn", tr!("new.cancel"), Navigation::Close(ViewId::Settings))}
                     <span class="faint">{tr!("new.note")}</span>
@@ -90,30 +92,30 @@ impl Memo for Panel {
     }
 }
 
-impl Panel {
-    fn presets(&self) -> Html {
-        let each = Preset::ALL.map(|preset| {
+impl PanelProps {
+    fn view_presets(&self) -> Html {
+        let buttons = Preset::ALL.map(|preset| {
             let is_chosen = preset == self.state.preset;
-            segment(tr(preset.name()), is_chosen, Message::Preset(preset))
+            segment_button(tr(preset.name()), is_chosen, Message::SetPreset(preset))
         });
-        html! { <div class="segments" role="group" aria-labelledby="preset">{for each}</div> }
+        html! { <div class="segments" role="group" aria-labelledby="preset">{for buttons}</div> }
     }
 }
 
-fn number(id: &str, typed: &Typed, message: fn(String) -> Message) -> Html {
-    let (text, is_wrong) = (typed.text.clone(), typed.error.is_some());
-    field(id.to_owned(), "numeric", text, is_wrong, message)
+fn view_number_input(id: &str, input: &NumberInput, message: fn(String) -> Message) -> Html {
+    let (text, is_invalid) = (input.text.clone(), input.error.is_some());
+    validated_input(id.to_owned(), "numeric", text, is_invalid, message)
 }
 
 /// The warnings. A screen reader reads them when they change.
-fn expect(warnings: &[String]) -> Html {
-    let each = warnings.iter();
-    let each = each.map(|text| html! { <li>{text.clone()}</li> });
+fn view_warnings(warnings: &[String]) -> Html {
+    let items = warnings.iter();
+    let items = items.map(|text| html! { <li>{text.clone()}</li> });
     html! {
         <div class="warnings" role="status" data-testid="warnings">
             if !warnings.is_empty() {
                 <h2>{tr!("set.warnings")}</h2>
-                <ul class="plain">{for each}</ul>
+                <ul class="plain">{for items}</ul>
             }
         </div>
     }

@@ -2,45 +2,45 @@
 
 use super::{Message, State};
 use crate::timeline::ReplayProgress;
-use crate::ui::elements::{Dialog, button};
-use crate::ui::run::ask;
+use crate::ui::components::{Dialog, button};
+use crate::ui::player::dispatcher;
 use crate::words::tr;
 use yew::prelude::*;
 
 /// The dialogs that are needed now, usually none.
-pub fn dialogs(state: &State) -> Html {
-    let opening = state.progress().map(opening);
-    let trouble = state.trouble().map(|why| trouble(why, state));
+pub fn view_dialogs(state: &State) -> Html {
+    let opening = state.open_progress().map(view_progress_dialog);
+    let error = state.error().map(|text| view_error_dialog(text, state));
     // Both always have a place in the list of elements, so that Yew does not confuse them.
-    html! { <>{opening.unwrap_or_default()}{trouble.unwrap_or_default()}</> }
+    html! { <>{opening.unwrap_or_default()}{error.unwrap_or_default()}</> }
 }
 
 /// Shown while a long run is being opened.
-fn opening(ReplayProgress { done, total }: ReplayProgress) -> Html {
+fn view_progress_dialog(ReplayProgress { done, total }: ReplayProgress) -> Html {
     let title = tr!("recording.opening");
     let progress = tr!("recording.progress", done = done, total = total);
     html! {
-        <Dialog label={title} close={ask().reform(|()| Message::Cancel)}>
+        <Dialog label={title} on_close={dispatcher().reform(|()| Message::CancelOpening)}>
             <h2>{title}</h2>
             <progress max={total.max(1).to_string()} value={done.to_string()} aria-label={title}></progress>
             <p class="dim">{progress}</p>
-            {button("btn", tr!("new.cancel"), Message::Cancel)}
+            {button("btn", tr!("new.cancel"), Message::CancelOpening)}
         </Dialog>
     }
 }
 
 /// Says why something could not be opened.
-fn trouble(why: &str, state: &State) -> Html {
+fn view_error_dialog(text: &str, state: &State) -> Html {
     let title = tr!("recording.trouble");
     html! {
-        <Dialog label={title} news="trouble-text" close={ask().reform(|()| Message::Dismiss)}>
+        <Dialog label={title} alert_message_id="trouble-text" on_close={dispatcher().reform(|()| Message::DismissError)}>
             <h2>{title}</h2>
-            <p id="trouble-text">{why.to_owned()}</p>
+            <p id="trouble-text">{text.to_owned()}</p>
             <p class="dim">{tr!("recording.untouched")}</p>
             <div class="row">
-                {button("btn primary", tr!("stage.close"), Message::Dismiss)}
-                if state.has_unopened() {
-                    {button("btn", tr!("recording.save-kept"), Message::SaveUnopened)}
+                {button("btn primary", tr!("stage.close"), Message::DismissError)}
+                if state.has_failed_run() {
+                    {button("btn", tr!("recording.save-kept"), Message::SaveFailedRun)}
                 }
             </div>
         </Dialog>

@@ -13,54 +13,54 @@ use crate::timeline::{
     FILE_ENDING, MAX_TEXT, OpenError, Replay, ReplayProgress, Replayer, Saved, Session,
 };
 use crate::ui::browser::read_file;
-use crate::ui::run::{Chunk, Effect, Navigation, Run, Tool, ViewId, ask};
+use crate::ui::player::{Chunk, Effect, Navigation, Player, Tool, ViewId, dispatcher};
 use crate::view::Wording;
 use crate::view::embed::{EmbedContent, ShareableLesson};
 use crate::words::tr;
-pub use dialogs::dialogs;
-pub use panel::{button, panel};
+pub use dialogs::view_dialogs;
+pub use panel::{view_button, view_panel};
 use std::rc::Rc;
 use web_sys::File;
 
 /// How many steps are replayed at once when a run is opened. Most runs are shorter than this.
-const FIRST_SLICE: u64 = 3_000;
+const INITIAL_REPLAY_STEPS: u64 = 3_000;
 
 /// What a person can ask about sharing and opening.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
     /// Make a link and copy it.
-    Link,
+    CopyLink,
     /// Share the run as it is now (`true`), or the lesson.
-    Moment(bool),
+    SetShareRun(bool),
     /// Whether the browser has copied the link.
-    Copied(bool),
+    LinkCopied(bool),
     /// Save the run, or the lesson, as a file.
-    Save,
+    SaveFile,
     /// Open the run that a text holds.
-    Open(String),
+    OpenRun(String),
     /// The text of a file that was chosen, or dropped on the page; or why there is none.
-    File(Result<String, String>),
+    FileRead(Result<String, String>),
     /// Continue to open a run, for about this many steps.
-    GoOn(u64),
+    ContinueOpening(u64),
     /// Stop opening; the present run stays.
-    Cancel,
+    CancelOpening,
     /// Close the message that something could not be opened.
-    Dismiss,
+    DismissError,
     /// Save what could not be opened as a file.
-    SaveUnopened,
+    SaveFailedRun,
     /// Restore the run that was there before this one was opened.
-    Back,
+    RestorePrevious,
 }
 
 /// Where a run that is being opened comes from.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Origin {
+enum RunSource {
     /// A link or a file.
-    Given,
-    /// The last visit: [`State::last_visit`].
+    LinkOrFile,
+    /// The last visit: [`State::last_visit_run`].
     LastVisit,
-    /// [`State::before`].
-    Before,
+    /// [`State::previous_run`].
+    PreviousRun,
 }
 
 #[derive(Default)]
@@ -68,101 +68,101 @@ pub struct State {
     /// What the link leads to, or why there is none.
     link: Option<Result<EmbedContent, String>>,
     /// Whether the browser has copied the link, once that is known.
-    copied: Option<bool>,
+    link_copied: Option<bool>,
     /// The open lesson, if there is one.
     lesson: Option<ShareableLesson>,
     /// Whether the run is shared, although a lesson is open.
-    shares_moment: bool,
+    shares_run: bool,
     /// Why something could not be opened.
-    trouble: Option<String>,
+    error: Option<String>,
     /// The text that could not be opened, if the browser has stored it.
-    unopened: Option<Rc<str>>,
+    failed_run: Option<Rc<str>>,
     /// The run that was there before the present one was opened, as a text.
-    before: Option<Rc<str>>,
+    previous_run: Option<Rc<str>>,
     /// The run of the last visit, as a text, until it or another one is open. Meanwhile the page has a run in which nobody has
     /// done anything.
-    last_visit: Option<Rc<str>>,
+    last_visit_run: Option<Rc<str>>,
     /// Whether the run that comes is that of the last visit.
-    resumes: bool,
-    opening: Option<(Box<Replayer>, Origin)>,
+    is_resuming: bool,
+    pending_replay: Option<(Box<Replayer>, RunSource)>,
 }
 
 impl Tool for State {
     type Message = Message;
     const CHUNK: Chunk = Chunk::Core;
 
-    fn update(&mut self, message: Message, run: &mut Run) {
+    fn update(&mut self, message: Message, player: &mut Player) {
         match message {
-            Message::Link => self.make_link(run),
-            Message::Moment(moment) => {
-                self.shares_moment = moment;
-                self.make_link(run);
+            Message::CopyLink => self.make_link(player),
+            Message::SetShareRun(shares_run) => {
+                self.shares_run = shares_run;
+                self.make_link(player);
             }
-            Message::Copied(copied) => self.copied = Some(copied),
-            Message::Save => match self.lesson() {
+            Message::LinkCopied(copied) => self.link_copied = Some(copied),
+            Message::SaveFile => match self.shared_lesson() {
                 Some(lesson) => {
                     for (name, text) in lesson.files.iter().cloned() {
-                        run.ask(Effect::Save(name, text));
+                        player.emit(Effect::Download(name, text));
                     }
                 }
                 None => {
-                    let saved = run.session.save();
+                    let saved = player.session.save();
                     if let Err(error) = saved.check() {
-                        self.tell_trouble(error.wording());
+                        self.set_error(error.wording());
                     }
-                    run.ask(save("run", saved.to_file()));
+                    player.emit(save_effect("run", saved.to_file()));
                 }
             },
-            Message::Open(text) | Message::File(Ok(text)) => {
-                (self.trouble, self.unopened) = (None, None);
-                self.open(Saved::from_text(&text), Origin::Given, run);
+            Message::OpenRun(text) | Message::FileRead(Ok(text)) => {
+                (self.error, self.failed_run) = (None, None);
+                self.open_run(Saved::from_text(&text), RunSource::LinkOrFile, player);
             }
-            Message::File(Err(why)) => self.tell_trouble(why),
-            Message::GoOn(steps) => self.advance(steps, run),
-            Message::Cancel => {
-                self.opening = None;
-                run.status = Some(match self.last_visit.is_some() {
+            Message::FileRead(Err(error)) => self.set_error(error),
+            Message::ContinueOpening(steps) => self.continue_opening(steps, player),
+            Message::CancelOpening => {
+                self.pending_replay = None;
+                player.status = Some(match self.last_visit_run.is_some() {
                     true => tr!("recording.cancelled-kept").to_owned(),
                     false => tr!("recording.cancelled").to_owned(),
                 });
             }
-            Message::Dismiss => {
-                self.trouble = None;
-                if self.unopened.take().is_some() {
+            Message::DismissError => {
+                self.error = None;
+                if self.failed_run.take().is_some() {
                     // It need not be tried at each visit.
-                    self.settle();
+                    self.demote_last_visit_run();
                 }
             }
-            Message::SaveUnopened => {
-                if let Some(text) = &self.unopened {
-                    run.ask(save("kept", text.to_string()));
+            Message::SaveFailedRun => {
+                if let Some(text) = &self.failed_run {
+                    player.emit(save_effect("kept", text.to_string()));
                 }
             }
-            Message::Back => {
-                run.ask(Navigation::Close(ViewId::Share));
-                let (text, origin) = match &self.last_visit {
-                    Some(text) => (Some(text.clone()), Origin::LastVisit),
-                    None => (self.before.clone(), Origin::Before),
+            Message::RestorePrevious => {
+                player.emit(Navigation::Close(ViewId::Share));
+                let (text, source) = match &self.last_visit_run {
+                    Some(text) => (Some(text.clone()), RunSource::LastVisit),
+                    None => (self.previous_run.clone(), RunSource::PreviousRun),
                 };
                 if let Some(text) = text {
-                    self.open(Saved::from_text(&text), origin, run);
+                    self.open_run(Saved::from_text(&text), source, player);
                 }
             }
         }
     }
 
     /// Somebody works with the first run instead of that of the last visit.
-    fn refresh(&mut self, run: &Run) {
-        if !run.is_untouched() {
-            self.settle();
+    fn refresh(&mut self, player: &Player) {
+        if !player.is_untouched() {
+            self.demote_last_visit_run();
         }
     }
 
     fn reset(&mut self) {
         *self = State {
-            trouble: self.trouble.take(),
-            unopened: self.unopened.take(),
-            before: self.before.take(),
+            error: self.error.take(),
+            failed_run: self.failed_run.take(),
+            previous_run: self.previous_run.take(),
             ..State::default()
         };
     }
@@ -170,164 +170,188 @@ impl Tool for State {
 
 impl State {
     /// Whether there is a run to reopen.
-    fn has_way_back(&self) -> bool {
-        self.before.is_some() || self.last_visit.is_some()
+    fn can_restore_previous(&self) -> bool {
+        self.previous_run.is_some() || self.last_visit_run.is_some()
     }
 
     /// How far opening is; `None` if nothing is being opened. Otherwise the next frame has to send [`Message::GoOn`].
-    pub fn progress(&self) -> Option<ReplayProgress> {
-        let (replayer, _) = self.opening.as_ref()?;
+    pub fn open_progress(&self) -> Option<ReplayProgress> {
+        let (replayer, _) = self.pending_replay.as_ref()?;
         Some(replayer.progress())
     }
 
     /// Whether the text that could not be opened is one that the browser has stored.
-    pub fn has_unopened(&self) -> bool {
-        self.unopened.is_some()
+    pub fn has_failed_run(&self) -> bool {
+        self.failed_run.is_some()
     }
 
     /// Whether the run of the last visit is not open, and no other one has taken its place. Until then it must not be
     /// overwritten.
-    pub fn has_last_visit(&self) -> bool {
-        self.last_visit.is_some()
+    pub fn has_last_visit_run(&self) -> bool {
+        self.last_visit_run.is_some()
     }
 
     /// Keeps the run of the last visit while something else is shown. `text`: as the browser has stored it. `saved`: what could
     /// be read of it.
-    pub fn keep_last_visit(&mut self, text: String, saved: &Result<Saved, OpenError>) {
+    pub fn set_last_visit_run(&mut self, text: String, saved: &Result<Saved, OpenError>) {
         let text = saved.as_ref().map_or(text, Saved::to_base64url);
-        self.last_visit = Some(text.into());
+        self.last_visit_run = Some(text.into());
     }
 
     /// Opens the run that the browser has stored as this text.
-    pub fn restore(&mut self, text: String, saved: Result<Saved, OpenError>, run: &mut Run) {
-        self.keep_last_visit(text, &saved);
-        self.open(saved, Origin::LastVisit, run);
+    pub fn restore_last_visit(
+        &mut self,
+        text: String,
+        saved: Result<Saved, OpenError>,
+        player: &mut Player,
+    ) {
+        self.set_last_visit_run(text, &saved);
+        self.open_run(saved, RunSource::LastVisit, player);
     }
 
     /// The run that can be reopened, as a text for the browser to store.
-    pub fn before(&self) -> Option<&Rc<str>> {
-        self.before.as_ref()
+    pub fn previous_run(&self) -> Option<&Rc<str>> {
+        self.previous_run.as_ref()
     }
 
     /// Takes the run that could be reopened at the last visit.
-    pub fn keep_before(&mut self, text: String) {
-        self.before = Some(text.into());
+    pub fn set_previous_run(&mut self, text: String) {
+        self.previous_run = Some(text.into());
     }
 
     /// The run of the last visit becomes the one before the present one.
-    fn settle(&mut self) {
-        self.before = self.last_visit.take().or(self.before.take());
+    fn demote_last_visit_run(&mut self) {
+        self.previous_run = self.last_visit_run.take().or(self.previous_run.take());
     }
 
     /// Why something could not be opened, until somebody has read it.
-    pub fn trouble(&self) -> Option<&str> {
-        self.trouble.as_deref()
+    pub fn error(&self) -> Option<&str> {
+        self.error.as_deref()
     }
 
     /// Shows why something could not be opened.
-    pub fn tell_trouble(&mut self, why: String) {
-        self.trouble = Some(why);
+    pub fn set_error(&mut self, error: String) {
+        self.error = Some(error);
     }
 
-    /// Must be called when the panel opens. `lesson`: the open one. `explores`: whether its learner has left it to
+    /// Must be called when the panel opens. `lesson`: the open one. `is_exploring`: whether its learner has left it to
     /// explore.
-    pub fn present(&mut self, run: &Run, lesson: Option<ShareableLesson>, explores: bool) {
-        (self.lesson, self.shares_moment) = (lesson, explores);
-        self.make_link(run);
+    pub fn on_open(
+        &mut self,
+        player: &Player,
+        lesson: Option<ShareableLesson>,
+        is_exploring: bool,
+    ) {
+        (self.lesson, self.shares_run) = (lesson, is_exploring);
+        self.make_link(player);
     }
 
     /// Whether the run is shared, although a lesson is open.
-    pub fn shares_moment(&self) -> bool {
-        self.shares_moment
+    pub fn shares_run(&self) -> bool {
+        self.shares_run
     }
 
     /// The lesson, if that is what is shared.
-    fn lesson(&self) -> Option<&ShareableLesson> {
-        self.lesson.as_ref().filter(|_| !self.shares_moment)
+    fn shared_lesson(&self) -> Option<&ShareableLesson> {
+        self.lesson.as_ref().filter(|_| !self.shares_run)
     }
 
-    fn make_link(&mut self, run: &Run) {
-        self.copied = None;
-        self.link = Some(match self.lesson() {
+    fn make_link(&mut self, player: &Player) {
+        self.link_copied = None;
+        self.link = Some(match self.shared_lesson() {
             Some(lesson) => lesson.content_at_step(1),
-            None => run.link().map(EmbedContent::Run),
+            None => player.share_fragment().map(EmbedContent::Run),
         });
     }
 
     /// Keeps the run that is left, or that of the last visit, so that somebody can go back. `is_untouched`: whether nobody has
     /// done anything in the run that is left.
-    pub fn leave(&mut self, left: &Session, is_untouched: bool) {
-        self.settle();
-        let resumes = std::mem::take(&mut self.resumes);
-        if !resumes && (!is_untouched || self.before.is_none()) {
-            self.before = Some(left.save().to_base64url().into());
+    pub fn store_outgoing_run(&mut self, outgoing: &Session, is_untouched: bool) {
+        self.demote_last_visit_run();
+        let is_resuming = std::mem::take(&mut self.is_resuming);
+        if !is_resuming && (!is_untouched || self.previous_run.is_none()) {
+            self.previous_run = Some(outgoing.save().to_base64url().into());
         }
     }
 
     /// Begins to open a run, if it could be read.
-    fn open(&mut self, saved: Result<Saved, OpenError>, origin: Origin, run: &mut Run) {
+    fn open_run(
+        &mut self,
+        saved: Result<Saved, OpenError>,
+        source: RunSource,
+        player: &mut Player,
+    ) {
         let saved = saved.map_err(|error| error.wording());
         match saved.and_then(|saved| Replayer::new(saved).map_err(|error| error.wording())) {
             Ok(replayer) => {
-                self.opening = Some((Box::new(replayer), origin));
-                self.advance(FIRST_SLICE, run)
+                self.pending_replay = Some((Box::new(replayer), source));
+                self.continue_opening(INITIAL_REPLAY_STEPS, player)
             }
-            Err(error) => self.fail(error, origin, run),
+            Err(error) => self.fail_opening(error, source, player),
         }
     }
 
     /// Continues to open a run.
-    fn advance(&mut self, steps: u64, run: &mut Run) {
-        let Some((replayer, origin)) = self.opening.take() else {
+    fn continue_opening(&mut self, steps: u64, player: &mut Player) {
+        let Some((replayer, source)) = self.pending_replay.take() else {
             return;
         };
         match replayer.advance(steps) {
-            Ok(Replay::Running(replayer)) => self.opening = Some((replayer, origin)),
-            Ok(Replay::Done(session)) => self.finish(session, origin, run),
-            Err(error) => self.fail(error.wording(), origin, run),
+            Ok(Replay::Running(replayer)) => self.pending_replay = Some((replayer, source)),
+            Ok(Replay::Done(session)) => self.finish_opening(session, source, player),
+            Err(error) => self.fail_opening(error.wording(), source, player),
         }
     }
 
-    fn finish(&mut self, session: Box<Session>, origin: Origin, run: &mut Run) {
-        match origin {
-            Origin::Given => {}
-            Origin::LastVisit => {
-                (self.last_visit, self.resumes) = (None, true);
-                return run.ask(Effect::Resume(session));
+    fn finish_opening(&mut self, session: Box<Session>, source: RunSource, player: &mut Player) {
+        match source {
+            RunSource::LinkOrFile => {}
+            RunSource::LastVisit => {
+                (self.last_visit_run, self.is_resuming) = (None, true);
+                return player.emit(Effect::ResumeSession(session));
             }
             // The two change places.
-            Origin::Before => self.before = None,
+            RunSource::PreviousRun => self.previous_run = None,
         }
         let time = session.end().time;
-        run.status = Some(tr!("recording.opened", time = time));
-        run.ask(Effect::Adopt(session, false));
+        player.status = Some(tr!("recording.opened", time = time));
+        player.emit(Effect::ReplaceSession(session, false));
     }
 
-    fn fail(&mut self, error: String, origin: Origin, run: &mut Run) {
-        self.trouble = Some(match origin {
-            Origin::Given => error,
+    fn fail_opening(&mut self, error: String, source: RunSource, player: &mut Player) {
+        self.error = Some(match source {
+            RunSource::LinkOrFile => error,
             _ => tr!("recording.kept-error", error = error),
         });
-        self.unopened = match origin {
-            Origin::Given => None,
-            Origin::LastVisit => self.last_visit.clone(),
-            Origin::Before => self.before.clone(),
+        self.failed_run = match source {
+            RunSource::LinkOrFile => None,
+            RunSource::LastVisit => self.last_visit_run.clone(),
+            RunSource::PreviousRun => self.previous_run.clone(),
         };
         // A link could not be opened, so the run of the last visit goes on.
-        if let Some(text) = self.last_visit.clone().filter(|_| origin == Origin::Given) {
-            self.open(Saved::from_text(&text), Origin::LastVisit, run);
+        if let Some(text) = self
+            .last_visit_run
+            .clone()
+            .filter(|_| source == RunSource::LinkOrFile)
+        {
+            self.open_run(Saved::from_text(&text), RunSource::LastVisit, player);
         }
     }
 }
 
-fn save(name: &str, text: String) -> Effect {
-    Effect::Save(format!("{name}{FILE_ENDING}"), text)
+fn save_effect(name: &str, text: String) -> Effect {
+    Effect::Download(format!("{name}{FILE_ENDING}"), text)
 }
 
 /// Reads the first file that somebody has chosen, or dropped on the page.
-pub fn read(files: &[File]) {
+pub fn read_first_file(files: &[File]) {
     if let Some(file) = files.first() {
         let too_long = OpenError::TooLong.wording();
-        read_file(file, MAX_TEXT, &too_long, ask().reform(Message::File));
+        read_file(
+            file,
+            MAX_TEXT,
+            &too_long,
+            dispatcher().reform(Message::FileRead),
+        );
     }
 }

@@ -7,126 +7,130 @@ use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::timeline::MAX_TIME;
 
-struct Page {
+struct Harness {
     state: State,
-    run: Run,
+    player: Player,
     /// The file that is to be saved.
-    file: Option<(String, String)>,
+    saved_file: Option<(String, String)>,
     /// Whether the present run is that of the last visit, as it was left.
     resumed: bool,
 }
 
-impl Page {
-    fn new(members: usize) -> Page {
+impl Harness {
+    fn new(members: usize) -> Harness {
         let session = Session::new(WorldOptions::with_members(members), 7).unwrap();
-        Page {
+        Harness {
             state: State::default(),
-            run: Run::new(session),
-            file: None,
+            player: Player::new(session),
+            saved_file: None,
             resumed: false,
         }
     }
 
     /// A page whose run has an action and has gone on for some seconds.
-    fn with_crash() -> Page {
-        let mut page = Page::new(5);
-        page.run.session.advance(1_000_000);
+    fn with_crash() -> Harness {
+        let mut page = Harness::new(5);
+        page.player.session.advance(1_000_000);
         let member = NodeId(2);
-        assert!(page.run.try_action(Action::Crash { member }, ViewId::Stage));
-        page.run.session.advance(3_000_000);
+        assert!(
+            page.player
+                .try_action(Action::Crash { member }, ViewId::Stage)
+        );
+        page.player.session.advance(3_000_000);
         page
     }
 
     fn send(&mut self, message: Message) {
-        self.state.update(message, &mut self.run);
-        self.carry_out();
-        self.state.refresh(&self.run);
+        self.state.update(message, &mut self.player);
+        self.run_effects();
+        self.state.refresh(&self.player);
     }
 
-    fn carry_out(&mut self) {
-        for effect in std::mem::take(&mut self.run.effects) {
+    fn run_effects(&mut self) {
+        for effect in std::mem::take(&mut self.player.effects) {
             match effect {
-                Effect::Adopt(session, plays) => self.adopt(*session, plays),
-                Effect::Resume(session) => {
-                    self.adopt(*session, false);
+                Effect::ReplaceSession(session, plays) => self.replace_session(*session, plays),
+                Effect::ResumeSession(session) => {
+                    self.replace_session(*session, false);
                     self.resumed = true;
                 }
-                Effect::Save(name, text) => self.file = Some((name, text)),
+                Effect::Download(name, text) => self.saved_file = Some((name, text)),
                 _ => {}
             }
         }
     }
 
-    fn adopt(&mut self, session: Session, plays: bool) {
-        let is_untouched = self.run.is_untouched();
-        let left = self.run.adopt(session, plays);
-        self.state.leave(&left, is_untouched);
+    fn replace_session(&mut self, session: Session, plays: bool) {
+        let is_untouched = self.player.is_untouched();
+        let left = self.player.replace_session(session, plays);
+        self.state.store_outgoing_run(&left, is_untouched);
         self.state.reset();
     }
 
     /// Opens a text, and waits until that is done.
     fn open(&mut self, text: &str) {
-        self.send(Message::Open(text.to_owned()));
-        self.finish();
+        self.send(Message::OpenRun(text.to_owned()));
+        self.finish_opening();
     }
 
-    fn finish(&mut self) {
-        while self.state.progress().is_some() {
-            self.send(Message::GoOn(500));
+    fn finish_opening(&mut self) {
+        while self.state.open_progress().is_some() {
+            self.send(Message::ContinueOpening(500));
         }
     }
 
     /// Opens what the browser has stored.
     fn restore(&mut self, text: &str) {
         let saved = Saved::from_text(text);
-        self.state.restore(text.to_owned(), saved, &mut self.run);
-        self.carry_out();
-        self.finish();
+        self.state
+            .restore_last_visit(text.to_owned(), saved, &mut self.player);
+        self.run_effects();
+        self.finish_opening();
     }
 
     /// Keeps the run of another page as that of the last visit.
-    fn keep(&mut self, other: &Page) {
-        let code = other.run.session.save().to_base64url();
+    fn set_last_visit(&mut self, other: &Harness) {
+        let code = other.player.session.save().to_base64url();
         let saved = Saved::from_text(&code);
-        self.state.keep_last_visit(code, &saved);
+        self.state.set_last_visit_run(code, &saved);
     }
 
     fn link(&mut self) -> String {
-        self.state.present(&self.run, None, false);
+        self.state.on_open(&self.player, None, false);
         match self.state.link.clone().unwrap().unwrap() {
             EmbedContent::Run(link) => link,
             other => panic!("{other:?} is no run"),
         }
     }
 
-    fn members(&self) -> usize {
-        self.run.session.options().members
+    fn member_count(&self) -> usize {
+        self.player.session.options().members
     }
 
-    fn hash(&self) -> u64 {
-        self.run.session.trace_hash()
+    fn trace_hash(&self) -> u64 {
+        self.player.session.trace_hash()
     }
 }
 
 #[test]
 fn a_link_opens_the_same_run_paused() {
-    let mut page = Page::with_crash();
+    let mut page = Harness::with_crash();
     let link = page.link();
-    let mut other = Page::new(3);
+    let mut other = Harness::new(3);
     other.open(&link);
-    assert_eq!(other.hash(), page.hash());
-    assert!(!other.run.playback.playing);
-    assert!(other.run.status.is_some());
-    assert_eq!(other.run.number, 1, "it is kept as another run");
+    assert_eq!(other.trace_hash(), page.trace_hash());
+    assert!(!other.player.playback.is_playing);
+    assert!(other.player.status.is_some());
+    assert_eq!(other.player.generation, 1, "it is kept as another run");
 }
 
 #[test]
-fn a_link_says_whether_it_was_copied_until_there_is_another() {
-    let mut page = Page::with_crash();
-    let copied = |page: &Page| page.state.copied;
+fn new_link_resets_copied_status() {
+    let mut page = Harness::with_crash();
+    let copied = |page: &Harness| page.state.link_copied;
     page.link();
     assert_eq!(copied(&page), None);
-    page.send(Message::Copied(true));
+    page.send(Message::LinkCopied(true));
     assert_eq!(copied(&page), Some(true));
     page.link();
     assert_eq!(copied(&page), None);
@@ -134,22 +138,28 @@ fn a_link_says_whether_it_was_copied_until_there_is_another() {
 
 #[test]
 fn a_file_holds_all_branches() {
-    let mut page = Page::with_crash();
-    page.run.go_to(SimTime(2_000_000));
+    let mut page = Harness::with_crash();
+    page.player.seek_time(SimTime(2_000_000));
     let member = NodeId(3);
-    assert!(page.run.try_action(Action::Crash { member }, ViewId::Stage));
-    page.send(Message::Save);
-    let (name, text) = page.file.clone().unwrap();
+    assert!(
+        page.player
+            .try_action(Action::Crash { member }, ViewId::Stage)
+    );
+    page.send(Message::SaveFile);
+    let (name, text) = page.saved_file.clone().unwrap();
     assert_eq!(name, "run.quorum.txt");
-    let mut other = Page::new(3);
-    other.send(Message::File(Ok(text)));
-    other.finish();
-    assert_eq!(other.run.session.branches().count(), 2);
-    assert_eq!(other.run.session.position(), page.run.session.position());
+    let mut other = Harness::new(3);
+    other.send(Message::FileRead(Ok(text)));
+    other.finish_opening();
+    assert_eq!(other.player.session.branches().count(), 2);
+    assert_eq!(
+        other.player.session.position(),
+        page.player.session.position()
+    );
 }
 
 #[test]
-fn bad_input_leaves_the_run_alone_and_says_why() {
+fn bad_input_keeps_current_run_and_shows_error() {
     let texts = [
         "",
         "#r=",
@@ -159,160 +169,166 @@ fn bad_input_leaves_the_run_alone_and_says_why() {
         "{",
         "a picture",
     ];
-    let texts = texts.map(|text| Message::Open(text.to_owned()));
-    let file = Message::File(Err("it cannot be read".to_owned()));
+    let texts = texts.map(|text| Message::OpenRun(text.to_owned()));
+    let file = Message::FileRead(Err("it cannot be read".to_owned()));
     for message in texts.into_iter().chain([file]) {
-        let mut page = Page::with_crash();
-        let before = page.hash();
+        let mut page = Harness::with_crash();
+        let before = page.trace_hash();
         page.send(message.clone());
-        assert!(page.state.trouble.is_some(), "{message:?}");
-        assert_eq!(page.hash(), before, "{message:?}");
-        page.send(Message::Dismiss);
-        assert_eq!(page.state.trouble, None);
+        assert!(page.state.error.is_some(), "{message:?}");
+        assert_eq!(page.trace_hash(), before, "{message:?}");
+        page.send(Message::DismissError);
+        assert_eq!(page.state.error, None);
     }
 }
 
 #[test]
-fn a_run_that_cannot_have_been_ends_with_a_reason() {
-    let mut page = Page::with_crash();
-    let mut saved = page.run.session.save();
+fn run_with_invalid_action_fails_to_open() {
+    let mut page = Harness::with_crash();
+    let mut saved = page.player.session.save();
     let crash = &mut saved.branches[0].actions[0];
     let member = NodeId(2);
     assert_eq!(crash.action, Action::Crash { member });
     // A member that runs cannot be restarted.
     crash.action = Action::Restart { member };
-    let before = page.hash();
+    let before = page.trace_hash();
     page.open(&saved.to_file());
-    let trouble = page.state.trouble.clone().unwrap();
-    assert!(trouble.contains("invalid action"), "{trouble}");
-    assert_eq!(page.hash(), before);
+    let error = page.state.error.clone().unwrap();
+    assert!(error.contains("invalid action"), "{error}");
+    assert_eq!(page.trace_hash(), before);
 }
 
 #[test]
 fn opening_can_be_cancelled() {
-    let mut long = Page::new(5);
-    long.run.session.advance(30_000_000);
-    let mut page = Page::new(3);
-    page.send(Message::Open(long.run.session.save().to_base64url()));
-    let progress = page.state.progress().expect("it takes a while");
+    let mut long = Harness::new(5);
+    long.player.session.advance(30_000_000);
+    let mut page = Harness::new(3);
+    page.send(Message::OpenRun(long.player.session.save().to_base64url()));
+    let progress = page.state.open_progress().expect("it takes a while");
     assert!(progress.done > 0 && progress.done < progress.total);
-    page.send(Message::Cancel);
-    assert_eq!(page.state.progress(), None);
-    page.send(Message::GoOn(100));
-    assert_eq!(page.members(), 3);
+    page.send(Message::CancelOpening);
+    assert_eq!(page.state.open_progress(), None);
+    page.send(Message::ContinueOpening(100));
+    assert_eq!(page.member_count(), 3);
 }
 
 #[test]
-fn the_run_of_the_last_visit_can_be_had_although_opening_it_was_cancelled() {
-    let mut long = Page::new(5);
-    long.run.session.advance(30_000_000);
-    let mut page = Page::new(3);
-    let code = long.run.session.save().to_base64url();
+fn last_visit_run_is_restorable_after_cancel() {
+    let mut long = Harness::new(5);
+    long.player.session.advance(30_000_000);
+    let mut page = Harness::new(3);
+    let code = long.player.session.save().to_base64url();
     let saved = Saved::from_text(&code);
-    page.state.restore(code, saved, &mut page.run);
-    page.send(Message::Cancel);
-    assert_eq!(page.members(), 3);
-    page.send(Message::Back);
-    page.finish();
-    assert_eq!(page.hash(), long.hash());
+    page.state.restore_last_visit(code, saved, &mut page.player);
+    page.send(Message::CancelOpening);
+    assert_eq!(page.member_count(), 3);
+    page.send(Message::RestorePrevious);
+    page.finish_opening();
+    assert_eq!(page.trace_hash(), long.trace_hash());
 }
 
 #[test]
-fn a_long_link_that_is_cancelled_does_not_cost_the_run_of_the_last_visit() {
-    let mut long = Page::new(5);
-    long.run.session.advance(30_000_000);
-    let long = long.run.session.save();
-    let kept = Page::with_crash();
+fn cancelled_link_preserves_last_visit_run() {
+    let mut long = Harness::new(5);
+    long.player.session.advance(30_000_000);
+    let long = long.player.session.save();
+    let stored = Harness::with_crash();
     // The link is opened, or it is damaged and the run of the last visit opened instead.
     for (link, last_visit) in [
-        (long.to_base64url(), kept.run.session.save()),
+        (long.to_base64url(), stored.player.session.save()),
         ("#r=AAAA".to_owned(), long),
     ] {
-        let mut page = Page::new(3);
+        let mut page = Harness::new(3);
         page.state
-            .keep_last_visit(String::new(), &Ok(last_visit.clone()));
-        page.send(Message::Open(link));
-        page.send(Message::Cancel);
-        assert_eq!(page.members(), 3);
-        page.send(Message::Back);
-        page.finish();
-        assert_eq!(page.run.session.save().branches, last_visit.branches);
+            .set_last_visit_run(String::new(), &Ok(last_visit.clone()));
+        page.send(Message::OpenRun(link));
+        page.send(Message::CancelOpening);
+        assert_eq!(page.member_count(), 3);
+        page.send(Message::RestorePrevious);
+        page.finish_opening();
+        assert_eq!(page.player.session.save().branches, last_visit.branches);
     }
 }
 
 #[test]
-fn going_back_can_be_cancelled_and_tried_again() {
-    let mut long = Page::new(5);
-    long.run.session.advance(30_000_000);
+fn restoring_previous_run_can_be_cancelled_and_retried() {
+    let mut long = Harness::new(5);
+    long.player.session.advance(30_000_000);
     let member = NodeId(2);
-    assert!(long.run.try_action(Action::Crash { member }, ViewId::Stage));
-    let before = long.hash();
-    long.open(&Page::new(3).run.session.save().to_base64url());
+    assert!(
+        long.player
+            .try_action(Action::Crash { member }, ViewId::Stage)
+    );
+    let before = long.trace_hash();
+    long.open(&Harness::new(3).player.session.save().to_base64url());
     for _ in 0..2 {
-        long.send(Message::Back);
-        assert!(long.state.progress().is_some());
-        long.send(Message::Cancel);
+        long.send(Message::RestorePrevious);
+        assert!(long.state.open_progress().is_some());
+        long.send(Message::CancelOpening);
     }
-    assert_eq!(long.members(), 3);
-    long.send(Message::Back);
-    long.finish();
-    assert_eq!(long.hash(), before);
+    assert_eq!(long.member_count(), 3);
+    long.send(Message::RestorePrevious);
+    long.finish_opening();
+    assert_eq!(long.trace_hash(), before);
 }
 
 #[test]
-fn the_run_of_the_last_visit_waits_until_somebody_does_something_else() {
-    let kept = Page::with_crash();
-    let mut page = Page::new(3);
-    page.keep(&kept);
-    page.send(Message::Moment(true));
-    assert!(page.state.has_last_visit() && page.state.before().is_none());
+fn last_visit_run_becomes_previous_run_on_first_action() {
+    let stored = Harness::with_crash();
+    let mut page = Harness::new(3);
+    page.set_last_visit(&stored);
+    page.send(Message::SetShareRun(true));
+    assert!(page.state.has_last_visit_run() && page.state.previous_run().is_none());
     let member = NodeId(1);
-    assert!(page.run.try_action(Action::Crash { member }, ViewId::Stage));
-    page.send(Message::Moment(true));
-    assert!(!page.state.has_last_visit() && page.state.before().is_some());
-    page.send(Message::Back);
-    page.finish();
-    assert_eq!(page.hash(), kept.hash());
+    assert!(
+        page.player
+            .try_action(Action::Crash { member }, ViewId::Stage)
+    );
+    page.send(Message::SetShareRun(true));
+    assert!(!page.state.has_last_visit_run() && page.state.previous_run().is_some());
+    page.send(Message::RestorePrevious);
+    page.finish_opening();
+    assert_eq!(page.trace_hash(), stored.trace_hash());
 }
 
 #[test]
-fn the_run_before_can_be_had_back() {
-    let mut page = Page::with_crash();
-    let before = page.hash();
-    page.open(&Page::new(3).run.session.save().to_base64url());
-    assert_eq!(page.members(), 3);
-    page.send(Message::Back);
-    page.finish();
-    assert_eq!(page.hash(), before);
+fn previous_run_can_be_restored() {
+    let mut page = Harness::with_crash();
+    let before = page.trace_hash();
+    page.open(&Harness::new(3).player.session.save().to_base64url());
+    assert_eq!(page.member_count(), 3);
+    page.send(Message::RestorePrevious);
+    page.finish_opening();
+    assert_eq!(page.trace_hash(), before);
 }
 
 #[test]
-fn what_the_browser_has_kept_goes_on_and_nothing_is_before_it() {
-    let kept = Page::with_crash();
-    let mut page = Page::new(3);
-    page.restore(&kept.run.session.save().to_base64url());
+fn stored_run_resumes_without_previous_run() {
+    let stored = Harness::with_crash();
+    let mut page = Harness::new(3);
+    page.restore(&stored.player.session.save().to_base64url());
     assert!(page.resumed);
-    assert_eq!(page.hash(), kept.hash());
-    assert!(page.state.before.is_none());
-    assert_eq!(page.run.status, None);
+    assert_eq!(page.trace_hash(), stored.trace_hash());
+    assert!(page.state.previous_run.is_none());
+    assert_eq!(page.player.status, None);
 }
 
 #[test]
-fn what_was_kept_and_cannot_be_opened_can_be_saved() {
-    let mut page = Page::new(3);
+fn corrupt_stored_run_can_be_saved_as_file() {
+    let mut page = Harness::new(3);
     page.restore("damaged");
-    assert!(page.state.trouble.is_some() && page.state.has_unopened());
-    page.send(Message::SaveUnopened);
-    let file = page.file.clone().unwrap();
+    assert!(page.state.error.is_some() && page.state.has_failed_run());
+    page.send(Message::SaveFailedRun);
+    let file = page.saved_file.clone().unwrap();
     assert_eq!(file, ("kept.quorum.txt".to_owned(), "damaged".to_owned()));
-    page.send(Message::Dismiss);
-    assert!(!page.state.has_unopened());
+    page.send(Message::DismissError);
+    assert!(!page.state.has_failed_run());
 }
 
 #[test]
-fn a_run_that_is_too_long_for_a_link_says_so() {
-    let mut page = Page::new(1);
-    page.run.session.advance(1_000_000);
+fn run_too_large_for_link_suggests_file() {
+    let mut page = Harness::new(1);
+    page.player.session.advance(1_000_000);
     // A value that no compression makes short.
     let mut number: u64 = 7;
     let digits = (0..5_000).map(|_| {
@@ -327,45 +343,48 @@ fn a_run_that_is_too_long_for_a_link_says_so() {
         member: NodeId(1),
         request,
     };
-    assert!(page.run.try_action(action, ViewId::Write));
-    page.state.present(&page.run, None, false);
+    assert!(page.player.try_action(action, ViewId::Write));
+    page.state.on_open(&page.player, None, false);
     let link = page.state.link.clone().unwrap();
     assert!(link.unwrap_err().contains("file"));
 }
 
 #[test]
-fn a_run_that_nobody_could_open_says_so_before_it_is_given_away() {
-    let mut page = Page::new(1);
+fn run_over_time_limit_shows_error_when_shared() {
+    let mut page = Harness::new(1);
     // After this, nothing happens for a hundred days.
     let member = NodeId(1);
-    assert!(page.run.try_action(Action::Crash { member }, ViewId::Stage));
-    page.run.session.advance(MAX_TIME.0 + 1);
-    page.state.present(&page.run, None, false);
+    assert!(
+        page.player
+            .try_action(Action::Crash { member }, ViewId::Stage)
+    );
+    page.player.session.advance(MAX_TIME.0 + 1);
+    page.state.on_open(&page.player, None, false);
     let link = page.state.link.clone().unwrap();
     assert!(link.unwrap_err().contains("too long"));
-    page.send(Message::Save);
-    assert!(page.state.trouble.is_some() && page.file.is_some());
+    page.send(Message::SaveFile);
+    assert!(page.state.error.is_some() && page.saved_file.is_some());
 }
 
 #[test]
-fn a_damaged_link_does_not_cost_the_run_of_the_last_visit() {
-    let kept = Page::with_crash();
-    let mut page = Page::new(3);
-    page.keep(&kept);
+fn corrupt_link_falls_back_to_last_visit_run() {
+    let stored = Harness::with_crash();
+    let mut page = Harness::new(3);
+    page.set_last_visit(&stored);
     page.open("#r=AAAA");
-    assert_eq!(page.hash(), kept.hash());
-    assert!(page.state.trouble.is_some(), "and it says why");
+    assert_eq!(page.trace_hash(), stored.trace_hash());
+    assert!(page.state.error.is_some(), "and it says why");
 }
 
 #[test]
-fn a_link_leaves_the_run_of_the_last_visit_to_go_back_to() {
-    let kept = Page::with_crash();
-    let link = Page::new(4).link();
-    let mut page = Page::new(3);
-    page.keep(&kept);
+fn last_visit_run_is_restorable_after_opening_link() {
+    let stored = Harness::with_crash();
+    let link = Harness::new(4).link();
+    let mut page = Harness::new(3);
+    page.set_last_visit(&stored);
     page.open(&link);
-    assert_eq!(page.members(), 4);
-    page.send(Message::Back);
-    page.finish();
-    assert_eq!(page.hash(), kept.hash());
+    assert_eq!(page.member_count(), 4);
+    page.send(Message::RestorePrevious);
+    page.finish_opening();
+    assert_eq!(page.trace_hash(), stored.trace_hash());
 }

@@ -1,10 +1,10 @@
 //! A client: a small card outside the ring, wired to the member that it talks to.
 
-use super::places::{CLIENT_CARD, Places};
+use super::positions::{CLIENT_CARD_SIZE, Positions};
 use crate::cluster::Address;
-use crate::ui::elements::click;
-use crate::ui::pace::{Memo, Moving, Shared, mover};
-use crate::ui::run::{Navigation, ask};
+use crate::ui::components::on_click;
+use crate::ui::player::{Navigation, dispatcher};
+use crate::ui::scheduler::{Memo, MotionKind, Shared, view_animated};
 use crate::view::commands::CommandTarget;
 use crate::view::stage::geometry::{format_coord, translate};
 use crate::view::{ClientView, Names, OperationView, OutcomeView, names};
@@ -12,18 +12,18 @@ use crate::words::tr;
 use yew::prelude::*;
 
 #[derive(PartialEq)]
-pub struct ClientCard {
+pub struct ClientProps {
     pub client: Shared<ClientView>,
     pub names: Shared<Names>,
-    pub places: Shared<Places>,
+    pub positions: Shared<Positions>,
 }
 
-impl Memo for ClientCard {
+impl Memo for ClientProps {
     fn view(&self) -> Html {
-        let (client, (width, height)) = (&self.client, CLIENT_CARD);
-        let own = self.places.actor(Address::Client(client.id));
-        let other = self.places.actor(Address::Member(client.member));
-        let Some(((at, _), (member, rim))) = own.zip(other) else {
+        let (client, (width, height)) = (&self.client, CLIENT_CARD_SIZE);
+        let from = self.positions.circle_of(Address::Client(client.id));
+        let to = self.positions.circle_of(Address::Member(client.member));
+        let Some(((at, _), (member, rim))) = from.zip(to) else {
             return Html::default();
         };
         let end = member.towards(at, rim / member.distance(at).max(1.0));
@@ -31,7 +31,7 @@ impl Memo for ClientCard {
         let onkeydown = move |event: KeyboardEvent| {
             if event.key() == "Enter" {
                 event.prevent_default();
-                ask().emit(Navigation::Select(target, true));
+                dispatcher().emit(Navigation::Select(target, true));
             }
         };
         html! {
@@ -39,13 +39,13 @@ impl Memo for ClientCard {
                 <line class={classes!("client-wire", (client.pending > 0).then_some("active"))} x1={format_coord(at.x)} y1={format_coord(at.y)} x2={format_coord(end.x)}
                     y2={format_coord(end.y)} />
                 <g transform={translate(at)} role="button" tabindex="0" {onkeydown}
-                    onclick={click(Navigation::Select(target, false))} aria-label={name(client, &self.names)}>
+                    onclick={on_click(Navigation::Select(target, false))} aria-label={aria_label(client, &self.names)}>
                     <rect x={format_coord(-width / 2.0)} y={format_coord(-height / 2.0)} width={format_coord(width)}
                         height={format_coord(height)} rx="6" />
                 </g>
                 <g class="card-text" aria-hidden="true" transform={translate(at)}>
                     <text class="name" y="-4">{client.name.clone()}</text>
-                    {activity(client)}
+                    {render_activity(client)}
                 </g>
             </g>
         }
@@ -53,19 +53,19 @@ impl Memo for ClientCard {
 }
 
 /// What an operation does, in a word.
-fn verb(operation: &OperationView) -> &str {
+fn command_verb(operation: &OperationView) -> &str {
     operation.command.split(' ').next().unwrap_or_default()
 }
 
 /// The accessible name: which member the client talks to, what it waits for, and the last answer.
-fn name(client: &ClientView, names: &Names) -> String {
+fn aria_label(client: &ClientView, names: &Names) -> String {
     let last = client.last.as_ref().map_or_else(String::new, |last| {
-        let answer = match &last.outcome {
+        let response = match &last.outcome {
             OutcomeView::Done(lines) => lines.join(" "),
             OutcomeView::Failed(text) | OutcomeView::Unknown(text) => text.clone(),
             OutcomeView::Pending => String::new(),
         };
-        format!("{}: {answer}", last.command)
+        format!("{}: {response}", last.command)
     });
     tr!(
         "client.label",
@@ -77,7 +77,7 @@ fn name(client: &ClientView, names: &Names) -> String {
 }
 
 /// Renders the operation that the client waits for, or else its workload, or else its last response.
-fn activity(client: &ClientView) -> Html {
+fn render_activity(client: &ClientView) -> Html {
     let operation = client.operation.as_ref();
     match operation.filter(|operation| operation.outcome == OutcomeView::Pending) {
         Some(operation) if !client.paused => {
@@ -85,29 +85,29 @@ fn activity(client: &ClientView) -> Html {
                 0 | 1 => String::new(),
                 all => format!("+{} ", all - 1),
             };
-            let waiting = format!("{} … {more}", verb(operation));
-            let waiting = Moving::Waiting(waiting, operation.called);
+            let waiting = format!("{} … {more}", command_verb(operation));
+            let waiting = MotionKind::ElapsedText(waiting, operation.called);
             html! {
                 <text class="operation" y="11">
                     if client.pending > 1 {
                         <title>{tr!("client.unanswered", n = client.pending)}</title>
                     }
-                    {mover("tspan", "", waiting, Html::default())}
+                    {view_animated("tspan", "", waiting, Html::default())}
                 </text>
             }
         }
         _ => {
-            let doing = match client.load {
+            let text = match client.load {
                 _ if client.paused => tr!("client.paused").to_owned(),
                 Some(rate) => tr!("client.rate", rate = rate),
-                None => return last_response(client),
+                None => return render_last_response(client),
             };
-            html! { <text class="operation" y="11">{doing}</text> }
+            html! { <text class="operation" y="11">{text}</text> }
         }
     }
 }
 
-fn last_response(client: &ClientView) -> Html {
+fn render_last_response(client: &ClientView) -> Html {
     let Some(last) = &client.last else {
         return html! { <text class="operation" y="11">{tr!("client.idle")}</text> };
     };
@@ -118,7 +118,7 @@ fn last_response(client: &ClientView) -> Html {
     };
     html! {
         <text class={classes!("operation", names::outcome_class(&last.outcome))} y="11">
-            {format!("{} {sign}", verb(last))}
+            {format!("{} {sign}", command_verb(last))}
         </text>
     }
 }

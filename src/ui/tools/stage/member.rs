@@ -1,11 +1,11 @@
 //! A member: its role as a shape, its term as a hue, its election timer as an arc.
 
-use super::machine;
-use super::places::Places;
-use super::value::{ValueMark, power_button};
-use crate::ui::elements::{click, crown, role_name, term_style, timer};
-use crate::ui::pace::{Memo, Shared};
-use crate::ui::run::{Control, Navigation, Request, ask};
+use super::fault_badges;
+use super::member_value::{KeyValueProps, render_power_icon};
+use super::positions::Positions;
+use crate::ui::components::{election_timer_arc, leader_crown, on_click, role_name, term_style};
+use crate::ui::player::{Dispatch, Navigation, PlayerMessage, dispatcher};
+use crate::ui::scheduler::{Memo, Shared};
 use crate::view::commands::{Command, CommandTarget};
 use crate::view::replication::{truncate, truncate_key};
 use crate::view::stage::aria_labels::member_label;
@@ -15,91 +15,97 @@ use crate::words::tr;
 use yew::prelude::*;
 
 /// The smallest radius of a circle with two lines of text, in pixels.
-const TWO_LINES: f64 = 18.0;
+const MIN_TWO_LINE_RADIUS_PX: f64 = 18.0;
 
 #[derive(PartialEq)]
-pub struct MemberMark {
+pub struct MemberProps {
     pub member: Shared<MemberView>,
     /// The number that its circle shows while there is no value to show.
-    pub sign: String,
-    pub places: Shared<Places>,
+    pub short_name: String,
+    pub positions: Shared<Positions>,
     /// Whether the inspector shows it.
-    pub selected: bool,
+    pub is_selected: bool,
     /// Whether the text of a lesson refers to the member.
-    pub highlighted: bool,
+    pub is_highlighted: bool,
     /// Whether the learner has decided as this member.
-    pub is_you: bool,
+    pub is_student: bool,
     /// Its side of the cut.
-    pub side: Option<char>,
+    pub side_letter: Option<char>,
     /// Whether its side has a quorum; `None` unless the sides are tinted.
     pub side_has_quorum: Option<bool>,
     /// Its copy of the key; `None` for a member of a real cluster.
-    pub value: Option<ValueMark>,
-    pub hides_verdicts: bool,
+    pub value: Option<KeyValueProps>,
+    pub hides_spoilers: bool,
     /// Whether heartbeats reset its timer too often to watch.
-    pub has_steady_timer: bool,
+    pub has_fast_heartbeats: bool,
 }
 
-impl Memo for MemberMark {
+impl Memo for MemberProps {
     fn view(&self) -> Html {
-        let (member, layout) = (&self.member, &self.places.layout);
-        let Some(place) = layout.member(member.id) else {
+        let (member, layout) = (&self.member, &self.positions.layout);
+        let Some(pos) = layout.member(member.id) else {
             return Html::default();
         };
         let (radius, arc) = (layout.radius, layout.timer_radius());
         let (scale, decoration) = (layout.scale(), layout.metrics().decoration_scale);
-        let is_playground = self.places.is_playground;
+        let is_playground = self.positions.is_playground;
         let (onclick, onkeydown) = match is_playground {
-            true => handlers(Control::Switch(Command::Crash, member.id), false),
-            false => handlers(
+            true => {
+                click_and_key_handlers(PlayerMessage::ToggleFault(Command::Crash, member.id), false)
+            }
+            false => click_and_key_handlers(
                 Navigation::Select(CommandTarget::Member(member.id), false),
-                self.selected,
+                self.is_selected,
             ),
         };
-        let (at, role, hue) = (translate(place.at), role_name(member.role), hue(member));
-        let (paused, spoken) = (
+        let (at, role, hue) = (
+            translate(pos.at),
+            role_name(member.role),
+            color_style(member),
+        );
+        let (paused, highlighted) = (
             member.machine.paused.to_string(),
-            self.highlighted.to_string(),
+            self.is_highlighted.to_string(),
         );
         // The texts are outside the button, whose accessible name has them in words and in another order.
         html! {
             <>
                 <g class="member" role="button" tabindex="0" transform={at.clone()} style={hue}
                     data-member={member.id.to_string()} data-role={role} data-term={member.term.to_string()}
-                    data-paused={paused.clone()} data-spoken={spoken.clone()} data-stale-leader={self.is_stale_leader().to_string()}
-                    aria-pressed={(!is_playground).then(|| self.selected.to_string())}
+                    data-paused={paused.clone()} data-spoken={highlighted.clone()} data-stale-leader={self.is_stale_leader().to_string()}
+                    aria-pressed={(!is_playground).then(|| self.is_selected.to_string())}
                     aria-label={self.accessible_name()} onclick={onclick.clone()} {onkeydown}>
-                    if is_playground { <title>{self.action()}</title> }
-                    {disc(member.learner, "focus-ring", arc + 6.0 * scale)}
-                    if self.highlighted { <circle class="spoken-ring" r={format_coord(arc + 5.0 * scale)} /> }
-                    if self.selected { {brackets(arc + 2.0 * scale, scale)} }
+                    if is_playground { <title>{self.click_action_label()}</title> }
+                    {render_shape(member.learner, "focus-ring", arc + 6.0 * scale)}
+                    if self.is_highlighted { <circle class="spoken-ring" r={format_coord(arc + 5.0 * scale)} /> }
+                    if self.is_selected { {render_selection_brackets(arc + 2.0 * scale, scale)} }
                     if let Some(running) = member.timer {
-                        <g data-steady={self.has_steady_timer.to_string()}>
+                        <g data-steady={self.has_fast_heartbeats.to_string()}>
                             <title>{tr!("word.election-timer")}</title>
-                            {timer(running, arc, (radius / 50.0).max(0.6 * scale))}
+                            {election_timer_arc(running, arc, (radius / 50.0).max(0.6 * scale))}
                         </g>
                     }
-                    if member.role == RoleView::Leader { {crown(radius - 3.0 * decoration, decoration)} }
-                    {disc(member.learner, "disc", radius)}
-                    if member.machine.paused { {disc(member.learner, "hatching", radius)} }
+                    if member.role == RoleView::Leader { {leader_crown(radius - 3.0 * decoration, decoration)} }
+                    {render_shape(member.learner, "disc", radius)}
+                    if member.machine.paused { {render_shape(member.learner, "hatching", radius)} }
                     if member.role == RoleView::Crashed && self.shown_value().is_none() {
-                        <path class="cross" d={cross(radius * 0.62)} />
+                        <path class="cross" d={cross_path(radius * 0.62)} />
                     }
-                    if is_playground && place.label == LabelPlace::Below { {power_button(radius)} }
+                    if is_playground && pos.label == LabelPlace::Below { {render_power_icon(radius)} }
                 </g>
                 <g class="member-text" aria-hidden="true" data-of={member.id.to_string()} transform={at} style={hue}
-                    data-role={role} data-paused={paused} data-spoken={spoken} {onclick}>
-                    {self.content(place, layout)}
-                    {self.label(place, layout)}
-                    if let Some(value) = &self.value { {value.around(place, layout, self.hides_verdicts)} }
-                    if !is_playground { {machine::badges(&member.machine, radius, scale)} }
+                    data-role={role} data-paused={paused} data-spoken={highlighted} {onclick}>
+                    {self.render_inner_text(pos, layout)}
+                    {self.render_label(pos, layout)}
+                    if let Some(value) = &self.value { {value.render_badges(pos, layout, self.hides_spoilers)} }
+                    if !is_playground { {fault_badges::render_badges(&member.machine, radius, scale)} }
                 </g>
             </>
         }
     }
 }
 
-fn hue(member: &MemberView) -> &'static str {
+fn color_style(member: &MemberView) -> &'static str {
     match member.role {
         RoleView::Crashed => "--term:var(--t0)",
         _ => term_style(member.term),
@@ -107,7 +113,7 @@ fn hue(member: &MemberView) -> &'static str {
 }
 
 /// The shape of a member: a circle, or a square for a learner.
-fn disc(learner: bool, class: &'static str, radius: f64) -> Html {
+fn render_shape(learner: bool, class: &'static str, radius: f64) -> Html {
     if !learner {
         return html! { <circle {class} r={format_coord(radius)} /> };
     }
@@ -117,43 +123,39 @@ fn disc(learner: bool, class: &'static str, radius: f64) -> Html {
 }
 
 /// Returns the handlers for a click and a key that both send this request.
-fn handlers<R: Request + Copy>(
+fn click_and_key_handlers<R: Dispatch + Copy>(
     select: R,
     selected: bool,
 ) -> (Callback<MouseEvent>, Callback<KeyboardEvent>) {
-    let by_key = Callback::from(move |event: KeyboardEvent| {
+    let on_key = Callback::from(move |event: KeyboardEvent| {
         // On the selected member, the space bar does nothing but play and pause.
-        let here = event.key() == "Enter" || (event.key() == " " && !selected);
-        if here {
+        let activates = event.key() == "Enter" || (event.key() == " " && !selected);
+        if activates {
             event.prevent_default();
-            ask().emit(select);
+            dispatcher().emit(select);
         }
     });
-    (click(select), by_key)
+    (on_click(select), on_key)
 }
 
-fn cross(reach: f64) -> String {
-    let r = format_coord(reach);
+fn cross_path(extent: f64) -> String {
+    let r = format_coord(extent);
     format!("M-{r} -{r}L{r} {r}M{r} -{r}L-{r} {r}")
 }
 
-impl MemberMark {
+impl MemberProps {
     fn is_stale_leader(&self) -> bool {
-        !self.hides_verdicts
-            && self
-                .value
-                .as_ref()
-                .is_some_and(|it| it.value.is_stale_leader)
+        !self.hides_spoilers && self.value.as_ref().is_some_and(|v| v.value.is_stale_leader)
     }
 
     /// Returns the value for the circle, if there is one and it has room.
-    fn shown_value(&self) -> Option<&ValueMark> {
+    fn shown_value(&self) -> Option<&KeyValueProps> {
         let value = self.value.as_ref().filter(|mark| !mark.key.is_empty());
-        value.filter(|_| self.places.layout.fits_values())
+        value.filter(|_| self.positions.layout.fits_values())
     }
 
     /// Returns the effect of a click in the playground.
-    fn action(&self) -> String {
+    fn click_action_label(&self) -> String {
         match self.member.role {
             RoleView::Crashed => tr!("value.restart", member = self.member.name),
             _ => tr!("value.crash", member = self.member.name),
@@ -164,17 +166,17 @@ impl MemberMark {
         let value = self.value.as_ref().filter(|mark| !mark.key.is_empty());
         let value = value.map(|mark| truncate(&mark.value.description(&mark.key), 200));
         match (value, &self.member) {
-            (Some(value), member) if self.places.is_playground => {
+            (Some(value), member) if self.positions.is_playground => {
                 let role = names::role(member.role, member.term);
-                format!("{} ({role}, {value})", self.action())
+                format!("{} ({role}, {value})", self.click_action_label())
             }
-            (Some(value), member) => format!("{}, {value}", member_label(member, self.side)),
-            (None, member) => member_label(member, self.side),
+            (Some(value), member) => format!("{}, {value}", member_label(member, self.side_letter)),
+            (None, member) => member_label(member, self.side_letter),
         }
     }
 
     /// Renders the text in the circle: the value or the number, below the key, the term or the number.
-    fn content(&self, place: &MemberPlace, layout: &StageLayout) -> Html {
+    fn render_inner_text(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
         let (member, radius, value) = (&self.member, layout.radius, self.shown_value());
         let font = (radius * 0.28).clamp(10.0, 12.0);
         let heading = match value {
@@ -185,10 +187,10 @@ impl MemberMark {
                     format!("{} =", truncate_key(&mark.key, columns)),
                 ))
             }
-            Some(_) if place.label == LabelPlace::Hidden => Some(("number", self.sign.clone())),
+            Some(_) if pos.label == LabelPlace::Hidden => Some(("number", self.short_name.clone())),
             // The label has the term.
             _ if layout.fits_key_line() => None,
-            _ => (radius >= TWO_LINES && member.knows_term())
+            _ => (radius >= MIN_TWO_LINE_RADIUS_PX && member.knows_term())
                 .then(|| ("term-number", format!("T{}", member.term))),
         };
         let drop = heading.as_ref().map_or(0.0, |_| (radius * 0.1).max(5.0));
@@ -199,27 +201,24 @@ impl MemberMark {
                     <text {class} y={format_coord((-radius * 0.28).min(-4.0))} font-size={format_coord(font)}>{text}</text>
                 }
                 if let Some(mark) = value {
-                    {mark.applied(layout, drop)}
+                    {mark.render_applied_value(layout, drop)}
                 } else {
-                    <text class="number" font-size={format_coord(number)} y={format_coord(number * 0.35 + drop)}>{self.sign.clone()}</text>
+                    <text class="number" font-size={format_coord(number)} y={format_coord(number * 0.35 + drop)}>{self.short_name.clone()}</text>
                 }
             </>
         }
     }
 
     /// Renders the name, and the role and the term below it.
-    fn label(&self, place: &MemberPlace, layout: &StageLayout) -> Html {
+    fn render_label(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
         let (member, sizes) = (&self.member, layout.metrics());
-        let name = match self.is_you {
+        let name = match self.is_student {
             true => tr!("know.you").to_owned(),
             // Learners have to find themselves, however small the ring is.
-            false if place.label == LabelPlace::Hidden => return Html::default(),
+            false if pos.label == LabelPlace::Hidden => return Html::default(),
             false => member.name.clone(),
         };
-        let is_stale_leader = self
-            .value
-            .as_ref()
-            .is_some_and(|it| it.value.is_stale_leader);
+        let is_stale_leader = self.value.as_ref().is_some_and(|v| v.value.is_stale_leader);
         let role = match member.role {
             _ if member.machine.paused => html! { {member.note} },
             RoleView::Leader if self.is_stale_leader() => html! {
@@ -230,9 +229,9 @@ impl MemberMark {
             _ => html! { {member.note} },
         };
         // A highlighted name has a frame, which needs a little room.
-        let lower = if self.highlighted { 3.0 } else { 0.0 };
+        let lower = if self.is_highlighted { 3.0 } else { 0.0 };
         // Without names, the ring leaves no room below its lowest members.
-        let is_above = place.label == LabelPlace::Hidden && place.at.y > layout.centre.y;
+        let is_above = pos.label == LabelPlace::Hidden && pos.at.y > layout.centre.y;
         let baseline = if is_above {
             -layout.timer_radius() - 10.0
         } else {
@@ -241,9 +240,9 @@ impl MemberMark {
         let quorum = self.side_has_quorum.map(|has| has.to_string());
         html! {
             <g class="member-label" data-quorum={quorum} font-size={format_coord(sizes.name_font)}>
-                if self.highlighted { {tag(&name, baseline, sizes.name_font)} }
+                if self.is_highlighted { {render_name_highlight(&name, baseline, sizes.name_font)} }
                 <text class="name" y={format_coord(baseline)}>{name}</text>
-                if place.label == LabelPlace::Below {
+                if pos.label == LabelPlace::Below {
                     <text class="note" y={format_coord(sizes.role_baseline + lower)}>
                         {role}
                         if member.role != RoleView::Crashed && member.knows_term() {
@@ -258,7 +257,7 @@ impl MemberMark {
 }
 
 /// Renders the frame around the name of a member that a lesson highlights.
-fn tag(name: &str, baseline: f64, font: f64) -> Html {
+fn render_name_highlight(name: &str, baseline: f64, font: f64) -> Html {
     let (width, height) = (name.chars().count() as f64 * font * 0.52 + 14.0, font + 5.0);
     html! {
         <rect class="tag" x={format_coord(-width / 2.0)} y={format_coord(baseline - font * 0.35 - height / 2.0)} width={format_coord(width)}
@@ -267,8 +266,8 @@ fn tag(name: &str, baseline: f64, font: f64) -> Html {
 }
 
 /// The mark of the selected member: four corners.
-fn brackets(reach: f64, scale: f64) -> Html {
-    let (r, s) = (format_coord(reach), format_coord(reach - 9.0 * scale));
+fn render_selection_brackets(extent: f64, scale: f64) -> Html {
+    let (r, s) = (format_coord(extent), format_coord(extent - 9.0 * scale));
     let d = format!("M-{r} -{s}V-{r}H-{s}M{s} -{r}H{r}V-{s}M{r} {s}V{r}H{s}M-{s} {r}H-{r}V{s}");
     html! { <path class="brackets" {d} /> }
 }

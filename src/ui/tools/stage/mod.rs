@@ -4,131 +4,142 @@
 //! members, links, clients, messages and perhaps a shop, each of which renders itself. `pointer` interprets strokes and clicks, and
 //! `cuts` cuts the network accordingly. Units are CSS pixels: the picture has the size of its element.
 
+mod base_layout;
 mod client;
 mod controls;
-mod cut_panel;
-mod cuts;
-mod flight;
-mod ground;
-mod keys;
-mod labels;
-mod machine;
+mod diagram;
+mod fault_badges;
+mod gesture;
+mod kubernetes;
 mod member;
-mod meter;
+mod member_value;
+mod message_labels;
+mod messages;
 mod network;
-mod places;
-mod pointer;
-mod ring;
-mod shop;
-mod sides;
+mod partition;
+mod partition_panel;
+mod partition_sides;
+mod positions;
+mod quorum_meter;
+mod shortcuts;
 #[cfg(test)]
 mod tests;
-mod value;
 
 use crate::cluster::{Action, ClientId};
 use crate::raft::NodeId;
 use crate::sim::SimTime;
-use crate::ui::pace::{Shared, StillAt};
-use crate::ui::run::{
-    Chunk, Highlights, Navigation, Permission, Priority, Run, Selection, SharedFrame, Tool, ViewId,
+use crate::ui::player::{
+    Chunk, Highlights, Navigation, Permission, Player, RefreshPriority, Selection, SharedFrame,
+    Tool, ViewId,
 };
+use crate::ui::scheduler::{FrozenAt, Shared};
 use crate::view::commands::{CommandTarget, Direction};
 use crate::view::kubernetes::KubernetesView;
 use crate::view::replication::Replication;
 use crate::view::stage::CutDraft;
+pub(crate) use base_layout::{PageKind, layout_members};
 pub(crate) use controls::has_action_bar;
-pub use controls::{notice, tools};
-pub use cut_panel::cut_panel;
-pub use cuts::Fault;
-pub(crate) use ground::{Surroundings, layout};
-use ring::Ring;
-pub(crate) use ring::zoom;
+pub use controls::{render_error, render_lesson_toolbar};
+use diagram::StageDiagram;
+pub(crate) use diagram::zoom_factor;
+pub use partition::GroupLinkFault;
+pub use partition_panel::render_partition_panel;
 use yew::prelude::*;
 
 /// What a person can ask of the stage.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
     /// Select the message that was sent after the selected one.
-    NextMessage,
+    SelectNextMessage,
     /// Select the next link of the selected member.
-    NextLink,
+    SelectNextLink,
     /// Cut the links between these members and the others.
-    CutOff(Vec<NodeId>),
+    Isolate(Vec<NodeId>),
     MoveCut {
         /// The members that the cut is around now.
-        around: Vec<NodeId>,
+        from: Vec<NodeId>,
         /// The members that the cut will be around. If there are none, it is healed.
         to: Vec<NodeId>,
     },
     /// Put a member into the next group of the cut that is being prepared.
-    NextGroup(NodeId),
+    CycleGroup(NodeId),
     /// Prepare a cut into this many groups.
-    Groups(usize),
+    SetGroupCount(usize),
     /// Prepare a cut in these directions between the first group and the others.
-    Way(Direction),
+    SetDirection(Direction),
     /// Cut the network as it was prepared.
-    Cut,
+    ApplyPartition,
     /// Apply a fault to the links between the prepared groups.
-    Disturb(Fault),
+    ApplyLinkFault(GroupLinkFault),
     /// Heal all cuts. The place says where somebody has asked for it.
     Heal(ViewId),
     /// Start a member that was added.
-    Join(NodeId),
-    CloseBar,
+    StartMember(NodeId),
+    CloseActionBar,
 }
 
 #[derive(Default)]
 pub struct State {
     /// Whether the action bar is open, beside the selected thing.
-    pub bar: bool,
+    pub is_bar_open: bool,
     /// The cut that is being prepared.
-    pub cut: Shared<CutDraft>,
+    pub draft: Shared<CutDraft>,
     /// The directions in which the prepared cut works.
-    pub way: Direction,
+    pub direction: Direction,
 }
 
 impl Tool for State {
     type Message = Message;
     const CHUNK: Chunk = Chunk::Core;
-    const PRIORITY: Priority = Priority::Stage;
+    const PRIORITY: RefreshPriority = RefreshPriority::Stage;
 
-    fn update(&mut self, message: Message, run: &mut Run) {
+    fn update(&mut self, message: Message, player: &mut Player) {
         let mut next = None;
         // Whether the panel that cuts has done its work.
         let mut is_done = false;
         match message {
-            Message::NextMessage => next = keys::next_message(run),
-            Message::NextLink => next = keys::next_link(run),
-            Message::CutOff(members) => cuts::cut_off(&members, run),
-            Message::MoveCut { around, to } => cuts::move_cut(&around, &to, run),
-            Message::NextGroup(member) => self.change_cut(run, |cut| cut.cycle_group(member)),
-            Message::Groups(groups) => self.change_cut(run, |cut| cut.set_groups(groups)),
-            Message::Way(way) => self.way = way,
-            Message::Disturb(fault) => is_done = cuts::disturb(&self.cut, self.way, fault, run),
-            Message::Cut if self.way == Direction::Both => {
-                is_done = cuts::cut_into(self.cut.sides(), run);
+            Message::SelectNextMessage => next = shortcuts::next_message(player),
+            Message::SelectNextLink => next = shortcuts::next_link(player),
+            Message::Isolate(members) => partition::isolate_members(&members, player),
+            Message::MoveCut { from, to } => partition::move_cut(&from, &to, player),
+            Message::CycleGroup(member) => self.edit_draft(player, |cut| cut.cycle_group(member)),
+            Message::SetGroupCount(groups) => self.edit_draft(player, |cut| cut.set_groups(groups)),
+            Message::SetDirection(direction) => self.direction = direction,
+            Message::ApplyLinkFault(fault) => {
+                is_done = partition::apply_link_fault(&self.draft, self.direction, fault, player)
             }
-            Message::Cut => is_done = cuts::disturb(&self.cut, self.way, Fault::Cut, run),
-            Message::Heal(place) => {
-                is_done = run.try_action(Action::Heal, place) && place == ViewId::Cut;
+            Message::ApplyPartition if self.direction == Direction::Both => {
+                is_done = partition::apply_partition(self.draft.sides(), player);
             }
-            Message::Join(member) => {
-                run.try_action(Action::Join { member }, ViewId::Stage);
+            Message::ApplyPartition => {
+                is_done = partition::apply_link_fault(
+                    &self.draft,
+                    self.direction,
+                    GroupLinkFault::Cut,
+                    player,
+                )
             }
-            Message::CloseBar => self.bar = false,
+            Message::Heal(view) => {
+                is_done = player.try_action(Action::Heal, view) && view == ViewId::Cut;
+            }
+            Message::StartMember(member) => {
+                player.try_action(Action::Join { member }, ViewId::Stage);
+            }
+            Message::CloseActionBar => self.is_bar_open = false,
         }
         if let Some(target) = next {
-            run.ask(Navigation::Select(target, true));
+            player.emit(Navigation::Select(target, true));
         }
         if is_done {
-            run.ask(Navigation::Close(ViewId::Cut));
+            player.emit(Navigation::Close(ViewId::Cut));
         }
     }
 
     /// Proposes another cut if the prepared one is for other members.
-    fn refresh(&mut self, run: &Run) {
-        if run.views.contains(&ViewId::Cut) && !self.cut.is_for(&run.frame.ids) {
-            self.prepare_cut(run);
+    fn refresh(&mut self, player: &Player) {
+        if player.open_views.contains(&ViewId::Cut) && !self.draft.is_for(&player.frame.member_ids)
+        {
+            self.propose_partition(player);
         }
     }
 
@@ -140,185 +151,189 @@ impl Tool for State {
 impl State {
     /// Must be called when something was selected, here or elsewhere. Opens the action bar, if the selected thing is on
     /// the stage.
-    pub fn select(&mut self, target: CommandTarget) {
-        self.bar = target != CommandTarget::Network;
+    pub fn on_select(&mut self, target: CommandTarget) {
+        self.is_bar_open = target != CommandTarget::Network;
     }
 
     /// Closes the action bar. Returns `false` if it was not open.
-    pub fn close_bar(&mut self) -> bool {
-        std::mem::take(&mut self.bar)
+    pub fn close_action_bar(&mut self) -> bool {
+        std::mem::take(&mut self.is_bar_open)
     }
 
     /// Proposes a cut, when the panel that cuts is opened.
-    pub fn prepare_cut(&mut self, run: &Run) {
-        let learners = run.frame.members.iter().filter(|member| member.learner);
+    pub fn propose_partition(&mut self, player: &Player) {
+        let learners = player.frame.members.iter().filter(|member| member.learner);
         let learners: Vec<NodeId> = learners.map(|member| member.id).collect();
-        let proposed = CutDraft::proposed(&run.frame.ids, &learners, &run.frame.sides);
-        self.cut.refresh(proposed);
-        self.way = Direction::Both;
+        let proposed = CutDraft::proposed(&player.frame.member_ids, &learners, &player.frame.sides);
+        self.draft.set_if_changed(proposed);
+        self.direction = Direction::Both;
     }
 
-    fn change_cut(&mut self, run: &mut Run, change: impl FnOnce(&mut CutDraft)) {
-        let mut cut = (*self.cut).clone();
+    fn edit_draft(&mut self, player: &mut Player, change: impl FnOnce(&mut CutDraft)) {
+        let mut cut = (*self.draft).clone();
         change(&mut cut);
-        self.cut.refresh(cut);
-        run.notice = None;
+        self.draft.set_if_changed(cut);
+        player.error = None;
     }
 }
 
 /// What the picture of the ring shows.
 #[derive(Properties, PartialEq)]
-pub struct RingProps {
+pub struct StageProps {
     pub frame: SharedFrame,
-    pub shop: Option<Shared<KubernetesView>>,
+    pub kubernetes: Option<Shared<KubernetesView>>,
     /// The member that was selected last, even if something else is selected now.
-    pub member: NodeId,
+    pub selected_member: NodeId,
     pub selection: Shared<Selection>,
     pub highlights: Shared<Highlights>,
     /// Whether the action bar is open.
-    pub bar: bool,
+    pub is_bar_open: bool,
     /// Whether the person may cut the network.
     pub can_cut: bool,
     /// Whether the page leads to what one member knows.
-    pub can_be: bool,
+    pub offers_member_view: bool,
     /// Whether this is the stage of a lesson, which has other places for the controls.
     pub in_lesson: bool,
     /// Whether the panel that cuts is open.
-    pub cuts: bool,
+    pub is_cut_panel_open: bool,
     /// An error to show over the stage.
-    pub notice: Option<String>,
+    pub error: Option<String>,
     /// The size of the picture, if it does not have that of its place.
-    pub size: Option<(f64, f64)>,
+    pub fixed_size: Option<(f64, f64)>,
     pub(crate) is_embedded: bool,
     pub(crate) replication: Shared<Replication>,
     /// Whether the meters, the tints of the sides and the *stale* badges are left out, since a question is open.
-    pub(crate) hides_verdicts: bool,
+    pub(crate) hides_spoilers: bool,
     /// Whether heartbeats are too frequent to watch, so that their links glow instead.
-    pub(crate) has_steady_heartbeats: bool,
+    pub(crate) has_fast_heartbeats: bool,
     /// The playhead, while no time passes.
-    pub(crate) stopped_at: Option<SimTime>,
+    pub(crate) paused_at: Option<SimTime>,
     /// Whether automatic playback holds a commit or an election win.
-    pub(crate) is_holding: bool,
+    pub(crate) is_auto_paused: bool,
     /// The wires of the playground's two clients. `None` on other pages, where the stage draws the clients itself.
-    pub(crate) wires: Option<Vec<Wire>>,
+    pub(crate) client_links: Option<Vec<ClientLink>>,
 }
 
 /// The connection of a client whose card is in an upper corner, over the stage.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct Wire {
+pub(crate) struct ClientLink {
     pub client: ClientId,
     pub member: NodeId,
     /// Whether the client waits for a response.
-    pub is_active: bool,
+    pub is_waiting: bool,
 }
 
 /// Renders the playground's stage. A click on a member crashes or restarts it. The two upper corners stay free for the cards
-/// at the ends of the `wires`. Without a `size`, the stage fills its element.
-pub(crate) fn of_playground(run: &Run, wires: Vec<Wire>, size: Option<(f64, f64)>) -> Html {
-    let props = RingProps {
-        member: NodeId(0),
+/// at the ends of the `client_links`. Without a `size`, the stage fills its element.
+pub(crate) fn render_for_playground(
+    player: &Player,
+    client_links: Vec<ClientLink>,
+    size: Option<(f64, f64)>,
+) -> Html {
+    let props = StageProps {
+        selected_member: NodeId(0),
         in_lesson: true,
-        size,
-        wires: Some(wires),
-        ..live(&State::default(), run)
+        fixed_size: size,
+        client_links: Some(client_links),
+        ..base_props(&State::default(), player)
     };
-    html! { <Ring ..props /> }
+    html! { <StageDiagram ..props /> }
 }
 
-/// Renders the stage, with its controls over the picture. `can_be`: see [`RingProps`].
-pub fn view(state: &State, run: &Run, can_be: bool) -> Html {
-    let props = RingProps {
-        can_be,
-        ..with_controls(state, run)
+/// Renders the stage, with its controls over the picture. `offers_member_view`: see [`StageProps`].
+pub fn view(state: &State, player: &Player, offers_member_view: bool) -> Html {
+    let props = StageProps {
+        offers_member_view,
+        ..props_with_controls(state, player)
     };
-    html! { <Ring ..props /> }
+    html! { <StageDiagram ..props /> }
 }
 
 /// Renders the stage of an embedded page, which has fewer controls.
-pub(crate) fn of_embed(state: &State, run: &Run) -> Html {
-    let props = RingProps {
+pub(crate) fn render_for_embed(state: &State, player: &Player) -> Html {
+    let props = StageProps {
         is_embedded: true,
-        ..with_controls(state, run)
+        ..props_with_controls(state, player)
     };
-    html! { <Ring ..props /> }
+    html! { <StageDiagram ..props /> }
 }
 
-/// Renders the stage of a lesson, which has other places for the controls: see [`tools`], [`cut_panel`] and [`notice`].
-/// `asks`: whether a question is open.
-pub fn picture(state: &State, run: &Run, asks: bool) -> Html {
-    let props = RingProps {
-        hides_verdicts: asks,
+/// Renders the stage of a lesson, which has other places for the controls: see [`render_lesson_toolbar`], [`cut_panel`] and [`notice`].
+/// `has_question`: whether a question is open.
+pub fn render_for_lesson(state: &State, player: &Player, has_question: bool) -> Html {
+    let props = StageProps {
+        hides_spoilers: has_question,
         in_lesson: true,
-        ..live(state, run)
+        ..base_props(state, player)
     };
-    html! { <Ring ..props /> }
+    html! { <StageDiagram ..props /> }
 }
 
 /// Renders a picture of this size in which nothing moves, and nothing is selected.
-pub fn still(run: &Run, size: (f64, f64)) -> Html {
-    still_of_step(run, size, false)
+pub fn render_static(player: &Player, size: (f64, f64)) -> Html {
+    render_static_step(player, size, false)
 }
 
-/// Like [`still`], for a step of a lesson. `asks`: whether the step has a question.
-pub(crate) fn still_of_step(run: &Run, size: (f64, f64), asks: bool) -> Html {
-    let props = RingProps {
-        hides_verdicts: asks,
-        has_steady_heartbeats: false,
-        stopped_at: Some(run.frame.time),
-        member: NodeId(0),
+/// Like [`render_static`], for a step of a lesson. `has_question`: whether the step has a question.
+pub(crate) fn render_static_step(player: &Player, size: (f64, f64), has_question: bool) -> Html {
+    let props = StageProps {
+        hides_spoilers: has_question,
+        has_fast_heartbeats: false,
+        paused_at: Some(player.frame.time),
+        selected_member: NodeId(0),
         can_cut: false,
         in_lesson: true,
-        size: Some(size),
-        ..live(&State::default(), run)
+        fixed_size: Some(size),
+        ..base_props(&State::default(), player)
     };
     let (time, style) = (
-        run.frame.time,
+        player.frame.time,
         format!("width:{}px;height:{}px", size.0, size.1),
     );
     html! {
         <div class="still" {style} inert=true>
             // Another moment needs other elements: they ask for it only once.
-            <ContextProvider<StillAt> key={time.0} context={StillAt(time)}><Ring ..props /></ContextProvider<StillAt>>
+            <ContextProvider<FrozenAt> key={time.0} context={FrozenAt(time)}><StageDiagram ..props /></ContextProvider<FrozenAt>>
         </div>
     }
 }
 
-fn with_controls(state: &State, run: &Run) -> RingProps {
-    RingProps {
-        cuts: run.views.contains(&ViewId::Cut),
-        notice: run.notice_at(ViewId::Stage),
-        ..live(state, run)
+fn props_with_controls(state: &State, player: &Player) -> StageProps {
+    StageProps {
+        is_cut_panel_open: player.open_views.contains(&ViewId::Cut),
+        error: player.error_for(ViewId::Stage),
+        ..base_props(state, player)
     }
 }
 
-fn live(state: &State, run: &Run) -> RingProps {
+fn base_props(state: &State, player: &Player) -> StageProps {
     /// The highest rate at which single heartbeats are drawn, in microseconds of the run per millisecond.
-    const FASTEST_HEARTBEATS: f64 = 200.0;
-    let (playback, rate) = (&run.playback, run.rate());
+    const MAX_HEARTBEAT_DRAW_RATE: f64 = 200.0;
+    let (playback, rate) = (&player.playback, player.rate());
     // A fixed speed hurries between two heartbeats, and still shows each of them.
-    let shown_rate = match playback.is_automatic() {
+    let shown_rate = match playback.is_auto_speed() {
         true => rate,
         false => rate.min(playback.speed.us_per_ms()),
     };
-    RingProps {
-        frame: run.frame.clone(),
-        shop: run.shop.clone(),
-        member: run.member,
-        selection: run.selection.clone(),
-        highlights: run.highlights.clone(),
-        bar: state.bar,
-        can_cut: run.permits(Permission::Cut),
-        can_be: false,
+    StageProps {
+        frame: player.frame.clone(),
+        kubernetes: player.kubernetes.clone(),
+        selected_member: player.selected_member,
+        selection: player.selection.clone(),
+        highlights: player.highlights.clone(),
+        is_bar_open: state.is_bar_open,
+        can_cut: player.permits(Permission::Partition),
+        offers_member_view: false,
         in_lesson: false,
-        cuts: false,
-        notice: None,
-        size: None,
+        is_cut_panel_open: false,
+        error: None,
+        fixed_size: None,
         is_embedded: false,
-        replication: run.replication.clone(),
-        hides_verdicts: false,
-        has_steady_heartbeats: shown_rate > FASTEST_HEARTBEATS && run.incident.is_none(),
-        stopped_at: (rate == 0.0).then(|| run.scene().position().time),
-        is_holding: playback.is_automatic() && playback.waits(),
-        wires: None,
+        replication: player.replication.clone(),
+        hides_spoilers: false,
+        has_fast_heartbeats: shown_rate > MAX_HEARTBEAT_DRAW_RATE && player.incident.is_none(),
+        paused_at: (rate == 0.0).then(|| player.scene().position().time),
+        is_auto_paused: playback.is_auto_speed() && playback.is_waiting(),
+        client_links: None,
     }
 }

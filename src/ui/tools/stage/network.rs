@@ -1,11 +1,11 @@
 //! The links between the members, what is wrong with them, and the cuts.
 
 use super::Message;
-use super::places::{CUT_AT, Places};
+use super::positions::{DEFAULT_CUT_FRACTION, Positions};
 use crate::cluster::Address;
 use crate::raft::NodeId;
-use crate::ui::pace::{Memo, Shared};
-use crate::ui::run::{Highlights, ask};
+use crate::ui::player::{Highlights, dispatcher};
+use crate::ui::scheduler::{Memo, Shared};
 use crate::view::commands::CommandTarget;
 use crate::view::stage::cut::{self, polyline};
 use crate::view::stage::geometry::{Point, format_coord, translate, wave};
@@ -14,10 +14,10 @@ use crate::words::tr;
 use yew::prelude::*;
 
 /// If more links than this have faults, the faults are drawn but not written.
-const WRITTEN: usize = 8;
+const MAX_LABELLED_LINKS: usize = 8;
 
 /// The letter of a member's side, while the network is cut.
-pub fn side_of(sides: &[Vec<NodeId>], id: NodeId) -> Option<char> {
+pub fn member_side_letter(sides: &[Vec<NodeId>], id: NodeId) -> Option<char> {
     if sides.len() < 2 {
         return None;
     }
@@ -35,24 +35,24 @@ pub fn side_letter(side: usize) -> char {
 
 /// The links between the members.
 #[derive(PartialEq)]
-pub struct Links {
-    pub places: Shared<Places>,
+pub struct LinksProps {
+    pub positions: Shared<Positions>,
     pub selected: Option<CommandTarget>,
     pub highlights: Shared<Highlights>,
     pub names: Shared<Names>,
     /// The link under the pointer.
-    pub hover: Option<CommandTarget>,
+    pub hovered: Option<CommandTarget>,
     /// The links that carry heartbeats, and whether they glow.
     pub heartbeats: (Vec<(NodeId, NodeId)>, bool),
 }
 
-impl Memo for Links {
+impl Memo for LinksProps {
     fn view(&self) -> Html {
-        let places = &self.places;
-        let members = &places.layout.members;
+        let positions = &self.positions;
+        let members = &positions.layout.members;
         let lines = members.iter().enumerate().flat_map(|(i, a)| {
             members[i + 1..].iter().map(move |b| {
-                let cut = cut::separates(&places.cut_off, a.id, b.id);
+                let cut = cut::separates(&positions.isolated_groups, a.id, b.id);
                 let (links, glow) = &self.heartbeats;
                 let class = match links.contains(&(a.id, b.id)) || links.contains(&(b.id, a.id)) {
                     true if *glow => "link heartbeats glow",
@@ -60,67 +60,77 @@ impl Memo for Links {
                     false if cut => "link cut",
                     false => "link",
                 };
-                line(class, a.at, b.at)
+                render_line(class, a.at, b.at)
             })
         });
         let is_explained = |link: &&LinkView| match (link.from, link.to) {
-            (Address::Member(a), Address::Member(b)) => cut::separates(&places.cut_off, a, b),
+            (Address::Member(a), Address::Member(b)) => {
+                cut::separates(&positions.isolated_groups, a, b)
+            }
             _ => false,
         };
-        let wrong: Vec<&LinkView> = places
-            .links
+        let faulty: Vec<&LinkView> = positions
+            .faulty_links
             .iter()
             .filter(|link| !is_explained(link))
             .collect();
-        let written = wrong.len() <= WRITTEN;
+        let has_labels = faulty.len() <= MAX_LABELLED_LINKS;
         html! {
             <g class="links">
                 {for lines}
                 {for self.highlights.links().filter_map(|(from, to)| {
                     let ends = (Address::Member(from), Address::Member(to));
-                    self.mark("link spoken", Some(CommandTarget::Link(ends.0, ends.1)))
+                    self.render_highlight("link spoken", Some(CommandTarget::Link(ends.0, ends.1)))
                 })}
-                {self.mark("link hover", self.hover)}
-                {self.mark("link selected", self.selected)}
-                {for wrong.iter().filter_map(|link| match is_severed(link, &wrong) {
-                    true => severed(places, link, &self.names),
-                    false => trouble(places, link, written && !repeats_label(places, link, &wrong), &self.names),
+                {self.render_highlight("link hover", self.hovered)}
+                {self.render_highlight("link selected", self.selected)}
+                {for faulty.iter().filter_map(|link| match is_cut_both_ways(link, &faulty) {
+                    true => render_cut_link(positions, link, &self.names),
+                    false => render_link_faults(positions, link, has_labels && !has_duplicate_label(positions, link, &faulty), &self.names),
                 })}
             </g>
         }
     }
 }
 
-pub fn line(class: &'static str, from: Point, to: Point) -> Html {
+pub fn render_line(class: &'static str, from: Point, to: Point) -> Html {
     html! {
         <line {class} x1={format_coord(from.x)} y1={format_coord(from.y)} x2={format_coord(to.x)} y2={format_coord(to.y)} />
     }
 }
 
-impl Links {
+impl LinksProps {
     /// A line along a link, to highlight it.
-    fn mark(&self, class: &'static str, target: Option<CommandTarget>) -> Option<Html> {
+    fn render_highlight(&self, class: &'static str, target: Option<CommandTarget>) -> Option<Html> {
         let Some(CommandTarget::Link(from, to)) = target else {
             return None;
         };
-        let from = self.places.actor(from)?.0;
-        Some(line(class, from, self.places.actor(to)?.0))
+        let from = self.positions.circle_of(from)?.0;
+        Some(render_line(class, from, self.positions.circle_of(to)?.0))
     }
 }
 
 /// Whether a link is cut both ways, and nothing else is wrong with it.
-fn is_severed(link: &LinkView, wrong: &[&LinkView]) -> bool {
+fn is_cut_both_ways(link: &LinkView, faulty: &[&LinkView]) -> bool {
     let is_only_cut = |link: &LinkView| link.label == tr!("state.cut");
     let is_back = |other: &&LinkView| (other.from, other.to) == (link.to, link.from);
-    is_only_cut(link) && wrong.iter().copied().find(is_back).is_some_and(is_only_cut)
+    is_only_cut(link)
+        && faulty
+            .iter()
+            .copied()
+            .find(is_back)
+            .is_some_and(is_only_cut)
 }
 
 /// Such a link is one line with one cross. The first of its two directions draws it.
-fn severed(places: &Places, link: &LinkView, names: &Names) -> Option<Html> {
+fn render_cut_link(positions: &Positions, link: &LinkView, names: &Names) -> Option<Html> {
     if link.to < link.from {
         return None;
     }
-    let ((start, from_rim), (end, to_rim)) = (places.actor(link.from)?, places.actor(link.to)?);
+    let ((start, from_rim), (end, to_rim)) = (
+        positions.circle_of(link.from)?,
+        positions.circle_of(link.to)?,
+    );
     let length = start.distance(end).max(1.0);
     let (start, end) = (
         start.towards(end, from_rim / length),
@@ -130,32 +140,39 @@ fn severed(places: &Places, link: &LinkView, names: &Names) -> Option<Html> {
     Some(html! {
         <g class="trouble cut" role="img" aria-label={format!("{from} ↔ {to}: {}", link.label)} data-link={format!("{from}-{to}")}>
             <path class="lane" d={polyline(&[start, end])} />
-            {cross(start.towards(end, CUT_AT))}
+            {render_cross(start.towards(end, DEFAULT_CUT_FRACTION))}
         </g>
     })
 }
 
-fn cross(at: Point) -> Html {
+fn render_cross(at: Point) -> Html {
     html! { <path class="cross" d="M-5 -5L5 5M5 -5L-5 5" transform={translate(at)} /> }
 }
 
 /// Returns whether the opposite direction has the same label, on the outer side of the link. The meter is on the inner side.
-fn repeats_label(places: &Places, link: &LinkView, all: &[&LinkView]) -> bool {
-    let is_twin = |it: &&LinkView| (it.to, it.from, &it.label) == (link.from, link.to, &link.label);
+fn has_duplicate_label(positions: &Positions, link: &LinkView, all: &[&LinkView]) -> bool {
+    let is_twin = |other: &&LinkView| {
+        (other.to, other.from, &other.label) == (link.from, link.to, &link.label)
+    };
     let is_inner = |(start, end): (Point, Point)| {
-        let centre = places.layout.centre;
+        let centre = positions.layout.centre;
         (end.x - start.x) * (centre.y - start.y) > (end.y - start.y) * (centre.x - start.x) + 1.0
     };
     all.iter().any(is_twin)
-        && places
-            .lane(link.from, link.to, (0.0, 0.0))
+        && positions
+            .link_segment(link.from, link.to, (0.0, 0.0))
             .is_some_and(is_inner)
 }
 
 /// The faults of a link, drawn along the path of its messages: dashes and a cross if nothing passes, a wave for a delay,
 /// dots for losses, two lines for duplicates, bars at the end if messages are held.
-fn trouble(places: &Places, link: &LinkView, written: bool, names: &Names) -> Option<Html> {
-    let (start, end) = places.lane(link.from, link.to, (0.0, 0.0))?;
+fn render_link_faults(
+    positions: &Positions,
+    link: &LinkView,
+    has_label: bool,
+    names: &Names,
+) -> Option<Html> {
+    let (start, end) = positions.link_segment(link.from, link.to, (0.0, 0.0))?;
     let length = start.distance(end).max(1.0);
     let (x, y) = ((end.x - start.x) / length, (end.y - start.y) / length);
     let path = match link.delay_us {
@@ -169,7 +186,7 @@ fn trouble(places: &Places, link: &LinkView, written: bool, names: &Names) -> Op
         ])
     };
     let held = |back: f64| across(end.moved(-x * back, -y * back), 7.0);
-    let middle = start.towards(end, CUT_AT);
+    let middle = start.towards(end, DEFAULT_CUT_FRACTION);
     let is_cut = link.cut || link.refused;
     // An arrow ends where its messages do. At the end of a cut link, a ring around the member would hide it.
     let tip = if is_cut {
@@ -190,7 +207,7 @@ fn trouble(places: &Places, link: &LinkView, written: bool, names: &Names) -> Op
     let (from, to) = (names.address_name(link.from), names.address_name(link.to));
     let label = format!("{from} → {to}: {}", link.label);
     // A member that nobody connects to has a badge that says why.
-    let says_more = link.label != tr!("state.cut") && link.label != tr!("state.expired");
+    let needs_label = link.label != tr!("state.cut") && link.label != tr!("state.expired");
     Some(html! {
         <g {class} role="img" aria-label={label} data-link={format!("{from}-{to}")}>
             <path class="lane" d={path.clone()} />
@@ -199,23 +216,23 @@ fn trouble(places: &Places, link: &LinkView, written: bool, names: &Names) -> Op
                 <path class="lane" d={path} transform={translate(Point::new(-y * 4.0, x * 4.0))} />
             }
             if link.held { <path d={held(3.0)} /><path d={held(8.0)} /> }
-            if is_cut { {cross(middle)} }
-            if written && says_more {
+            if is_cut { {render_cross(middle)} }
+            if has_label && needs_label {
                 <text x={format_coord(middle.x - y * 12.0)} y={format_coord(middle.y + x * 12.0 + 3.0)}>{link.label.clone()}</text>
             }
         </g>
     })
 }
 
-/// The cuts. Each can be dragged elsewhere, and is a button that heals it, unless somebody only looks on. `grab` is called
+/// The cuts. Each can be dragged elsewhere, and is a button that heals it, unless somebody only looks on. `on_grab` is called
 /// when the pointer goes down on a cut, with the index of the cut.
-pub fn cuts(
-    places: &Places,
+pub fn render_partition_lines(
+    positions: &Positions,
     names: &Names,
-    grab: Option<&Callback<(usize, PointerEvent)>>,
+    on_grab: Option<&Callback<(usize, PointerEvent)>>,
 ) -> Html {
-    let Some(grab) = grab else {
-        let seen = places.cuts().iter().map(|cut| {
+    let Some(on_grab) = on_grab else {
+        let lines = positions.partition_lines().iter().map(|cut| {
             let path = AttrValue::from(cut.path());
             html! {
                 <g class="wall" role="img" data-testid="wall" aria-label={names.cut_label(&cut.behind)}>
@@ -224,25 +241,25 @@ pub fn cuts(
                 </g>
             }
         });
-        return html! { <g>{for seen}</g> };
+        return html! { <g>{for lines}</g> };
     };
-    let cuts = places.cuts().iter().enumerate().map(|(i, cut)| {
-        let behind = cut.behind.clone();
-        let by_key = move |event: KeyboardEvent| {
+    let cuts = positions.partition_lines().iter().enumerate().map(|(i, cut)| {
+        let members = cut.behind.clone();
+        let on_key = move |event: KeyboardEvent| {
             if matches!(event.key().as_str(), "Enter" | " ") {
                 event.prevent_default();
-                let around = behind.clone();
-                ask().emit(Message::MoveCut {
-                    around,
+                let from = members.clone();
+                dispatcher().emit(Message::MoveCut {
+                    from,
                     to: Vec::new(),
                 });
             }
         };
-        let grab = grab.reform(move |event: PointerEvent| (i, event));
+        let on_grab = on_grab.reform(move |event: PointerEvent| (i, event));
         let path = AttrValue::from(cut.path());
         html! {
-            <g class="wall" role="button" tabindex="0" data-testid="wall" onpointerdown={grab}
-                onkeydown={by_key} aria-label={names.cut_label(&cut.behind)}>
+            <g class="wall" role="button" tabindex="0" data-testid="wall" onpointerdown={on_grab}
+                onkeydown={on_key} aria-label={names.cut_label(&cut.behind)}>
                 <title>{tr!("wall.label")}</title>
                 <path class="wall-hit" d={path.clone()} />
                 <path class="wall-glow" d={path.clone()} />

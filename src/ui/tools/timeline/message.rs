@@ -1,14 +1,14 @@
 use crate::timeline::{BranchId, StepFilter};
-use crate::ui::elements::chart::Gesture;
+use crate::ui::components::chart::Gesture;
 
 /// What a person can ask of the timeline.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
-    Play,
+    TogglePlay,
     /// Play at this step of the speed scale.
-    Speed(usize),
+    SetSpeed(usize),
     /// Play at automatic speed.
-    Automatic,
+    SetAutoSpeed,
     /// Play one step slower.
     Slower,
     /// Play one step faster.
@@ -16,17 +16,17 @@ pub enum Message {
     /// To the next step of a kind, or to the one before.
     Step(StepFilter, bool),
     /// To the next step of the chosen kind, or to the one before.
-    StepChosen(bool),
+    StepWithCurrentFilter(bool),
     /// Choose what the step buttons step to.
-    StepBy(StepFilter),
+    SetStepFilter(StepFilter),
     /// Select the next request that has a mark, or the one before.
-    Request(bool),
+    SelectAdjacentRequest(bool),
     /// To the beginning of the run.
-    Start,
+    SeekToStart,
     /// To the end of the branch.
-    Live,
+    SeekToEnd,
     /// A tenth of the picture forward, or back.
-    Page(bool),
+    SeekByPage(bool),
     /// To just before the last action.
     Undo,
     /// To just after the next action.
@@ -35,16 +35,17 @@ pub enum Message {
     Gesture(Gesture),
     /// Zoom in by this many notches, or out if the number is negative.
     Zoom(i32),
-    Switch(BranchId),
+    SwitchBranch(BranchId),
 }
 
 impl Message {
     /// Whether this needs the permission to change the time. Playing, pausing and letting go do not.
-    pub fn needs_time(&self) -> bool {
-        use Gesture::{Cancel, Out, Size, Up};
+    pub fn needs_time_permission(&self) -> bool {
+        use Gesture::{PointerCancel, PointerLeave, PointerUp, Resize};
         !matches!(
             self,
-            Message::Play | Message::Gesture(Size(..) | Out | Up(..) | Cancel(_))
+            Message::TogglePlay
+                | Message::Gesture(Resize(..) | PointerLeave | PointerUp(..) | PointerCancel(_))
         )
     }
 }

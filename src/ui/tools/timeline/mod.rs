@@ -3,44 +3,44 @@
 //! The playhead and the ends of lanes are moved by [`pace`](crate::ui::pace), so nothing of the picture is drawn again
 //! while nothing happens.
 
+mod chart;
 mod clock;
-mod drawing;
+mod layout;
+mod lesson_controls;
 mod message;
-mod picture;
-mod plan;
-mod signs;
-mod small;
+mod playback_controls;
+mod request_marks;
 mod state;
+mod svg;
 #[cfg(test)]
 mod tests;
-mod transport;
 
-pub use clock::clock;
+pub use clock::render_clock;
+pub use lesson_controls::render_lesson_controls;
 pub use message::Message;
-pub use small::small;
+pub use playback_controls::render_playback_controls;
 pub use state::State;
-pub use transport::transport;
 
 use crate::sim::SimTime;
-use crate::ui::run::Run;
-use picture::Picture;
+use crate::ui::player::Player;
+use chart::TimelineChart;
 use yew::prelude::*;
 
 /// The picture: who could write, the requests, a lane per member, what happened, the branches.
-pub fn view(state: &State, run: &Run) -> Html {
-    view_with(state, run, Default::default())
+pub fn view(state: &State, player: &Player) -> Html {
+    view_with_slots(state, player, Default::default())
 }
 
 /// The same, with something over the lanes, and something right below them that is as wide.
-pub fn view_with(state: &State, run: &Run, [over, below]: [Html; 2]) -> Html {
-    let place = match run.playback.playing {
+pub fn view_with_slots(state: &State, player: &Player, [overlay, below]: [Html; 2]) -> Html {
+    let aria_times = match player.playback.is_playing {
         // While the run plays, a screen reader that heard each change would never stop.
-        true => (SimTime::ZERO, state.picture.window.to()),
-        false => (run.scene().position().time, run.scene().end().time),
+        true => (SimTime::ZERO, state.timeline.window.to()),
+        false => (player.scene().position().time, player.scene().end().time),
     };
     html! {
-        <Picture picture={state.picture.clone()} retried={state.retried.clone()} height={state.height} tip={state.tip.clone()}
-            points={state.pointed.is_some()} selected={state.selected} status={run.status.clone()} outages={state.outages.clone()}
-            playhead={state.playhead.clone()} {place} {over} {below} />
+        <TimelineChart timeline={state.timeline.clone()} retried={state.retried.clone()} height={state.height} tooltip={state.tooltip.clone()}
+            is_over_request={state.hovered_request.is_some()} selected={state.selected_mark} status={player.status.clone()} outage_summary={state.outage_summary.clone()}
+            playhead_text={state.playhead_text.clone()} {aria_times} {overlay} footer={below} />
     }
 }

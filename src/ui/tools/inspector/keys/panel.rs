@@ -1,10 +1,10 @@
 //! Renders the page: the filter, the revisions of the stores, the list, the open key, the leases.
 
-use super::list::List;
-use super::page::key_page;
+use super::details::view_details;
+use super::list::KeyList;
 use super::{Message, State};
-use crate::ui::elements::{choose, term_style, typing};
-use crate::ui::pace::Shared;
+use crate::ui::components::{dropdown, on_input, term_style};
+use crate::ui::scheduler::Shared;
 use crate::view::Names;
 use crate::view::inspector::keys::{Filter, KeysView, LeaseView, StoreView};
 use crate::words::{Key, key, tr, tr_with};
@@ -17,20 +17,20 @@ const FILTERS: [(Filter, Key); 3] = [
     (Filter::Different, key!("keys.different")),
 ];
 
-pub fn panel(state: &State, names: &Shared<Names>) -> Html {
+pub fn view_panel(state: &State, names: &Shared<Names>) -> Html {
     let Some(view) = &state.view else {
         return Html::default();
     };
     html! {
         <div class="keys-tab" data-testid="keys-tab">
             <div class="sect">
-                {choice(state)}
-                {stores(view, names)}
+                {view_filters(state)}
+                {view_revisions(view, names)}
             </div>
             if view.running {
-                {list(view, state, names)}
-                if let Some(open) = &view.open { {key_page(open, names)} }
-                if !view.leases.is_empty() { {leases(view)} }
+                {view_list(view, state, names)}
+                if let Some(open) = &view.open { {view_details(open, names)} }
+                if !view.leases.is_empty() { {view_leases(view)} }
             } else {
                 <p class="sect faint">{tr!("keys.down", member = names.member(view.member))}</p>
             }
@@ -38,22 +38,22 @@ pub fn panel(state: &State, names: &Shared<Names>) -> Html {
     }
 }
 
-fn choice(state: &State) -> Html {
-    let oninput = typing(Message::Prefix);
-    let filters = FILTERS.map(|(filter, name)| (tr(name), filter == state.wanted.filter));
-    let filter = |place: usize| Message::Filter(FILTERS[place].0);
+fn view_filters(state: &State) -> Html {
+    let oninput = on_input(Message::SetPrefix);
+    let filters = FILTERS.map(|(filter, name)| (tr(name), filter == state.query.filter));
+    let filter = |index: usize| Message::SetFilter(FILTERS[index].0);
     html! {
         <div class="keys-choice">
             <input id="keys-prefix" type="text" autocomplete="off" autocapitalize="off" spellcheck="false"
                 aria-label={tr!("keys.prefix")} placeholder={tr!("keys.prefix")}
-                value={state.wanted.prefix.clone()} {oninput} />
-            {choose(tr!("keys.filter"), filters, filter)}
+                value={state.query.prefix.clone()} {oninput} />
+            {dropdown(tr!("keys.filter"), filters, filter)}
         </div>
     }
 }
 
-fn list(view: &Shared<KeysView>, state: &State, names: &Shared<Names>) -> Html {
-    let empty = match (state.wanted.filter, state.wanted.prefix.is_empty()) {
+fn view_list(view: &Shared<KeysView>, state: &State, names: &Shared<Names>) -> Html {
+    let empty = match (state.query.filter, state.query.prefix.is_empty()) {
         (Filter::Different, _) => tr!("keys.none-different"),
         (_, false) => tr!("keys.none-with"),
         _ => tr!("keys.none"),
@@ -63,24 +63,24 @@ fn list(view: &Shared<KeysView>, state: &State, names: &Shared<Names>) -> Html {
             <p class="keys-head"><span>{tr!("keys.count", n = view.total)}</span>
                 <span>{tr!("vital.revision")}</span></p>
             if view.total == 0 { <p class="faint">{empty}</p> }
-            <List view={view.clone()} names={names.clone()} reveal={state.reveal} />
+            <KeyList view={view.clone()} names={names.clone()} scroll={state.scroll} />
         </div>
     }
 }
 
 /// The revision of each member's store.
-fn stores(view: &KeysView, names: &Names) -> Html {
+fn view_revisions(view: &KeysView, names: &Names) -> Html {
     let chip = |store: &StoreView| {
-        let words = match store.revision {
+        let text = match store.revision {
             None => tr!("keys.store-down").to_owned(),
             Some(_) if store.behind > 0 => tr!("keys.behind", n = store.behind),
             Some(revision) => revision.to_string(),
         };
-        let late = store.revision.is_none() || store.behind > 0;
-        let own = (store.member == view.member).then_some("own");
+        let is_lagging = store.revision.is_none() || store.behind > 0;
+        let selected = (store.member == view.member).then_some("own");
         html! {
-            <li class={classes!(late.then_some("warn"), own)} data-member={store.member.to_string()}>
-                <b class="name" style={term_style(store.term)}>{names.member(store.member)}</b>{" "}<span>{words}</span>
+            <li class={classes!(is_lagging.then_some("warn"), selected)} data-member={store.member.to_string()}>
+                <b class="name" style={term_style(store.term)}>{names.member(store.member)}</b>{" "}<span>{text}</span>
             </li>
         }
     };
@@ -101,7 +101,7 @@ fn stores(view: &KeysView, names: &Names) -> Html {
 }
 
 /// The leases, each with the time that is left.
-fn leases(view: &KeysView) -> Html {
+fn view_leases(view: &KeysView) -> Html {
     let row = |lease: &LeaseView| {
         let keys = match lease.keys {
             0 => "–".to_owned(),

@@ -2,9 +2,9 @@
 
 use super::{Message, State};
 use crate::sim::SimTime;
-use crate::ui::elements::chart::{Chart, ChartNames, ChartProps};
-use crate::ui::elements::{button, click, pair, typing};
-use crate::ui::run::{Navigation, ViewId, ask};
+use crate::ui::components::chart::{Chart, ChartConfig, ChartProps};
+use crate::ui::components::{button, name_value_row, on_click, on_input};
+use crate::ui::player::{Navigation, ViewId, dispatcher};
 use crate::view::inspector::operations::OperationPage;
 use crate::view::inspector::why::Topic;
 use crate::view::names;
@@ -12,28 +12,28 @@ use crate::view::sequence::{Diagram, Selectable, ShapeStyle};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
-static NAMES: ChartNames = ChartNames {
+static CHART_NAMES: ChartConfig = ChartConfig {
     class: "sequence clients",
-    test: "clients",
-    prefix: "cl",
-    label: key!("clients.plot"),
-    left_out: key!("clients.left-out"),
-    can_be_saved: false,
+    test_id: "clients",
+    id_prefix: "cl",
+    aria_label: key!("clients.plot"),
+    omitted_text: key!("clients.left-out"),
+    can_export: false,
 };
 
-pub fn panel(state: &State) -> Html {
-    let oninput = typing(Message::Prefix);
-    let picture = state.picture.as_deref();
-    let empty = picture.is_some_and(|picture| picture.lanes.iter().all(|lane| lane.of.is_some()));
+pub fn view_panel(state: &State) -> Html {
+    let oninput = on_input(Message::SetPrefix);
+    let diagram = state.diagram.as_deref();
+    let empty = diagram.is_some_and(|diagram| diagram.lanes.iter().all(|lane| lane.of.is_some()));
     let chart = ChartProps {
-        names: &NAMES,
-        picture: state.picture.clone(),
+        config: &CHART_NAMES,
+        diagram: state.diagram.clone(),
         pane: state.pane.clone(),
-        drawn_at: state.drawn_at,
-        chosen: state.chosen.map(Selectable::Operation),
-        can_fit: !state.fits,
-        send: ask().reform(Message::Chart),
-        by_key: true,
+        rendered_at: state.drawn_at,
+        selected: state.selected.map(Selectable::Operation),
+        can_zoom_to_fit: !state.auto_fits,
+        on_gesture: dispatcher().reform(Message::Chart),
+        focus_on_select: true,
     };
     html! {
         <div class="clients-tab">
@@ -43,21 +43,21 @@ pub fn panel(state: &State) -> Html {
             <Chart ..chart />
             if empty {
                 <div class="clients-empty">
-                    <p class="faint">{emptiness(state)}</p>
-                    if state.fits && state.prefix.is_empty() {
+                    <p class="faint">{empty_state_text(state)}</p>
+                    if state.auto_fits && state.prefix.is_empty() {
                         {button("btn", tr!("clients.start-load"), super::super::Message::NewClient)}
                     }
                 </div>
             }
-            {legend(picture)}
-            if let Some(page) = &state.page { {operation(page)} }
+            {view_legend(diagram)}
+            if let Some(page) = &state.details { {view_details(page)} }
         </div>
     }
 }
 
 /// Why there is nothing in the chart.
-fn emptiness(state: &State) -> &'static str {
-    match (state.fits, state.prefix.is_empty()) {
+fn empty_state_text(state: &State) -> &'static str {
+    match (state.auto_fits, state.prefix.is_empty()) {
         (true, true) => tr!("clients.empty"),
         (true, false) => tr!("clients.empty-prefix"),
         (false, _) => tr!("clients.elsewhere"),
@@ -65,7 +65,7 @@ fn emptiness(state: &State) -> &'static str {
 }
 
 /// The legend of the shapes that are visible.
-fn legend(picture: Option<&Diagram>) -> Html {
+fn view_legend(diagram: Option<&Diagram>) -> Html {
     let samples = [
         (ShapeStyle::Write, tr!("clients.legend.write")),
         (ShapeStyle::Operation, tr!("clients.legend.read")),
@@ -74,10 +74,10 @@ fn legend(picture: Option<&Diagram>) -> Html {
         (ShapeStyle::Effect, tr!("clients.legend.effect")),
         (ShapeStyle::Contradiction, tr!("clients.legend.against")),
     ];
-    let in_sight = |look: ShapeStyle| {
-        picture.is_some_and(|picture| picture.shapes.iter().any(|shape| shape.look == look))
+    let is_visible = |look: ShapeStyle| {
+        diagram.is_some_and(|diagram| diagram.shapes.iter().any(|shape| shape.look == look))
     };
-    let samples = samples.into_iter().filter(|(look, _)| in_sight(*look));
+    let samples = samples.into_iter().filter(|(look, _)| is_visible(*look));
     let samples = samples.map(|(look, name)| {
         let class = look.class();
         let shape = match look {
@@ -91,34 +91,34 @@ fn legend(picture: Option<&Diagram>) -> Html {
 }
 
 /// The details of an operation.
-fn operation(page: &OperationPage) -> Html {
+fn view_details(page: &OperationPage) -> Html {
     let moment = |name: &'static str, time: SimTime| {
-        pair(
+        name_value_row(
             name,
-            button("moment", names::seconds(time), Message::Go(time)),
+            button("moment", names::seconds(time), Message::Seek(time)),
         )
     };
-    let answer = match page.unknown {
+    let response = match page.unknown {
         true => {
             let not_known = tr!("clients.not-known");
             html! { <span class="warn">{format!("{} · {not_known}", page.answer)}</span> }
         }
         false => page.answer.clone().into(),
     };
-    let why = Navigation::Why(Some(Topic::Operation(page.id)));
+    let why = Navigation::Explain(Some(Topic::Operation(page.id)));
     html! {
         <section class="sect operation" data-testid="operation" aria-label={tr!("clients.page")}>
             <div class="row between">
                 <code>{page.command.clone()}</code>
                 <button type="button" class="btn ghost icon" aria-label={tr!("stage.close")}
-                    onclick={click(Message::Close)}>{"×"}</button>
+                    onclick={on_click(Message::CloseDetails)}>{"×"}</button>
             </div>
             <p class="dim">{format!("{} → {}", page.client, page.member)}</p>
             <dl>
                 {moment(tr!("clients.called"), page.called)}
                 if let Some(time) = page.effect { {moment(tr!("clients.took-effect"), time)} }
                 if let Some(time) = page.returned { {moment(tr!("clients.returned"), time)} }
-                if !page.answer.is_empty() { {pair(tr!("clients.answer"), answer)} }
+                if !page.answer.is_empty() { {name_value_row(tr!("clients.answer"), response)} }
             </dl>
             <p class="row">
                 {button("btn", tr!("why.page.ask"), why)}

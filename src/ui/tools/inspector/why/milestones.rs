@@ -1,22 +1,22 @@
 //! The milestones of a write, for a lesson: a list of what happened to it, divided at the moment when it became certain.
 
 use super::State;
-use crate::ui::elements::sentence;
+use crate::ui::components::view_spans;
 use crate::view::Names;
 use crate::view::certainty::{Certainty, CertaintyStatus, EntryEvent};
 use crate::words::tr;
 use yew::prelude::*;
 
 /// Renders the milestones of the latest write.
-pub fn milestones(state: &State, names: &Names) -> Html {
-    let content = match &state.latest.certainty {
-        Some(certainty) => periods(certainty, names),
+pub fn view_milestones(state: &State, names: &Names) -> Html {
+    let content = match &state.latest_write.certainty {
+        Some(certainty) => view_periods(certainty, names),
         None => html! { <p class="faint">{tr!("certain.no-write")}</p> },
     };
     html! { <div class="milestones">{content}</div> }
 }
 
-fn periods(certainty: &Certainty, names: &Names) -> Html {
+fn view_periods(certainty: &Certainty, names: &Names) -> Html {
     let certain = certainty.marks.iter().find(|mark| mark.is_certain);
     let since = certain.map(|mark| certainty.axis.begin.after(mark.at_us));
     let is_before = |event: &EntryEvent| since.is_none_or(|since| event.at < since);
@@ -25,7 +25,7 @@ fn periods(certainty: &Certainty, names: &Names) -> Html {
         .split_at(certainty.told.partition_point(is_before));
     let period = |class: &'static str, heading: &str, events: &[EntryEvent]| {
         let events = events.iter().map(|event| {
-            html! { <li><span class="ms">{format!("{} ms", event.ms)}</span>{" "}<span>{sentence(&event.sentence, names)}</span></li> }
+            html! { <li><span class="ms">{format!("{} ms", event.ms)}</span>{" "}<span>{view_spans(&event.sentence, names)}</span></li> }
         });
         html! { <section {class}><h2>{heading.to_owned()}</h2><ol>{for events}</ol></section> }
     };

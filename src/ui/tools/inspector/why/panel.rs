@@ -1,39 +1,39 @@
 //! Renders the questions that make sense now, or one with its answer.
 
-use super::{Message, State, line};
+use super::{Message, State, certainty_chart};
 use crate::timeline::Position;
-use crate::ui::elements::{button, click, sentence};
-use crate::ui::run::Navigation;
+use crate::ui::components::{button, on_click, view_spans};
+use crate::ui::player::Navigation;
 use crate::view::certainty::CertaintyStatus;
 use crate::view::inspector::why::{Explanation, OutcomeTone, Reason, RuleView, SuggestedQuestion};
 use crate::view::{Names, names::seconds};
 use crate::words::tr;
 use yew::prelude::*;
 
-pub fn panel(state: &State, names: &Names) -> Html {
-    let content = match &state.why {
-        Some(why) => answer(state, why, names),
-        None => questions(&state.offers, names),
+pub fn view_panel(state: &State, names: &Names) -> Html {
+    let content = match &state.explanation {
+        Some(why) => view_explanation(state, why, names),
+        None => view_suggestions(&state.suggestions, names),
     };
     html! { <div class="why" data-testid="why" tabindex="-1">{content}</div> }
 }
 
 /// The futures of the latest write, for a lesson.
-pub fn futures(state: &State) -> Html {
-    let content = match &state.latest.certainty {
+pub fn view_scenarios(state: &State) -> Html {
+    let content = match &state.latest_write.certainty {
         Some(certainty) => html! {
-            <><p><code>{certainty.command.clone()}</code>{" "}<b>{certainty.answer.clone()}</b></p>{line::picture(certainty)}</>
+            <><p><code>{certainty.command.clone()}</code>{" "}<b>{certainty.answer.clone()}</b></p>{certainty_chart::view_chart(certainty)}</>
         },
         None => html! { <p class="faint">{tr!("certain.no-write")}</p> },
     };
     html! { <div class="lesson-futures">{content}</div> }
 }
 
-fn questions(offers: &[SuggestedQuestion], names: &Names) -> Html {
-    let offers = offers.iter().map(|offer| {
+fn view_suggestions(suggestions: &[SuggestedQuestion], names: &Names) -> Html {
+    let suggestions = suggestions.iter().map(|suggestion| {
         html! {
-            <li><button type="button" class="btn question" onclick={click(Navigation::Why(Some(offer.topic)))}>
-                <span>{sentence(&offer.question, names)}</span>
+            <li><button type="button" class="btn question" onclick={on_click(Navigation::Explain(Some(suggestion.topic)))}>
+                <span>{view_spans(&suggestion.question, names)}</span>
             </button></li>
         }
     });
@@ -41,62 +41,68 @@ fn questions(offers: &[SuggestedQuestion], names: &Names) -> Html {
         <div class="sect">
             <h2>{tr!("why.page.all")}</h2>
             <p class="faint">{tr!("why.page.hint")}</p>
-            <ul class="questions">{for offers}</ul>
+            <ul class="questions">{for suggestions}</ul>
         </div>
     }
 }
 
-fn answer(state: &State, why: &Explanation, names: &Names) -> Html {
+fn view_explanation(state: &State, why: &Explanation, names: &Names) -> Html {
     let tone = match why.tone {
         OutcomeTone::Good => "good",
         OutcomeTone::Open => "open",
         OutcomeTone::Bad => "bad",
     };
-    let reasons = why.chain.iter().map(|it| reason(it, state.now, names));
-    let certainty = state.line.certainty.as_ref();
+    let reasons = why
+        .chain
+        .iter()
+        .map(|it| view_reason(it, state.playhead, names));
+    let certainty = state.queried_entry.certainty.as_ref();
     let question = html! {
-        <h2 class="why-question" data-testid="why-question">{sentence(&why.question, names)}</h2>
+        <h2 class="why-question" data-testid="why-question">{view_spans(&why.question, names)}</h2>
     };
     // Once an entry is certain and committed, its line answers the question.
-    let is_told = state.is_about_entry
+    let is_answered = state.is_about_entry
         && why.tone == OutcomeTone::Good
         && certainty.is_some_and(|it| it.verdict == CertaintyStatus::Certain);
     let reasons = html! {
         <div class="sect" data-tone={tone}>
-            if !is_told {
+            if !is_answered {
                 {question.clone()}
                 <ol class="why-chain">{for reasons}</ol>
             }
-            if let Some(rule) = &why.rule { {rule_box(rule)} }
+            if let Some(rule) = &why.rule { {view_rule(rule)} }
         </div>
     };
-    let line = certainty
-        .map(|it| line::view(it, is_told.then_some(question)))
+    let chart = certainty
+        .map(|it| certainty_chart::view(it, is_answered.then_some(question)))
         .unwrap_or_default();
-    let told = certainty
-        .map(|it| line::told(it, names))
+    let events = certainty
+        .map(|it| certainty_chart::view_events(it, names))
         .unwrap_or_default();
     // Whoever asks why a request waits, or has failed, reads that first.
-    let parts = match (why.tone, state.is_about_entry || state.left.is_some()) {
-        (OutcomeTone::Good, _) => [line, told, reasons],
-        (_, true) => [line, reasons, told],
-        (_, false) => [reasons, line, told],
+    let parts = match (
+        why.tone,
+        state.is_about_entry || state.return_position.is_some(),
+    ) {
+        (OutcomeTone::Good, _) => [chart, events, reasons],
+        (_, true) => [chart, reasons, events],
+        (_, false) => [reasons, chart, events],
     };
     html! {
         <>
             <div class="why-head">
-                <button type="button" class="btn ghost why-all" onclick={click(Navigation::Why(None))}>
+                <button type="button" class="btn ghost why-all" onclick={on_click(Navigation::Explain(None))}>
                     {"‹ "}{tr!("why.page.all")}
                 </button>
-                if state.left.is_some() {
+                if state.return_position.is_some() {
                     <p class="why-then">
                         <span>{tr!("certain.in-future")}</span>
-                        {button("btn", tr!("certain.back"), Message::Back)}
+                        {button("btn", tr!("certain.back"), Message::ReturnToQueryTime)}
                     </p>
-                } else if state.now < state.asked {
+                } else if state.playhead < state.asked_at {
                     <p class="why-then">
-                        <span>{tr!("why.page.as-of", time = state.asked.time)}</span>
-                        {button("btn", tr!("why.page.back"), Message::Back)}
+                        <span>{tr!("why.page.as-of", time = state.asked_at.time)}</span>
+                        {button("btn", tr!("why.page.back"), Message::ReturnToQueryTime)}
                     </p>
                 }
             </div>
@@ -105,15 +111,15 @@ fn answer(state: &State, why: &Explanation, names: &Names) -> Html {
     }
 }
 
-fn reason(reason: &Reason, now: Position, names: &Names) -> Html {
-    let here = reason.at.is_some_and(|at| at.step == now.step);
+fn view_reason(reason: &Reason, now: Position, names: &Names) -> Html {
+    let is_current = reason.at.is_some_and(|at| at.step == now.step);
     html! {
-        <li aria-current={here.then_some("step")}>
-            <span>{sentence(&reason.sentence, names)}</span>
+        <li aria-current={is_current.then_some("step")}>
+            <span>{view_spans(&reason.sentence, names)}</span>
             <span class="why-links">
-                if let Some(at) = reason.at { {moment(at)} }
+                if let Some(at) = reason.at { {view_time_link(at)} }
                 if let Some(topic) = reason.topic {
-                    {button("why-more", tr!("why.page.ask"), Navigation::Why(Some(topic)))}
+                    {button("why-more", tr!("why.page.ask"), Navigation::Explain(Some(topic)))}
                 }
             </span>
         </li>
@@ -121,9 +127,9 @@ fn reason(reason: &Reason, now: Position, names: &Names) -> Html {
 }
 
 /// A link to a moment.
-fn moment(at: Position) -> Html {
+fn view_time_link(at: Position) -> Html {
     html! {
-        <button type="button" class="moment" onclick={click(Message::Go(at))}
+        <button type="button" class="moment" onclick={on_click(Message::SeekPosition(at))}
             aria-label={tr!("why.page.go", time = at.time)}>
             {seconds(at.time)}
         </button>
@@ -131,7 +137,7 @@ fn moment(at: Position) -> Html {
 }
 
 /// The rule, where it comes from, and what it protects.
-fn rule_box(rule: &RuleView) -> Html {
+fn view_rule(rule: &RuleView) -> Html {
     html! {
         <div class="why-rule" data-testid="why-rule">
             <p>{rule.sentence}</p>

@@ -1,0 +1,79 @@
+//! Buttons for the commands of the selected thing.
+
+use super::{on_click, segment_button};
+use crate::cluster::Address;
+use crate::ui::player::{PlayerMessage, Selection, ViewId};
+use crate::view::commands::{CommandTarget, CommandView, Direction, Section};
+use crate::view::{Names, client_name};
+use crate::words::tr;
+use yew::prelude::*;
+
+/// The name of the selected thing.
+pub fn target_name(target: CommandTarget, names: &Names) -> String {
+    match target {
+        CommandTarget::Network => tr!("network.title").to_owned(),
+        CommandTarget::Member(id) => names.member(id),
+        CommandTarget::Link(from, to) => {
+            let (from, to) = (names.address_name(from), names.address_name(to));
+            tr!("link.name", from = from, to = to)
+        }
+        CommandTarget::Message(_) => tr!("message.title").to_owned(),
+        CommandTarget::Client(id) => client_name(id),
+    }
+}
+
+/// The button of a command. If the command is impossible now, the button says why: in its tooltip, and at `origin` when
+/// it is pressed.
+pub fn command_button(selection: &Selection, view: &CommandView, origin: ViewId) -> Html {
+    let onclick = on_click(PlayerMessage::RunCommand(view.command, origin));
+    // The button of a command becomes that of the one that undoes it, and keeps the focus.
+    let key = view.command.undoes().unwrap_or(view.command) as u64;
+    html! {
+        <button {key} type="button" class="btn" aria-disabled={view.refused.is_some().to_string()}
+            title={view.refused.clone()} {onclick}>{selection.command_label(view)}</button>
+    }
+}
+
+/// Whether a command is used so often that it has a button in the action bar.
+pub fn is_in_action_bar(view: &CommandView) -> bool {
+    view.command.section() == Section::Main
+}
+
+/// The action bar: the main commands, and the choice of a direction for a link.
+pub fn view_action_bar(selection: &Selection, names: &Names, origin: ViewId) -> Html {
+    let main = selection
+        .commands
+        .iter()
+        .filter(|view| is_in_action_bar(view));
+    let buttons: Html = main
+        .map(|view| command_button(selection, view, origin))
+        .collect();
+    let name = target_name(selection.target, names);
+    html! {
+        <div class="row actions" role="group" aria-label={tr!("command.actions", target = name)}>
+            if let CommandTarget::Link(from, to) = selection.target { {direction_picker(selection.direction, from, to)} }
+            {buttons}
+        </div>
+    }
+}
+
+fn direction_picker(selected: Direction, from: Address, to: Address) -> Html {
+    let arrow = |from: Address, to: Address| format!("{} → {}", short_name(from), short_name(to));
+    let choices = [
+        (Direction::Both, tr!("way.both").to_owned()),
+        (Direction::There, arrow(from, to)),
+        (Direction::Back, arrow(to, from)),
+    ];
+    let buttons = choices.into_iter();
+    let buttons = buttons.map(|(way, text)| {
+        segment_button(text, way == selected, PlayerMessage::SetLinkDirection(way))
+    });
+    html! { <div class="segments" role="group" aria-label={tr!("way.title")}>{for buttons}</div> }
+}
+
+fn short_name(address: Address) -> String {
+    match address {
+        Address::Member(id) => id.to_string(),
+        Address::Client(id) => char::from(b'A' + id.0).to_string(),
+    }
+}

@@ -1,0 +1,85 @@
+use crate::ui::player::{Dispatch, Navigation, PlayerMessage, ViewId, dispatcher};
+use crate::words::{Key, key, tr};
+use yew::prelude::*;
+
+/// The shapes of the buttons that step back and forward.
+pub const STEP_BACK_ICON: &str = "M12 1 5 7l7 6zM1.6 1H4v12H1.6z";
+pub const STEP_FORWARD_ICON: &str = "M2 1l7 6-7 6zM10 1h2.4v12H10z";
+
+/// A click handler that asks for something.
+pub fn on_click<R: Dispatch + Clone>(request: R) -> Callback<MouseEvent> {
+    Callback::from(move |_| dispatcher().emit(request.clone()))
+}
+
+pub fn button<R: Dispatch + Clone>(
+    class: &'static str,
+    text: impl Into<AttrValue>,
+    request: R,
+) -> Html {
+    html! { <button type="button" {class} onclick={on_click(request)}>{text.into()}</button> }
+}
+
+/// One of several choices that stand side by side.
+pub fn segment_button<R: Dispatch + Clone>(
+    text: impl Into<AttrValue>,
+    is_selected: bool,
+    request: R,
+) -> Html {
+    html! {
+        <button type="button" aria-pressed={is_selected.to_string()} onclick={on_click(request)}>{text.into()}</button>
+    }
+}
+
+/// A tab that opens a view.
+pub fn tab_button(view: ViewId, is_open: bool, name: impl Into<AttrValue>) -> Html {
+    html! {
+        <button type="button" id={view.info().tab_id} class="tab" role="tab" aria-selected={is_open.to_string()}
+            onclick={on_click(Navigation::Open(view))}>{name.into()}</button>
+    }
+}
+
+/// A button with an icon. `name` is its tooltip, and what a screen reader says.
+pub fn icon_button<R: Dispatch + Clone>(
+    id: &'static str,
+    name: &'static str,
+    icon: Html,
+    request: R,
+) -> Html {
+    html! {
+        <button type="button" {id} class="btn ghost icon" aria-label={name} title={name}
+            onclick={on_click(request)}>{icon}</button>
+    }
+}
+
+pub fn close_button<R: Dispatch + Clone>(id: &'static str, request: R) -> Html {
+    icon_button(id, tr!("stage.close"), html! { "×" }, request)
+}
+
+/// A button with a shape of 14 by 14 units, as an SVG path. `name` is its tooltip, and what a screen reader says.
+pub fn svg_button<R: Dispatch + Clone>(
+    class: &'static str,
+    name: Key,
+    path: &'static str,
+    request: R,
+) -> Html {
+    let name = tr(name);
+    html! {
+        <button type="button" {class} onclick={on_click(request)} aria-label={name} title={name}>
+            <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><path d={path} fill="currentColor" /></svg>
+        </button>
+    }
+}
+
+/// A button for somebody who waits for something while the run is paused.
+pub fn resume_button() -> Html {
+    button("why-more", tr!("play.play"), PlayerMessage::Play)
+}
+
+/// The button that plays and pauses.
+pub fn play_button<R: Dispatch + Clone>(is_playing: bool, request: R) -> Html {
+    let (name, path) = match is_playing {
+        true => (key!("play.pause"), "M3 1h3.5v12H3zM8.5 1H12v12H8.5z"),
+        false => (key!("play.play"), "M3 1l10 6-10 6z"),
+    };
+    svg_button("btn play", name, path, request)
+}

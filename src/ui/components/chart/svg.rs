@@ -1,0 +1,59 @@
+//! Renders the picture of a chart as SVG.
+
+use super::ChartScroll;
+use crate::ui::components::term_style;
+use crate::ui::scheduler::{Memo, MotionKind, Shared, view_animated};
+use crate::view::sequence::{Diagram, GUTTER, Geometry, Shape};
+use crate::view::stage::geometry::format_coord;
+use yew::prelude::*;
+
+#[derive(PartialEq)]
+pub struct ChartSvgProps {
+    pub diagram: Shared<Diagram>,
+    pub scroll: ChartScroll,
+    pub id_prefix: &'static str,
+}
+
+impl Memo for ChartSvgProps {
+    fn view(&self) -> Html {
+        let axis = self.diagram.axis.iter().map(|(x, time)| {
+            html! { <text class="sq-time" x={format_coord(*x)} y="14">{time.clone()}</text> }
+        });
+        let (playhead, fixed): (Vec<&Shape>, Vec<&Shape>) = self
+            .diagram
+            .shapes
+            .iter()
+            .partition(|shape| shape.look.follows_playhead());
+        let content: Html = axis.chain(fixed.into_iter().map(view_shape)).collect();
+        let playhead: Html = playhead.into_iter().map(view_shape).collect();
+        let animate = |inner: Html, speed: f64| {
+            let moving = MotionKind::Scroll(self.scroll.rendered_at, speed);
+            view_animated("g", "", moving, inner)
+        };
+        let clip = format!("{}-clip", self.id_prefix);
+        let (scale, scrolls) = (self.scroll.px_per_us, self.scroll.is_scrolling);
+        html! {
+            <svg width="100%" height="100%" aria-hidden="true">
+                <clipPath id={clip.clone()}><rect x={format_coord(GUTTER)} y="0" width="100%" height="100%" /></clipPath>
+                <g clip-path={format!("url(#{clip})")}>
+                    {animate(content, if scrolls { -scale } else { 0.0 })}
+                    {animate(playhead, if scrolls { 0.0 } else { scale })}
+                </g>
+            </svg>
+        }
+    }
+}
+
+fn view_shape(shape: &Shape) -> Html {
+    let class = classes!(shape.look.class(), shape.selected.then_some("selected"));
+    let style = shape.term.map_or("", term_style);
+    match &shape.form {
+        Geometry::Path(path) => html! { <path {class} {style} d={path.clone()} /> },
+        Geometry::Rect(at, width, height) => html! {
+            <rect {class} {style} x={format_coord(at.x)} y={format_coord(at.y)} width={format_coord(*width)} height={format_coord(*height)} />
+        },
+        Geometry::Text(at, text) => html! {
+            <text {class} {style} x={format_coord(at.x)} y={format_coord(at.y)}>{text.clone()}</text>
+        },
+    }
+}

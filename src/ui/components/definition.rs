@@ -1,0 +1,130 @@
+//! Tooltips that define a term in one sentence, on hover and on focus. Words that have one are underlined with dots.
+
+use crate::ui::browser::window_size;
+use crate::words::{Key, tr};
+use std::cell::RefCell;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, EventTarget};
+use yew::prelude::*;
+
+/// The open tooltip, and the callback that draws it.
+#[derive(Default)]
+struct TooltipState {
+    /// The definition, and the left and lower edge of the element that it explains, in pixels of the window.
+    current: Option<(&'static str, (i32, i32))>,
+    rerender: Option<Callback<()>>,
+}
+
+thread_local! {
+    static TOOLTIP: RefCell<TooltipState> = RefCell::default();
+}
+
+/// Shows another definition, or none. Returns whether one was open before.
+fn set_tooltip(tooltip: Option<(&'static str, (i32, i32))>) -> bool {
+    let (before, rerender) = TOOLTIP.with_borrow_mut(|state| {
+        let before = std::mem::replace(&mut state.current, tooltip);
+        (before, state.rerender.clone())
+    });
+    if before != tooltip
+        && let Some(rerender) = rerender
+    {
+        rerender.emit(());
+    }
+    before.is_some()
+}
+
+/// Closes the open definition. Returns `false` if none was open.
+pub fn close_definition() -> bool {
+    set_tooltip(None)
+}
+
+/// A word with a dotted underline. `definition` is its definition in the catalogue: `word.quorum`.
+pub fn term_button(definition: Key, text: impl Into<AttrValue>) -> Html {
+    let onclick = move |event: MouseEvent| show_definition(tr(definition), event.target());
+    let text = text.into();
+    with_definition(
+        definition,
+        html! { <button type="button" class="define" onclick={onclick}>{text}</button> },
+    )
+}
+
+/// Renders a term in running text. Unlike the button of [`term_button`], it can wrap and keeps the line's height.
+pub(crate) fn inline_term(definition: &'static str, text: &str) -> Html {
+    // Not `mouseover`, which also fires when new text appears under a resting pointer.
+    let on_pointer =
+        Callback::from(move |event: MouseEvent| show_definition(definition, event.target()));
+    let focus = move |event: FocusEvent| show_definition(definition, event.target());
+    html! {
+        <span class="inline-term" tabindex="0" onclick={on_pointer.clone()} onmousemove={on_pointer} onmouseout={on_mouse_out} onfocusin={focus} onfocusout={on_blur}>
+            {text.to_owned()}
+        </span>
+    }
+}
+
+/// Wraps an element, so that it shows a definition on hover and on focus.
+pub fn with_definition(definition: Key, content: Html) -> Html {
+    let over = move |event: MouseEvent| show_definition(tr(definition), event.target());
+    let focus = move |event: FocusEvent| show_definition(tr(definition), event.target());
+    html! {
+        <span class="explained" onmouseover={over} onmouseout={on_mouse_out} onfocusin={focus} onfocusout={on_blur}>{content}</span>
+    }
+}
+
+/// Closes the definition when the pointer leaves its element, unless that has the focus.
+fn on_mouse_out(event: MouseEvent) {
+    let element = event
+        .target()
+        .and_then(|target| target.dyn_into::<Element>().ok());
+    let has_focus = element.is_some_and(|element| element.matches(":focus").unwrap_or(false));
+    if !has_focus {
+        set_tooltip(None);
+    }
+}
+
+fn on_blur(_: FocusEvent) {
+    set_tooltip(None);
+}
+
+/// Shows a definition below an element.
+fn show_definition(definition: &'static str, target: Option<EventTarget>) {
+    if let Some(element) = target.and_then(|target| target.dyn_into::<Element>().ok()) {
+        let rect = element.get_bounding_client_rect();
+        set_tooltip(Some((
+            definition,
+            (rect.left() as i32, rect.bottom() as i32),
+        )));
+    }
+}
+
+/// The component that shows definitions: below their words, or above them near the bottom of the window. The page has
+/// one. Its element always exists, so that a screen reader notices when the text changes.
+pub struct DefinitionTooltip;
+
+impl Component for DefinitionTooltip {
+    type Message = ();
+    type Properties = ();
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let rerender = ctx.link().callback(|()| ());
+        TOOLTIP.with_borrow_mut(|state| state.rerender = Some(rerender));
+        DefinitionTooltip
+    }
+
+    fn view(&self, _: &Context<Self>) -> Html {
+        const WIDTH_PX: i32 = 280;
+        let Some((definition, (x, y))) = TOOLTIP.with_borrow(|state| state.current) else {
+            return html! { <div class="definition" role="status" hidden=true></div> };
+        };
+        let (width, height) = window_size();
+        let left = x.min(width - WIDTH_PX - 12).max(8);
+        let vertical = match y > height - 130 {
+            true => format!("bottom:{}px", height - y + 26),
+            false => format!("top:{}px", y + 6),
+        };
+        html! {
+            <div class="definition" role="status" style={format!("left:{left}px;{vertical};width:{WIDTH_PX}px")}>
+                {definition}
+            </div>
+        }
+    }
+}

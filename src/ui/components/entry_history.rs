@@ -1,0 +1,43 @@
+//! The life of a log entry as a table.
+
+use super::term_style;
+use crate::timeline::Position;
+use crate::view::inspector::why::EntryHistory;
+use crate::view::{Names, names::seconds};
+use crate::words::tr;
+use yew::prelude::*;
+
+/// When each member received, stored, committed and applied an entry. `link` renders a moment; without it, moments are
+/// plain text.
+pub fn entry_history_table(
+    history: &EntryHistory,
+    names: &Names,
+    link: Option<&dyn Fn(Position) -> Html>,
+) -> Html {
+    let moment = |at: Option<Position>| match (at, link) {
+        (None, _) => html! { {"·"} },
+        (Some(at), Some(link)) => link(at),
+        (Some(at), None) => html! { {seconds(at.time)} },
+    };
+    let rows = history.copies.iter().map(|copy| {
+        html! {
+            <tr data-member={copy.member.to_string()}>
+                <th scope="row" class="name" style={term_style(copy.term)}>{names.member(copy.member)}</th>
+                <td>{moment(copy.received)}</td><td>{moment(copy.stored)}</td>
+                <td>{moment(copy.committed)}</td><td>{moment(copy.applied)}</td>
+            </tr>
+        }
+    });
+    html! {
+        <table class="life" data-testid="life">
+            <thead><tr>
+                <td></td>
+                <th scope="col">{tr!("why.life.received")}</th>
+                <th scope="col">{tr!("why.life.stored")}</th>
+                <th scope="col">{tr!("why.life.committed")}</th>
+                <th scope="col">{tr!("why.life.applied")}</th>
+            </tr></thead>
+            <tbody>{for rows}</tbody>
+        </table>
+    }
+}

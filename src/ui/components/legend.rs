@@ -1,0 +1,170 @@
+//! The legend of the marks on the stage and in the logs. The browser opens it by itself, without the program.
+
+use super::pod::{customer_icon, pod_icon};
+use crate::ui::scheduler::{Memo, memo};
+use crate::words::{Key, key, tr};
+use yew::prelude::*;
+
+/// The value in the example of a log entry.
+const EXAMPLE_VALUE: &str = "joe";
+
+/// Something that is drawn on the stage or in the logs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum LegendSymbol {
+    /// The crown of the leader.
+    Leader,
+    /// The plain circle of a follower.
+    Follower,
+    /// The dashed circle of a candidate.
+    Candidate,
+    /// The cross over a crashed member.
+    Crashed,
+    /// The arc of a timer, with its tick.
+    Timer,
+    /// The term of a member.
+    Term,
+    /// A message with a request.
+    Request,
+    /// A message with an answer.
+    Answer,
+    Committed,
+    Stored,
+    /// A pod with its customer.
+    Pod,
+    /// A customer before a pod that does not run.
+    Unanswered,
+    /// A heartbeat, or another routine message.
+    Alive,
+    /// The value in a member's circle.
+    Value,
+    /// The quorum meter.
+    Meter,
+}
+
+impl LegendSymbol {
+    /// The marks of every cluster, in the order in which they are explained.
+    pub const ALL: [LegendSymbol; 13] = [
+        LegendSymbol::Leader,
+        LegendSymbol::Follower,
+        LegendSymbol::Candidate,
+        LegendSymbol::Crashed,
+        LegendSymbol::Timer,
+        LegendSymbol::Term,
+        LegendSymbol::Value,
+        LegendSymbol::Meter,
+        LegendSymbol::Request,
+        LegendSymbol::Answer,
+        LegendSymbol::Alive,
+        LegendSymbol::Committed,
+        LegendSymbol::Stored,
+    ];
+
+    /// The marks that only a cluster with a shop has.
+    const KUBERNETES: [LegendSymbol; 2] = [LegendSymbol::Pod, LegendSymbol::Unanswered];
+
+    /// What it looks like, and its meaning: a name, a full stop, and more about it.
+    fn icon_and_text(self) -> (Html, Key) {
+        let member = |role: &'static str, content: Html| {
+            html! {
+                <svg viewBox="-36 -22 72 40" width="72" height="40" aria-hidden="true">
+                    <g class="member" data-role={role} style="--term:var(--t1)">{content}</g>
+                </svg>
+            }
+        };
+        let disc = || html! { <circle class="disc" r="13" /> };
+        let cell = |state: &'static str| {
+            html! { <i class="cell" data-state={state} style="--term:var(--t1)">{EXAMPLE_VALUE}</i> }
+        };
+        let message = |class: &'static str, text: &'static str| {
+            html! { <i class={classes!("message", class)} style="--term:var(--t1)">{text}</i> }
+        };
+        let storefront = |is_running: bool| {
+            html! { <svg viewBox="-26 -64 120 66" width="72" height="40" aria-hidden="true">{pod_icon(is_running)}{customer_icon(is_running)}</svg> }
+        };
+        match self {
+            LegendSymbol::Pod => (storefront(true), key!("marks.pod")),
+            LegendSymbol::Unanswered => (storefront(false), key!("marks.unanswered")),
+            LegendSymbol::Alive => {
+                let dot = html! { <g class="flight dot"><circle r="4" /></g> };
+                (member("follower", dot), key!("marks.alive"))
+            }
+            LegendSymbol::Leader => {
+                let crown =
+                    html! { <>{disc()}<path class="crown" d="M-6 -15l2 -6l4 4l4 -4l2 6z" /></> };
+                (member("leader", crown), key!("marks.leader"))
+            }
+            LegendSymbol::Follower => (member("follower", disc()), key!("marks.follower")),
+            LegendSymbol::Candidate => (member("candidate", disc()), key!("marks.candidate")),
+            LegendSymbol::Value => {
+                let value = html! { <>{disc()}<text class="applied" text-anchor="middle" y="4" font-size="11">{EXAMPLE_VALUE}</text></> };
+                (member("follower", value), key!("marks.value"))
+            }
+            LegendSymbol::Meter => {
+                let slots = [(-26, true), (-13, true), (0, false), (16, false), (29, false)].map(|(x, is_filled)| {
+                    html! { <g class="slot" data-filled={is_filled.to_string()}><circle cx={x.to_string()} r="5" /></g> }
+                });
+                let meter = html! { <g class="meter">{for slots}<rect class="meter-tick" x="7" y="-8" width="2" height="16" /></g> };
+                (member("follower", meter), key!("marks.meter"))
+            }
+            LegendSymbol::Crashed => {
+                let cross = html! { <>{disc()}<path class="cross" d="M-8 -8L8 8M8 -8L-8 8" /></> };
+                (member("crashed", cross), key!("marks.crashed"))
+            }
+            LegendSymbol::Timer => {
+                let timer = html! {
+                    <g class="timer" stroke-width="3">
+                        <circle class="track" r="15" /><path class="arc" d="M0 -15A15 15 0 0 1 13 7" /><path class="tick" d="M-14 12l5 -4" />
+                    </g>
+                };
+                (member("follower", timer), key!("marks.timer"))
+            }
+            LegendSymbol::Term => {
+                let term = html! { <text class="term" text-anchor="middle" y="4">{"T1"}</text> };
+                (member("follower", term), key!("marks.term"))
+            }
+            LegendSymbol::Request => (message("request", EXAMPLE_VALUE), key!("marks.request")),
+            LegendSymbol::Answer => (message("", "✓"), key!("marks.answer")),
+            LegendSymbol::Committed => (cell("committed"), key!("marks.committed")),
+            LegendSymbol::Stored => (cell("stored"), key!("marks.stored")),
+        }
+    }
+}
+
+/// A button that opens the legend.
+pub fn legend_button(has_kubernetes: bool) -> Html {
+    html! {
+        <details class="marks">
+            <summary class="btn">{tr!("marks.title")}</summary>
+            <div class="marks-sheet" tabindex="0">{view_legend(has_kubernetes)}</div>
+        </details>
+    }
+}
+
+/// The legend of all marks. With a shop, it also says what that leaves out.
+pub fn view_legend(has_kubernetes: bool) -> Html {
+    html! {
+        <>
+            if has_kubernetes {
+                {view_symbols(&LegendSymbol::KUBERNETES)}
+                <p class="marks-note">{tr!("marks.shop-leaves-out")}</p>
+            }
+            {view_symbols(&LegendSymbol::ALL)}
+        </>
+    }
+}
+
+/// The legend of some marks.
+pub fn view_symbols(symbols: &[LegendSymbol]) -> Html {
+    memo(symbols.to_vec())
+}
+
+impl Memo for Vec<LegendSymbol> {
+    fn view(&self) -> Html {
+        let lines = self.iter().map(|symbol| {
+            let (icon, text) = symbol.icon_and_text();
+            let (name, details) = tr(text).split_once(". ").unwrap_or((tr(text), ""));
+            html! { <li>{icon}<span><b>{name}{". "}</b>{details}</span></li> }
+        });
+        html! { <ul class="marks-list">{for lines}</ul> }
+    }
+}

@@ -1,0 +1,53 @@
+//! The parts of a member that every picture of it has.
+
+use super::button;
+use crate::ui::player::Navigation;
+use crate::ui::scheduler::{MotionKind, view_animated};
+use crate::view::stage::cut::polyline;
+use crate::view::stage::geometry::{Point, format_coord, timer_fraction};
+use crate::view::{RoleView, TimerView};
+use crate::words::tr;
+use std::f64::consts::{FRAC_PI_2, TAU};
+use yew::prelude::*;
+
+pub fn leader_crown(radius: f64, scale: f64) -> Html {
+    let transform = format!(
+        "translate(0 {})scale({})",
+        format_coord(-radius - 6.0 * scale),
+        format_coord(scale)
+    );
+    html! {
+        <path class="crown" transform={transform} d="M-11 0l4 -11l7 7l7 -7l4 11z" />
+    }
+}
+
+/// The election timer: an arc from 12 o'clock, with a tick where it runs out.
+pub fn election_timer_arc(timer: TimerView, radius: f64, scale: f64) -> Html {
+    let fires = timer_fraction(timer.started.0, timer.fires.0, timer.scale_us);
+    let angle = TAU * fires - FRAC_PI_2;
+    let at = Point::at_angle(angle);
+    let end = |r: f64| Point::new(r * at.x, r * at.y);
+    html! {
+        <g class="timer" stroke-width={format_coord(4.0 * scale)}>
+            <circle class="track" r={format_coord(radius)} />
+            {view_animated("path", "arc", MotionKind::TimerArc(timer, radius), Html::default())}
+            <path class="tick" d={polyline(&[end(radius - 4.0 * scale), end(radius + 4.0 * scale)])} />
+        </g>
+    }
+}
+
+/// The role as a word for styles and tests.
+pub fn role_name(role: RoleView) -> &'static str {
+    match role {
+        RoleView::Follower => "follower",
+        RoleView::PreCandidate => "pre-candidate",
+        RoleView::Candidate => "candidate",
+        RoleView::Leader => "leader",
+        RoleView::Crashed => "crashed",
+    }
+}
+
+/// Leads to what the selected member knows.
+pub fn member_view_button() -> Html {
+    button("btn be", tr!("know.be"), Navigation::ToggleMemberView)
+}

@@ -1,0 +1,36 @@
+//! The choice of a member.
+
+use super::input_value;
+use crate::raft::NodeId;
+use crate::ui::player::{Dispatch, PlayerMessage, dispatcher};
+use crate::view::Names;
+use crate::words::{Key, key, tr};
+use yew::prelude::*;
+
+/// The list of members with its label.
+pub fn member_select<R: Dispatch>(
+    id: &'static str,
+    name: Key,
+    (ids, names): (&[NodeId], &Names),
+    selected: NodeId,
+    request: impl Fn(NodeId) -> R + 'static,
+) -> Html {
+    let onchange = dispatcher()
+        .reform(move |event: Event| request(NodeId(input_value(&event).parse().unwrap_or(1))));
+    let options = ids.iter().map(|id| {
+        html! { <option value={id.to_string()} selected={*id == selected}>{names.member(*id)}</option> }
+    });
+    html! { <><label for={id}>{tr(name)}</label><select {id} {onchange}>{for options}</select></> }
+}
+
+/// The choice of the member that requests and commands go to.
+pub fn endpoint_select(members: (&[NodeId], &Names), selected: NodeId) -> Html {
+    let members = member_select(
+        "through",
+        key!("write.through"),
+        members,
+        selected,
+        PlayerMessage::SetEndpoint,
+    );
+    html! { <span class="through">{members}</span> }
+}

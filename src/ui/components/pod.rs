@@ -1,0 +1,26 @@
+//! A pod is a small shop, and a customer stands before it. The origin is the lower left corner of the pod.
+
+use yew::prelude::*;
+
+const WALL_PATH: &str = "M5 0V-44H63V0";
+const AWNING_PATH: &str = "M4 -62H64L68 -42a8.5 8.5 0 0 1 -17 0a8.5 8.5 0 0 1 -17 0a8.5 8.5 0 0 1 -17 0a8.5 8.5 0 0 1 -17 0z";
+/// The door, and every other stripe of the awning.
+const DOOR_AND_STRIPES_PATH: &str =
+    "M41 0V-29h14V0zM4 -62h15L17 -42a8.5 8.5 0 0 1 -17 0zM34 -62h15L51 -42a8.5 8.5 0 0 1 -17 0z";
+const OUTLINE_PATH: &str = "M4 0V-62H64V0";
+const CUSTOMER_PATH: &str = "M13 0V-9a8 8 0 0 1 16 0V0zM21 -19.5a5.5 5.5 0 1 1 0.01 0z";
+
+/// A pod that runs, or the outline of one that does not.
+pub fn pod_icon(is_running: bool) -> Html {
+    match is_running {
+        true => {
+            html! { <><path class="pod-wall" d={WALL_PATH} /><path class="pod-wall" d={AWNING_PATH} /><path class="pod-dark" d={DOOR_AND_STRIPES_PATH} /></> }
+        }
+        false => html! { <path class="pod-gone" d={OUTLINE_PATH} /> },
+    }
+}
+
+/// A customer who is served, or gets no answer.
+pub fn customer_icon(is_served: bool) -> Html {
+    html! { <path class="customer" data-served={is_served.to_string()} d={CUSTOMER_PATH} /> }
+}

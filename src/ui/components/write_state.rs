@@ -1,0 +1,24 @@
+//! The progress of a write towards a quorum, for the lists of writes.
+
+use crate::view::playground::{WriteTone, WriteView};
+use crate::words::tr;
+use yew::prelude::*;
+
+/// Returns the name of a tone for the style sheet.
+pub fn tone_name(tone: WriteTone) -> &'static str {
+    match tone {
+        WriteTone::Good => "good",
+        WriteTone::Warning => "warning",
+        _ => "neutral",
+    }
+}
+
+/// Renders a dot for each voter, filled if it has the write, and a tick after the quorum.
+pub fn quorum_dots(write: &WriteView) -> Html {
+    let copies = tr!("writes.copies", n = write.replicas, total = write.voters);
+    let dots = (0..write.voters).map(|index| {
+        let has_tick = index + 1 == write.quorum();
+        html! { <i class={classes!((index < write.replicas).then_some("filled"), has_tick.then_some("quorum"))}></i> }
+    });
+    html! { <span class="quorum-dots" role="img" aria-label={copies}>{for dots}</span> }
+}

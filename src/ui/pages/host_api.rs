@@ -1,0 +1,334 @@
+//! The embedding page: it can do what a person can, and is told what happens.
+
+use super::url_parameters::parse_seconds;
+use super::{Page, chunks};
+use crate::lessons::StepPhase;
+use crate::ui::browser::HostCall;
+use crate::ui::player::{Chunk, Effect, Speed};
+use crate::ui::tools::{lesson, share};
+use crate::words::tr;
+use serde_json::{Value, json};
+use std::collections::VecDeque;
+
+/// The methods that the embedding page can call.
+const METHODS: [&str; 9] = [
+    "connect",
+    "play",
+    "pause",
+    "seek",
+    "speed",
+    "step",
+    "act",
+    "load",
+    "recording",
+];
+
+/// Asks a tool why a lesson or a run could not be loaded.
+type LoadErrorGetter = fn(&Page) -> Option<&str>;
+
+/// Calls of the embedding page that are not answered yet.
+#[derive(Default)]
+pub struct HostCallQueue {
+    /// In order of arrival.
+    pending: VecDeque<HostCall>,
+    /// The call that is loading a lesson or a run, and where to find out why that failed.
+    loading: Option<(f64, LoadErrorGetter)>,
+}
+
+impl HostCallQueue {
+    /// The chunk that the next call is waiting for, if any.
+    pub(super) fn missing_chunk(&self) -> Option<Chunk> {
+        self.pending.front().and_then(missing_chunk)
+    }
+}
+
+/// The chunk that a call needs, unless it is loaded.
+fn missing_chunk(call: &HostCall) -> Option<Chunk> {
+    let needs_lesson = match &call.method[..] {
+        "act" => true,
+        "load" => !is_recording(&call.argument),
+        _ => false,
+    };
+    (needs_lesson && !Chunk::Lesson.is_loaded()).then_some(Chunk::Lesson)
+}
+
+/// Whether the argument of `load` is the text of a run, and not the name of a lesson.
+fn is_recording(argument: &str) -> bool {
+    argument.contains("r=") || argument.split_whitespace().count() > 1
+}
+
+impl Page {
+    /// Takes a call of the embedding page. The answer appears in [`Page::effects`], at once or later.
+    pub fn handle_host_call(&mut self, call: HostCall) {
+        if missing_chunk(&call).is_some() {
+            self.retry_failed_chunks();
+        }
+        self.host_calls.pending.push_back(call);
+        self.process_host_calls();
+    }
+
+    /// Carries out the waiting calls. While a lesson or a run is loading they wait, since they are about that one.
+    /// A call that needs a missing chunk waits for it, and so do the calls after it. It fails if the chunk cannot be loaded.
+    pub fn process_host_calls(&mut self) {
+        while !self.tools.lesson.is_loading() && self.tools.share.open_progress().is_none() {
+            if let Some((id, load_error)) = self.host_calls.loading.take() {
+                let result =
+                    load_error(self).map_or(Ok(Value::Null), |error| Err(error.to_owned()));
+                self.effects.push(Effect::RespondToHost(id, result));
+            } else if { self.host_calls.missing_chunk() }
+                .is_some_and(|chunk| !self.has_chunk_failed(chunk))
+            {
+                return;
+            } else if let Some(call) = self.host_calls.pending.pop_front() {
+                self.execute_host_call(&call);
+            } else {
+                return;
+            }
+        }
+    }
+
+    fn execute_host_call(&mut self, call: &HostCall) {
+        let (id, method, argument) = (call.id, &call.method[..], &call.argument[..]);
+        let result = match method {
+            _ if missing_chunk(call).is_some() => Err(tr!("chunk.failed").to_owned()),
+            "act" => chunks::lesson::run_statement(argument, &mut self.player)
+                .map_or(Ok(Value::Null), Err),
+            "load" => return self.load_lesson_or_run(id, argument),
+            "connect" => Ok(Value::Null),
+            "play" | "pause" => {
+                let playback = &mut self.player.playback;
+                if playback.appears_playing() != (method == "play") {
+                    playback.toggle();
+                }
+                Ok(Value::Null)
+            }
+            "seek" => self.seek(argument),
+            "speed" => self.set_speed(argument),
+            "step" => self.go_to_step(argument),
+            "recording" => self.player.share_fragment().map(Value::from),
+            _ => Err(format!(
+                "unknown method {method}; expected one of: {}",
+                METHODS.join(", ")
+            )),
+        };
+        self.effects.push(Effect::RespondToHost(id, result));
+        self.refresh();
+    }
+
+    /// Opens a lesson by its name, or a run by its text.
+    fn load_lesson_or_run(&mut self, id: f64, source: &str) {
+        if is_recording(source) {
+            self.host_calls.loading = Some((id, |page| page.tools.share.error()));
+            self.update(share::Message::OpenRun(source.to_owned()).into());
+        } else {
+            self.host_calls.loading = Some((id, |page| page.tools.lesson.error()));
+            self.update(lesson::Message::SelectLesson(source.to_owned()).into());
+        }
+    }
+
+    fn seek(&mut self, to: &str) -> Result<Value, String> {
+        let time = parse_seconds(to)
+            .ok_or_else(|| format!("seek needs a time in seconds, for example 1.5, not {to}"))?;
+        self.player.seek_time(time);
+        Ok(Value::Null)
+    }
+
+    fn set_speed(&mut self, label: &str) -> Result<Value, String> {
+        let speed = Speed::from_label(label).ok_or_else(|| {
+            format!("speed must be a preset from 1/1000 to 10, for example 1/50, not {label}")
+        })?;
+        self.player.playback.set_speed(speed);
+        Ok(Value::Null)
+    }
+
+    fn go_to_step(&mut self, number: &str) -> Result<Value, String> {
+        let progress = self.tools.lesson.step_position();
+        let (_, _, steps) = progress.ok_or("step needs an open lesson")?;
+        let step = number
+            .parse()
+            .ok()
+            .filter(|step| (1..=steps).contains(step));
+        let step =
+            step.ok_or_else(|| format!("step must be a number from 1 to {steps}, not {number}"))?;
+        self.update(lesson::Message::GoToStep(step - 1).into());
+        Ok(Value::Null)
+    }
+}
+
+/// The values whose changes are reported to the embedding page.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct HostSnapshot {
+    leader: Option<(String, u64)>,
+    commit_index: u64,
+    has_violation: bool,
+    is_playing: bool,
+    /// The step of a lesson, as the events about it have it.
+    lesson_step: Option<Value>,
+    is_answer_right: Option<bool>,
+    lesson_phase: Option<StepPhase>,
+    load_error: Option<String>,
+}
+
+impl HostSnapshot {
+    /// The present values.
+    pub fn capture(page: &Page) -> HostSnapshot {
+        let (vitals, lesson) = (&page.player.frame.vitals, &page.tools.lesson);
+        let commits = page
+            .player
+            .frame
+            .members
+            .iter()
+            .map(|member| member.commit.0);
+        let step = lesson.step_position().zip(lesson.guide());
+        let step = step.map(|((lesson, step, steps), guide)| {
+            json!({
+                "lesson": lesson,
+                "step": step + 1,
+                "steps": steps,
+                "asks": guide.step().is_interactive(),
+                "asking": guide.lesson().interactive_step_count(),
+            })
+        });
+        HostSnapshot {
+            leader: vitals
+                .leader
+                .map(|id| (page.player.frame.names.member(id), vitals.term.0)),
+            commit_index: commits.max().unwrap_or_default(),
+            has_violation: vitals.violated,
+            is_playing: page.player.playback.is_playing,
+            lesson_step: step,
+            is_answer_right: lesson.is_answer_correct(),
+            lesson_phase: lesson.phase(),
+            load_error: { lesson.error().or(page.tools.share.error()) }.map(str::to_owned),
+        }
+    }
+
+    /// The events that lead from these values to those of `now`, with their details.
+    pub fn diff_events(&self, now: &HostSnapshot) -> Vec<(&'static str, Value)> {
+        let mut events = Vec::new();
+        if self.is_playing != now.is_playing {
+            events.push(("play", json!({ "playing": now.is_playing })));
+        }
+        if self.leader != now.leader {
+            let (member, term) = now.leader.clone().unzip();
+            events.push(("leader", json!({ "member": member, "term": term })));
+        }
+        if self.commit_index < now.commit_index {
+            events.push(("commit", json!({ "index": now.commit_index })));
+        }
+        if !self.has_violation && now.has_violation {
+            events.push(("violation", json!({})));
+        }
+        // A page that connects after an answer needs the step first, to know the question.
+        if let Some(step) = now
+            .lesson_step
+            .as_ref()
+            .filter(|_| self.lesson_step != now.lesson_step)
+        {
+            events.push(("step", step.clone()));
+        }
+        if let Some(right) = now
+            .is_answer_right
+            .filter(|_| self.is_answer_right != now.is_answer_right)
+        {
+            events.push(("answer", json!({ "right": right })));
+        }
+        if let Some(step) = &now.lesson_step {
+            let entered =
+                |phase| self.lesson_phase != now.lesson_phase && now.lesson_phase == Some(phase);
+            let happened = [
+                ("goal", entered(StepPhase::Done { by_learner: true })),
+                ("end", entered(StepPhase::Finished)),
+            ];
+            let happened = happened.into_iter().filter(|(_, has)| *has);
+            events.extend(happened.map(|(event, _)| (event, step.clone())));
+        }
+        if let Some(error) = now
+            .load_error
+            .as_ref()
+            .filter(|_| self.load_error != now.load_error)
+        {
+            events.push(("error", json!({ "message": error })));
+        }
+        events
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::WorldOptions;
+    use crate::timeline::Session;
+
+    fn send_call(page: &mut Page, id: f64, method: &str, argument: &str) {
+        page.handle_host_call(HostCall {
+            id,
+            method: method.to_owned(),
+            argument: argument.to_owned(),
+        });
+    }
+
+    fn take_responses(page: &mut Page) -> Vec<(f64, Result<Value, String>)> {
+        page.take_effects(|effect| match effect {
+            Effect::RespondToHost(id, answer) => Some((*id, answer.clone())),
+            _ => None,
+        })
+    }
+
+    #[test]
+    fn host_calls_are_answered_in_order_and_changes_become_events() {
+        let mut page = Page::new(Session::new(WorldOptions::with_members(3), 7).unwrap());
+        page.player.session.advance(3_000_000);
+        page.refresh();
+        let before = HostSnapshot::capture(&page);
+        send_call(&mut page, 1.0, "act", "crash leader");
+        send_call(&mut page, 2.0, "act", "crush leader");
+        send_call(&mut page, 3.0, "seek", "soon");
+        send_call(&mut page, 4.0, "recording", "");
+        send_call(&mut page, 5.0, "dance", "");
+        let answers = take_responses(&mut page);
+        let ids: Vec<f64> = answers.iter().map(|(id, _)| *id).collect();
+        assert_eq!(ids, [1.0, 2.0, 3.0, 4.0, 5.0]);
+        assert_eq!(answers[0].1, Ok(Value::Null));
+        let error = |index: usize| answers[index].1.clone().unwrap_err();
+        assert!(error(1).contains("crash"), "{}", error(1));
+        assert!(error(2).contains("1.5") && error(4).contains("recording"));
+        assert!(matches!(&answers[3].1, Ok(Value::String(link)) if link.starts_with("#r=")));
+        let events = before.diff_events(&HostSnapshot::capture(&page));
+        let leader = events.iter().find(|(event, _)| *event == "leader").unwrap();
+        assert_eq!(leader.1["member"], Value::Null);
+    }
+
+    #[test]
+    fn calls_made_while_a_lesson_loads_wait_and_apply_to_it() {
+        let mut page = Page::new(Session::new(WorldOptions::with_members(3), 7).unwrap());
+        let finish_load = |page: &mut Page, text: Result<String, String>| {
+            let wanted = page.take_effects(|effect| match effect {
+                Effect::Fetch(address, _) => Some(address.clone()),
+                _ => None,
+            });
+            let from = wanted.last().unwrap().clone();
+            page.update(lesson::Message::Loaded(from, text).into());
+            page.process_host_calls();
+            take_responses(page)
+        };
+        let lesson = std::fs::read_to_string("lessons/leader-crashes/en.md").unwrap();
+        send_call(&mut page, 1.0, "load", "leader-crashes");
+        send_call(&mut page, 2.0, "act", "crash leader");
+        send_call(&mut page, 3.0, "step", "99");
+        send_call(&mut page, 4.0, "step", "2");
+        assert_eq!(take_responses(&mut page), []);
+        let results = finish_load(&mut page, Ok(lesson));
+        assert_eq!(results[0], (1.0, Ok(Value::Null)));
+        assert_eq!(results[1], (2.0, Ok(Value::Null)));
+        let error = results[2].1.clone().unwrap_err();
+        assert!(error.contains("from 1 to 3"), "{error}");
+        assert_eq!(results[3], (4.0, Ok(Value::Null)));
+
+        send_call(&mut page, 5.0, "load", "keyz");
+        let results = finish_load(&mut page, Err("404".to_owned()));
+        assert!(matches!(&results[..], [(5.0, Err(message))] if message.contains("keyz")));
+        send_call(&mut page, 6.0, "load", "#r=nothing");
+        assert!(matches!(&take_responses(&mut page)[..], [(6.0, Err(_))]));
+    }
+}

@@ -1,0 +1,78 @@
+//! How somebody looks at a scene. A run and an incident have a viewpoint each, so a look at the one changes nothing in the
+//! other.
+
+use crate::raft::NodeId;
+use crate::timeline::Position;
+use crate::ui::layout::Layout;
+use crate::ui::player::{Cached, Playback, Player, Selection, Tool as _, ViewId};
+use crate::ui::scheduler::Shared;
+use crate::ui::tools::{Tools, sequence, timeline};
+use crate::view::incident::IncidentPlayback;
+use crate::view::inspector::why::Topic;
+use std::mem::swap;
+
+/// What belongs to the scene that is not shown.
+pub struct SceneState {
+    /// The incident, if it is one.
+    pub incident: Option<Box<dyn IncidentPlayback>>,
+    pub playback: Playback,
+    stops_at: Option<Position>,
+    selected_member: NodeId,
+    selection: Shared<Selection>,
+    why_topic: Option<Topic>,
+    notice: Option<(ViewId, String)>,
+    status: Option<String>,
+    /// Whether the action bar is open.
+    is_action_bar_open: bool,
+    /// The view of the stage.
+    stage_view: ViewId,
+    timeline: Cached<timeline::State>,
+    sequence: Cached<sequence::State>,
+}
+
+impl Default for SceneState {
+    fn default() -> SceneState {
+        SceneState {
+            incident: None,
+            playback: Playback::default(),
+            stops_at: None,
+            selected_member: NodeId(1),
+            selection: Shared::default(),
+            why_topic: None,
+            notice: None,
+            status: None,
+            is_action_bar_open: false,
+            stage_view: ViewId::Stage,
+            timeline: Cached::default(),
+            sequence: Cached::default(),
+        }
+    }
+}
+
+impl SceneState {
+    /// Exchanges this viewpoint with that of the page.
+    pub fn swap(&mut self, player: &mut Player, layout: &mut Layout, tools: &mut Tools) {
+        player.playback.is_scrubbing = false;
+        tools.timeline.viewport.release_pointers();
+        tools.sequence.pane.release_pointers();
+        swap(&mut self.incident, &mut player.incident);
+        swap(&mut self.playback, &mut player.playback);
+        swap(&mut self.stops_at, &mut player.stops_at);
+        swap(&mut self.selected_member, &mut player.selected_member);
+        swap(&mut self.selection, &mut player.selection);
+        swap(&mut self.why_topic, &mut player.why_topic);
+        swap(&mut self.notice, &mut player.error);
+        swap(&mut self.status, &mut player.status);
+        swap(&mut self.is_action_bar_open, &mut tools.stage.is_bar_open);
+        swap(&mut self.stage_view, &mut layout.stage);
+        swap(&mut self.timeline, &mut tools.timeline);
+        swap(&mut self.sequence, &mut tools.sequence);
+    }
+
+    /// Forgets all texts, since the page has another language.
+    pub fn language_changed(&mut self) {
+        (self.notice, self.status) = (None, None);
+        self.timeline.language_changed();
+        self.sequence.language_changed();
+    }
+}

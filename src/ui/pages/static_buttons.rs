@@ -1,0 +1,49 @@
+//! Buttons in prerendered HTML. Each has a name in its `data-press` attribute, which the app turns into a message.
+
+use super::Page;
+use crate::ui::layout;
+use crate::ui::player::{Navigation, ViewId};
+use crate::ui::tools::{Message, lesson, playground};
+use crate::view::playground::CLIENTS;
+use crate::words::Language;
+
+/// Returns the message for a button: one of the home page's top bar, or one that was pressed before the module had loaded.
+pub fn button_message(name: &str) -> Option<Message> {
+    use playground::Message::*;
+    let (name, argument) = name.split_once(':').unwrap_or((name, ""));
+    Some(match name {
+        "write-a" => Write(CLIENTS[0]).into(),
+        "write-b" => Write(CLIENTS[1]).into(),
+        "crash" => CrashOrRestart.into(),
+        "network" => PartitionOrHeal.into(),
+        "play" => PlayOrPause.into(),
+        "fewer" => ResizeCluster(false).into(),
+        "more" => ResizeCluster(true).into(),
+        "share" => Navigation::Toggle(ViewId::Share).into(),
+        "workbench" => Navigation::Open(ViewId::Stage).into(),
+        "next" => lesson::Message::Next.into(),
+        "back" => lesson::Message::Back.into(),
+        "answer" => lesson::Message::Answer(argument.parse().ok()?).into(),
+        "step" => lesson::Message::GoToStep(argument.parse().ok()?).into(),
+        "show-lesson" => layout::Message::SetLessonOnly(argument.parse().ok()?).into(),
+        "speak" => layout::Message::SetLanguage(Language::of_tag(argument)?).into(),
+        "theme" => layout::Message::ToggleTheme.into(),
+        _ => return None,
+    })
+}
+
+impl Page {
+    /// Handles the button with this name. `previewed_step` is the step of the lesson that was on the screen, from 0.
+    pub(crate) fn press_static_button(&mut self, name: &str, previewed_step: Option<usize>) {
+        // The lesson has opened at another step if another tab has changed the progress meanwhile.
+        let open_step = self.tools.lesson.guide().map(|guide| guide.step_index());
+        if let Some((previewed, open)) = previewed_step.zip(open_step)
+            && previewed != open
+        {
+            self.update(lesson::Message::GoToStep(previewed).into());
+        }
+        if let Some(message) = button_message(name) {
+            self.update(message);
+        }
+    }
+}

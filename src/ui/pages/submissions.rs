@@ -1,0 +1,46 @@
+//! The page on which a teacher checks proofs. It has no run.
+
+use super::{Page, Route, ViewPlacement, chunks};
+use crate::ui::layout::view_plain_topbar;
+use crate::ui::player::{Chunk, ViewId};
+use crate::ui::tools::submissions;
+use crate::words::{Key, key};
+use yew::prelude::*;
+
+pub struct SubmissionsRoute;
+
+impl SubmissionsRoute {
+    pub(super) fn view(page: &Page) -> Html {
+        html! { <>{view_plain_topbar(page.is_dark)}{submissions::view(&page.tools.submissions)}</> }
+    }
+}
+
+impl Route for SubmissionsRoute {
+    fn name(&self) -> &'static str {
+        "proofs"
+    }
+
+    fn css_classes(&self, _: &Page) -> Classes {
+        Classes::new()
+    }
+
+    fn view(&self, page: &Page) -> Html {
+        chunks::workbench::view_submissions(page)
+    }
+
+    fn required_chunks(&self) -> &'static [Chunk] {
+        &[Chunk::Workbench]
+    }
+
+    fn placement(&self, _: &Page, _: ViewId) -> ViewPlacement {
+        ViewPlacement::Unavailable
+    }
+
+    fn shows_run(&self) -> bool {
+        false
+    }
+
+    fn title(&self) -> Option<Key> {
+        Some(key!("proofs.title"))
+    }
+}

@@ -1,0 +1,685 @@
+//! Random actions of a person, in any order: the page keeps working, and nothing makes Raft unsafe.
+
+use super::reload::reloaded;
+use super::*;
+use crate::cluster::{Action, Address, ClientId};
+use crate::raft::rules::Rule;
+use crate::raft::{Index, ReadMode, Term};
+use crate::script::SCENARIOS;
+use crate::sim::FlightId;
+use crate::timeline::{BranchId, Position};
+use crate::ui::player::Chunk;
+use crate::ui::tools::inspector::{keys, operations, topology, why};
+use crate::ui::tools::{branches, log, scenarios, search, share, what_if};
+use crate::view::commands::{Direction, Parameter};
+use crate::view::inspector::keys::Filter;
+use crate::view::inspector::why::Topic;
+use crate::view::settings::{Field, FieldInput, Preset, Section};
+use crate::view::stage::geometry::Point;
+use crate::view::topology::{Arrangement, PlacementChange, Region, Zone};
+use crate::words::set_language;
+use proptest::prelude::*;
+
+/// What may be typed anywhere.
+const SAMPLE_INPUTS: [&str; 26] = [
+    "",
+    "3",
+    "25",
+    "0",
+    "-1",
+    "0.05",
+    "1e9",
+    "99999999999999999999",
+    "name",
+    "käse\u{1F9C0}",
+    "infra2",
+    "etcdctl put name joe",
+    "etcdctl get name --prefix -w json",
+    "etcdctl del --prefix ''",
+    "etcdctl watch name --prefix",
+    "etcdctl lease grant 1",
+    "etcdctl member add infra6 --peer-urls=http://127.0.0.1:6",
+    "etcdctl member remove 1",
+    "etcdctl endpoint status --cluster -w table",
+    "etcdctl move-leader 2",
+    "etcdctl snapshot save f",
+    "etcdctl txn <<EOF",
+    "etcdctl compaction 3",
+    "kubectl get pods -o wide",
+    "kubectl scale deployment shop --replicas=12",
+    "kill infra1 'open",
+];
+/// All commands but those that wipe or damage a disk: these break the promise that synced data stays, and may lose
+/// committed entries.
+const SAFE_COMMANDS: [Command; 34] = [
+    Command::Crash,
+    Command::Restart,
+    Command::Stop,
+    Command::Pause,
+    Command::Resume,
+    Command::Isolate,
+    Command::Rejoin,
+    Command::TimeOut,
+    Command::Transfer,
+    Command::Slow,
+    Command::Stall,
+    Command::ResumeDisk,
+    Command::SlowDisk,
+    Command::Tear,
+    Command::ClockRate,
+    Command::ClockJump,
+    Command::Cut,
+    Command::Mend,
+    Command::SlowLink,
+    Command::UsualSpeed,
+    Command::Hold,
+    Command::Release,
+    Command::Delay,
+    Command::Loss,
+    Command::Duplication,
+    Command::Heal,
+    Command::Reset,
+    Command::Drop,
+    Command::HoldMessage,
+    Command::ReleaseMessage,
+    Command::Duplicate,
+    Command::Deliver,
+    Command::StartLoad,
+    Command::StopLoad,
+];
+
+/// Random decisions of a person. The same seed leads to the same decisions.
+struct Fuzzer(u64);
+
+impl Fuzzer {
+    /// A number below this one.
+    fn below(&mut self, end: u64) -> u64 {
+        self.0 = self
+            .0
+            .wrapping_mul(6_364_136_223_846_793_005)
+            .wrapping_add(1_442_695_040_888_963_407);
+        (self.0 >> 33) % end
+    }
+
+    fn index(&mut self, end: usize) -> usize {
+        self.below(end as u64) as usize
+    }
+
+    /// A number between two others.
+    fn between(&mut self, min: i32, max: i32) -> i32 {
+        min + self.below(max.abs_diff(min).into()) as i32
+    }
+
+    fn flip(&mut self) -> bool {
+        self.below(2) == 0
+    }
+
+    fn pick<T: Clone>(&mut self, items: &[T]) -> T {
+        items[self.index(items.len())].clone()
+    }
+
+    fn text(&mut self) -> String {
+        self.pick(&SAMPLE_INPUTS).to_owned()
+    }
+
+    /// A member, which may not exist.
+    fn member(&mut self) -> NodeId {
+        NodeId(self.below(7))
+    }
+
+    fn members(&mut self) -> Vec<NodeId> {
+        (0..self.below(4)).map(|_| self.member()).collect()
+    }
+
+    fn operation(&mut self) -> OperationId {
+        OperationId(self.below(20))
+    }
+
+    fn client(&mut self) -> ClientId {
+        // Those of a shop come after a gap.
+        ClientId(self.below(40) as u8)
+    }
+
+    fn address(&mut self) -> Address {
+        match self.below(4) {
+            0 => Address::Client(self.client()),
+            _ => Address::Member(self.member()),
+        }
+    }
+
+    /// A message that is on its way, or any id if there is none.
+    fn flight(&mut self, page: &Page) -> FlightId {
+        match &page.player.frame.flights[..] {
+            [] => FlightId(self.below(500)),
+            flights => self.pick(flights).id,
+        }
+    }
+
+    /// A moment that the page offers.
+    fn position(&mut self, page: &Page) -> Position {
+        let session = &page.player.session;
+        let marks = session.summary().markers().iter().map(|mark| mark.at);
+        let offered: Vec<Position> = marks.chain([Position::START, session.end()]).collect();
+        self.pick(&offered)
+    }
+
+    fn target(&mut self, page: &Page) -> CommandTarget {
+        match self.below(5) {
+            0 => CommandTarget::Network,
+            1 => CommandTarget::Member(self.member()),
+            2 => CommandTarget::Link(self.address(), self.address()),
+            3 => CommandTarget::Message(self.flight(page)),
+            _ => CommandTarget::Client(self.client()),
+        }
+    }
+
+    fn control_message(&mut self) -> PlayerMessage {
+        match self.below(12) {
+            0 => PlayerMessage::SetLinkDirection(self.pick(&[
+                Direction::Both,
+                Direction::There,
+                Direction::Back,
+            ])),
+            1 => PlayerMessage::ToggleFault(self.pick(&SAFE_COMMANDS), self.member()),
+            2 => PlayerMessage::SetEndpoint(self.member()),
+            3 => PlayerMessage::Play,
+            _ => {
+                let view = self.pick(&[ViewId::Stage, ViewId::Selected]);
+                PlayerMessage::RunCommand(self.pick(&SAFE_COMMANDS), view)
+            }
+        }
+    }
+
+    fn topic(&mut self, page: &Page) -> Topic {
+        let (index, term) = (Index(self.below(12)), Term(self.below(5)));
+        match self.below(7) {
+            0 => Topic::Entry(index, term),
+            1 => Topic::Message(self.flight(page)),
+            2 => Topic::Vote {
+                candidate: self.member(),
+                voter: self.member(),
+                term,
+                pre: self.flip(),
+            },
+            3 => Topic::Leader,
+            4 => Topic::Operation(self.operation()),
+            5 => Topic::Start(self.member()),
+            _ => Topic::Violation(self.below(500)),
+        }
+    }
+
+    fn gesture(&mut self) -> Gesture {
+        let (x, y) = (self.between(-100, 1_400), self.between(-50, 900));
+        let at = Point::new(x.into(), y.into());
+        let id = self.between(0, 2);
+        match self.below(17) {
+            0 => Gesture::Resize(at.x.max(0.0), at.y.max(0.0)),
+            1 => Gesture::Resize(800.0, 300.0),
+            2 | 3 => Gesture::PointerDown(id, at),
+            4 => Gesture::PointerMove(id, at),
+            5 | 6 => Gesture::PointerUp(id, at),
+            7 => Gesture::PointerCancel(id),
+            8 => Gesture::PointerLeave,
+            9 => Gesture::Wheel(at, self.pick(&[0.0, 50.0]), self.between(-900, 900).into()),
+            10 => Gesture::Zoom(self.pick(&[0, 1, 800, 1_250, 1 << 40])),
+            11 => Gesture::Pan(self.between(-30_000, 30_000)),
+            12 => Gesture::FollowPlayhead,
+            13 => Gesture::ZoomToFit,
+            14 => Gesture::MoveSelection(self.flip()),
+            15 => Gesture::SaveSvg,
+            _ => Gesture::SeekToSelected,
+        }
+    }
+
+    fn layout_message(&mut self) -> layout::Message {
+        match self.below(4) {
+            0 => layout::Message::ToggleSidebar,
+            1 => {
+                let sheets = [
+                    layout::PageArea::Log,
+                    layout::PageArea::Dock,
+                    layout::PageArea::Inspector,
+                ];
+                layout::Message::ToggleSheet(self.pick(&sheets))
+            }
+            _ if self.flip() => layout::Message::ToggleTheme,
+            _ => layout::Message::SetLanguage(self.pick(&Language::ALL)),
+        }
+    }
+
+    fn navigation(&mut self, page: &Page) -> Navigation {
+        let view = self.pick(ViewId::ALL);
+        match self.below(17) {
+            16 => Navigation::ToggleMemberView,
+            0..3 => Navigation::Open(view),
+            3 => Navigation::Close(view),
+            4..8 => Navigation::Toggle(view),
+            8..11 => Navigation::Select(self.target(page), self.flip()),
+            11 => Navigation::Explain(None),
+            12 => Navigation::Explain(Some(self.topic(page))),
+            13 => Navigation::Explain(Some(Topic::Entry(Index(self.below(12)), Term(0)))),
+            14 => Navigation::Seek(self.position(page)),
+            _ => Navigation::ShowOperation(self.operation()),
+        }
+    }
+
+    fn stage_message(&mut self) -> stage::Message {
+        match self.between(8, 18) {
+            8 => stage::Message::SelectNextMessage,
+            9 => stage::Message::SelectNextLink,
+            10 => stage::Message::Isolate(self.members()),
+            11 => stage::Message::MoveCut {
+                from: self.members(),
+                to: self.members(),
+            },
+            12 => stage::Message::CycleGroup(self.member()),
+            13 => stage::Message::SetGroupCount(self.index(9)),
+            14 if self.flip() => stage::Message::ApplyPartition,
+            14 if self.flip() => stage::Message::SetDirection(self.pick(&[
+                Direction::Both,
+                Direction::There,
+                Direction::Back,
+            ])),
+            14 => stage::Message::ApplyLinkFault(self.pick(&[
+                stage::GroupLinkFault::Cut,
+                stage::GroupLinkFault::Slow,
+                stage::GroupLinkFault::Lossy,
+            ])),
+            15 => stage::Message::Heal(self.pick(&[ViewId::Stage, ViewId::Cut])),
+            16 => stage::Message::StartMember(self.member()),
+            _ => stage::Message::CloseActionBar,
+        }
+    }
+
+    fn log_message(&mut self) -> log::Message {
+        let hovered = log::HoveredEntry {
+            index: Index(self.below(12)),
+            term: Term(self.below(5)),
+            anchor: (9, 9),
+        };
+        log::Message::Hover(self.flip().then_some(hovered))
+    }
+
+    fn write_message(&mut self) -> request_form::Message {
+        match self.below(9) {
+            0 => request_form::Message::SetKey(self.text()),
+            1 => request_form::Message::SetValue(self.text()),
+            2 => request_form::Message::ToggleSerializable,
+            _ => request_form::Message::Send(self.pick(&[Verb::Put, Verb::Get, Verb::Delete])),
+        }
+    }
+
+    fn console_message(&mut self) -> console::Message {
+        match self.below(13) {
+            0..3 => console::Message::SetInput(self.text()),
+            3..7 => console::Message::Submit,
+            7 => console::Message::TabComplete,
+            8 => console::Message::RecallHistory(self.flip()),
+            9 => console::Message::Interrupt,
+            10 => console::Message::CloseStdin,
+            _ => console::Message::Clear,
+        }
+    }
+
+    fn timeline_message(&mut self) -> Time {
+        match self.below(23) {
+            0 => Time::TogglePlay,
+            1 => Time::SetSpeed(self.index(15)),
+            2 => Time::Slower,
+            3 => Time::Faster,
+            4 => Time::Step(self.pick(&StepFilter::ALL), self.flip()),
+            5 => Time::StepWithCurrentFilter(self.flip()),
+            6 => Time::SetStepFilter(self.pick(&StepFilter::ALL)),
+            7 => Time::SeekToStart,
+            8 => Time::SeekToEnd,
+            9 => Time::SeekByPage(self.flip()),
+            10 => Time::Undo,
+            11 => Time::Redo,
+            12..20 => Time::Gesture(self.gesture()),
+            20 => Time::Zoom(self.between(-4, 5)),
+            21 => Time::SwitchBranch(BranchId(self.below(5) as u32)),
+            _ => Time::SelectAdjacentRequest(self.flip()),
+        }
+    }
+
+    fn branches_message(&mut self) -> branches::Message {
+        let branch = BranchId(self.below(5) as u32);
+        match self.below(5) {
+            0 => branches::Message::Switch(branch),
+            1 => branches::Message::Rename(branch, self.text()),
+            2 => branches::Message::ConfirmDelete(self.flip().then_some(branch)),
+            3 => branches::Message::Delete(branch),
+            _ => branches::Message::ToggleCompare(branch),
+        }
+    }
+
+    fn inspector_message(&mut self, page: &Page) -> inspector::Message {
+        match self.between(9, 26) {
+            9 => inspector::Message::SetVisible(self.below(4) > 0),
+            10 => inspector::Message::NewClient,
+            11 => inspector::Message::RestoreDefault(self.pick(&SAFE_COMMANDS)),
+            12 => inspector::Message::SetParameter(self.pick(Parameter::ALL), self.text()),
+            13 => inspector::Message::SetFaultDuration(self.text()),
+            14 => inspector::Message::SetFaultTime(self.text()),
+            15 | 16 => inspector::Message::SetLinkEnds(self.member(), self.member()),
+            24 | 25 => inspector::Message::Topology(self.topology_message()),
+            17 => inspector::Message::ToggleStartCommand,
+            18 => inspector::Message::Why(why::Message::SeekPosition(self.position(page))),
+            19 => inspector::Message::Why(why::Message::ReturnToQueryTime),
+            20 | 21 => inspector::Message::Keys(self.keys_message()),
+            _ => inspector::Message::Operations(self.operations_message()),
+        }
+    }
+
+    fn keys_message(&mut self) -> keys::Message {
+        match self.below(5) {
+            0 => keys::Message::SetPrefix(self.text()),
+            1 => keys::Message::SetFilter(self.pick(&[Filter::Present, Filter::Deleted])),
+            2 => keys::Message::Scrolled(self.index(200), self.index(30)),
+            3 => keys::Message::Select(self.flip().then(|| self.text().into())),
+            _ => keys::Message::MoveSelection(self.pick(&[isize::MIN, -1, 1, 10, isize::MAX])),
+        }
+    }
+
+    fn topology_message(&mut self) -> topology::Message {
+        let region = self.pick(&Region::ALL);
+        let zone = self.flip().then(|| self.pick(&Zone::ALL));
+        let messages = [
+            topology::Message::ToggleIsolation(region, zone),
+            topology::Message::SelectOrigin(region),
+            topology::Message::WriteFrom(region),
+            topology::Message::RestoreLatencies,
+        ];
+        self.pick(&messages)
+    }
+
+    fn operations_message(&mut self) -> operations::Message {
+        match self.below(6) {
+            0 => operations::Message::SetPrefix(self.text()),
+            1 => operations::Message::CloseDetails,
+            2 => operations::Message::Seek(crate::sim::SimTime(self.below(5_000_000))),
+            _ => operations::Message::Chart(self.gesture()),
+        }
+    }
+
+    fn scenarios_message(&mut self, page: &Page) -> scenarios::Message {
+        match self.below(8) {
+            0 => scenarios::Message::Open(&SCENARIOS[self.index(SCENARIOS.len())]),
+            1 => scenarios::Message::ShowList,
+            2 => scenarios::Message::Seek(self.position(page)),
+            3 | 4 => scenarios::Message::NextStep,
+            5 => scenarios::Message::PreviousStep,
+            _ => scenarios::Message::ReturnToScript,
+        }
+    }
+
+    fn planner_message(&mut self) -> planner::Message {
+        match self.below(5) {
+            0 => planner::Message::SetMembers(self.index(12)),
+            1 => planner::Message::SetFailureRate(self.index(12)),
+            2 => planner::Message::SetZones(self.index(5)),
+            3 => planner::Message::SimulateZoneLoss(self.pick(&Zone::ALL)),
+            _ => {
+                planner::Message::SimulateSplit((0..self.below(4)).map(|_| self.index(4)).collect())
+            }
+        }
+    }
+
+    fn search_message(&mut self) -> search::Message {
+        match self.below(7) {
+            0 => search::Message::SetMembers(self.index(9)),
+            1 => search::Message::SetProfile(self.index(12)),
+            2 => search::Message::DisableRule(self.index(99)),
+            3 => search::Message::Start,
+            4 => search::Message::Advance,
+            5 => search::Message::Stop,
+            _ => search::Message::OpenCounterexample,
+        }
+    }
+
+    fn what_if_message(&mut self) -> what_if::Message {
+        self.pick(&[
+            what_if::Message::Advance,
+            what_if::Message::RunManySeeds,
+            what_if::Message::Stop,
+            what_if::Message::OpenVariant,
+            what_if::Message::ShowSideBySide,
+            what_if::Message::CreateLink,
+            what_if::Message::OpenEncoded("1,nonsense".to_owned()),
+        ])
+    }
+
+    fn export_message(&mut self) -> cluster_export::Message {
+        match self.below(4) {
+            0 => cluster_export::Message::SetTarget(self.pick(&[
+                ExportTarget::Procfile,
+                ExportTarget::Systemd,
+                ExportTarget::Compose,
+            ])),
+            1 => cluster_export::Message::SelectFile(
+                self.pick(&["commands.sh", "compose.yaml", ""]).to_owned(),
+            ),
+            2 => cluster_export::Message::Copied(self.flip()),
+            _ => cluster_export::Message::Download,
+        }
+    }
+
+    fn settings_message(&mut self) -> settings::Message {
+        let setting = self.pick(Field::ALL);
+        match self.below(17) {
+            0 => settings::Message::SetMembers(self.text()),
+            1 => settings::Message::SetSeed(self.text()),
+            2 => settings::Message::SetRandomSeed(self.flip().then(|| self.below(99))),
+            3 => settings::Message::SetPreset(self.pick(&Preset::ALL)),
+            4 => settings::Message::ResetSection(self.pick(Section::ALL)),
+            5 => settings::Message::ToggleRule(self.pick(&Rule::ALL)),
+            6 => settings::Message::EnableAllRules,
+            7..10 => settings::Message::Start,
+            12 | 13 => {
+                let arrangement = self.pick(&Arrangement::ALL);
+                settings::Message::SetArrangement((self.below(4) > 0).then_some(arrangement))
+            }
+            14 => {
+                let (region, other) = (self.pick(&Region::ALL), self.pick(&Region::ALL));
+                let pair = (region.min(other), region.max(other));
+                let member = self.index(12);
+                let changes = [
+                    PlacementChange::Region(member, region),
+                    PlacementChange::Zone(member, self.pick(&Zone::ALL)),
+                    PlacementChange::RoundTrip(pair, self.text()),
+                ];
+                settings::Message::ChangePlacement(self.pick(&changes))
+            }
+            15 => settings::Message::UseAdvisedTimers,
+            16 => settings::Message::ToggleKubernetesDemo,
+            _ => match setting.input() {
+                FieldInput::Switch(_) => settings::Message::ToggleField(setting),
+                _ => settings::Message::SetField(setting, self.text()),
+            },
+        }
+    }
+
+    fn share_message(&mut self, page: &Page) -> share::Message {
+        match self.below(14) {
+            0 => share::Message::CopyLink,
+            1 => share::Message::LinkCopied(self.flip()),
+            2 => share::Message::SetShareRun(self.flip()),
+            3 => share::Message::SaveFile,
+            4 => {
+                // A whole link, or only its beginning.
+                let link = page
+                    .player
+                    .session
+                    .save_branch()
+                    .to_link()
+                    .unwrap_or_default();
+                let is_complete = self.flip();
+                let end = if is_complete {
+                    link.len()
+                } else {
+                    self.index(link.len() + 1)
+                };
+                share::Message::OpenRun(link[..end].to_owned())
+            }
+            5 => share::Message::FileRead(Ok(match self.flip() {
+                true => page.player.session.save().to_file(),
+                false => self.text(),
+            })),
+            6 => share::Message::FileRead(Err("it cannot be read".to_owned())),
+            7..10 => share::Message::ContinueOpening(2_000),
+            10 => share::Message::CancelOpening,
+            11 => share::Message::DismissError,
+            12 => share::Message::SaveFailedRun,
+            _ => share::Message::RestorePrevious,
+        }
+    }
+
+    /// Something that a person can ask of the page.
+    fn any_message(&mut self, page: &Page) -> Message {
+        match self.below(48) {
+            0..4 => self.stage_message().into(),
+            4..9 => self.control_message().into(),
+            9..15 => self.timeline_message().into(),
+            15 => self.branches_message().into(),
+            16..21 => self.inspector_message(page).into(),
+            21..27 => self.console_message().into(),
+            27..31 => self.write_message().into(),
+            31 | 32 => self.layout_message().into(),
+            33..39 => self.navigation(page).into(),
+            39 => self.log_message().into(),
+            40 => self.gesture().into(),
+            41 => self.scenarios_message(page).into(),
+            42 => self.planner_message().into(),
+            43 if self.flip() => self.what_if_message().into(),
+            43 if self.flip() => self.search_message().into(),
+            43 => self.export_message().into(),
+            44 => self.settings_message().into(),
+            45 => self.share_message(page).into(),
+            46 => crate::ui::tools::timeline::Message::SetAutoSpeed.into(),
+            _ => layout::Message::Escape.into(),
+        }
+    }
+}
+
+/// Whether the run has to be safe: no rule of Raft is switched off, no read relies on clocks, and no old data were
+/// restored (as in a scenario).
+fn must_be_safe(page: &Page) -> bool {
+    let options = &page.player.session.options().raft;
+    let saved = page.player.session.save();
+    let mut actions = saved.branches.iter().flat_map(|branch| &branch.actions);
+    let keeps_data = !actions.any(|done| matches!(done.action, Action::Data { .. }));
+    options.rules.all_on() && options.read_mode == ReadMode::Safe && keeps_data
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn random_actions_never_panic_or_violate_safety(
+        members in 1_usize..=5,
+        has_shop in prop::bool::weighted(0.2),
+        choices in prop::collection::vec(any::<u64>(), 1..150),
+    ) {
+        let mut page = new_page(members);
+        if has_shop {
+            crate::view::kubernetes::start_demo(&mut page.player.session).unwrap();
+        }
+        page.schedule = FrameSchedule::interactive(false);
+        for choice in choices {
+            let mut fuzzer = Fuzzer(choice);
+            match fuzzer.below(300) {
+                0 => page = reloaded(&page),
+                1..60 => page.frame_after(fuzzer.below(6_000_000)),
+                _ => page.update(fuzzer.any_message(&page)),
+            }
+            let rate = page.player.playback.rate();
+            page.schedule.next_delay_ms(rate, page.player.next_changes());
+        }
+        page.refresh();
+        set_language(Language::English);
+        let violations = page.player.session.branch_violations();
+        prop_assert!(violations.is_empty() || !must_be_safe(&page), "{:?}", violations);
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { failure_persistence: None, cases: 24, ..ProptestConfig::default() })]
+
+    #[test]
+    fn decisions_always_hide_the_stage_and_keep_the_rules_enabled(
+        choices in prop::collection::vec(any::<u64>(), 1..60),
+    ) {
+        use crate::ui::tools::lesson::Message as Learner;
+        let mut page = super::lesson::lesson_page("you-are-infra3");
+        for choice in choices {
+            let mut fuzzer = Fuzzer(choice);
+            match fuzzer.below(12) {
+                0 | 1 => page.frame_after(fuzzer.below(6_000_000)),
+                2 => page.send(layout::Message::SetLessonOnly(fuzzer.flip())),
+                3 => page.send(Learner::GoToStep(fuzzer.index(9))),
+                4 => page.send(fuzzer.pick(&[Learner::Next, Learner::Skip, Learner::Back, Learner::ReturnToLesson])),
+                5 | 6 => page.send(Learner::Answer(fuzzer.index(2))),
+                _ => page.update(fuzzer.any_message(&page)),
+            }
+            if page.route.is_lesson() && page.tools.lesson.pending_decision(&page.player).is_some() {
+                let dom = page.dom();
+                prop_assert!(dom.has(".knows .me") && !dom.has(".stage, .logs, .lesson-why, .cut-panel"));
+                // Two of the stories need a leader that writes no empty entry.
+                let mut off = page.player.session.options().raft.rules.switched_off();
+                prop_assert!(off.all(|rule| rule.info().name == "noop-at-start"));
+            }
+        }
+        set_language(Language::English);
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn no_action_calls_a_chunk_that_is_not_loaded(choices in prop::collection::vec(any::<u64>(), 2..30)) {
+        let load = |chunk: Chunk| futures::executor::block_on(chunk.load());
+        let mut fuzzer = Fuzzer(choices[0]);
+        Chunk::unload_all();
+        let mut page = match fuzzer.below(4) {
+            0 => {
+                load(Chunk::Playground);
+                Page::new_playground(fuzzer.flip(), false)
+            }
+            1 => {
+                load(Chunk::Lesson);
+                let mut page = super::lesson::lesson_page(fuzzer.pick(&["you-are-infra3", "when-certain", "talk-to-etcd"]));
+                page.send(crate::ui::tools::lesson::Message::GoToStep(fuzzer.index(4)));
+                page
+            }
+            2 => new_page(3),
+            _ => {
+                let mut page = new_page(3);
+                (page.route, page.is_embedded) = (&EmbedRoute, true);
+                page.layout.embed_views = ViewId::EMBEDDABLE.map(|(_, view)| view).into();
+                page
+            }
+        };
+        for choice in &choices[1..] {
+            let mut fuzzer = Fuzzer(*choice);
+            match fuzzer.below(20) {
+                0 => if let Some(chunk) = page.chunks_to_load().pop() {
+                    load(chunk);
+                    page.on_chunk_settled(chunk);
+                },
+                1 => page.frame_after(fuzzer.below(6_000_000)),
+                // With the workbench, a printout needs a browser.
+                2 => page.set_printing(!Chunk::Workbench.is_loaded()),
+                12..15 => {
+                    let names = ["next", "answer:0", "answer:1", "show-lesson:true", "write-a", "crash", "more", "share", "workbench"];
+                    page.press_static_button(fuzzer.pick(&names), None);
+                }
+                3..10 => page.send(fuzzer.navigation(&page)),
+                10 | 11 => page.send(fuzzer.layout_message()),
+                _ => page.update(fuzzer.any_message(&page)),
+            }
+            _ = (page.view(), page.background_work(), page.document_title());
+        }
+        set_language(Language::English);
+    }
+}

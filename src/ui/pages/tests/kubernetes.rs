@@ -1,0 +1,241 @@
+//! A shop as a person has it: in the workbench with its console, and in its lesson.
+
+use super::lesson::lesson_page;
+use super::*;
+use crate::cluster::ClientId;
+use crate::lessons::StepPhase;
+use crate::ui::player::{Permission, Permissions};
+use crate::ui::tools::{lesson, settings};
+use crate::view::settings::Preset;
+
+const WORKER3: CommandTarget = CommandTarget::Client(ClientId::worker(3));
+
+/// The workbench after *New cluster*, *With a shop*.
+fn demo_page() -> Page {
+    let mut page = new_page(3);
+    page.send(toggle(ViewId::Settings));
+    page.send(settings::Message::SetPreset(Preset::Paper));
+    page.send(settings::Message::ToggleKubernetesDemo);
+    page.send(settings::Message::Start);
+    page
+}
+
+/// What a line prints within some seconds, without the line itself.
+fn output_of(page: &mut Page, line: &str, seconds: u64) -> String {
+    page.send(console::Message::Clear);
+    page.run_command(line);
+    (0..10 * seconds).for_each(|_| page.advance(100_000));
+    let shown = page.tools.console.screen.visible.iter().skip(1);
+    shown
+        .map(|chunk| chunk.text.trim_end().to_owned() + "\n")
+        .collect()
+}
+
+#[test]
+fn kubectl_lists_scales_and_deletes() {
+    let page = &mut demo_page();
+    for (line, expected) in [
+        (
+            "kubectl scale deployment shop --replicas=2",
+            "deployment.apps/shop scaled\n",
+        ),
+        ("kubectl delete pod shop-1", "pod \"shop-1\" deleted\n"),
+        (
+            "kubectl get pods -o wide",
+            "NAME     READY   STATUS    NODE\nshop-2   1/1     Running   worker2\nshop-7   1/1     Running   worker1\n",
+        ),
+        (
+            "kubectl -n default get po/shop-2",
+            "NAME     READY   STATUS\nshop-2   1/1     Running\n",
+        ),
+        (
+            "kubectl get deploy",
+            "NAME   READY   UP-TO-DATE   AVAILABLE\nshop   2/2     2            2\n",
+        ),
+        ("kubectl get nodes | grep -c Ready", "3\n"),
+        (
+            "etcdctl lock one kubectl get node worker1",
+            "NAME      STATUS\nworker1   Ready\n",
+        ),
+        (
+            "kubectl delete pod shop-1",
+            "Error from server (NotFound): pods \"shop-1\" not found\n[exit 1]\n",
+        ),
+        (
+            "kubectl get pod web",
+            "Error from server (NotFound): pods \"web\" not found\n[exit 1]\n",
+        ),
+        ("etcdctl del /registry/deployments --prefix", "1\n"),
+        (
+            "kubectl get pods",
+            "No resources found in default namespace.\n",
+        ),
+        (
+            "kubectl scale deployment/shop --replicas 1",
+            "Error from server (NotFound): deployments.apps \"shop\" not found\n[exit 1]\n",
+        ),
+    ] {
+        assert_eq!(output_of(page, line, 1), expected, "{line}");
+    }
+}
+
+#[test]
+fn kubectl_reports_unsupported_usage() {
+    let output = output_of(&mut new_page(3), "kubectl get pods", 0);
+    assert!(
+        output.contains("demo is not running. Select it under \"New cluster\""),
+        "{output}"
+    );
+    let page = &mut demo_page();
+    let steps = page.player.session.steps();
+    for (line, expected) in [
+        (
+            "kubectl logs shop-1",
+            "not simulate `kubectl logs shop-1`; supported commands: get pods",
+        ),
+        (
+            "kubectl get services",
+            "not simulate `kubectl get services`",
+        ),
+        ("kubectl get pods -A", "not simulate the flag -A"),
+        ("kubectl get pods -o yaml", "not simulate the format yaml"),
+        (
+            "kubectl get pods -n kube-system",
+            "not simulate the namespace kube-system",
+        ),
+        ("kubectl get pods -o", "flag needs an argument: -o"),
+        ("kubectl get pods --replicas=1", "unknown flag: --replicas"),
+        ("kubectl scale deployment shop", "\"replicas\" not set"),
+        (
+            "kubectl scale deployment web --replicas=1",
+            "the only Deployment is shop",
+        ),
+        (
+            "kubectl scale deployment shop --replicas=-1",
+            "must be 0 to 12 in this demo, not -1",
+        ),
+        ("kubectl", "kubectl delete pod NAME"),
+    ] {
+        let output = output_of(page, line, 0);
+        assert!(output.contains(expected), "{line}: {output}");
+    }
+    assert_eq!(page.player.session.steps(), steps, "nothing was asked");
+}
+
+#[test]
+fn kubectl_shows_only_the_state_stored_in_etcd() {
+    let page = &mut demo_page();
+    page.send(Navigation::Select(WORKER3, false));
+    page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(1)));
+    assert!(
+        page.dom().has("[data-worker=worker3][data-runs=false]"),
+        "the key crashes what is selected"
+    );
+    let line = "kubectl scale deployment shop --replicas=9; sleep 0.5; kubectl get pods -o wide | grep worker3";
+    let output = output_of(page, line, 1);
+    let rows = "shop-3   1/1     Running   worker3\nshop-6   1/1     Running   worker3\nshop-9   0/1     Pending   worker3\n";
+    assert!(output.ends_with(rows), "{output}");
+    page.advance(2_000_000);
+    assert!(output_of(page, "kubectl get nodes", 1).ends_with("worker3   NotReady\n"));
+    for (member, error) in [
+        (1, ""),
+        (
+            2,
+            "Error from server: etcdserver: request timed out\n[exit 1]\n",
+        ),
+        (3, "Unable to connect to the server: EOF\n[exit 1]\n"),
+    ] {
+        page.send(Navigation::Select(
+            CommandTarget::Member(NodeId(member)),
+            false,
+        ));
+        page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(member)));
+        page.advance(1_000_000);
+        assert_eq!(output_of(page, "kubectl get pods > /dev/null", 4), error);
+    }
+}
+
+#[test]
+fn log_abbreviates_routine_entries() {
+    let mut page = demo_page();
+    page.send(Navigation::Open(ViewId::Log));
+    let cells = page.dom().texts(".cell").concat();
+    assert!(cells.contains("··") && cells.contains("worker1"), "{cells}");
+}
+
+#[test]
+fn crash_permission_also_covers_worker_nodes() {
+    let mut page = demo_page();
+    for (permission, offered) in [(Permission::Crash, 1), (Permission::OtherFaults, 0)] {
+        page.player.permissions = Permissions::only(vec![permission]);
+        page.send(Navigation::Select(WORKER3, false));
+        assert_eq!(
+            page.player.selection.commands.len(),
+            offered,
+            "{permission:?}"
+        );
+    }
+}
+
+#[test]
+fn demo_and_kubeadm_options_are_mutually_exclusive() {
+    let mut page = demo_page();
+    assert!(
+        page.text(".shop").contains("6/6 Pods ready"),
+        "nobody waits for it to open"
+    );
+    page.send(toggle(ViewId::Settings));
+    page.send(settings::Message::Start);
+    assert!(page.dom().has(".shop"), "the next cluster has one, too");
+    page.send(toggle(ViewId::Settings));
+    page.send(settings::Message::ToggleKubeadm);
+    page.send(settings::Message::Start);
+    assert!(!page.dom().has(".shop"));
+}
+
+#[test]
+fn lesson_highlights_the_demo_and_lists_its_limits() {
+    let page = lesson_page("pods");
+    assert!(page.dom().has(".api-server[data-spoken=true] .tag"));
+    assert!(page.text("[data-worker=worker1]").starts_with("Pod"));
+    assert!(page.text(".marks").contains("It doesn't simulate"));
+    assert!(
+        !lesson_page("keys")
+            .text(".marks")
+            .contains("It doesn't simulate")
+    );
+}
+
+#[test]
+fn controller_status_messages_stay_long_enough_to_read() {
+    let mut page = lesson_page("pods");
+    page.send(lesson::Message::GoToStep(4));
+    page.send(PlayerMessage::ToggleFault(Command::Restart, NodeId(2)));
+    let mut sentences: Vec<String> = Vec::new();
+    while page.tools.lesson.phase() != Some(StepPhase::Done { by_learner: true }) {
+        page.frame_after(100_000);
+        sentences.push(page.player.status_line_text());
+        assert!(sentences.len() < 300, "half a minute has passed");
+    }
+    for prefix in ["worker3 is down", "worker3 no longer gets traffic"] {
+        let tenths = sentences
+            .iter()
+            .filter(|text| text.starts_with(prefix))
+            .count();
+        assert!(tenths >= 35, "{prefix}: {tenths} tenths of a second");
+    }
+}
+
+#[test]
+fn crashing_the_worker_first_leaves_time_for_the_next_moves() {
+    let mut page = lesson_page("nobody-helps");
+    page.send(Navigation::Select(WORKER3, false));
+    page.send(PlayerMessage::RunCommand(Command::Crash, ViewId::Stage));
+    for member in [1, 2].map(NodeId) {
+        (0..35).for_each(|_| page.frame_after(100_000));
+        page.send(Navigation::Select(CommandTarget::Member(member), false));
+        (0..35).for_each(|_| page.frame_after(100_000));
+        page.send(PlayerMessage::RunCommand(Command::Crash, ViewId::Stage));
+    }
+    page.play_to_phase(StepPhase::Done { by_learner: true });
+}

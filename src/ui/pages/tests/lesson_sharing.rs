@@ -1,0 +1,220 @@
+//! Writing a lesson, sharing it, and opening it.
+
+use super::*;
+use crate::lessons::{Homework, SharedLesson, StepPhase};
+use crate::ui::pages::UrlParameters;
+use crate::ui::tools::{lesson, share};
+use crate::view::embed::ShareableLesson;
+use crate::words::set_language;
+
+const SOURCE: &str = "---\ntitle: Who leads?\nminutes: 1\nlearn: One leads.\n---\n```quorum\nstart 3 members\n\
+    wait until leader\n```\n## First\nWords.\n## Second\nMore words.\n";
+
+/// The page of a teacher who has written this lesson.
+fn teacher_page(text: &str) -> Page {
+    let mut page = new_page(5);
+    page.send(lesson::Message::Open(String::new()));
+    page.send(lesson::Message::SetDraft(text.to_owned()));
+    page
+}
+
+fn shared_lesson(page: &Page) -> ShareableLesson {
+    page.tools.lesson.shareable_lesson().unwrap()
+}
+
+/// The page of a student who opens this link.
+fn student_page(link: &str) -> Page {
+    let mut page = new_page(5);
+    page.send(lesson::Message::Open(link.to_owned()));
+    page
+}
+
+#[test]
+fn custom_lesson_opens_from_its_link_alone() {
+    let teacher = teacher_page(SOURCE);
+    let link = shared_lesson(&teacher).name.unwrap();
+    let mut student = student_page(&link);
+    assert_eq!(
+        student.take_fetch_urls(),
+        [] as [String; 0],
+        "nothing else is needed"
+    );
+    assert_eq!(student.route.name(), "lesson");
+    assert_eq!(student.player.frame.member_ids.len(), 3);
+    assert_eq!(student.tools.lesson.draft, None, "it is not theirs");
+    assert_eq!(
+        student.tools.lesson.locator(),
+        Some(&link[..]),
+        "a reload finds it again"
+    );
+
+    student.send(lesson::Message::Next);
+    let progress = student.tools.lesson.progress.to_string();
+    assert!(
+        progress.starts_with("own-") && progress.ends_with(":2"),
+        "{progress}"
+    );
+    let other = shared_lesson(&teacher_page(&SOURCE.replace("First", "Another")))
+        .name
+        .unwrap();
+    student.send(lesson::Message::SelectLesson(other.clone()));
+    let address = student.take_effects(|effect| match effect {
+        Effect::PushQuery(query) => Some(query.clone()),
+        _ => None,
+    });
+    assert_eq!(address, [format!("?lesson{other}")]);
+    assert_eq!(
+        student.tools.lesson.step_position().unwrap().1,
+        0,
+        "each has a progress of its own"
+    );
+    student.send(lesson::Message::Open(link));
+    assert_eq!(student.tools.lesson.step_position().unwrap().1, 1);
+}
+
+#[test]
+fn opening_a_lesson_link_keeps_the_users_draft() {
+    let link = shared_lesson(&teacher_page(&SOURCE.replace("First", "Another")))
+        .name
+        .unwrap();
+    let mut teacher = teacher_page(SOURCE);
+    teacher.send(lesson::Message::Open(link));
+    assert_eq!(teacher.tools.lesson.draft.as_deref(), Some(SOURCE));
+    teacher.send(lesson::Message::Open(String::new()));
+    assert_eq!(teacher.tools.lesson.draft.as_deref(), Some(SOURCE));
+}
+
+#[test]
+fn multilingual_lesson_is_shared_in_all_its_languages() {
+    let mut teacher = new_page(5);
+    teacher.send(lesson::Message::ClearTranslations);
+    for (code, first) in [("en", "First"), ("pt", "Primeiro")] {
+        let text = SOURCE.replace("First", first);
+        teacher.send(lesson::Message::TranslationLoaded(
+            code.to_owned(),
+            Ok(text),
+        ));
+    }
+    let lesson = shared_lesson(&teacher);
+    let names: Vec<&str> = lesson.files.iter().map(|(name, _)| &name[..]).collect();
+    assert_eq!(names, ["en.md", "pt.md"]);
+    let mut student = student_page(&lesson.name.unwrap());
+    student.send(lesson::Message::GoToStep(1));
+    student.send(layout::Message::SetLanguage(Language::Portuguese));
+    let step = student.tools.lesson.step_position().unwrap().1;
+    student.send(lesson::Message::Back);
+    let text = student.tools.lesson.announcement.clone();
+    set_language(Language::English);
+    assert_eq!(step, 1, "the step stays");
+    assert!(text.contains("Primeiro"), "{text}");
+}
+
+#[test]
+fn lesson_with_an_error_gets_no_link() {
+    let mut teacher = teacher_page(SOURCE);
+    teacher.send(lesson::Message::SetDraft(
+        SOURCE.replace("wait until", "wait unti"),
+    ));
+    teacher.send(Navigation::Open(ViewId::Share));
+    let lesson = shared_lesson(&teacher);
+    assert!(lesson.name.unwrap_err().contains("Fix the error"));
+    assert!(
+        lesson.files[0].1.contains("wait unti"),
+        "but it can be saved"
+    );
+    teacher.send(lesson::Message::SetDraft(SOURCE.to_owned()));
+    assert!(shared_lesson(&teacher).name.is_ok());
+}
+
+#[test]
+fn out_of_range_step_parameter_shows_a_note() {
+    for (step, notes) in [("2", 0), ("3", 0), ("9", 1)] {
+        let mut page = new_page(5);
+        page.url_parameters = Some(UrlParameters::parse([("step".to_owned(), step.to_owned())]));
+        page.send(lesson::Message::Open(SharedLesson::new(SOURCE).to_link()));
+        let texts = page.dom().texts(".address-note p");
+        assert!(
+            texts.len() == notes
+                && texts
+                    .iter()
+                    .all(|text| text.contains("step=9") && text.contains("step=2")),
+            "{texts:?}"
+        );
+    }
+}
+
+#[test]
+fn submission_link_includes_the_custom_lesson() {
+    let task = "```do\ngoal 1 are crashed\n```\n```quorum\ncrash leader\n```\n";
+    let mut teacher = teacher_page(&format!("{SOURCE}{task}"));
+    teacher.send(lesson::Message::ToggleEditor);
+    teacher.send(lesson::Message::GoToStep(1));
+    teacher.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(1)));
+    let is_offered = |teacher: &mut Page| {
+        teacher.send(lesson::Message::Next);
+        assert_eq!(teacher.tools.lesson.phase(), Some(StepPhase::Finished));
+        teacher.dom().has("#my-proof")
+    };
+    teacher.frame_after(1_000);
+    assert!(is_offered(&mut teacher));
+    teacher.send(lesson::Message::Submission(lesson::FormMessage::CopyLink));
+    let link = teacher.tools.lesson.submission_link().unwrap();
+    let submission = Homework::from_link(&link).unwrap().submission(1).unwrap();
+    let handout = SharedLesson::from_link(&link).unwrap().unwrap();
+    assert_eq!(submission.lesson, handout.name());
+    let lesson = crate::lessons::Lesson::parse(handout.in_language("en")).unwrap();
+    assert!(submission.grade(&lesson).unwrap().is_reached);
+    teacher.send(lesson::Message::Submission(lesson::FormMessage::SetName(
+        "Ada".to_owned(),
+    )));
+    assert_eq!(
+        teacher.tools.lesson.submission_link(),
+        None,
+        "it had another name"
+    );
+}
+
+#[test]
+fn editor_stays_open_while_the_lesson_has_an_error() {
+    let mut teacher = teacher_page(SOURCE);
+    let invalid = SOURCE.replace("wait until", "wait unti");
+    teacher.send(lesson::Message::SetDraft(invalid));
+    teacher.send(lesson::Message::ToggleEditor);
+    assert!(teacher.tools.lesson.is_editing);
+    teacher.send(lesson::Message::SetDraft(SOURCE.to_owned()));
+    teacher.send(lesson::Message::ToggleEditor);
+    assert!(!teacher.tools.lesson.is_editing);
+}
+
+#[test]
+fn truncated_link_shows_an_error_and_keeps_the_run() {
+    let link = shared_lesson(&teacher_page(SOURCE)).name.unwrap();
+    let mut student = new_page(5);
+    student.advance(1_000_000);
+    let before = student.player.session.trace_hash();
+    student.send(lesson::Message::Open(link[..link.len() - 9].to_owned()));
+    let error = student.tools.lesson.error().unwrap();
+    assert!(error.contains("copy the whole link again"), "{error}");
+    assert_eq!(student.player.session.trace_hash(), before);
+}
+
+#[test]
+fn share_panel_offers_the_lesson_until_the_student_changes_the_run() {
+    let mut student = student_page(&shared_lesson(&teacher_page(SOURCE)).name.unwrap());
+    student.send(Navigation::Open(ViewId::Share));
+    assert_eq!(
+        (student.route.name(), student.layout.overlay),
+        ("lesson", Some(ViewId::Share))
+    );
+    assert!(!student.tools.share.shares_run());
+    student.send(share::Message::SaveFile);
+    assert_eq!(
+        student.take_downloads(),
+        [("lesson.md".to_owned(), SOURCE.to_owned())]
+    );
+    student.send(Navigation::Close(ViewId::Share));
+    student.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(1)));
+    student.send(Navigation::Open(ViewId::Share));
+    assert!(student.tools.share.shares_run());
+    assert_eq!(student.tools.lesson.phase(), Some(StepPhase::Reading));
+}

@@ -1,0 +1,449 @@
+//! What a person reads on the page, drawn without a browser. They act with the keys of the page where there are some.
+
+use super::dom::{Dom, text_content};
+use super::*;
+use crate::raft::rules::{Rule, Rules};
+use crate::ui::components::chart::Gesture;
+use crate::ui::pages::{FocusKind, shortcut_message};
+use crate::ui::tools::inspector::operations;
+use crate::view::commands::Direction;
+
+impl Page {
+    /// Presses keys of the page, one after the other.
+    pub(super) fn press_keys(&mut self, keys: &[&str]) {
+        for key in keys {
+            let action = shortcut_message(key, FocusKind::Page, self.player.selected_member);
+            self.send(action.unwrap_or_else(|| panic!("{key} does nothing")));
+        }
+    }
+
+    /// Lets the run go on until this holds of what is drawn.
+    #[track_caller]
+    pub(super) fn run_until(&mut self, mut holds: impl FnMut(&Dom) -> bool) {
+        let mut drawn_at = None;
+        for _ in 0..2_000 {
+            // Drawing is slow, so it waits for the next event.
+            let steps = Some(self.player.session.steps());
+            if drawn_at != steps && holds(&self.dom()) {
+                return;
+            }
+            drawn_at = steps;
+            self.advance(5_000);
+        }
+        panic!("it does not happen within ten seconds");
+    }
+
+    /// Lets the run go on until a member leads, and returns its number.
+    pub(super) fn await_leader(&mut self) -> u64 {
+        while self.player.frame.vitals.leader.is_none() {
+            self.advance(10_000);
+        }
+        self.player.frame.vitals.leader.unwrap().0
+    }
+
+    /// Sends a request with the form.
+    pub(super) fn send_request(&mut self, verb: Verb, key: &str, value: &str, endpoint: u64) {
+        self.send(request_form::Message::SetKey(key.to_owned()));
+        self.send(request_form::Message::SetValue(value.to_owned()));
+        self.send(PlayerMessage::SetEndpoint(NodeId(endpoint)));
+        self.send(request_form::Message::Send(verb));
+    }
+
+    pub(super) fn await_response(&mut self) {
+        self.run_until(|page| !page.has("[data-testid=answer][data-outcome=pending]"));
+    }
+
+    /// The facts of the answer that is open.
+    pub(super) fn why_chain_text(&self) -> String {
+        self.dom().texts(".why-chain li").join("\n")
+    }
+}
+
+/// A cluster with a leader and `name=joe`, and the number of the leader.
+pub(super) fn page_after_put(members: usize) -> (Page, u64) {
+    let mut page = new_page(members);
+    let leader = page.await_leader();
+    page.send_request(Verb::Put, "name", "joe", leader);
+    page.await_response();
+    page.advance(100_000);
+    (page, leader)
+}
+
+#[test]
+fn election_shows_the_candidate_the_vote_meter_and_the_leader() {
+    let mut page = new_page(5);
+    assert_eq!(page.dom().find_all(".timer .arc").len(), 5);
+    assert_eq!(page.dom().header_stat("writes"), "starting");
+    let candidate = ".member[data-role=candidate]";
+    page.run_until(|page| page.has(candidate));
+    let dom = page.dom();
+    assert_eq!(dom.find_all(".meter[data-shown=true] .slot").len(), 5);
+    assert!(dom.text(".meter-title").starts_with("Votes for infra"));
+    let name = dom.attribute(candidate, "aria-label");
+    assert!(name.contains(", candidate for term 1, "), "{name}");
+    page.run_until(|page| page.has(".member[data-role=leader]"));
+    let dom = page.dom();
+    assert_eq!(dom.header_stat("term"), "1");
+    assert!(dom.text("[data-testid=sentence]").contains("infra"));
+}
+
+#[test]
+fn entry_is_persisted_member_by_member_and_committed_by_a_majority() {
+    let mut page = new_page(5);
+    let leader = page.await_leader();
+    page.advance(500_000);
+    page.send_request(Verb::Put, "name", "joe", leader);
+    let mut seen = Vec::new();
+    page.run_until(|page| {
+        let states = page.attributes(".logrow .cell[data-index='2']", "data-state");
+        let committed = states.iter().filter(|state| **state == "committed").count();
+        let stored = states.iter().filter(|state| **state == "stored").count() + committed;
+        assert!(committed == 0 || stored >= 3, "{states:?}");
+        let done = page.has("[data-testid=answer][data-outcome=done]");
+        assert!(committed > 0 || !done, "answered before the commit");
+        seen.push((stored, committed));
+        committed == 5
+    });
+    assert!(seen.iter().any(|(stored, _)| (1..3).contains(stored)));
+    assert!(seen.iter().any(|(_, committed)| *committed == 1));
+}
+
+/// A run in which a leader that was cut off has answered with an old value, since the rule against that is off.
+fn stale_read_page() -> Page {
+    let mut options = WorldOptions::with_members(3);
+    options.raft.rules = Rules::all().without(Rule::ReadFreshRound);
+    options.raft.check_quorum = false;
+    let mut page = Page::new(Session::new(options, 7).unwrap());
+    let old = page.await_leader();
+    page.send_request(Verb::Put, "name", "joe", old);
+    page.await_response();
+    page.send(stage::Message::Isolate(vec![NodeId(old)]));
+    page.press_keys(&[&(old % 3 + 1).to_string(), "t"]);
+    page.run_until(|page| {
+        page.member_roles()
+            .iter()
+            .filter(|role| **role == "leader")
+            .count()
+            == 2
+    });
+    let new = page.await_leader();
+    page.send_request(Verb::Put, "name", "ann", new);
+    page.await_response();
+    page.send_request(Verb::Get, "name", "", old);
+    page.await_response();
+    page
+}
+
+#[test]
+fn violation_shows_its_evidence_and_the_disabled_rule() {
+    let mut page = stale_read_page();
+    page.send(Navigation::Open(ViewId::Checks));
+    let dom = page.dom();
+    assert_eq!(dom.header_stat("violated"), "✕ safety violated");
+    let row = "[data-property=Linearizability]";
+    assert_eq!(dom.attribute(row, "data-verdict"), "error");
+    assert!(dom.text(row).contains("not linearizable"));
+    let open = dom.attributes("details[data-property][open]", "data-verdict");
+    let is_violated = |verdict: &&str| *verdict == "error";
+    assert!(
+        !open.is_empty() && open.iter().all(is_violated),
+        "only what is violated is open: {open:?}"
+    );
+    let evidence = dom.text(&format!("{row} [data-testid=evidence]"));
+    let parts = [
+        "put name ann → OK",
+        "Conflicting event",
+        "get name → name joe",
+    ];
+    assert!(
+        parts.iter().all(|part| evidence.contains(part)),
+        "{evidence}"
+    );
+    let rule = dom.text(".rule-off");
+    assert!(rule.contains("A leader that does not know it has been replaced"));
+
+    page.press_keys(&["Home"]);
+    let dom = page.dom();
+    assert!(!dom.has("[data-vital=violated]"));
+    assert!(
+        dom.text(row)
+            .contains("holds for now, but will be violated at")
+    );
+}
+
+#[test]
+fn a_key_shows_its_value_its_numbers_and_its_revisions() {
+    let (mut page, leader) = page_after_put(3);
+    page.send(Navigation::Select(
+        CommandTarget::Member(NodeId(leader)),
+        false,
+    ));
+    for line in [
+        r#"etcdctl put name '{"first":"joe","tags":[1,2]}'"#,
+        "etcdctl put gone x",
+        "etcdctl del gone",
+        "etcdctl compact 2",
+    ] {
+        page.run_command(line);
+        page.advance(200_000);
+    }
+    page.send(Navigation::Open(ViewId::Keys));
+    let open = keys::Message::Select(Some("name".into()));
+    page.send(inspector::Message::Keys(open));
+    let dom = page.dom();
+    let value: String = dom
+        .find("[data-testid=key-page] .key-value")
+        .text()
+        .collect();
+    let formatted = "{\n  \"first\": \"joe\",\n  \"tags\": [\n    1,\n    2\n  ]\n}";
+    assert_eq!(value, formatted);
+    let numbers = dom.texts("[data-testid=key-page] .key-numbers dd");
+    assert_eq!(numbers, ["2", "3", "2"]);
+    assert_eq!(dom.find_all("[data-testid=key-history] tbody tr").len(), 2);
+    assert_eq!(dom.attributes("#key-list [data-key]", "data-key"), ["name"]);
+}
+
+#[test]
+fn a_member_that_lags_is_named_beside_the_key() {
+    let (mut page, leader) = page_after_put(3);
+    let lagging = leader % 3 + 1;
+    page.press_keys(&[&lagging.to_string(), "p"]);
+    page.send_request(Verb::Put, "name", "ann", leader);
+    page.await_response();
+    page.press_keys(&[&leader.to_string()]);
+    page.send(Navigation::Open(ViewId::Keys));
+    let dom = page.dom();
+    let stores = dom.text("[data-testid=stores]");
+    assert!(
+        stores.contains(&format!("infra{lagging} behind by 1")),
+        "{stores}"
+    );
+    let key = dom.text("#key-list [data-key=name]");
+    let lags =
+        format!("infra{lagging} has not applied this change yet (its copy: joe at revision 2)");
+    assert!(key.contains(&lags), "{key}");
+}
+
+#[test]
+fn header_shows_no_term_or_revision_while_all_members_are_down() {
+    let (mut page, _) = page_after_put(2);
+    let stats = |page: &Page| ["term", "revision"].map(|name| page.dom().header_stat(name));
+    page.press_keys(&["1", "c"]);
+    assert_eq!(stats(&page), ["1", "2"]);
+    page.press_keys(&["2", "c"]);
+    assert_eq!(stats(&page), ["–", "–"]);
+}
+
+#[test]
+fn get_of_a_missing_key_shows_key_not_found() {
+    let (mut page, leader) = page_after_put(3);
+    let answers = |page: &Page| page.dom().texts("[data-testid=answer]").join("\n");
+    assert!(!answers(&page).contains("key not found"));
+    page.send_request(Verb::Get, "nobody", "", leader);
+    page.await_response();
+    assert!(answers(&page).contains("key not found"));
+}
+
+#[test]
+fn empty_client_chart_explains_why_it_is_empty() {
+    let mut page = new_page(3);
+    page.send(Navigation::Open(ViewId::Operations));
+    let mut send = |message| {
+        page.send(inspector::Message::Operations(message));
+        page.text(".clients-empty")
+    };
+    let text = send(operations::Message::Chart(Gesture::Resize(900.0, 400.0)));
+    assert!(text.starts_with("No requests"), "{text}");
+    let text = send(operations::Message::SetPrefix("x".to_owned()));
+    assert_eq!(text, "No requests for keys with this prefix yet.");
+}
+
+#[test]
+fn sidebar_has_no_tabs_for_unused_tools() {
+    let mut page = new_page(3);
+    page.press_keys(&["q"]);
+    let dom = page.dom();
+    let has_tab = |view: ViewId| dom.has(&format!("#{}", view.info().tab_id));
+    assert!(has_tab(ViewId::Planner));
+    for view in [ViewId::Search, ViewId::WhatIf, ViewId::Lesson] {
+        assert!(!has_tab(view), "{view:?}");
+    }
+}
+
+#[test]
+fn the_lanes_of_both_charts_are_members_clients_and_keys() {
+    let (mut page, leader) = page_after_put(3);
+    page.send_request(Verb::Get, "name", "", leader);
+    page.await_response();
+    page.send_request(Verb::Put, "name", "ann", leader);
+    page.await_response();
+    page.press_keys(&["s"]);
+    page.send(Gesture::Resize(900.0, 400.0));
+    let dom = page.dom();
+    let lanes = dom.texts("[data-testid=sequence] .sq-name");
+    assert_eq!(lanes, ["client A", "infra1", "infra2", "infra3"]);
+    assert!(dom.has(".sq-request") && dom.has(".sq-reply") && dom.has(".sq-commit"));
+
+    page.send(Navigation::Open(ViewId::Operations));
+    let size = operations::Message::Chart(Gesture::Resize(900.0, 400.0));
+    page.send(inspector::Message::Operations(size));
+    let dom = page.dom();
+    let lanes = dom.texts("[data-testid=clients] .sq-name");
+    assert_eq!(lanes, ["infra1", "infra2", "infra3", "name"]);
+    assert_eq!(dom.find_all("[data-testid=clients] .sq-write").len(), 2);
+    assert_eq!(dom.find_all("[data-testid=clients] .sq-operation").len(), 1);
+}
+
+#[test]
+fn member_faults_are_shown_as_badges() {
+    let mut page = new_page(3);
+    page.press_keys(&["2"]);
+    page.send(Navigation::Open(ViewId::Selected));
+    let remarks = "[data-fact=machine]";
+    assert!(!page.dom().has(remarks));
+    for (command, badge, expected) in [
+        (Command::Stall, "disk", "disk stalled"),
+        (Command::Slow, "process", "20 ms"),
+    ] {
+        page.send(PlayerMessage::RunCommand(command, ViewId::Selected));
+        let dom = page.dom();
+        assert!(dom.has(&format!(".member-text[data-of='2'] [data-badge={badge}]")));
+        let name = dom.attribute(".member[data-member='2']", "aria-label");
+        assert!(name.contains(expected), "{name}");
+        assert!(dom.text(remarks).contains(expected));
+    }
+    assert_eq!(page.dom().find_all(".badge").len(), 2, "and on no other");
+}
+
+#[test]
+fn a_link_that_is_cut_one_way_is_drawn_one_way() {
+    let mut page = new_page(3);
+    let ends = [2, 3].map(|id| crate::cluster::Address::Member(NodeId(id)));
+    page.send(Navigation::Select(
+        CommandTarget::Link(ends[0], ends[1]),
+        false,
+    ));
+    page.send(PlayerMessage::SetLinkDirection(Direction::There));
+    page.send(PlayerMessage::RunCommand(Command::Cut, ViewId::Selected));
+    let dom = page.dom();
+    assert_eq!(dom.find_all("[data-link=infra2-infra3] .cross").len(), 1);
+    assert!(!dom.has("[data-link=infra3-infra2]"));
+    assert!(!dom.has("[data-testid=wall]"), "one way is no wall");
+    // The arrow points at the cross.
+    let numbers = |text: &str| -> Vec<f64> {
+        let parts = text.split(|letter: char| !letter.is_ascii_digit() && letter != '.');
+        parts.filter_map(|part| part.parse().ok()).collect()
+    };
+    let cross = numbers(dom.attribute(".trouble .cross", "transform"));
+    let tip = &numbers(dom.attribute(".trouble .arrowhead", "d"))[2..4];
+    assert!((cross[0] - tip[0]).hypot(cross[1] - tip[1]) < 10.0);
+}
+
+#[test]
+fn link_cut_both_ways_is_one_line_unless_its_directions_differ() {
+    let mut page = new_page(3);
+    let ends = [2, 3].map(|id| crate::cluster::Address::Member(NodeId(id)));
+    page.send(Navigation::Select(
+        CommandTarget::Link(ends[0], ends[1]),
+        false,
+    ));
+    page.send(PlayerMessage::RunCommand(Command::Cut, ViewId::Selected));
+    let dom = page.dom();
+    assert_eq!(
+        dom.attributes(".trouble", "aria-label"),
+        ["infra2 ↔ infra3: cut"]
+    );
+    assert!(dom.has(".trouble .cross") && !dom.has(".arrowhead"));
+    page.send(PlayerMessage::SetLinkDirection(Direction::Back));
+    page.send(PlayerMessage::RunCommand(Command::Hold, ViewId::Selected));
+    assert_eq!(page.dom().find_all(".trouble .arrowhead").len(), 2);
+}
+
+#[test]
+fn planner_shows_quorum_fault_tolerance_and_availability() {
+    let mut page = new_page(5);
+    page.press_keys(&["q"]);
+    for members in 1..=9 {
+        page.send(planner::Message::SetMembers(members));
+        let dom = page.dom();
+        let quorum = members / 2 + 1;
+        let number = |hook: &str| dom.text(&format!("[data-testid={hook}]"));
+        assert_eq!(number("planner-quorum"), quorum.to_string());
+        assert_eq!(number("planner-tolerated"), (members - quorum).to_string());
+        let is_even = members % 2 == 0;
+        let adds_nothing = number("planner-why").contains("The extra member can fail too");
+        assert_eq!(adds_nothing, is_even, "{members}");
+        for shape in dom.find_all("[data-shape]") {
+            let value = |name| shape.value().attr(name).unwrap();
+            let sides = value("data-shape")
+                .split('-')
+                .map(|side| side.parse::<usize>().unwrap());
+            let sides: Vec<usize> = sides.collect();
+            assert_eq!(sides.iter().sum::<usize>(), members);
+            let has_quorum = sides.iter().any(|side| *side >= quorum);
+            assert_eq!(value("data-stands"), has_quorum.to_string());
+        }
+    }
+    let available =
+        |page: &Page, members: usize| page.text(&format!("[data-available='{members}']"));
+    assert_eq!(
+        [1, 2, 3].map(|members| available(&page, members)),
+        ["99 %", "98.01 %", "99.97 %"]
+    );
+}
+
+#[test]
+fn cluster_exports_as_procfile_compose_and_flags() {
+    let mut page = new_page(3);
+    page.press_keys(&["r"]);
+    let files = |page: &Page| page.dom().texts("[data-testid=real] option");
+    assert_eq!(files(&page), ["Procfile", "commands.sh"]);
+    let differs = page.dom().texts("[data-testid=real] li").join("\n");
+    assert!(
+        differs.contains("To reproduce partitions and slow links, choose Compose"),
+        "{differs}"
+    );
+    let shown = page.text("#real-text");
+    assert_eq!(shown.matches("etcd --name infra").count(), 3, "{shown}");
+    page.send(cluster_export::Message::SetTarget(ExportTarget::Compose));
+    assert!(page.text("#real-text").contains("services: infra1:"));
+    page.press_keys(&["2", "c"]);
+    page.send(cluster_export::Message::SelectFile(
+        "commands.sh".to_owned(),
+    ));
+    let script = page.text("#real-text");
+    assert!(script.contains("docker compose kill infra2"), "{script}");
+    page.send(inspector::Message::ToggleStartCommand);
+    let flags = page.text("[data-testid=flags]");
+    assert!(flags.starts_with("etcd \\ --name infra2"), "{flags}");
+}
+
+#[test]
+fn a_run_with_a_modified_rule_says_so_in_every_view() {
+    let page = stale_read_page();
+    assert_eq!(page.dom().header_stat("modified"), "1");
+    let mut page = page;
+    for _ in 0..2 {
+        let text = page.text("[data-testid=modified]");
+        assert!(text.contains("modified rules: read-fresh-round"), "{text}");
+        page.press_keys(&["s"]);
+    }
+}
+
+#[test]
+fn errors_have_the_alert_role() {
+    let mut page = new_page(3);
+    page.send(toggle(ViewId::Settings));
+    page.send(settings::Message::SetMembers("26".to_owned()));
+    page.send(settings::Message::Start);
+    let dom = page.dom();
+    assert!(dom.text("#members-error").contains("between 1 and 25"));
+    for error in dom.find_all(".error") {
+        assert_eq!(
+            error.value().attr("role"),
+            Some("alert"),
+            "{}",
+            text_content(error)
+        );
+    }
+}

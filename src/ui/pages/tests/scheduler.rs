@@ -1,0 +1,354 @@
+//! Which parts of the page are refreshed when, while the run plays.
+
+use super::*;
+use crate::cluster::{Action, ClientId, Workload};
+use crate::raft::Role;
+use crate::view::FlightView;
+use crate::view::WriteAvailability;
+
+/// Makes the next frame when the page wants it. Returns the wall-clock time until then, in milliseconds.
+fn next_frame(page: &mut Page) -> u32 {
+    let rate = page.player.playback.rate();
+    let ms = page
+        .schedule
+        .next_delay_ms(rate, page.player.next_changes());
+    page.frame_after(u64::from(ms) * 1_000);
+    ms
+}
+
+/// The longest time that the page waits for the next frame.
+const MAX_FRAME_DELAY_MS: u32 = 295;
+
+#[test]
+fn time_passes_at_the_chosen_speed_while_the_run_plays() {
+    let mut page = new_page(3);
+    let now = |page: &Page| page.player.session.now().0;
+    page.send(Time::SetSpeed(10));
+    page.frame_after(20_000);
+    assert_eq!(now(&page), 40_000);
+    page.send(Time::Slower);
+    page.frame_after(20_000);
+    assert_eq!(now(&page), 60_000);
+    page.send(Time::TogglePlay);
+    page.frame_after(20_000);
+    assert_eq!(now(&page), 60_000);
+}
+
+#[test]
+fn no_time_is_lost_after_idle_periods_at_real_time_or_faster() {
+    for (step, times) in [(9, 1), (10, 2), (12, 10)] {
+        let mut page = new_page(5);
+        page.send(Time::SetSpeed(step));
+        // The first election, and many heartbeats.
+        for frames in 1..=60 {
+            page.frame_after(60_000);
+            assert_eq!(page.player.session.now().0, frames * 60_000 * times);
+        }
+    }
+}
+
+#[test]
+fn side_panels_are_throttled_under_steady_load() {
+    let mut page = new_page(3);
+    page.schedule = FrameSchedule::with_empty_budget(false);
+    page.send(Time::SetSpeed(9));
+    let lags = |page: &Page| page.player.panel_frame.step < page.player.frame.step;
+    let mut lagged = false;
+    // The first election, in frames of 20 ms.
+    for _ in 0..40 {
+        page.frame_after(20_000);
+        assert_eq!(page.player.frame.step, page.player.session.steps());
+        assert!(page.player.frame.time.since(page.player.panel_frame.time) < 260_000);
+        lagged |= lags(&page);
+    }
+    assert!(lagged);
+    while !lags(&page) {
+        page.frame_after(20_000);
+    }
+    page.send(Time::TogglePlay);
+    assert_eq!(
+        page.player.panel_frame, page.player.frame,
+        "what is shown is true"
+    );
+    page.send(Time::Step(StepFilter::Step, true));
+    assert_eq!(page.player.panel_frame, page.player.frame);
+}
+
+#[test]
+fn side_panels_catch_up_once_the_run_is_idle() {
+    let mut page = new_page(3);
+    page.schedule = FrameSchedule::with_empty_budget(false);
+    page.send(Time::SetSpeed(9));
+    while page.player.panel_frame.step == page.player.frame.step {
+        page.frame_after(20_000);
+    }
+    // So slow that nothing happens any more. The speed is set directly, since a person's request would refresh
+    // everything.
+    page.player.playback.set_speed(Speed::from_step(0));
+    let steps = page.player.session.steps();
+    for _ in 0..13 {
+        page.frame_after(20_000);
+    }
+    assert_eq!(page.player.session.steps(), steps);
+    assert_eq!(page.player.panel_frame.step, page.player.frame.step);
+}
+
+#[test]
+fn inspector_is_throttled_while_playing_and_current_when_paused() {
+    for view in [ViewId::Why, ViewId::Checks] {
+        let mut page = new_page(3);
+        page.schedule = FrameSchedule::interactive(false);
+        page.advance(1_000_000);
+        page.send(Time::SetSpeed(9));
+        page.send(Navigation::Open(view));
+        let refreshed = |page: &Page| page.tools.inspector.computed_at(view);
+        let playhead = |page: &Page| Some(page.player.session.position());
+        assert_eq!(
+            refreshed(&page),
+            playhead(&page),
+            "at once when it is opened"
+        );
+        let mut times = 0;
+        // Two seconds.
+        for _ in 0..40 {
+            let before = refreshed(&page);
+            page.frame_after(50_000);
+            times += usize::from(refreshed(&page) != before);
+        }
+        assert!((4..=8).contains(&times), "{times}");
+        while refreshed(&page) == playhead(&page) {
+            page.frame_after(50_000);
+        }
+        page.send(Time::TogglePlay);
+        assert_eq!(refreshed(&page), playhead(&page));
+    }
+}
+
+#[test]
+fn outage_duration_keeps_counting_while_the_run_is_idle() {
+    let mut page = new_page(3);
+    page.schedule = FrameSchedule::interactive(false);
+    page.advance(1_000_000);
+    for member in [1, 2, 3].map(NodeId) {
+        page.player.session.act(Action::Crash { member }).unwrap();
+    }
+    let crashed = page.player.session.now();
+    page.send(Time::SetSpeed(9));
+    for _ in 0..60 {
+        page.frame_after(50_000);
+    }
+    let lasted = page.player.session.now().since(crashed);
+    let WriteAvailability::NoneFor(shown) = page.player.panel_frame.vitals.writes else {
+        panic!("all members are down");
+    };
+    assert!(
+        lasted >= 2_000_000 && lasted - shown < 400_000,
+        "{shown} of {lasted}"
+    );
+}
+
+#[test]
+fn upcoming_messages_are_prerendered_only_while_playing() {
+    let mut page = new_page(3);
+    page.schedule = FrameSchedule::interactive(false);
+    let upcoming = |page: &Page| {
+        let now = page.player.session.now();
+        let mut flights = page.player.frame.flights.iter().cloned();
+        flights.find(|flight| flight.sent > now)
+    };
+    while upcoming(&page).is_none() {
+        page.frame_after(20_000);
+    }
+    let first = upcoming(&page).unwrap();
+    while page.player.session.now() < first.sent {
+        page.frame_after(2_000);
+    }
+    assert!(
+        page.player.frame.flights.contains(&first),
+        "it stays the element that it is"
+    );
+    while upcoming(&page).is_none() {
+        page.frame_after(2_000);
+    }
+    page.send(Time::TogglePlay);
+    assert!(upcoming(&page).is_none());
+    page.send(Time::TogglePlay);
+    assert!(upcoming(&page).is_some());
+    page.send(Time::SetSpeed(9));
+    page.frame_after(20_000);
+    let left: Option<_> = upcoming(&page);
+    let id = |flight: &FlightView| flight.id;
+    assert_eq!(left.as_deref().map(id), None, "nobody could follow it");
+}
+
+#[test]
+fn notable_events_trigger_an_early_frame_unless_under_load() {
+    let mut page = new_page(3);
+    page.schedule = FrameSchedule::interactive(false);
+    page.advance(1_000_000);
+    let leader = page.player.session.world().leader().unwrap().id();
+    let last = |page: &Page| {
+        let leader = page.player.session.world().member(leader).unwrap();
+        leader.server().unwrap().node().last_index().0
+    };
+    page.send(PlayerMessage::SetEndpoint(leader));
+    for _ in 0..3 {
+        for _ in 0..60 {
+            assert_eq!(
+                page.player.next_changes().log_change_ms,
+                None,
+                "heartbeats are no news"
+            );
+            next_frame(&mut page);
+        }
+        let before = last(&page);
+        page.send(request_form::Message::Send(Verb::Put));
+        let mut early = 0;
+        for _ in 0..15 {
+            early += usize::from(next_frame(&mut page) < MAX_FRAME_DELAY_MS);
+            assert_eq!(page.player.panel_frame.step, page.player.frame.step);
+        }
+        assert_eq!(last(&page), before + 1);
+        assert!(early >= 3, "{early}");
+    }
+    page.schedule = FrameSchedule::with_empty_budget(false);
+    page.send(request_form::Message::Send(Verb::Put));
+    let delay_ms = next_frame(&mut page);
+    assert_eq!(
+        delay_ms, MAX_FRAME_DELAY_MS,
+        "under a load it waits for its turn"
+    );
+}
+
+#[test]
+fn role_change_triggers_the_next_frame() {
+    let mut page = new_page(3);
+    page.schedule = FrameSchedule::interactive(false);
+    let campaigns = |page: &Page| {
+        let mut members = page.player.session.world().members();
+        members.any(|member| member.server().unwrap().node().role() == Role::PreCandidate)
+    };
+    while !campaigns(&page) {
+        next_frame(&mut page);
+    }
+    let latest = page.player.session.trace().iter().next_back().unwrap().time;
+    let late_us = page.player.session.now().since(latest);
+    assert!(late_us < 2_000, "{late_us}");
+}
+
+#[test]
+fn idle_periods_are_fast_forwarded_until_the_next_message() {
+    let mut page = new_page(3);
+    page.schedule = FrameSchedule::interactive(false);
+    page.advance(1_000_000);
+    let in_flight = |page: &Page| {
+        page.player
+            .session
+            .world()
+            .messages_in_flight()
+            .next()
+            .is_some()
+    };
+    while in_flight(&page) {
+        next_frame(&mut page);
+    }
+    assert!(page.player.playback.is_sped_up());
+    let mut wall_ms = 0;
+    while !in_flight(&page) {
+        wall_ms += next_frame(&mut page);
+    }
+    assert!(!page.player.playback.is_sped_up());
+    assert!(
+        wall_ms < 1_000,
+        "{wall_ms} ms for the time between two heartbeats"
+    );
+}
+
+/// A page with a run that has more to do than any machine can: ten times as fast as real time.
+fn overloaded_page() -> Page {
+    let mut page = new_page(25);
+    page.advance(1_000_000);
+    let load = Action::SetLoad {
+        client: ClientId(0),
+        load: Some(Workload {
+            per_second: 1_000,
+            ..Workload::default()
+        }),
+    };
+    page.player.session.act(load).unwrap();
+    page.refresh();
+    page.send(Time::SetSpeed(Speed::MAX_STEP));
+    page
+}
+
+#[test]
+fn time_slice_ends_at_its_budget_and_pausing_drops_the_rest() {
+    let mut page = overloaded_page();
+    let before = page.player.session.steps();
+    let left_us = page.advance_time_slice(1_000_000, &|| true);
+    let steps = page.player.session.steps() - before;
+    assert!((50..100).contains(&steps), "{steps}");
+    assert!(
+        (900_000..1_000_000).contains(&left_us),
+        "it is told what is left: {left_us}"
+    );
+    let paused_at = page.player.session.position();
+    page.send(Time::TogglePlay);
+    page.frame_after(1_000_000);
+    assert_eq!(page.player.session.position(), paused_at);
+    assert_eq!(page.player.frame.step, paused_at.step, "and sees all of it");
+}
+
+#[test]
+fn time_slicing_does_not_change_the_run() {
+    let mut unsliced = overloaded_page();
+    unsliced.frame_after(300_000);
+    let end = unsliced.player.session.position();
+    let mut sliced = overloaded_page();
+    let mut left_us = 300_000;
+    let mut slices = 0;
+    while left_us > 0 {
+        left_us = sliced.advance_time_slice(left_us, &|| true);
+        slices += 1;
+    }
+    assert!(slices > 10, "{slices}");
+    // The time that is left is rounded.
+    sliced
+        .player
+        .session
+        .advance(end.time.since(sliced.player.session.now()));
+    assert_eq!(sliced.player.session.position(), end);
+    assert_eq!(
+        sliced.player.session.trace_hash(),
+        unsliced.player.session.trace_hash()
+    );
+    // The same when it is played again.
+    for page in [&mut unsliced, &mut sliced] {
+        page.player.seek(crate::timeline::Position::START);
+        page.player.playback.is_playing = true;
+    }
+    unsliced.frame_after(200_000);
+    let target = unsliced.player.session.position();
+    while sliced.player.session.now() < target.time {
+        let left_us = target.time.since(sliced.player.session.now()) / 10 + 1;
+        sliced.advance_time_slice(left_us, &|| true);
+    }
+    sliced.player.session.seek(target.time);
+    assert_eq!(sliced.player.session.position(), target);
+}
+
+#[test]
+fn time_sliced_playback_ends_at_its_stop_position() {
+    let mut page = overloaded_page();
+    page.frame_after(200_000);
+    let stop = page.player.session.position();
+    page.player.seek(crate::timeline::Position::START);
+    page.player.play_to(stop);
+    let mut slices = 0;
+    while page.player.playback.is_playing {
+        page.advance_time_slice(1_000_000, &|| true);
+        slices += 1;
+    }
+    assert!(slices > 10, "{slices}");
+    assert_eq!(page.player.session.position(), stop);
+}

@@ -1,0 +1,106 @@
+//! The page as one of a site: its title, and where its links lead.
+
+use super::*;
+use crate::script::SCENARIOS;
+use crate::ui::tools::{lesson, scenarios};
+
+const SOURCE: &str = "---\ntitle: Who leads?\nminutes: 1\nlearn: One leads.\n---\n```quorum\nstart 3 members\n\
+    wait until leader\n```\n## First\nSee [another](../other/en.md).\n## Second\nMore words.\n";
+
+/// A page on which a lesson with this name and this text is open.
+fn open_lesson(name: &str, text: &str) -> Page {
+    let mut page = new_page(5);
+    page.send(lesson::Message::Open(name.to_owned()));
+    let url = page.take_fetch_urls().pop().expect("its text is needed");
+    page.send(lesson::Message::Loaded(url, Ok(text.to_owned())));
+    page
+}
+
+fn title(page: &Page) -> String {
+    page.document_title().expect("the tab has a title")
+}
+
+#[test]
+fn title_starts_with_the_open_route_or_scenario() {
+    let mut page = new_page(5);
+    assert_eq!(title(&page), "Workbench · Quorum");
+    let scenario = SCENARIOS
+        .iter()
+        .find(|item| item.name == "kubeadm")
+        .unwrap();
+    page.send(scenarios::Message::Open(scenario));
+    assert_eq!(title(&page), "etcd in a kubeadm cluster · Quorum");
+    page.set_route(&SubmissionsRoute);
+    assert_eq!(title(&page), "Check submissions · Quorum");
+    page.set_route(&IncidentRoute);
+    assert_eq!(title(&page), "What happened to your cluster? · Quorum");
+}
+
+#[test]
+fn lesson_title_shows_the_step_in_the_ui_language() {
+    let mut loading = new_page(5);
+    loading.send(lesson::Message::Open("keys".to_owned()));
+    assert_eq!(loading.document_title(), None, "the page has given it one");
+    let mut page = open_lesson("keys", &SOURCE.replace("Who leads?", "One leads"));
+    assert_eq!(title(&page), "One leads, 1 of 2");
+    page.send(lesson::Message::GoToStep(1));
+    assert_eq!(title(&page), "One leads, 2 of 2");
+    page.send(layout::Message::SetLessonOnly(false));
+    assert_eq!(title(&page), "One leads, 2 of 2", "it is still open");
+    page.send(layout::Message::SetLanguage(Language::Portuguese));
+    let translated = title(&page);
+    page.send(layout::Message::SetLanguage(Language::English));
+    assert_eq!(translated, "One leads, 2 de 2");
+    assert_eq!(title(&open_lesson("keys", SOURCE)), "Who leads? 1 of 2");
+    let (puzzle, _) = SOURCE.split_once("## Second").unwrap();
+    assert_eq!(title(&open_lesson("keys", puzzle)), "Who leads?");
+}
+
+#[test]
+fn relative_links_stay_within_the_faq_or_the_course() {
+    for (name, expected) in [
+        ("keys", "?lesson=other"),
+        ("questions/first", "?lesson=questions/other"),
+        ("../mine/first/en.md", "?lesson=other"),
+    ] {
+        let dom = open_lesson(name, SOURCE).dom();
+        let link = dom.find(".lesson-text p a");
+        assert_eq!(link.attr("href"), Some(expected));
+    }
+}
+
+#[test]
+fn share_link_uses_the_lessons_static_page_if_it_has_one() {
+    for (name, expected) in [
+        ("keys", "lessons/keys/"),
+        ("questions/first", "questions/first/"),
+        ("../mine/first.md", "?lesson=../mine/first.md"),
+    ] {
+        let mut page = open_lesson(name, SOURCE);
+        page.send(lesson::Message::GoToStep(1));
+        page.send(Navigation::Open(ViewId::Share));
+        let dom = page.dom();
+        let link = dom.find("#share-link").attr("value").unwrap();
+        assert_eq!(link, format!("https://example.org/quorum/{expected}"));
+    }
+}
+
+#[test]
+fn scenario_list_is_short_and_links_to_the_faq() {
+    let mut page = new_page(5);
+    page.send(Navigation::Open(ViewId::Scenarios));
+    let dom = page.dom();
+    assert_eq!(dom.find_all(".scenario").len(), 9);
+    let more = dom.find("#left .sect > p a");
+    let url = "https://example.org/quorum/questions/";
+    assert_eq!(more.attr("href"), Some(url));
+}
+
+#[test]
+fn keyboard_selection_in_an_embed_focuses_the_action_bar() {
+    let mut page = new_page(3);
+    page.set_route(&EmbedRoute);
+    page.send(stage::Message::SelectNextLink);
+    assert!(page.tools.stage.is_bar_open);
+    assert!(page.focus_selector().unwrap().contains(".action-bar"));
+}

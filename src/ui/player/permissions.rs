@@ -1,0 +1,99 @@
+//! What a person may do. A page that embeds the cluster can leave them less than everything.
+
+use crate::cluster::Action;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Permission {
+    /// Go to another moment, and change the speed.
+    ControlPlayback,
+    Write,
+    /// Crash members, and start them again.
+    Crash,
+    /// Cut the network, and heal it.
+    Partition,
+    /// All other faults.
+    OtherFaults,
+}
+
+impl Permission {
+    /// All permissions, by their names in an address.
+    pub const ALL: [(&'static str, Permission); 5] = [
+        ("time", Permission::ControlPlayback),
+        ("write", Permission::Write),
+        ("crash", Permission::Crash),
+        ("cut", Permission::Partition),
+        ("faults", Permission::OtherFaults),
+    ];
+
+    fn required_for(action: &Action) -> Permission {
+        match action {
+            Action::During { action, .. } | Action::At { action, .. } => {
+                Permission::required_for(action)
+            }
+            Action::Request { .. }
+            | Action::Run { .. }
+            | Action::Feed { .. }
+            | Action::Interrupt { .. }
+            | Action::SetLoad { .. } => Permission::Write,
+            Action::Crash { .. } | Action::Restart { .. } => Permission::Crash,
+            _ if action.target_worker().is_some() => Permission::Crash,
+            Action::Partition { .. }
+            | Action::Heal
+            | Action::CutLinks { .. }
+            | Action::MendLinks { .. } => Permission::Partition,
+            _ => Permission::OtherFaults,
+        }
+    }
+}
+
+/// The permissions that a person has; all of them by default.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Permissions(Option<Vec<Permission>>);
+
+impl Permissions {
+    pub fn only(permissions: Vec<Permission>) -> Permissions {
+        Permissions(Some(permissions))
+    }
+
+    pub fn permits(&self, permission: Permission) -> bool {
+        self.0
+            .as_ref()
+            .is_none_or(|list| list.contains(&permission))
+    }
+
+    pub fn permits_action(&self, action: &Action) -> bool {
+        self.permits(Permission::required_for(action))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::{ClientId, WorldOptions};
+    use crate::raft::NodeId;
+    use crate::timeline::Session;
+    use crate::ui::player::Player;
+    use crate::view::commands::{Command, CommandTarget};
+
+    #[test]
+    fn write_permission_does_not_allow_temporary_crash() {
+        let crash = Action::Crash { member: NodeId(1) };
+        assert!(Permissions::default().permits_action(&crash));
+        let allowed = Permissions::only(vec![Permission::Write]);
+        assert!(!allowed.permits_action(&crash.during(1_000)));
+        assert!(!allowed.permits_action(&Action::Heal));
+        let session = || Session::new(WorldOptions::with_members(3), 7).unwrap();
+        let mut player = Player::new(session());
+        player.permissions = allowed.clone();
+        player.replace_session(session(), true);
+        assert_eq!(player.permissions, allowed, "nor in another run");
+        let offered = |player: &Player, command: Command| {
+            let mut commands = player.selection.commands.iter();
+            commands.any(|view| view.command == command)
+        };
+        player.select(CommandTarget::Member(NodeId(1)));
+        assert!(!offered(&player, Command::Isolate) && !offered(&player, Command::Crash));
+        player.select(CommandTarget::Client(ClientId(0)));
+        assert!(offered(&player, Command::StartLoad));
+    }
+}

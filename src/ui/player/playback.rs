@@ -1,0 +1,465 @@
+//! Playback: how much virtual time passes while somebody watches.
+
+use crate::ui::scheduler::MAX_FRAME_US;
+use crate::view::auto_speed::SpeedLevel;
+use crate::words::tr;
+
+/// The speeds, slowest first, as numerator and denominator.
+const SPEED_RATIOS: [(u32, u32); 13] = [
+    (1, 1000),
+    (1, 500),
+    (1, 200),
+    (1, 100),
+    (1, 50),
+    (1, 20),
+    (1, 10),
+    (1, 5),
+    (1, 2),
+    (1, 1),
+    (2, 1),
+    (5, 1),
+    (10, 1),
+];
+
+/// A speed: one of a few steps on a logarithmic scale, from 1/1000 of real time to 10 times.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Speed(usize);
+
+/// Slow enough for a newcomer to read a message while it flies.
+impl Default for Speed {
+    fn default() -> Speed {
+        Speed(4)
+    }
+}
+
+/// The step of real time.
+const REAL_TIME_STEP: usize = 9;
+/// How long a quiet time has to be, in microseconds, and how many steps faster it passes. Three steps are about ten
+/// times.
+const IDLE_SPEEDUPS: [(u64, usize); 2] = [(300_000, 5), (8_000, 3)];
+
+impl Speed {
+    /// The fastest step; the slowest is 0.
+    pub const MAX_STEP: usize = SPEED_RATIOS.len() - 1;
+
+    /// The speed of a step; the fastest if there is no such step.
+    pub fn from_step(step: usize) -> Speed {
+        Speed(step.min(Speed::MAX_STEP))
+    }
+
+    /// The speed with this label, which needs no `×`.
+    pub fn from_label(label: &str) -> Option<Speed> {
+        let mut all = (0..=Speed::MAX_STEP).map(Speed::from_step);
+        all.find(|speed| speed.label().trim_end_matches('×') == label)
+    }
+
+    pub fn step(self) -> usize {
+        self.0
+    }
+
+    /// One step faster, if there is one.
+    pub fn faster(self) -> Speed {
+        Speed::from_step(self.0 + 1)
+    }
+
+    /// One step slower, if there is one.
+    pub fn slower(self) -> Speed {
+        Speed(self.0.saturating_sub(1))
+    }
+
+    /// How many microseconds of the run pass in a millisecond.
+    pub fn us_per_ms(self) -> f64 {
+        let (numerator, denominator) = SPEED_RATIOS[self.0];
+        1_000.0 * f64::from(numerator) / f64::from(denominator)
+    }
+
+    /// How much faster than usual it is.
+    pub fn relative_to_default(self) -> f64 {
+        self.us_per_ms() / Speed::default().us_per_ms()
+    }
+
+    /// For example `1/20×`.
+    pub fn label(self) -> String {
+        format_ratio(SPEED_RATIOS[self.0])
+    }
+
+    /// For a lesson: `20× slower`.
+    pub fn long_label(self) -> String {
+        describe_ratio(SPEED_RATIOS[self.0])
+    }
+
+    /// The same for a screen reader: `1/20 of real time`.
+    pub fn aria_label(self) -> String {
+        match SPEED_RATIOS[self.0] {
+            (1, 1) => tr!("speed.real").to_owned(),
+            (numerator, 1) => tr!("speed.times", n = numerator),
+            (numerator, denominator) => {
+                let part = format!("{numerator}/{denominator}");
+                tr!("speed.part", part = part)
+            }
+        }
+    }
+}
+
+fn format_ratio(ratio: (u32, u32)) -> String {
+    match ratio {
+        (numerator, 1) => format!("{numerator}×"),
+        (numerator, denominator) => format!("{numerator}/{denominator}×"),
+    }
+}
+
+fn describe_ratio(ratio: (u32, u32)) -> String {
+    match ratio {
+        (1, 1) => tr!("speed.real").to_owned(),
+        (1, times) => tr!("speed.slower", n = times),
+        (times, _) => tr!("speed.faster", n = times),
+    }
+}
+
+/// The time for which automatic playback stays slow after a partition, in microseconds of wall-clock time.
+const GRACE_PERIOD_US: u64 = 4_000_000;
+
+/// The state of automatic speed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+struct AutoSpeedState {
+    tempo: SpeedLevel,
+    /// The rest of the grace period, in which playback does not run in real time, in microseconds.
+    grace_us: u64,
+}
+
+impl AutoSpeedState {
+    fn slowdown(self) -> u32 {
+        match self.tempo {
+            SpeedLevel::RealTime if self.grace_us > 0 => SpeedLevel::Idle.slowdown(),
+            tempo => tempo.slowdown(),
+        }
+    }
+}
+
+/// Why no time passes in a run that plays.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Wait {
+    /// Time passes.
+    #[default]
+    None,
+    /// There is something to look at, for this many microseconds of wall-clock time.
+    Timed(u64),
+    /// The person has to do something first.
+    ForUser,
+}
+
+/// Turns wall time into virtual time, without losing fractions of microseconds on the way.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Playback {
+    /// Whether the run plays. No time passes even so while it is held or waits.
+    pub is_playing: bool,
+    pub speed: Speed,
+    /// Whether somebody holds the playhead. Then no time passes.
+    pub is_scrubbing: bool,
+    pub wait: Wait,
+    /// `None` while [`Playback::speed`] applies.
+    auto_speed: Option<AutoSpeedState>,
+    /// How many steps faster time passes now because of a quiet time.
+    speedup_steps: usize,
+    /// How much longer a person may be about to do more, in microseconds of wall-clock time.
+    input_grace_us: u64,
+    remainder: u64,
+    /// How much wall-clock time has passed in the run since its real speed was computed, and how much was lost.
+    speed_sample_us: (u64, u64),
+    /// How much of the speed the machine reaches, in hundredths of a percent, if that is not all of it.
+    achieved_basis_points: Option<u64>,
+}
+
+impl Playback {
+    /// Plays at the default speed.
+    pub fn playing() -> Playback {
+        Playback {
+            is_playing: true,
+            ..Playback::default()
+        }
+    }
+
+    /// Microseconds of the run per millisecond of wall-clock time; 0 while no time passes.
+    pub fn rate(&self) -> f64 {
+        let (numerator, denominator) = self.speed_ratio();
+        match self.is_playing && !self.is_scrubbing && self.wait == Wait::None {
+            true => 1_000.0 * f64::from(numerator) / f64::from(denominator),
+            false => 0.0,
+        }
+    }
+
+    /// Whether the run plays but waits.
+    pub fn is_waiting(&self) -> bool {
+        self.is_playing && !self.is_scrubbing && self.wait != Wait::None
+    }
+
+    /// Whether a person would say that the run plays: a short pause to look at something does not count.
+    pub fn appears_playing(&self) -> bool {
+        self.is_playing && self.wait != Wait::ForUser
+    }
+
+    /// Pauses, or plays again.
+    pub fn toggle(&mut self) {
+        self.is_playing = !self.appears_playing();
+        self.wait = Wait::None;
+    }
+
+    /// Counts wall-clock time while the run waits.
+    pub fn advance_wait(&mut self, wall_us: u64) {
+        if let Wait::Timed(left) = self.wait {
+            self.wait = match left.saturating_sub(wall_us) {
+                0 => Wait::None,
+                left => Wait::Timed(left),
+            };
+        }
+    }
+
+    /// The virtual microseconds that pass during `wall_us` of a playing page.
+    pub fn advance(&mut self, wall_us: u64) -> u64 {
+        self.input_grace_us = self.input_grace_us.saturating_sub(wall_us);
+        let (numerator, denominator) = SPEED_RATIOS[self.effective_speed().0];
+        let total = wall_us.min(MAX_FRAME_US) * u64::from(numerator) + self.remainder;
+        let denominator = u64::from(denominator);
+        self.remainder = total % denominator;
+        total / denominator
+    }
+
+    /// Notes how much wall-clock time has passed in the run, and how much was lost since the machine is too slow.
+    pub fn record_speed_sample(&mut self, passed_us: u64, lost_us: u64) {
+        const SAMPLE_WINDOW_US: u64 = 1_000_000;
+        let (passed_us, lost_us) = (
+            self.speed_sample_us.0 + passed_us,
+            self.speed_sample_us.1 + lost_us,
+        );
+        self.speed_sample_us = (passed_us, lost_us);
+        if passed_us + lost_us >= SAMPLE_WINDOW_US {
+            let reached = 10_000 * passed_us / (passed_us + lost_us);
+            self.achieved_basis_points = Some(reached).filter(|reached| *reached < 9_000);
+            self.speed_sample_us = (0, 0);
+        }
+    }
+
+    /// The speed as the page shows it: how fast the run really is, if the machine is too slow for the chosen speed.
+    pub fn actual_speed_label(&self) -> String {
+        let (numerator, denominator) = SPEED_RATIOS[self.speed.0];
+        match self.achieved_basis_points {
+            Some(reached) if self.is_playing => {
+                let hundredths = u64::from(numerator) * reached / u64::from(denominator) / 100;
+                format!("{}.{:02}×", hundredths / 100, hundredths % 100)
+            }
+            _ => self.speed.label(),
+        }
+    }
+
+    /// Makes a quiet time of `idle_us` microseconds pass faster, but no faster than real time.
+    pub fn speed_up_idle(&mut self, idle_us: u64) {
+        let found = IDLE_SPEEDUPS.iter().find(|(from, _)| idle_us >= *from);
+        self.set_speedup(found.map_or(0, |(_, steps)| *steps));
+    }
+
+    /// Notes that a person has done something. They get time for their next move, before a wait passes faster.
+    pub fn record_user_input(&mut self) {
+        self.input_grace_us = 4_000_000;
+    }
+
+    /// Makes a wait of `length_us` microseconds pass faster, but leaves the time to read what is waited for.
+    pub fn speed_up_wait(&mut self, length_us: u64) {
+        const MIN_READING_MS: f64 = 4_000.0;
+        let leaves_time = |steps: &usize| {
+            length_us as f64 / Speed::from_step(self.speed.0 + steps).us_per_ms() >= MIN_READING_MS
+        };
+        let max = if self.input_grace_us > 0 {
+            0
+        } else {
+            IDLE_SPEEDUPS[0].1
+        };
+        self.set_speedup((0..=max).rfind(leaves_time).unwrap_or(0));
+    }
+
+    fn set_speedup(&mut self, steps: usize) {
+        if steps != self.speedup_steps {
+            (self.speedup_steps, self.remainder) = (steps, 0);
+        }
+    }
+
+    /// Whether time passes faster because of a quiet time. From real time on, it never does.
+    pub fn is_sped_up(&self) -> bool {
+        self.effective_speed() != self.speed
+    }
+
+    /// The speed at this moment, also during a quiet time.
+    fn effective_speed(&self) -> Speed {
+        let step = (self.speed.0 + self.speedup_steps).min(REAL_TIME_STEP);
+        Speed::from_step(step.max(self.speed.0))
+    }
+
+    /// The speed at this moment, as numerator and denominator.
+    fn speed_ratio(&self) -> (u32, u32) {
+        let automatic = self.auto_speed.map(|auto| (1, auto.slowdown()));
+        automatic.unwrap_or(SPEED_RATIOS[self.effective_speed().0])
+    }
+
+    /// Returns the speed that the viewer has chosen or that automatic playback uses now: `70× slower`.
+    pub fn long_speed_label(&self) -> String {
+        describe_ratio(
+            self.auto_speed
+                .map_or(SPEED_RATIOS[self.speed.0], |_| self.speed_ratio()),
+        )
+    }
+
+    /// Returns the same as a factor: `1/70×`.
+    pub fn speed_label(&self) -> String {
+        format_ratio(
+            self.auto_speed
+                .map_or(SPEED_RATIOS[self.speed.0], |_| self.speed_ratio()),
+        )
+    }
+
+    pub fn is_auto_speed(&self) -> bool {
+        self.auto_speed.is_some()
+    }
+
+    /// Switches to automatic speed, until [`Playback::set_speed`] is called.
+    pub fn enable_auto_speed(&mut self) {
+        self.auto_speed = Some(AutoSpeedState::default());
+        (self.speedup_steps, self.remainder) = (0, 0);
+    }
+
+    pub(super) fn set_tempo(&mut self, tempo: SpeedLevel) {
+        if let Some(automatic) = &mut self.auto_speed {
+            automatic.tempo = tempo;
+        }
+    }
+
+    pub(super) fn start_grace_period(&mut self) {
+        if let Some(automatic) = &mut self.auto_speed {
+            automatic.grace_us = GRACE_PERIOD_US;
+        }
+    }
+
+    /// Returns the wall-clock time until a hold or the grace period ends, in microseconds.
+    pub(super) fn until_speed_change_us(&self) -> Option<u64> {
+        match self.wait {
+            Wait::Timed(us) => Some(us),
+            Wait::ForUser => None,
+            Wait::None => Some(self.auto_speed?.grace_us).filter(|us| *us > 0),
+        }
+    }
+
+    /// Plays at the automatic speed for at most `wall_us`, and no further than the end of the grace period or `limit_us`
+    /// of virtual time. Returns the virtual and the wall-clock time that have passed, in microseconds.
+    pub(super) fn advance_up_to(&mut self, wall_us: u64, limit_us: Option<u64>) -> (u64, u64) {
+        let slowdown = u64::from(self.speed_ratio().1);
+        // The remainder from a slower tempo is less than a tenth of a millisecond.
+        self.remainder %= slowdown;
+        let until_limit =
+            limit_us.map(|us| us.saturating_mul(slowdown).saturating_sub(self.remainder));
+        let limits = until_limit.into_iter().chain(self.until_speed_change_us());
+        let spent_us = limits.fold(wall_us, u64::min);
+        if let Some(automatic) = &mut self.auto_speed {
+            automatic.grace_us = automatic.grace_us.saturating_sub(spent_us);
+        }
+        let total = spent_us + self.remainder;
+        self.remainder = total % slowdown;
+        (total / slowdown, spent_us)
+    }
+
+    /// Sets a fixed speed.
+    pub fn set_speed(&mut self, speed: Speed) {
+        (self.speed, self.auto_speed) = (speed, None);
+        (
+            self.remainder,
+            self.speed_sample_us,
+            self.achieved_basis_points,
+        ) = (0, (0, 0), None);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn default_speed_is_a_fiftieth_and_rises_while_idle() {
+        let mut playback = Playback::playing();
+        assert_eq!(playback.speed.label(), "1/50×");
+        let passes = |playback: &mut Playback, idle_us| {
+            playback.speed_up_idle(idle_us);
+            playback.advance(1_000_000)
+        };
+        assert_eq!(passes(&mut playback, 0), 20_000);
+        assert_eq!(passes(&mut playback, 90_000), 200_000);
+        assert_eq!(passes(&mut playback, 900_000), 1_000_000);
+        playback.set_speed(Speed::from_step(REAL_TIME_STEP + 1));
+        assert_eq!(
+            passes(&mut playback, 900_000),
+            2_000_000,
+            "it was faster already"
+        );
+    }
+
+    #[test]
+    fn the_scale_goes_from_a_thousandth_to_ten_and_stops_there() {
+        assert_eq!(Speed::from_step(0).label(), "1/1000×");
+        assert_eq!(Speed::from_step(0).slower(), Speed::from_step(0));
+        assert_eq!(Speed::from_step(99).label(), "10×");
+        assert_eq!(Speed::from_step(99).faster(), Speed::from_step(99));
+        assert_eq!(Speed::from_step(9).aria_label(), "real time");
+    }
+
+    #[test]
+    fn every_step_is_faster_than_the_one_before() {
+        let value = |(n, d): (u32, u32)| f64::from(n) / f64::from(d);
+        assert!(SPEED_RATIOS.windows(2).all(|s| value(s[0]) < value(s[1])));
+    }
+
+    #[test]
+    fn no_fraction_of_a_microsecond_is_lost() {
+        let mut playback = Playback::default();
+        playback.set_speed(Speed::from_step(0));
+        let passed: u64 = (0..60).map(|_| playback.advance(16_667)).sum();
+        assert_eq!(passed, 60 * 16_667 / 1000);
+    }
+
+    #[test]
+    fn wait_ends_on_timeout_or_play() {
+        let mut playback = Playback::playing();
+        playback.wait = Wait::Timed(150_000);
+        assert!(playback.rate() == 0.0 && playback.is_waiting() && playback.appears_playing());
+        playback.advance_wait(100_000);
+        playback.advance_wait(100_000);
+        assert!(playback.rate() > 0.0);
+        playback.wait = Wait::ForUser;
+        playback.advance_wait(100_000);
+        assert!(playback.is_waiting() && !playback.appears_playing());
+        playback.toggle();
+        assert!(playback.rate() > 0.0);
+        playback.toggle();
+        assert!(!playback.is_playing);
+    }
+
+    #[test]
+    fn label_shows_actual_speed_on_slow_machine() {
+        let mut playback = Playback::playing();
+        playback.set_speed(Speed::from_step(Speed::MAX_STEP));
+        let mut label = |passed_us, lost_us| {
+            playback.record_speed_sample(passed_us, lost_us);
+            playback.actual_speed_label()
+        };
+        assert_eq!(label(1_000_000, 0), "10×");
+        assert_eq!(label(30_000, 570_000), "10×", "too short to tell");
+        assert_eq!(label(20_000, 380_000), "0.50×");
+        assert_eq!(label(950_000, 50_000), "10×", "nobody notices that");
+        playback.record_speed_sample(250_000, 750_000);
+        assert_eq!(playback.actual_speed_label(), "2.50×");
+        playback.set_speed(Speed::from_step(REAL_TIME_STEP));
+        assert_eq!(playback.actual_speed_label(), "1×");
+    }
+
+    #[test]
+    fn a_hidden_tab_does_not_jump() {
+        let mut playback = Playback::default();
+        playback.set_speed(Speed::from_step(9));
+        assert_eq!(playback.advance(3_600_000_000), MAX_FRAME_US);
+    }
+}

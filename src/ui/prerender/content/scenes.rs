@@ -1,0 +1,226 @@
+//! The scenes of a question, parsed from the rows that [`crate::view::lesson::story()`] returns and documents.
+
+use std::collections::BTreeMap;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum FaqRole {
+    Leader,
+    StaleLeader,
+    Follower,
+    Candidate,
+    Learner,
+    Crashed,
+    RefusesToStart,
+    Unstarted,
+}
+
+impl FaqRole {
+    /// The names in the rows and in the style sheets, in the order of the variants.
+    const NAMES: [(&str, FaqRole); 8] = [
+        ("leader", FaqRole::Leader),
+        ("believes", FaqRole::StaleLeader),
+        ("follower", FaqRole::Follower),
+        ("candidate", FaqRole::Candidate),
+        ("learner", FaqRole::Learner),
+        ("crashed", FaqRole::Crashed),
+        ("refuses", FaqRole::RefusesToStart),
+        ("new", FaqRole::Unstarted),
+    ];
+
+    pub fn name(self) -> &'static str {
+        FaqRole::NAMES[self as usize].0
+    }
+
+    pub fn acts_as_leader(self) -> bool {
+        matches!(self, FaqRole::Leader | FaqRole::StaleLeader)
+    }
+
+    pub fn is_running(self) -> bool {
+        !matches!(
+            self,
+            FaqRole::Crashed | FaqRole::RefusesToStart | FaqRole::Unstarted
+        )
+    }
+}
+
+#[derive(Clone, Copy)]
+pub enum MemberFault {
+    Paused,
+    ExpiredCertificate,
+    SlowDisk,
+}
+
+#[derive(Clone)]
+pub struct FaqMember {
+    pub role: FaqRole,
+    pub term: u64,
+    /// For a candidate, whether each voter has granted its vote.
+    pub votes: Vec<bool>,
+    pub fault: Option<MemberFault>,
+    /// The latest values, and whether each is committed.
+    pub latest_writes: Vec<(String, bool)>,
+}
+
+#[derive(Clone, Default, PartialEq, Eq)]
+pub enum ClientOutcome {
+    #[default]
+    Pending,
+    Ok(String),
+    /// The request has failed, or its outcome is unknown.
+    Error(String),
+}
+
+#[derive(Clone, Default)]
+pub struct FaqClient {
+    pub member: u64,
+    pub command: String,
+    pub outcome: ClientOutcome,
+    /// Whether it got its response in an earlier scene.
+    pub is_idle: bool,
+}
+
+#[derive(Clone, Default)]
+pub struct ClusterState {
+    pub members: BTreeMap<u64, FaqMember>,
+    /// The sides of the partition, or one side with all members.
+    pub partition_sides: Vec<Vec<u64>>,
+    pub clients: BTreeMap<String, FaqClient>,
+}
+
+pub struct FaqMessage {
+    /// A member's id or a client's letter.
+    pub from: String,
+    pub to: String,
+    /// `request`, `granted`, `refused` or `lost`.
+    pub kind: String,
+    pub term: u64,
+    pub duration_ms: u64,
+    pub label: String,
+}
+
+pub enum SceneEvent {
+    /// The state after a change.
+    StateChanged(ClusterState),
+    MessageSent(FaqMessage),
+}
+
+pub struct Keyframe {
+    /// The time since the start of the scene.
+    pub at_ms: u64,
+    pub event: SceneEvent,
+}
+
+#[derive(Default)]
+pub struct Scene {
+    /// Starts with the state at 0 ms.
+    pub keyframes: Vec<Keyframe>,
+    pub end_state: ClusterState,
+    /// The letter of the client that got the scene's last response.
+    pub last_answered_client: Option<String>,
+    /// The URL fragment of the run at the end of the scene, unless the run is too long for one.
+    pub run_fragment: Option<String>,
+}
+
+/// Parses the scenes. The error is the first invalid line.
+pub fn parse(text: &str) -> Result<Vec<Scene>, &str> {
+    let mut scenes = Vec::new();
+    for line in text.trim().lines() {
+        parse_line(line, &mut scenes).ok_or(line)?;
+    }
+    Ok(scenes)
+}
+
+fn parse_line(line: &str, scenes: &mut Vec<Scene>) -> Option<()> {
+    let words: Vec<&str> = line.split(' ').collect();
+    let at_ms = words[0].parse().ok()?;
+    if words[1..] == ["scene"] {
+        let mut end = scenes
+            .last()
+            .map(|scene| scene.end_state.clone())
+            .unwrap_or_default();
+        for client in end.clients.values_mut() {
+            client.is_idle = client.outcome != ClientOutcome::Pending;
+        }
+        scenes.push(Scene {
+            end_state: end,
+            ..Scene::default()
+        });
+    }
+    let scene = scenes.last_mut()?;
+    let state = &mut scene.end_state;
+    match words[1..] {
+        ["scene"] => {}
+        ["link", link] => {
+            scene.run_fragment = Some(link.to_owned());
+            return Some(());
+        }
+        ["sends", from, to, shape, term, duration_ms, ref label @ ..] => {
+            let event = SceneEvent::MessageSent(FaqMessage {
+                from: from.to_owned(),
+                to: to.to_owned(),
+                kind: shape.to_owned(),
+                term: term.parse().ok()?,
+                duration_ms: duration_ms.parse().ok()?,
+                label: label.join(" "),
+            });
+            scene.keyframes.push(Keyframe { at_ms, event });
+            return Some(());
+        }
+        ["member", id, "gone", _] => _ = state.members.remove(&id.parse().ok()?),
+        ["member", id, role, term, ref writes @ ..] => {
+            state
+                .members
+                .insert(id.parse().ok()?, parse_member(role, term, writes)?);
+        }
+        ["sides", ref sides @ ..] => {
+            let ids = |side: &&str| side.split(',').map(|id| id.parse().ok()).collect();
+            state.partition_sides = sides.iter().map(ids).collect::<Option<_>>()?;
+        }
+        ["asks", name, member, ref command @ ..] => {
+            let client = state.clients.entry(name.to_owned()).or_default();
+            client.member = member.parse().ok()?;
+            client.command = command.join(" ");
+            client.is_idle = false;
+        }
+        ["gets", name, kind, ref response @ ..] => {
+            let client = state.clients.entry(name.to_owned()).or_default();
+            client.is_idle = false;
+            client.outcome = match kind {
+                "nothing" => ClientOutcome::Pending,
+                "ok" => ClientOutcome::Ok(response.join(" ")),
+                _ => ClientOutcome::Error(response.join(" ")),
+            };
+            if client.outcome != ClientOutcome::Pending {
+                scene.last_answered_client = Some(name.to_owned());
+            }
+        }
+        _ => return None,
+    }
+    // Changes at the same time make one row.
+    scene.keyframes.retain(|keyframe| {
+        keyframe.at_ms != at_ms || matches!(keyframe.event, SceneEvent::MessageSent(_))
+    });
+    let event = SceneEvent::StateChanged(scene.end_state.clone());
+    scene.keyframes.push(Keyframe { at_ms, event });
+    Some(())
+}
+
+/// Parses the parts of a row such as `candidate:011!disk 2 =joe -ann`.
+fn parse_member(role: &str, term: &str, writes: &[&str]) -> Option<FaqMember> {
+    let (role, fault) = role.split_once('!').unwrap_or((role, ""));
+    let (role, votes) = role.split_once(':').unwrap_or((role, ""));
+    let write = |write: &&str| Some((write.get(1..)?.to_owned(), write.starts_with('=')));
+    Some(FaqMember {
+        role: FaqRole::NAMES.iter().find(|(name, _)| *name == role)?.1,
+        term: term.parse().ok()?,
+        votes: votes.chars().map(|vote| vote == '1').collect(),
+        fault: match fault {
+            "" => None,
+            "paused" => Some(MemberFault::Paused),
+            "expired" => Some(MemberFault::ExpiredCertificate),
+            "disk" => Some(MemberFault::SlowDisk),
+            _ => return None,
+        },
+        latest_writes: writes.iter().map(write).collect::<Option<_>>()?,
+    })
+}

@@ -1,0 +1,90 @@
+//! A placeholder for the stage: the members on their ring, in a box of any size. Posters and previews show it.
+
+use crate::raft::NodeId;
+use crate::ui::tools::stage::{PageKind, layout_members, zoom_factor};
+use crate::view::stage::cut::polyline;
+use crate::view::stage::geometry::{Point, format_coord, ring_angle};
+use serde_json::json;
+use yew::prelude::*;
+
+/// The size of the largest cluster whose members are at the same angles on every stage.
+pub(super) const MAX_MEMBERS: usize = 9;
+
+/// Draws the members on an ellipse that fills the `<svg>`. `roles` has the role of each, as in the URL parameter `poster`.
+pub(super) fn draw_placeholder(roles: &str) -> Html {
+    let count = roles.len();
+    // In percent of the box.
+    let point = |i| {
+        Point::new(50.0, 50.0).towards(
+            Point::at_angle(ring_angle(i, count)).moved(50.0, 50.0),
+            50.0,
+        )
+    };
+    let pairs = (0..count).flat_map(|i| (0..i).map(move |j| [point(i), point(j)]));
+    let members = roles.chars().enumerate().map(|(i, letter)| html! {
+        <svg class={letter.to_string()} x={format_coord(point(i).x) + "%"} y={format_coord(point(i).y) + "%"}>
+            <g>
+                <path class="crown" d="M-10 -30l3 -9 7 6 7 -6 3 9z" /><circle r="25" />
+                <path class="cross" d="M-12 -12l24 24m0 -24l-24 24" /><text y="5">{i + 1}</text>
+            </g>
+        </svg>
+    });
+    html! {
+        <svg class="ring-placeholder" aria-hidden="true">
+            <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+                <path class="links" d={pairs.map(|pair| polyline(&pair)).collect::<String>()} />
+            </svg>
+            {for members}
+        </svg>
+    }
+}
+
+/// Draws a poster for each cluster size, with one leader. `start/poster.js` sets other roles if the URL asks for them.
+pub(super) fn draw_posters() -> Html {
+    let posters = (1..=MAX_MEMBERS).map(|count| {
+        let roles: String = (0..count)
+            .map(|i| if i == count / 2 { 'L' } else { 'f' })
+            .collect();
+        html! {
+            <svg data-members={count.to_string()} viewBox="-180 -150 360 300" aria-hidden="true">
+                <svg x="-135" y="-100" width="270" height="200">{draw_placeholder(&roles)}</svg>
+                <circle class="play" r="30" /><path class="sign" d="M-9 -13l22 13 -22 13z" />
+            </svg>
+        }
+    });
+    posters.collect()
+}
+
+/// Samples the stage's layout over the sizes that it can have, as JSON. A stage's size is known only in the browser, where
+/// `start/preview.js` interpolates between the samples.
+///
+/// `rings[i][j]` is for `widths[i]` and `heights[j]`: the center's y, the two semi-axes and a member's radius, in pixels.
+pub(super) fn layout_samples_json(members: usize, in_lesson: bool) -> String {
+    // On small stages, the layout changes in steps. On large ones, it is nearly linear.
+    let sizes = |min: u32| {
+        (min..600)
+            .step_by(8)
+            .chain((0..20).map(|i| 600 + 20 * i + 4 * i * i))
+            .collect::<Vec<u32>>()
+    };
+    let ids: Vec<NodeId> = (1..=members as u64).map(NodeId).collect();
+    let page = match in_lesson {
+        true => PageKind::Lesson,
+        false => PageKind::Workbench,
+    };
+    let ring = |width: u32, height: u32| {
+        let size = (f64::from(width), f64::from(height));
+        let zoom = zoom_factor(size, false);
+        let layout = layout_members(&ids, (size.0 / zoom, size.1 / zoom), zoom, page);
+        [layout.centre.y, layout.axes.0, layout.axes.1, layout.radius]
+            .map(|pixels| (pixels * zoom).round() as i32)
+    };
+    let (widths, heights) = (sizes(200), sizes(120));
+    let rings = widths.iter().map(|width| {
+        heights
+            .iter()
+            .map(|height| ring(*width, *height))
+            .collect::<Vec<_>>()
+    });
+    json!({ "widths": widths, "heights": heights, "rings": rings.collect::<Vec<_>>() }).to_string()
+}

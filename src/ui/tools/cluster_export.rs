@@ -1,0 +1,219 @@
+//! The files that start the same cluster with real etcd. They are shown one at a time, and can be copied or saved.
+
+use crate::timeline::BranchId;
+use crate::ui::browser::copy_field;
+use crate::ui::components::{button, copy_status_text, input_value, segment_button};
+use crate::ui::player::{Effect, Player, Tool, ViewId, dispatcher};
+use crate::view::cluster_export::{ClusterExport, ExportTarget, File, export_cluster};
+use crate::words::{Language, language, tr};
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Message {
+    /// Show the files for this way to run the cluster.
+    SetTarget(ExportTarget),
+    /// Show the file with this name.
+    SelectFile(String),
+    /// Whether the browser has copied the file.
+    Copied(bool),
+    Download,
+}
+
+/// What the files were made from: the run, its branch, the step of the last action before the playhead, the number of
+/// members, and what somebody wants: which files, in which language.
+type CacheKey = (u64, BranchId, u64, usize, ExportTarget, Language);
+
+#[derive(Default)]
+pub struct State {
+    target: ExportTarget,
+    /// The name of the file that is shown. If there is no such file, the first one is.
+    file_name: String,
+    export: ClusterExport,
+    cache_key: Option<CacheKey>,
+    /// Whether the browser has copied the file, once that is known.
+    copy_succeeded: Option<bool>,
+}
+
+impl Tool for State {
+    type Message = Message;
+
+    fn update(&mut self, message: Message, player: &mut Player) {
+        match message {
+            Message::SetTarget(target) => {
+                self.target = target;
+                self.file_name = String::new();
+            }
+            Message::SelectFile(name) => {
+                self.file_name = name;
+                self.copy_succeeded = None;
+            }
+            Message::Copied(copied) => self.copy_succeeded = Some(copied),
+            Message::Download => {
+                if let Some(File { name, text }) = self.selected_file().cloned() {
+                    player.emit(Effect::Download(name, text));
+                }
+            }
+        }
+    }
+
+    /// Writes the files again, if there was another action or a member has joined.
+    fn refresh(&mut self, player: &Player) {
+        if !player.open_views.contains(&ViewId::ClusterExport) {
+            return;
+        }
+        let session = &player.session;
+        let last = session.last_action().map_or(0, |action| action.step);
+        let members = session.world().members().count();
+        let branch = session.current_branch();
+        let key = Some((
+            player.generation,
+            branch,
+            last,
+            members,
+            self.target,
+            language(),
+        ));
+        if self.cache_key != key {
+            self.cache_key = key;
+            self.export = export_cluster(session, self.target);
+            self.copy_succeeded = None;
+        }
+    }
+
+    fn view(&self, _: &Player) -> Html {
+        let Some(file) = self.selected_file() else {
+            return Html::default();
+        };
+        let names = self.export.files.iter().map(|other| {
+            html! { <option selected={other.name == file.name}>{other.name.clone()}</option> }
+        });
+        let choose = dispatcher().reform(|event: Event| Message::SelectFile(input_value(&event)));
+        let copy = dispatcher().reform(|_: MouseEvent| Message::Copied(copy_field("#real-text")));
+        let remarks = self.export.remarks.iter();
+        let remarks = remarks.map(|remark| html! { <li>{remark.clone()}</li> });
+        html! {
+            <div class="sect real" data-testid="real">
+                <p class="dim">{tr!("real.about")}</p>
+                {render_target_picker(self.target)}
+                <div class="row">
+                    <select aria-label={tr!("real.file")} onchange={choose}>{for names}</select>
+                    <button type="button" class="btn" onclick={copy}>{tr!("real.copy")}</button>
+                    {button("btn", tr!("real.download"), Message::Download)}
+                    <b role="status">{copy_status_text(self.copy_succeeded)}</b>
+                </div>
+                <textarea id="real-text" readonly=true wrap="off" spellcheck="false" lang="en"
+                    aria-label={tr!("real.file")} value={file.text.clone()} />
+                if !self.export.remarks.is_empty() {
+                    <h2>{tr!("real.differs")}</h2>
+                    <ul>{for remarks}</ul>
+                }
+                <p><a href="?incident">{tr!("incident.open")}</a></p>
+            </div>
+        }
+    }
+}
+
+impl State {
+    /// The file that is shown.
+    fn selected_file(&self) -> Option<&File> {
+        let files = &self.export.files;
+        let named = files.iter().find(|file| file.name == self.file_name);
+        named.or(files.first())
+    }
+}
+
+fn render_target_picker(selected: ExportTarget) -> Html {
+    let targets = [
+        (ExportTarget::Procfile, tr!("real.procfile")),
+        (ExportTarget::Systemd, tr!("real.systemd")),
+        (ExportTarget::Compose, tr!("real.compose")),
+    ];
+    let targets = targets
+        .map(|(target, name)| segment_button(name, target == selected, Message::SetTarget(target)));
+    html! { <div class="segments" role="group" aria-label={tr!("real.form")}>{for targets}</div> }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::Action;
+    use crate::raft::NodeId;
+
+    fn player_with_export_open() -> Player {
+        let mut player = Player::for_test();
+        player.open_views = vec![ViewId::ClusterExport];
+        player
+    }
+
+    /// The file that would be saved.
+    fn download(state: &mut State, player: &Player) -> (String, String) {
+        state.refresh(player);
+        let mut player = Player::for_test();
+        state.update(Message::Download, &mut player);
+        match player.effects.pop() {
+            Some(Effect::Download(name, text)) => (name, text),
+            _ => panic!("a file is to be saved"),
+        }
+    }
+
+    #[test]
+    fn exported_script_has_the_actions_before_the_playhead() {
+        let (mut state, mut player) = (State::default(), player_with_export_open());
+        state.update(
+            Message::SetTarget(ExportTarget::Compose),
+            &mut Player::for_test(),
+        );
+        state.update(
+            Message::SelectFile("commands.sh".to_owned()),
+            &mut Player::for_test(),
+        );
+        let crash = "docker compose kill infra2";
+        assert!(!download(&mut state, &player).1.contains(crash));
+        player.session.advance(1_000_000);
+        let member = NodeId(2);
+        assert!(player.try_action(Action::Crash { member }, ViewId::Stage));
+        player.session.advance(1_000_000);
+        assert!(download(&mut state, &player).1.contains(crash));
+        player.seek_time(crate::sim::SimTime(500_000));
+        assert!(!download(&mut state, &player).1.contains(crash));
+    }
+
+    #[test]
+    fn missing_file_falls_back_to_the_first() {
+        let (mut state, player) = (State::default(), player_with_export_open());
+        assert_eq!(download(&mut state, &player).0, "Procfile");
+        state.update(
+            Message::SetTarget(ExportTarget::Systemd),
+            &mut Player::for_test(),
+        );
+        state.update(
+            Message::SelectFile("quorum-infra3.service".to_owned()),
+            &mut Player::for_test(),
+        );
+        assert_eq!(download(&mut state, &player).0, "quorum-infra3.service");
+        state.update(
+            Message::SetTarget(ExportTarget::Compose),
+            &mut Player::for_test(),
+        );
+        assert_eq!(download(&mut state, &player).0, "compose.yaml");
+        state.update(
+            Message::SelectFile("no such file".to_owned()),
+            &mut Player::for_test(),
+        );
+        assert_eq!(download(&mut state, &player).0, "compose.yaml");
+    }
+
+    #[test]
+    fn copied_status_clears_when_another_file_is_selected() {
+        let (mut state, player) = (State::default(), player_with_export_open());
+        state.refresh(&player);
+        state.update(Message::Copied(true), &mut Player::for_test());
+        state.refresh(&player);
+        assert_eq!(state.copy_succeeded, Some(true));
+        state.update(
+            Message::SelectFile("commands.sh".to_owned()),
+            &mut Player::for_test(),
+        );
+        assert_eq!(state.copy_succeeded, None);
+    }
+}

@@ -1,0 +1,195 @@
+//! Connects the commands of the console with the run: passes them events, and carries out what they want done.
+
+use super::console_command::ConsoleCommand;
+use super::{OutputStyle, State};
+use crate::cluster::{Action, Member, ProcessId, ProgramEvent, TraceEvent, TraceEventKind};
+use crate::etcdctl::Reaction;
+use crate::timeline::{BranchId, BranchInfo, Session};
+use crate::ui::player::Player;
+use crate::words::tr;
+use std::mem::take;
+
+impl State {
+    /// Passes the events of programs to the commands that have started them, carries out what these want done, and
+    /// shows the output up to this moment.
+    pub fn sync(&mut self, player: &mut Player) {
+        self.sync_branch(player);
+        for (step, program, event) in self.take_new_events(&player.session) {
+            let commands = self.foreground.take().into_iter();
+            let mut commands: Vec<ConsoleCommand> =
+                commands.chain(self.background.drain(..)).collect();
+            let mut reactions = commands.iter_mut().filter_map(|running| {
+                let reaction = running.handle_event(program, &event)?;
+                Some((running, reaction))
+            });
+            if let Some((running, reaction)) = reactions.next() {
+                running.last_event_step = step;
+                self.apply_reaction(running, reaction, player);
+            }
+            commands
+                .into_iter()
+                .for_each(|running| self.store_command(running));
+        }
+        self.reap_finished(player);
+        self.screen.show_up_to(player.session.steps());
+    }
+
+    /// The events of programs since the last call, with their steps.
+    fn take_new_events(&mut self, session: &Session) -> Vec<(u64, ProcessId, Box<ProgramEvent>)> {
+        let trace = session.trace();
+        let unread = trace.iter_from(self.trace_cursor.min(trace.len()));
+        self.trace_cursor = self.trace_cursor.max(trace.len());
+        let program_event = |traced: &TraceEvent| match &traced.fact {
+            TraceEventKind::Ran { run, event, .. } => Some((traced.step, *run, event.clone())),
+            _ => None,
+        };
+        unread.filter_map(program_event).collect()
+    }
+
+    /// After a change of the branch, forgets everything that happened after the fork.
+    pub(super) fn sync_branch(&mut self, player: &Player) {
+        let session = &player.session;
+        let branch = session.current_branch();
+        let before = self.branch.replace(branch);
+        let Some(before) = before.filter(|before| *before != branch) else {
+            return;
+        };
+        let shared = last_common_step(session, before, branch).min(session.steps());
+        self.typeahead.clear();
+        self.screen.truncate_after(shared);
+        let dropped = self
+            .foreground
+            .take_if(|running| running.start_step > shared);
+        if dropped.is_some() {
+            self.shell.abandon();
+        }
+        self.background
+            .retain(|running| running.start_step <= shared);
+        let trace = session.trace();
+        let (mut low, mut high) = (0, trace.len());
+        while low < high {
+            let middle = low + (high - low) / 2;
+            match trace.get(middle) {
+                Some(event) if event.step <= shared => low = middle + 1,
+                _ => high = middle,
+            }
+        }
+        self.trace_cursor = low;
+    }
+
+    /// Carries out what a command wants done. If something is refused, prints the reason, as a shell does.
+    pub(super) fn apply_reaction(
+        &mut self,
+        running: &mut ConsoleCommand,
+        mut reaction: Reaction,
+        player: &mut Player,
+    ) {
+        let step = running.last_event_step.max(running.start_step);
+        match running.job_number {
+            Some(_) => self.shell.save_files(&reaction),
+            None => self.shell.record_reaction(&reaction),
+        }
+        self.screen.print_output(step, &reaction.output);
+        let now = player.session.now();
+        running.sleep_until = reaction
+            .sleeps
+            .map(|us| now.after(us))
+            .or(running.sleep_until);
+        let next = player.session.world().next_process_id();
+        let mut programs = take(&mut running.programs);
+        let start = |program| running.run_action(program);
+        let act = |action| player.session.act(action);
+        let changes_files = !reaction.changes.is_empty() || reaction.launch.is_some();
+        let refused = reaction.apply(&mut programs, next, start, act);
+        running.programs = programs;
+        for error in refused {
+            self.screen.print_line(
+                step,
+                OutputStyle::Stderr,
+                &player.scene().names().localize(&error),
+            );
+            running.exit_code = Some(1);
+        }
+        if let Some((machine, launch)) = reaction.launch {
+            let started = player.session.act(Action::Launch { machine, launch });
+            let member = player.session.world().member_on_machine(machine);
+            let failure = member.and_then(|member| Some((member.exit_code()?, member.failure()?)));
+            let name = member.map_or_else(|| player.scene().names().member(machine), Member::name);
+            let (text, code) = match (started, failure) {
+                (Err(error), _) => (player.scene().names().localize(&error), 1),
+                (_, Some((code, error))) => (error.to_owned(), code),
+                _ => (tr!("console.started", member = name), 0),
+            };
+            let style = if code == 0 {
+                OutputStyle::Info
+            } else {
+                OutputStyle::Stderr
+            };
+            self.screen.print_line(step, style, &text);
+            running.exit_code = Some(code);
+        }
+        if changes_files {
+            // The next command of the line finds them.
+            self.shell.env.sync_with(player.session.world());
+        }
+        running.exit_code = running.exit_code.or(reaction.exit);
+    }
+
+    pub(super) fn store_command(&mut self, running: ConsoleCommand) {
+        match running.job_number {
+            Some(_) => self.background.push(running),
+            None => self.foreground = Some(running),
+        }
+    }
+
+    /// Removes the commands that have ended, and runs the lines that were typed meanwhile.
+    pub(super) fn reap_finished(&mut self, player: &mut Player) {
+        let now = player.session.now();
+        if let Some(running) = &mut self.foreground
+            && running.sleep_until.is_some_and(|wakes| wakes <= now)
+        {
+            running.exit_code = Some(0);
+        }
+        if let Some(running) = self
+            .foreground
+            .take_if(|running| running.exit_code.is_some())
+        {
+            let code = running.exit_code.unwrap_or_default();
+            self.shell.set_status(code);
+            // The next command of the line finds the time and the members as they are now.
+            self.shell.env.sync_with(player.session.world());
+            self.pending_exit = Some((running.last_event_step, code));
+        }
+        self.report_ended_jobs();
+        while self.foreground.is_none() && player.session.is_live() {
+            if let Some(next) = self.shell.advance() {
+                self.result(next, None, player);
+                continue;
+            }
+            if let Some((step, code)) = self.pending_exit.take() {
+                self.screen.print_exit_code(step, code);
+            }
+            match self.typeahead.pop_front() {
+                Some(line) => self.run_line(line, player),
+                None => return,
+            }
+        }
+    }
+}
+
+/// The step up to which two branches are the same.
+fn last_common_step(session: &Session, first: BranchId, other: BranchId) -> u64 {
+    let branches: Vec<BranchInfo> = session.branches().collect();
+    // A branch and all that it comes from, each with the step up to which the branch is the same.
+    let ancestors = |id: BranchId| {
+        std::iter::successors(Some((id, u64::MAX)), |(id, same)| {
+            let branch = branches.iter().find(|branch| branch.id == *id)?;
+            Some((branch.parent?, branch.fork.step.min(*same)))
+        })
+    };
+    let common = ancestors(first).find_map(|(origin, same)| {
+        let (_, other_same) = ancestors(other).find(|(id, _)| *id == origin)?;
+        Some(same.min(other_same))
+    });
+    common.unwrap_or(0)
+}

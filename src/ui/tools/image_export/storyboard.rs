@@ -1,0 +1,111 @@
+//! The strip in the place of the stage, and the handles on the timeline that mark its stretch.
+
+use super::{EXCLUDED_SELECTOR, Message, State, view_save_buttons};
+use crate::sim::SimTime;
+use crate::ui::browser::{capture_svgs, download_image};
+use crate::ui::components::{button, close_button, on_input};
+use crate::ui::layout;
+use crate::ui::player::{Navigation, Player, ViewId};
+use crate::view::image_export::{StoryboardPanel, storyboard_svg};
+use crate::view::names;
+use crate::view::timeline::Window;
+use crate::words::tr;
+use yew::prelude::*;
+
+/// The size of each picture, in pixels. `styles/picture.css` shows it smaller where there is less room.
+pub const PANEL_SIZE_PX: (f64, f64) = (440.0, 340.0);
+/// How many places a handle has on the timeline.
+const SLIDER_STEPS: u32 = 500;
+
+/// `view_stage` draws the stage of a run.
+pub fn view(state: &State, view_stage: impl Fn(&Player) -> Html) -> Html {
+    let captions: Vec<(String, String)> = { state.panels.iter() }
+        .map(|panel| (panel.player.frame.time.to_string(), panel.caption.clone()))
+        .collect();
+    let (from, to) = (
+        names::seconds(state.range.from),
+        names::seconds(state.range.to),
+    );
+    let save = move |extension: &str| {
+        let pairs = capture_svgs(".page .strip .still", EXCLUDED_SELECTOR)
+            .into_iter()
+            .zip(captions.clone());
+        let panels = pairs.map(|(drawing, (time, caption))| StoryboardPanel {
+            drawing,
+            time,
+            sentence: caption,
+        });
+        if let Some(file) = storyboard_svg(&panels.collect::<Vec<_>>()) {
+            download_image(format!("quorum-{from}-{to}.{extension}"), file);
+        }
+    };
+    let field = |index: usize, caption: &str| {
+        let oninput = on_input(move |text| Message::SetCaption(index, text));
+        html! { <textarea rows="3" aria-label={tr!("picture.sentence", n = index + 1)} value={caption.to_owned()} {oninput} /> }
+    };
+    html! {
+        <section class="strip" aria-label={tr!("picture.title")}>
+            <div class="row">
+                {view_save_buttons(tr!("picture.save-strip"), save)}
+                {button("btn", tr!("picture.print"), layout::Message::Print)}
+                <p class="dim">{tr!("picture.about")}</p>
+                {close_button("close-strip", Navigation::Close(ViewId::Storyboard))}
+            </div>
+            {view_figures(state, view_stage, field)}
+        </section>
+    }
+}
+
+/// The four pictures. `caption` gets the place of each, and its sentence.
+pub fn view_figures(
+    state: &State,
+    view_stage: impl Fn(&Player) -> Html,
+    caption: impl Fn(usize, &str) -> Html,
+) -> Html {
+    let figures = state.panels.iter().enumerate().map(|(index, panel)| {
+        html! {
+            <figure>
+                <div class="scaled">{view_stage(&panel.player)}</div>
+                <figcaption>
+                    <p class="row between"><b>{index + 1}</b><span class="dim">{panel.player.frame.time.to_string()}</span></p>
+                    {caption(index, &panel.caption)}
+                </figcaption>
+            </figure>
+        }
+    });
+    html! { <div class="figures">{for figures}</div> }
+}
+
+/// The stretch on a timeline that shows this window: a frame over the lanes with a tick for each picture, and below them a
+/// handle at each end.
+pub fn view_range_handles(state: &State, window: Window) -> [Html; 2] {
+    let percent = |at: SimTime| f64::from(window.x_at(at, 10_000)) / 100.0;
+    let handle = |id: &'static str, name: &'static str, is_end: bool, at: SimTime| {
+        let oninput = on_input(move |value| {
+            Message::MoveHandle(
+                is_end,
+                window.time_at(value.parse().unwrap_or(0), SLIDER_STEPS),
+            )
+        });
+        // To the nearest place: otherwise a key would not move it on.
+        let value = window.x_at(at, 2 * SLIDER_STEPS).div_ceil(2);
+        html! {
+            <input type="range" {id} min="0" max={SLIDER_STEPS.to_string()} value={value.to_string()} aria-label={name}
+                aria-valuetext={at.to_string()} {oninput} />
+        }
+    };
+    let (from, to) = (state.range.from, state.range.to);
+    let ticks = state.panels.iter().map(
+        |panel| html! { <u style={format!("left:{}%", percent(panel.player.frame.time))}></u> },
+    );
+    let frame = format!("left:{}%;right:{}%", percent(from), 100.0 - percent(to));
+    [
+        html! { <div class="stretch"><i style={frame}></i>{for ticks}</div> },
+        html! {
+            <div class="handles">
+                {handle("stretch-from", tr!("picture.from"), false, from)}
+                {handle("stretch-to", tr!("picture.to"), true, to)}
+            </div>
+        },
+    ]
+}

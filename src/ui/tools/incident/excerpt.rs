@@ -1,0 +1,70 @@
+//! A part of a log, around a line that a finding is based on.
+
+use crate::incident::{Incident, LineRef, Reader};
+
+/// How many lines are shown at once, and how many of them come before the chosen one.
+const MAX_LINES: u32 = 40;
+const CONTEXT_LINES_BEFORE: u32 = 8;
+/// Longer lines are cut off, in bytes.
+const MAX_LINE_BYTES: usize = 2_000;
+
+/// Some lines of a log.
+#[derive(Clone, PartialEq, Debug)]
+pub struct LogExcerpt {
+    pub file_name: String,
+    /// The line that somebody has chosen.
+    pub selected_line: LineRef,
+    /// The lines with their numbers.
+    pub lines: Vec<(u32, String)>,
+}
+
+impl LogExcerpt {
+    /// The lines around `line`. An incident that was saved without its logs has only that line.
+    pub fn around(reader: &Reader, incident: &Incident, line: LineRef) -> Option<LogExcerpt> {
+        let excerpt = LogExcerpt {
+            file_name: incident.file(line).to_owned(),
+            selected_line: line,
+            lines: Vec::new(),
+        };
+        let first = line.number.saturating_sub(CONTEXT_LINES_BEFORE).max(1);
+        let found = excerpt.starting_at(reader, first);
+        found.or_else(|| {
+            let text = incident.quote(line)?.to_owned();
+            Some(LogExcerpt {
+                lines: vec![(line.number, text)],
+                ..excerpt
+            })
+        })
+    }
+
+    /// The next lines, or the previous ones. `None` if there are none.
+    pub fn scrolled(&self, reader: &Reader, down: bool) -> Option<LogExcerpt> {
+        let first = self.lines.first()?.0;
+        let from = match down {
+            true => first + MAX_LINES / 2,
+            false => first.saturating_sub(MAX_LINES / 2).max(1),
+        };
+        self.starting_at(reader, from)
+    }
+
+    fn starting_at(&self, reader: &Reader, first: u32) -> Option<LogExcerpt> {
+        let file = reader.files.get(usize::from(self.selected_line.file))?;
+        let lines = file
+            .archive
+            .read(first, MAX_LINES)
+            .into_iter()
+            .map(|mut line| {
+                let mut end = line.len().min(MAX_LINE_BYTES);
+                while !line.is_char_boundary(end) {
+                    end -= 1;
+                }
+                line.truncate(end);
+                line
+            });
+        let lines: Vec<(u32, String)> = (first..).zip(lines).collect();
+        (!lines.is_empty()).then(|| LogExcerpt {
+            lines,
+            ..self.clone()
+        })
+    }
+}

@@ -1,0 +1,107 @@
+//! The key that is open: its value, what the other members have of it, its history.
+
+use super::Message;
+use super::labels::{describe_key_state, describe_lag, lag_symbol, value_format_label};
+use crate::ui::components::{name_value_row, on_click};
+use crate::view::Names;
+use crate::view::inspector::keys::{FormattedValue, KeyPage, KeyState, Lag};
+use crate::words::tr;
+use yew::prelude::*;
+
+pub fn view_details(page: &KeyPage, names: &Names) -> Html {
+    html! {
+        <div class="sect key-page" data-testid="key-page">
+            <div class="row between">
+                <h2>{page.row.name.clone()}</h2>
+                <button type="button" class="btn ghost icon" aria-label={tr!("keys.close")}
+                    onclick={on_click(Message::Select(None))}>{"×"}</button>
+            </div>
+            {view_metadata(&page.row.here)}
+            {for page.value.as_ref().map(view_value)}
+            <h2>{tr!("keys.at-members")}</h2>
+            {view_other_members(page, names)}
+            <h2>{tr!("keys.history")}</h2>
+            {view_history(page)}
+        </div>
+    }
+}
+
+fn view_metadata(state: &KeyState) -> Html {
+    let KeyState::There {
+        created,
+        modified,
+        version,
+        lease,
+        ..
+    } = state
+    else {
+        return html! { <p class="faint">{describe_key_state(state)}</p> };
+    };
+    html! {
+        <dl class="key-numbers">
+            {name_value_row(tr!("keys.created"), created.into())}
+            {name_value_row(tr!("keys.modified"), modified.into())}
+            {name_value_row(tr!("keys.version"), version.into())}
+            if let Some(lease) = lease { {name_value_row(tr!("keys.lease"), lease.into())} }
+        </dl>
+    }
+}
+
+fn view_value(value: &FormattedValue) -> Html {
+    let kind = value_format_label(value.kind);
+    let mut caption = kind.to_owned();
+    if value.left_out > 0 {
+        caption += " · ";
+        caption += &tr!("keys.left-out", n = value.left_out);
+    }
+    html! {
+        <>
+            <pre class="key-value" tabindex="0" aria-label={tr!("write.value")}
+                data-kind={kind}>{value.text.clone()}</pre>
+            <p class="faint key-kind">{caption}</p>
+        </>
+    }
+}
+
+/// What the other members have of the key.
+fn view_other_members(page: &KeyPage, names: &Names) -> Html {
+    if page.row.elsewhere.is_empty() {
+        return html! { <p class="faint">{tr!("keys.as-here")}</p> };
+    }
+    let others = page.row.elsewhere.iter().map(|other| {
+        let class = match other.lag {
+            Lag::Conflict => "error",
+            Lag::Behind | Lag::Ahead => "warn",
+        };
+        html! { <li {class}>{format!("{} {}", lag_symbol(other.lag), describe_lag(other, names))}</li> }
+    });
+    html! { <ul class="key-members">{for others}</ul> }
+}
+
+fn view_history(page: &KeyPage) -> Html {
+    let rows = page.history.iter().map(|revision| {
+        let (version, value) = match revision.version {
+            0 => (String::new(), tr!("keys.history-deleted").to_owned()),
+            version => (version.to_string(), revision.value.clone()),
+        };
+        html! { <tr><td>{revision.revision}</td><td>{version}</td><td>{value}</td></tr> }
+    });
+    html! {
+        <>
+            <table class="keys key-history" data-testid="key-history">
+                <thead><tr>
+                    <th scope="col">{tr!("vital.revision")}</th>
+                    <th scope="col">{tr!("keys.version")}</th>
+                    <th scope="col">{tr!("write.value")}</th>
+                </tr></thead>
+                <tbody>{for rows}</tbody>
+            </table>
+            if page.older > 0 {
+                <p class="faint">{tr!("keys.history-older", n = page.older)}</p>
+            }
+            if page.compacted > 0 {
+                <p class="faint">{tr!("keys.history-compacted", n = page.compacted)}</p>
+            }
+        </>
+    }
+}

@@ -1,0 +1,50 @@
+use crate::ui::components::{autoscroll_list, view_spans};
+use crate::ui::player::Player;
+use crate::ui::scheduler::{Memo, Shared, memo};
+use crate::view::{Names, RecentEvent, names};
+use crate::words::tr;
+use yew::prelude::*;
+
+/// How many events are drawn while the run plays, since nobody scrolls back then.
+const MAX_EVENTS_WHILE_PLAYING: usize = 14;
+
+/// The latest events, newest last, below the page of the selected thing.
+pub fn view(player: &Player) -> Html {
+    memo(RecentEventsProps {
+        events: player.panel_frame.recent.clone(),
+        names: player.panel_frame.names.clone(),
+        is_playing: player.playback.is_playing,
+    })
+}
+
+#[derive(PartialEq)]
+struct RecentEventsProps {
+    events: Shared<Vec<RecentEvent>>,
+    names: Shared<Names>,
+    is_playing: bool,
+}
+
+impl Memo for RecentEventsProps {
+    fn view(&self) -> Html {
+        let hidden = match self.is_playing {
+            true => self.events.len().saturating_sub(MAX_EVENTS_WHILE_PLAYING),
+            false => 0,
+        };
+        let events = self.events.iter().skip(hidden).map(|event| {
+            // The key keeps the element of each line when newer lines are added.
+            html! {
+                <li key={event.number} class={if event.major { "major" } else { "faint" }}>
+                    <span class="mono">{names::seconds(event.time)}</span>
+                    <span>{view_spans(&event.sentence, &self.names)}</span>
+                </li>
+            }
+        });
+        let title = tr!("look.happened");
+        html! {
+            <div class="sect recent">
+                <h2>{title}</h2>
+                {autoscroll_list("events", title, html! { <ol>{for events}</ol> })}
+            </div>
+        }
+    }
+}

@@ -1,0 +1,298 @@
+//! The regions and zones of the members, on the page of the network: each can be cut off as a whole, and a table says
+//! how long requests take from each region.
+
+use crate::cluster::Action;
+use crate::ui::components::{button, on_click};
+use crate::ui::player::{Player, ViewId};
+use crate::view::Names;
+use crate::view::topology::{
+    FailureDomain, LatencyRange, LatencyTable, Region, RegionLatency, WritePhase, Zone,
+    are_region_delays_reset, estimate_latencies, failure_domains, last_write_latency_us,
+    restore_delay_actions, write_actions,
+};
+use crate::words::{key, tr, tr_with};
+use yew::prelude::*;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Message {
+    /// Cuts off a region or a zone, or mends it if it is cut off already.
+    ToggleIsolation(Region, Option<Zone>),
+    /// Shows what the time of a write from this region is made of.
+    SelectOrigin(Region),
+    /// Sends a write from this region.
+    WriteFrom(Region),
+    /// Restores the distances between the regions, after the links were reset.
+    RestoreLatencies,
+}
+
+#[derive(Default)]
+pub struct State {
+    client_region: Option<Region>,
+}
+
+impl State {
+    pub fn update(&mut self, message: Message, player: &mut Player) {
+        let actions = match message {
+            Message::ToggleIsolation(region, zone) => toggle_isolation_action(region, zone, player)
+                .into_iter()
+                .collect(),
+            Message::SelectOrigin(region) => {
+                self.client_region = Some(region);
+                Vec::new()
+            }
+            Message::WriteFrom(region) => {
+                self.client_region = Some(region);
+                let found = estimate_latencies(player.session.world());
+                let cost =
+                    found.and_then(|found| found.rows.into_iter().find(|row| row.region == region));
+                cost.map_or_else(Vec::new, |cost| {
+                    // The next requests of the form go to the same member.
+                    player.pin_endpoint(cost.through);
+                    write_actions(&player.session, &cost)
+                })
+            }
+            Message::RestoreLatencies => restore_delay_actions(&player.session),
+        };
+        for action in actions {
+            if !player.try_action(action, ViewId::Selected) {
+                break;
+            }
+        }
+    }
+
+    /// Renders nothing if the members have no regions.
+    pub fn view(&self, player: &Player) -> Html {
+        let world = player.session.world();
+        let (areas, costs) = (failure_domains(world), estimate_latencies(world));
+        if areas.is_empty() && costs.is_none() {
+            return Html::default();
+        }
+        html! {
+            <>
+                if !areas.is_empty() {
+                    <div class="sect places" data-testid="places">
+                        <h2>{tr!("places.title")}</h2>
+                        <ul class="plain">{for areas.iter().map(|item| view_area(item, &player.panel_frame.names))}</ul>
+                        if are_region_delays_reset(world) {
+                            <p>{tr!("places.reset")}</p>
+                            {button("btn", tr!("places.put-back"), Message::RestoreLatencies)}
+                        }
+                    </div>
+                }
+                {self.view_latencies(costs, &areas, player)}
+            </>
+        }
+    }
+
+    /// How long requests take from each region, with details of one: by default the region with members from which a
+    /// write takes longest.
+    fn view_latencies(
+        &self,
+        costs: Option<LatencyTable>,
+        areas: &[FailureDomain],
+        player: &Player,
+    ) -> Html {
+        let rows = costs.as_ref().map_or(&[][..], |costs| &costs.rows);
+        let has_members = |row: &&RegionLatency| areas.iter().any(|area| area.region == row.region);
+        let selected = rows
+            .iter()
+            .find(|row| Some(row.region) == self.client_region);
+        let farthest = || {
+            rows.iter()
+                .filter(has_members)
+                .max_by_key(|row| row.write.least_us)
+        };
+        let (Some(costs), Some(selected)) = (&costs, selected.or_else(farthest).or(rows.first()))
+        else {
+            return html! {
+                <div class="sect prices"><h2>{tr!("places.costs")}</h2><p class="faint">{tr!("places.no-leader")}</p></div>
+            };
+        };
+        let rows = costs.rows.iter().map(|cost| {
+            let name = tr(cost.region.name());
+            let is_selected = cost.region == selected.region;
+            html! {
+                <tr data-from={cost.region.slug()} aria-current={is_selected.then_some("true")}>
+                    <th scope="row"><button type="button" class="btn ghost" aria-pressed={is_selected.to_string()}
+                        onclick={on_click(Message::SelectOrigin(cost.region))}>{name}</button></th>
+                    <td data-kind="write">{format_range(cost.write)}</td>
+                    <td>{format_range(cost.read)}</td>
+                    <td>{format_range(cost.local)}</td>
+                </tr>
+            }
+        });
+        let leader = tr!(
+            "places.leader",
+            leader = player.panel_frame.names.member(costs.leader),
+            place = tr(costs.at.region.name())
+        );
+        html! {
+            <div class="sect prices" data-testid="costs">
+                <h2>{tr!("places.costs")}</h2>
+                <p>{leader}</p>
+                {view_write_breakdown(selected, last_write_latency_us(&player.session, selected), &player.panel_frame.names)}
+                <table>
+                    <caption>{tr!("places.unit")}</caption>
+                    <thead><tr>
+                        <th scope="col">{tr!("places.from")}</th>
+                        <th scope="col">{tr!("places.write")}</th>
+                        <th scope="col">{tr!("places.read")}</th>
+                        <th scope="col">{tr!("places.local")}</th>
+                    </tr></thead>
+                    <tbody>{for rows}</tbody>
+                </table>
+                <p class="faint">{tr!("places.assumed")}{" "}{tr!("places.source")}</p>
+            </div>
+        }
+    }
+}
+
+fn toggle_isolation_action(region: Region, zone: Option<Zone>, player: &Player) -> Option<Action> {
+    let areas = failure_domains(player.session.world());
+    let area = areas
+        .into_iter()
+        .find(|area| (area.region, area.zone) == (region, zone))?;
+    Some(match area.is_cut {
+        true => area.reconnect_action(&player.session),
+        false => area.isolate_action(&player.session),
+    })
+}
+
+/// A region or a zone, with what its loss would mean.
+fn view_area(area: &FailureDomain, names: &Names) -> Html {
+    let name = area_name(area.region, area.zone);
+    let without = match area.has_quorum_outside() {
+        true => key!("places.go-on"),
+        false => key!("places.stop"),
+    };
+    let without = tr_with(without, &[("left", &area.left), ("voters", &area.voters)]);
+    let (text, title) = match area.is_cut {
+        true => (key!("places.mend"), key!("places.mend-name")),
+        false => (key!("places.cut"), key!("places.cut-name")),
+    };
+    let message = Message::ToggleIsolation(area.region, area.zone);
+    html! {
+        <li data-area={name.clone()} data-cut={area.is_cut.to_string()} data-zone={area.zone.is_some().to_string()}
+            data-stands={area.has_quorum_outside().to_string()}>
+            <span><b>{name.clone()}</b>{" "}{names.members(&area.members)}<br />
+                <span class="faint">{without}</span></span>
+            <button type="button" class="btn" aria-label={tr_with(title, &[("place", &name)])}
+                onclick={on_click(message)}>{tr(text)}</button>
+        </li>
+    }
+}
+
+/// What the time of a write from one region is made of.
+fn view_write_breakdown(cost: &RegionLatency, measured: Option<u64>, names: &Names) -> Html {
+    let region = tr(cost.region.name());
+    let member = names.member(cost.through);
+    let legs = cost.legs.iter().map(|(leg, time)| {
+        let key = match leg {
+            WritePhase::Client => key!("places.leg-client"),
+            WritePhase::Forwarded => key!("places.leg-forwarded"),
+            WritePhase::Majority => key!("places.leg-majority"),
+        };
+        html! { <><dt>{tr_with(key, &[("member", &member)])}</dt><dd>{format_range(*time)}</dd></> }
+    });
+    let measured = measured.map(|us| {
+        html! { <><dt>{tr!("places.measured")}</dt><dd data-testid="measured">{format_ms(us)}</dd></> }
+    });
+    html! {
+        <div class="legs" role="group" aria-label={tr!("places.write-from", place = region)}>
+            <dl>
+                <dt><b>{tr!("places.write-from", place = region)}</b></dt>
+                <dd><b data-testid="cost">{format_range(cost.write)}</b></dd>
+                {for legs}
+                {measured}
+            </dl>
+            {button("btn primary", tr!("places.do-write", place = region), Message::WriteFrom(cost.region))}
+        </div>
+    }
+}
+
+/// `Frankfurt`, or `Frankfurt a`.
+fn area_name(region: Region, zone: Option<Zone>) -> String {
+    let name = tr(region.name());
+    match zone {
+        Some(zone) => format!("{name} {}", zone.letter()),
+        None => name.to_owned(),
+    }
+}
+
+/// Milliseconds, rounded: `12`, `2.5`.
+fn format_ms(us: u64) -> String {
+    match us {
+        ..10_000 if us % 1_000 >= 50 => format!("{}.{}", us / 1_000, us % 1_000 / 100),
+        _ => ((us + 500) / 1_000).to_string(),
+    }
+}
+
+/// `104–106`, or one number where both are the same.
+fn format_range(range: LatencyRange) -> String {
+    let (min, max) = (format_ms(range.least_us), format_ms(range.most_us));
+    match min == max {
+        true => min,
+        false => format!("{min}–{max}"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::WorldOptions;
+    use crate::timeline::Session;
+    use crate::view::topology::{Arrangement, Placement};
+
+    /// Five members in three zones, with a leader.
+    fn three_zone_player() -> Player {
+        let mut session = Session::new(WorldOptions::default(), 7).unwrap();
+        let plan = Placement::from_arrangement(Arrangement::ThreeZones, 5);
+        plan.set_up(&mut session).unwrap();
+        session.advance(2_000_000);
+        let mut player = Player::new(session);
+        player.playback.is_playing = false;
+        player
+    }
+
+    #[test]
+    fn toggle_isolates_and_heals_zone_in_one_undo_step_each() {
+        let (mut state, mut player) = (State::default(), three_zone_player());
+        let cut = |player: &Player| {
+            let areas = failure_domains(player.session.world());
+            areas
+                .iter()
+                .filter(|area| area.is_cut)
+                .map(|area| area.zone)
+                .collect::<Vec<_>>()
+        };
+        let zone = Message::ToggleIsolation(Region::Frankfurt, Some(Zone::B));
+        state.update(zone, &mut player);
+        assert_eq!(cut(&player), [Some(Zone::B)]);
+        state.update(zone, &mut player);
+        assert!(cut(&player).is_empty());
+        assert!(player.session.undo());
+        assert_eq!(cut(&player), [Some(Zone::B)]);
+        assert!(player.session.undo());
+        assert!(cut(&player).is_empty());
+    }
+
+    #[test]
+    fn write_from_region_is_sent_and_sets_form_endpoint() {
+        let (mut state, mut player) = (State::default(), three_zone_player());
+        state.update(Message::WriteFrom(Region::Tokyo), &mut player);
+        assert_eq!(player.error, None);
+        let operations = player.session.operations();
+        let operation = operations.get(operations.len() - 1).unwrap();
+        assert_eq!(operation.member, player.endpoint);
+        assert!(operation.call.is_write());
+        assert_eq!(state.client_region, Some(Region::Tokyo));
+    }
+
+    #[test]
+    fn latency_ranges_are_formatted_compactly() {
+        let between = |least_us, most_us| format_range(LatencyRange { least_us, most_us });
+        assert_eq!(between(104_000, 106_000), "104–106");
+        assert_eq!(between(237_400, 237_400), "237");
+        assert_eq!(between(2_000, 2_500), "2–2.5");
+    }
+}

@@ -1,0 +1,263 @@
+//! The line of certainty: in which futures a write is kept, and since when in all of them.
+
+use super::Message;
+use crate::raft::NodeId;
+use crate::sim::SimTime;
+use crate::ui::components::{button, view_spans};
+use crate::ui::player::dispatcher;
+use crate::view::certainty::{
+    Certainty, CertaintyStatus, FailureScenario, LogTimeAxis, SurvivalCount,
+};
+use crate::view::{Names, names::duration};
+use crate::words::tr;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The width of the picture, and where time begins in it, in units of its own.
+const CHART_WIDTH: f64 = 312.0;
+const PLOT_LEFT: f64 = 46.0;
+/// The distance between two rows, and the height of a bar.
+const ROW_HEIGHT: f64 = 16.0;
+const BAR_HEIGHT: f64 = 11.0;
+/// The room above the rows for the numbers of futures, and below them for the names of moments.
+const TOP_MARGIN: f64 = 18.0;
+const BOTTOM_MARGIN: f64 = 38.0;
+/// The height of the area that stands for many rows.
+const AREA_HEIGHT: f64 = 96.0;
+/// The least distance between the middles of two names below the picture.
+const LABEL_SPACING: f64 = 48.0;
+/// The width of a letter.
+const CHAR_WIDTH: f64 = 6.1;
+
+/// `question`: what somebody has asked, if the line is the whole answer.
+pub fn view(certainty: &Certainty, question: Option<Html>) -> Html {
+    let verdict = match certainty.verdict {
+        CertaintyStatus::Certain => "certain",
+        CertaintyStatus::Open => "open",
+        CertaintyStatus::Gone => "gone",
+    };
+    let caption = match certainty.futures.is_empty() {
+        false => tr!("certain.futures").to_owned(),
+        true => tr!(
+            "certain.futures-many",
+            all = certainty.shares.last().map_or(0, |share| share.all)
+        ),
+    };
+    html! {
+        <div class="sect certainty" data-testid="certainty" data-verdict={verdict}>
+            {question}
+            if certainty.is_empty {
+                <p>{tr!("why.life.noop")}</p>
+            } else {
+                <p><code>{certainty.command.clone()}</code></p>
+            }
+            <p class="dim">{certainty.about.clone()}</p>
+            <h2 class="verdict">{certainty.answer.clone()}</h2>
+            <p>{certainty.remark.clone()}</p>
+            {view_chart(certainty)}
+            <p class="faint small">{caption}</p>
+        </div>
+    }
+}
+
+/// What happened to the write, with a link to each moment.
+pub fn view_events(certainty: &Certainty, names: &Names) -> Html {
+    let event = certainty.told.iter().map(|event| {
+        let at = event.at;
+        html! {
+            <li>{button("moment", event.ms.clone(), Message::SeekTime(at))}<span>{view_spans(&event.sentence, names)}</span></li>
+        }
+    });
+    html! {
+        <div class="sect">
+            <h2>{tr!("certain.happened")}</h2>
+            <ol class="plain told">{for event}</ol>
+        </div>
+    }
+}
+
+fn x_at(axis: &LogTimeAxis, us: u64) -> f64 {
+    PLOT_LEFT + axis.fraction_at(us) * (CHART_WIDTH - PLOT_LEFT)
+}
+
+pub fn view_chart(certainty: &Certainty) -> Html {
+    let axis = &certainty.axis;
+    let rows = match certainty.futures.len() {
+        0 => AREA_HEIGHT,
+        rows => rows as f64 * ROW_HEIGHT,
+    };
+    let (end, height) = (TOP_MARGIN + rows, TOP_MARGIN + rows + BOTTOM_MARGIN);
+    let decided = certainty.shares.last().map_or(0, |share| share.from_us);
+    let default_time = axis.begin.after(decided);
+    let certain = certainty.marks.iter().find(|mark| mark.is_certain);
+    let certain_x = certain.map_or(CHART_WIDTH, |mark| x_at(axis, mark.at_us));
+    let scenarios = certainty.futures.iter().enumerate();
+    let scenarios = scenarios.map(|(index, scenario)| {
+        view_scenario(
+            scenario,
+            axis,
+            (
+                TOP_MARGIN + index as f64 * ROW_HEIGHT,
+                certain_x,
+                default_time,
+            ),
+        )
+    });
+    html! {
+        <svg class="futures" viewBox={format!("0 0 {CHART_WIDTH} {height}")} role="group" aria-label={certainty.answer.clone()}>
+            <text class="without" x="0" y="11">{if certainty.futures.is_empty() { "" } else { tr!("certain.without") }}</text>
+            {for view_scenario_counts(&certainty.shares, axis)}
+            {for scenarios}
+            if certainty.futures.is_empty() {
+                <path class="stays" d={area_path(&certainty.shares, axis, end)} />
+                <path class="lost" d={format!("M{PLOT_LEFT} {end}H{CHART_WIDTH}")} />
+            }
+            {for view_markers(certainty, end)}
+        </svg>
+    }
+}
+
+/// In how many futures the write is kept, above the place since when that is so. The last number matters most.
+fn view_scenario_counts(shares: &[SurvivalCount], axis: &LogTimeAxis) -> Vec<Html> {
+    let mut free = CHART_WIDTH;
+    let mut numbers = Vec::new();
+    // At first no disk has it.
+    let first = shares.iter().take_while(|share| share.kept == 0).count();
+    for share in shares[first..].iter().rev() {
+        let long_text = tr!("certain.share", kept = share.kept, all = share.all);
+        let (anchor, width) = (x_at(axis, share.from_us), |text: &str| {
+            text.chars().count() as f64 * CHAR_WIDTH
+        });
+        let text = match numbers.is_empty() || anchor + width(&long_text) <= free {
+            true => long_text,
+            false => share.kept.to_string(),
+        };
+        let from = anchor.min(free - width(&text));
+        // Far from its place, a number would tell something else.
+        if !numbers.is_empty() && from < anchor - 3.0 * CHAR_WIDTH {
+            continue;
+        }
+        free = from - CHAR_WIDTH;
+        let class = if share.kept == share.all {
+            "all"
+        } else {
+            "some"
+        };
+        numbers.push(html! { <text {class} x={format!("{from:.1}")} y="11">{text}</text> });
+    }
+    numbers
+}
+
+/// A future: a line while the write would be lost, and a bar while it would be kept.
+/// `certain_x`: the place since when the write is certain. `default_time`: when the power fails for those who don't point at a moment.
+fn view_scenario(
+    scenario: &FailureScenario,
+    axis: &LogTimeAxis,
+    (y, certain_x, default_time): (f64, f64, SimTime),
+) -> Html {
+    let without = scenario.without.iter().map(NodeId::to_string);
+    let without: Vec<String> = without.collect();
+    let label = match without.is_empty() {
+        true => tr!("certain.nobody").to_owned(),
+        false => without.join(" "),
+    };
+    let bar = |class: &'static str, from: f64, to: f64| {
+        let (x, width) = (format!("{from:.1}"), format!("{:.1}", to - from));
+        html! { <rect {class} {x} y={format!("{:.1}", y + 2.0)} {width} height={BAR_HEIGHT.to_string()} /> }
+    };
+    let bars = scenario.kept.iter().map(|(from, to)| {
+        let (from, to) = (
+            x_at(axis, *from),
+            to.map_or(CHART_WIDTH, |to| x_at(axis, to)),
+        );
+        // Before the write is certain, it may still be lost in another future.
+        let certain_x = certain_x.clamp(from, to);
+        html! {
+            <>
+                if certain_x > from { {bar("kept", from, certain_x)} }
+                if to > certain_x { {bar("stays", certain_x, to)} }
+            </>
+        }
+    });
+    let (axis, group) = (*axis, scenario.without.clone());
+    let play = move |at| dispatcher().emit(Message::PlayScenario(at, group.clone()));
+    let onclick = {
+        let play = play.clone();
+        move |event: MouseEvent| play(time_at_pointer(&event, &axis).unwrap_or(default_time))
+    };
+    let onkeydown = move |event: KeyboardEvent| {
+        if matches!(&event.key()[..], "Enter" | " ") {
+            event.prevent_default();
+            play(default_time);
+        }
+    };
+    html! {
+        <g class="future" key={label.clone()} role="button" tabindex="0" aria-label={tr!("certain.watch", members = label)} {onclick} {onkeydown}>
+            <rect class="whole" x="0" y={format!("{y:.1}")} width={CHART_WIDTH.to_string()} height={ROW_HEIGHT.to_string()} />
+            <text x="0" y={format!("{:.1}", y + 11.5)}>{label}</text>
+            <path class="lost" d={format!("M{PLOT_LEFT} {:.1}H{CHART_WIDTH}", y + 2.0 + BAR_HEIGHT / 2.0)} />
+            {for bars}
+        </g>
+    }
+}
+
+/// The moment under the pointer; `None` on the name of a row, or if the click came from elsewhere, such as a screen reader.
+fn time_at_pointer(event: &MouseEvent, axis: &LogTimeAxis) -> Option<SimTime> {
+    if event.detail() == 0 {
+        return None;
+    }
+    let target = event.target()?.dyn_into::<Element>().ok()?;
+    let rect = target.closest("svg").ok()??.get_bounding_client_rect();
+    let x = (f64::from(event.client_x()) - rect.left()) / rect.width() * CHART_WIDTH;
+    (x >= PLOT_LEFT).then(|| axis.time_at((x - PLOT_LEFT) / (CHART_WIDTH - PLOT_LEFT)))
+}
+
+/// The share of the futures in which the write is kept, as an area.
+fn area_path(shares: &[SurvivalCount], axis: &LogTimeAxis, end: f64) -> String {
+    let mut path = format!("M{PLOT_LEFT} {end}");
+    for share in shares {
+        let y = end - AREA_HEIGHT * share.kept as f64 / share.all.max(1) as f64;
+        path += &format!("H{:.1}V{y:.1}", x_at(axis, share.from_us));
+    }
+    path + &format!("H{CHART_WIDTH}V{end}Z")
+}
+
+/// A line for each moment, with its name below the picture. Names that would cover each other move apart, and their lines bend.
+fn view_markers(Certainty { marks, axis, .. }: &Certainty, end: f64) -> Vec<Html> {
+    let mut label_xs: Vec<f64> = marks.iter().map(|mark| x_at(axis, mark.at_us)).collect();
+    let last = CHART_WIDTH - LABEL_SPACING / 2.0;
+    for i in 0..label_xs.len() {
+        let min_x = match i {
+            0 => PLOT_LEFT + LABEL_SPACING / 2.0,
+            _ => label_xs[i - 1] + LABEL_SPACING,
+        };
+        label_xs[i] = label_xs[i].max(min_x);
+    }
+    let mut max_x = last;
+    for i in label_xs.iter_mut().rev() {
+        *i = i.min(max_x);
+        max_x = *i - LABEL_SPACING;
+    }
+    let y = format!("{:.1}", end + 21.0);
+    let named = marks.iter().zip(label_xs).map(|(mark, middle)| {
+        let class = if mark.is_certain { "sure" } else { "learns" };
+        let (from, top) = (x_at(axis, mark.at_us), TOP_MARGIN - 4.0);
+        let line = format!(
+            "M{from:.1} {top}V{:.1}L{middle:.1} {:.1}",
+            end + 1.0,
+            end + 10.0
+        );
+        let x = format!("{middle:.1}");
+        html! {
+            <g {class} text-anchor="middle">
+                <path d={line} />
+                <text class="ms" x={x.clone()} y={y.clone()}>{duration(mark.at_us)}</text>
+                <text {x} y={format!("{:.1}", end + 34.0)}>{mark.name.clone()}</text>
+            </g>
+        }
+    });
+    let zero =
+        html! { <text x={PLOT_LEFT.to_string()} y={y.clone()} text-anchor="middle">{"0"}</text> };
+    named.chain([zero]).collect()
+}

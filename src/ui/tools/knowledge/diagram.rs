@@ -1,0 +1,139 @@
+//! The ring as one member has heard of it, with the last message in its middle.
+
+use super::{CROWDED_MEMBER_COUNT, State};
+use crate::cluster::Address;
+use crate::ui::components::{election_timer_arc, leader_crown, role_name, term_style};
+use crate::view::knowledge::{Knowledge, Peer, ReceivedMessage, TermSentence};
+use crate::view::stage::geometry::{Point, ring_angle};
+use crate::view::{RoleView, names};
+use crate::words::tr;
+use yew::prelude::*;
+
+/// The radius of a member in its own small picture, and that of its timer.
+const MEMBER_RADIUS: f64 = 30.0;
+const TIMER_RADIUS: f64 = 38.0;
+
+pub fn view_diagram(state: &State) -> Html {
+    let Some(known) = &state.knowledge else {
+        return html! { <div class="knows" /> };
+    };
+    let count = known.ring.len();
+    let position_of = |id| {
+        known
+            .ring
+            .iter()
+            .position(|peer| peer.id == id)
+            .map(|at| member_position(at, count))
+    };
+    let me = position_of(known.member).unwrap_or_default();
+    let sender = match &known.message {
+        Ok(ReceivedMessage {
+            from: Address::Member(id),
+            ..
+        }) => position_of(*id),
+        _ => None,
+    };
+    let peers = known.ring.iter().map(|peer| {
+        let at = position_of(peer.id).unwrap_or_default();
+        let is_me = peer.id == known.member;
+        html! {
+            <li class={if is_me { "me" } else { "peer" }} data-led={peer.led.to_string()} key={peer.id.0} style={position_style(at)} data-place={label_side(at)}>
+                {if is_me { view_self(known, peer) } else { view_peer(peer) }}
+            </li>
+        }
+    });
+    let hue = known.message.as_ref().ok().and_then(|message| message.term);
+    let hue = hue.map_or("--term:var(--ink2)", term_style);
+    // From the sender through the card to the member.
+    let path = sender.into_iter().chain([Point::default(), me]);
+    let path: Vec<String> = path.map(|at| format!("{:.3},{:.3}", at.x, at.y)).collect();
+    html! {
+        <div class="knows" data-crowded={(count >= CROWDED_MEMBER_COUNT).to_string()} data-testid="knows">
+            <div class="circle" style={format!("{};--count:{count}", position_style(me))}>
+                if known.message.is_ok() {
+                    <svg class="way" viewBox="-1 -1 2 2" preserveAspectRatio="none" style={hue} aria-hidden="true">
+                        <polyline points={path.join(" ")} />
+                    </svg>
+                }
+                {match &known.message {
+                    Ok(message) => html! {
+                        <div class="mail" style={hue} data-testid="mail">
+                            <p class="from"><b>{message.sender.clone()}</b>{" "}<span>{message.label.clone()}</span></p>
+                            {for message.lines.iter().map(|text| html! { <p>{view_line(text)}</p> })}
+                        </div>
+                    },
+                    Err(silence) => html! { <div class="mail none" data-testid="mail"><p>{silence.clone()}</p></div> },
+                }}
+                <ul>{for peers}</ul>
+            </div>
+        </div>
+    }
+}
+
+/// Where a member is, from -1 to 1 in both directions. The ring is nearly a square, which leaves its middle to the message.
+fn member_position(member: usize, count: usize) -> Point {
+    let at = Point::at_angle(ring_angle(member, count));
+    let edge = at.x.abs().max(at.y.abs());
+    Point::new(at.x / edge, at.y / edge)
+}
+
+/// For the style sheet, which puts a name where the message is not.
+fn label_side(at: Point) -> &'static str {
+    match (at.x.abs(), at.y) {
+        (..0.01, ..0.0) => "top",
+        (_, ..0.01) => "above",
+        _ => "below",
+    }
+}
+
+fn position_style(at: Point) -> String {
+    format!("--x:{:.3};--y:{:.3}", at.x, at.y)
+}
+
+fn view_self(known: &Knowledge, me: &Peer) -> Html {
+    let role = role_name(known.role);
+    html! {
+        <>
+            <svg viewBox="-50 -50 100 100" style={term_style(known.term)} role="img"
+                aria-label={format!("{}, {}", me.name, names::role(known.role, known.term))}>
+                <circle class="spoken-ring" r="47" />
+                <g class="member" data-role={role}>
+                    if let Some(running) = known.timer { {election_timer_arc(running, TIMER_RADIUS, 1.0)} }
+                    if known.role == RoleView::Leader { {leader_crown(MEMBER_RADIUS - 3.0, 1.0)} }
+                    <circle class="disc" r={MEMBER_RADIUS.to_string()} />
+                </g>
+                <g class="member-text" data-role={role}>
+                    <text class="number" y="0">{me.sign.clone()}</text>
+                    <text class="term-number" y="17">{format!("T{}", known.term)}</text>
+                </g>
+            </svg>
+            <p><b>{tr!("know.you")}</b></p>
+        </>
+    }
+}
+
+fn view_peer(peer: &Peer) -> Html {
+    html! {
+        <>
+            <svg viewBox="-50 -50 100 100" aria-hidden="true">
+                if peer.led { {leader_crown(MEMBER_RADIUS - 3.0, 1.0)} }
+                <circle class="disc" r={MEMBER_RADIUS.to_string()} />
+                <text class="number" y={if peer.term.is_some() { "0" } else { "7" }}>{peer.sign.clone()}</text>
+                if let Some(term) = peer.term { <text class="term-number" y="17">{format!("T{term}")}</text> }
+            </svg>
+            <p><b>{peer.name.clone()}</b>{" "}<span>{peer.heard.clone()}</span></p>
+            if let Some(term) = peer.term { <p class="visually-hidden">{" "}{tr!("know.term", n = term)}</p> }
+        </>
+    }
+}
+
+/// A sentence whose term has its hue.
+pub(super) fn view_line(line: &TermSentence) -> Html {
+    html! {
+        <>
+            {line.before.clone()}
+            if let Some((term, text)) = &line.term { <b class="term" style={term_style(*term)}>{text.clone()}</b> }
+            {line.after.clone()}
+        </>
+    }
+}

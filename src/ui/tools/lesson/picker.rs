@@ -1,0 +1,48 @@
+//! The list of the lessons in the top bar.
+
+use super::editor::DRAFT_NAME;
+use super::{Message, State};
+use crate::ui::browser::ListedLesson;
+use crate::ui::components::selected_index;
+use crate::ui::player::dispatcher;
+use crate::words::{language, tr};
+use yew::prelude::*;
+
+impl ListedLesson {
+    /// For example `11 · The leader crashes`.
+    pub(super) fn label(&self) -> String {
+        let title = self.titles.get(language() as usize).or(self.titles.first());
+        format!("{} · {}", self.number, title.map_or("", String::as_str))
+    }
+}
+
+/// The list of lessons, with the open one selected. Empty if a lesson is shown alone.
+pub fn view_picker(state: &State) -> Html {
+    if state.course.is_empty() {
+        return Html::default();
+    }
+    let open = state.name();
+    let is_listed =
+        |name: &str| name == DRAFT_NAME || state.course.iter().any(|lesson| lesson.slug == name);
+    // The title of the open lesson, if it is neither in the course nor one's own.
+    let title = state.guide().map(|guide| guide.lesson().title.clone());
+    let other = title.filter(|_| !open.is_some_and(is_listed));
+    let course = state.course.clone();
+    let onchange = move |event: Event| {
+        let lesson = course.get(selected_index(&event));
+        // The entry after the course is one's own lesson.
+        let name = lesson.map_or_else(String::new, |lesson| lesson.slug.clone());
+        dispatcher().emit(Message::SelectLesson(name));
+    };
+    let options = state.course.iter().map(|lesson| {
+        let selected = open == Some(&lesson.slug);
+        html! { <option {selected}>{lesson.label()}</option> }
+    });
+    html! {
+        <select id="lesson" aria-label={tr!("lesson.face")} {onchange}>
+            {for options}
+            <option selected={open == Some(DRAFT_NAME)}>{tr!("lesson.own")}</option>
+            if let Some(title) = other { <option selected=true>{title}</option> }
+        </select>
+    }
+}

@@ -1,0 +1,73 @@
+//! The timeline of a lesson, with a button for each step. It shows only what the learner has seen, since the rest would
+//! give answers away.
+
+use super::{Message, State};
+use crate::lessons::StepPhase;
+use crate::ui::components::{on_click, term_style};
+use crate::view::names::duration;
+use crate::view::timeline::leaderless_text;
+use crate::words::tr;
+use yew::prelude::*;
+
+pub fn view_timeline(state: &State) -> Html {
+    let Some(open) = &state.open else {
+        return Html::default();
+    };
+    let (line, current) = (&state.timeline, open.guide.step_index());
+    let bars = line.reigns.iter().map(|bar| {
+        let style = format!("left:{};width:{};", format_percent(bar.from), format_percent(bar.to - bar.from));
+        if let Some(term) = bar.term {
+            return html! { <i class="led" style={style + term_style(term)}></i> };
+        }
+        let text = match bar.vacant_us {
+            Some(lasted) => leaderless_text(lasted),
+            None => tr!("time.vacant").to_owned(),
+        };
+        // If there is no room for the words, the style sheet shows only the time.
+        let time = bar.vacant_us.map(duration);
+        html! { <i class="open" style={style}><span>{text}</span><span class="brief" aria-hidden="true">{time}</span></i> }
+    });
+    let steps = line.steps.iter().enumerate().map(|(step, at)| {
+        let (number, title) = (step + 1, &open.guide.lesson().steps[step].title);
+        let name = tr!("lesson.go-to", n = number, title = title);
+        html! {
+            <button type="button" class="step" style={format!("left:{}", format_percent(*at))} aria-label={name.clone()} title={name}
+                aria-current={(step == current).then_some("step")} data-seen={(step <= current).to_string()}
+                data-press={format!("step:{step}")} onclick={on_click(Message::GoToStep(step))}>{number}</button>
+        }
+    });
+    html! {
+        <div class="lesson-line" role="group" aria-label={tr!("lesson.steps")}>
+            {for bars}
+            // What comes of a broken rule is a dead end.
+            if open.guide.broken_rule().is_some() && open.guide.phase() == StepPhase::Stopped {
+                <i class="dead-end" style={format!("left:{}", format_percent(line.steps.get(current).copied().unwrap_or(0)))}></i>
+            } else {
+                <i class="head" style={format!("left:{}", format_percent(line.here))}></i>
+            }
+            {for steps}
+        </div>
+    }
+}
+
+/// Replaces the sentence while a question is open.
+pub fn view_question_prompt() -> Html {
+    html! { <div class="say asks"><p>{tr!("lesson.choose")}</p></div> }
+}
+
+/// A note beside the sentence while the lesson has stopped the run.
+pub fn view_stopped_notice(state: &State) -> Html {
+    if state.phase() != Some(StepPhase::Stopped) {
+        return Html::default();
+    }
+    html! {
+        <p class="stopped">
+            <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true"><path d="M3 2v10M9 2v10" /></svg>
+            {tr!("lesson.stopped")}
+        </p>
+    }
+}
+
+fn format_percent(thousandths: u64) -> String {
+    format!("{}.{}%", thousandths / 10, thousandths % 10)
+}

@@ -1,0 +1,248 @@
+//! The one-line form that writes, reads and deletes a key, below the latest answers.
+
+mod form;
+mod responses;
+
+pub use crate::view::request_form::Verb;
+
+use crate::cluster::{Action, OperationId};
+use crate::sim::SimTime;
+use crate::timeline::BranchId;
+use crate::ui::player::{Chunk, Effect, FastForwardTarget, Player, Tool, ViewId};
+use crate::ui::scheduler::{Shared, memo};
+use crate::view::playground::WriteTracker;
+use crate::view::request_form::WriteStates;
+use crate::view::request_form::{ResponseList, choose_client, request, request_error};
+use crate::view::{OutcomeView, client_views};
+use form::RequestFormProps;
+use responses::ResponseListProps;
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Message {
+    /// The typed key has changed.
+    SetKey(String),
+    /// The typed value has changed.
+    SetValue(String),
+    /// Read from the member's own store, or not.
+    ToggleSerializable,
+    /// Send the request that is typed.
+    Send(Verb),
+    /// Go to where this operation is answered, or fails.
+    SkipToResponse(OperationId),
+}
+
+/// The form as it is filled in, and the latest answers.
+#[derive(Debug)]
+pub struct State {
+    pub key: String,
+    pub value: String,
+    /// Whether reads are answered from the member's own store.
+    pub serializable: bool,
+    /// The latest operations.
+    pub responses: Shared<ResponseList>,
+    write_states: Shared<WriteStates>,
+    /// The cached outcomes, with the run and the branch that they belong to.
+    outcomes: (Option<(u64, BranchId)>, WriteTracker),
+}
+
+impl Default for State {
+    fn default() -> State {
+        State {
+            key: "name".to_owned(),
+            value: "joe".to_owned(),
+            serializable: false,
+            responses: Shared::default(),
+            write_states: Shared::default(),
+            outcomes: Default::default(),
+        }
+    }
+}
+
+impl Tool for State {
+    type Message = Message;
+    const CHUNK: Chunk = Chunk::Core;
+
+    fn update(&mut self, message: Message, player: &mut Player) {
+        match message {
+            Message::SetKey(text) => self.key = text,
+            Message::SetValue(text) => self.value = text,
+            Message::ToggleSerializable => self.serializable = !self.serializable,
+            Message::Send(verb) => self.send(verb, player),
+            Message::SkipToResponse(operation) => skip_to_response(operation, player),
+        }
+    }
+
+    fn refresh(&mut self, player: &Player) {
+        let operations = player.session.operations();
+        if !self.responses.is_up_to_date(operations) {
+            self.responses = Shared::new(ResponseList::latest(operations));
+        }
+        let branch = Some((player.generation, player.session.current_branch()));
+        if self.outcomes.0 != branch {
+            self.outcomes = (branch, WriteTracker::default());
+        }
+        // The playground has a list of its own.
+        if player.playground_key.is_none() {
+            let states = WriteStates::new(&player.session, &mut self.outcomes.1);
+            self.write_states.set_if_changed(states);
+        }
+    }
+
+    /// Keeps what is typed.
+    fn reset(&mut self) {
+        self.language_changed();
+    }
+
+    fn language_changed(&mut self) {
+        self.responses = Shared::default();
+    }
+}
+
+impl State {
+    /// Fills the form with what a lesson asks for.
+    pub fn prefill(&mut self, key: String, value: String) {
+        (self.key, self.value, self.serializable) = (key, value, false);
+    }
+
+    /// The present time, rounded down to half a second, while an answer is pending; otherwise 0. So the answers are not
+    /// drawn again in every frame.
+    fn coarse_time_if_pending(&self, now: SimTime) -> SimTime {
+        const HALF_SECOND_US: u64 = 500_000;
+        let mut responses = self.responses.iter();
+        let waits = responses.any(|row| row.operation.outcome == OutcomeView::Pending);
+        SimTime(if waits {
+            now.0 / HALF_SECOND_US * HALF_SECOND_US
+        } else {
+            0
+        })
+    }
+
+    fn send(&self, verb: Verb, player: &mut Player) {
+        let request = request(verb, &self.key, &self.value, self.serializable);
+        if let Err(error) = request.validate() {
+            player.error = Some((ViewId::Write, request_error(error)));
+            return player.emit(Effect::Focus("#key"));
+        }
+        let member = player.endpoint;
+        let action = Action::Request {
+            client: choose_client(&client_views(&player.session), member),
+            member,
+            request,
+        };
+        player.try_action(action, ViewId::Write);
+    }
+}
+
+/// Advances the run until an operation has ended, for at most as long as a client waits.
+fn skip_to_response(operation: OperationId, player: &mut Player) {
+    const MAX_WAIT_US: u64 = 20_000_000;
+    let latest = player.session.now().after(MAX_WAIT_US);
+    player.fast_forward_to(FastForwardTarget::OperationEnd(operation, latest));
+}
+
+/// Renders the answers, and the form below them. `is_easy_to_follow`: whether somebody can follow what happens.
+/// `shows_states`: whether a write says how far the cluster has got with it, which its client cannot know.
+pub fn view(state: &State, player: &Player, is_easy_to_follow: bool, shows_states: bool) -> Html {
+    html! {
+        <>
+            {memo(ResponseListProps {
+                responses: state.responses.clone(),
+                write_states: shows_states.then(|| state.write_states.clone()),
+                is_easy_to_follow,
+                is_playing: player.playback.appears_playing(),
+                now: state.coarse_time_if_pending(player.session.now()),
+                names: player.panel_frame.names.clone(),
+            })}
+            {memo(RequestFormProps {
+                key: state.key.clone(),
+                value: state.value.clone(),
+                serializable: state.serializable,
+                member_ids: player.panel_frame.member_ids.clone(),
+                names: player.panel_frame.names.clone(),
+                endpoint: player.endpoint,
+                error: player.error_for(ViewId::Write),
+            })}
+        </>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::WorldOptions;
+    use crate::raft::NodeId;
+    use crate::timeline::Session;
+
+    fn new_fixture() -> (Player, State) {
+        let mut session = Session::new(WorldOptions::with_members(3), 7).unwrap();
+        session.advance(1_000_000);
+        let mut player = Player::new(session);
+        player.refresh(0);
+        (player, State::default())
+    }
+
+    fn outcomes(state: &State) -> Vec<OutcomeView> {
+        let responses = state.responses.iter();
+        responses.map(|row| row.operation.outcome.clone()).collect()
+    }
+
+    #[test]
+    fn typed_request_goes_to_the_endpoint_and_gets_a_response() {
+        let (mut player, mut write) = new_fixture();
+        player.pin_endpoint(NodeId(2));
+        write.update(Message::SetValue("ann".to_owned()), &mut player);
+        write.update(Message::Send(Verb::Put), &mut player);
+        write.refresh(&player);
+        assert_eq!(outcomes(&write), [OutcomeView::Pending]);
+        let row = write.responses.iter().next().unwrap();
+        assert_eq!(row.member, NodeId(2));
+        assert_eq!(row.operation.command, "put name ann");
+        player.session.advance(1_000_000);
+        write.refresh(&player);
+        assert_eq!(outcomes(&write), [OutcomeView::Done(vec!["OK".to_owned()])]);
+    }
+
+    #[test]
+    fn skip_to_response_without_quorum_ends_in_unknown_outcome() {
+        let (mut player, mut write) = new_fixture();
+        for member in [1, 3] {
+            let action = Action::Crash {
+                member: NodeId(member),
+            };
+            assert!(player.try_action(action, ViewId::Stage));
+        }
+        player.pin_endpoint(NodeId(2));
+        write.update(Message::Send(Verb::Put), &mut player);
+        write.refresh(&player);
+        let id = write.responses.iter().next().unwrap().operation.id;
+        write.update(Message::SkipToResponse(id), &mut player);
+        write.refresh(&player);
+        assert!(matches!(outcomes(&write)[..], [OutcomeView::Unknown(_)]));
+    }
+
+    #[test]
+    fn empty_key_is_rejected_in_the_form() {
+        let (mut player, mut write) = new_fixture();
+        write.update(Message::SetKey(String::new()), &mut player);
+        write.update(Message::Send(Verb::Get), &mut player);
+        assert!(matches!(player.effects[..], [Effect::Focus("#key")]));
+        assert!(player.error_for(ViewId::Write).is_some());
+        assert!(player.session.operations().is_empty());
+        write.update(Message::SetKey("name".to_owned()), &mut player);
+        write.update(Message::Send(Verb::Get), &mut player);
+        assert_eq!(player.error_for(ViewId::Write), None);
+    }
+
+    #[test]
+    fn reset_keeps_the_input_and_clears_the_responses() {
+        let (mut player, mut write) = new_fixture();
+        write.update(Message::SetKey("colour".to_owned()), &mut player);
+        write.update(Message::ToggleSerializable, &mut player);
+        write.update(Message::Send(Verb::Delete), &mut player);
+        write.refresh(&player);
+        write.reset();
+        assert_eq!((&write.key[..], write.serializable), ("colour", true));
+        assert_eq!(write.responses.iter().len(), 0);
+    }
+}

@@ -1,0 +1,166 @@
+//! The latest answers.
+
+use super::Message;
+use crate::raft::NodeId;
+use crate::sim::SimTime;
+use crate::ui::components::{
+    autoscroll_list, button, quorum_dots, resume_button, term_style, tone_name,
+};
+use crate::ui::player::Navigation;
+use crate::ui::scheduler::{Memo, MotionKind, Shared, keyed_memo, view_animated};
+use crate::view::inspector::why::Topic;
+use crate::view::playground::WriteView;
+use crate::view::request_form::{ResponseList, ResponseRow, WriteStates};
+use crate::view::{Names, OperationView, OutcomeView, names};
+use crate::words::tr;
+use yew::prelude::*;
+
+/// After this time, in microseconds of the run, a button leads to the answer.
+const SLOW_RESPONSE_US: u64 = 1_000_000;
+/// How many answers are drawn while nobody can follow what happens, since nobody scrolls back then.
+const MAX_ROWS_WHEN_FAST: usize = 16;
+/// The number of voters whose dots fit into a line.
+const MAX_VOTER_DOTS: usize = 9;
+
+#[derive(PartialEq)]
+pub struct ResponseListProps {
+    pub responses: Shared<ResponseList>,
+    pub write_states: Option<Shared<WriteStates>>,
+    /// Whether somebody can follow what happens.
+    pub is_easy_to_follow: bool,
+    pub is_playing: bool,
+    /// Roughly the time of the playhead while an answer is pending, and otherwise 0.
+    pub now: SimTime,
+    pub names: Shared<Names>,
+}
+
+impl Memo for ResponseListProps {
+    fn view(&self) -> Html {
+        let responses = self.responses.iter();
+        let hidden = match self.is_easy_to_follow {
+            true => 0,
+            false => responses.len().saturating_sub(MAX_ROWS_WHEN_FAST),
+        };
+        let empty = responses.len() == 0;
+        let lines = responses.skip(hidden).map(|response| {
+            let pending = response.operation.outcome == OutcomeView::Pending;
+            let late = self.now.since(response.operation.called) >= SLOW_RESPONSE_US;
+            let (id, states) = (response.operation.id, self.write_states.as_ref());
+            let retry = states.and_then(|s| s.retry_offer).filter(|s| s.0 == id);
+            let line = ResponseRowProps {
+                write_state: states.and_then(|s| s.get(id)).cloned(),
+                retry_leader: retry.map(|(_, leader)| leader),
+                response: response.clone(),
+                names: self.names.clone(),
+                wait_reason: match self.is_playing {
+                    false if pending => Some(WaitReason::Paused),
+                    true if pending && late => Some(WaitReason::SlowResponse),
+                    _ => None,
+                },
+            };
+            keyed_memo(response.operation.id.0, line)
+        });
+        let items = html! {
+            <>
+                if empty { <p class="faint">{tr!("write.answers-empty")}</p> }
+                <ol>{for lines}</ol>
+            </>
+        };
+        autoscroll_list("answers", tr!("write.answers"), items)
+    }
+}
+
+/// Why somebody may wait for an answer longer than for a moment.
+#[derive(Clone, Copy, PartialEq)]
+enum WaitReason {
+    /// It takes long.
+    SlowResponse,
+    /// It cannot arrive, since the run is paused.
+    Paused,
+}
+
+/// An answer with the question that can be asked about it.
+#[derive(PartialEq)]
+struct ResponseRowProps {
+    response: ResponseRow,
+    write_state: Option<WriteView>,
+    /// The leader that would commit this lost write now.
+    retry_leader: Option<NodeId>,
+    names: Shared<Names>,
+    wait_reason: Option<WaitReason>,
+}
+
+impl Memo for ResponseRowProps {
+    fn view(&self) -> Html {
+        let ResponseRow {
+            member,
+            client,
+            operation,
+        } = &self.response;
+        let why = Navigation::Explain(Some(Topic::Operation(operation.id)));
+        html! {
+            <li data-testid="answer" data-outcome={names::outcome_class(&operation.outcome)}
+                data-member={member.to_string()}>
+                <span class="prompt">{format!("{} $", self.names.member(*member))}</span>
+                {" "}<span class="command">{operation.command.clone()}</span>
+                <span class="who faint">{client.clone()}</span>
+                {" "}{button("why-more", tr!("why.page.ask"), why)}
+                <div class="outcome">{render_outcome(operation)}{self.render_wait_hint()}</div>
+                if let Some(write) = &self.write_state { {self.render_write_progress(write)} }
+            </li>
+        }
+    }
+}
+
+impl ResponseRowProps {
+    /// Renders the state of a write in the cluster.
+    fn render_write_progress(&self, write: &WriteView) -> Html {
+        // Without a term, its entry is in no log yet, or too far back to count its copies.
+        let has_dots = write.term.is_some() && write.voters <= MAX_VOTER_DOTS;
+        html! {
+            <div class="write-state" data-tone={tone_name(write.state.tone())} style={write.term.map(term_style)}>
+                <b>{write.state_text()}</b>{" "}
+                if has_dots { {quorum_dots(write)} }
+                if let Some(leader) = self.retry_leader {
+                    <span>{tr!("write.again", leader = self.names.member(leader))}</span>
+                }
+            </div>
+        }
+    }
+
+    /// What somebody can do who waits for the answer.
+    fn render_wait_hint(&self) -> Html {
+        let (text, button) = match self.wait_reason {
+            Some(WaitReason::Paused) => (tr!("write.stands"), resume_button()),
+            Some(WaitReason::SlowResponse) => {
+                let go = Message::SkipToResponse(self.response.operation.id);
+                let name = tr!("write.go-to-answer");
+                ("", button("why-more", name, go))
+            }
+            None => return Html::default(),
+        };
+        html! { <span class="waits">{text}{" "}{button}</span> }
+    }
+}
+
+fn render_outcome(operation: &OperationView) -> Html {
+    let line = |class: &'static str, sign: &str, text: &str, remark: &'static str| {
+        html! { <span {class}>{format!("{sign}{text}")}<small>{remark}</small></span> }
+    };
+    match &operation.outcome {
+        OutcomeView::Pending => {
+            let before = format!("{} ", tr!("write.waiting"));
+            let waiting = MotionKind::ElapsedText(before, operation.called);
+            view_animated("span", "line waiting", waiting, Html::default())
+        }
+        OutcomeView::Done(lines) if lines.is_empty() => {
+            line("line faint", "", tr!("write.no-key"), "")
+        }
+        OutcomeView::Done(lines) => lines
+            .iter()
+            .map(|text| line("line", "", text, ""))
+            .collect(),
+        OutcomeView::Failed(text) => line("line failed", "✕ ", text, tr!("write.refused")),
+        OutcomeView::Unknown(text) => line("line unknown", "? ", text, tr!("write.unknown")),
+    }
+}

@@ -1,0 +1,111 @@
+//! The faults of a member's machine, drawn at its circle: process, clock and disk.
+
+use crate::view::stage::geometry::{Point, format_coord, translate};
+use crate::view::{MachineView, names};
+use crate::words::tr;
+use yew::prelude::*;
+
+/// The hatching of a paused member.
+pub fn render_hatch_pattern() -> Html {
+    html! {
+        <defs>
+            <pattern id="hatch" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+                <path class="hatch" d="M1.5 0V6" />
+            </pattern>
+        </defs>
+    }
+}
+
+/// The badges of a member: none while all is well.
+pub fn render_badges(machine: &MachineView, radius: f64, scale: f64) -> Html {
+    let offset = radius * 0.78 + 4.0 * scale;
+    // On a small member they would cover all of it.
+    let size = format_coord(scale.max(0.7));
+    let transform = |x: f64, y: f64| format!("{}scale({size})", translate(Point::new(x, y)));
+    let at = |x: f64, y: f64| transform(x * offset, y * offset);
+    html! {
+        <>
+            {render_disk_badge(machine, at(1.0, 1.0))}
+            {render_clock_badge(machine, at(-1.0, 1.0))}
+            {render_process_badge(machine, at(-1.0, -1.0))}
+            if machine.expired {
+                {render_expired_cert_badge(transform(offset + if machine.failure.is_some() { 22.0 } else { 0.0 }, -offset))}
+            }
+            if machine.failure.is_some() {
+                <g class="badge refused" transform={at(1.0, -1.0)}>
+                    <path d="M0 -9L9 7H-9z" /><text y="5">{"!"}</text>
+                </g>
+            }
+        </>
+    }
+}
+
+/// The disk. As in the log matrix, an outline with a gap below means that something is not durable yet. Two bars mean
+/// that the disk is stalled, a wave that it is slow, as at a link.
+fn render_disk_badge(machine: &MachineView, at: String) -> Html {
+    if machine.unsynced == 0 && !machine.disk_stalled && !machine.disk_slow {
+        return Html::default();
+    }
+    let is_slow = machine.disk_slow && !machine.disk_stalled;
+    let outline = match machine.unsynced {
+        0 => "M-9 -7H9V7H-9z",
+        _ => "M-4 7H-9V-7H9V7H4",
+    };
+    html! {
+        <g class="badge disk" transform={at} data-badge="disk" data-unsynced={machine.unsynced.to_string()}
+            data-stalled={machine.disk_stalled.to_string()} data-slow={machine.disk_slow.to_string()}>
+            <title>{tr!("badge.unsynced", n = machine.unsynced)}</title>
+            <rect class="back" x="-10" y="-8" width={if is_slow { "29" } else { "20" }} height="16" />
+            <path d={outline} />
+            if machine.unsynced > 0 { <text y="4">{machine.unsynced.to_string()}</text> }
+            if machine.disk_stalled { <path class="bars" d="M13 -6V6M17 -6V6" /> }
+            if is_slow { <path class="slow" d="M14 -7q6 3.5 0 7t0 7" /> }
+        </g>
+    }
+}
+
+/// An open padlock: the certificates have expired.
+fn render_expired_cert_badge(at: String) -> Html {
+    html! {
+        <g class="badge expired" transform={at} data-badge="certificate">
+            <title>{tr!("state.expired")}</title>
+            <rect class="back" x="-10" y="-11" width="20" height="20" rx="3" />
+            <path d="M-6 -1H6V7H-6zM-3 -1V-5A3.5 3.5 0 0 1 3.5 -6.5M0 2V4" />
+        </g>
+    }
+}
+
+/// The clock, with the rate at which it runs: `1.1×`.
+fn render_clock_badge(machine: &MachineView, at: String) -> Html {
+    if machine.clock_rate_ppm == 0 {
+        return Html::default();
+    }
+    let thousandths = (1_000_000 + i64::from(machine.clock_rate_ppm)) / 1_000;
+    let rate = format!("{}.{:02}×", thousandths / 1_000, thousandths % 1_000 / 10);
+    html! {
+        <g class="badge clock" transform={at} data-badge="clock">
+            <rect class="back" x="-38" y="-8" width="46" height="16" rx="8" />
+            <circle r="6" /><path d="M0 -4V0L3 2" />
+            <text x="-9" y="4" text-anchor="end">{rate}</text>
+        </g>
+    }
+}
+
+/// The process: its delay, and how many messages wait for it.
+fn render_process_badge(machine: &MachineView, at: String) -> Html {
+    if machine.delay_us == 0 && machine.inbox == 0 {
+        return Html::default();
+    }
+    let text = match machine.delay_us {
+        0 => format!("+{}", machine.inbox),
+        us => format!("+{} · {}", machine.inbox, names::duration(us)),
+    };
+    let width = (14.0 + 6.2 * text.chars().count() as f64).floor();
+    html! {
+        <g class="badge process" transform={at} data-badge="process">
+            <title>{tr!("badge.inbox", n = machine.inbox)}</title>
+            <rect class="back" x={format_coord(8.0 - width)} y="-8" width={format_coord(width)} height="16" rx="3" />
+            <text x="2" y="4" text-anchor="end">{text}</text>
+        </g>
+    }
+}

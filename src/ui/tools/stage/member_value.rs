@@ -1,0 +1,122 @@
+//! The parts of a member that show its copy of the key: the value itself, the chip of an unapplied write, and the *stale*
+//! badge.
+
+use crate::ui::components::term_style;
+use crate::view::replication::{MemberValue, display_width, truncate};
+use crate::view::stage::geometry::{
+    LabelPlace, MemberPlace, Point, StageLayout, format_coord, translate,
+};
+use crate::words::tr;
+use yew::prelude::*;
+
+/// The width of the value on a chip, in columns.
+const MAX_CHIP_COLUMNS: usize = 5;
+/// The same in a tooltip. A value can have a megabyte.
+const MAX_TOOLTIP_COLUMNS: usize = 2_000;
+
+/// One member's copy of the key.
+#[derive(Clone, PartialEq)]
+pub struct KeyValueProps {
+    /// Empty if no key is shown.
+    pub key: String,
+    pub value: MemberValue,
+}
+
+impl KeyValueProps {
+    /// Renders the chip and the badge. `hides_spoilers` leaves out the badge.
+    pub fn render_badges(
+        &self,
+        pos: &MemberPlace,
+        layout: &StageLayout,
+        hides_spoilers: bool,
+    ) -> Html {
+        html! {
+            <>
+                if layout.fits_chips() { {self.render_unapplied_chip(pos, layout)} }
+                if !hides_spoilers && pos.label != LabelPlace::Hidden { {self.render_stale_badge(pos, layout)} }
+            </>
+        }
+    }
+
+    /// Renders the applied value, with its middle `dy` pixels below that of the circle.
+    pub fn render_applied_value(&self, layout: &StageLayout, dy: f64) -> Html {
+        let sizes = layout.metrics();
+        let full = self.value.applied.as_deref().unwrap_or("–");
+        let shown = truncate(full, sizes.value_columns());
+        let font = sizes.value_font(display_width(&shown));
+        let full = truncate(full, MAX_TOOLTIP_COLUMNS);
+        // With a new key the element is new, and the style sheet moves it in from the place of the chip.
+        let value = html! {
+            <text key={&full[..]} class={classes!("applied", self.value.is_just_applied.then_some("merging"))}
+                y={format_coord(font * 0.33 + dy)} font-size={format_coord(font)}>
+                if shown != full { <title>{full.clone()}</title> }
+                {shown}
+            </text>
+        };
+        html! { <g>{for [value]}</g> }
+    }
+
+    fn render_unapplied_chip(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
+        let Some(write) = &self.value.unapplied else {
+            return Html::default();
+        };
+        let (sizes, text) = (
+            layout.metrics(),
+            format!("+{}", truncate(&write.value, MAX_CHIP_COLUMNS)),
+        );
+        let size = sizes.card_size(display_width(&text));
+        let title = tr!(
+            "value.unapplied",
+            value = truncate(&write.value, MAX_TOOLTIP_COLUMNS)
+        );
+        let at = sizes.chip_centre(size.0, layout.width - pos.at.x);
+        html! {
+            <g class="unapplied" transform={translate(at)} style={term_style(write.term)}
+                data-discarded={write.is_discarded.to_string()}>
+                <title>{title}</title>
+                {render_centred_rect(size, 5.0)}
+                <text dy="0.34em" font-size={format_coord(sizes.chip_font)}>{text}</text>
+            </g>
+        }
+    }
+
+    /// A stale leader needs no badge where its label says so.
+    fn render_stale_badge(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
+        let (is_shown, title) = match self.value.is_stale_leader {
+            true => (pos.label != LabelPlace::Below, tr!("word.stale-leader")),
+            false => (self.value.is_stale, tr!("word.stale")),
+        };
+        let text = tr!("value.stale");
+        let width = text.chars().count() as f64 * 6.0 + 12.0;
+        // On a small member the badge shrinks and moves down, so that it leaves the value free.
+        let transform = match layout.radius < 24.0 {
+            true => translate(Point::new(0.0, layout.radius + 2.0)) + " scale(0.85)",
+            false => translate(Point::new(0.0, layout.radius - 2.0)),
+        };
+        html! {
+            if is_shown {
+                <g class="stale" {transform}>
+                    <title>{title}</title>
+                    {render_centred_rect((width, 16.0), 8.0)}
+                    <text dy="0.34em">{text}</text>
+                </g>
+            }
+        }
+    }
+}
+
+/// Renders the power symbol at the upper left of a member. It shows that a click on the member crashes or restarts it.
+pub fn render_power_icon(radius: f64) -> Html {
+    html! {
+        <g class="power" transform={translate(Point::new(-radius * 0.86, -radius * 0.72))}>
+            <circle r="12" /><path d="M-3.6 -3.4a5.2 5.2 0 1 0 7.2 0M0 -6v5" />
+        </g>
+    }
+}
+
+fn render_centred_rect((width, height): (f64, f64), corner: f64) -> Html {
+    html! {
+        <rect x={format_coord(-width / 2.0)} y={format_coord(-height / 2.0)} width={format_coord(width)} height={format_coord(height)}
+            rx={format_coord(corner)} />
+    }
+}

@@ -1,0 +1,120 @@
+//! Decides which messages have a label, and when it is shown.
+
+use super::positions::Positions;
+use crate::sim::{FlightId, SimTime};
+use crate::ui::scheduler::{MessagePath, Shared};
+use crate::view::FlightView;
+use crate::view::replication::display_width;
+use crate::view::stage::geometry::{LabelInterval, Rect, Trajectory};
+
+/// The area of the stage per message with a label, in square pixels. If there are more messages, only their shapes are
+/// drawn.
+const AREA_PER_LABEL_PX2: f64 = 19_000.0;
+
+/// A message appears without its label, which is shown once it covers nothing, and disappears before it does.
+#[derive(Default)]
+pub struct MessageLabels {
+    /// Whether messages stay in the middle of their way, since the person prefers reduced motion.
+    reduced_motion: bool,
+    schedule: Vec<(FlightId, Trajectory, Option<LabelInterval>)>,
+}
+
+impl MessageLabels {
+    /// `reduced_motion`: whether messages stay in the middle of their way.
+    pub fn new(reduced_motion: bool) -> MessageLabels {
+        MessageLabels {
+            reduced_motion,
+            schedule: Vec::new(),
+        }
+    }
+
+    /// Decides when the labels of these messages are shown. What was decided for a message stays, unless its way has
+    /// changed.
+    pub fn refresh(&mut self, positions: &Positions, flights: &[Shared<FlightView>]) {
+        let max_labels = (positions.area() / AREA_PER_LABEL_PX2).max(6.0) as usize;
+        let before = std::mem::take(&mut self.schedule);
+        let course = |flight: &Shared<FlightView>| {
+            let card = positions
+                .layout
+                .metrics()
+                .card_size(display_width(&flight.label));
+            let course = to_trajectory(&positions.message_path(flight)?, card, self.reduced_motion);
+            let known = before
+                .iter()
+                .find(|(id, old, _)| *id == flight.id && *old == course);
+            Some((flight.id, course, known.map(|(.., shown)| *shown)))
+        };
+        let labelled = flights.iter().filter(|flight| !flight.label.is_empty());
+        let courses: Vec<_> = labelled.filter_map(course).collect();
+        let mut decided: Vec<Option<Option<LabelInterval>>> =
+            courses.iter().map(|entry| entry.2).collect();
+        for (i, (_, course, _)) in courses.iter().enumerate() {
+            if decided[i].is_some() {
+                continue;
+            }
+            let all = courses.iter().zip(&decided).enumerate();
+            let others = all.filter(|(other, _)| *other != i);
+            let others = others.map(|(_, ((_, course, _), shown))| (*course, shown.flatten()));
+            let sent = course.from.1;
+            let concurrent =
+                others.filter(|(other, _)| other.from.1 <= course.to.1 && sent <= other.to.1);
+            let concurrent: Vec<(Trajectory, Option<LabelInterval>)> = concurrent.collect();
+            let fits = concurrent.len() < max_labels;
+            decided[i] = Some(match fits {
+                true => {
+                    positions
+                        .layout
+                        .label_times_avoiding(course, &concurrent, &positions.occupied)
+                }
+                false => None,
+            });
+        }
+        let known = courses.into_iter().zip(decided);
+        let known = known.map(|((id, course, _), shown)| (id, course, shown.flatten()));
+        self.schedule = known.collect();
+    }
+
+    /// Returns whether the label of a message covers one of the `areas` at this moment.
+    pub fn overlaps(&self, id: FlightId, now: SimTime, areas: &[Rect]) -> bool {
+        let mut known = self.schedule.iter().filter(|(known, ..)| *known == id);
+        known.any(|(_, course, _)| {
+            let label = course
+                .at(now.0)
+                .map(|at| Rect::around(at, course.card.0, course.card.1));
+            label.is_some_and(|label| areas.iter().any(|area| area.overlap(&label) > 0.0))
+        })
+    }
+
+    /// The path of a message's label, from where it is shown to where it disappears; `None` if it is never shown.
+    pub fn label_path(&self, id: FlightId, path: &MessagePath) -> Option<MessagePath> {
+        let (_, course, shown) = self.schedule.iter().find(|(known, ..)| *known == id)?;
+        // Somebody holds the message, and wants to know what it is.
+        if path.stopped_at.is_some() {
+            return Some(*path);
+        }
+        let (from, until) = (*shown)?;
+        Some(MessagePath {
+            sent_at: SimTime(from),
+            arrives_at: SimTime(until),
+            stopped_at: None,
+            start: course.at(from)?,
+            end: course.at(until)?,
+            max_progress: 1.0,
+        })
+    }
+}
+
+fn to_trajectory(path: &MessagePath, card: (f64, f64), is_static: bool) -> Trajectory {
+    let stops = path.start.towards(path.end, path.max_progress);
+    let total_us = path.arrives_at.since(path.sent_at) as f64;
+    let ends = path.sent_at.0 + (total_us * path.max_progress) as u64;
+    let (start, end) = match is_static {
+        true => [path.start.towards(stops, 0.5); 2].into(),
+        false => (path.start, stops),
+    };
+    Trajectory {
+        from: (start, path.sent_at.0),
+        to: (end, ends),
+        card,
+    }
+}

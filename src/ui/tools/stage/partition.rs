@@ -1,0 +1,114 @@
+//! Cuts the network: with a stroke, in the panel, or by moving a cut.
+
+use crate::cluster::{Action, ActionError, Address, LinkFault, Links};
+use crate::raft::NodeId;
+use crate::ui::player::{Player, ViewId};
+use crate::view::commands::{Direction, Parameter};
+use crate::view::stage::{CutDraft, cut};
+
+/// Cuts the network into these groups, as they were prepared in the panel. `false` if that is impossible.
+pub fn apply_partition(groups: Vec<Vec<NodeId>>, player: &mut Player) -> bool {
+    if groups.len() < 2 {
+        player.set_error(&ActionError::OneSided, ViewId::Cut);
+        return false;
+    }
+    player.try_action(Action::Partition { groups }, ViewId::Cut)
+}
+
+/// What can be done to all links between groups at once.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum GroupLinkFault {
+    /// Nothing gets through.
+    Cut,
+    /// Messages take longer.
+    Slow,
+    /// Some messages are lost.
+    Lossy,
+}
+
+/// Applies a fault to the links between the prepared groups, as one action. `false` if that is impossible.
+pub fn apply_link_fault(
+    draft: &CutDraft,
+    direction: Direction,
+    fault: GroupLinkFault,
+    player: &mut Player,
+) -> bool {
+    let links = draft.links(direction);
+    if links.is_empty() {
+        player.set_error(&ActionError::OneSided, ViewId::Cut);
+        return false;
+    }
+    let default = |parameter: Parameter| parameter.knob().usual.unsigned_abs();
+    let start = player.session.options().network;
+    let fault = match fault {
+        GroupLinkFault::Cut => LinkFault::Cut,
+        GroupLinkFault::Slow => LinkFault::Delay(
+            start.latency_us + default(Parameter::Latency),
+            start.jitter_us,
+        ),
+        GroupLinkFault::Lossy => LinkFault::Lose(default(Parameter::Loss) as u32),
+    };
+    player.try_action(fault.action(Links::List(links)), ViewId::Cut)
+}
+
+/// Cuts the links between these members and the others, in addition to what is cut already.
+pub fn isolate_members(members: &[NodeId], player: &mut Player) {
+    let frame = &player.frame;
+    let has_others = frame.member_ids.iter().any(|id| !members.contains(id));
+    if members.is_empty() || !has_others {
+        return player.set_error(&ActionError::OneSided, ViewId::Stage);
+    }
+    let groups = cut::split_groups(&frame.sides, members);
+    let is_new = groups.len() > frame.sides.len();
+    if !is_new && !cut::has_partial_cuts(&frame.groups, &frame.links) {
+        return player.set_error(&ActionError::AlreadyCut, ViewId::Stage);
+    }
+    repartition(groups, player);
+}
+
+/// Moves the cut that is around some members, so that it is around others. If there are none, it is healed.
+pub fn move_cut(around: &[NodeId], to: &[NodeId], player: &mut Player) {
+    repartition(cut::regrouped(&player.frame.sides, around, to), player);
+}
+
+/// Cuts and mends links so that these are the groups. Links that were cut one by one stay cut.
+fn repartition(groups: Vec<Vec<NodeId>>, player: &mut Player) {
+    if !cut::has_partial_cuts(&player.frame.groups, &player.frame.links) {
+        let action = match groups.len() {
+            0 | 1 => Action::Heal,
+            _ => Action::Partition { groups },
+        };
+        player.try_action(action, ViewId::Stage);
+        return;
+    }
+    let (mend, cut) = links_to_heal_and_cut(&groups, player);
+    for (fault, links) in [(LinkFault::Mend, mend), (LinkFault::Cut, cut)] {
+        if !links.is_empty() {
+            player.try_action(fault.action(Links::List(links)), ViewId::Stage);
+        }
+    }
+}
+
+/// The sender and the receiver.
+type Link = (Address, Address);
+
+/// The links to mend and those to cut, so that these are the groups.
+fn links_to_heal_and_cut(groups: &[Vec<NodeId>], player: &Player) -> (Vec<Link>, Vec<Link>) {
+    let apart = |groups: &[Vec<NodeId>], a: NodeId, b: NodeId| {
+        let group_of = |id| groups.iter().position(|group| group.contains(id));
+        group_of(&a) != group_of(&b)
+    };
+    let (mut mend, mut cut) = (Vec::new(), Vec::new());
+    for &from in player.frame.member_ids.iter() {
+        for &to in player.frame.member_ids.iter().filter(|to| **to != from) {
+            let link = (Address::Member(from), Address::Member(to));
+            let connected = player.session.world().connected(from, to);
+            match apart(groups, from, to) {
+                true if connected => cut.push(link),
+                false if !connected && apart(&player.frame.groups, from, to) => mend.push(link),
+                _ => {}
+            }
+        }
+    }
+    (mend, cut)
+}

@@ -1,0 +1,51 @@
+//! The tinted sides of a partition, with their labels.
+
+use super::positions::Positions;
+use crate::view::replication::PartitionSide;
+use crate::view::stage::cut::polyline;
+use crate::view::stage::geometry::translate;
+use crate::view::stage::regions::Region;
+use yew::prelude::*;
+
+fn zip_with_regions<'a>(
+    positions: &'a Positions,
+    sides: &'a [PartitionSide],
+) -> impl Iterator<Item = (&'a PartitionSide, &'a Region)> {
+    sides.iter().zip(&positions.partition.regions)
+}
+
+/// Renders the tints, which lie behind everything else.
+pub fn render_tints(positions: &Positions, sides: &[PartitionSide]) -> Html {
+    let tints = zip_with_regions(positions, sides).map(|(side, region)| {
+        let polygons = region.polygons.iter();
+        let d: String = polygons.map(|points| polyline(points) + "Z").collect();
+        html! { <path class="side-tint" data-quorum={side.has_quorum.to_string()} {d} /> }
+    });
+    html! { <g>{for tints}</g> }
+}
+
+pub fn render_labels(positions: &Positions, sides: &[PartitionSide]) -> Html {
+    let labels = zip_with_regions(positions, sides).filter_map(|(side, region)| {
+        let (at, is_full) = region.label?;
+        let (title, detail, class) = if is_full {
+            (
+                side.title(),
+                side.can_commit_text().to_owned(),
+                "side-label",
+            )
+        } else {
+            (
+                side.name().to_owned(),
+                side.count_text(),
+                "side-label small",
+            )
+        };
+        Some(html! {
+            <g {class} transform={translate(at)} data-quorum={side.has_quorum.to_string()}>
+                <text class="side-title" dy="-0.35em">{title}</text>
+                <text class="side-verdict" dy="0.85em">{detail}</text>
+            </g>
+        })
+    });
+    html! { <g>{for labels}</g> }
+}

@@ -1,0 +1,116 @@
+//! The quorum meter: a card with a slot for each voter, and a tick after the quorum.
+
+use crate::ui::components::term_style;
+use crate::ui::scheduler::{Memo, Shared};
+use crate::view::replication::{Meter, MeterState, Tally, truncate};
+use crate::view::stage::geometry::{MeterSize, Point, format_coord, translate};
+use crate::view::stage::regions::PartitionLayout;
+use crate::view::{Names, TextSpan};
+use crate::words::tr;
+use yew::prelude::*;
+
+/// The width of a value in the heading, in columns.
+const MAX_VALUE_COLUMNS: usize = 6;
+/// The smallest diameter of a slot that has room for a number, in pixels.
+const MIN_NUMBERED_SLOT_PX: f64 = 12.0;
+
+/// The meter of each region of the stage. A meter that has ended is kept, so that it can fade out.
+#[derive(Default)]
+pub struct RegionMeters(Vec<Option<(Meter, bool)>>);
+
+impl RegionMeters {
+    pub fn refresh(&mut self, meters: &[Meter], partition: &PartitionLayout) {
+        let regions = partition.regions.len();
+        if self.0.len() != regions {
+            self.0 = vec![None; regions];
+        }
+        self.0.iter_mut().flatten().for_each(|slot| slot.1 = false);
+        // Several groups can share a region, and the meter of the largest group comes first.
+        for meter in meters.iter().rev() {
+            let region = partition.region_index(meter.member).unwrap_or(0);
+            self.0[region] = Some((meter.clone(), true));
+        }
+    }
+
+    /// Returns each meter with the number of its region, and whether it is still counting.
+    pub fn iter(&self) -> impl Iterator<Item = (usize, &Meter, bool)> {
+        let all = self.0.iter().enumerate();
+        all.filter_map(|(region, slot)| slot.as_ref().map(|(meter, shown)| (region, meter, *shown)))
+    }
+}
+
+#[derive(PartialEq)]
+pub struct QuorumMeterProps {
+    pub meter: Meter,
+    pub is_shown: bool,
+    pub position: Point,
+    pub size: MeterSize,
+    pub names: Shared<Names>,
+}
+
+impl Memo for QuorumMeterProps {
+    fn view(&self) -> Html {
+        let (meter, size) = (&self.meter, self.size);
+        let state = match meter.state {
+            MeterState::Committed | MeterState::Elected => "reached",
+            MeterState::NoQuorum | MeterState::EarlierTerm => "blocked",
+            _ => "counting",
+        };
+        let (top, bottom) = (-size.height / 2.0, size.height / 2.0);
+        let (heading, caption) = if size.has_heading {
+            (31.0, 11.0)
+        } else {
+            // A tighter card has less room above its slots and below its caption.
+            let spare = size.height - meter.tallies.len() as f64 * (size.slot_diameter + 6.0);
+            (spare / 2.0 - 5.0, spare / 3.0 - 1.7)
+        };
+        let rows = meter.tallies.iter().enumerate().map(|(row, tally)| {
+            let y =
+                top + heading + size.slot_diameter / 2.0 + row as f64 * (size.slot_diameter + 6.0);
+            render_slots(tally, size, y)
+        });
+        let title = meter.title(|value| truncate(value, MAX_VALUE_COLUMNS));
+        let label = format!("{} {}", self.names.plain_text(&title), meter.caption(true));
+        let title = title.iter().map(|span| match span {
+            TextSpan::Text(text) => html! { {text.clone()} },
+            TextSpan::Code(value) => html! { <tspan class="meter-value">{value.clone()}</tspan> },
+            TextSpan::Member(id, _) => html! { {self.names.member(*id)} },
+        });
+        html! {
+            <g class={classes!("meter", (!size.has_heading).then_some("small"))} transform={translate(self.position)}
+                style={term_style(meter.term)} data-state={state} data-shown={self.is_shown.to_string()}
+                role="img" aria-label={label} aria-hidden={(!self.is_shown).then_some("true")}>
+                <title>{tr!("word.quorum")}</title>
+                <rect class="meter-card" x={format_coord(-size.width / 2.0)} y={format_coord(top)} width={format_coord(size.width)}
+                    height={format_coord(size.height)} rx="10" />
+                if size.has_heading { <text class="meter-title" y={format_coord(top + 21.0)}>{for title}</text> }
+                {for rows}
+                <text class="meter-caption" y={format_coord(bottom - caption)}>{meter.caption(size.has_heading)}</text>
+            </g>
+        }
+    }
+}
+
+/// Renders a row of slots, which fill from the left with the numbers of the members.
+fn render_slots(tally: &Tally, size: MeterSize, y: f64) -> Html {
+    let (pitch, tick) = (size.slot_diameter + size.gap, size.gap + 2.0);
+    let left = -(tally.voters as f64 * pitch - size.gap + tick) / 2.0;
+    let slots = (0..tally.voters).map(|i| {
+        let after_tick = if i < tally.quorum { 0.0 } else { tick };
+        let x = left + i as f64 * pitch + size.slot_diameter / 2.0 + after_tick;
+        let member = tally.counted.get(i);
+        html! {
+            <g class="slot" transform={translate(Point::new(x, y))} data-filled={member.is_some().to_string()}>
+                <circle r={format_coord(size.slot_diameter / 2.0 - 0.5)} />
+                if let Some(member) = member.filter(|_| size.slot_diameter >= MIN_NUMBERED_SLOT_PX) { <text dy="0.36em">{member.to_string()}</text> }
+            </g>
+        }
+    });
+    html! {
+        <>
+            {for slots}
+            <rect class="meter-tick" x={format_coord(left + tally.quorum as f64 * pitch)} y={format_coord(y - size.slot_diameter / 2.0 - 3.0)}
+                width="2" height={format_coord(size.slot_diameter + 6.0)} />
+        </>
+    }
+}

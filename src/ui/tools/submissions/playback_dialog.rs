@@ -1,0 +1,44 @@
+//! Plays the run of a student beside their explanation. The run has a frame of its own, so the table stays as it is.
+
+use super::table::{view_cell_explanation, view_grade, view_remarks};
+use super::{CellPosition, Message};
+use crate::ui::browser::base_url;
+use crate::ui::components::{Dialog, close_button};
+use crate::ui::player::dispatcher;
+use crate::view::proofs::{GradeTable, TaskGrade};
+use crate::words::{language, tr};
+use yew::prelude::*;
+
+pub fn view_playback(tables: &[GradeTable], position: CellPosition) -> Option<Html> {
+    let table = tables.get(position.table)?;
+    let (row, column) = (
+        table.rows.get(position.row)?,
+        table.columns.get(position.column)?,
+    );
+    let cell = row.cells.get(position.column)?;
+    let Some((code, TaskGrade::Judged(_, start))) = &cell.run else {
+        return None;
+    };
+    let at = format!("{}.{:06}", start.0 / 1_000_000, start.0 % 1_000_000);
+    let lang = language().code();
+    let src = format!(
+        "{}?show=log&allow=time&speed=1/10&play=yes&at={at}&lang={lang}#r={code}",
+        base_url()
+    );
+    let title = tr!("proofs.play-of", who = row.name, task = column.title);
+    Some(html! {
+        <Dialog label={tr!("proofs.run")} class="proof-run" on_close={dispatcher().reform(|()| Message::PlayRun(None))}>
+            <div class="proof-text">
+                <div class="row between">
+                    <h2>{row.name.clone()}<small>{column.title.clone()}</small></h2>
+                    {close_button("close-run", Message::PlayRun(None))}
+                </div>
+                <div class="proof-verdict">{view_grade(cell)}</div>
+                if column.question.is_some() { <small>{column.question_text()}</small> }
+                {view_cell_explanation(column, cell)}
+                {view_remarks(&cell.remarks)}
+            </div>
+            <iframe {src} {title}></iframe>
+        </Dialog>
+    })
+}

@@ -1,0 +1,119 @@
+//! The buttons beside the picture: play, step, undo, speed.
+
+use super::message::Message;
+use super::state::State;
+use crate::timeline::StepFilter;
+use crate::ui::components::{
+    STEP_BACK_ICON, STEP_FORWARD_ICON, dropdown, input_value, play_button, svg_button,
+    with_definition,
+};
+use crate::ui::player::{Player, Speed, dispatcher};
+use crate::ui::scheduler::{Memo, memo};
+use crate::words::{Key, key, tr};
+use yew::prelude::*;
+
+/// `panel_buttons`: the buttons that open parts of the page on small screens. `has_lesson`: whether a lesson sets the speed.
+pub fn render_playback_controls(
+    state: &State,
+    player: &Player,
+    panel_buttons: Html,
+    has_lesson: bool,
+) -> Html {
+    let playback = &player.playback;
+    let speed = (!playback.is_auto_speed()).then_some(playback.speed);
+    html! {
+        <div class="controls">
+            {memo(ControlsProps {
+                is_playing: player.playback.is_playing,
+                fixed_speed: speed,
+                actual_speed_label: speed.map_or_else(|| playback.speed_label(), |_| playback.actual_speed_label()),
+                offers_auto_speed: !has_lesson,
+                step_filter: state.step_filter,
+            })}
+            {panel_buttons}
+        </div>
+    }
+}
+
+#[derive(PartialEq)]
+struct ControlsProps {
+    is_playing: bool,
+    /// The fixed speed; `None` for automatic speed.
+    fixed_speed: Option<Speed>,
+    /// The present speed as a label. It is lower than the chosen one if the machine is too slow.
+    actual_speed_label: String,
+    offers_auto_speed: bool,
+    step_filter: StepFilter,
+}
+
+/// What the step buttons can step to, with its name.
+const STEP_FILTERS: [(StepFilter, Key); 6] = [
+    (StepFilter::Step, key!("time.by.event")),
+    (StepFilter::Message, key!("time.by.message")),
+    (StepFilter::Commit, key!("time.by.commit")),
+    (StepFilter::Election, key!("time.by.election")),
+    (StepFilter::Action, key!("time.by.action")),
+    (StepFilter::Violation, key!("time.by.violation")),
+];
+
+const UNDO_ICON: &str = "M5.5 1 1.5 5l4 4V6.2c3.5 0 5.6 1 7 4.3.3-4-1.9-6.9-7-7z";
+const REDO_ICON: &str = "M8.5 1l4 4-4 4V6.2c-3.5 0-5.6 1-7 4.3-.3-4 1.9-6.9 7-7z";
+
+impl Memo for ControlsProps {
+    fn view(&self) -> Html {
+        let by = self.step_filter;
+        let (before, next) = match by {
+            StepFilter::Step => (key!("play.step-back"), key!("play.step")),
+            _ => (key!("time.before"), key!("time.next")),
+        };
+        html! {
+            <>
+                <div class="buttons">
+                    {svg_button("btn icon", key!("time.undo"), UNDO_ICON, Message::Undo)}
+                    {svg_button("btn icon", key!("time.redo"), REDO_ICON, Message::Redo)}
+                    {svg_button("btn icon", before, STEP_BACK_ICON, Message::Step(by, false))}
+                    {play_button(self.is_playing, Message::TogglePlay)}
+                    {svg_button("btn icon", next, STEP_FORWARD_ICON, Message::Step(by, true))}
+                    {self.render_step_filter()}
+                </div>
+                {self.render_speed_select()}
+            </>
+        }
+    }
+}
+
+impl ControlsProps {
+    fn render_step_filter(&self) -> Html {
+        let choices = STEP_FILTERS.map(|(filter, name)| (tr(name), filter == self.step_filter));
+        let step_by = |chosen: usize| Message::SetStepFilter(STEP_FILTERS[chosen].0);
+        with_definition(
+            key!("word.step-by"),
+            dropdown(tr!("time.by"), choices, step_by),
+        )
+    }
+
+    fn render_speed_select(&self) -> Html {
+        let onchange = dispatcher().reform(|event: Event| {
+            input_value(&event)
+                .parse()
+                .map_or(Message::SetAutoSpeed, Message::SetSpeed)
+        });
+        let fixed = (0..=Speed::MAX_STEP).map(Speed::from_step).map(|speed| {
+            // An option that the user has once chosen ignores its attribute, so the key replaces it.
+            let (step, selected) = (speed.step().to_string(), Some(speed) == self.fixed_speed);
+            html! { <option key={format!("{step}{selected}")} value={step.clone()} {selected}>{speed.long_label()}</option> }
+        });
+        html! {
+            <div class="speed">
+                <label for="speed">{tr!("play.speed")}</label>
+                <select id="speed" aria-label={tr!("play.speed")} {onchange}>
+                    if self.offers_auto_speed {
+                        <option key={self.fixed_speed.is_none().to_string()} value="auto" selected={self.fixed_speed.is_none()}>{tr!("playground.auto")}</option>
+                    }
+                    {for fixed}
+                </select>
+                <output for="speed" data-testid="speed">{self.actual_speed_label.clone()}</output>
+            </div>
+        }
+    }
+}

@@ -1,0 +1,187 @@
+//! The picture itself: bands, marks of requests, lanes with what happened in them. However long the run is, this is some
+//! thirty elements: everything with the same look is one path.
+
+use super::layout::VerticalLayout;
+use super::request_marks::{grid_lines_path, render_marks};
+use crate::timeline::MemberStatus;
+use crate::ui::components::term_style;
+use crate::ui::scheduler::{Memo, Shared};
+use crate::view::timeline::{RequestMark, TickKind, TimelineView};
+use std::fmt::Write;
+use yew::prelude::*;
+
+/// The picture, drawn again only when it has changed.
+#[derive(PartialEq)]
+pub struct TimelineSvgProps {
+    pub timeline: Shared<TimelineView>,
+    /// The marks of attempts that were retried.
+    pub retried: Shared<Vec<RequestMark>>,
+    /// Its height in pixels.
+    pub height: u32,
+}
+
+impl Memo for TimelineSvgProps {
+    fn view(&self) -> Html {
+        let (timeline, height) = (&*self.timeline, self.height);
+        let layout = VerticalLayout::new(height, timeline);
+        let mut styled = Vec::new();
+        for outage in &timeline.outages {
+            let band = get_or_insert_path(&mut styled, "tl-outage", "");
+            push_rect(band, outage.from, 0, outage.to - outage.from, height);
+        }
+        let mut lanes = LanePainter {
+            timeline,
+            y_range: layout.lanes_y,
+            paths: styled,
+        };
+        lanes.draw_status_bars();
+        lanes.draw_inferred_ranges();
+        lanes.draw_partitions();
+        lanes.draw_ticks();
+        let paths = lanes.paths.into_iter().map(|p| {
+            html! { <path class={p.class} style={p.style} d={p.path} /> }
+        });
+        html! {
+            <svg viewBox={format!("0 0 {} {height}", timeline.width)} preserveAspectRatio="none"
+                aria-hidden="true" data-testid="timeline">
+                {for paths}
+                if timeline.has_marks {
+                    <path class="tl-lines" d={grid_lines_path(layout, timeline.width)} />
+                    {render_marks(timeline, &self.retried, layout)}
+                }
+            </svg>
+        }
+    }
+}
+
+/// The bars, or the ticks, of one look.
+struct StyledPath {
+    class: &'static str,
+    style: &'static str,
+    path: String,
+}
+
+/// The path of the look with this class and style.
+fn get_or_insert_path<'a>(
+    paths: &'a mut Vec<StyledPath>,
+    class: &'static str,
+    style: &'static str,
+) -> &'a mut String {
+    let known = paths
+        .iter()
+        .position(|p| p.class == class && p.style == style);
+    let index = known.unwrap_or_else(|| {
+        paths.push(StyledPath {
+            class,
+            style,
+            path: String::new(),
+        });
+        paths.len() - 1
+    });
+    &mut paths[index].path
+}
+
+fn push_rect(path: &mut String, x: u32, y: u32, width: u32, height: u32) {
+    // Writing to a string cannot fail.
+    let _ = write!(path, "M{x} {y}h{width}v{height}h-{width}z");
+}
+
+/// The lanes of the members while they are drawn.
+struct LanePainter<'a> {
+    timeline: &'a TimelineView,
+    /// The top and the bottom.
+    y_range: (u32, u32),
+    paths: Vec<StyledPath>,
+}
+
+impl LanePainter<'_> {
+    /// The path of the look with this class.
+    fn path_for_class(&mut self, class: &'static str) -> &mut String {
+        get_or_insert_path(&mut self.paths, class, "")
+    }
+
+    /// The top and the height of a lane.
+    fn lane_bounds(&self, index: usize) -> (u32, u32) {
+        let (top, bottom) = self.y_range;
+        // With one or two lanes, each is as high as with three.
+        let count = self.timeline.lanes.len().max(3) as u32;
+        let edge = |index: u32| top + (bottom - top) * index / count;
+        let index = index as u32;
+        (edge(index), (edge(index + 1) - edge(index)).max(1))
+    }
+
+    fn draw_status_bars(&mut self) {
+        for (index, lane) in self.timeline.lanes.iter().enumerate() {
+            let (top, pitch) = self.lane_bounds(index);
+            for bar in &lane.bars {
+                let (class, share) = match bar.standing {
+                    MemberStatus::Leader => ("tl-leader", 84),
+                    MemberStatus::Follower => ("tl-follower", 60),
+                    MemberStatus::Candidate => ("tl-candidate", 60),
+                    MemberStatus::Paused => ("tl-paused", 60),
+                    MemberStatus::Crashed => ("tl-crashed", 10),
+                };
+                let style = match bar.standing {
+                    MemberStatus::Crashed => "",
+                    _ => term_style(bar.term),
+                };
+                let height = (pitch * share / 100).max(1);
+                // A gap of one pixel between two bars.
+                let width = (bar.to - bar.from).saturating_sub(1).max(1);
+                let path = get_or_insert_path(&mut self.paths, class, style);
+                push_rect(path, bar.from, top + (pitch - height) / 2, width, height);
+            }
+        }
+    }
+
+    /// A dashed frame around what no line says.
+    fn draw_inferred_ranges(&mut self) {
+        for (member, from, to) in &self.timeline.concluded {
+            let mut lanes = self.timeline.lanes.iter();
+            if let Some(index) = lanes.position(|lane| lane.member == *member) {
+                let (top, pitch) = self.lane_bounds(index);
+                let path = self.path_for_class("tl-concluded");
+                push_rect(path, *from, top + pitch / 10, to - from, pitch * 8 / 10);
+            }
+        }
+    }
+
+    /// An edge around the lanes while the network is cut.
+    fn draw_partitions(&mut self) {
+        let (top, bottom) = self.y_range;
+        for (from, to) in &self.timeline.cuts {
+            let _ = write!(
+                self.path_for_class("tl-cut"),
+                "M{from} {bottom}V{}H{to}V{bottom}",
+                top + 1
+            );
+        }
+    }
+
+    fn draw_ticks(&mut self) {
+        let (top, bottom) = self.y_range;
+        for tick in &self.timeline.ticks {
+            let x = tick.x.saturating_sub(1);
+            let lane = tick.lane.map(|lane| self.lane_bounds(lane));
+            let (top, height) = lane.unwrap_or((top, bottom - top));
+            let middle = top + height / 2;
+            match tick.kind {
+                TickKind::Elected => {
+                    push_rect(self.path_for_class("tl-elected"), x, top, 4, height)
+                }
+                TickKind::Crashed => {
+                    let path = self.path_for_class("tl-crash");
+                    let _ = write!(path, "M{} {middle}m-4-4l8 8m0-8l-8 8", tick.x);
+                }
+                TickKind::Restarted => {
+                    let path = self.path_for_class("tl-restart");
+                    let _ = write!(path, "M{} {middle}m0-4l5 4-5 4", tick.x);
+                }
+                TickKind::Violated => {
+                    push_rect(self.path_for_class("tl-violation"), x, 0, 3, bottom)
+                }
+                TickKind::Committed => {}
+            }
+        }
+    }
+}
