@@ -9,13 +9,13 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// One FAQ page in one language.
-struct Page {
+struct FaqPage {
     name: String,
     path: PathBuf,
     blocks: Vec<Block>,
 }
 
-impl Page {
+impl FaqPage {
     fn read(name: &str, path: PathBuf) -> Self {
         let lesson = Lesson::parse(&fs::read_to_string(&path).unwrap()).unwrap();
         let steps = lesson.steps.iter();
@@ -36,7 +36,7 @@ impl Page {
     }
 
     /// Returns the inline code of each paragraph, list item and table cell.
-    fn passages(&self) -> Vec<Vec<&str>> {
+    fn code_by_passage(&self) -> Vec<Vec<&str>> {
         let passages = self.blocks.iter().flat_map(|block| match block {
             Block::Paragraph(spans) => vec![spans],
             Block::List(_, items) => items.iter().collect(),
@@ -53,7 +53,7 @@ fn inline_code(spans: &[StyledSpan]) -> Vec<&str> {
 }
 
 /// Returns every page in every language.
-fn pages() -> Vec<Page> {
+fn all_pages() -> Vec<FaqPage> {
     let list = |folder: &Path| {
         let entries = fs::read_dir(folder).unwrap();
         entries.map(|entry| entry.unwrap().path())
@@ -63,14 +63,14 @@ fn pages() -> Vec<Page> {
     for folder in list(&faq).filter(|path| path.is_dir()) {
         let name = folder.file_name().unwrap().to_str().unwrap();
         let files = list(&folder).filter(|path| path.extension().is_some_and(|end| end == "md"));
-        pages.extend(files.map(|path| Page::read(name, path)));
+        pages.extend(files.map(|path| FaqPage::read(name, path)));
     }
     pages
 }
 
 /// Returns one page in every language.
-fn translations(name: &str) -> Vec<Page> {
-    let mut pages = pages();
+fn translations(name: &str) -> Vec<FaqPage> {
+    let mut pages = all_pages();
     pages.retain(|page| page.name == name);
     assert!(pages.len() >= 2, "{name} is missing or not translated");
     pages
@@ -80,8 +80,8 @@ fn translations(name: &str) -> Vec<Page> {
 #[track_caller]
 fn check_advice(command: &str, required: &[&str]) {
     let mut found = false;
-    for page in pages() {
-        for passage in page.passages() {
+    for page in all_pages() {
+        for passage in page.code_by_passage() {
             let mentions = |wanted: &str| passage.iter().any(|code| code.contains(wanted));
             if !mentions(command) {
                 continue;
@@ -97,7 +97,7 @@ fn check_advice(command: &str, required: &[&str]) {
 }
 
 /// Runs lines in the console, and returns the transcript.
-fn console(lines: &[&str]) -> String {
+fn run_in_console(lines: &[&str]) -> String {
     let (transcript, errors) = run_etcdctl_session(&(lines.join("\n") + "\n"), false, 1).unwrap();
     assert!(errors.is_empty(), "{errors:?}");
     transcript
@@ -114,7 +114,7 @@ fn full_database_commands_free_space_with_one_or_several_endpoints() {
             // The page tells users of standalone etcd to omit the three lines with certificates.
             lines.extend(&page.shell_lines()[3..]);
             lines.extend([large_put.as_str(); 5]);
-            let transcript = console(&lines).replace(&large_put, "etcdctl put report …");
+            let transcript = run_in_console(&lines).replace(&large_put, "etcdctl put report …");
 
             let (before, after) = transcript.split_once("$ revision=").unwrap();
             let context = format!("{}, {endpoints}:\n{after}", page.path.display());
@@ -131,7 +131,7 @@ fn full_database_commands_free_space_with_one_or_several_endpoints() {
 fn commands_with_certificates_succeed_on_a_kubeadm_cluster() {
     for name in ["database-space-exceeded", "etcdctl-api-3"] {
         for page in translations(name) {
-            let transcript = console(&[vec!["@kubernetes"], page.shell_lines()].concat());
+            let transcript = run_in_console(&[vec!["@kubernetes"], page.shell_lines()].concat());
             let path = page.path.display();
             assert!(!transcript.contains("[exit"), "{path}:\n{transcript}");
         }
@@ -173,7 +173,7 @@ fn etcd_tuning_flags_come_with_their_k3s_form() {
 fn full_database_page_names_the_k3s_certificates() {
     let directory = "/var/lib/rancher/k3s/server/tls/etcd";
     for page in translations("database-space-exceeded") {
-        let code = page.passages().concat();
+        let code = page.code_by_passage().concat();
         for wanted in [directory, "server-ca.crt", "client.crt", "client.key"] {
             assert!(code.contains(&wanted), "{}: {wanted}", page.path.display());
         }
@@ -184,7 +184,7 @@ fn full_database_page_names_the_k3s_certificates() {
 #[test]
 fn quoted_k3s_membership_error_matches_old_and_new_versions() {
     for page in translations("all-servers-lost-power") {
-        let code = page.passages().concat();
+        let code = page.code_by_passage().concat();
         let is_quoted = code.contains(&"not a member of the etcd cluster");
         assert!(is_quoted, "{}", page.path.display());
     }
@@ -192,12 +192,12 @@ fn quoted_k3s_membership_error_matches_old_and_new_versions() {
 
 #[test]
 fn commands_are_identical_in_every_language() {
-    let pages = pages();
+    let pages = all_pages();
     for english in pages.iter().filter(|page| page.path.ends_with("en.md")) {
         for page in pages.iter().filter(|page| page.name == english.name) {
             let path = page.path.display();
             assert_eq!(page.shell_lines(), english.shell_lines(), "{path}");
-            assert_eq!(page.passages(), english.passages(), "{path}");
+            assert_eq!(page.code_by_passage(), english.code_by_passage(), "{path}");
         }
     }
 }

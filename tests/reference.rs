@@ -16,17 +16,22 @@ use quorum::script::Script;
 use support::files;
 
 /// Separates the hand-written introduction of a page from its generated part.
-const MARKER: &str =
+const GENERATED_MARKER: &str =
     "<!-- Generated below this line by `UPDATE_GOLDEN=1 cargo test --test reference`. -->\n";
 
-fn compare_page(name: &str, generated: &str) {
+fn assert_page_matches(name: &str, generated: &str) {
     let path = files::path("../docs").join(name);
     let page = files::read(&path);
-    let (introduction, _) = page.split_once(MARKER).expect("the page has the marker");
-    files::compare(&path, &format!("{introduction}{MARKER}{generated}"));
+    let (introduction, _) = page
+        .split_once(GENERATED_MARKER)
+        .expect("the page has the marker");
+    files::compare(
+        &path,
+        &format!("{introduction}{GENERATED_MARKER}{generated}"),
+    );
 }
 
-fn table(header: &[&str], rows: impl IntoIterator<Item = Vec<String>>) -> String {
+fn markdown_table(header: &[&str], rows: impl IntoIterator<Item = Vec<String>>) -> String {
     let mut text = format!(
         "\n| {} |\n|{}\n",
         header.join(" | "),
@@ -75,8 +80,8 @@ fn command_section(command: &mut Command) -> String {
     );
     let arguments = command
         .get_arguments()
-        .filter(|it| !it.is_hide_set() && it.get_id() != "help");
-    text += &table(
+        .filter(|arg| !arg.is_hide_set() && arg.get_id() != "help");
+    text += &markdown_table(
         &["argument", "description", "default"],
         arguments.map(argument_row),
     );
@@ -94,9 +99,9 @@ fn cli_page_matches_the_argument_parser() {
         let (name, about) = (command.get_name(), command.get_about().unwrap());
         vec![format!("[`{name}`](#{name})"), about.to_string()]
     });
-    let mut generated = table(&["command", "description"], summaries);
+    let mut generated = markdown_table(&["command", "description"], summaries);
     generated.extend(cli.get_subcommands_mut().map(command_section));
-    compare_page("cli.md", &generated);
+    assert_page_matches("cli.md", &generated);
 }
 
 #[test]
@@ -130,14 +135,14 @@ fn rules_page_matches_the_rule_and_property_tables() {
     let generated = format!(
         "\n## The {} checked properties\n{}\n## The {} switchable rules\n{}",
         properties.len(),
-        table(&["property", "statement", "source"], properties),
+        markdown_table(&["property", "statement", "source"], properties),
         rules.len(),
-        table(
+        markdown_table(
             &["name", "rule", "protects", "failure without it", "source"],
             rules
         ),
     );
-    compare_page("rules.md", &generated);
+    assert_page_matches("rules.md", &generated);
 }
 
 #[test]

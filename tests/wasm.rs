@@ -8,7 +8,7 @@ mod support {
 }
 
 use quorum::script::Verdict;
-use support::scripts::{hash_of, play, scripts};
+use support::scripts::{expected_hash, play, scripts};
 use support::storms;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -32,12 +32,12 @@ pub fn every_script_has_the_same_hash_as_natively() {
         let (session, verdict) = play(&script, None);
         assert_eq!(verdict, Verdict::Passed, "{}", script.name);
         let hash = session.trace_hash();
-        assert_eq!(Some(hash), hash_of(script.name), "{}", script.name);
+        assert_eq!(Some(hash), expected_hash(script.name), "{}", script.name);
     }
 }
 
 /// The same storms as in `tests/runs/chaos.rs`.
 #[wasm_bindgen]
 pub fn storms_have_the_same_fingerprints_as_natively() {
-    assert_eq!(storms::fingerprints(), storms::FINGERPRINTS);
+    assert_eq!(storms::trace_hashes(), storms::EXPECTED_HASHES);
 }

@@ -27,12 +27,12 @@ fn catalogue(language: Language) -> BTreeMap<&'static str, &'static str> {
 }
 
 /// The languages that can lack something.
-fn others() -> impl Iterator<Item = Language> {
+fn non_english_languages() -> impl Iterator<Item = Language> {
     let all = Language::ALL.into_iter();
     all.filter(|language| *language != Language::English)
 }
 
-fn places(text: &str) -> BTreeSet<&str> {
+fn placeholders(text: &str) -> BTreeSet<&str> {
     text.split('{')
         .skip(1)
         .filter_map(|rest| rest.split_once('}'))
@@ -41,14 +41,14 @@ fn places(text: &str) -> BTreeSet<&str> {
 }
 
 /// The whole source, with `index.html`.
-fn source() -> String {
-    let code = ["src", "crates"].into_iter().flat_map(sources::files);
+fn all_source_code() -> String {
+    let code = ["src", "crates"].into_iter().flat_map(sources::rust_files);
     let code = code.map(|(_, text)| text);
-    code.chain([sources::text("index.html")]).collect()
+    code.chain([sources::read("index.html")]).collect()
 }
 
 /// What `body` gives in a language.
-fn speaking<T>(language: Language, body: impl FnOnce() -> T) -> T {
+fn with_language<T>(language: Language, body: impl FnOnce() -> T) -> T {
     words::set_language(language);
     let result = body();
     words::set_language(Language::English);
@@ -73,9 +73,9 @@ fn every_line_of_a_catalogue_is_a_key_with_a_text() {
 }
 
 #[test]
-fn every_key_that_the_code_asks_for_is_in_english() {
+fn every_key_used_in_code_exists_in_english() {
     let english = catalogue(Language::English);
-    let source = source();
+    let source = all_source_code();
     for call in ["tr!(\"", "tr!(\"", "key!(\"", "say=\""] {
         for after in source.split(call).skip(1) {
             let key = after.split(['"', '\'']).next().unwrap();
@@ -106,13 +106,13 @@ fn no_text_says_a_majority_of_a_number() {
 /// The compiler says so, too.
 #[test]
 #[should_panic(expected = "en.txt lacks words.nowhere")]
-fn a_key_that_english_lacks_is_named() {
+fn unknown_key_panics_with_its_name() {
     Key::named("words.nowhere");
 }
 
 #[test]
-fn no_key_of_english_is_left_over() {
-    let source = source();
+fn no_english_key_is_unused() {
+    let source = all_source_code();
     let literals: BTreeSet<&str> = source.split(['"', '\'']).collect();
     let is_term = |key: &str| glossary::terms().iter().any(|term| term.key == key);
     for key in catalogue(Language::English).keys() {
@@ -122,30 +122,34 @@ fn no_key_of_english_is_left_over() {
 }
 
 #[test]
-fn every_key_has_its_text_in_every_language_or_else_the_english_one() {
+fn lookup_returns_translation_or_falls_back_to_english() {
     let english = catalogue(Language::English);
     for language in Language::ALL {
-        let own = catalogue(language);
+        let localized = catalogue(language);
         for (key, text) in &english {
-            let said = speaking(language, || words::tr(Key::named(key)));
-            assert_eq!(said, *own.get(key).unwrap_or(text), "{key}");
+            let actual = with_language(language, || words::tr(Key::named(key)));
+            assert_eq!(actual, *localized.get(key).unwrap_or(text), "{key}");
         }
     }
 }
 
 /// A text whose English does not stand in the catalogue.
-struct Elsewhere {
+struct InlineText {
     /// The key that it has in the other languages.
     key: String,
     english: &'static str,
     /// What the page says.
-    said: Box<dyn Fn() -> String>,
+    translate: Box<dyn Fn() -> String>,
 }
 
-fn elsewhere() -> Vec<Elsewhere> {
+fn inline_texts() -> Vec<InlineText> {
     let mut all = Vec::new();
-    let mut add = |key: String, english, said: Box<dyn Fn() -> String>| {
-        all.push(Elsewhere { key, english, said });
+    let mut add = |key: String, english, translate: Box<dyn Fn() -> String>| {
+        all.push(InlineText {
+            key,
+            english,
+            translate,
+        });
     };
     for rule in Rule::ALL {
         let info = rule.info();
@@ -200,14 +204,14 @@ fn elsewhere() -> Vec<Elsewhere> {
             }
         }
     }
-    for (key, english) in phrases() {
+    for (key, english) in engine_phrases() {
         add(
             key.to_owned(),
             english,
             Box::new(move || translation(key, english).to_owned()),
         );
     }
-    for english in carried() {
+    for english in error_payload_texts() {
         add(
             format!("text.{}", slug(english)),
             english,
@@ -226,12 +230,12 @@ fn slug(english: &str) -> String {
 }
 
 /// The keys and the English of all that the engine says with `phrase!`.
-fn phrases() -> Vec<(&'static str, &'static str)> {
+fn engine_phrases() -> Vec<(&'static str, &'static str)> {
     let mut phrases = Vec::new();
-    for (_, code) in sources::files("crates") {
+    for (_, code) in sources::rust_files("crates") {
         let code = code.leak().split("#[cfg(test)]").next().unwrap();
-        for said in code.split("phrase!(").skip(1) {
-            let mut literals = said.split('"').skip(1).step_by(2);
+        for call in code.split("phrase!(").skip(1) {
+            let mut literals = call.split('"').skip(1).step_by(2);
             phrases.extend(literals.next().zip(literals.next()));
         }
     }
@@ -241,11 +245,11 @@ fn phrases() -> Vec<(&'static str, &'static str)> {
 }
 
 /// The texts that errors carry: why a recording has an impossible value, and which option is too long.
-fn carried() -> Vec<&'static str> {
-    let mut files = sources::files("crates/engine/timeline/src/wire");
+fn error_payload_texts() -> Vec<&'static str> {
+    let mut files = sources::rust_files("crates/engine/timeline/src/wire");
     files.retain(|(path, _)| !path.ends_with("error.rs"));
     let options = "crates/engine/cluster/src/options.rs";
-    files.push((options.into(), sources::text(options)));
+    files.push((options.into(), sources::read(options)));
     let mut texts = Vec::new();
     for (_, code) in files {
         let code = code.split("#[cfg(test)]").next().unwrap();
@@ -272,50 +276,59 @@ fn is_inflection(key: &str) -> bool {
 }
 
 #[test]
-fn other_languages_lack_nothing_and_have_nothing_left_over() {
+fn translations_have_no_missing_or_unused_keys() {
     let english = catalogue(Language::English);
-    let elsewhere = elsewhere();
+    let inline = inline_texts();
     let mut all: BTreeMap<&str, &str> = english.clone();
-    all.extend(elsewhere.iter().map(|text| (&*text.key, text.english)));
+    all.extend(inline.iter().map(|text| (&*text.key, text.english)));
     all.retain(|key, _| !is_inflection(key));
-    for text in &elsewhere {
-        assert!((text.said)().contains(text.english), "{}", text.key);
+    for text in &inline {
+        assert!((text.translate)().contains(text.english), "{}", text.key);
     }
-    for language in others() {
-        let mut own = catalogue(language);
-        own.retain(|key, _| !is_inflection(key));
-        let missing = all.iter().filter(|(key, _)| !own.contains_key(*key));
+    for language in non_english_languages() {
+        let mut localized = catalogue(language);
+        localized.retain(|key, _| !is_inflection(key));
+        let missing = all.iter().filter(|(key, _)| !localized.contains_key(*key));
         let missing: Vec<String> = missing
             .map(|(key, text)| format!("{key} = {text}"))
             .collect();
         let tag = language.tag();
         assert!(missing.is_empty(), "{tag} lacks:\n{}", missing.join("\n"));
-        for (key, text) in &own {
+        for (key, text) in &localized {
             let english = all.get(key);
             let english = english.unwrap_or_else(|| panic!("nobody says {key} of {tag}"));
-            assert_eq!(places(text), places(english), "{tag}: {key}");
+            assert_eq!(placeholders(text), placeholders(english), "{tag}: {key}");
         }
-        for text in &elsewhere {
-            let said = speaking(language, &text.said);
-            assert!(said.contains(own[&*text.key]), "{tag}: {}", text.key);
+        for text in &inline {
+            let actual = with_language(language, &text.translate);
+            assert!(
+                actual.contains(localized[&*text.key]),
+                "{tag}: {}",
+                text.key
+            );
         }
     }
 }
 
 #[test]
 fn comments_of_scenarios_name_the_same_members_in_every_language() {
-    for text in elsewhere() {
+    for text in inline_texts() {
         if text.key.starts_with("script.") {
-            for language in others() {
-                let told = speaking(language, &text.said);
-                assert_eq!(names(&told), names(text.english), "{}", text.key);
+            for language in non_english_languages() {
+                let translated = with_language(language, &text.translate);
+                assert_eq!(
+                    member_names(&translated),
+                    member_names(text.english),
+                    "{}",
+                    text.key
+                );
             }
         }
     }
 }
 
 /// The names of members and of the figure's logs in a text, in order.
-fn names(text: &str) -> Vec<&str> {
+fn member_names(text: &str) -> Vec<&str> {
     let mut names: Vec<&str> = text
         .split(|c: char| !c.is_ascii_alphanumeric() && !"()=|".contains(c))
         .filter(|word| word.starts_with("infra") || word.starts_with('(') || word.contains('='))
@@ -325,11 +338,11 @@ fn names(text: &str) -> Vec<&str> {
 }
 
 /// Names and signs that are the same in every language.
-const SAME_EVERYWHERE: [&str; 3] = ["Tab", "SVG", "RPC"];
+const UNTRANSLATED_WORDS: [&str; 3] = ["Tab", "SVG", "RPC"];
 
 #[test]
-fn components_have_no_words_of_their_own() {
-    for (file, text) in sources::files("src/ui") {
+fn components_have_no_hard_coded_strings() {
+    for (file, text) in sources::rust_files("src/ui") {
         let code = text.split("#[cfg(test)]").next().unwrap();
         for (number, line) in code.lines().enumerate() {
             let line = line.trim();
@@ -337,19 +350,20 @@ fn components_have_no_words_of_their_own() {
                 continue;
             }
             // What a person reads or hears: texts in braces, names, titles.
-            for mark in [
+            for prefix in [
                 "{\"",
                 "aria-label=\"",
                 "title=\"",
                 "placeholder=\"",
                 "aria-description=\"",
             ] {
-                for after in line.split(mark).skip(1) {
+                for after in line.split(prefix).skip(1) {
                     let literal = after.split('"').next().unwrap();
                     let words = literal.split(|c: char| !c.is_alphabetic());
                     for word in words.filter(|word| word.chars().count() > 1) {
                         assert!(
-                            SAME_EVERYWHERE.contains(&word) || !is_shown(mark, after),
+                            UNTRANSLATED_WORDS.contains(&word)
+                                || !is_visible_literal(prefix, after),
                             "{}:{}: “{literal}” belongs into the catalogue",
                             file.display(),
                             number + 1
@@ -362,8 +376,8 @@ fn components_have_no_words_of_their_own() {
 }
 
 /// Whether the literal is shown: between braces it must stand alone, or it is part of an expression.
-fn is_shown(mark: &str, after: &str) -> bool {
-    mark != "{\""
+fn is_visible_literal(prefix: &str, after: &str) -> bool {
+    prefix != "{\""
         || after
             .split_once('"')
             .is_some_and(|(_, rest)| rest.starts_with('}'))
@@ -371,9 +385,9 @@ fn is_shown(mark: &str, after: &str) -> bool {
 
 /// Learners look for what a hint names, so it must be on the page: `*Put*`, `*Restart infra3*`.
 #[test]
-fn hints_of_lessons_name_what_the_page_has() {
-    let lessons = sources::files_of_kind("lessons", "md");
-    let mut names = 0;
+fn lesson_hints_name_existing_ui_labels() {
+    let lessons = sources::files_with_extension("lessons", "md");
+    let mut count = 0;
     for language in Language::ALL {
         let texts: Vec<&str> = catalogue(language).into_values().collect();
         let ending = format!("{}.md", language.code());
@@ -381,20 +395,20 @@ fn hints_of_lessons_name_what_the_page_has() {
             for hint in lesson.lines().filter(|line| line.starts_with("hint ")) {
                 let hint = hint.replace("**", "");
                 for name in hint.split('*').skip(1).step_by(2) {
-                    let is_there = texts.iter().any(|text| says(text, name));
-                    assert!(is_there, "{}: there is no *{name}*", path.display());
-                    names += 1;
+                    let exists = texts.iter().any(|text| matches_template(text, name));
+                    assert!(exists, "{}: there is no *{name}*", path.display());
+                    count += 1;
                 }
             }
         }
     }
-    assert!(names > 100, "{names}");
+    assert!(count > 100, "{count}");
 }
 
 /// Whether a text of the catalogue can be this one: `Start {member}` is `Start infra3`.
-fn says(text: &str, name: &str) -> bool {
-    let Some((before, rest)) = text.split_once('{') else {
-        return text == name;
+fn matches_template(template: &str, name: &str) -> bool {
+    let Some((before, rest)) = template.split_once('{') else {
+        return template == name;
     };
     let after = rest.rsplit('}').next().unwrap_or_default();
     // A text that is nothing but a value says everything.

@@ -18,21 +18,21 @@ use std::path::Path;
 use std::process::{Command, Output};
 use support::files;
 
-fn headless(folder: &Path, path: &str) -> Output {
-    let mut program = Command::new(env!("CARGO_BIN_EXE_quorum-headless"));
-    let program = program.args(["lesson", path]).current_dir(folder);
-    program.output().expect("quorum-headless can be started")
+fn run_lesson_command(folder: &Path, path: &str) -> Output {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_quorum-headless"));
+    let command = command.args(["lesson", path]).current_dir(folder);
+    command.output().expect("quorum-headless can be started")
 }
 
-fn text(bytes: &[u8]) -> String {
+fn utf8(bytes: &[u8]) -> String {
     String::from_utf8(bytes.to_vec()).expect("the program writes UTF-8")
 }
 
 /// Each one in the folder has all languages, comes through in each of them, and needs no luck.
-fn keep_their_promises(folder: &str) {
+fn assert_all_pass_checks(folder: &str) {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let output = headless(root, folder);
-    let (out, err) = (text(&output.stdout), text(&output.stderr));
+    let output = run_lesson_command(root, folder);
+    let (out, err) = (utf8(&output.stdout), utf8(&output.stderr));
     assert!(output.status.success(), "{err}");
     assert_eq!(err, "", "there are no notes either");
     // A language has all lessons or none.
@@ -52,50 +52,57 @@ fn keep_their_promises(folder: &str) {
 }
 
 #[test]
-fn every_lesson_keeps_what_it_promises_in_each_language() {
-    keep_their_promises("lessons");
+fn every_lesson_passes_checks_in_each_language() {
+    assert_all_pass_checks("lessons");
 }
 
 #[test]
-fn every_question_keeps_what_it_promises_in_each_language() {
-    keep_their_promises("questions");
+fn every_faq_page_passes_checks_in_each_language() {
+    assert_all_pass_checks("questions");
 }
 
 /// What the command says of a question with these steps, and the story that it writes for its page.
-fn question(name: &str, steps: &str) -> (String, Option<String>) {
+fn build_faq_page(name: &str, steps: &str) -> (String, Option<String>) {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = std::fs::remove_dir_all(&folder);
     std::fs::create_dir_all(&folder).unwrap();
     let head = "---\ntitle: T?\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 1 member\n```\n";
     std::fs::write(folder.join("en.md"), format!("{head}{steps}")).unwrap();
-    let mut program = Command::new(env!("CARGO_BIN_EXE_quorum-headless"));
-    let output = program
+    let mut command = Command::new(env!("CARGO_BIN_EXE_quorum-headless"));
+    let output = command
         .args(["lesson", "--story", "."])
         .current_dir(&folder);
-    let said = text(&output.output().unwrap().stderr);
-    (said, std::fs::read_to_string(folder.join("story.txt")).ok())
+    let stderr = utf8(&output.output().unwrap().stderr);
+    (
+        stderr,
+        std::fs::read_to_string(folder.join("story.txt")).ok(),
+    )
 }
 
 #[test]
-fn the_page_of_a_question_gets_its_story_if_it_can_show_the_steps() {
-    const PLAYED: &str = "## Step\nText.\n```quorum\nwait until leader\n```\n";
-    const READ: &str = "## What to do now\n- Nothing\n";
-    let (said, written) = question("good", &[PLAYED, READ].concat());
-    assert_eq!(said, "");
+fn faq_keyframes_are_written_only_for_valid_steps() {
+    const SCRIPTED_STEP: &str = "## Step\nText.\n```quorum\nwait until leader\n```\n";
+    const TEXT_STEP: &str = "## What to do now\n- Nothing\n";
+    let (stderr, written) = build_faq_page("good", &[SCRIPTED_STEP, TEXT_STEP].concat());
+    assert_eq!(stderr, "");
     assert!(written.unwrap().starts_with("0 scene\n"));
-    let list = PLAYED.replace("Text.", "- A list");
+    let list = SCRIPTED_STEP.replace("Text.", "- A list");
     for (name, steps, expected) in [
         (
             "none",
-            READ.to_owned(),
+            TEXT_STEP.to_owned(),
             "needs at least one step with a script",
         ),
-        ("late", [READ, PLAYED].concat(), "come last"),
-        ("many", PLAYED.repeat(6), "has room for five"),
-        ("list", [&list, READ].concat(), "must have one paragraph"),
+        ("late", [TEXT_STEP, SCRIPTED_STEP].concat(), "come last"),
+        ("many", SCRIPTED_STEP.repeat(6), "has room for five"),
+        (
+            "list",
+            [&list, TEXT_STEP].concat(),
+            "must have one paragraph",
+        ),
     ] {
-        let (said, written) = question(name, &steps);
-        assert!(said.contains(expected), "{name}: {said}");
+        let (stderr, written) = build_faq_page(name, &steps);
+        assert!(stderr.contains(expected), "{name}: {stderr}");
         assert_eq!(written, None, "{name}");
     }
 }
@@ -103,41 +110,42 @@ fn the_page_of_a_question_gets_its_story_if_it_can_show_the_steps() {
 #[test]
 fn lesson_in_the_faq_folder_is_checked_as_a_question() {
     let faq = Path::new(env!("CARGO_TARGET_TMPDIR")).join("faq");
-    question("faq/unplayed", "## What to do now\n- Nothing\n");
+    build_faq_page("faq/unplayed", "## What to do now\n- Nothing\n");
     std::fs::write(faq.join("questions.json"), "[]").unwrap();
     assert!(
-        text(&headless(&faq, "unplayed").stderr).contains("needs at least one step with a script")
+        utf8(&run_lesson_command(&faq, "unplayed").stderr)
+            .contains("needs at least one step with a script")
     );
 }
 
 /// The last step of "When is a write durable?" says this of all ten pairs. Learners try one.
 #[test]
-fn a_write_that_is_certain_survives_a_power_failure_whichever_two_members_are_lost() {
+fn certain_write_survives_power_failure_and_loss_of_any_two_members() {
     let text = files::read(files::path("../lessons/when-certain/en.md"));
     let (before, _) = text.rsplit_once("```quorum\n").unwrap();
-    let pairs = (1..=5).flat_map(|one| (one + 1..=5).map(move |other| (one, other)));
+    let pairs = (1..=5).flat_map(|a| (a + 1..=5).map(move |b| (a, b)));
     assert_eq!(pairs.clone().count(), 10, "as the lesson says");
-    for (one, other) in pairs {
-        let lost = format!("infra{one} infra{other}");
-        let story = format!(
+    for (a, b) in pairs {
+        let lost = format!("infra{a} infra{b}");
+        let script = format!(
             "crash all\nwait 20ms\nrestart all except {lost}\nwait until value colour = red at running within 3s"
         );
-        let lesson = Lesson::parse(&format!("{before}```quorum\n{story}\n```\n")).unwrap();
-        if let Err(flaw) = lessons::play(&lesson) {
-            panic!("without {lost}: {flaw:?}");
+        let lesson = Lesson::parse(&format!("{before}```quorum\n{script}\n```\n")).unwrap();
+        if let Err(failure) = lessons::play(&lesson) {
+            panic!("without {lost}: {failure:?}");
         }
     }
 }
 
 /// The proof is from a time when the lesson had four steps, and infra1 was removed in the third one.
 #[test]
-fn a_proof_stays_valid_when_the_story_before_its_task_is_divided_anew() {
-    const PROOF: &str = "#r=A2WOK08DQRRGZ-7MLjdTFm43YcUK0iBIeaTdmZK-JLIk_AcIsyEkS0nToAmqiodB8RcQrCQIFI40KASKpAaHQFS0SbeVbT7xiSPOyaPve-gW2RXwHsg7YFhU0Vq9_wgBavr_pP0VJRVwUK6SQjouYomGH7kWC3Cbnv6cjDtKcBDTm_Ed6g-8FkPcpPFXLuKHKRz4Wzw47XYvmuWyNrVSlE03janUGuzt4RnY0u_gNb19GfWuebie2OTYdgodm7QvbaFutI71SRRX9-KKqTaCLOD9Rix6dyn9Xp525ennHub5auiRG8rzo8RuiLO2nQBSJLho&lesson=split-network&step=4";
+fn submission_stays_valid_when_earlier_steps_are_split_differently() {
+    const SUBMISSION_LINK: &str = "#r=A2WOK08DQRRGZ-7MLjdTFm43YcUK0iBIeaTdmZK-JLIk_AcIsyEkS0nToAmqiodB8RcQrCQIFI40KASKpAaHQFS0SbeVbT7xiSPOyaPve-gW2RXwHsg7YFhU0Vq9_wgBavr_pP0VJRVwUK6SQjouYomGH7kWC3Cbnv6cjDtKcBDTm_Ed6g-8FkPcpPFXLuKHKRz4Wzw47XYvmuWyNrVSlE03janUGuzt4RnY0u_gNb19GfWuebie2OTYdgodm7QvbaFutI71SRRX9-KKqTaCLOD9Rix6dyn9Xp525ennHub5auiRG8rzo8RuiLO2nQBSJLho&lesson=split-network&step=4";
     let text = files::read(files::path("../lessons/split-network/en.md"));
-    let proof = lessons::Submission::from_link(PROOF).unwrap();
-    let judged = proof.grade(&Lesson::parse(&text).unwrap()).unwrap();
+    let submission = lessons::Submission::from_link(SUBMISSION_LINK).unwrap();
+    let grade = submission.grade(&Lesson::parse(&text).unwrap()).unwrap();
     assert_eq!(
-        (judged.is_reached, judged.actions, judged.fingerprint),
+        (grade.is_reached, grade.actions, grade.fingerprint),
         (true, 2, 1_552_366_683_443_265_573)
     );
 }
@@ -166,31 +174,31 @@ fn lesson_texts_name_no_bare_key_of_one_letter() {
 /// The page plays the whole lesson before it shows the first step, so each event delays the start.
 #[test]
 fn a_lesson_opens_after_few_simulated_events() {
-    let read = files::read(files::path("../lessons/leader-crashes/en.md"));
-    let (_, played) = lessons::play(&Lesson::parse(&read).unwrap()).unwrap();
+    let source = files::read(files::path("../lessons/leader-crashes/en.md"));
+    let (_, played) = lessons::play(&Lesson::parse(&source).unwrap()).unwrap();
     let events = played.steps.last().unwrap().end.step;
     assert!((1..500).contains(&events), "{events}");
 }
 
 #[test]
-fn every_mistake_is_told_with_its_place() {
+fn invalid_lessons_report_errors_with_locations() {
     for path in files::list("lessons/bad", &["md"]) {
-        let name = format!("{}.md", files::name(&path));
-        let output = headless(path.parent().unwrap(), &name);
+        let name = format!("{}.md", files::stem(&path));
+        let output = run_lesson_command(path.parent().unwrap(), &name);
         let status = output.status.code().expect("the program ends by itself");
-        let complaint = format!("exit status {status}\n{}", text(&output.stderr));
-        files::compare(&path.with_extension("said"), &complaint);
+        let report = format!("exit status {status}\n{}", utf8(&output.stderr));
+        files::compare(&path.with_extension("said"), &report);
     }
 }
 
 #[test]
-fn the_whole_lessons_of_the_manual_work() {
+fn complete_examples_in_the_manual_pass_checks() {
     let manual = files::read(files::path("../docs/lessons.md"));
     let blocks = manual.split("````markdown\n").skip(1);
     let examples = blocks.map(|rest| rest.split_once("````").unwrap().0);
-    let whole: Vec<&str> = examples.filter(|text| text.starts_with("---")).collect();
-    assert_eq!(whole.len(), 3, "a lesson, a decision and a question");
-    for text in whole {
+    let complete: Vec<&str> = examples.filter(|text| text.starts_with("---")).collect();
+    assert_eq!(complete.len(), 3, "a lesson, a decision and a question");
+    for text in complete {
         let lesson = Lesson::parse(text).unwrap_or_else(|e| panic!("{}", e.render("manual")));
         assert_eq!(lessons::check_file(&lesson, text), []);
     }

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 
 /// The lesson, what somebody does instead of its story, and the beginning of what they are told.
 #[rustfmt::skip]
-const ATTEMPTS: [(&str, &str, &str); 21] = [
+const NEAR_MISS_CASES: [(&str, &str, &str); 21] = [
     ("stop-four", "cut infra1 | others\nwait 1s", "A quorum can still reach"),
     ("stop-four", "crash follower:1\nwait 1s", "A quorum is still running"),
     ("stop-five", "cut infra1 infra2 | others\nwait 1s", "A quorum can still reach"),
@@ -34,7 +34,7 @@ const ATTEMPTS: [(&str, &str, &str); 21] = [
 ];
 
 /// What somebody is told who does this in a puzzle. The goals that they reach on the way count.
-fn told(name: &str, attempt: &str) -> String {
+fn play_attempt(name: &str, attempt: &str) -> String {
     let text = files::read(files::path(&format!("../lessons/{name}/en.md")));
     let lesson = Lesson::parse(&text).unwrap();
     let (mut session, played) = play(&lesson).unwrap();
@@ -43,8 +43,8 @@ fn told(name: &str, attempt: &str) -> String {
     let step = guide.step().clone();
 
     // The same lesson with another story.
-    let (before, story) = text.rsplit_once("```puzzle").unwrap();
-    let (puzzle, _) = story.split_once("```quorum\n").unwrap();
+    let (before, rest) = text.rsplit_once("```puzzle").unwrap();
+    let (puzzle, _) = rest.split_once("```quorum\n").unwrap();
     let other = format!("{before}```puzzle{puzzle}```quorum\n{attempt}\n```\n");
     let script = Lesson::parse(&other)
         .unwrap_or_else(|errors| panic!("{}", errors.render(name)))
@@ -59,21 +59,21 @@ fn told(name: &str, attempt: &str) -> String {
         }
     }
     assert_eq!(guide.phase(), StepPhase::Doing, "{name}: {attempt}");
-    why(&guide, &session)
+    near_miss_text(&guide, &session)
 }
 
-fn why(guide: &Guide, session: &Session) -> String {
+fn near_miss_text(guide: &Guide, session: &Session) -> String {
     let spans = guide.near_miss(session).unwrap_or_default();
     spans.iter().map(|span| span.text.as_str()).collect()
 }
 
 #[test]
-fn whoever_almost_solves_a_puzzle_learns_why_it_does_not_count() {
+fn every_near_miss_shows_its_explanation() {
     let mut tested = BTreeSet::new();
-    for (name, attempt, begins) in ATTEMPTS {
-        let said = told(name, attempt);
-        assert!(said.starts_with(begins), "{name}: {attempt}\n{said}");
-        tested.insert((name, said));
+    for (name, attempt, prefix) in NEAR_MISS_CASES {
+        let message = play_attempt(name, attempt);
+        assert!(message.starts_with(prefix), "{name}: {attempt}\n{message}");
+        tested.insert((name, message));
     }
     let folders = std::fs::read_dir(files::path("../lessons")).unwrap();
     let texts = folders

@@ -6,7 +6,7 @@ use std::path::Path;
 use std::process::Command;
 
 /// A file of a package.
-fn unpacked(package: &[u8], wanted: &str) -> String {
+fn read_zip_entry(package: &[u8], wanted: &str) -> String {
     let archive = rawzip::ZipArchive::from_slice(package).expect("it is an archive");
     let mut entries = archive.entries();
     while let Some(entry) = entries.next_entry().expect("it lists its files") {
@@ -22,7 +22,7 @@ fn unpacked(package: &[u8], wanted: &str) -> String {
 }
 
 #[test]
-fn two_lessons_whose_files_are_called_alike_are_two_activities() {
+fn lessons_with_the_same_file_name_get_separate_pages() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("package");
     let lesson = |title: &str| {
         format!(
@@ -39,8 +39,8 @@ fn two_lessons_whose_files_are_called_alike_are_two_activities() {
         fs::create_dir_all(path.parent().expect("it is in a folder")).expect("it can be made");
         fs::write(path, content).expect("it can be written");
     }
-    let mut program = Command::new(env!("CARGO_BIN_EXE_quorum-headless"));
-    let status = program
+    let mut command = Command::new(env!("CARGO_BIN_EXE_quorum-headless"));
+    let status = command
         .args(["package", "a/en.md", "b/en.md"])
         .current_dir(&folder)
         .status();
@@ -48,14 +48,14 @@ fn two_lessons_whose_files_are_called_alike_are_two_activities() {
 
     let package = fs::read(folder.join("lessons.zip")).expect("it has been written");
     for (page, title) in [("lesson-1.html", "One"), ("lesson-2.html", "Two")] {
-        let page = unpacked(&package, page);
-        let (_, held) = page
+        let page = read_zip_entry(&package, page);
+        let (_, link) = page
             .split_once("data-lesson=\"")
             .expect("it names its lesson");
-        let (held, _) = held.split_once('"').expect("the name ends");
-        let handout = SharedLesson::from_link(held)
+        let (link, _) = link.split_once('"').expect("the name ends");
+        let shared = SharedLesson::from_link(link)
             .expect("the lesson is in it")
             .expect("it can be read");
-        assert_eq!(handout.in_language("en"), lesson(title));
+        assert_eq!(shared.in_language("en"), lesson(title));
     }
 }

@@ -1,19 +1,19 @@
 //! The course against the glossary and the syllabus.
 
 use super::support::files;
-use super::{headless, text};
+use super::{run_lesson_command, utf8};
 use quorum::lessons::Lesson;
 use quorum::view::lesson::{introductions, key_terms};
 use quorum::words::{Language, glossary, set_language};
 use std::path::Path;
 
 /// Returns the name and the file of each lesson of the course, in order.
-fn course(language: Language) -> Vec<(String, String)> {
+fn course_sources(language: Language) -> Vec<(String, String)> {
     let index = files::read(files::path("../lessons/course.json"));
     let groups: Vec<serde_json::Value> = serde_json::from_str(&index).unwrap();
     let names = groups
         .iter()
-        .flat_map(|it| it["lessons"].as_array().unwrap());
+        .flat_map(|group| group["lessons"].as_array().unwrap());
     let read = |name: &serde_json::Value| {
         let (name, code) = (name.as_str().unwrap(), language.code());
         let source = files::read(files::path(&format!("../lessons/{name}/{code}.md")));
@@ -23,31 +23,33 @@ fn course(language: Language) -> Vec<(String, String)> {
 }
 
 /// Returns the key of each term with the lesson and the step that introduce it, sorted.
-fn introduced(language: Language) -> Vec<(&'static str, usize, usize)> {
+fn term_introductions(language: Language) -> Vec<(&'static str, usize, usize)> {
     set_language(language);
-    let course = course(language);
+    let course = course_sources(language);
     let sources: Vec<&str> = course.iter().map(|(_, source)| &source[..]).collect();
     let found = introductions(&sources).into_iter();
-    let mut found: Vec<_> = found.map(|it| (it.term.key, it.lesson, it.step)).collect();
+    let mut found: Vec<_> = found
+        .map(|intro| (intro.term.key, intro.lesson, intro.step))
+        .collect();
     found.sort_unstable();
     found
 }
 
 #[test]
 fn every_glossary_term_is_introduced_at_the_same_step_in_every_language() {
-    let english = introduced(Language::English);
+    let english = term_introductions(Language::English);
     for term in glossary::terms() {
         let is_introduced = english.iter().any(|(key, ..)| *key == term.key);
         assert!(is_introduced, "no lesson introduces {}", term.name);
     }
     for language in Language::ALL {
-        assert_eq!(introduced(language), english, "{}", language.tag());
+        assert_eq!(term_introductions(language), english, "{}", language.tag());
     }
 }
 
 #[test]
 fn first_three_lessons_introduce_raft_consensus_and_high_availability() {
-    let introduced = introduced(Language::English);
+    let introduced = term_introductions(Language::English);
     for term in ["word.raft", "word.consensus", "word.high-availability"] {
         let is_early = |(key, lesson, _): &(&str, usize, usize)| *key == term && *lesson < 3;
         assert!(introduced.iter().any(is_early), "{term}");
@@ -58,15 +60,15 @@ fn first_three_lessons_introduce_raft_consensus_and_high_availability() {
 fn every_lesson_has_the_same_key_terms_in_every_language() {
     let keys = |language| {
         set_language(language);
-        let of_lesson = |(name, source): (String, String)| {
-            let mut keys: Vec<&str> = key_terms(&source).iter().map(|it| it.key).collect();
+        let lesson_keys = |(name, source): (String, String)| {
+            let mut keys: Vec<&str> = key_terms(&source).iter().map(|term| term.key).collect();
             assert!(!keys.is_empty(), "{name} has no key terms");
             keys.sort_unstable();
             (name, keys)
         };
-        course(language)
+        course_sources(language)
             .into_iter()
-            .map(of_lesson)
+            .map(lesson_keys)
             .collect::<Vec<_>>()
     };
     for language in Language::ALL {
@@ -89,16 +91,16 @@ fn checker_notes_a_term_used_before_its_lesson_only_in_a_course() {
             std::fs::write(folder.join(name).join(file), source).unwrap();
         }
     }
-    assert_eq!(text(&headless(&folder, ".").stderr), "");
+    assert_eq!(utf8(&run_lesson_command(&folder, ".").stderr), "");
 
     let index = folder.join("course.json");
     std::fs::write(&index, r#"[{ "lessons": ["first", "second"] }]"#).unwrap();
-    let output = headless(&folder, ".");
+    let output = run_lesson_command(&folder, ".");
     assert!(output.status.success(), "notes are not errors");
-    let notes = text(&output.stderr);
+    let notes = utf8(&output.stderr);
     let notes: Vec<&str> = notes
         .lines()
-        .map(|it| it.split(". ").next().unwrap())
+        .map(|line| line.split(". ").next().unwrap())
         .collect();
     assert_eq!(
         notes,
@@ -109,7 +111,7 @@ fn checker_notes_a_term_used_before_its_lesson_only_in_a_course() {
     );
 
     std::fs::write(&index, "[{").unwrap();
-    let notes = text(&headless(&folder, ".").stderr);
+    let notes = utf8(&run_lesson_command(&folder, ".").stderr);
     assert!(notes.contains("glossary terms were not checked"), "{notes}");
 }
 
@@ -118,17 +120,17 @@ fn syllabus_matches_the_lessons() {
     let syllabus = files::read(files::path("../docs/syllabus.md"));
     let rows = syllabus.lines().filter(|line| line.contains("../lessons/"));
     let rows = rows.filter(|line| line.starts_with('|')).map(|row| {
-        let mut cells: Vec<String> = row.split('|').map(|it| it.trim().to_owned()).collect();
+        let mut cells: Vec<String> = row.split('|').map(|cell| cell.trim().to_owned()).collect();
         // The column "Students learn" is free text.
         cells.remove(4);
         cells[1..6].to_vec()
     });
     let rows: Vec<Vec<String>> = rows.collect();
-    let course = course(Language::English);
+    let course = course_sources(Language::English);
     assert_eq!(rows.len(), course.len());
     for (index, (row, (name, source))) in rows.iter().zip(&course).enumerate() {
         let lesson = Lesson::parse(source).unwrap();
-        let terms: Vec<&str> = key_terms(source).iter().map(|it| it.name).collect();
+        let terms: Vec<&str> = key_terms(source).iter().map(|cell| cell.name).collect();
         let tasks = lesson.steps.iter().filter(|step| step.task.is_some());
         let expected = [
             (index + 1).to_string(),

@@ -14,20 +14,20 @@ use quorum::view::what_if::{Metric, WhatIf};
 use quorum::view::{Names, WriteAvailability, frame, names::duration};
 
 /// Plays a script to its end.
-fn play(script: &str) -> Session {
+fn run_script(script: &str) -> Session {
     let script = Script::parse(script).unwrap_or_else(|errors| panic!("{}", errors.render(script)));
     let mut session = script.session(None).expect("its options make sense");
     assert_eq!(Runner::new(script).run(&mut session), Verdict::Passed);
     session
 }
 
-fn scenario(name: &str) -> &'static str {
-    let found = SCENARIOS.iter().find(|it| it.name == name);
+fn scenario_script(name: &str) -> &'static str {
+    let found = SCENARIOS.iter().find(|scenario| scenario.name == name);
     found.expect("there is such a scenario").script
 }
 
 /// The outline of a run looks at the world only when something may have changed. A script asks the world itself.
-fn scripts_agree_in_each_step(name: &str, session: &Session) {
+fn assert_outages_match_world(name: &str, session: &Session) {
     session.visit_range(Position::START, session.end(), &mut |world: &World| {
         let (step, time) = (world.steps(), world.now());
         let outage = session.summary().outage_at(Position { step, time });
@@ -41,12 +41,15 @@ fn scripts_agree_in_each_step(name: &str, session: &Session) {
 
 /// Checks that the header, the bands, a comparison and scripts say the same. Returns how long nobody could write, in
 /// microseconds.
-fn all_agree(name: &str, session: &Session) -> u64 {
+fn assert_downtime_agrees(name: &str, session: &Session) -> u64 {
     let (mut session, end) = (session.clone(), session.end().time);
     let outages = session.summary().outages().to_vec();
     assert!(outages[0].is_startup(), "{name}");
-    let lasted: u64 = outages[1..].iter().map(|it| it.duration_us(end)).sum();
-    scripts_agree_in_each_step(name, &session);
+    let downtime: u64 = outages[1..]
+        .iter()
+        .map(|outage| outage.duration_us(end))
+        .sum();
+    assert_outages_match_world(name, &session);
 
     let mut options = session.options().clone();
     options.client_timeout_us += 1;
@@ -56,17 +59,21 @@ fn all_agree(name: &str, session: &Session) -> u64 {
     }
     let rows = what_if.report().rows;
     let row = rows.iter().find(|row| row.figure == Metric::Leaderless);
-    assert_eq!(row.expect(name).written[0], duration(lasted), "{name}");
+    assert_eq!(row.expect(name).written[0], duration(downtime), "{name}");
 
     let summary = outage_summary(session.summary(), end).unwrap_or_default();
-    let told = format!("Writes unavailable for {} out of", duration(lasted));
-    assert_eq!(summary.starts_with(&told), lasted > 0, "{name}: {summary}");
+    let prefix = format!("Writes unavailable for {} out of", duration(downtime));
+    assert_eq!(
+        summary.starts_with(&prefix),
+        downtime > 0,
+        "{name}: {summary}"
+    );
     // A pixel is a microsecond.
     let window = Window::whole(end);
     let bands = timeline(&session, window, window.span_us as u32).outages;
-    let seen = outages.iter().filter(|it| it.duration_us(end) > 0);
-    assert_eq!(bands.len(), seen.clone().count(), "{name}");
-    for (outage, band) in seen.zip(&bands).skip(1) {
+    let visible = outages.iter().filter(|outage| outage.duration_us(end) > 0);
+    assert_eq!(bands.len(), visible.clone().count(), "{name}");
+    for (outage, band) in visible.zip(&bands).skip(1) {
         let (from, us) = (outage.from.time, outage.duration_us(end));
         assert_eq!(u64::from(band.from), from.0, "{name}");
         assert!(band.label.ends_with(&duration(us)), "{name}: {band:?}");
@@ -85,11 +92,11 @@ fn all_agree(name: &str, session: &Session) -> u64 {
             assert_eq!(header(&session), WriteAvailability::Possible, "{name}");
         }
     }
-    lasted
+    downtime
 }
 
 /// What happens to a cluster, and how long nobody can write then, in milliseconds.
-const OUTAGES: [(&str, &str, u64); 9] = [
+const OUTAGE_CASES: [(&str, &str, u64); 9] = [
     ("the leader crashes", "crash leader\nwait 2s", 200),
     ("the leader is cut off", "isolate leader\nwait 2s", 240),
     ("the leader is paused", "pause leader for 1s\nwait 2s", 200),
@@ -126,42 +133,42 @@ const OUTAGES: [(&str, &str, u64); 9] = [
 ];
 
 #[test]
-fn the_header_the_bands_a_comparison_and_a_script_agree_when_nobody_can_write() {
-    for (name, happens, expected) in OUTAGES {
+fn header_timeline_what_if_and_script_agree_on_outages() {
+    for (name, actions, expected) in OUTAGE_CASES {
         // Without check-quorum, a leader that gets no answers leads on.
         let check_quorum = if name.starts_with("answers") {
             "off"
         } else {
             "on"
         };
-        let session = play(&format!(
-            "start 3 members seed 7 with check-quorum {check_quorum}\nwait until leader\nwait 300ms\n{happens}\nexpect somebody can write"
+        let session = run_script(&format!(
+            "start 3 members seed 7 with check-quorum {check_quorum}\nwait until leader\nwait 300ms\n{actions}\nexpect somebody can write"
         ));
-        let lasted = all_agree(name, &session);
+        let downtime = assert_downtime_agrees(name, &session);
         assert!(
-            lasted.abs_diff(expected * 1_000) <= 20_000,
-            "{name}: {lasted} µs"
+            downtime.abs_diff(expected * 1_000) <= 20_000,
+            "{name}: {downtime} µs"
         );
     }
 }
 
 #[test]
-fn nobody_can_write_from_the_alarm_of_a_full_database_until_it_is_disarmed() {
-    let story = scenario("disk-full");
-    let (full, rest) = story.split_once("disarm via").unwrap();
-    let session = play(&format!(
+fn nospace_alarm_blocks_writes_until_disarmed() {
+    let script_text = scenario_script("disk-full");
+    let (full, rest) = script_text.split_once("disarm via").unwrap();
+    let session = run_script(&format!(
         "{full}expect nobody can write\ndisarm via{rest}\nexpect somebody can write"
     ));
-    assert!(all_agree("the database is full", &session) > 0);
+    assert!(assert_downtime_agrees("the database is full", &session) > 0);
 }
 
 #[test]
-fn the_sentence_below_the_stage_says_why_nobody_can_write_although_somebody_leads() {
-    let unheard = "can't reach a quorum, so no write can commit. 2 writes are already durable, but no member knows that yet";
-    for (happens, expected) in [
+fn status_line_explains_blocked_writes_despite_a_leader() {
+    let no_quorum = "can't reach a quorum, so no write can commit. 2 writes are already durable, but no member knows that yet";
+    for (actions, expected) in [
         (
             "cut followers -> leader\nput a 1 via leader\nput b 1 via leader as B",
-            unheard,
+            no_quorum,
         ),
         (
             "crash followers\nput a 1 via leader",
@@ -181,29 +188,29 @@ fn the_sentence_below_the_stage_says_why_nobody_can_write_although_somebody_lead
             "so writes are briefly blocked.",
         ),
     ] {
-        let session = play(&format!(
-            "start 3 members seed 7\nwait until leader\nwait 300ms\n{happens}\nwait 60ms"
+        let session = run_script(&format!(
+            "start 3 members seed 7\nwait until leader\nwait 300ms\n{actions}\nwait 60ms"
         ));
-        let sentence = Names::default().plain_text(&frame(&session).sentence);
-        assert!(sentence.contains(expected), "{happens}: {sentence}");
+        let status = Names::default().plain_text(&frame(&session).sentence);
+        assert!(status.contains(expected), "{actions}: {status}");
     }
 }
 
 /// When the last write of a run became certain, and when its client heard OK, in milliseconds after it was sent. `None` if it
 /// never was, or did.
-fn certain_and_heard(session: &Session) -> [Option<u64>; 2] {
-    let (chronicle, requests) = (session.summary(), session.summary().requests());
+fn certain_and_acked_ms(session: &Session) -> [Option<u64>; 2] {
+    let (summary, requests) = (session.summary(), session.summary().requests());
     let writes = (1..=requests.len()).rev();
     let mut entries = writes.filter_map(|id| {
         Some((
             id,
-            chronicle.write_outcome(OperationId(id as u64), session.end())?,
+            summary.write_outcome(OperationId(id as u64), session.end())?,
         ))
     });
-    let (id, fate) = entries.next().expect("somebody has written");
+    let (id, outcome) = entries.next().expect("somebody has written");
     let request = requests[id - 1];
     let after = |at: SimTime| at.since(request.called) / 1_000;
-    let certain = match fate {
+    let certain = match outcome {
         EntryOutcome::Certain(at) => Some(after(at.time)),
         EntryOutcome::Gone(_) | EntryOutcome::Open => None,
     };
@@ -212,7 +219,7 @@ fn certain_and_heard(session: &Session) -> [Option<u64>; 2] {
 }
 
 /// What happens around a write, and the two moments.
-const WRITES: [(&str, &str, [Option<u64>; 2]); 9] = [
+const WRITE_CASES: [(&str, &str, [Option<u64>; 2]); 9] = [
     (
         "3 members",
         "start 3 members|put colour red via leader",
@@ -261,25 +268,25 @@ const WRITES: [(&str, &str, [Option<u64>; 2]); 9] = [
 ];
 
 #[test]
-fn a_write_is_certain_before_its_client_knows_it() {
-    for (name, happens, expected) in WRITES {
-        let (start, happens) = happens.split_once('|').unwrap();
-        let session = play(&format!(
-            "{start} seed 6 with client-retries off check-quorum off\nwait until leader\nwait until entry 1 is applied at all\nwait 30ms\n{happens}\nwait 3s"
+fn write_is_certain_before_it_is_acknowledged() {
+    for (name, actions, expected) in WRITE_CASES {
+        let (start, actions) = actions.split_once('|').unwrap();
+        let session = run_script(&format!(
+            "{start} seed 6 with client-retries off check-quorum off\nwait until leader\nwait until entry 1 is applied at all\nwait 30ms\n{actions}\nwait 3s"
         ));
-        all_agree(name, &session);
-        let told = certain_and_heard(&session);
-        let near = |(one, other): (&Option<u64>, &Option<u64>)| match (one, other) {
-            (Some(one), Some(other)) => one.abs_diff(*other) <= 10,
-            (one, other) => one == other,
+        assert_downtime_agrees(name, &session);
+        let actual = certain_and_acked_ms(&session);
+        let near = |(a, b): (&Option<u64>, &Option<u64>)| match (a, b) {
+            (Some(a), Some(b)) => a.abs_diff(*b) <= 10,
+            (a, b) => a == b,
         };
-        assert!(told.iter().zip(&expected).all(near), "{name}: {told:?}");
+        assert!(actual.iter().zip(&expected).all(near), "{name}: {actual:?}");
     }
 }
 
 #[test]
-fn without_a_rule_clients_hear_ok_before_a_write_is_certain() {
-    let session = play(
+fn without_durable_ack_write_is_acknowledged_before_certain() {
+    let session = run_script(
         "start 5 members seed 6 with rule durable-ack off
 wait until leader
 wait until entry 1 is applied at all
@@ -288,33 +295,35 @@ put colour red via leader
 wait 1s
 expect not safe",
     );
-    all_agree("without durable-ack", &session);
-    let [certain, heard] = certain_and_heard(&session);
-    assert!(heard < certain, "{heard:?}, {certain:?}");
+    assert_downtime_agrees("without durable-ack", &session);
+    let [certain, acked] = certain_and_acked_ms(&session);
+    assert!(acked < certain, "{acked:?}, {certain:?}");
 }
 
 /// Figure 8 of the Raft paper: a majority has an entry, and it is lost all the same.
 #[test]
-fn an_entry_of_an_older_term_is_open_although_a_majority_has_it() {
-    let story = scenario("figure-8");
-    let (until_copied, _) = story.split_once("wait 200ms\nexpect not entry 2").unwrap();
+fn older_term_entry_on_a_majority_is_not_yet_certain() {
+    let script_text = scenario_script("figure-8");
+    let (until_copied, _) = script_text
+        .split_once("wait 200ms\nexpect not entry 2")
+        .unwrap();
     let entry = (Index(2), Term(2));
-    let fate = |script: &str| {
-        let session = play(script);
-        all_agree("Figure 8", &session);
+    let outcome = |script: &str| {
+        let session = run_script(script);
+        assert_downtime_agrees("Figure 8", &session);
         session
             .summary()
             .entry_outcome(entry, Position::START, session.end())
     };
-    assert_eq!(fate(until_copied), EntryOutcome::Open);
-    assert!(matches!(fate(story), EntryOutcome::Gone(_)));
-    let careless = until_copied.replace(
+    assert_eq!(outcome(until_copied), EntryOutcome::Open);
+    assert!(matches!(outcome(script_text), EntryOutcome::Gone(_)));
+    let broken = until_copied.replace(
         "noop-at-start off",
         "noop-at-start off rule commit-own-term off",
     );
-    let careless = format!("{careless}\nwait until entry 2 is committed at infra1\nexpect safe");
+    let broken = format!("{broken}\nwait until entry 2 is committed at infra1\nexpect safe");
     assert_eq!(
-        fate(&careless),
+        outcome(&broken),
         EntryOutcome::Open,
         "and infra1 believes that it is committed"
     );
@@ -322,7 +331,7 @@ fn an_entry_of_an_older_term_is_open_although_a_majority_has_it() {
 
 /// A disk still writes the entry of a later leader.
 #[test]
-fn a_write_that_all_futures_keep_may_still_be_open() {
+fn write_surviving_all_failure_scenarios_may_be_uncertain() {
     let until_copied = "start 3 members seed 1 with election 20s..30s pre-vote off check-quorum off client-timeout 200ms rule noop-at-start off
 time-out infra1
 wait until infra1 leads
@@ -341,8 +350,8 @@ wait until term = 2 at infra1
 time-out infra1
 wait until infra1 leads
 wait until entry 2 is synced at infra1 infra2";
-    let told = |script: &str| certainty(&play(script), Index(2), Term(1)).unwrap();
-    let open = told(until_copied);
+    let assess = |script: &str| certainty(&run_script(script), Index(2), Term(1)).unwrap();
+    let open = assess(until_copied);
     assert_eq!(
         open.answer,
         "Not yet durable: survives 3 of 3 failure scenarios"
@@ -352,7 +361,7 @@ wait until entry 2 is synced at infra1 infra2";
         "{}",
         open.remark
     );
-    let later = told(&format!(
+    let later = assess(&format!(
         "{until_copied}\nwait until entry 2 is synced at infra3"
     ));
     assert_eq!(
@@ -362,8 +371,8 @@ wait until entry 2 is synced at infra1 infra2";
 }
 
 #[test]
-fn all_writes_of_a_replaced_leader_are_gone_although_the_new_log_is_shorter() {
-    let session = play(
+fn stale_leader_writes_are_lost_even_if_new_log_is_shorter() {
+    let session = run_script(
         "start 3 members seed 7 with check-quorum off
 wait until leader
 wait 300ms
@@ -398,8 +407,8 @@ expect last = 2 at leader",
 }
 
 #[test]
-fn a_restored_cluster_decides_about_its_own_writes_only() {
-    let session = play(
+fn restore_does_not_change_outcomes_of_earlier_writes() {
+    let session = run_script(
         "start 3 members seed 7
 wait until leader
 keep infra1
@@ -419,10 +428,9 @@ put e 1 via leader
 wait until answer is OK
 expect not safe",
     );
-    let chronicle = session.summary();
-    for (request, id) in chronicle.requests().iter().zip(1..) {
-        let Some(EntryOutcome::Certain(at)) =
-            chronicle.write_outcome(OperationId(id), session.end())
+    let summary = session.summary();
+    for (request, id) in summary.requests().iter().zip(1..) {
+        let Some(EntryOutcome::Certain(at)) = summary.write_outcome(OperationId(id), session.end())
         else {
             panic!("write {id} was certain in its cluster");
         };
@@ -435,7 +443,7 @@ expect not safe",
             ..at
         };
         assert_eq!(
-            chronicle.write_outcome(OperationId(id), before),
+            summary.write_outcome(OperationId(id), before),
             Some(EntryOutcome::Open),
             "write {id}"
         );
@@ -445,12 +453,12 @@ expect not safe",
 /// `quorum-headless chaos` tries to refute the rule itself. This tries what the page concludes from it.
 /// `QUORUM_CERTAIN_RUNS=500` plays more runs of each profile.
 #[test]
-fn in_random_runs_what_is_told_of_outages_and_lost_writes_stays_true() {
+fn reported_outages_and_lost_writes_hold_in_random_runs() {
     let runs = std::env::var("QUORUM_CERTAIN_RUNS").map_or(4, |runs| runs.parse().unwrap());
     let mut lost = [0, 0];
     for (profile, seed) in Profile::ALL
         .into_iter()
-        .flat_map(|it| (0..runs).map(move |seed| (it, seed)))
+        .flat_map(|item| (0..runs).map(move |seed| (item, seed)))
     {
         let case = Case {
             seed,
@@ -460,30 +468,30 @@ fn in_random_runs_what_is_told_of_outages_and_lost_writes_stays_true() {
             rules: Rules::all(),
         };
         let session = chaos::play(&case, |_| ()).recording.replay().unwrap();
-        let (name, chronicle) = (format!("{case:?}"), session.summary());
-        scripts_agree_in_each_step(&name, &session);
-        let requests = chronicle.requests().iter().zip((1..).map(OperationId));
+        let (name, summary) = (format!("{case:?}"), session.summary());
+        assert_outages_match_world(&name, &session);
+        let requests = summary.requests().iter().zip((1..).map(OperationId));
         let unknown = requests.filter(|(request, _)| request.end == RequestEnd::Unknown);
         let mut unknown: Vec<(SimTime, OperationId)> = unknown
-            .filter_map(|(it, id)| Some((it.returned?, id)))
+            .filter_map(|(item, id)| Some((item.returned?, id)))
             .collect();
         let mut never: Vec<OperationId> = Vec::new();
         session.visit_range(Position::START, session.end(), &mut |world: &World| {
             let (step, time) = (world.steps(), world.now());
             unknown.retain(|(returned, id)| {
-                let fate = chronicle.write_outcome(*id, Position { step, time });
+                let outcome = summary.write_outcome(*id, Position { step, time });
                 let is_lost = *returned < time
-                    && fate.map_or_else(
+                    && outcome.map_or_else(
                         || !world.is_write_in_flight(*id),
-                        |it| matches!(it, EntryOutcome::Gone(_)),
+                        |item| matches!(item, EntryOutcome::Gone(_)),
                     );
                 if is_lost {
                     assert_eq!(
-                        chronicle.write_outcome(*id, session.end()),
-                        fate,
+                        summary.write_outcome(*id, session.end()),
+                        outcome,
                         "{name}: {id:?}"
                     );
-                    lost[usize::from(fate.is_some())] += 1;
+                    lost[usize::from(outcome.is_some())] += 1;
                     never.push(*id);
                 }
                 !is_lost

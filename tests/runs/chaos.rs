@@ -2,7 +2,7 @@
 
 use crate::support::files;
 use crate::support::sessions::{SECOND, act, cluster, leader, member, others, outcome, put, run};
-use crate::support::storms::fingerprints;
+use crate::support::storms::trace_hashes;
 use clap::Parser;
 use quorum::chaos::{Case, FaultSchedule, Profile, TimedAction, play, replay};
 use quorum::cluster::{
@@ -17,12 +17,12 @@ use quorum::sim::SimTime;
 use quorum::timeline::Saved;
 
 #[test]
-fn storms_have_the_fingerprints_that_were_written_down() {
-    files::compare(&files::path("support/storms.txt"), &fingerprints());
+fn chaos_trace_hashes_match_golden_file() {
+    files::compare(&files::path("support/storms.txt"), &trace_hashes());
 }
 
 #[test]
-fn no_profile_breaks_anything() {
+fn no_profile_causes_a_violation() {
     for profile in Profile::ALL {
         for seed in 0..15 {
             let case = Case {
@@ -39,22 +39,24 @@ fn no_profile_breaks_anything() {
 }
 
 #[test]
-fn a_failing_run_comes_with_a_link_that_shows_it() {
+fn failing_run_prints_a_link_that_replays_the_violation() {
     let rule = Rule::MajorityQuorum.info().name;
-    let words = format!(
+    let command = format!(
         "quorum-headless chaos --seeds 0..200 --members 4 --without {rule} --page https://example.org/q/"
     );
-    let arguments = Arguments::try_parse_from(words.split(' ')).expect("the command line is right");
+    let arguments =
+        Arguments::try_parse_from(command.split(' ')).expect("the command line is right");
     let mut out = Vec::new();
     let status = execute(&arguments, &mut &b""[..], &mut out, &mut Vec::new());
     assert_eq!(status.expect("memory can be written"), 1);
-    let said = String::from_utf8(out).expect("it speaks in UTF-8");
+    let output = String::from_utf8(out).expect("it speaks in UTF-8");
     let line = |start| {
-        said.lines()
+        output
+            .lines()
             .find_map(|line| line.trim_start().strip_prefix(start))
     };
-    let again = line("reproduce: ").expect("a command that does it again");
-    assert!(again.starts_with("quorum-headless chaos --seeds ") && again.ends_with(rule));
+    let repro = line("reproduce: ").expect("a command that does it again");
+    assert!(repro.starts_with("quorum-headless chaos --seeds ") && repro.ends_with(rule));
     let link = line("replay: ").expect("a link");
     assert!(link.starts_with("https://example.org/q/#r="), "{link}");
     let saved = Saved::from_text(link).expect("it can be opened");
@@ -91,12 +93,12 @@ fn a_member_that_was_added_serves_again_after_a_restart() {
         }
         let client = ClientId(1);
         let request = Request::get("key", false);
-        let ask = Action::Request {
+        let read = Action::Request {
             client,
             member: added,
             request,
         };
-        act(&mut session, ask);
+        act(&mut session, read);
         session.advance(SECOND);
         let last = OperationId(session.operations().len() as u64);
         let outcome = outcome(&session, last);
@@ -105,17 +107,17 @@ fn a_member_that_was_added_serves_again_after_a_restart() {
 }
 
 /// The last but one client, who changes the membership in chaos runs.
-const OPERATOR: ClientId = ClientId(ClientId::COUNT - 2);
+const OPERATOR_CLIENT: ClientId = ClientId(ClientId::COUNT - 2);
 
-fn remove(member: NodeId, asked: NodeId) -> Action {
+fn remove_member(member: NodeId, via: NodeId) -> Action {
     let program = Program {
-        endpoints: vec![default_client_url(asked)],
+        endpoints: vec![default_client_url(via)],
         command_timeout_us: 2_000_000,
         job: ClientSubcommand::Call(Call::MemberRemove(member_id(member))),
         ..Program::default()
     };
     Action::Run {
-        client: OPERATOR,
+        client: OPERATOR_CLIENT,
         program: Box::new(program),
         typed: String::new(),
     }
@@ -124,7 +126,7 @@ fn remove(member: NodeId, asked: NodeId) -> Action {
 /// Found by the profile `membership` (seeds 1440 and 2269 of 5 members): the checkers took the quorum from the
 /// configuration of a member that had not heard of two removals.
 #[test]
-fn who_has_not_heard_of_two_removals_does_not_make_the_checkers_count_the_removed() {
+fn checkers_ignore_stale_membership_of_lagging_member() {
     let mut session = cluster(5, 1);
     let lost = leader(&session);
     let links = Links::Of(lost);
@@ -134,7 +136,7 @@ fn who_has_not_heard_of_two_removals_does_not_make_the_checkers_count_the_remove
     let next = leader(&session);
     assert_ne!(next, lost);
     for removed in &others(&session, &[lost, next])[..2] {
-        act(&mut session, remove(*removed, next));
+        act(&mut session, remove_member(*removed, next));
         session.advance(2 * SECOND);
     }
     let last = put(&mut session, next, "committed by two of three");
@@ -143,8 +145,8 @@ fn who_has_not_heard_of_two_removals_does_not_make_the_checkers_count_the_remove
     let links = Links::Of(lost);
     act(&mut session, Action::ReleaseLinks { links });
     session.advance(2 * SECOND);
-    let behind = member(&session, lost).server().expect("it runs");
-    assert_eq!(behind.node().conf().voters.len(), 3);
+    let lagging = member(&session, lost).server().expect("it runs");
+    assert_eq!(lagging.node().conf().voters.len(), 3);
     assert!(session.trace().len() > before);
     assert!(!session.checker().is_violated());
     let outcome = outcome(&session, last);
@@ -154,47 +156,47 @@ fn who_has_not_heard_of_two_removals_does_not_make_the_checkers_count_the_remove
 /// Found by the profile `membership` (seed 2158 of 5 members): a member that is removed while the cluster calms down no
 /// longer answers, so nobody may be asked before the removal is complete.
 #[test]
-fn the_calm_waits_for_removals_that_are_under_way() {
-    for later in 0..16 {
+fn liveness_check_waits_for_pending_removals() {
+    for delay in 0..16 {
         let time = SimTime(1_000_000);
-        let story = FaultSchedule {
+        let schedule = FaultSchedule {
             options: WorldOptions::with_members(5),
             seed: 7,
             deeds: vec![TimedAction {
                 time,
-                action: remove(NodeId(5), NodeId(1)),
+                action: remove_member(NodeId(5), NodeId(1)),
             }],
-            end: time.after(later * 4_000),
+            end: time.after(delay * 4_000),
         };
-        let outcome = replay(&story, |_| ());
-        assert_eq!(outcome.failure, None, "{later}");
+        let outcome = replay(&schedule, |_| ());
+        assert_eq!(outcome.failure, None, "{delay}");
     }
 }
 
 /// Found by the profile `membership` (seed 118 of 2 members): only the remaining member knew of the removal, and forgot
 /// it in a crash after the other member had shut down. In runs of earlier editions this still happens.
 #[test]
-fn whoever_crashes_after_a_removal_does_not_count_the_removed_member_again() {
+fn member_removal_survives_a_crash_of_the_remaining_member() {
     let stuck = |edition| {
-        let ends = (0..60).filter(|later| {
-            let (time, crash) = (SimTime(2_000_000), later * 5_000);
-            let timed = |later, action| TimedAction {
-                time: time.after(later),
+        let ends = (0..60).filter(|delay| {
+            let (time, crash) = (SimTime(2_000_000), delay * 5_000);
+            let timed = |delay, action| TimedAction {
+                time: time.after(delay),
                 action,
             };
-            let story = FaultSchedule {
+            let schedule = FaultSchedule {
                 options: WorldOptions {
                     edition,
                     ..WorldOptions::with_members(2)
                 },
                 seed: 7,
                 deeds: vec![
-                    timed(0, remove(NodeId(2), NodeId(1))),
+                    timed(0, remove_member(NodeId(2), NodeId(1))),
                     timed(crash, Action::Crash { member: NodeId(1) }),
                 ],
                 end: time.after(crash),
             };
-            replay(&story, |_| ()).failure.is_some()
+            replay(&schedule, |_| ()).failure.is_some()
         });
         ends.count()
     };
@@ -203,7 +205,7 @@ fn whoever_crashes_after_a_removal_does_not_count_the_removed_member_again() {
 }
 
 #[test]
-fn chaos_has_generated_loads_watches_and_reads_that_may_be_stale() {
+fn chaos_covers_workloads_watches_leases_and_serializable_reads() {
     let (mut loads, mut watched, mut stale, mut leased) = (0, 0, 0, 0);
     for seed in 0..5 {
         let case = Case {
@@ -213,15 +215,15 @@ fn chaos_has_generated_loads_watches_and_reads_that_may_be_stale() {
             profile: Profile::Everything,
             rules: Rules::all(),
         };
-        play(&case, |facts| {
-            for event in facts {
+        play(&case, |events| {
+            for event in events {
                 match &event.fact {
                     TraceEventKind::Acted(action) => {
                         loads += usize::from(matches!(**action, Action::SetLoad { .. }));
                     }
                     TraceEventKind::Ran { event, .. } => {
-                        let told = matches!(**event, ProgramEvent::Watched { .. });
-                        watched += usize::from(told);
+                        let is_watch = matches!(**event, ProgramEvent::Watched { .. });
+                        watched += usize::from(is_watch);
                     }
                     TraceEventKind::Called { call, .. } => {
                         let request = call.request();

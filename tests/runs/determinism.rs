@@ -5,7 +5,7 @@
 //! `UPDATE_GOLDEN=1 cargo test --test runs determinism`.
 
 use crate::support::files;
-use crate::support::scripts::{StoredScript, hash_of, play, scripts};
+use crate::support::scripts::{ScriptFixture, expected_hash, play, scripts};
 use crate::support::sessions::{SECOND, session};
 use quorum::cluster::{Action, ClientId};
 use quorum::kv::Request;
@@ -16,7 +16,7 @@ use quorum::timeline::Session;
 use std::collections::BTreeSet;
 
 #[test]
-fn every_script_has_the_hash_of_the_table() {
+fn script_trace_hashes_match_golden_file() {
     let mut table = String::new();
     for script in scripts() {
         let (session, verdict) = play(&script, None);
@@ -28,18 +28,18 @@ fn every_script_has_the_hash_of_the_table() {
 
 /// The table's list is written by hand, since a browser cannot list a folder.
 #[test]
-fn every_script_is_in_the_table() {
-    let there = files::list("scripts", &["quorum"]);
-    let there: Vec<&str> = there.iter().map(|path| files::name(path)).collect();
+fn every_script_file_is_listed() {
+    let on_disk = files::list("scripts", &["quorum"]);
+    let on_disk: Vec<&str> = on_disk.iter().map(|path| files::stem(path)).collect();
     let listed: Vec<&str> = scripts().into_iter().map(|script| script.name).collect();
     assert_eq!(
-        listed, there,
+        listed, on_disk,
         "list the scripts of `tests/scripts` in `tests/support/scripts.rs`, in the order of their names"
     );
 }
 
 #[test]
-fn another_seed_makes_another_run() {
+fn different_seeds_give_different_traces() {
     for script in scripts() {
         let mut hashes = BTreeSet::new();
         for seed in 100..110 {
@@ -53,7 +53,7 @@ fn another_seed_makes_another_run() {
 }
 
 #[test]
-fn a_recording_makes_the_same_run_again() {
+fn replaying_a_recording_reproduces_the_trace() {
     for script in scripts() {
         let (session, _) = play(&script, None);
         assert_replays(&session, script.name);
@@ -62,20 +62,20 @@ fn a_recording_makes_the_same_run_again() {
 
 /// Replays the recording of a session, with what happened after its last action.
 fn assert_replays(session: &Session, name: &str) {
-    let again = session.recording().replay().expect("it was recorded");
-    let first_difference = again
+    let replay = session.recording().replay().expect("it was recorded");
+    let first_difference = replay
         .trace()
         .iter()
         .zip(session.trace().iter())
-        .find(|(again, before)| again != before);
+        .find(|(replay, before)| replay != before);
     assert_eq!(first_difference, None, "{name}");
-    assert_eq!(again.steps(), session.steps(), "{name}");
-    assert_eq!(again.trace_hash(), session.trace_hash(), "{name}");
+    assert_eq!(replay.steps(), session.steps(), "{name}");
+    assert_eq!(replay.trace_hash(), session.trace_hash(), "{name}");
 }
 
 /// Actions between two events and several actions in one moment keep their place when replayed.
 #[test]
-fn actions_keep_their_place_among_the_events_of_a_moment() {
+fn replay_keeps_order_of_simultaneous_actions_and_events() {
     let mut session = session(3, 5);
     let put = |member: u64, value: &'static str| Action::Request {
         client: ClientId(0),
@@ -98,7 +98,7 @@ fn actions_keep_their_place_among_the_events_of_a_moment() {
 
 /// Looking at a run, or cutting its time into pieces, does not change it.
 #[test]
-fn small_steps_make_the_same_run_as_large_ones() {
+fn step_size_does_not_change_the_trace() {
     let (mut large, mut small) = (session(5, 1), session(5, 1));
     large.advance(2 * SECOND);
     for _ in 0..2_000 {
@@ -110,8 +110,8 @@ fn small_steps_make_the_same_run_as_large_ones() {
 
 /// A runner that has to pause often plays the same run as one without a limit.
 #[test]
-fn a_runner_with_a_limit_plays_the_same_run() {
-    for StoredScript { name, text } in scripts() {
+fn pausing_the_runner_does_not_change_the_trace() {
+    for ScriptFixture { name, text } in scripts() {
         let script = Script::parse(text).unwrap();
         let mut session = script.session(None).unwrap();
         let mut runner = Runner::new(script);
@@ -125,6 +125,6 @@ fn a_runner_with_a_limit_plays_the_same_run() {
             assert!(session.now() <= limit, "{name}");
         };
         assert_eq!(verdict, Verdict::Passed, "{name}");
-        assert_eq!(Some(session.trace_hash()), hash_of(name), "{name}");
+        assert_eq!(Some(session.trace_hash()), expected_hash(name), "{name}");
     }
 }

@@ -9,28 +9,28 @@ use std::fmt::Write;
 use std::path::PathBuf;
 
 /// What etcdctl has to print, by the name of the session.
-fn transcripts(folder: &str) -> impl Iterator<Item = (String, String)> {
+fn read_transcripts(folder: &str) -> impl Iterator<Item = (String, String)> {
     let files = files::list(&format!("etcdctl/{folder}"), &["txt"]);
-    let with_name = |path: PathBuf| (files::name(&path).to_owned(), files::read(&path));
+    let with_name = |path: PathBuf| (files::stem(&path).to_owned(), files::read(&path));
     files.into_iter().map(with_name)
 }
 
 /// Types again what was typed in each transcript of a folder, and compares what is printed.
-fn compare(folder: &str) {
+fn assert_transcripts_match(folder: &str) {
     let only = std::env::var("QUORUM_SESSION").unwrap_or_default();
     let mut report = String::new();
     let mut count = 0;
-    for (name, transcript) in transcripts(folder).filter(|(name, _)| name.contains(&only)) {
+    for (name, transcript) in read_transcripts(folder).filter(|(name, _)| name.contains(&only)) {
         count += 1;
-        let (found, complaints) = match run_etcdctl_session(&session_of(&transcript), true, 1) {
+        let (found, errors) = match run_etcdctl_session(&extract_session(&transcript), true, 1) {
             Ok(run) => run,
             Err(why) => (why, Vec::new()),
         };
-        if let Some(difference) = files::difference(&transcript, &found) {
+        if let Some(difference) = files::diff(&transcript, &found) {
             let _ = writeln!(report, "{name}:\n{difference}");
         }
-        for complaint in complaints {
-            let _ = writeln!(report, "{name}: {complaint}");
+        for error in errors {
+            let _ = writeln!(report, "{name}: {error}");
         }
     }
     assert!(report.is_empty(), "of {count} sessions:\n{report}");
@@ -39,24 +39,24 @@ fn compare(folder: &str) {
 /// Recorded with a real cluster of three members, etcd 3.5.16.
 #[test]
 fn recorded_sessions_print_what_etcd_printed() {
-    compare("transcripts");
+    assert_transcripts_match("transcripts");
 }
 
 /// Recorded with real members that were started with flags, lost, repaired and restored.
 #[test]
-fn recorded_operators_get_what_etcd_gave() {
-    compare("operators");
+fn recorded_operator_sessions_match_etcd() {
+    assert_transcripts_match("operators");
 }
 
 /// Expected from the source of etcdctl, where nothing was recorded.
 #[test]
-fn more_sessions_print_what_the_source_says() {
-    compare("more");
+fn unrecorded_sessions_match_etcdctl_source() {
+    assert_transcripts_match("more");
 }
 
 /// Transcripts have names for hashes. This one is the same in every new cluster.
 #[test]
-fn the_hash_of_no_keys_is_that_of_etcd() {
+fn empty_store_hash_matches_etcd() {
     let (printed, _) = run_etcdctl_session("etcdctl endpoint hashkv\n", false, 1).unwrap();
     assert!(
         printed.contains("127.0.0.1:2379, 1084519789\n"),
@@ -95,15 +95,15 @@ etcdctl member add infra2 --peer-urls=http://127.0.0.1:22380
 @kill 1
 etcdutl snapshot status infra1.etcd/member/snap/db -w json
 ";
-    let (printed, complaints) = run_etcdctl_session(session, false, 1).unwrap();
-    assert!(complaints.is_empty(), "{complaints:?}");
-    let said = printed.lines().filter(|line| line.starts_with("{\"hash\""));
+    let (printed, errors) = run_etcdctl_session(session, false, 1).unwrap();
+    assert!(errors.is_empty(), "{errors:?}");
+    let statuses = printed.lines().filter(|line| line.starts_with("{\"hash\""));
     let number = |line: &str, name: &str| -> u64 {
         let (_, rest) = line.split_once(&format!("\"{name}\":")).unwrap();
         let end = rest.find([',', '}']).unwrap();
         rest[..end].parse().unwrap()
     };
-    let numbers = said.map(|line| {
+    let numbers = statuses.map(|line| {
         assert!(number(line, "totalSize") >= 20_480, "{line}");
         (number(line, "revision"), number(line, "totalKey"))
     });
@@ -113,22 +113,22 @@ etcdutl snapshot status infra1.etcd/member/snap/db -w json
 
 /// Transcripts leave out what etcdctl logs.
 #[test]
-fn a_variable_behind_a_flag_is_refused_in_the_words_of_etcd() {
+fn env_var_shadowed_by_flag_gives_etcds_error() {
     let line = "ETCDCTL_ENDPOINTS=a etcdctl --endpoints=127.0.0.1:2379 get a\n";
     let (printed, _) = run_etcdctl_session(line, false, 1).unwrap();
-    let why = r#""msg":"conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag))","environment-variable":"ETCDCTL_ENDPOINTS""#;
-    assert!(printed.contains(why), "{printed}");
+    let message = r#""msg":"conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag))","environment-variable":"ETCDCTL_ENDPOINTS""#;
+    assert!(printed.contains(message), "{printed}");
 }
 
 /// Other seeds print the same.
 #[test]
-fn the_seed_does_not_matter() {
+fn transcripts_do_not_depend_on_the_seed() {
     for name in ["leader-down", "quorum-return", "lock-elect", "member-join"] {
-        let transcript = recorded(name);
-        let session = session_of(&transcript);
+        let transcript = read_transcript(name);
+        let session = extract_session(&transcript);
         for seed in 2..6 {
             let (found, _) = run_etcdctl_session(&session, true, seed).unwrap();
-            if let Some(difference) = files::difference(&transcript, &found) {
+            if let Some(difference) = files::diff(&transcript, &found) {
                 panic!("{name} with seed {seed}:\n{difference}");
             }
         }
@@ -139,19 +139,19 @@ fn the_seed_does_not_matter() {
 #[test]
 fn the_first_backup_is_the_same_with_every_seed() {
     let transcript = files::read(files::path("etcdctl/operators/empty-snapshot.txt"));
-    let session = session_of(&transcript);
+    let session = extract_session(&transcript);
     for seed in 2..8 {
         let (found, _) = run_etcdctl_session(&session, true, seed).unwrap();
-        assert_eq!(files::difference(&transcript, &found), None, "seed {seed}");
+        assert_eq!(files::diff(&transcript, &found), None, "seed {seed}");
     }
 }
 
-fn recorded(name: &str) -> String {
+fn read_transcript(name: &str) -> String {
     files::read(files::path(&format!("etcdctl/transcripts/{name}.txt")))
 }
 
 /// The session of a transcript: what was typed, without the output.
-fn session_of(transcript: &str) -> String {
+fn extract_session(transcript: &str) -> String {
     let mut session = String::new();
     let mut lines = transcript.lines().peekable();
     while let Some(line) = lines.next() {
@@ -175,26 +175,26 @@ fn session_of(transcript: &str) -> String {
 
 /// The transcript says which lines of a session could not be run.
 #[test]
-fn what_cannot_be_run_is_said() {
+fn invalid_session_lines_are_reported() {
     let session =
         "@kill x\nfoo bar\n@dance\n@watch-end nobody\netcdctl get $LEASE9\netcdctl version\n";
-    let (transcript, complaints) = run_etcdctl_session(session, true, 1).unwrap();
-    assert_eq!(complaints.len(), 5, "{complaints:?}");
-    assert!(complaints[1].starts_with("line 2: "), "{complaints:?}");
+    let (transcript, errors) = run_etcdctl_session(session, true, 1).unwrap();
+    assert_eq!(errors.len(), 5, "{errors:?}");
+    assert!(errors[1].starts_with("line 2: "), "{errors:?}");
     assert!(transcript.ends_with("API version: 3.5\n"), "{transcript}");
     assert!(run_etcdctl_session("etcdctl txn <<EOF\n", true, 1).is_err());
 }
 
 /// A run is a function of the session and the seed.
 #[test]
-fn the_same_session_prints_the_same() {
-    let session = session_of(&recorded("leader-down"));
+fn same_session_and_seed_give_the_same_transcript() {
+    let session = extract_session(&read_transcript("leader-down"));
     let once = run_etcdctl_session(&session, false, 7).unwrap();
     assert_eq!(once, run_etcdctl_session(&session, false, 7).unwrap());
 }
 
 /// Words for random lines.
-const WORDS: &[&str] = &[
+const FUZZ_WORDS: &[&str] = &[
     "etcdctl",
     "get",
     "put",
@@ -338,7 +338,7 @@ const WORDS: &[&str] = &[
 ];
 
 /// Lines of standard input.
-const LINES: &[&str] = &[
+const FUZZ_STDIN_LINES: &[&str] = &[
     "",
     "",
     "mod(\"a\") > \"0\"",
@@ -362,16 +362,16 @@ const LINES: &[&str] = &[
 ];
 
 /// The input of a command, usually none.
-fn input() -> impl Strategy<Value = Vec<&'static str>> {
+fn arb_stdin() -> impl Strategy<Value = Vec<&'static str>> {
     prop_oneof![
         2 => Just(Vec::new()),
-        1 => prop::collection::vec(prop::sample::select(LINES), 0..8),
+        1 => prop::collection::vec(prop::sample::select(FUZZ_STDIN_LINES), 0..8),
     ]
 }
 
-fn line() -> impl Strategy<Value = String> {
+fn arb_line() -> impl Strategy<Value = String> {
     let word = prop_oneof![
-        8 => prop::sample::select(WORDS).prop_map(str::to_owned),
+        8 => prop::sample::select(FUZZ_WORDS).prop_map(str::to_owned),
         1 => any::<String>(),
     ];
     let words = prop::collection::vec(word, 0..7).prop_map(|words| words.join(" "));
@@ -385,7 +385,7 @@ proptest! {
     /// with whatever is typed next for those who read.
     #[test]
     fn no_line_panics(
-        lines in prop::collection::vec((line(), input()), 1..6),
+        lines in prop::collection::vec((arb_line(), arb_stdin()), 1..6),
         version in 1..=3,
     ) {
         let mut shell = Shell::new();
@@ -413,14 +413,14 @@ proptest! {
     /// Every command ends, by itself or when it is interrupted.
     #[test]
     fn no_line_hangs(
-        lines in prop::collection::vec((line(), input(), any::<bool>()), 1..8),
+        lines in prop::collection::vec((arb_line(), arb_stdin(), any::<bool>()), 1..8),
         version in 2..=3,
     ) {
         let mut session = format!("@server --enable-v2\nexport ETCDCTL_API={version}\n");
         let is_line = |line: &str| !line.contains(['\n', '\r', '<']) && !line.starts_with('@');
         let lines = lines.iter().filter(|(line, ..)| is_line(line));
-        for (number, (line, input, behind)) in lines.enumerate() {
-            if *behind && !line.trim().is_empty() {
+        for (number, (line, input, background)) in lines.enumerate() {
+            if *background && !line.trim().is_empty() {
                 let _ = writeln!(session, "@watch-begin w{number} {line}\n@sleep 1\n@watch-end w{number}");
                 continue;
             }
@@ -432,8 +432,8 @@ proptest! {
             }
             session.push('\n');
         }
-        if let Ok((_, complaints)) = run_etcdctl_session(&session, true, 1) {
-            let stuck = complaints.iter().find(|complaint| complaint.contains("did not exit"));
+        if let Ok((_, errors)) = run_etcdctl_session(&session, true, 1) {
+            let stuck = errors.iter().find(|error| error.contains("did not exit"));
             prop_assert!(stuck.is_none(), "{stuck:?}");
         }
     }

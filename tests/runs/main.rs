@@ -5,13 +5,13 @@ mod certain;
 mod chaos;
 mod determinism;
 mod etcdctl;
-mod farewells;
 mod histories;
+mod kubernetes;
+mod leader_removal;
 mod pasted;
 mod runbooks;
 mod script_language;
 mod scripts;
-mod shop;
 
 #[path = "../support"]
 #[allow(dead_code, reason = "each program needs some of it")]

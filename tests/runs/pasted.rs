@@ -37,25 +37,25 @@ const HISTORY: &str = r#"{"process": 0, "type": "invoke", "op": "put", "key": "x
 "#;
 
 /// The exit status, and all that is printed.
-fn said(command: &str, text: &str) -> (u8, String) {
-    let words = ["quorum-headless"].into_iter().chain(command.split(' '));
-    let arguments = Arguments::try_parse_from(words).unwrap();
+fn run_cli(command: &str, text: &str) -> (u8, String) {
+    let args = ["quorum-headless"].into_iter().chain(command.split(' '));
+    let arguments = Arguments::try_parse_from(args).unwrap();
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let status = execute(&arguments, &mut text.as_bytes(), &mut out, &mut err).unwrap();
     (status, String::from_utf8([out, err].concat()).unwrap())
 }
 
 #[test]
-fn pasted_files_mean_what_the_clean_ones_mean() {
+fn pasted_files_give_the_same_output_as_clean_ones() {
     for (command, text) in [
         ("lesson -", LESSON),
         ("run --quiet -", SCRIPT),
         ("etcdctl --session -", SESSION),
         ("check-history -", HISTORY),
     ] {
-        let expected = said(command, text);
+        let expected = run_cli(command, text);
         assert_eq!(expected.0, 0, "{}", expected.1);
-        let each = |before: &str, after: &str| -> String {
+        let wrap_lines = |before: &str, after: &str| -> String {
             text.lines()
                 .map(|line| format!("{before}{line}{after}\n"))
                 .collect()
@@ -67,42 +67,45 @@ fn pasted_files_mean_what_the_clean_ones_mean() {
             text.replace('"', "”"),
             format!("````text\n{text}````\n"),
             format!("\u{feff}```\n{text}```").replace('\n', "\r\n"),
-            each("    ", ""),
-            each("> ", ""),
-            each("\u{200b}", ""),
-            each("\u{1b}[32m", "\u{1b}[0m"),
+            wrap_lines("    ", ""),
+            wrap_lines("> ", ""),
+            wrap_lines("\u{200b}", ""),
+            wrap_lines("\u{1b}[32m", "\u{1b}[0m"),
         ] {
-            assert_eq!(said(command, &pasted), expected, "{pasted}");
+            assert_eq!(run_cli(command, &pasted), expected, "{pasted}");
         }
     }
 }
 
 #[test]
-fn a_session_that_runs_keeps_its_odd_characters() {
+fn valid_session_keeps_unusual_characters() {
     let session = "A=a\u{a0}b\n  @sleep 1\ncat <<EOF\n```\n“$A”\n```\nEOF\n".replace("```", "~~~");
-    let (status, printed) = said("etcdctl --session -", &session);
+    let (status, printed) = run_cli("etcdctl --session -", &session);
     assert!(status == 0 && printed.contains("\n~~~\n“"), "{printed}");
     assert!(printed.contains("$ A=a\u{a0}b"), "{printed}");
 }
 
 #[test]
-fn a_mistake_in_a_pasted_file_is_named_with_its_line() {
+fn error_in_pasted_file_reports_its_line() {
     let script = format!("```\n{}```\n", SCRIPT.replace("put", "putt"));
     let script: String = script.lines().map(|line| format!("> {line}\n")).collect();
-    let (_, printed) = said("run -", &script);
+    let (_, printed) = run_cli("run -", &script);
     assert!(
         printed.starts_with("standard input:4:3: unknown statement"),
         "{printed}"
     );
-    let (_, printed) = said("etcdctl --session -", &SESSION.replace("\nEOF", "\nEOF "));
+    let (_, printed) = run_cli("etcdctl --session -", &SESSION.replace("\nEOF", "\nEOF "));
     assert!(printed.contains("line 4: remove the spaces"), "{printed}");
 }
 
 #[test]
-fn the_command_line_gives_a_key_its_first_value() {
+fn initial_of_flag_sets_one_keys_initial_value() {
     let history =
         "0 :invoke :read [a nil]\n0 :ok :read [a 1]\n0 :invoke :read [b nil]\n0 :ok :read [b 0]\n";
     let command = "check-history - --format txt --initial 0";
-    assert_eq!(said(command, history).0, 1);
-    assert_eq!(said(&format!("{command} --initial-of a=1"), history).0, 0);
+    assert_eq!(run_cli(command, history).0, 1);
+    assert_eq!(
+        run_cli(&format!("{command} --initial-of a=1"), history).0,
+        0
+    );
 }

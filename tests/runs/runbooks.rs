@@ -2,7 +2,7 @@
 
 use quorum::headless::run_etcdctl_session;
 
-fn printed(session: &str) -> String {
+fn run_session(session: &str) -> String {
     run_etcdctl_session(session, false, 1).unwrap().0
 }
 
@@ -18,15 +18,15 @@ fn backups_have_the_date_in_their_names() {
 }
 
 #[test]
-fn the_date_is_that_by_which_keys_expire() {
+fn date_uses_the_same_clock_as_key_expiry() {
     let set = "ETCDCTL_API=2 etcdctl -o json set a b --ttl 3600";
-    let printed = printed(&format!("@sleep 90\n{set}\ndate -d '1 hour' +%FT%R\n"));
+    let printed = run_session(&format!("@sleep 90\n{set}\ndate -d '1 hour' +%FT%R\n"));
     assert_eq!(printed.matches("2025-11-21T21:01").count(), 2, "{printed}");
 }
 
 #[test]
-fn a_command_in_the_background_has_no_date_from_the_past() {
-    let printed = printed(
+fn background_command_never_prints_a_stale_date() {
+    let printed = run_session(
         "@sleep 90\n@watch-begin d date +%R\n@watch-end d\n@watch-begin w etcdctl watch a -- date\netcdctl put a b\n@watch-end w\n",
     );
     assert!(
@@ -37,8 +37,8 @@ fn a_command_in_the_background_has_no_date_from_the_past() {
 }
 
 #[test]
-fn the_endpoints_of_all_members_are_joined_for_a_container() {
-    let printed = printed(
+fn pipeline_passes_all_endpoints_to_container_etcdctl() {
+    let printed = run_session(
         "E=$(docker exec etcd etcdctl member list | cut -d, -f5 | tr -d ' ' | paste -sd,)
 crictl exec $(crictl ps --name etcd -q) etcdctl --endpoints=$E endpoint health 2>&1 | grep -c 'is healthy'
 ",

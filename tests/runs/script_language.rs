@@ -11,24 +11,24 @@ use quorum::script::{
 };
 use quorum::sim::LinkOptions;
 
-fn statements(lines: &str) -> Vec<StatementKind> {
+fn parse_statements(lines: &str) -> Vec<StatementKind> {
     let script = Script::parse(&format!("start 5 members\n{lines}")).unwrap();
     script.statements.into_iter().map(|s| s.kind).collect()
 }
 
-fn refused(text: &str) -> ScriptErrors {
+fn parse_errors(text: &str) -> ScriptErrors {
     Script::parse(text).expect_err("this is no script")
 }
 
-fn condition(line: &str) -> Condition {
-    match statements(line).pop() {
+fn parse_condition(line: &str) -> Condition {
+    match parse_statements(line).pop() {
         Some(StatementKind::Expect(condition)) => condition,
         other => panic!("{other:?}"),
     }
 }
 
 #[test]
-fn a_cluster_has_etcds_proportions_if_nothing_else_is_said() {
+fn start_uses_default_options_and_seed() {
     let script = Script::parse("start 4 members").unwrap();
     assert_eq!(script.start.options, WorldOptions::with_members(4));
     assert_eq!(script.start.seed, 1);
@@ -37,7 +37,7 @@ fn a_cluster_has_etcds_proportions_if_nothing_else_is_said() {
 }
 
 #[test]
-fn every_option_reaches_the_world() {
+fn start_options_set_world_options() {
     let script = Script::parse(
         "start 3 members seed 2 with heartbeat 20ms election 100ms..250ms latency 1.5ms jitter 10us \
          client-latency 2ms sync 3ms jitter 1ms client-timeout 4s request-timeout 5s client-retries off \
@@ -66,26 +66,26 @@ fn every_option_reaches_the_world() {
 fn a_percentage_has_up_to_four_decimals() {
     for (percentage, ppm) in [("0.5%", 5_000), ("12.0625%", 120_625)] {
         let line = format!("lose {percentage} infra1 -> infra2");
-        let kind = statements(&line).pop().unwrap();
+        let kind = parse_statements(&line).pop().unwrap();
         let lost = LinkFault::Lose(ppm);
         assert!(matches!(kind, StatementKind::Fault(Fault::Links(fault, _)) if fault == lost));
     }
 }
 
 #[test]
-fn options_that_do_not_fit_together_are_refused_in_the_words_of_their_owner() {
-    let errors = refused("start 3 members with check-quorum off reads lease");
+fn conflicting_options_give_the_validation_error() {
+    let errors = parse_errors("start 3 members with check-quorum off reads lease");
     assert!(errors.to_string().contains("check_quorum"), "{errors}");
 }
 
 #[test]
 fn clients_are_letters_and_the_first_one_is_the_default() {
     let clients = |lines: &str| -> Vec<ClientId> {
-        let of = |kind| match kind {
+        let client_of = |kind| match kind {
             StatementKind::Request { client, .. } => client,
             other => panic!("{other:?}"),
         };
-        statements(lines).into_iter().map(of).collect()
+        parse_statements(lines).into_iter().map(client_of).collect()
     };
     let lines = "get k via leader\nget k via leader as B\nget k via leader local as client Z";
     assert_eq!(clients(lines), [ClientId(0), ClientId(1), ClientId(25)]);
@@ -93,7 +93,7 @@ fn clients_are_letters_and_the_first_one_is_the_default() {
 
 #[test]
 fn quoted_words_are_never_keywords() {
-    let kind = statements(r#"put "via" "as" via infra1 as A"#)
+    let kind = parse_statements(r#"put "via" "as" via infra1 as A"#)
         .pop()
         .unwrap();
     let expected = StatementKind::Request {
@@ -103,57 +103,63 @@ fn quoted_words_are_never_keywords() {
     };
     assert_eq!(kind, expected);
     // Without quotes, the position of a word decides what it means.
-    assert_eq!(statements("put via as via infra1").pop().unwrap(), expected);
-    refused("start 3 members\n\"crash\" infra1");
-    refused("start 3 members\ncrash \"infra1\"");
+    assert_eq!(
+        parse_statements("put via as via infra1").pop().unwrap(),
+        expected
+    );
+    parse_errors("start 3 members\n\"crash\" infra1");
+    parse_errors("start 3 members\ncrash \"infra1\"");
 }
 
 #[test]
-fn not_any_and_none_are_read_as_they_stand() {
-    let read = condition("expect leader and not any of minority leads and no value k at none");
+fn negation_and_quantifiers_parse_as_written() {
+    let parsed =
+        parse_condition("expect leader and not any of minority leads and no value k at none");
     assert_eq!(
-        read.text,
+        parsed.text,
         "leader and not any of minority leads and no value k at none"
     );
-    let negated: Vec<bool> = read.tests.iter().map(|(negated, _)| *negated).collect();
+    let negated: Vec<bool> = parsed.tests.iter().map(|(negated, _)| *negated).collect();
     assert_eq!(negated, [false, true, false]);
     assert!(
-        matches!(&read.tests[1].1, Predicate::Members(who, _) if who.quantifier == Quantifier::Any)
+        matches!(&parsed.tests[1].1, Predicate::Members(set, _) if set.quantifier == Quantifier::Any)
     );
     assert!(matches!(
-        &read.tests[2].1,
-        Predicate::Members(who, MemberPredicate::Value(_, None)) if who.quantifier == Quantifier::None
+        &parsed.tests[2].1,
+        Predicate::Members(set, MemberPredicate::Value(_, None)) if set.quantifier == Quantifier::None
     ));
-    assert!(condition("expect not no leader").tests == condition("expect leader").tests);
+    assert!(
+        parse_condition("expect not no leader").tests == parse_condition("expect leader").tests
+    );
 }
 
 #[test]
-fn etcds_limits_hold_to_the_byte() {
+fn request_size_limit_is_exact() {
     let put = |bytes: usize| {
         let value = "x".repeat(bytes);
         format!("start 3 members\nput k {value} via leader")
     };
     assert!(Script::parse(&put(MAX_REQUEST_BYTES - 1)).is_ok());
-    let errors = refused(&put(MAX_REQUEST_BYTES));
+    let errors = parse_errors(&put(MAX_REQUEST_BYTES));
     assert_eq!(errors.errors[0].message, "etcdserver: request is too large");
     let shown = errors.render("story");
     assert!(shown.len() < 1_000, "the line is not shown whole");
 }
 
 #[test]
-fn scripts_are_bounded() {
-    let errors = refused(&"#".repeat(MAX_SCRIPT_BYTES + 1));
+fn script_size_and_statement_count_are_limited() {
+    let errors = parse_errors(&"#".repeat(MAX_SCRIPT_BYTES + 1));
     assert!(errors.to_string().contains("the limit is"), "{errors}");
     let many = format!("start 1 member\n{}", "step\n".repeat(MAX_STATEMENTS));
     assert!(Script::parse(&many).is_ok());
-    let errors = refused(&format!("{many}step\n"));
+    let errors = parse_errors(&format!("{many}step\n"));
     assert!(errors.to_string().contains("split it"), "{errors}");
 }
 
 #[test]
 fn many_errors_are_counted_and_the_first_are_shown() {
     let bad = format!("start 1 member\n{}", "crahs\n".repeat(50));
-    let errors = refused(&bad);
+    let errors = parse_errors(&bad);
     assert_eq!(errors.errors.len(), 50);
     assert!(
         errors
@@ -163,12 +169,12 @@ fn many_errors_are_counted_and_the_first_are_shown() {
 }
 
 #[test]
-fn windows_line_ends_mean_nothing() {
+fn crlf_line_endings_are_accepted() {
     let script = Script::parse("start 3 members\r\ncrash infra1\r\n").unwrap();
     assert_eq!(script.statements[0].text, "crash infra1");
 }
 
-fn config() -> ProptestConfig {
+fn proptest_config() -> ProptestConfig {
     ProptestConfig {
         cases: 2_000,
         rng_seed: RngSeed::Fixed(1),
@@ -178,7 +184,7 @@ fn config() -> ProptestConfig {
 }
 
 /// Any text is parsed or refused. Each error can be rendered, and lies within its line.
-fn is_read_or_refused(text: &str) {
+fn assert_parses_or_errors(text: &str) {
     let Err(errors) = Script::parse(text) else {
         return;
     };
@@ -195,23 +201,23 @@ fn is_read_or_refused(text: &str) {
     assert!(lines.is_sorted_by(|a, b| a < b), "one error for each line");
 }
 
-const WORDS: &str = "start members seed with put get delete via local as crash restart cut heal \
+const FUZZ_WORDS: &str = "start members seed with put get delete via local as crash restart cut heal \
     time-out let be wait until within step expect not no leader of term infra1 infra9 follower:1 \
     minority:2 all any none except others majority minority followers crashed running is are \
     leads follows reaches value = joe at entry 3 committed log has logs stores equal answer \
     client A pending nothing fails OK \"a b\" | >= 200ms 5 1.5s # \" old commit and";
 
 proptest! {
-    #![proptest_config(config())]
+    #![proptest_config(proptest_config())]
 
     #[test]
-    fn any_text_is_read_or_refused(text in "\\PC{0,80}(\n\\PC{0,80}){0,4}") {
-        is_read_or_refused(&text);
+    fn arbitrary_text_parses_or_gives_valid_errors(text in "\\PC{0,80}(\n\\PC{0,80}){0,4}") {
+        assert_parses_or_errors(&text);
     }
 
     #[test]
-    fn any_row_of_words_is_read_or_refused(picks in prop::collection::vec(0..200_usize, 0..40)) {
-        let words: Vec<&str> = WORDS.split_whitespace().collect();
+    fn random_keywords_parse_or_give_valid_errors(picks in prop::collection::vec(0..200_usize, 0..40)) {
+        let words: Vec<&str> = FUZZ_WORDS.split_whitespace().collect();
         let mut text = "start 3 members\n".to_owned();
         for pick in picks {
             match words.get(pick % (words.len() + 8)) {
@@ -220,18 +226,18 @@ proptest! {
             }
             text.push(' ');
         }
-        is_read_or_refused(&text);
+        assert_parses_or_errors(&text);
     }
 
     #[test]
-    fn a_story_with_a_slip_of_the_pen_is_read_or_refused(
+    fn script_with_a_typo_parses_or_gives_valid_errors(
         at in any::<prop::sample::Index>(),
-        slip in prop_oneof![Just(String::new()), "\\PC", Just("\n".to_owned()), Just("\"".to_owned())],
+        typo in prop_oneof![Just(String::new()), "\\PC", Just("\n".to_owned()), Just("\"".to_owned())],
     ) {
-        let story = include_str!("../scripts/partition-3-2.quorum");
-        let at = at.index(story.len());
-        let mut text = story.to_owned();
-        text.replace_range(at..=at, &slip);
-        is_read_or_refused(&text);
+        let script = include_str!("../scripts/partition-3-2.quorum");
+        let at = at.index(script.len());
+        let mut text = script.to_owned();
+        text.replace_range(at..=at, &typo);
+        assert_parses_or_errors(&text);
     }
 }

@@ -10,7 +10,7 @@ use std::path::Path;
 use std::process::{Command, Output};
 
 /// Runs the program in the folder of the script, so that messages name the file alone.
-fn headless(script: &Path, options: &[&str]) -> Output {
+fn run_headless(script: &Path, options: &[&str]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_quorum-headless"))
         .arg("run")
         .arg(script.file_name().expect("a script is a file"))
@@ -20,19 +20,19 @@ fn headless(script: &Path, options: &[&str]) -> Output {
         .expect("quorum-headless can be started")
 }
 
-fn text(bytes: &[u8]) -> String {
+fn decode_utf8(bytes: &[u8]) -> String {
     String::from_utf8(bytes.to_vec()).expect("the program writes UTF-8")
 }
 
 #[test]
-fn every_story_passes_and_is_the_same_twice() {
+fn every_script_passes_deterministically() {
     for path in files::list("scripts", &["quorum"]) {
-        let first = headless(&path, &[]);
-        let (out, err) = (text(&first.stdout), text(&first.stderr));
+        let first = run_headless(&path, &[]);
+        let (out, err) = (decode_utf8(&first.stdout), decode_utf8(&first.stderr));
         assert!(first.status.success(), "{}\n{out}\n{err}", path.display());
         assert!(out.contains("\ntrace hash "), "{out}");
-        let second = headless(&path, &[]);
-        assert_eq!(out, text(&second.stdout), "{}", path.display());
+        let second = run_headless(&path, &[]);
+        assert_eq!(out, decode_utf8(&second.stdout), "{}", path.display());
     }
 }
 
@@ -40,10 +40,10 @@ fn every_story_passes_and_is_the_same_twice() {
 #[test]
 fn every_bad_script_is_refused_with_its_message() {
     for path in files::list("scripts/bad", &["quorum"]) {
-        let output = headless(&path, &["--quiet"]);
+        let output = run_headless(&path, &["--quiet"]);
         let status = output.status.code().expect("the program ends by itself");
-        let complaint = format!("exit status {status}\n{}", text(&output.stderr));
-        files::compare(&path.with_extension("said"), &complaint);
+        let actual = format!("exit status {status}\n{}", decode_utf8(&output.stderr));
+        files::compare(&path.with_extension("said"), &actual);
     }
 }
 
@@ -64,17 +64,17 @@ fn standard_input_is_read_for_a_hyphen() {
     drop(input);
     let output = child.wait_with_output().unwrap();
     assert!(output.status.success());
-    for line in text(&output.stdout).lines() {
+    for line in decode_utf8(&output.stdout).lines() {
         let value: serde_json::Value = serde_json::from_str(line).expect("each line is JSON");
         assert!(value.is_object(), "{line}");
     }
 }
 
 #[test]
-fn a_missing_file_is_named() {
-    let output = headless(Path::new("tests/no-such-story.quorum"), &[]);
+fn missing_file_error_names_the_file() {
+    let output = run_headless(Path::new("tests/no-such-story.quorum"), &[]);
     assert_eq!(output.status.code(), Some(2));
-    let err = text(&output.stderr);
+    let err = decode_utf8(&output.stderr);
     assert!(
         err.starts_with("cannot read no-such-story.quorum: "),
         "{err}"
@@ -83,17 +83,17 @@ fn a_missing_file_is_named() {
 
 /// Pages of the manual have a story, which has to pass like any other.
 #[test]
-fn the_stories_of_the_manual_pass() {
+fn example_scripts_in_the_manual_pass() {
     for page in [
         include_str!("../../docs/script.md"),
         include_str!("../../docs/shop.md"),
     ] {
-        let story = page.split("```\n").nth(1).expect("it has a story");
-        play(story).unwrap();
+        let script = page.split("```\n").nth(1).expect("it has a story");
+        run_script(script).unwrap();
     }
 }
 
-fn play(script: &str) -> Result<(), String> {
+fn run_script(script: &str) -> Result<(), String> {
     let script = Script::parse(script).map_err(|errors| errors.render("generated"))?;
     let mut session = script.session(None).map_err(|error| error.to_string())?;
     match Runner::new(script).run(&mut session) {
@@ -105,25 +105,25 @@ fn play(script: &str) -> Result<(), String> {
 /// Every way to cut 3 to 7 members into two groups: a side with a majority continues, any other side makes no progress,
 /// and in the end all members agree.
 #[test]
-fn any_two_groups_can_be_cut() {
+fn every_two_way_partition_is_safe_and_heals() {
     for members in 3..=7_u32 {
         // Every set of members that holds the first one and is not everybody: one side.
         for side in (1..(1_u32 << members) - 1).filter(|side| side & 1 == 1) {
-            let script = story_of_a_cut(members, side);
-            if let Err(failure) = play(&script) {
+            let script = partition_script(members, side);
+            if let Err(failure) = run_script(&script) {
                 panic!("{script}\n{failure}");
             }
         }
     }
 }
 
-fn story_of_a_cut(members: u32, side: u32) -> String {
+fn partition_script(members: u32, side: u32) -> String {
     let group = |inside: bool| -> String {
         let ids = (0..members).filter(|id| (side >> id & 1 == 1) == inside);
         let names: Vec<String> = ids.map(|id| format!("infra{}", id + 1)).collect();
         names.join(" ")
     };
-    let (one, other) = (group(true), group(false));
+    let (left, right) = (group(true), group(false));
     let largest = side.count_ones().max(members - side.count_ones());
     let during = if largest > members / 2 {
         "wait until leader within 3s
@@ -140,12 +140,12 @@ fn story_of_a_cut(members: u32, side: u32) -> String {
          wait until answer fails with \"context deadline exceeded\" within 2s
          expect value k = before at all"
     };
-    let story = format!(
+    let script = format!(
         "start {members} members seed {side}
          wait until leader within 3s
          put k before via leader
          wait until value k = before at all within 1s
-         cut {one} | {other}
+         cut {left} | {right}
          {during}
          heal
          wait until leader within 3s
@@ -155,6 +155,6 @@ fn story_of_a_cut(members: u32, side: u32) -> String {
          wait until logs equal within 1s
          wait until stores equal within 1s"
     );
-    let lines: Vec<&str> = story.lines().map(str::trim).collect();
+    let lines: Vec<&str> = script.lines().map(str::trim).collect();
     lines.join("\n")
 }

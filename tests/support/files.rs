@@ -16,15 +16,16 @@ pub fn path(name: &str) -> PathBuf {
 }
 
 /// The files of a folder of `tests/` with one of these endings, in the order of their names.
-pub fn list(folder: &str, endings: &[&str]) -> Vec<PathBuf> {
+pub fn list(folder: &str, extensions: &[&str]) -> Vec<PathBuf> {
     let folder = path(folder);
-    let files = fs::read_dir(&folder).unwrap_or_else(|why| panic!("{}: {why}", folder.display()));
+    let files =
+        fs::read_dir(&folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
     let mut files: Vec<PathBuf> = files
         .map(|file| file.expect("it can be listed").path())
         .filter(|path| {
-            endings
+            extensions
                 .iter()
-                .any(|end| path.extension().is_some_and(|is| is == *end))
+                .any(|end| path.extension().is_some_and(|ext| ext == *end))
         })
         .collect();
     files.sort();
@@ -34,23 +35,21 @@ pub fn list(folder: &str, endings: &[&str]) -> Vec<PathBuf> {
 
 pub fn read(path: impl AsRef<Path>) -> String {
     let path = path.as_ref();
-    fs::read_to_string(path).unwrap_or_else(|why| panic!("{}: {why}", path.display()))
+    fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
 /// The name of a file without its extension.
-pub fn name(path: &Path) -> &str {
+pub fn stem(path: &Path) -> &str {
     let stem = path.file_stem().expect("it is a file");
     stem.to_str().expect("it is called in UTF-8")
 }
 
 /// Compares a result with the expected one in a file. A missing file counts as empty.
 #[track_caller]
-pub fn compare(path: &Path, found: &str) {
+pub fn compare(path: &Path, actual: &str) {
     if std::env::var_os("UPDATE_GOLDEN").is_some() {
-        fs::write(path, found).expect("it can be written");
-    } else if let Some(difference) =
-        difference(&fs::read_to_string(path).unwrap_or_default(), found)
-    {
+        fs::write(path, actual).expect("it can be written");
+    } else if let Some(difference) = diff(&fs::read_to_string(path).unwrap_or_default(), actual) {
         panic!(
             "{}:\n{difference}If you meant to change this, run the test again with UPDATE_GOLDEN=1.",
             path.display()
@@ -59,16 +58,16 @@ pub fn compare(path: &Path, found: &str) {
 }
 
 /// The first lines that differ.
-pub fn difference(expected: &str, found: &str) -> Option<String> {
-    if expected == found {
+pub fn diff(expected: &str, actual: &str) -> Option<String> {
+    if expected == actual {
         return None;
     }
     let mut text = String::new();
     let expected: Vec<&str> = expected.split('\n').collect();
-    let found: Vec<&str> = found.split('\n').collect();
+    let actual: Vec<&str> = actual.split('\n').collect();
     let same = expected
         .iter()
-        .zip(&found)
+        .zip(&actual)
         .take_while(|(a, b)| a == b)
         .count();
     let from = same.saturating_sub(3);
@@ -78,7 +77,7 @@ pub fn difference(expected: &str, found: &str) -> Option<String> {
     for line in expected.iter().skip(same).take(6) {
         let _ = writeln!(text, "  - {line}");
     }
-    for line in found.iter().skip(same).take(6) {
+    for line in actual.iter().skip(same).take(6) {
         let _ = writeln!(text, "  + {line}");
     }
     Some(text)

@@ -5,22 +5,22 @@ use std::collections::BTreeSet;
 use syn::visit::{self, Visit};
 
 /// All paths in a file that lead out of its own modules. `modules`: the module of the file, from the root of the crate.
-pub fn of(name: &str, modules: &[String], text: &str) -> BTreeSet<Reached> {
+pub fn collect(name: &str, modules: &[String], text: &str) -> BTreeSet<Import> {
     let file = syn::parse_file(text).unwrap_or_else(|error| panic!("{name}: {error}"));
-    let mut reader = Reader {
-        modules: modules.to_vec(),
-        found: BTreeSet::new(),
+    let mut visitor = ImportVisitor {
+        current_module: modules.to_vec(),
+        imports: BTreeSet::new(),
     };
-    reader.visit_file(&file);
-    reader.found
+    visitor.visit_file(&file);
+    visitor.imports
 }
 
 /// The paths that a `use` names, each with the name that it gets.
-pub fn leaves(tree: &syn::UseTree) -> Vec<(Vec<String>, String)> {
-    fn walk(tree: &syn::UseTree, before: &[String], out: &mut Vec<(Vec<String>, String)>) {
+pub fn flatten_use_tree(tree: &syn::UseTree) -> Vec<(Vec<String>, String)> {
+    fn walk(tree: &syn::UseTree, prefix: &[String], out: &mut Vec<(Vec<String>, String)>) {
         let with = |ident: &syn::Ident| {
-            let mut path = before.to_vec();
-            if ident != "self" || before.is_empty() {
+            let mut path = prefix.to_vec();
+            if ident != "self" || prefix.is_empty() {
                 path.push(ident.to_string());
             }
             path
@@ -33,10 +33,10 @@ pub fn leaves(tree: &syn::UseTree) -> Vec<(Vec<String>, String)> {
                 out.push((path, last));
             }
             syn::UseTree::Rename(name) => out.push((with(&name.ident), name.rename.to_string())),
-            syn::UseTree::Glob(_) => out.push((before.to_vec(), "*".to_owned())),
+            syn::UseTree::Glob(_) => out.push((prefix.to_vec(), "*".to_owned())),
             syn::UseTree::Group(group) => {
                 for tree in &group.items {
-                    walk(tree, before, out);
+                    walk(tree, prefix, out);
                 }
             }
         }
@@ -48,76 +48,76 @@ pub fn leaves(tree: &syn::UseTree) -> Vec<(Vec<String>, String)> {
 
 /// Where a path leads.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub enum Target {
+pub enum ImportTarget {
     /// To something below the root: all names from there.
-    Below(Vec<String>),
+    BelowRoot(Vec<String>),
     /// To the root itself.
     Root,
     /// Further up than the root.
-    Outside,
+    AboveRoot,
 }
 
 /// A path that leads out of its own module.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub struct Reached {
+pub struct Import {
     /// The path as it is written.
-    pub written: Vec<String>,
-    pub target: Target,
+    pub segments: Vec<String>,
+    pub target: ImportTarget,
 }
 
 /// Collects all paths that leave the module in which they stand.
-struct Reader {
+struct ImportVisitor {
     /// The present module, inline ones included.
-    modules: Vec<String>,
-    found: BTreeSet<Reached>,
+    current_module: Vec<String>,
+    imports: BTreeSet<Import>,
 }
 
-impl Reader {
-    fn path(&mut self, written: Vec<String>) {
-        let mut at: Vec<String> = match written.first().map(String::as_str) {
+impl ImportVisitor {
+    fn record_path(&mut self, segments: Vec<String>) {
+        let mut resolved: Vec<String> = match segments.first().map(String::as_str) {
             Some("crate" | "quorum") => Vec::new(),
-            Some("self" | "super") => self.modules.clone(),
+            Some("self" | "super") => self.current_module.clone(),
             _ => return,
         };
-        for part in &written {
+        for part in &segments {
             match part.as_str() {
                 "crate" | "quorum" | "self" => {}
                 "super" => {
-                    if at.pop().is_none() {
-                        let target = Target::Outside;
-                        self.found.insert(Reached { written, target });
+                    if resolved.pop().is_none() {
+                        let target = ImportTarget::AboveRoot;
+                        self.imports.insert(Import { segments, target });
                         return;
                     }
                 }
-                name => at.push(name.to_owned()),
+                name => resolved.push(name.to_owned()),
             }
         }
-        let target = match at.is_empty() {
-            false => Target::Below(at),
-            true => Target::Root,
+        let target = match resolved.is_empty() {
+            false => ImportTarget::BelowRoot(resolved),
+            true => ImportTarget::Root,
         };
-        self.found.insert(Reached { written, target });
+        self.imports.insert(Import { segments, target });
     }
 }
 
-impl<'ast> Visit<'ast> for Reader {
+impl<'ast> Visit<'ast> for ImportVisitor {
     fn visit_item_mod(&mut self, item: &'ast syn::ItemMod) {
         let moved = item.attrs.iter().any(|attr| attr.path().is_ident("path"));
         assert!(!moved, "#[path] hides where the module {} is", item.ident);
-        self.modules.push(item.ident.to_string());
+        self.current_module.push(item.ident.to_string());
         visit::visit_item_mod(self, item);
-        self.modules.pop();
+        self.current_module.pop();
     }
 
     fn visit_item_use(&mut self, item: &'ast syn::ItemUse) {
-        for (path, _) in leaves(&item.tree) {
-            self.path(path);
+        for (path, _) in flatten_use_tree(&item.tree) {
+            self.record_path(path);
         }
     }
 
     fn visit_item_extern_crate(&mut self, item: &'ast syn::ItemExternCrate) {
         if item.ident == "self" {
-            self.path(vec!["crate".to_owned()]);
+            self.record_path(vec!["crate".to_owned()]);
         }
     }
 
@@ -126,7 +126,7 @@ impl<'ast> Visit<'ast> for Reader {
         let parts: Vec<String> = parts.collect();
         // A bare `self` is a receiver, not a module.
         if parts.len() > 1 {
-            self.path(parts);
+            self.record_path(parts);
         }
         visit::visit_path(self, path);
     }
@@ -137,11 +137,11 @@ impl<'ast> Visit<'ast> for Reader {
     /// The input of a macro is not parsed, but its words still show the paths.
     fn visit_macro(&mut self, mac: &'ast syn::Macro) {
         let mut words = Vec::new();
-        flatten(mac.tokens.clone(), &mut words);
+        flatten_tokens(mac.tokens.clone(), &mut words);
         for at in 0..words.len() {
             let first = matches!(words[at].as_str(), "crate" | "super");
-            let begins = first && (at == 0 || words[at - 1] != ":");
-            if begins {
+            let starts_path = first && (at == 0 || words[at - 1] != ":");
+            if starts_path {
                 let mut path = vec![words[at].clone()];
                 let mut rest = &words[at + 1..];
                 while let [colon, other, name, more @ ..] = rest
@@ -152,7 +152,7 @@ impl<'ast> Visit<'ast> for Reader {
                     rest = more;
                 }
                 if path.len() > 1 {
-                    self.path(path);
+                    self.record_path(path);
                 }
             }
         }
@@ -161,15 +161,15 @@ impl<'ast> Visit<'ast> for Reader {
 }
 
 /// The identifiers and punctuation marks of a macro's input. Groups begin with a mark of their own.
-fn flatten(tokens: TokenStream, words: &mut Vec<String>) {
+fn flatten_tokens(tokens: TokenStream, words: &mut Vec<String>) {
     for token in tokens {
         match token {
             TokenTree::Group(group) => {
                 words.push("(".to_owned());
-                flatten(group.stream(), words);
+                flatten_tokens(group.stream(), words);
             }
             TokenTree::Ident(ident) => words.push(ident.to_string()),
-            TokenTree::Punct(mark) => words.push(mark.as_char().to_string()),
+            TokenTree::Punct(punct) => words.push(punct.as_char().to_string()),
             TokenTree::Literal(_) => words.push("literal".to_owned()),
         }
     }

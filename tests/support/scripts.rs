@@ -5,14 +5,14 @@ use quorum_script::{Runner, Script, Verdict};
 use quorum_timeline::Session;
 
 /// A script and its name.
-pub struct StoredScript {
+pub struct ScriptFixture {
     pub name: &'static str,
     pub text: &'static str,
 }
 
 macro_rules! scripts {
     ($($name:literal)*) => {
-        [$(StoredScript {
+        [$(ScriptFixture {
             name: $name,
             text: include_str!(concat!("../scripts/", $name, ".quorum")),
         }),*]
@@ -20,7 +20,7 @@ macro_rules! scripts {
 }
 
 /// All scripts, in the order of their names.
-pub fn scripts() -> impl IntoIterator<Item = StoredScript> {
+pub fn scripts() -> impl IntoIterator<Item = ScriptFixture> {
     scripts! {
         "crash-of-a-follower"
         "crash-of-the-leader"
@@ -55,18 +55,18 @@ pub fn scripts() -> impl IntoIterator<Item = StoredScript> {
 }
 
 /// The file with the hashes: a name and a hash in each line.
-const HASHES: &str = include_str!("../scripts/hashes.txt");
+const GOLDEN_HASHES: &str = include_str!("../scripts/hashes.txt");
 
 /// The hash that a script's trace must have.
-pub fn hash_of(name: &str) -> Option<u64> {
-    let line = HASHES
+pub fn expected_hash(name: &str) -> Option<u64> {
+    let line = GOLDEN_HASHES
         .lines()
         .find_map(|line| line.strip_prefix(name)?.strip_prefix(' '))?;
     u64::from_str_radix(line, 16).ok()
 }
 
 /// Plays a script to its end.
-pub fn play(script: &StoredScript, seed: Option<u64>) -> (Session, Verdict) {
+pub fn play(script: &ScriptFixture, seed: Option<u64>) -> (Session, Verdict) {
     let script = Script::parse(script.text).expect("a script can be read");
     let mut session = script.session(seed).expect("its options make sense");
     let verdict = Runner::new(script).run(&mut session);

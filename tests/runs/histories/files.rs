@@ -9,11 +9,11 @@ use std::path::PathBuf;
 
 /// The exit status of the program for a history, and its output. The history comes from standard input, so that no path
 /// is in the output.
-fn check(text: &str, options: &[&str]) -> (u8, String) {
-    let words = ["quorum-headless", "check-history", "-"]
+fn run_check_history(text: &str, options: &[&str]) -> (u8, String) {
+    let args = ["quorum-headless", "check-history", "-"]
         .iter()
         .chain(options);
-    let arguments = Arguments::try_parse_from(words).expect("the command line is right");
+    let arguments = Arguments::try_parse_from(args).expect("the command line is right");
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let status = execute(&arguments, &mut text.as_bytes(), &mut out, &mut err);
     let status = status.expect("memory can be written");
@@ -21,100 +21,100 @@ fn check(text: &str, options: &[&str]) -> (u8, String) {
     (status, String::from_utf8(out).expect("it speaks in UTF-8"))
 }
 
-fn histories(folder: &str) -> Vec<PathBuf> {
+fn history_files(folder: &str) -> Vec<PathBuf> {
     files::list(&format!("histories/{folder}"), &["edn", "jsonl"])
 }
 
-fn expect_all(folder: &str, expected: u8) {
-    let files = histories(folder);
+fn assert_all_exit_with(folder: &str, expected: u8) {
+    let files = history_files(folder);
     assert!(files.len() > 5);
     for file in files {
-        let (status, said) = check(&files::read(&file), &[]);
-        assert_eq!(status, expected, "{}: {said}", file.display());
-        files::compare(&file.with_extension("said"), &said);
+        let (status, output) = run_check_history(&files::read(&file), &[]);
+        assert_eq!(status, expected, "{}: {output}", file.display());
+        files::compare(&file.with_extension("said"), &output);
     }
 }
 
 #[test]
 fn good_histories_are_linearizable() {
-    expect_all("linearizable", 0);
+    assert_all_exit_with("linearizable", 0);
 }
 
 #[test]
-fn bad_histories_are_not() {
-    expect_all("not-linearizable", 1);
+fn bad_histories_are_not_linearizable() {
+    assert_all_exit_with("not-linearizable", 1);
 }
 
 #[test]
-fn a_register_may_hold_a_value_at_first() {
+fn initial_flag_sets_the_registers_initial_value() {
     let read = r#"{"process": 0, "type": "invoke", "op": "get"}
 {"process": 0, "type": "ok", "value": 0}"#;
-    let (status, said) = check(read, &[]);
-    assert_eq!(status, 1, "{said}");
-    assert!(said.contains("--initial"), "{said}");
-    assert_eq!(check(read, &["--initial", "0"]).0, 0);
-    let (status, said) = check(read, &["--initial", "1"]);
-    assert_eq!(status, 1, "{said}");
-    assert!(said.contains("initial value:"), "{said}");
+    let (status, output) = run_check_history(read, &[]);
+    assert_eq!(status, 1, "{output}");
+    assert!(output.contains("--initial"), "{output}");
+    assert_eq!(run_check_history(read, &["--initial", "0"]).0, 0);
+    let (status, output) = run_check_history(read, &["--initial", "1"]);
+    assert_eq!(status, 1, "{output}");
+    assert!(output.contains("initial value:"), "{output}");
 }
 
 #[test]
-fn what_cannot_be_read_is_refused_with_its_line() {
-    expect_all("unreadable", 2);
-    for file in histories("unreadable") {
-        let said = files::read(file.with_extension("said"));
-        let line = said
+fn parse_errors_report_their_line_number() {
+    assert_all_exit_with("unreadable", 2);
+    for file in history_files("unreadable") {
+        let output = files::read(file.with_extension("said"));
+        let line = output
             .strip_prefix("standard input:")
             .and_then(|rest| rest.split(':').next());
         assert!(
             line.is_some_and(|line| line.parse::<usize>().is_ok()),
-            "{said}"
+            "{output}"
         );
     }
 }
 
 #[test]
-fn a_budget_that_is_too_small_is_said_and_is_no_verdict() {
-    let text = files::read(&histories("linearizable")[0]);
-    let (status, said) = check(&text, &["--budget", "1"]);
+fn exhausted_budget_is_reported_as_unknown() {
+    let text = files::read(&history_files("linearizable")[0]);
+    let (status, output) = run_check_history(&text, &["--budget", "1"]);
     assert_eq!(status, 2);
     assert!(
-        said.starts_with("unknown: ") && said.contains("--budget"),
-        "{said}"
+        output.starts_with("unknown: ") && output.contains("--budget"),
+        "{output}"
     );
 }
 
 /// What a client waits for: the value that it writes, if it writes one; and what it finds, once that has taken place.
-type Waiting = (Option<u64>, Option<Option<u64>>);
+type PendingOperation = (Option<u64>, Option<Option<u64>>);
 
 /// Clients that are always busy on a register which takes each operation at once, in the middle of its time.
-fn busy_history(clients: u64, operations: u64) -> String {
+fn concurrent_history(clients: u64, operations: u64) -> String {
     let mut text = String::new();
-    let mut draw = 7u64;
+    let mut state = 7u64;
     let mut random = |below: u64| {
-        draw = draw
+        state = state
             .wrapping_mul(6_364_136_223_846_793_005)
             .wrapping_add(1_442_695_040_888_963_407);
-        (draw >> 33) % below
+        (state >> 33) % below
     };
-    let shown = |value: Option<u64>| value.map_or("nil".to_owned(), |value| value.to_string());
+    let to_edn = |value: Option<u64>| value.map_or("nil".to_owned(), |value| value.to_string());
     let mut register = None;
-    let mut waits: Vec<Option<Waiting>> = vec![None; clients as usize];
+    let mut pending: Vec<Option<PendingOperation>> = vec![None; clients as usize];
     let mut called = 0;
-    while called < operations || waits.iter().any(Option::is_some) {
-        let who = random(clients) as usize;
-        match &mut waits[who] {
+    while called < operations || pending.iter().any(Option::is_some) {
+        let client = random(clients) as usize;
+        match &mut pending[client] {
             None if called < operations => {
                 called += 1;
                 let write = (random(2) == 0).then_some(called);
                 let f = if write.is_some() { "write" } else { "read" };
                 writeln!(
                     text,
-                    "{{:process {who}, :type :invoke, :f :{f}, :value {}}}",
-                    shown(write)
+                    "{{:process {client}, :type :invoke, :f :{f}, :value {}}}",
+                    to_edn(write)
                 )
                 .expect("memory");
-                waits[who] = Some((write, None));
+                pending[client] = Some((write, None));
             }
             None => {}
             // It takes place now, and is answered later.
@@ -126,11 +126,11 @@ fn busy_history(clients: u64, operations: u64) -> String {
                 let f = if write.is_some() { "write" } else { "read" };
                 writeln!(
                     text,
-                    "{{:process {who}, :type :ok, :f :{f}, :value {}}}",
-                    shown(*found)
+                    "{{:process {client}, :type :ok, :f :{f}, :value {}}}",
+                    to_edn(*found)
                 )
                 .expect("memory");
-                waits[who] = None;
+                pending[client] = None;
             }
         }
     }
@@ -138,21 +138,21 @@ fn busy_history(clients: u64, operations: u64) -> String {
 }
 
 #[test]
-fn twenty_clients_that_are_always_busy_are_judged_within_the_usual_budget() {
-    let (status, said) = check(&busy_history(20, 260), &[]);
-    assert_eq!(status, 0, "{said}");
+fn twenty_concurrent_clients_fit_the_default_budget() {
+    let (status, output) = run_check_history(&concurrent_history(20, 260), &[]);
+    assert_eq!(status, 0, "{output}");
 }
 
 /// Operations by ten clients on a register that takes each at once, in the middle of its time. One in
 /// twenty writes is never answered, and half of those happen.
 fn long_history(operations: usize, values: u64, stale: bool) -> String {
     let mut text = String::new();
-    let mut draw = 1u64;
+    let mut state = 1u64;
     let mut random = |below: u64| {
-        draw = draw
+        state = state
             .wrapping_mul(6_364_136_223_846_793_005)
             .wrapping_add(1_442_695_040_888_963_407);
-        (draw >> 33) % below
+        (state >> 33) % below
     };
     let (mut register, mut before) = (None, None);
     let mut open: Vec<(u64, u64, Option<u64>, String)> = Vec::new();
@@ -161,7 +161,7 @@ fn long_history(operations: usize, values: u64, stale: bool) -> String {
     let mut free: Vec<u64> = (0..10).collect();
     while calls < operations || !open.is_empty() {
         if calls < operations && !free.is_empty() && random(2) == 0 {
-            let who = free.swap_remove(random(free.len() as u64) as usize);
+            let client = free.swap_remove(random(free.len() as u64) as usize);
             let value = random(values);
             let f = random(3);
             let call = match f {
@@ -169,11 +169,11 @@ fn long_history(operations: usize, values: u64, stale: bool) -> String {
                 1 => format!(":f :write, :value {value}"),
                 _ => format!(":f :cas, :value [{} {value}]", random(values)),
             };
-            writeln!(text, "{{:process {who}, :type :invoke, {call}}}").expect("memory");
-            open.push((who, f, Some(value), call));
+            writeln!(text, "{{:process {client}, :type :invoke, {call}}}").expect("memory");
+            open.push((client, f, Some(value), call));
             calls += 1;
         } else if !open.is_empty() {
-            let (who, f, value, call) = open.swap_remove(random(open.len() as u64) as usize);
+            let (client, f, value, call) = open.swap_remove(random(open.len() as u64) as usize);
             // It takes place now. (Those that are still open take place later.)
             let lost = random(20) == 0;
             if !(lost && random(2) == 0) && f == 1 {
@@ -183,24 +183,24 @@ fn long_history(operations: usize, values: u64, stale: bool) -> String {
             let from = call
                 .split(['[', ' '])
                 .find_map(|word| word.parse::<u64>().ok());
-            let fits = f == 2 && register == from;
-            if fits && !lost {
+            let is_match = f == 2 && register == from;
+            if is_match && !lost {
                 before = register;
                 register = value;
             }
-            let shown = |value: Option<u64>| value.map_or("nil".to_owned(), |v| v.to_string());
+            let to_edn = |value: Option<u64>| value.map_or("nil".to_owned(), |v| v.to_string());
             let end = match f {
                 _ if lost => format!(":info, {call}"),
-                0 => format!(":ok, :f :read, :value {}", shown(register)),
-                2 if !fits => format!(":fail, {call}"),
+                0 => format!(":ok, :f :read, :value {}", to_edn(register)),
+                2 if !is_match => format!(":fail, {call}"),
                 _ => format!(":ok, {call}"),
             };
-            writeln!(text, "{{:process {who}, :type {end}}}").expect("memory");
+            writeln!(text, "{{:process {client}, :type {end}}}").expect("memory");
             if lost {
                 free.push(process);
                 process += 1;
             } else {
-                free.push(who);
+                free.push(client);
             }
         }
     }
@@ -220,10 +220,10 @@ fn long_history(operations: usize, values: u64, stale: bool) -> String {
 }
 
 #[test]
-fn ten_thousand_operations_by_ten_clients_are_judged_within_the_usual_budget() {
+fn ten_thousand_operations_fit_the_default_budget() {
     for (values, stale) in [(5, false), (1_000_000, false), (1_000_000, true)] {
         let text = long_history(10_000, values, stale);
-        let (status, said) = check(&text, &[]);
-        assert_eq!(status, u8::from(stale), "{values} values: {said}");
+        let (status, output) = run_check_history(&text, &[]);
+        assert_eq!(status, u8::from(stale), "{values} values: {output}");
     }
 }

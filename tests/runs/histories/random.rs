@@ -9,7 +9,7 @@ use quorum::check::spec::{Compare, Input, ObservedRecord, Output, Relation, Repl
 
 /// What a client does.
 #[derive(Clone, Copy, Debug)]
-enum Deed {
+enum RegisterOp {
     Read,
     Write(u8),
     Cas(Option<u8>, u8),
@@ -18,53 +18,53 @@ enum Deed {
 /// An operation of a simulated client: what it does, whether its answer is lost, and when it is called, takes place and
 /// returns, relative to the others.
 #[derive(Clone, Debug)]
-struct Draw {
-    deed: Deed,
-    lost: bool,
-    moments: [u16; 3],
+struct PlannedOp {
+    op: RegisterOp,
+    is_response_lost: bool,
+    times: [u16; 3],
 }
 
-fn draws(most: usize) -> impl Strategy<Value = Vec<Draw>> {
-    let deed = prop_oneof![
-        Just(Deed::Read),
-        (0..4u8).prop_map(Deed::Write),
-        (prop::option::of(0..4u8), 0..4u8).prop_map(|(from, to)| Deed::Cas(from, to)),
+fn arb_ops(max_len: usize) -> impl Strategy<Value = Vec<PlannedOp>> {
+    let op = prop_oneof![
+        Just(RegisterOp::Read),
+        (0..4u8).prop_map(RegisterOp::Write),
+        (prop::option::of(0..4u8), 0..4u8).prop_map(|(from, to)| RegisterOp::Cas(from, to)),
     ];
-    let draw = (deed, prop::bool::weighted(0.2), any::<[u16; 3]>());
-    let draw = draw.prop_map(|(deed, lost, mut moments)| {
-        moments.sort_unstable();
-        Draw {
-            deed,
-            lost,
-            moments,
+    let plan = (op, prop::bool::weighted(0.2), any::<[u16; 3]>());
+    let plan = plan.prop_map(|(op, lost, mut times)| {
+        times.sort_unstable();
+        PlannedOp {
+            op,
+            is_response_lost: lost,
+            times,
         }
     });
-    prop::collection::vec(draw, 1..=most)
+    prop::collection::vec(plan, 1..=max_len)
 }
 
-fn value(value: u8) -> Bytes {
+fn encode_value(value: u8) -> Bytes {
     value.to_string().into()
 }
 
-fn input(deed: Deed) -> Input {
+fn to_input(op: RegisterOp) -> Input {
     let key = Bytes::from_static(b"x");
     let put = |to| Input::Put {
         key: key.clone(),
-        value: Some(value(to)),
+        value: Some(encode_value(to)),
         lease: Some(0),
     };
-    match deed {
-        Deed::Read => Input::Get {
+    match op {
+        RegisterOp::Read => Input::Get {
             span: Span::key(&key),
             limit: 0,
             filtered: false,
         },
-        Deed::Write(to) => put(to),
-        Deed::Cas(from, to) => Input::Txn {
+        RegisterOp::Write(to) => put(to),
+        RegisterOp::Cas(from, to) => Input::Txn {
             compare: vec![Compare {
                 span: Span::key(&key),
                 relation: Relation::Equal,
-                target: from.map_or(Target::Created(0), |from| Target::Value(value(from))),
+                target: from.map_or(Target::Created(0), |from| Target::Value(encode_value(from))),
             }],
             then: vec![put(to)],
             otherwise: Vec::new(),
@@ -72,9 +72,9 @@ fn input(deed: Deed) -> Input {
     }
 }
 
-fn got(register: Option<u8>) -> Output {
+fn read_output(register: Option<u8>) -> Output {
     let seen = |register| ObservedRecord {
-        value: Some(value(register)),
+        value: Some(encode_value(register)),
         ..ObservedRecord::default()
     };
     Output::Got {
@@ -87,33 +87,33 @@ fn got(register: Option<u8>) -> Output {
 }
 
 /// Lets a register serve all draws at their middle moments, and returns what clients saw.
-fn simulate(draws: &[Draw]) -> Vec<Operation> {
+fn simulate_register(plans: &[PlannedOp]) -> Vec<Operation> {
     // All moments of all operations in one order, each with a time of its own.
-    let mut moments: Vec<(u16, usize, usize)> = Vec::new();
-    for (who, draw) in draws.iter().enumerate() {
-        moments.extend(
-            draw.moments
+    let mut events: Vec<(u16, usize, usize)> = Vec::new();
+    for (client, plan) in plans.iter().enumerate() {
+        events.extend(
+            plan.times
                 .iter()
                 .enumerate()
-                .map(|(which, at)| (*at, who, which)),
+                .map(|(phase, at)| (*at, client, phase)),
         );
     }
-    moments.sort_unstable();
-    let mut times = vec![[0u64; 3]; draws.len()];
+    events.sort_unstable();
+    let mut times = vec![[0u64; 3]; plans.len()];
     let mut register = None;
-    let mut outputs = vec![None; draws.len()];
-    for (time, (_, who, which)) in (1..).zip(moments) {
-        times[who][which] = time;
-        if which != 1 {
+    let mut outputs = vec![None; plans.len()];
+    for (time, (_, client, phase)) in (1..).zip(events) {
+        times[client][phase] = time;
+        if phase != 1 {
             continue;
         }
-        outputs[who] = Some(match draws[who].deed {
-            Deed::Read => got(register),
-            Deed::Write(to) => {
+        outputs[client] = Some(match plans[client].op {
+            RegisterOp::Read => read_output(register),
+            RegisterOp::Write(to) => {
                 register = Some(to);
                 Output::Put { before: None }
             }
-            Deed::Cas(from, to) => {
+            RegisterOp::Cas(from, to) => {
                 let succeeded = register == from;
                 if succeeded {
                     register = Some(to);
@@ -126,10 +126,10 @@ fn simulate(draws: &[Draw]) -> Vec<Operation> {
         });
     }
     let mut history = Vec::new();
-    for (who, draw) in draws.iter().enumerate() {
-        let (id, [called, _, returned]) = (who as u64, times[who]);
-        let input = input(draw.deed);
-        if draw.lost {
+    for (client, plan) in plans.iter().enumerate() {
+        let (id, [called, _, returned]) = (client as u64, times[client]);
+        let input = to_input(plan.op);
+        if plan.is_response_lost {
             history.extend(Operation::indeterminate_alternatives(id, input, called));
         } else {
             history.push(Operation {
@@ -137,7 +137,7 @@ fn simulate(draws: &[Draw]) -> Vec<Operation> {
                 input,
                 reply: Reply {
                     revision: None,
-                    output: outputs[who].clone(),
+                    output: outputs[client].clone(),
                 },
                 called,
                 returned: Some(returned),
@@ -149,11 +149,11 @@ fn simulate(draws: &[Draw]) -> Vec<Operation> {
 }
 
 /// Changes one answer.
-fn mutate(history: &mut [Operation], place: usize, to: Option<u8>) {
-    let place = place % history.len();
-    match &mut history[place].reply.output {
-        Some(output @ Output::Got { .. }) => *output = got(to),
-        Some(Output::Txn { succeeded, .. }) if history[place].returned.is_some() => {
+fn mutate_response(history: &mut [Operation], index: usize, to: Option<u8>) {
+    let index = index % history.len();
+    match &mut history[index].reply.output {
+        Some(output @ Output::Got { .. }) => *output = read_output(to),
+        Some(Output::Txn { succeeded, .. }) if history[index].returned.is_some() => {
             *succeeded = !*succeeded;
         }
         _ => {}
@@ -164,25 +164,25 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(3000))]
 
     #[test]
-    fn what_a_register_does_is_linearizable(draws in draws(12)) {
-        prop_assert_eq!(check_linearizable(&simulate(&draws), BUDGET), Verdict::Linearizable);
+    fn real_register_histories_are_linearizable(plans in arb_ops(12)) {
+        prop_assert_eq!(check_linearizable(&simulate_register(&plans), BUDGET), Verdict::Linearizable);
     }
 
     #[test]
-    fn whatever_is_changed_is_judged_by_the_definition(
-        draws in draws(7),
+    fn checker_agrees_with_brute_force_on_mutated_histories(
+        plans in arb_ops(7),
         changes in prop::collection::vec((any::<usize>(), prop::option::of(0..4u8)), 1..3),
     ) {
-        let mut history = simulate(&draws);
+        let mut history = simulate_register(&plans);
         prop_assume!(!history.is_empty());
-        for (place, to) in changes {
-            mutate(&mut history, place, to);
+        for (index, to) in changes {
+            mutate_response(&mut history, index, to);
         }
         let verdict = check_linearizable(&history, BUDGET);
         prop_assert_eq!(verdict == Verdict::Linearizable, is_linearizable(&history));
         if let Verdict::NotLinearizable(contradiction) = verdict {
             // The reported operations contradict each other even if nothing is known of the others.
-            let alone: Vec<Operation> = history
+            let core: Vec<Operation> = history
                 .iter()
                 .flat_map(|operation| {
                     if operation.returned.is_none() || contradiction.operations.contains(&operation.id) {
@@ -192,7 +192,7 @@ proptest! {
                     }
                 })
                 .collect();
-            prop_assert!(!is_linearizable(&alone));
+            prop_assert!(!is_linearizable(&core));
             prop_assert!(!contradiction.operations.is_empty());
         }
     }

@@ -9,7 +9,7 @@ use quorum::script::{Runner, Script, Verdict};
 use quorum::sim::SimTime;
 use quorum::timeline::{Saved, Session};
 
-fn played(text: &str) -> Session {
+fn run_script(text: &str) -> Session {
     let script = Script::parse(text).unwrap_or_else(|errors| panic!("{errors}"));
     let mut session = script.session(None).unwrap();
     if let Verdict::Failed(failure) = Runner::new(script).run(&mut session) {
@@ -18,19 +18,19 @@ fn played(text: &str) -> Session {
     session
 }
 
-fn kill(client: ClientId) -> Action {
+fn kill_action(client: ClientId) -> Action {
     let signal = Signal::Kill;
     Action::Signal { client, signal }
 }
 
-/// An action of a kind from 0 to 7. `which` chooses the member, the worker or the pod.
-fn action(session: &Session, kind: u8, which: u8, for_us: u64) -> Action {
-    let (options, shop) = (
+/// An action of a kind from 0 to 7. `target` chooses the member, the worker or the pod.
+fn pick_action(session: &Session, kind: u8, target: u8, for_us: u64) -> Action {
+    let (options, status) = (
         session.options(),
         session.world().kubernetes_status().unwrap(),
     );
-    let member = NodeId(1 + u64::from(which) % options.members as u64);
-    let worker = &shop.workers[usize::from(which) % shop.workers.len()];
+    let member = NodeId(1 + u64::from(target) % options.members as u64);
+    let worker = &status.workers[usize::from(target) % status.workers.len()];
     let kubectl = |command: Kubectl| Action::Run {
         client: ClientId::KUBECTL,
         program: Box::new(command.program(options)),
@@ -46,9 +46,9 @@ fn action(session: &Session, kind: u8, which: u8, for_us: u64) -> Action {
             loss_ppm: 300_000,
         }
         .during(for_us),
-        5 => kill(worker.client).during(2 * for_us),
-        6 => kubectl(Kubectl::Scale(which)),
-        _ => kubectl(Kubectl::DeletePod(pod_name(which.into()))),
+        5 => kill_action(worker.client).during(2 * for_us),
+        6 => kubectl(Kubectl::Scale(target)),
+        _ => kubectl(Kubectl::DeletePod(pod_name(target.into()))),
     }
 }
 
@@ -56,36 +56,36 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
 
     #[test]
-    fn whatever_breaks_the_shop_is_as_written_when_all_is_mended(
+    fn deployment_converges_after_random_faults_heal(
         (members, workers, as_etcd, seed) in (1_usize..=5, 1..=MAX_WORKERS, any::<bool>(), any::<u64>()),
-        deeds in prop::collection::vec((0_u64..1_000_000, 0_u8..8, 0..=MAX_PODS, 1_u64..4_000_000), 1..20),
+        steps in prop::collection::vec((0_u64..1_000_000, 0_u8..8, 0..=MAX_PODS, 1_u64..4_000_000), 1..20),
     ) {
         let options = WorldOptions { as_etcd, ..WorldOptions::with_members(members) };
         let mut session = Session::new(options, seed).unwrap();
         session.act(Action::OpenShop { workers, pods: 6 }).unwrap();
-        for (after_us, kind, which, for_us) in deeds {
+        for (after_us, kind, target, for_us) in steps {
             session.advance(after_us);
             // Some of them are impossible at that moment.
-            let _ = session.act(action(&session, kind, which, for_us));
+            let _ = session.act(pick_action(&session, kind, target, for_us));
         }
         session.advance(12_000_000);
-        let shop = session.world().kubernetes_status().unwrap();
-        let wanted = shop.wanted.expect("it has opened") as usize;
-        let found = (shop.running_pods(), shop.serving_pods(), shop.seen, shop.dead_endpoints(), shop.controllers);
+        let status = session.world().kubernetes_status().unwrap();
+        let wanted = status.wanted.expect("it has opened") as usize;
+        let found = (status.running_pods(), status.serving_pods(), status.seen, status.dead_endpoints(), status.controllers);
         prop_assert_eq!(found, (wanted, wanted, wanted, 0, Controllers::Act));
         prop_assert!(!session.checker().is_violated());
     }
 }
 
 #[test]
-fn a_link_and_a_way_back_show_the_same_shop() {
-    let mut session = played(include_str!("../scripts/shop-without-a-majority.quorum"));
-    let (end, shop) = (session.position(), session.world().kubernetes_status());
+fn link_and_seek_reproduce_kubernetes_status() {
+    let mut session = run_script(include_str!("../scripts/shop-without-a-majority.quorum"));
+    let (end, status) = (session.position(), session.world().kubernetes_status());
     let link = session.save().to_link().unwrap();
     let opened = Saved::from_text(&link).unwrap().replay().unwrap();
     assert_eq!(
         (opened.position(), opened.world().kubernetes_status()),
-        (end, shop.clone())
+        (end, status.clone())
     );
     session.seek(SimTime(8_000_000));
     assert_eq!(
@@ -97,36 +97,36 @@ fn a_link_and_a_way_back_show_the_same_shop() {
         2
     );
     session.seek_position(end);
-    assert_eq!(session.world().kubernetes_status(), shop);
+    assert_eq!(session.world().kubernetes_status(), status);
 }
 
 #[test]
-fn a_crash_for_a_while_does_not_end_a_later_crash() {
-    played(
+fn timed_crash_does_not_end_a_later_crash() {
+    run_script(
         "start 1 member\nshop 1 worker 1 pod\nwait until 1 pod runs\ncrash worker1 for 1s\nrestart worker1\ncrash worker1\n\
          wait 2s\nexpect worker1 is crashed",
     );
 }
 
 #[test]
-fn a_name_that_let_has_given_wins_over_the_words_of_a_shop() {
-    played(
+fn let_names_shadow_kubernetes_keywords() {
+    run_script(
         "start 3 members\nlet worker1 be infra2\nlet controllers be infra3\nshop 3 workers 6 pods\ncrash worker1 controllers\n\
          expect infra2 infra3 are crashed and worker1 is crashed and worker2 is running",
     );
 }
 
 #[test]
-fn the_answer_is_that_of_kubectl_until_client_a_asks() {
-    played(
+fn answer_refers_to_kubectl_until_client_a_sends_a_request() {
+    run_script(
         "start 1 member\nshop 1 worker 0 pods\nwait 1s\nput a b via infra1\nkubectl get nodes\nwait 1s\nexpect not answer is OK\n\
          get a via infra1\nwait until answer is b",
     );
 }
 
 #[test]
-fn what_somebody_writes_into_etcd_by_hand_counts() {
-    played(
+fn controllers_act_on_direct_etcd_writes() {
+    run_script(
         "start 1 member\nshop 2 workers 2 pods\nwait until 2 customers are served\n\
          put /registry/pods/default/shop-4294967295 worker1 via infra1\nwait 1s\nexpect 2 pods run\n\
          put /registry/deployments/default/shop 1000 via infra1\nwait until 12 customers are served\n\
@@ -137,8 +137,8 @@ fn what_somebody_writes_into_etcd_by_hand_counts() {
 
 /// The checkers report the writes that were lost, as after any restore.
 #[test]
-fn a_restored_etcd_brings_back_the_shop_of_its_snapshot() {
-    played(
+fn snapshot_restore_brings_back_the_old_deployment() {
+    run_script(
         "start 3 members\nshop 3 workers 6 pods\nwait until 6 customers are served\nwait 500ms\nkeep infra1\n\
          kubectl scale deployment shop --replicas=2\nwait until 2 pods run\nwait 5s\ncrash all\nwipe all\n\
          restore infra1 at all\nwait 1s\nexpect 2 customers are served\nrestart all\nwait until 6 customers are served\nexpect not safe",
@@ -147,23 +147,23 @@ fn a_restored_etcd_brings_back_the_shop_of_its_snapshot() {
 
 #[test]
 fn impossible_actions_are_refused() {
-    let mut session = played("start 1 member");
+    let mut session = run_script("start 1 member");
     let opens = |workers: u8, pods: u8| Action::OpenShop { workers, pods };
     let (first, third) = (ClientId::worker(1), ClientId::worker(3));
-    assert_eq!(session.act(kill(first)), Err(ActionError::NoShop));
-    for wrong in [
+    assert_eq!(session.act(kill_action(first)), Err(ActionError::NoShop));
+    for invalid in [
         opens(0, 1),
         opens(MAX_WORKERS + 1, 1),
         opens(1, MAX_PODS + 1),
     ] {
-        assert_eq!(session.act(wrong), Err(ActionError::ShopSize));
+        assert_eq!(session.act(invalid), Err(ActionError::ShopSize));
     }
     session.act(opens(2, 2)).unwrap();
     let controllers = ClientId::CONTROLLERS;
     for (action, error) in [
         (opens(2, 2), ActionError::HasShop),
-        (kill(third), ActionError::NoSuchWorker(third)),
-        (kill(controllers), ActionError::NoWorker(controllers)),
+        (kill_action(third), ActionError::NoSuchWorker(third)),
+        (kill_action(controllers), ActionError::NoWorker(controllers)),
         (
             Action::RestartWorker { client: first },
             ActionError::WorkerRuns(first),
@@ -171,9 +171,9 @@ fn impossible_actions_are_refused() {
     ] {
         assert_eq!(session.act(action), Err(error));
     }
-    session.act(kill(first)).unwrap();
+    session.act(kill_action(first)).unwrap();
     assert_eq!(
-        session.act(kill(first)),
+        session.act(kill_action(first)),
         Err(ActionError::WorkerIsDown(first))
     );
 }

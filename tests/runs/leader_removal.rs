@@ -3,18 +3,18 @@
 
 use quorum::script::{Runner, Script, Verdict};
 
-const SEEDS: u64 = 100;
+const SEED_COUNT: u64 = 100;
 
 /// Plays a script with many seeds. The statement that starts the cluster is added.
 #[track_caller]
-fn passes(members: u64, story: &str) {
-    passes_with(members, "", story);
+fn assert_passes(members: u64, body: &str) {
+    assert_passes_with(members, "", body);
 }
 
 #[track_caller]
-fn passes_with(members: u64, options: &str, story: &str) {
-    for seed in 1..=SEEDS {
-        let script = format!("start {members} members seed {seed} {options}\n{story}");
+fn assert_passes_with(members: u64, options: &str, body: &str) {
+    for seed in 1..=SEED_COUNT {
+        let script = format!("start {members} members seed {seed} {options}\n{body}");
         let script = Script::parse(&script).unwrap_or_else(|errors| panic!("{errors}"));
         let mut session = script.session(None).unwrap();
         let verdict = Runner::new(script).run(&mut session);
@@ -23,8 +23,8 @@ fn passes_with(members: u64, options: &str, story: &str) {
 }
 
 #[test]
-fn the_only_other_member_leads_though_the_news_of_the_removal_was_lost() {
-    passes(
+fn last_member_leads_although_removal_commit_message_was_lost() {
+    assert_passes(
         2,
         "wait until leader
          put a 1 via leader
@@ -45,7 +45,7 @@ fn the_only_other_member_leads_though_the_news_of_the_removal_was_lost() {
 
 #[test]
 fn two_of_four_elect_a_leader_though_one_is_down_and_one_was_removed() {
-    passes(
+    assert_passes(
         4,
         "wait until leader
          put a 1 via leader
@@ -68,8 +68,8 @@ fn two_of_four_elect_a_leader_though_one_is_down_and_one_was_removed() {
 
 /// Nobody hears anything of the removed leader for longer than an election timeout.
 #[test]
-fn a_removed_leader_does_not_go_before_somebody_has_heard_of_it() {
-    passes(
+fn removed_leader_runs_until_a_voter_learns_of_the_removal() {
+    assert_passes(
         2,
         "wait until leader
          let old be leader
@@ -87,8 +87,8 @@ fn a_removed_leader_does_not_go_before_somebody_has_heard_of_it() {
 
 /// The member that knows of the removal does not forget it in a crash.
 #[test]
-fn whoever_has_sent_a_removed_leader_away_remembers_it() {
-    passes(
+fn acknowledged_leader_removal_survives_a_crash() {
+    assert_passes(
         2,
         "wait until leader
          let old be leader
@@ -103,8 +103,8 @@ fn whoever_has_sent_a_removed_leader_away_remembers_it() {
 }
 
 #[test]
-fn a_leader_is_followed_by_another_one_while_a_tenth_of_all_messages_is_lost() {
-    passes(
+fn removed_leader_is_replaced_despite_message_loss() {
+    assert_passes(
         2,
         "wait until leader
          let old be leader
@@ -119,8 +119,8 @@ fn a_leader_is_followed_by_another_one_while_a_tenth_of_all_messages_is_lost() {
 
 /// The member that stays asks no learner for its vote, so it has to hear of the removal itself.
 #[test]
-fn a_learner_does_not_send_a_removed_leader_away() {
-    passes(
+fn learner_ack_does_not_shut_down_a_removed_leader() {
+    assert_passes(
         2,
         "wait until leader
          let old be leader
@@ -143,8 +143,8 @@ fn a_learner_does_not_send_a_removed_leader_away() {
 
 /// A real process doesn't wait for anybody. etcd 3.5 leaves a cluster of two without a leader so.
 #[test]
-fn as_etcd_a_removed_leader_goes_though_nobody_has_heard_of_it() {
-    passes_with(
+fn as_etcd_removed_leader_exits_without_waiting() {
+    assert_passes_with(
         2,
         "with as-etcd on",
         "wait until leader
