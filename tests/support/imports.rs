@@ -92,9 +92,10 @@ impl ImportVisitor {
                 name => resolved.push(name.to_owned()),
             }
         }
-        let target = match resolved.is_empty() {
-            false => ImportTarget::BelowRoot(resolved),
-            true => ImportTarget::Root,
+        let target = if resolved.is_empty() {
+            ImportTarget::Root
+        } else {
+            ImportTarget::BelowRoot(resolved)
         };
         self.imports.insert(Import { segments, target });
     }

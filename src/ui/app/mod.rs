@@ -147,9 +147,10 @@ impl Component for App {
                 if are_logs || browser::query_param("incident").is_some() {
                     return incident::read_files(files);
                 }
-                match files.iter().any(|file| file.name().ends_with(".md")) {
-                    true => lesson::read_lesson_files(&files),
-                    false => share::read_first_file(&files),
+                if files.iter().any(|file| file.name().ends_with(".md")) {
+                    lesson::read_lesson_files(&files)
+                } else {
+                    share::read_first_file(&files)
                 }
             }),
         };
@@ -387,9 +388,10 @@ impl App {
             Some(_) => (0.0, Some(0)),
             None => {
                 let rate = player.rate();
-                let delay_ms = || match self.clock.is_catching_up() {
-                    true => 0,
-                    false => {
+                let delay_ms = || {
+                    if self.clock.is_catching_up() {
+                        0
+                    } else {
                         let change_ms = player.next_speed_change_ms().map(|ms| ms.ceil() as u32);
                         schedule
                             .next_delay_ms(rate, player.next_changes())

@@ -38,9 +38,10 @@ pub fn animate(element: &Element, movement: &LinearMotion) -> Animation {
     let percent = |at: f64| format!("{:.9}", 100.0 * (at - begins) / total);
     let (leaves, lands) = (percent(starts), percent(ends));
     let (from, to) = (&movement.from, &movement.to);
-    let opacity = match movement.hides_at_rest {
-        true => r#""opacity":[0,0,1,1,0,0],"#,
-        false => "",
+    let opacity = if movement.hides_at_rest {
+        r#""opacity":[0,0,1,1,0,0],"#
+    } else {
+        ""
     };
     let animate: Function = Reflect::get(element, &"animate".into())
         .unwrap_or_default()

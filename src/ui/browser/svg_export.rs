@@ -189,12 +189,13 @@ impl SvgSerializer<'_> {
                 .split(' ')
                 .filter_map(|name| Some(format_attribute(name, &element.get_attribute(name)?))),
         );
-        match element.child_element_count() == 0 || tag == "text" {
-            true => self.serialize_shape(element, &style, &attrs),
-            false => Some(format!(
+        if element.child_element_count() == 0 || tag == "text" {
+            self.serialize_shape(element, &style, &attrs)
+        } else {
+            Some(format!(
                 "<{tag}{attrs}>{}</{tag}>",
                 self.serialize_children(element)
-            )),
+            ))
         }
     }
 
@@ -283,14 +284,15 @@ pub fn svg_data_url(svg: &str) -> String {
 
 /// Downloads a picture. The end of its name says whether as PNG or as SVG.
 pub fn download_image(name: String, svg: String) {
-    match name.ends_with(".png") {
-        true => spawn_local(async move {
+    if name.ends_with(".png") {
+        spawn_local(async move {
             // A browser that makes no PNG, to protect its user from being recognised, still saves the picture.
             if download_png(&name, &svg).await.is_err() {
                 download_text(&name.replace(".png", ".svg"), &svg);
             }
-        }),
-        false => download_text(&name, &svg),
+        })
+    } else {
+        download_text(&name, &svg)
     }
 }
 

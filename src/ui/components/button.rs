@@ -77,9 +77,10 @@ pub fn resume_button() -> Html {
 
 /// The button that plays and pauses.
 pub fn play_button<R: Dispatch + Clone>(is_playing: bool, request: R) -> Html {
-    let (name, path) = match is_playing {
-        true => (key!("play.pause"), "M3 1h3.5v12H3zM8.5 1H12v12H8.5z"),
-        false => (key!("play.play"), "M3 1l10 6-10 6z"),
+    let (name, path) = if is_playing {
+        (key!("play.pause"), "M3 1h3.5v12H3zM8.5 1H12v12H8.5z")
+    } else {
+        (key!("play.play"), "M3 1l10 6-10 6z")
     };
     svg_button("btn play", name, path, request)
 }

@@ -117,9 +117,10 @@ impl Component for DefinitionTooltip {
         };
         let (width, height) = window_size();
         let left = x.min(width - WIDTH_PX - 12).max(8);
-        let vertical = match y > height - 130 {
-            true => format!("bottom:{}px", height - y + 26),
-            false => format!("top:{}px", y + 6),
+        let vertical = if y > height - 130 {
+            format!("bottom:{}px", height - y + 26)
+        } else {
+            format!("top:{}px", y + 6)
         };
         html! {
             <div class="definition" role="status" style={format!("left:{left}px;{vertical};width:{WIDTH_PX}px")}>

@@ -12,11 +12,10 @@ const CUSTOMER_PATH: &str = "M13 0V-9a8 8 0 0 1 16 0V0zM21 -19.5a5.5 5.5 0 1 1 0
 
 /// A pod that runs, or the outline of one that does not.
 pub fn pod_icon(is_running: bool) -> Html {
-    match is_running {
-        true => {
-            html! { <><path class="pod-wall" d={WALL_PATH} /><path class="pod-wall" d={AWNING_PATH} /><path class="pod-dark" d={DOOR_AND_STRIPES_PATH} /></> }
-        }
-        false => html! { <path class="pod-gone" d={OUTLINE_PATH} /> },
+    if is_running {
+        html! { <><path class="pod-wall" d={WALL_PATH} /><path class="pod-wall" d={AWNING_PATH} /><path class="pod-dark" d={DOOR_AND_STRIPES_PATH} /></> }
+    } else {
+        html! { <path class="pod-gone" d={OUTLINE_PATH} /> }
     }
 }
 

@@ -158,9 +158,10 @@ impl Viewport {
             return;
         }
         let delta = u64::from(dy.unsigned_abs().min(400));
-        let span_us = match dy > 0 {
-            true => window.span_us / 400 * (400 + delta),
-            false => window.span_us / (400 + delta) * 400,
+        let span_us = if dy > 0 {
+            window.span_us / 400 * (400 + delta)
+        } else {
+            window.span_us / (400 + delta) * 400
         };
         let anchor = window.time_at(x, self.width);
         self.zoom_window = window.scaled(span_us, anchor, full);

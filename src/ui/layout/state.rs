@@ -173,9 +173,10 @@ mod tests {
     }
 
     fn toggle(layout: &mut Layout, view: ViewId) -> FocusTarget {
-        match layout.is_open(view) {
-            true => layout.close(view),
-            false => layout.open(view),
+        if layout.is_open(view) {
+            layout.close(view)
+        } else {
+            layout.open(view)
         }
     }
 

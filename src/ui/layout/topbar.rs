@@ -42,9 +42,10 @@ pub fn view_lesson_switch(lesson_only: bool) -> Html {
 }
 
 pub fn view_theme_button(dark: bool) -> Html {
-    let name = match dark {
-        true => tr!("top.to-light"),
-        false => tr!("top.to-dark"),
+    let name = if dark {
+        tr!("top.to-light")
+    } else {
+        tr!("top.to-dark")
     };
     html! {
         <button type="button" id="theme" class="btn ghost icon" aria-label={name} title={name} data-press="theme"

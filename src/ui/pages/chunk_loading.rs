@@ -163,28 +163,28 @@ impl Page {
 
     /// Says that these chunks are being loaded, or could not be.
     fn view_chunk_status(&self, chunks: &[Chunk]) -> Html {
-        match chunks
+        if chunks
             .iter()
             .any(|chunk| self.chunk_queue.failed_chunks.contains(chunk))
         {
-            false => html! { <p>{tr!("chunk.loading")}</p> },
-            true => html! {
+            html! {
                 <>
                     <p>{tr!("chunk.failed")}</p>
                     {button("btn", tr!("chunk.again"), layout::Message::RetryChunks)}
                     <button type="button" class="btn" onclick={|_| emit_static_click("reload")}>{tr!("chunk.reload")}</button>
                 </>
-            },
+            }
+        } else {
+            html! { <p>{tr!("chunk.loading")}</p> }
         }
     }
 
     /// A tool of another chunk, or what stands in its place until that is there.
     pub(super) fn view_when_loaded(&self, chunk: Chunk, render: fn(&Page) -> Html) -> Html {
-        match chunk.is_loaded() {
-            true => render(self),
-            false => {
-                html! { <div class="chunk-place" role="status">{self.view_chunk_status(&[chunk])}</div> }
-            }
+        if chunk.is_loaded() {
+            render(self)
+        } else {
+            html! { <div class="chunk-place" role="status">{self.view_chunk_status(&[chunk])}</div> }
         }
     }
 

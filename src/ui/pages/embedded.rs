@@ -57,9 +57,10 @@ impl Route for EmbedRoute {
 
     fn placement(&self, page: &Page, view: ViewId) -> ViewPlacement {
         let shown = [ViewId::Stage, ViewId::Cut];
-        match shown.contains(&view) || page.layout.embed_views.contains(&view) {
-            true => ViewPlacement::ThisRoute,
-            false => ViewPlacement::Unavailable,
+        if shown.contains(&view) || page.layout.embed_views.contains(&view) {
+            ViewPlacement::ThisRoute
+        } else {
+            ViewPlacement::Unavailable
         }
     }
 }

@@ -44,9 +44,10 @@ impl Route for IncidentRoute {
     }
 
     fn placement(&self, _: &Page, view: ViewId) -> ViewPlacement {
-        match view.info().area == PageArea::Stage || view == ViewId::Help {
-            true => ViewPlacement::ThisRoute,
-            false => ViewPlacement::Unavailable,
+        if view.info().area == PageArea::Stage || view == ViewId::Help {
+            ViewPlacement::ThisRoute
+        } else {
+            ViewPlacement::Unavailable
         }
     }
 

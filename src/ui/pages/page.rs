@@ -111,9 +111,10 @@ impl Page {
             // A cell that is removed under the pointer gets no `mouseleave`.
             self.close_entry_card();
         }
-        match self.player.change_token() == before {
-            true => self.refresh_tools(),
-            false => self.refresh(),
+        if self.player.change_token() == before {
+            self.refresh_tools()
+        } else {
+            self.refresh()
         }
     }
 
@@ -326,9 +327,10 @@ impl Page {
             self.player.error = None;
             close_definition();
         }
-        match self.layout.is_open(view) {
-            true => self.close_view(view),
-            false => _ = self.open_view(view),
+        if self.layout.is_open(view) {
+            self.close_view(view)
+        } else {
+            _ = self.open_view(view);
         }
     }
 

@@ -71,9 +71,10 @@ impl Page {
 
     /// The page that shows runs.
     pub(super) fn default_route(&self) -> &'static dyn Route {
-        match self.is_embedded {
-            true => &EmbedRoute,
-            false => &WorkbenchRoute,
+        if self.is_embedded {
+            &EmbedRoute
+        } else {
+            &WorkbenchRoute
         }
     }
 

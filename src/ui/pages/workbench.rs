@@ -265,9 +265,10 @@ fn view_switch_button(view: ViewId, shown: bool, class: &'static str) -> Html {
 
 /// A button that opens the sidebar. There is one in the top bar, and one among those of the sheets.
 fn sidebar_button(id: &'static str, class: &'static str, open: bool) -> Html {
-    let navigation = match open {
-        true => Navigation::Close(ViewId::Scenarios),
-        false => Navigation::Open(ViewId::Scenarios),
+    let navigation = if open {
+        Navigation::Close(ViewId::Scenarios)
+    } else {
+        Navigation::Open(ViewId::Scenarios)
     };
     html! {
         <button type="button" {class} {id} aria-expanded={open.to_string()} title={tr!("sidebar.title")}

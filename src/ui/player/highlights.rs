@@ -37,9 +37,10 @@ impl Highlights {
             Address::Member(id) => self.has_member(id),
             Address::Client(_) => false,
         });
-        match self.has_messages() {
-            true => Some(true),
-            false => ends.then_some(false),
+        if self.has_messages() {
+            Some(true)
+        } else {
+            ends.then_some(false)
         }
     }
 

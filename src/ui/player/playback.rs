@@ -182,9 +182,10 @@ impl Playback {
     /// Microseconds of the run per millisecond of wall-clock time; 0 while no time passes.
     pub fn rate(&self) -> f64 {
         let (numerator, denominator) = self.speed_ratio();
-        match self.is_playing && !self.is_scrubbing && self.wait == Wait::None {
-            true => 1_000.0 * f64::from(numerator) / f64::from(denominator),
-            false => 0.0,
+        if self.is_playing && !self.is_scrubbing && self.wait == Wait::None {
+            1_000.0 * f64::from(numerator) / f64::from(denominator)
+        } else {
+            0.0
         }
     }
 

@@ -106,13 +106,14 @@ impl Selection {
     /// The label of a command's button, with the typed duration.
     pub fn command_label(&self, view: &CommandView) -> String {
         let command = tr(view.command.name());
-        match view.can_end && !self.duration_input.trim().is_empty() {
-            true => tr!(
+        if view.can_end && !self.duration_input.trim().is_empty() {
+            tr!(
                 "command.for-while",
                 what = command,
                 time = self.duration_input.trim()
-            ),
-            false => command.to_owned(),
+            )
+        } else {
+            command.to_owned()
         }
     }
 }

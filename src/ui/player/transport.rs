@@ -42,12 +42,13 @@ impl Player {
     pub fn speed_labels(&self) -> (String, String) {
         let speed = self.playback.speed;
         if self.incident.is_none() {
-            return match self.playback.is_auto_speed() {
-                true => (
+            return if self.playback.is_auto_speed() {
+                (
                     self.playback.long_speed_label(),
                     tr!("speed.automatic").to_owned(),
-                ),
-                false => (speed.long_label(), speed.aria_label()),
+                )
+            } else {
+                (speed.long_label(), speed.aria_label())
             };
         }
         let times = format!("{}×", speed.relative_to_default());

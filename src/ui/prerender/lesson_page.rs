@@ -34,15 +34,17 @@ pub(super) async fn render_pages(content: &SiteContent) -> Vec<StaticPage> {
 fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocument>) -> Html {
     let lesson = document.lesson();
     let source = &document.translation().source;
-    let conclusions = step_epilogues(source).into_iter().zip(morals(source)).map(
-        |(afterword, moral)| {
-            let moral = moral.map(
+    let conclusions =
+        step_epilogues(source)
+            .into_iter()
+            .zip(morals(source))
+            .map(|(afterword, moral)| {
+                let moral = moral.map(
                 |moral| html! { <p>{view_spans(&moral.rule)}{" "}{view_spans(&moral.promise)}</p> },
             );
-            (moral.is_some() || !afterword.blocks.is_empty())
-                .then(|| html! { <>{view_blocks(&afterword)}{moral}</> })
-        },
-    );
+                (moral.is_some() || !afterword.blocks.is_empty())
+                    .then(|| html! { <>{view_blocks(&afterword)}{moral}</> })
+            });
     html! {
         <main class="page long" lang={document.fallback_lang_tag()}>
             <section class="intro">

@@ -68,9 +68,10 @@ pub(super) fn layout_samples_json(members: usize, in_lesson: bool) -> String {
             .collect::<Vec<u32>>()
     };
     let ids: Vec<NodeId> = (1..=members as u64).map(NodeId).collect();
-    let page = match in_lesson {
-        true => PageKind::Lesson,
-        false => PageKind::Workbench,
+    let page = if in_lesson {
+        PageKind::Lesson
+    } else {
+        PageKind::Workbench
     };
     let ring = |width: u32, height: u32| {
         let size = (f64::from(width), f64::from(height));

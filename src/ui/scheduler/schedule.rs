@@ -80,9 +80,10 @@ impl FrameSchedule {
 
     /// The time until the next frame if nothing needs one sooner, in milliseconds.
     fn max_delay_ms(&self) -> u32 {
-        let (quick, slow) = match self.is_sequence_view {
-            true => MAX_SEQUENCE_DELAY_MS,
-            false => MAX_DELAY_MS,
+        let (quick, slow) = if self.is_sequence_view {
+            MAX_SEQUENCE_DELAY_MS
+        } else {
+            MAX_DELAY_MS
         };
         ((self.avg_render_ms * DELAY_PER_RENDER_TIME) as u32).clamp(quick, slow)
     }
@@ -103,18 +104,20 @@ impl FrameSchedule {
     /// end if that comes before the next frame, and otherwise not at all.
     pub fn idle_look_ahead_us(&self, idle_us: u64, rate: f64, base_rate: f64) -> u64 {
         let reach_us = f64::from(self.max_delay_ms() + LOOK_AHEAD_MARGIN_MS) * rate;
-        match idle_us as f64 <= reach_us {
-            true => idle_us + self.look_ahead_us(base_rate),
-            false => 0,
+        if idle_us as f64 <= reach_us {
+            idle_us + self.look_ahead_us(base_rate)
+        } else {
+            0
         }
     }
 
     /// How far the stage looks ahead, in microseconds of the run: until after the next frame. Not at all if the run is
     /// paused, or too fast to follow a message.
     pub fn look_ahead_us(&self, rate: f64) -> u64 {
-        match self.is_interactive && !self.reduced_motion && rate <= MAX_LOOK_AHEAD_RATE {
-            true => (f64::from(self.max_delay_ms() + LOOK_AHEAD_MARGIN_MS) * rate) as u64,
-            false => 0,
+        if self.is_interactive && !self.reduced_motion && rate <= MAX_LOOK_AHEAD_RATE {
+            (f64::from(self.max_delay_ms() + LOOK_AHEAD_MARGIN_MS) * rate) as u64
+        } else {
+            0
         }
     }
 

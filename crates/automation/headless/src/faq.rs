@@ -26,12 +26,13 @@ pub(super) fn check_page(lesson: &Lesson, path: &Path, update: bool) -> Vec<Lint
     let mut lints = lint_faq(lesson);
     // The other checks say why a story fails.
     if let (true, Ok(scenes)) = (lints.is_empty(), animation_rows(lesson)) {
-        let message = match update {
-            true => std::fs::write(&file, &scenes)
+        let message = if update {
+            std::fs::write(&file, &scenes)
                 .err()
-                .map(|error| error.to_string()),
-            false => (saved.as_ref() != Some(&scenes))
-                .then(|| "out of date; delete it, or regenerate it with --story".to_owned()),
+                .map(|error| error.to_string())
+        } else {
+            (saved.as_ref() != Some(&scenes))
+                .then(|| "out of date; delete it, or regenerate it with --story".to_owned())
         };
         lints.extend(message.map(|message| Lint {
             line: lesson.script.start.line,

@@ -67,9 +67,10 @@ pub(super) fn run(
             None => print_findings(&incident, out)?,
         }
     }
-    match incident.is_empty() {
-        true => Err("no etcd log lines were recognised; see docs/incident.md".into()),
-        false => Ok(0),
+    if incident.is_empty() {
+        Err("no etcd log lines were recognised; see docs/incident.md".into())
+    } else {
+        Ok(0)
     }
 }
 

@@ -172,9 +172,10 @@ const STDIN_PATH: &str = "-";
 
 /// What messages call a file, or standard input for `-`.
 fn display_name(path: &Path) -> String {
-    match path.as_os_str() == STDIN_PATH {
-        true => "standard input".to_owned(),
-        false => path.display().to_string(),
+    if path.as_os_str() == STDIN_PATH {
+        "standard input".to_owned()
+    } else {
+        path.display().to_string()
     }
 }
 

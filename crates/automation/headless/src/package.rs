@@ -57,17 +57,16 @@ fn write_package(options: &PackageOptions) -> Result<usize, String> {
     for arg in &options.lessons {
         // The address of the page tells them apart in the same way.
         let is_file = arg.contains('.');
-        let path = match is_file {
-            true => PathBuf::from(arg),
-            false => {
-                let folder = options.page.join("lessons").join(arg);
-                if !folder.is_dir() {
-                    let parent = folder.with_file_name("");
-                    let parent = parent.display();
-                    return Err(format!("there is no lesson {arg} in {parent}"));
-                }
-                folder.join(format!("{}.txt", options.language))
+        let path = if is_file {
+            PathBuf::from(arg)
+        } else {
+            let folder = options.page.join("lessons").join(arg);
+            if !folder.is_dir() {
+                let parent = folder.with_file_name("");
+                let parent = parent.display();
+                return Err(format!("there is no lesson {arg} in {parent}"));
             }
+            folder.join(format!("{}.txt", options.language))
         };
         let text = read_text(&path, &mut io::empty(), MAX_LESSON_BYTES)?;
         let (text, lesson) = pasted::parse_with_cleanup(&text, Lesson::parse);

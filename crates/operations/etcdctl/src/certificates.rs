@@ -114,9 +114,10 @@ pub(super) fn run_kubeadm(
             Err("kubeadm: command not found. This is not a control plane node".to_owned())
         }
         ["certs", "check-expiration", ..] => {
-            let left = match expired {
-                true => "<invalid>".to_owned(),
-                false => format!("{}d", env.cert_days_left()),
+            let left = if expired {
+                "<invalid>".to_owned()
+            } else {
+                format!("{}d", env.cert_days_left())
             };
             out.line("CERTIFICATE               EXPIRES        RESIDUAL TIME   CERTIFICATE AUTHORITY   EXTERNALLY MANAGED");
             for (name, _) in RENEWABLE_CERTS {

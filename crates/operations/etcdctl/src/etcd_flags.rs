@@ -348,9 +348,10 @@ fn check_bind_url(url: &str) -> Result<(), String> {
         return Ok(());
     };
     let is_ip = host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok();
-    match is_ip || host == "localhost" {
-        true => Ok(()),
-        false => Err(format!("expected IP in URL for binding ({url})")),
+    if is_ip || host == "localhost" {
+        Ok(())
+    } else {
+        Err(format!("expected IP in URL for binding ({url})"))
     }
 }
 

@@ -87,8 +87,9 @@ pub(super) fn snapshot_status(call: &mut Call) -> Result<NextStep, Stop> {
 
 /// cobra checks required flags before it runs the command.
 fn require_data_dir(call: &Call) -> Result<(), Stop> {
-    match call.parsed.has_flag("data-dir") {
-        true => Ok(()),
-        false => Err(Stop::Usage("required flag(s) \"data-dir\" not set".into())),
+    if call.parsed.has_flag("data-dir") {
+        Ok(())
+    } else {
+        Err(Stop::Usage("required flag(s) \"data-dir\" not set".into()))
     }
 }

@@ -53,9 +53,10 @@ pub fn script(drawn: &DrawnIncident) -> Option<String> {
         return None;
     }
     let (heartbeat, election) = (incident.heartbeat / 1_000, incident.election.0 / 1_000);
-    let pre_vote = match incident.findings.iter().any(is_deposed_by_higher_term) {
-        true => " pre-vote off",
-        false => "",
+    let pre_vote = if incident.findings.iter().any(is_deposed_by_higher_term) {
+        " pre-vote off"
+    } else {
+        ""
     };
     let mut lines = vec![
         format!(

@@ -76,11 +76,11 @@ impl AdaptiveSpeed {
 
     /// The next moment at which something happens, or the previous one.
     pub fn adjacent_event(&self, now: SimTime, forward: bool) -> Option<SimTime> {
-        match forward {
-            true => self
-                .event_times
-                .get(self.event_times.partition_point(|at| *at <= now)),
-            false => self.event_times[..self.event_times.partition_point(|at| *at < now)].last(),
+        if forward {
+            self.event_times
+                .get(self.event_times.partition_point(|at| *at <= now))
+        } else {
+            self.event_times[..self.event_times.partition_point(|at| *at < now)].last()
         }
         .copied()
     }

@@ -82,9 +82,10 @@ fn strip_markdown(line: &str) -> Cow<'_, str> {
 
 /// Removes what a terminal or a web page has added: colours, a frame, and other names for characters.
 pub fn strip_decoration(line: &str) -> Cow<'_, str> {
-    let line = match line.starts_with('│') {
-        true => line.trim_end().trim_matches('│').trim(),
-        false => line,
+    let line = if line.starts_with('│') {
+        line.trim_end().trim_matches('│').trim()
+    } else {
+        line
     };
     if line.contains("&quot;") || line.contains("&#34;") {
         let named = [
@@ -129,9 +130,10 @@ fn unwrap_layer(text: &str) -> Option<UnwrappedLine<'_>> {
     let start = payload_start(text)?;
     let (prefix, payload) = text.split_at(start);
     let mut found = parse_prefix(prefix);
-    found.payload = match prefix.ends_with('"') {
-        true => parse_csv_field(payload),
-        false => payload.into(),
+    found.payload = if prefix.ends_with('"') {
+        parse_csv_field(payload)
+    } else {
+        payload.into()
     };
     (start > 0).then_some(found)
 }

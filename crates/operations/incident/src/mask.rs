@@ -72,9 +72,10 @@ impl Mask {
             .replacements
             .iter()
             .any(|(from, _)| line.contains(&from[..]));
-        let text: Cow<'_, str> = match is_known {
-            true => self.replace_known(line).into(),
-            false => line.into(),
+        let text: Cow<'_, str> = if is_known {
+            self.replace_known(line).into()
+        } else {
+            line.into()
         };
         mask_keys(&mask_addresses(&text))
     }

@@ -110,9 +110,10 @@ fn merge_readded(logs: Vec<MemberLog>) -> Vec<MemberLog> {
             continue;
         };
         // The id under which it wrote most lines is kept.
-        let (kept, dropped) = match log.records.len() > same.records.len() {
-            true => (log.id, same.id),
-            false => (same.id, log.id),
+        let (kept, dropped) = if log.records.len() > same.records.len() {
+            (log.id, same.id)
+        } else {
+            (same.id, log.id)
         };
         (same.id, same.member.id) = (kept, format!("{kept:x}"));
         same.member.has_log |= log.member.has_log;

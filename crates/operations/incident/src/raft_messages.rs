@@ -93,9 +93,10 @@ fn parse_event(rest: &str, texts: &mut TextInterner) -> Option<LogEvent> {
         _ if starts("no leader at term ") => LogEvent::symptom(Symptom::Leaderless, 0, 0),
         _ => {
             let (state, action) = rest.strip_prefix('[')?.split_once("] ")?;
-            match state.starts_with("logterm: ") {
-                true => parse_vote(action)?,
-                false => parse_transfer_or_term(state, action)?,
+            if state.starts_with("logterm: ") {
+                parse_vote(action)?
+            } else {
+                parse_transfer_or_term(state, action)?
             }
         }
     })

@@ -129,9 +129,10 @@ impl Reader {
         let read = lines.feed(bytes, &mut |line| self.handle_line(line));
         self.splitter = lines;
         self.bytes_read += read.map_err(|_| self.damaged_error())? as u64;
-        match self.bytes_read > MAX_TOTAL_BYTES {
-            true => Err(ReadError::TooMuch),
-            false => Ok(()),
+        if self.bytes_read > MAX_TOTAL_BYTES {
+            Err(ReadError::TooMuch)
+        } else {
+            Ok(())
         }
     }
 
@@ -212,9 +213,10 @@ impl Reader {
             line_number: number,
             has_etcd_tag: found.has_etcd_tag,
         };
-        match is_truncated_json(&line.text) {
-            true => self.truncated = Some((index, line)),
-            false => self.parse_messages(index, &line),
+        if is_truncated_json(&line.text) {
+            self.truncated = Some((index, line));
+        } else {
+            self.parse_messages(index, &line)
         }
     }
 

@@ -115,9 +115,10 @@ pub fn log_caveats(incident: &Incident) -> Vec<String> {
         .filter(|(_, member)| !member.has_log);
     let missing: Vec<usize> = missing.map(|(index, _)| index).collect();
     if !missing.is_empty() && missing.len() < incident.members.len() {
-        let key = match may_have_duplicates(&incident.members) {
-            true => key!("incident.no-log-known"),
-            false => key!("incident.no-log"),
+        let key = if may_have_duplicates(&incident.members) {
+            key!("incident.no-log-known")
+        } else {
+            key!("incident.no-log")
         };
         remarks.push(tr_with(key, &[("who", &describer.format_names(&missing))]));
     }
@@ -251,9 +252,10 @@ impl<'a> Describer<'a> {
             return tr!("incident.no-time").to_owned();
         }
         let time = stamp::format_time(at, 1);
-        match self.spans_days {
-            true => format!("{} {time}", stamp::format_date(at)),
-            false => time,
+        if self.spans_days {
+            format!("{} {time}", stamp::format_date(at))
+        } else {
+            time
         }
     }
 
@@ -440,13 +442,14 @@ impl<'a> Describer<'a> {
 /// The beginning and the end of a long message: the reason stands last.
 fn elide_middle(text: &str) -> String {
     const KEPT_BYTES: usize = 120;
-    match text.len() > 3 * KEPT_BYTES {
-        true => format!(
+    if text.len() > 3 * KEPT_BYTES {
+        format!(
             "{} … {}",
             &text[..text.floor_char_boundary(KEPT_BYTES)],
             &text[text.floor_char_boundary(text.len() - KEPT_BYTES)..]
-        ),
-        false => text.to_owned(),
+        )
+    } else {
+        text.to_owned()
     }
 }
 

@@ -80,9 +80,12 @@ pub struct Vote {
 pub fn build_lanes(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Vec<StateInterval>> {
     let members = evidence.members();
     let mut lanes: Vec<Vec<StateInterval>> = members
-        .map(|member| match evidence.has_log(member) {
-            true => logged_states(evidence, member),
-            false => inferred_states(evidence, member),
+        .map(|member| {
+            if evidence.has_log(member) {
+                logged_states(evidence, member)
+            } else {
+                inferred_states(evidence, member)
+            }
         })
         .collect();
     for finding in found {
@@ -124,9 +127,10 @@ fn logged_states(evidence: &Evidence<'_>, member: usize) -> Vec<StateInterval> {
         let leads = evidence.leaderships.iter().any(|leadership| {
             !leadership.was_elected && leadership.leader == member && leadership.from <= first
         });
-        let standing = match leads && !process.has_start {
-            true => MemberState::Leader,
-            false => MemberState::Follower,
+        let standing = if leads && !process.has_start {
+            MemberState::Leader
+        } else {
+            MemberState::Follower
         };
         push_state(&mut lane, first, 0, standing, false);
         for record in process.records {
@@ -158,9 +162,10 @@ fn logged_states(evidence: &Evidence<'_>, member: usize) -> Vec<StateInterval> {
 fn inferred_states(evidence: &Evidence<'_>, member: usize) -> Vec<StateInterval> {
     let mut lane = vec![StateInterval::unknown(evidence)];
     for leadership in &evidence.leaderships {
-        let standing = match leadership.leader == member {
-            true => MemberState::Leader,
-            false => MemberState::Follower,
+        let standing = if leadership.leader == member {
+            MemberState::Leader
+        } else {
+            MemberState::Follower
         };
         push_state(&mut lane, leadership.from, leadership.term, standing, true);
     }
@@ -243,9 +248,10 @@ pub fn collect_votes(evidence: &Evidence<'_>) -> Vec<Vote> {
         let answer = take_first_since(answers.get_mut(&key), record.at);
         let is_ignored = matches!(answer, Some((_, VoteReply::Ignored)));
         let since = answer.map_or(record.at, |(at, _)| at);
-        let result = match is_ignored {
-            true => None,
-            false => take_first_since(results.get_mut(&key), since),
+        let result = if is_ignored {
+            None
+        } else {
+            take_first_since(results.get_mut(&key), since)
         };
         // A member without a log does not say when the request arrived: assume halfway between request and answer.
         let halfway = result.map(|(at, _)| record.at.midpoint(at));

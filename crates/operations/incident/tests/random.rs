@@ -29,9 +29,10 @@ fn compare_findings(found: &Incident, ahead: i64, expected: &Incident) -> Result
         |((kind, ids, at), (other, others, then)): (&(_, _, Timestamp), &(_, _, Timestamp))| {
             kind == other && ids == others && (at - then).abs() <= SECOND
         };
-    match found.len() == expected.len() && found.iter().zip(&expected).all(same) {
-        true => Ok(()),
-        false => Err(format!("{found:#?} instead of {expected:#?}")),
+    if found.len() == expected.len() && found.iter().zip(&expected).all(same) {
+        Ok(())
+    } else {
+        Err(format!("{found:#?} instead of {expected:#?}"))
     }
 }
 

@@ -50,11 +50,12 @@ impl OptionSpec {
                 };
                 let known = self.long.iter().find(|(known, _)| *known == name);
                 let (_, letter) = known.ok_or_else(unknown)?;
-                let value = match self.with_value.contains(*letter) {
-                    true => attached
+                let value = if self.with_value.contains(*letter) {
+                    attached
                         .or_else(|| args.next())
-                        .ok_or_else(|| missing(word))?,
-                    false => "",
+                        .ok_or_else(|| missing(word))?
+                } else {
+                    ""
                 };
                 options.options.push((*letter, value));
                 continue;

@@ -67,9 +67,10 @@ impl SpeedState {
         let world = session.world();
         let futile = futile_pre_voters(session);
         SpeedState {
-            speed: match is_under_steady_load(session) {
-                true => SpeedLevel::SlowMotion,
-                false => choose_speed(world, &futile),
+            speed: if is_under_steady_load(session) {
+                SpeedLevel::SlowMotion
+            } else {
+                choose_speed(world, &futile)
             },
             leader_commits: { leaders(world) }
                 .map(|node| (node.term(), node.commit_index()))

@@ -78,9 +78,10 @@ pub(crate) fn build_cell<'a>(
 ) -> LogCell {
     let Some(entry) = log_entry(member, index) else {
         return LogCell {
-            state: match index <= last_index(member) {
-                true => CellState::Snapshot,
-                false => CellState::Missing,
+            state: if index <= last_index(member) {
+                CellState::Snapshot
+            } else {
+                CellState::Missing
             },
             term: Term(0),
             label: String::new(),

@@ -53,9 +53,12 @@ impl Names {
             .map(String::as_str)
             .collect();
         let mut shorter = abbreviate(&long, width).into_iter();
-        let names = names.iter().map(|name| match fits_width(name, width) {
-            true => name.clone(),
-            false => shorter.next().unwrap_or_default(),
+        let names = names.iter().map(|name| {
+            if fits_width(name, width) {
+                name.clone()
+            } else {
+                shorter.next().unwrap_or_default()
+            }
         });
         names.collect()
     }
@@ -83,9 +86,10 @@ fn abbreviate(names: &[&str], width: usize) -> Vec<String> {
     let limit = words.iter().map(Vec::len).min().unwrap_or(1) - 1;
     let suffix = shared(&|words, i| words.len() - 1 - i, limit);
     let without_end = words.iter().map(|w| w[..w.len() - suffix].join("-"));
-    let prefix = match { without_end }.all(|name| fits_width(&name, width)) {
-        true => 0,
-        false => shared(&|_, i| i, limit - suffix),
+    let prefix = if { without_end }.all(|name| fits_width(&name, width)) {
+        0
+    } else {
+        shared(&|_, i| i, limit - suffix)
     };
     let distinct = words.iter().map(|w| &w[prefix..w.len() - suffix]);
     let first: Vec<&str> = distinct.clone().map(|words| words[0]).collect();

@@ -145,9 +145,10 @@ impl Scene for Session {
     }
 
     fn step(&mut self, to: StepFilter, forward: bool) -> bool {
-        match forward {
-            true => self.step_forward(to),
-            false => self.step_back(to),
+        if forward {
+            self.step_forward(to)
+        } else {
+            self.step_back(to)
         }
     }
 

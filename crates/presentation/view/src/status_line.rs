@@ -39,9 +39,10 @@ pub(super) fn status_line(session: &Session, names: &Names) -> Vec<TextSpan> {
     if let Some(cause) = outage.and_then(|_| describe_quorum_loss(session.world())) {
         return latest_headline(session, names, is_notable_without_quorum).unwrap_or(cause);
     }
-    let filter = match outage.is_some() && (0..ClientId::COUNT).any(has_load) {
-        true => is_notable_under_load,
-        false => is_not_kubernetes_traffic,
+    let filter = if outage.is_some() && (0..ClientId::COUNT).any(has_load) {
+        is_notable_under_load
+    } else {
+        is_not_kubernetes_traffic
     };
     let line = latest_headline(session, names, filter)
         .or_else(|| outage.and_then(|_| describe_outage(session, names)));

@@ -325,12 +325,14 @@ impl GradeTable {
 
     /// How many students have done the task of a column; or have explained, if it has no task.
     pub fn done_count(&self, column: usize) -> usize {
-        let is_done = |cell: &&Cell| match self.columns[column].has_task {
-            true => cell
-                .run
-                .as_ref()
-                .is_some_and(|(_, grade)| grade.is_goal_met()),
-            false => !cell.explanation.is_empty(),
+        let is_done = |cell: &&Cell| {
+            if self.columns[column].has_task {
+                cell.run
+                    .as_ref()
+                    .is_some_and(|(_, grade)| grade.is_goal_met())
+            } else {
+                !cell.explanation.is_empty()
+            }
         };
         self.rows
             .iter()

@@ -367,9 +367,10 @@ impl TimeMap {
             points.push((pair[0], elapsed));
             let is_in_flight =
                 |flight: &FlightView| flight.sent <= pair[0] && pair[1] <= flight.arrives;
-            let longest = match scene.flights.iter().any(is_in_flight) {
-                true => MESSAGE_FLIGHT_MS,
-                false => MAX_IDLE_MS,
+            let longest = if scene.flights.iter().any(is_in_flight) {
+                MESSAGE_FLIGHT_MS
+            } else {
+                MAX_IDLE_MS
             };
             elapsed += (pair[1].since(pair[0]) * MESSAGE_FLIGHT_MS / median).min(longest);
         }

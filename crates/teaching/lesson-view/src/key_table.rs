@@ -101,12 +101,12 @@ pub fn mentioned_rows(page: &LessonPage, world: &World, since: Revision) -> Ment
     let written: Vec<String> = written
         .map(|pair| clipped(&escape_bytes(&pair.key), MAX_CELL_CHARS))
         .collect();
-    let keys = match all.iter().any(|key| written.contains(key)) {
-        true => all
-            .into_iter()
+    let keys = if all.iter().any(|key| written.contains(key)) {
+        all.into_iter()
             .filter(|key| written.contains(key))
-            .collect(),
-        false => all,
+            .collect()
+    } else {
+        all
     };
     MentionedRows { keys, revision }
 }

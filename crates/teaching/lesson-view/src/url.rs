@@ -25,9 +25,10 @@ pub fn source_urls(name: &str) -> [String; 2] {
 
 /// The folder of a question, or of a lesson of the course.
 fn folder(name: &str) -> String {
-    match name.starts_with(FAQ_PREFIX) {
-        true => name.to_owned(),
-        false => format!("lessons/{name}"),
+    if name.starts_with(FAQ_PREFIX) {
+        name.to_owned()
+    } else {
+        format!("lessons/{name}")
     }
 }
 

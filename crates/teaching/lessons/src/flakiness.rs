@@ -122,9 +122,10 @@ fn simulate_attempt(student: u64, guide: &Guide, session: &Session, step: &Step)
     session.advance(MIN_GOAL_HOLD_US);
     let last = guide.task().and_then(|task| task.goals.last());
     let names = &guide.played_step().names;
-    match last.is_some_and(|goal| goal.condition.holds(session.moment(), names)) {
-        true => AttemptOutcome::Solved,
-        false => AttemptOutcome::SolvedBriefly,
+    if last.is_some_and(|goal| goal.condition.holds(session.moment(), names)) {
+        AttemptOutcome::Solved
+    } else {
+        AttemptOutcome::SolvedBriefly
     }
 }
 

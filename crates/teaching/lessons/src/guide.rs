@@ -114,9 +114,10 @@ impl Guide {
             self.maybe_freeze(session);
         }
         let has_changed = self.phase != StepPhase::Finished && self.decision_key() != before;
-        match has_changed {
-            true => self.open_step(self.step, session),
-            false => self.refresh_rule_off_highlights(),
+        if has_changed {
+            self.open_step(self.step, session)
+        } else {
+            self.refresh_rule_off_highlights()
         }
         has_changed
     }

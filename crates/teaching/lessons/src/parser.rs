@@ -293,10 +293,7 @@ impl Parser<'_> {
         for number in self.line_numbers(&fence.body) {
             let line = self.source.line(number);
             let is_late = self.script.has_started() && line.trim_start().starts_with("start ");
-            let result = self.script.parse_line(number, line).map_err(|error| match is_late {
-                true => error.with_help("start a new cluster in a step's first `quorum` block, above its question or task"),
-                false => error,
-            });
+            let result = self.script.parse_line(number, line).map_err(|error| if is_late { error.with_help("start a new cluster in a step's first `quorum` block, above its question or task") } else { error });
             self.ok_or_report(result);
             if self.script.statement_count() == MAX_STATEMENTS + 1 {
                 let message = format!("a lesson can have at most {MAX_STATEMENTS} statements");

@@ -243,9 +243,10 @@ impl Submission {
 /// Makes untrusted text safe for a table that is pasted into a spreadsheet, so that it never becomes a formula there.
 pub fn escape_spreadsheet_cell(text: &str) -> String {
     let text = sanitize_name(text);
-    match text.starts_with(['=', '+', '-', '@']) {
-        true => format!("'{text}"),
-        false => text,
+    if text.starts_with(['=', '+', '-', '@']) {
+        format!("'{text}")
+    } else {
+        text
     }
 }
 

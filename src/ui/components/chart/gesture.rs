@@ -93,9 +93,10 @@ fn from_pointer_event(kind: &str, event: &PointerEvent, plot: &Element) -> Optio
             // Some browsers report lines instead of pixels.
             let scale = if wheel.delta_mode() == 0 { 1.0 } else { 20.0 };
             let (dx, dy) = (wheel.delta_x() * scale, wheel.delta_y() * scale);
-            match wheel.shift_key() && dx == 0.0 {
-                true => Gesture::Wheel(at, dy, 0.0),
-                false => Gesture::Wheel(at, dx, dy),
+            if wheel.shift_key() && dx == 0.0 {
+                Gesture::Wheel(at, dy, 0.0)
+            } else {
+                Gesture::Wheel(at, dx, dy)
             }
         }
         _ => return None,

@@ -151,9 +151,10 @@ pub fn Chart(props: &ChartProps) -> Html {
 fn tooltip_style(at: Point, plot: &NodeRef) -> String {
     let width = plot.cast::<Element>().map_or(0, |plot| plot.client_width());
     let (x, y) = (at.x as i32, at.y as i32 + 14);
-    match x > width / 2 {
-        true => format!("right:{}px;top:{y}px", width - x),
-        false => format!("left:{x}px;top:{y}px"),
+    if x > width / 2 {
+        format!("right:{}px;top:{y}px", width - x)
+    } else {
+        format!("left:{x}px;top:{y}px")
     }
 }
 

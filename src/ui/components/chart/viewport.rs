@@ -147,9 +147,10 @@ impl ChartViewport {
     /// follows it, and otherwise what is under the pointer.
     fn zoom_anchor(&self, at: Point, now: SimTime) -> f64 {
         let plot = self.plot();
-        match self.follows_playhead {
-            true => plot.fraction_at(plot.x(now)),
-            false => plot.fraction_at(at.x),
+        if self.follows_playhead {
+            plot.fraction_at(plot.x(now))
+        } else {
+            plot.fraction_at(at.x)
         }
     }
 

@@ -521,9 +521,10 @@ impl Fuzzer {
                 };
                 share::Message::OpenRun(link[..end].to_owned())
             }
-            5 => share::Message::FileRead(Ok(match self.flip() {
-                true => page.player.session.save().to_file(),
-                false => self.text(),
+            5 => share::Message::FileRead(Ok(if self.flip() {
+                page.player.session.save().to_file()
+            } else {
+                self.text()
             })),
             6 => share::Message::FileRead(Err("it cannot be read".to_owned())),
             7..10 => share::Message::ContinueOpening(2_000),

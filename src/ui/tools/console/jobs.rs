@@ -69,9 +69,10 @@ impl State {
         let wanted = match job {
             JobCommand::List => {
                 for running in &self.background {
-                    let state = match player.session.world().is_stopped(running.client) {
-                        true => JobState::Stopped,
-                        false => JobState::Running,
+                    let state = if player.session.world().is_stopped(running.client) {
+                        JobState::Stopped
+                    } else {
+                        JobState::Running
                     };
                     let line = running.job_line(latest, state);
                     self.screen.print_line(step, OutputStyle::Stdout, &line);

@@ -255,9 +255,10 @@ impl State {
             return;
         }
         let history = self.shell.history();
-        self.history_offset = match is_older {
-            true => (self.history_offset + 1).min(history.len()),
-            false => self.history_offset.saturating_sub(1),
+        self.history_offset = if is_older {
+            (self.history_offset + 1).min(history.len())
+        } else {
+            self.history_offset.saturating_sub(1)
         };
         let line = history.len().checked_sub(self.history_offset);
         let line = line.and_then(|at| history.get(at));

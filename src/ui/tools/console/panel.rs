@@ -129,9 +129,10 @@ impl Memo for ConsoleProps {
         let oninput = on_input(Message::SetInput);
         let texts = join_partial_lines(&self.output).into_iter().enumerate();
         let texts = texts.map(|(at, printed)| keyed_memo(at as u64, printed));
-        let examples = match self.has_kubernetes {
-            true => tr!("console.empty-shop"),
-            false => tr!("console.empty"),
+        let examples = if self.has_kubernetes {
+            tr!("console.empty-shop")
+        } else {
+            tr!("console.empty")
         };
         let output = html! {
             <>

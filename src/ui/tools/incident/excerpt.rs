@@ -40,9 +40,10 @@ impl LogExcerpt {
     /// The next lines, or the previous ones. `None` if there are none.
     pub fn scrolled(&self, reader: &Reader, down: bool) -> Option<LogExcerpt> {
         let first = self.lines.first()?.0;
-        let from = match down {
-            true => first + MAX_LINES / 2,
-            false => first.saturating_sub(MAX_LINES / 2).max(1),
+        let from = if down {
+            first + MAX_LINES / 2
+        } else {
+            first.saturating_sub(MAX_LINES / 2).max(1)
         };
         self.starting_at(reader, from)
     }

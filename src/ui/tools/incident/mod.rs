@@ -280,9 +280,10 @@ impl State {
         self.active_read = None;
         self.log_reader.now = unix_time_us();
         let incident = self.log_reader.finish();
-        match incident.is_empty() {
-            true => self.error = Some(tr!("incident.nothing").to_owned()),
-            false => self.set_incident(incident, player),
+        if incident.is_empty() {
+            self.error = Some(tr!("incident.nothing").to_owned());
+        } else {
+            self.set_incident(incident, player)
         }
     }
 
@@ -305,9 +306,10 @@ impl State {
 
     /// The incident as others may see it.
     fn incident_to_share(&self) -> Incident {
-        match self.is_unmasked {
-            true => self.renamed_incident(),
-            false => mask(&self.incident),
+        if self.is_unmasked {
+            self.renamed_incident()
+        } else {
+            mask(&self.incident)
         }
     }
 

@@ -110,9 +110,10 @@ impl IncidentProps {
         let is_open = self.open_finding == Some(index);
         let text = &group.told;
         // Either a line says it directly, or it is concluded.
-        let kind = match finding.what.is_logged() {
-            true => ("logged", tr!("incident.logged")),
-            false => ("concluded", tr!("incident.concluded")),
+        let kind = if finding.what.is_logged() {
+            ("logged", tr!("incident.logged"))
+        } else {
+            ("concluded", tr!("incident.concluded"))
         };
         let all = group
             .findings
@@ -285,9 +286,12 @@ impl IncidentProps {
 /// A text with commands in backticks.
 fn render_inline_code(text: &str) -> Html {
     let parts = text.split('`').zip([false, true].into_iter().cycle());
-    let parts = parts.map(|(part, is_code)| match is_code {
-        true => html! { <code>{part.to_owned()}</code> },
-        false => html! { {part.to_owned()} },
+    let parts = parts.map(|(part, is_code)| {
+        if is_code {
+            html! { <code>{part.to_owned()}</code> }
+        } else {
+            html! { {part.to_owned()} }
+        }
     });
     parts.collect()
 }

@@ -67,9 +67,10 @@ fn view_property(row: &CheckRow, now: Position) -> Html {
 fn view_violation(evidence: &[EvidenceView], now: Position) -> Html {
     let last = evidence.len().saturating_sub(1);
     let items = evidence.iter().enumerate().map(|(index, item)| {
-        let name = match index == last {
-            true => tr!("checks.after"),
-            false => tr!("checks.earlier"),
+        let name = if index == last {
+            tr!("checks.after")
+        } else {
+            tr!("checks.earlier")
         };
         self::view_evidence(name, item, now)
     });

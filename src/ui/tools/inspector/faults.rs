@@ -12,10 +12,7 @@ pub fn view_faults(frame: &SharedFrame) -> Html {
         return Html::default();
     }
     let items = frame.faults.iter().map(|fault| {
-        let key = match fault.planned {
-            true => key!("faults.planned"),
-            false => key!("faults.until"),
-        };
+        let key = if fault.planned { key!("faults.planned") } else { key!("faults.until") };
         let when = tr_with(key, &[("time", &names::seconds(fault.at))]);
         html! { <li>{view_spans(&fault.sentence, &frame.names)}{" "}<span class="faint">{when}</span></li> }
     });

@@ -76,9 +76,10 @@ impl State {
 /// The first keys, and a button that leads to all of them. Nobody can list those of a member that is down.
 fn view_keys(member: &MemberView, disk: Option<&DiskView>) -> Html {
     let is_down = member.role == RoleView::Crashed;
-    let (keys, more) = match is_down {
-        true => disk.map_or((&[][..], 0), |disk| (&disk.keys, disk.more_keys)),
-        false => (&member.keys[..], 0),
+    let (keys, more) = if is_down {
+        disk.map_or((&[][..], 0), |disk| (&disk.keys, disk.more_keys))
+    } else {
+        (&member.keys[..], 0)
     };
     let rows = keys.iter().map(|key| {
         html! {
@@ -135,17 +136,19 @@ fn view_details(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> 
         html! { <><dt>{name}</dt><dd data-fact={test}>{value}</dd></> }
     };
     let is_down = member.role == RoleView::Crashed;
-    let log = match is_down {
-        true => log_on_disk_text(member.log),
-        false => log_range_text(member.log, member.commit),
+    let log = if is_down {
+        log_on_disk_text(member.log)
+    } else {
+        log_range_text(member.log, member.commit)
     };
     let voted = member.voted_for.map_or_else(none, |id| names.member(id));
     let leader = member.leader.map_or_else(none, |id| names.member(id));
     let commit = term_button(key!("word.commit-index"), tr!("look.commit"));
     let applied = term_button(key!("word.applied"), tr!("look.applied"));
-    let revision = match is_down {
-        true => disk.map(|disk| disk.revision),
-        false => Some(member.revision),
+    let revision = if is_down {
+        disk.map(|disk| disk.revision)
+    } else {
+        Some(member.revision)
     };
     let lost = disk.and_then(|disk| lost_writes_text(disk.lost_writes));
     let remarks = &member.machine.remarks;

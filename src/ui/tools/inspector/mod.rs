@@ -136,13 +136,15 @@ impl Tool for State {
         if shows(ViewId::Why) {
             self.why.refresh(player);
         }
-        match shows(ViewId::Keys) {
-            true => self.keys.refresh(player),
-            false => self.keys.hide(),
+        if shows(ViewId::Keys) {
+            self.keys.refresh(player)
+        } else {
+            self.keys.hide()
         }
-        match shows(ViewId::Operations) {
-            true => self.operations.refresh(player),
-            false => self.operations.hide(),
+        if shows(ViewId::Operations) {
+            self.operations.refresh(player)
+        } else {
+            self.operations.hide()
         }
         self.checks = shows(ViewId::Checks).then(|| checks(&player.session));
     }

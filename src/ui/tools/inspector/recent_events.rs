@@ -26,9 +26,10 @@ struct RecentEventsProps {
 
 impl Memo for RecentEventsProps {
     fn view(&self) -> Html {
-        let hidden = match self.is_playing {
-            true => self.events.len().saturating_sub(MAX_EVENTS_WHILE_PLAYING),
-            false => 0,
+        let hidden = if self.is_playing {
+            self.events.len().saturating_sub(MAX_EVENTS_WHILE_PLAYING)
+        } else {
+            0
         };
         let events = self.events.iter().skip(hidden).map(|event| {
             // The key keeps the element of each line when newer lines are added.

@@ -152,23 +152,26 @@ fn toggle_isolation_action(region: Region, zone: Option<Zone>, player: &Player) 
     let area = areas
         .into_iter()
         .find(|area| (area.region, area.zone) == (region, zone))?;
-    Some(match area.is_cut {
-        true => area.reconnect_action(&player.session),
-        false => area.isolate_action(&player.session),
+    Some(if area.is_cut {
+        area.reconnect_action(&player.session)
+    } else {
+        area.isolate_action(&player.session)
     })
 }
 
 /// A region or a zone, with what its loss would mean.
 fn view_area(area: &FailureDomain, names: &Names) -> Html {
     let name = area_name(area.region, area.zone);
-    let without = match area.has_quorum_outside() {
-        true => key!("places.go-on"),
-        false => key!("places.stop"),
+    let without = if area.has_quorum_outside() {
+        key!("places.go-on")
+    } else {
+        key!("places.stop")
     };
     let without = tr_with(without, &[("left", &area.left), ("voters", &area.voters)]);
-    let (text, title) = match area.is_cut {
-        true => (key!("places.mend"), key!("places.mend-name")),
-        false => (key!("places.cut"), key!("places.cut-name")),
+    let (text, title) = if area.is_cut {
+        (key!("places.mend"), key!("places.mend-name"))
+    } else {
+        (key!("places.cut"), key!("places.cut-name"))
     };
     let message = Message::ToggleIsolation(area.region, area.zone);
     html! {
@@ -230,9 +233,10 @@ fn format_ms(us: u64) -> String {
 /// `104–106`, or one number where both are the same.
 fn format_range(range: LatencyRange) -> String {
     let (min, max) = (format_ms(range.least_us), format_ms(range.most_us));
-    match min == max {
-        true => min,
-        false => format!("{min}–{max}"),
+    if min == max {
+        min
+    } else {
+        format!("{min}–{max}")
     }
 }
 

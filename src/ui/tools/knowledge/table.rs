@@ -19,9 +19,12 @@ pub fn view_table(state: &State, can_seek: bool) -> Html {
         |peer: &&Peer| peer.id == known.member || known.ring.len() < CROWDED_MEMBER_COUNT;
     let (first, mut rest): (Vec<&Peer>, Vec<&Peer>) = known.ring.iter().partition(is_first);
     rest.retain(|peer| peer.stored.is_some());
-    let rows = first.into_iter().map(|peer| match peer.id == known.member {
-        true => view_own_log(known, peer),
-        false => view_peer_log(peer),
+    let rows = first.into_iter().map(|peer| {
+        if peer.id == known.member {
+            view_own_log(known, peer)
+        } else {
+            view_peer_log(peer)
+        }
     });
     let facts = known.facts.iter().map(|fact| {
         html! {

@@ -159,9 +159,10 @@ impl State {
             open.assignment = Assignment::new(lesson, &text);
             open.key_terms = view::key_terms(&text);
             (open.epilogues, open.source) = (step_epilogues(&text), text);
-            match restarts {
-                true => self.enter_phase(player),
-                false => self.update_announcement(player),
+            if restarts {
+                self.enter_phase(player)
+            } else {
+                self.update_announcement(player)
             }
             return Ok(());
         }

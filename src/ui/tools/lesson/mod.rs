@@ -220,16 +220,19 @@ impl Tool for State {
         let (guide, session) = (&open.guide, &player.session);
         let mut page = view::page(guide, session);
         let you = guide.decision().map(|decision| decision.member);
-        let of_text = || match page.is_exploring {
-            true => Highlights::default(),
-            false => Highlights {
-                items: guide.highlights().into_iter().cloned().collect(),
-                dims_others: matches!(
-                    page.phase,
-                    StepPhase::Reading | StepPhase::Asking | StepPhase::Stopped
-                ) && you.is_none(),
-                student_member: you,
-            },
+        let of_text = || {
+            if page.is_exploring {
+                Highlights::default()
+            } else {
+                Highlights {
+                    items: guide.highlights().into_iter().cloned().collect(),
+                    dims_others: matches!(
+                        page.phase,
+                        StepPhase::Reading | StepPhase::Asking | StepPhase::Stopped
+                    ) && you.is_none(),
+                    student_member: you,
+                }
+            }
         };
         let highlights = self.pacer.highlights(guide).unwrap_or_else(of_text);
         let played = guide.played_step();

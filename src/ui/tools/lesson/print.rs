@@ -79,9 +79,12 @@ fn view_step(page: &LessonPage, address: &str) -> Html {
         let choices = choices.iter().map(|choice| html! { <li>{for choice.iter().map(view_unlinked_span)}</li> });
         html! { <><div class="asked">{view_text(question, address)}</div><ul class="boxes">{for choices}</ul></> }
     });
-    let goals = page.goals.0.iter().map(|goal| match goal.is_empty() {
-        true => html! { <li>{tr!("lesson.goal")}</li> },
-        false => html! { <li>{view_spans(goal, &PageText::default(), address)}</li> },
+    let goals = page.goals.0.iter().map(|goal| {
+        if goal.is_empty() {
+            html! { <li>{tr!("lesson.goal")}</li> }
+        } else {
+            html! { <li>{view_spans(goal, &PageText::default(), address)}</li> }
+        }
     });
     html! {
         <>

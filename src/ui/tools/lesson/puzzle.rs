@@ -82,9 +82,10 @@ pub fn view_puzzle_controls(page: &LessonPage, puzzle: &PuzzleStatus) -> Html {
         StepPhase::Doing => tr!("puzzle.moves", moves = made),
         _ => String::new(),
     };
-    let help = match puzzle.has_hint {
-        true => button("btn", tr!("lesson.hint"), Message::Hint),
-        false => button("btn", tr!("lesson.show-me"), Message::ShowSolution),
+    let help = if puzzle.has_hint {
+        button("btn", tr!("lesson.hint"), Message::Hint)
+    } else {
+        button("btn", tr!("lesson.show-me"), Message::ShowSolution)
     };
     html! {
         <div class="row moves">

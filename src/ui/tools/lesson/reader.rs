@@ -48,9 +48,10 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
     if page.phase == StepPhase::Finished {
         return html! { <div class="lesson-step" key={step_id}><div class="lesson-text">{view_end_screen(page, open, view_submission(open, state))}</div></div> };
     }
-    let name = match state.shows_script {
-        true => tr!("lesson.hide-script"),
-        false => tr!("lesson.script"),
+    let name = if state.shows_script {
+        tr!("lesson.hide-script")
+    } else {
+        tr!("lesson.script")
     };
     let decision = open.guide.decision();
     // The script says what the member cannot know. After the answer, the voice of the member would take the room of the reply.

@@ -129,9 +129,10 @@ pub fn view_unlinked_span(span: &StyledSpan) -> Html {
 }
 
 fn view_styled(span: &StyledSpan, text: &str) -> Html {
-    let text = match span.code {
-        true => html! { <code>{text.to_owned()}</code> },
-        false => html! { {text.to_owned()} },
+    let text = if span.code {
+        html! { <code>{text.to_owned()}</code> }
+    } else {
+        html! { {text.to_owned()} }
     };
     view_emphasis(span, text)
 }

@@ -286,9 +286,10 @@ fn view_form(open: &OpenLesson, form: &SubmissionForm) -> Html {
 /// A step of the homework: whether its task is done, and the explanation. Halfway, later questions would give away too much.
 fn view_checklist_item(column: &Column, open: &OpenLesson) -> Html {
     let is_explained = open.homework.explanation(Some(column.step)).is_some();
-    let is_done = match column.has_task {
-        true => open.homework.runs.contains_key(&column.step),
-        false => is_explained,
+    let is_done = if column.has_task {
+        open.homework.runs.contains_key(&column.step)
+    } else {
+        is_explained
     };
     let is_reached = column.step <= open.guide.step_index()
         || open.homework.explanations.contains_key(&Some(column.step));

@@ -65,9 +65,10 @@ impl LogRowProps {
                 .any(|(at, term)| at.0 == index && term.is_none_or(|term| term == cell.term));
         let emphasis = (is_highlighted || self.explained == Some(Index(index))).then_some("asked");
         let is_overwritten = self.overwritten.contains(&Index(index));
-        let label = match is_overwritten {
-            true => tr!("value.overwritten", index = index, label = cell.label),
-            false => cell_aria_label(index, cell),
+        let label = if is_overwritten {
+            tr!("value.overwritten", index = index, label = cell.label)
+        } else {
+            cell_aria_label(index, cell)
         };
         let has_value = self.shows_values && cell.state != CellState::Snapshot;
         let text = if has_value {

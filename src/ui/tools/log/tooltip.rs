@@ -25,9 +25,10 @@ impl Memo for Shared<EntryTooltipProps> {
         let (history, (x, y)) = (&self.history, self.anchor);
         let (width, height) = window_size();
         let left = x.min(width - WIDTH_PX - 12).max(8);
-        let vertical = match y > height / 2 {
-            true => format!("bottom:{}px", height - y + 30),
-            false => format!("top:{}px", y + 6),
+        let vertical = if y > height / 2 {
+            format!("bottom:{}px", height - y + 30)
+        } else {
+            format!("top:{}px", y + 6)
         };
         let proposed = history.proposed.map(|(member, at)| {
             let args: [(&str, &dyn std::fmt::Display); 2] =

@@ -221,9 +221,10 @@ fn view_availability(plan: State) -> Html {
             Downtime::Seconds(n) => tr!("planner.seconds", n = n),
         };
         let nines = nines(members, chance) / 100;
-        let available = match nines > 7 {
-            true => tr!("planner.nines", n = nines),
-            false => availability_percent(members, chance) + " %",
+        let available = if nines > 7 {
+            tr!("planner.nines", n = nines)
+        } else {
+            availability_percent(members, chance) + " %"
         };
         html! {
             <tr aria-current={(members == plan.members).then_some("true")}>

@@ -16,10 +16,7 @@ pub fn view(members: usize, chosen: usize) -> Html {
         _ => key!("planner.zones-few"),
     };
     let rows = losses.iter().map(|zone| {
-        let outcome = match zone.goes_on {
-            true => key!("planner.zone-stands"),
-            false => key!("planner.zone-stops"),
-        };
+        let outcome = if zone.goes_on { key!("planner.zone-stands") } else { key!("planner.zone-stops") };
         let outcome = tr_with(outcome, &[("left", &zone.left), ("n", &members)]);
         let letter = zone.zone.letter();
         let name = tr!("planner.lose-zone", zone = letter);

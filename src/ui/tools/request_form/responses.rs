@@ -37,9 +37,10 @@ pub struct ResponseListProps {
 impl Memo for ResponseListProps {
     fn view(&self) -> Html {
         let responses = self.responses.iter();
-        let hidden = match self.is_easy_to_follow {
-            true => 0,
-            false => responses.len().saturating_sub(MAX_ROWS_WHEN_FAST),
+        let hidden = if self.is_easy_to_follow {
+            0
+        } else {
+            responses.len().saturating_sub(MAX_ROWS_WHEN_FAST)
         };
         let empty = responses.len() == 0;
         let lines = responses.skip(hidden).map(|response| {

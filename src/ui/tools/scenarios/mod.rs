@@ -54,9 +54,10 @@ impl ActiveScenario {
     /// How it went: statement by statement if the script is shown, otherwise in sentences.
     fn timeline(&self) -> ScriptTimeline {
         let statements = script_timeline(self.scenario);
-        match self.shows_script {
-            true => statements,
-            false => statements.grouped_by_comment(self.scenario),
+        if self.shows_script {
+            statements
+        } else {
+            statements.grouped_by_comment(self.scenario)
         }
     }
 }

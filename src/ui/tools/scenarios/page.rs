@@ -52,9 +52,10 @@ fn view_list() -> Html {
 impl ActiveScenario {
     fn view(&self) -> Html {
         let (scenario, progress) = (self.scenario, self.progress);
-        let toggle = match self.shows_script {
-            true => key!("lesson.hide-script"),
-            false => key!("lesson.script"),
+        let toggle = if self.shows_script {
+            key!("lesson.hide-script")
+        } else {
+            key!("lesson.script")
         };
         html! {
             <>

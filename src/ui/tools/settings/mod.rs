@@ -389,8 +389,9 @@ fn field_texts(options: &WorldOptions) -> BTreeMap<Field, String> {
 fn toggle_rule(rules: Rules, rule: Rule) -> Rules {
     let others = rules.switched_off().filter(|other| *other != rule);
     let with = others.fold(Rules::all(), Rules::without);
-    match rules.is_on(rule) {
-        true => with.without(rule),
-        false => with,
+    if rules.is_on(rule) {
+        with.without(rule)
+    } else {
+        with
     }
 }

@@ -68,10 +68,7 @@ fn view_field(state: &State, option: Field, errors: &FieldErrors) -> Html {
 fn view_rules(state: &State) -> Html {
     let rows = Rule::ALL.into_iter().map(|rule| {
         let (info, on) = (rule.info(), state.rules.is_on(rule));
-        let name = match on {
-            true => info.name.to_owned(),
-            false => tr!("set.rule-off", rule = info.name),
-        };
+        let name = if on { info.name.to_owned() } else { tr!("set.rule-off", rule = info.name) };
         html! {
             <label class={if on { "switch" } else { "switch off" }} title={rules::consequence_if_off(rule)}>
                 <input type="checkbox" checked={on} data-rule={info.name} onclick={on_click(Message::ToggleRule(rule))} />

@@ -121,9 +121,10 @@ impl Tool for State {
             Message::ContinueOpening(steps) => self.continue_opening(steps, player),
             Message::CancelOpening => {
                 self.pending_replay = None;
-                player.status = Some(match self.last_visit_run.is_some() {
-                    true => tr!("recording.cancelled-kept").to_owned(),
-                    false => tr!("recording.cancelled").to_owned(),
+                player.status = Some(if self.last_visit_run.is_some() {
+                    tr!("recording.cancelled-kept").to_owned()
+                } else {
+                    tr!("recording.cancelled").to_owned()
                 });
             }
             Message::DismissError => {

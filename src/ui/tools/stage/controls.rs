@@ -154,9 +154,10 @@ pub fn render_action_bar(props: &StageProps, positions: &Positions, zoom: f64) -
 fn action_bar_size(target: CommandTarget, buttons: usize, has_view_button: bool) -> (f64, f64) {
     // One more button opens the inspector. On a touch screen, buttons are larger.
     let buttons = buttons + 1;
-    let row = match media_matches("(pointer: coarse)") {
-        true => 68.0,
-        false => 36.0,
+    let row = if media_matches("(pointer: coarse)") {
+        68.0
+    } else {
+        36.0
     };
     let (width, rows) = match target {
         CommandTarget::Link(..) => (276.0, 3.0),

@@ -139,21 +139,19 @@ impl Component for StageDiagram {
             .positions
             .as_ref()
             .map_or(0.0, |positions| positions.top_offset());
-        let (view_box, scaled) = match zoom > 1.0 || top > 0.0 {
-            true => {
-                let size = (
-                    format_coord(self.size.0 / zoom),
-                    format_coord(self.size.1 / zoom),
-                );
-                let scaled = format!(
-                    "transform:scale({zoom:.4}) translateY({top:.1}px);transform-origin:0 0"
-                );
-                (
-                    Some(format!("0 {} {} {}", format_coord(-top), size.0, size.1)),
-                    Some(scaled),
-                )
-            }
-            false => (None, None),
+        let (view_box, scaled) = if zoom > 1.0 || top > 0.0 {
+            let size = (
+                format_coord(self.size.0 / zoom),
+                format_coord(self.size.1 / zoom),
+            );
+            let scaled =
+                format!("transform:scale({zoom:.4}) translateY({top:.1}px);transform-origin:0 0");
+            (
+                Some(format!("0 {} {} {}", format_coord(-top), size.0, size.1)),
+                Some(scaled),
+            )
+        } else {
+            (None, None)
         };
         html! {
             // In Safari a stroke would select the names.
@@ -394,9 +392,10 @@ impl StageDiagram {
 
 /// Returns the sides of a partition, unless a question is open.
 fn tinted_sides(props: &StageProps) -> &[PartitionSide] {
-    match props.hides_spoilers {
-        true => &[],
-        false => &props.replication.sides,
+    if props.hides_spoilers {
+        &[]
+    } else {
+        &props.replication.sides
     }
 }
 
@@ -410,9 +409,10 @@ fn render_key_caption(key: &str, positions: &Positions) -> Html {
     };
     // A long key is wider than `CAPTION_SIZE`, so the text is aligned to the nearer edge of the stage.
     let half = CAPTION_SIZE.0 / 2.0 - 5.0;
-    let (x, anchor) = match at.x > positions.layout.width / 2.0 {
-        true => (at.x + half, "end"),
-        false => (at.x - half, "start"),
+    let (x, anchor) = if at.x > positions.layout.width / 2.0 {
+        (at.x + half, "end")
+    } else {
+        (at.x - half, "start")
     };
     html! {
         <text class="key-caption" text-anchor={anchor} x={format_coord(x)} y={format_coord(at.y + 3.0)}>

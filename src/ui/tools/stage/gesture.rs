@@ -115,13 +115,10 @@ impl Gesture {
             }
             Gesture::DragCut(index, from, to) => {
                 let from_members = positions.partition_lines().get(*index)?.behind.clone();
-                let to = match from.distance(*to) < MAX_CLICK_DISTANCE_PX {
-                    true => Vec::new(),
-                    false => Gesture::enclosed_members(
-                        positions,
-                        &from_members,
-                        &self.points(positions),
-                    )?,
+                let to = if from.distance(*to) < MAX_CLICK_DISTANCE_PX {
+                    Vec::new()
+                } else {
+                    Gesture::enclosed_members(positions, &from_members, &self.points(positions))?
                 };
                 (to != from_members).then_some(Message::MoveCut {
                     from: from_members,

@@ -49,14 +49,13 @@ impl Memo for MemberProps {
         let (radius, arc) = (layout.radius, layout.timer_radius());
         let (scale, decoration) = (layout.scale(), layout.metrics().decoration_scale);
         let is_playground = self.positions.is_playground;
-        let (onclick, onkeydown) = match is_playground {
-            true => {
-                click_and_key_handlers(PlayerMessage::ToggleFault(Command::Crash, member.id), false)
-            }
-            false => click_and_key_handlers(
+        let (onclick, onkeydown) = if is_playground {
+            click_and_key_handlers(PlayerMessage::ToggleFault(Command::Crash, member.id), false)
+        } else {
+            click_and_key_handlers(
                 Navigation::Select(CommandTarget::Member(member.id), false),
                 self.is_selected,
-            ),
+            )
         };
         let (at, role, hue) = (
             translate(pos.at),

@@ -82,16 +82,18 @@ impl KeyValueProps {
 
     /// A stale leader needs no badge where its label says so.
     fn render_stale_badge(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
-        let (is_shown, title) = match self.value.is_stale_leader {
-            true => (pos.label != LabelPlace::Below, tr!("word.stale-leader")),
-            false => (self.value.is_stale, tr!("word.stale")),
+        let (is_shown, title) = if self.value.is_stale_leader {
+            (pos.label != LabelPlace::Below, tr!("word.stale-leader"))
+        } else {
+            (self.value.is_stale, tr!("word.stale"))
         };
         let text = tr!("value.stale");
         let width = text.chars().count() as f64 * 6.0 + 12.0;
         // On a small member the badge shrinks and moves down, so that it leaves the value free.
-        let transform = match layout.radius < 24.0 {
-            true => translate(Point::new(0.0, layout.radius + 2.0)) + " scale(0.85)",
-            false => translate(Point::new(0.0, layout.radius - 2.0)),
+        let transform = if layout.radius < 24.0 {
+            translate(Point::new(0.0, layout.radius + 2.0)) + " scale(0.85)"
+        } else {
+            translate(Point::new(0.0, layout.radius - 2.0))
         };
         html! {
             if is_shown {

@@ -60,13 +60,12 @@ impl MessageLabels {
                 others.filter(|(other, _)| other.from.1 <= course.to.1 && sent <= other.to.1);
             let concurrent: Vec<(Trajectory, Option<LabelInterval>)> = concurrent.collect();
             let fits = concurrent.len() < max_labels;
-            decided[i] = Some(match fits {
-                true => {
-                    positions
-                        .layout
-                        .label_times_avoiding(course, &concurrent, &positions.occupied)
-                }
-                false => None,
+            decided[i] = Some(if fits {
+                positions
+                    .layout
+                    .label_times_avoiding(course, &concurrent, &positions.occupied)
+            } else {
+                None
             });
         }
         let known = courses.into_iter().zip(decided);
@@ -108,9 +107,10 @@ fn to_trajectory(path: &MessagePath, card: (f64, f64), is_static: bool) -> Traje
     let stops = path.start.towards(path.end, path.max_progress);
     let total_us = path.arrives_at.since(path.sent_at) as f64;
     let ends = path.sent_at.0 + (total_us * path.max_progress) as u64;
-    let (start, end) = match is_static {
-        true => [path.start.towards(stops, 0.5); 2].into(),
-        false => (path.start, stops),
+    let (start, end) = if is_static {
+        [path.start.towards(stops, 0.5); 2].into()
+    } else {
+        (path.start, stops)
     };
     Trajectory {
         from: (start, path.sent_at.0),

@@ -120,9 +120,10 @@ impl LostMessageProps {
         StageMarker {
             at: path.start.towards(path.end, fraction),
             name: label_width(&loss.flight.label),
-            side: match path.start.x <= path.end.x {
-                true => LabelSide::Left,
-                false => LabelSide::Right,
+            side: if path.start.x <= path.end.x {
+                LabelSide::Left
+            } else {
+                LabelSide::Right
             },
         }
     }

@@ -311,9 +311,10 @@ fn base_props(state: &State, player: &Player) -> StageProps {
     const MAX_HEARTBEAT_DRAW_RATE: f64 = 200.0;
     let (playback, rate) = (&player.playback, player.rate());
     // A fixed speed hurries between two heartbeats, and still shows each of them.
-    let shown_rate = match playback.is_auto_speed() {
-        true => rate,
-        false => rate.min(playback.speed.us_per_ms()),
+    let shown_rate = if playback.is_auto_speed() {
+        rate
+    } else {
+        rate.min(playback.speed.us_per_ms())
     };
     StageProps {
         frame: player.frame.clone(),

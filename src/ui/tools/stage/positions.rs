@@ -88,13 +88,13 @@ impl Positions {
         let members: Vec<NodeId> = endpoints.iter().map(|(_, member)| *member).collect();
         let metered: Vec<NodeId> = meter_members(props).collect();
         let is_playground = props.client_links.is_some();
-        let clients = match is_playground {
-            true => base
-                .covered_corners
+        let clients = if is_playground {
+            base.covered_corners
                 .iter()
                 .map(regions::wire_start)
-                .collect(),
-            false => partition.place_cards(layout, &members, &metered, CLIENT_CARD_SIZE),
+                .collect()
+        } else {
+            partition.place_cards(layout, &members, &metered, CLIENT_CARD_SIZE)
         };
         let cards = clients.iter().filter(|_| !is_playground);
         let cards = cards.map(|at| Rect::around(*at, CLIENT_CARD_SIZE.0, CLIENT_CARD_SIZE.1));
@@ -185,9 +185,10 @@ impl Positions {
     pub fn message_path(&self, flight: &FlightView) -> Option<MessagePath> {
         let layout = &self.layout;
         // Elsewhere, a label appears only where it has room.
-        let card = match self.is_playground {
-            true => layout.metrics().card_size(display_width(&flight.label)),
-            false => messages::UNLABELLED_SIZE,
+        let card = if self.is_playground {
+            layout.metrics().card_size(display_width(&flight.label))
+        } else {
+            messages::UNLABELLED_SIZE
         };
         let (start, full_end) = self.link_segment(flight.from, flight.to, card)?;
         let beyond_names = |from, to| layout.first_point_past_labels(from, to, card);
@@ -197,10 +198,10 @@ impl Positions {
         let is_cut = links.any(|link| (link.cut || link.refused) && (link.from, link.to) == ends);
         // The cut may lie behind a name, where other messages end early.
         let end = if is_cut { full_end } else { end };
-        let stop = match is_cut {
-            true => cut::first_crossing(self.partition_lines(), start, end)
-                .unwrap_or(DEFAULT_CUT_FRACTION),
-            false => 1.0,
+        let stop = if is_cut {
+            cut::first_crossing(self.partition_lines(), start, end).unwrap_or(DEFAULT_CUT_FRACTION)
+        } else {
+            1.0
         };
         Some(MessagePath {
             sent_at: flight.sent,

@@ -126,9 +126,10 @@ fn render_outage_label(outage: &OutageView) -> Html {
 
 /// The position of the tooltip: on the side of the pointer where there is room.
 fn tooltip_style(x: u32, width: u32) -> String {
-    match x > width / 2 {
-        true => format!("right:{}px", width.saturating_sub(x) + 8),
-        false => format!("left:{}px", x + 8),
+    if x > width / 2 {
+        format!("right:{}px", width.saturating_sub(x) + 8)
+    } else {
+        format!("left:{}px", x + 8)
     }
 }
 
@@ -141,9 +142,10 @@ fn visible_branches(branches: &[BranchView]) -> impl Iterator<Item = &BranchView
 
 fn render_branch(branch: &BranchView, timeline: &TimelineView) -> Html {
     // The end of the current branch moves: its bar goes to the edge, and `tl-rest` covers what has not happened yet.
-    let to = match branch.current {
-        true => timeline.width,
-        false => branch.to,
+    let to = if branch.current {
+        timeline.width
+    } else {
+        branch.to
     };
     let (from, width) = (branch.from, to.saturating_sub(branch.from).max(2));
     let rest = MotionKind::BranchEnd(timeline.window, timeline.width);

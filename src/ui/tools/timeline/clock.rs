@@ -13,12 +13,13 @@ pub fn render_clock(player: &Player, branches_open: bool) -> Html {
         1 => tr!("time.branches").to_owned(),
         count => format!("{} ({count})", tr!("time.branches")),
     };
-    let live = match player.session.is_live() {
-        true => html! { <b class="live">{tr!("time.live")}</b> },
-        false => html! {
+    let live = if player.session.is_live() {
+        html! { <b class="live">{tr!("time.live")}</b> }
+    } else {
+        html! {
             <button type="button" class="btn ghost to-live" title={tr!("time.to-live")}
                 onclick={on_click(Message::SeekToEnd)}>{tr!("time.past")}</button>
-        },
+        }
     };
     html! {
         <div class="clock" data-step={player.panel_frame.step.to_string()} data-seed={player.session.seed().to_string()}>

@@ -31,15 +31,14 @@ impl VerticalLayout {
                 lanes_y: (0, height),
             };
         }
-        let (top, edge) = match height < COMPACT_BELOW_PX {
-            true => (MARGIN_PX, COMPACT_MARKS_HEIGHT_PX.min(height)),
-            false => {
-                let lanes = MIN_LANE_HEIGHT_PX * timeline.lanes.len() as u32;
-                (
-                    OUTAGE_LABEL_HEIGHT_PX,
-                    height - lanes.clamp(height * 3 / 10, height / 2),
-                )
-            }
+        let (top, edge) = if height < COMPACT_BELOW_PX {
+            (MARGIN_PX, COMPACT_MARKS_HEIGHT_PX.min(height))
+        } else {
+            let lanes = MIN_LANE_HEIGHT_PX * timeline.lanes.len() as u32;
+            (
+                OUTAGE_LABEL_HEIGHT_PX,
+                height - lanes.clamp(height * 3 / 10, height / 2),
+            )
         };
         VerticalLayout {
             marks_y: Some((top, edge.saturating_sub(MARGIN_PX).max(top))),

@@ -113,9 +113,10 @@ impl Tool for State {
                     self.window(player).span_us / 10,
                     player.scene().position().time,
                 );
-                let target = match forward {
-                    true => now.after(by),
-                    false => SimTime(now.0.saturating_sub(by)),
+                let target = if forward {
+                    now.after(by)
+                } else {
+                    SimTime(now.0.saturating_sub(by))
                 };
                 player.scene_mut().seek(target);
                 player.status = None;
@@ -177,9 +178,10 @@ impl Tool for State {
                 self.timeline = Shared::new(timeline);
             }
         }
-        self.playhead_text = match player.playback.is_playing {
-            true => String::new(),
-            false => scene.playhead_words(),
+        self.playhead_text = if player.playback.is_playing {
+            String::new()
+        } else {
+            scene.playhead_words()
         };
         // Logs tell only when there was no leader.
         let is_run = player.incident.is_none();
@@ -272,9 +274,10 @@ impl State {
         };
         let marks = self.timeline.requests.iter();
         let marked = marks.filter_map(|mark| self.timeline.request_of(summary, *mark));
-        let next = match forward {
-            true => marked.filter(|id| id.0 > after).min(),
-            false => marked.filter(|id| id.0 < before).max(),
+        let next = if forward {
+            marked.filter(|id| id.0 > after).min()
+        } else {
+            marked.filter(|id| id.0 < before).max()
         };
         player.playback.is_playing = false;
         let Some(id) = next else {
@@ -295,9 +298,10 @@ impl State {
         self.pressed_request = None;
         let (window, width) = (self.window(player), self.viewport.width);
         let scene = player.scene_mut();
-        let target = match is_down {
-            true => seek_target(scene.outline(), window, width, x),
-            false => Err(window.time_at(x, width)),
+        let target = if is_down {
+            seek_target(scene.outline(), window, width, x)
+        } else {
+            Err(window.time_at(x, width))
         };
         match target {
             Ok(position) => scene.seek_position(position),

@@ -248,9 +248,10 @@ impl State {
             return;
         };
         let (now, variant_now) = (player.session.now(), other.session.now());
-        match now >= variant_now {
-            true => other.session.advance(now.since(variant_now)),
-            false => other.session.seek(now),
+        if now >= variant_now {
+            other.session.advance(now.since(variant_now))
+        } else {
+            other.session.seek(now)
         }
         other.selected_member = player.selected_member;
         let shown = (other.frame.time, other.frame.step, other.look_ahead_us);

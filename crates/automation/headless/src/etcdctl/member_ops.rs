@@ -52,12 +52,13 @@ impl Console {
 
     /// The flags that a machine's process gets before those of the directive.
     fn default_flags(&self, machine: NodeId) -> Launch {
-        match self.is_kubeadm {
-            true => Launch::kubeadm(),
-            false => Launch {
+        if self.is_kubeadm {
+            Launch::kubeadm()
+        } else {
+            Launch {
                 token: RECORDED_TOKEN.to_owned(),
                 ..Launch::for_machine(machine, &self.options)
-            },
+            }
         }
     }
 

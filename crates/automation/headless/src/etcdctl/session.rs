@@ -117,9 +117,10 @@ fn split_heredoc(line: &str) -> (&str, Option<&str>) {
     };
     let word = end.trim().trim_matches(['\'', '"']);
     let is_word = !word.is_empty() && word.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
-    match is_word && !end.starts_with('<') {
-        true => (before.trim_end(), Some(word)),
-        false => (line, None),
+    if is_word && !end.starts_with('<') {
+        (before.trim_end(), Some(word))
+    } else {
+        (line, None)
     }
 }
 

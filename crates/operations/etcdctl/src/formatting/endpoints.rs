@@ -23,13 +23,14 @@ pub(crate) fn print_health(
             error,
         } in all
         {
-            match error.is_empty() {
-                true => out.line(&format!(
+            if error.is_empty() {
+                out.line(&format!(
                     "{endpoint} is healthy: successfully committed proposal: took = {took}"
-                )),
-                false => out.error(&format!(
+                ))
+            } else {
+                out.error(&format!(
                     "{endpoint} is unhealthy: failed to commit proposal: {error}"
-                )),
+                ))
             }
         }
         return Ok(());

@@ -10,9 +10,12 @@ use std::slice::from_ref;
 impl Printer {
     /// A key and its value in the simple format.
     pub(super) fn format_kv(&self, kv: &KeyValue) -> String {
-        let text = |bytes: &[u8]| match self.hex {
-            true => bytes.iter().map(|byte| format!("\\x{byte:02x}")).collect(),
-            false => String::from_utf8_lossy(bytes).into_owned(),
+        let text = |bytes: &[u8]| {
+            if self.hex {
+                bytes.iter().map(|byte| format!("\\x{byte:02x}")).collect()
+            } else {
+                String::from_utf8_lossy(bytes).into_owned()
+            }
         };
         let (key, value) = (text(&kv.key), text(&kv.value));
         match self.subcommand {

@@ -60,9 +60,10 @@ impl Printer {
         }
         let cells = |member: &MemberInfo| {
             // A new member has no name until it has started for the first time.
-            let state = match member.name.is_empty() {
-                true => "unstarted",
-                false => "started",
+            let state = if member.name.is_empty() {
+                "unstarted"
+            } else {
+                "started"
             };
             vec![
                 format!("{:x}", member.id),

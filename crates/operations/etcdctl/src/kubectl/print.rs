@@ -107,9 +107,10 @@ fn not_found_error(kind: &str, name: &str) -> String {
 /// A pod on a worker that has crashed is still `Running`: only its kubelet would say otherwise.
 fn pod_rows(objects: &Objects) -> Vec<Row> {
     let rows = objects.pods.iter().map(|(number, pod)| {
-        let (ready, status) = match objects.has_started(pod) {
-            true => ("1/1", "Running"),
-            false => ("0/1", "Pending"),
+        let (ready, status) = if objects.has_started(pod) {
+            ("1/1", "Running")
+        } else {
+            ("0/1", "Pending")
         };
         let worker = pod.worker.map(|index| ClientId::worker(index).to_string());
         let worker = worker.unwrap_or_else(|| "<none>".to_owned());

@@ -166,16 +166,20 @@ pub(super) fn run_ps(engine: &str, args: &[String], env: &Env) -> Result<String,
         let is_named = name.contains("etcd") || member.name() == name;
         matches && is_named && (all || member.server().is_some())
     });
-    let line = |id: &str, image: &str, state: &str, name: &str| match options.has('q') {
-        true => format!("{id}\n"),
-        false => format!("{id:<15}{image:<15}{state:<10}{name}\n"),
+    let line = |id: &str, image: &str, state: &str, name: &str| {
+        if options.has('q') {
+            format!("{id}\n")
+        } else {
+            format!("{id:<15}{image:<15}{state:<10}{name}\n")
+        }
     };
     let header = (!options.has('q')).then(|| line("CONTAINER", "IMAGE", "STATE", "NAME"));
     let row = member.map(|member| {
         let state = member.server().map_or("Exited", |_| "Running");
-        let name = match member.machine() == env.current_machine() {
-            true => "etcd".to_owned(),
-            false => member.name(),
+        let name = if member.machine() == env.current_machine() {
+            "etcd".to_owned()
+        } else {
+            member.name()
         };
         line(
             &container_id(member),

@@ -97,16 +97,15 @@ impl Shell {
             let why = format!("{} needs a file or piped input", words[0]);
             return Some(self.fail(&why, 1));
         }
-        let result = match is_filter {
-            true => {
-                let mut output = Output::default();
-                output.print(Stream::Out, &input);
-                LineResult::Done(output, 0)
-            }
-            false => match self.run_simple_command(words, clean_env, &input, open) {
+        let result = if is_filter {
+            let mut output = Output::default();
+            output.print(Stream::Out, &input);
+            LineResult::Done(output, 0)
+        } else {
+            match self.run_simple_command(words, clean_env, &input, open) {
                 Ok(result) => result,
                 Err((code, why)) => self.fail_unsupported(&why, code),
-            },
+            }
         };
         Some(match result {
             LineResult::Done(output, code) if !pipe.is_passthrough() => {

@@ -120,9 +120,10 @@ impl Expander<'_> {
                 continue;
             }
             for c in value.chars() {
-                match " \t\n".contains(c) {
-                    true => fields.extend(field.take()),
-                    false => field.get_or_insert_default().push(WordChar(c, quoting)),
+                if " \t\n".contains(c) {
+                    fields.extend(field.take())
+                } else {
+                    field.get_or_insert_default().push(WordChar(c, quoting))
                 }
             }
         }
@@ -209,17 +210,19 @@ fn expand_range(inside: &[WordChar]) -> Result<Option<Vec<Field>>, ExpandError> 
         let digits = end.trim_start_matches('-');
         digits.len() > 1 && digits.starts_with('0')
     };
-    let width = match has_zeros(first) || has_zeros(last) {
-        true => first.len().max(last.len()),
-        false => 0,
+    let width = if has_zeros(first) || has_zeros(last) {
+        first.len().max(last.len())
+    } else {
+        0
     };
     if count > MAX_WORDS as u64 || width > MAX_RANGE_DIGITS {
         return Err(too_many_words());
     }
     let word = |index: u64| {
-        let value = match from <= to {
-            true => from.wrapping_add_unsigned(index * step),
-            false => from.wrapping_sub_unsigned(index * step),
+        let value = if from <= to {
+            from.wrapping_add_unsigned(index * step)
+        } else {
+            from.wrapping_sub_unsigned(index * step)
         };
         let text = match letters {
             Some(_) => char::from(value as u8).to_string(),

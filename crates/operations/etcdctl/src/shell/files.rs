@@ -141,9 +141,10 @@ impl FileUtility<'_> {
                 let is_kept = data.is_empty() && self.env.path_exists(name);
                 self.changes
                     .extend(data.into_iter().map(DataChange::Remove));
-                match is_kept {
-                    true => "this console cannot remove system files or part of a member's data",
-                    false => return,
+                if is_kept {
+                    "this console cannot remove system files or part of a member's data"
+                } else {
+                    return;
                 }
             }
         };
@@ -168,9 +169,10 @@ impl FileUtility<'_> {
             (source, target) = (data.to_owned(), copy.to_owned());
         }
         let is_directory = self.env.is_directory(&source);
-        let obstacle = match to.ends_with('/') && !is_directory && !self.env.is_directory(to) {
-            true => Some("Not a directory"),
-            false => self.env.write_error(&target),
+        let obstacle = if to.ends_with('/') && !is_directory && !self.env.is_directory(to) {
+            Some("Not a directory")
+        } else {
+            self.env.write_error(&target)
         };
         let why = if !self.env.path_exists(&source) {
             format!("cannot stat '{from}': {NO_SUCH_FILE}")

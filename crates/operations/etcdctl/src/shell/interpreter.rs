@@ -100,12 +100,11 @@ impl Shell {
                 None => {}
                 Some(LineResult::Done(output, code)) => {
                     self.status = code;
-                    match self.is_capturing() {
-                        true => {
-                            self.capture_output(&output.stream_text(Stream::Out));
-                            out.print(Stream::Err, &output.stream_text(Stream::Err));
-                        }
-                        false => out.append(output),
+                    if self.is_capturing() {
+                        self.capture_output(&output.stream_text(Stream::Out));
+                        out.print(Stream::Err, &output.stream_text(Stream::Err));
+                    } else {
+                        out.append(output)
                     }
                 }
                 Some(LineResult::Begun(mut process, mut reaction)) => {

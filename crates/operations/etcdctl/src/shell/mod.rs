@@ -91,9 +91,10 @@ impl Shell {
 
     /// `> ` while a command continues on the next line, like bash's `PS2`.
     pub fn prompt(&self) -> &'static str {
-        match self.pending_lines.is_empty() {
-            false => "> ",
-            true => "$ ",
+        if self.pending_lines.is_empty() {
+            "$ "
+        } else {
+            "> "
         }
     }
 
@@ -171,9 +172,10 @@ impl Shell {
     /// Runs a line that was typed. Its commands read standard input from the lines typed next.
     pub fn enter(&mut self, line: &str) -> LineResult {
         let pending = std::mem::take(&mut self.pending_lines);
-        let text = match pending.is_empty() {
-            true => line.to_owned(),
-            false => format!("{pending}\n{line}"),
+        let text = if pending.is_empty() {
+            line.to_owned()
+        } else {
+            format!("{pending}\n{line}")
         };
         let list = grammar::parse(&text);
         if list == Err(SyntaxError::Incomplete) {

@@ -100,9 +100,10 @@ impl Process {
             let output = take(&mut reaction.output);
             reaction.output = self.pipe.filter_output(output, &mut reaction.exit);
         }
-        match self.is_captured {
-            true => reaction.capture_stdout(),
-            false => reaction,
+        if self.is_captured {
+            reaction.capture_stdout()
+        } else {
+            reaction
         }
     }
 

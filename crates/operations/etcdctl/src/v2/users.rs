@@ -63,9 +63,10 @@ fn require_user(call: &mut Call) -> Result<NextStep, Stop> {
 }
 
 fn require_roles_flag(call: &mut Call) -> Result<NextStep, Stop> {
-    match call.parsed.has_flag("roles") {
-        true => require_user(call),
-        false => fail_with(call, "No roles specified; please use `--roles`"),
+    if call.parsed.has_flag("roles") {
+        require_user(call)
+    } else {
+        fail_with(call, "No roles specified; please use `--roles`")
     }
 }
 

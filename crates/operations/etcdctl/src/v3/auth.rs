@@ -273,9 +273,10 @@ fn read_password(call: &mut Call, name: &str) -> Result<String, Stop> {
         return fail(exit::BAD_ARGS, "empty password");
     }
     let prompt = format!("Type password of {name} again for confirmation: ");
-    match first == prompt_password(call, &prompt)? {
-        true => Ok(first),
-        false => fail(exit::BAD_ARGS, "given passwords are different"),
+    if first == prompt_password(call, &prompt)? {
+        Ok(first)
+    } else {
+        fail(exit::BAD_ARGS, "given passwords are different")
     }
 }
 

@@ -53,9 +53,10 @@ fn save(call: &mut Call) -> Result<NextStep, Stop> {
         true => Some("file exists"),
         false => None,
     };
-    let job = match call.parsed.has_flag("command-timeout") {
-        true => ClientSubcommand::Call(cluster::Call::Snapshot),
-        false => ClientSubcommand::Patient(cluster::Call::Snapshot),
+    let job = if call.parsed.has_flag("command-timeout") {
+        ClientSubcommand::Call(cluster::Call::Snapshot)
+    } else {
+        ClientSubcommand::Patient(cluster::Call::Snapshot)
     };
     let timeout = call.flag_micros("command-timeout");
     client.run(

@@ -55,12 +55,13 @@ fn to_finding(evidence: &Evidence<'_>, episode: &Episode<'_>) -> Option<Finding>
                 vec![evidence.member_index(id).unwrap_or(by)],
             );
             // Etcd says often that the store is full, as long as somebody writes. Since 3.6 it logs no alarms.
-            match ended.is_none()
+            if ended.is_none()
                 && named().count() == 0
                 && evidence.to - episode.last_seen > 60 * SECOND
             {
-                true => full.with_end(Some(evidence.to), Some(episode.last_seen)),
-                false => full.with_end(ended, None),
+                full.with_end(Some(evidence.to), Some(episode.last_seen))
+            } else {
+                full.with_end(ended, None)
             }
         }
         // Etcd names nobody if it does not know whose data are wrong.

@@ -163,9 +163,10 @@ fn merge_simultaneous_kills(mut exits: Vec<Finding>) -> Vec<Finding> {
         let same = found.iter_mut().find(|other| {
             let is_near = (other.from - exit.from).abs() < SECOND
                 && other.from_latest - other.from < 4 * SECOND;
-            let is_same_moment = match exit.has_vague_start() {
-                true => other.overlaps(exit.from, exit.from_latest),
-                false => is_near && (other.members.len() > 1 || other.has_vague_start()),
+            let is_same_moment = if exit.has_vague_start() {
+                other.overlaps(exit.from, exit.from_latest)
+            } else {
+                is_near && (other.members.len() > 1 || other.has_vague_start())
             };
             let backs = other
                 .until

@@ -141,8 +141,9 @@ pub fn infer_leaderless(
     let finding =
         Finding::from_episode(FindingKind::LeaderLost, episode.observers.clone(), episode);
     // Its process or its log may end before the others do.
-    match finding.until.is_none() && evidence.to - until > SECOND {
-        true => Some(finding.with_end(Some(evidence.to), Some(until))),
-        false => Some(finding),
+    if finding.until.is_none() && evidence.to - until > SECOND {
+        Some(finding.with_end(Some(evidence.to), Some(until)))
+    } else {
+        Some(finding)
     }
 }

@@ -25,11 +25,12 @@ pub fn find_unreachable(
         // Nobody notices a connection that is back within a second, unless it was away before these lines begin. A new
         // member was added before it was started.
         let is_harmless = episode.end_line.is_some_and(|end| {
-            match evidence.had_contact_before(member, episode.from) {
-                true => end.at - episode.from < SECOND && !with_minor,
-                false => evidence.processes[member]
+            if evidence.had_contact_before(member, episode.from) {
+                end.at - episode.from < SECOND && !with_minor
+            } else {
+                evidence.processes[member]
                     .first()
-                    .is_some_and(|process| process.is_first_boot()),
+                    .is_some_and(|process| process.is_first_boot())
             }
         });
         if is_harmless || is_explained(member, &episode, found) {
@@ -93,9 +94,10 @@ fn to_finding(evidence: &Evidence<'_>, member: usize, episode: &Episode<'_>) -> 
     );
     let is_silent = heard.is_none_or(|heard| end.is_some_and(|end| heard >= end));
     let is_gone = broke && is_silent && end.unwrap_or(episode.observed_until) - from >= SECOND;
-    match is_gone && evidence.process_at(member, from).is_none() {
-        true => Finding::from_episode(FindingKind::Gone(why), vec![member], episode),
-        false => Finding::from_episode(FindingKind::Unreachable { by, why }, vec![member], episode),
+    if is_gone && evidence.process_at(member, from).is_none() {
+        Finding::from_episode(FindingKind::Gone(why), vec![member], episode)
+    } else {
+        Finding::from_episode(FindingKind::Unreachable { by, why }, vec![member], episode)
     }
 }
 

@@ -68,9 +68,10 @@ pub(super) fn wc(args: &[String]) -> Result<FilterProcess, String> {
     ];
     let options = flags_only("lwcm", long).parse("wc", args)?;
     let given = ['l', 'w', 'm', 'c'].map(|letter| options.has(letter));
-    let shown = match given.contains(&true) {
-        true => given,
-        false => [true, true, false, true],
+    let shown = if given.contains(&true) {
+        given
+    } else {
+        [true, true, false, true]
     };
     // A file's name stands behind its numbers, which are as wide as its size.
     let file = options.operands.first().map(|name| (*name).to_owned());
@@ -176,9 +177,10 @@ pub(super) fn tr(args: &[String]) -> Result<FilterProcess, String> {
                 (true, None) => second[second.len() - 1],
                 (false, _) => c,
             };
-            let repeats = match second.is_empty() {
-                true => in_set,
-                false => second.contains(&c),
+            let repeats = if second.is_empty() {
+                in_set
+            } else {
+                second.contains(&c)
             };
             if !(squeezes && repeats && prev == Some(c)) {
                 out.push(c);
@@ -209,9 +211,10 @@ pub(super) fn base64(args: &[String]) -> Result<FilterProcess, String> {
             let values = quads.map(|quad| Base64::decode_vec(std::str::from_utf8(quad).ok()?).ok());
             let good: Vec<Vec<u8>> = values.clone().map_while(|value| value).collect();
             *out += &String::from_utf8_lossy(&good.concat());
-            match good.len() == values.len() {
-                true => (0, None),
-                false => (1, Some("base64: invalid input".to_owned())),
+            if good.len() == values.len() {
+                (0, None)
+            } else {
+                (1, Some("base64: invalid input".to_owned()))
             }
         });
     }

@@ -118,9 +118,10 @@ impl Grep {
                 found.push(next.as_str());
             }
             let second = next.start() + 1;
-            from = match fits && !next.is_empty() {
-                true => next.end(),
-                false => line.ceil_char_boundary(second).max(second),
+            from = if fits && !next.is_empty() {
+                next.end()
+            } else {
+                line.ceil_char_boundary(second).max(second)
             };
         }
         found

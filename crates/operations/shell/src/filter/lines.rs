@@ -141,9 +141,12 @@ pub(super) fn sort(args: &[String]) -> Result<FilterProcess, String> {
     buffered(&options.operands, move |text, out| {
         let mut lines: Vec<&str> = text.split_terminator('\n').collect();
         // If the keys are equal, the whole lines are compared, except with `-u`, which keeps one line for each key.
-        lines.shared_sort_by(|a, b| match sort.unique {
-            true => sort.compare(a, b),
-            false => sort.compare(a, b).then(reverse_if(sort.reversed, a.cmp(b))),
+        lines.shared_sort_by(|a, b| {
+            if sort.unique {
+                sort.compare(a, b)
+            } else {
+                sort.compare(a, b).then(reverse_if(sort.reversed, a.cmp(b)))
+            }
         });
         if sort.unique {
             lines.dedup_by(|a, b| sort.compare(a, b).is_eq());
@@ -185,9 +188,10 @@ impl Sort {
 
     fn compare(&self, a: &str, b: &str) -> Ordering {
         let (a, b) = (self.extract_key(a), self.extract_key(b));
-        let order = match self.numeric {
-            true => leading_number(a).total_cmp(&leading_number(b)),
-            false => a.cmp(b),
+        let order = if self.numeric {
+            leading_number(a).total_cmp(&leading_number(b))
+        } else {
+            a.cmp(b)
         };
         reverse_if(self.key_reversed, order)
     }

@@ -80,9 +80,10 @@ impl FilterProcess {
 
     /// More of standard input has arrived.
     pub fn write_stdin(&mut self, text: &str, out: &mut String) {
-        match self.files.is_empty() {
-            true => self.feed(text, out),
-            false => self.stdin.push_str(text),
+        if self.files.is_empty() {
+            self.feed(text, out)
+        } else {
+            self.stdin.push_str(text)
         }
     }
 

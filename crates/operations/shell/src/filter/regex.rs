@@ -29,9 +29,10 @@ pub(super) fn compile_regex(
             translate_posix(utility, text, syntax == Syntax::Basic)?
         }
     };
-    let translated = match whole_line {
-        true => format!("^(?:{translated})$"),
-        false => translated,
+    let translated = if whole_line {
+        format!("^(?:{translated})$")
+    } else {
+        translated
     };
     let built = RegexBuilder::new(&translated)
         .case_insensitive(ignore_case)

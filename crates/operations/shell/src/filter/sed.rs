@@ -164,9 +164,10 @@ impl Parser<'_> {
 
     fn parse_command(&mut self) -> Result<EditingCommand, String> {
         let from = self.parse_address()?;
-        let to = match from.is_some() && self.eat(',') {
-            true => Some(self.parse_address()?.ok_or_else(usage)?),
-            false => None,
+        let to = if from.is_some() && self.eat(',') {
+            Some(self.parse_address()?.ok_or_else(usage)?)
+        } else {
+            None
         };
         let is_negated = self.eat('!');
         let function = match self.next_char().ok_or_else(usage)? {
@@ -325,9 +326,10 @@ impl Filter for Sed {
             ends.into_iter()
                 .any(|end| matches!(end, Some(Address::LastLine)))
         });
-        let line = match waits {
-            true => self.pending_line.replace(line.to_owned()),
-            false => Some(line.to_owned()),
+        let line = if waits {
+            self.pending_line.replace(line.to_owned())
+        } else {
+            Some(line.to_owned())
         };
         if let Some(line) = line {
             self.run_cycle(line, false, out);

@@ -330,9 +330,10 @@ impl Parser<'_> {
         }
         let body = self.parse_list(ListEnd::DoneKeyword)?;
         self.pos += "done".len();
-        match body.is_empty() {
-            true => invalid("expected a command between `do` and `done`"),
-            false => Ok(ShellCommandKind::For(name, words, body)),
+        if body.is_empty() {
+            invalid("expected a command between `do` and `done`")
+        } else {
+            Ok(ShellCommandKind::For(name, words, body))
         }
     }
 }

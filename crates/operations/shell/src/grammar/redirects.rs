@@ -56,9 +56,10 @@ impl Parser<'_> {
     fn parse_redirect_target(&mut self) -> Result<Word, SyntaxError> {
         self.skip_blanks();
         let word = self.parse_word()?;
-        match word.is_empty() {
-            true => invalid("expected a file name after < or >"),
-            false => Ok(word),
+        if word.is_empty() {
+            invalid("expected a file name after < or >")
+        } else {
+            Ok(word)
         }
     }
 
@@ -79,9 +80,10 @@ impl Parser<'_> {
             let rest = self.text.get(at..).ok_or(SyntaxError::Incomplete)?;
             let found = rest.split('\n').next().unwrap_or_default();
             at += found.len() + 1;
-            let found = match strip_tabs {
-                true => found.trim_start_matches('\t'),
-                false => found,
+            let found = if strip_tabs {
+                found.trim_start_matches('\t')
+            } else {
+                found
             };
             if found == end {
                 break;

@@ -69,9 +69,10 @@ impl Parser<'_> {
             }
         }
         word.push(WordPart::Quoted(text));
-        match closes {
-            true => Err(SyntaxError::Incomplete),
-            false => Ok(()),
+        if closes {
+            Err(SyntaxError::Incomplete)
+        } else {
+            Ok(())
         }
     }
 

@@ -300,9 +300,10 @@ fn entry_events(
         events.push((at.time, tr_spans(key!("certain.writes"), &member(leader))));
     }
     for (id, at) in stored {
-        let key = match fate == EntryOutcome::Certain(*at) {
-            true => key!("certain.stores-last"),
-            false => key!("certain.stores"),
+        let key = if fate == EntryOutcome::Certain(*at) {
+            key!("certain.stores-last")
+        } else {
+            key!("certain.stores")
         };
         events.push((at.time, tr_spans(key, &member(*id))));
     }

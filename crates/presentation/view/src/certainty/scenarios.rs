@@ -175,9 +175,10 @@ fn count_survivals(disks: &[DiskState], voters: &[NodeId], from_us: u64) -> Surv
 
 /// In how many ways `k` can be chosen of so many.
 fn binomial(n: u64, k: u64) -> u64 {
-    match k > n {
-        true => 0,
-        false => (0..k).fold(1, |ways, i| ways * (n - i) / (i + 1)),
+    if k > n {
+        0
+    } else {
+        (0..k).fold(1, |ways, i| ways * (n - i) / (i + 1))
     }
 }
 

@@ -9,9 +9,10 @@ pub(super) fn procfile(servers: &[MemberSpec]) -> File {
     let mut text = format!("# {}\n", sanitize_comment(tr!("real.start-procfile")));
     for server in servers {
         // goreman takes a line that begins with `#` for a comment.
-        let _ = match server.is_added_later {
-            true => write!(text, "# {}\n# ", sanitize_comment(tr!("real.late"))),
-            false => Ok(()),
+        let _ = if server.is_added_later {
+            write!(text, "# {}\n# ", sanitize_comment(tr!("real.late")))
+        } else {
+            Ok(())
         };
         let _ = writeln!(text, "{}: {}", server.name, command_line(&server.flags));
     }
@@ -92,9 +93,10 @@ WantedBy=multi-user.target
 fn systemd_quote(word: &str) -> String {
     let word = word.replace('%', "%%").replace('$', "$$");
     let plain = |c: char| c.is_ascii_alphanumeric() || "-_./:=,%$@+".contains(c);
-    match !word.is_empty() && word.chars().all(plain) {
-        true => word,
-        false => format!("\"{}\"", word.replace('\\', "\\\\").replace('"', "\\\"")),
+    if !word.is_empty() && word.chars().all(plain) {
+        word
+    } else {
+        format!("\"{}\"", word.replace('\\', "\\\\").replace('"', "\\\""))
     }
 }
 

@@ -95,13 +95,12 @@ pub fn export_cluster(session: &Session, target: ExportTarget) -> ClusterExport 
         .members()
         .map(|member| {
             let id = member.id();
-            let mut server = match is_added_later(world, id) {
-                true => {
-                    let mut starts = start_steps(&actions, member).map(at);
-                    let first = starts.find(|then| then.world().member(id).is_some());
-                    member_spec(first.as_ref().map_or(world, Session::world), id)
-                }
-                false => member_spec(beginning.world(), id),
+            let mut server = if is_added_later(world, id) {
+                let mut starts = start_steps(&actions, member).map(at);
+                let first = starts.find(|then| then.world().member(id).is_some());
+                member_spec(first.as_ref().map_or(world, Session::world), id)
+            } else {
+                member_spec(beginning.world(), id)
             };
             if old_api {
                 server.flags.push(("--enable-v2", "true".to_owned()));
@@ -165,9 +164,10 @@ impl MemberSpec {
     /// The value of its flag `--name`, by which its process is found. Its data directory is called after that, too.
     fn process_name(&self) -> &str {
         let name = flag_value(&self.flags, "--name").unwrap_or_default();
-        match is_shell_safe(name) {
-            true => name,
-            false => &self.name,
+        if is_shell_safe(name) {
+            name
+        } else {
+            &self.name
         }
     }
 }

@@ -40,9 +40,10 @@ pub(super) fn render_script(
         let gap = recorded.time.since(before);
         before = recorded.time;
         let text = sanitize_comment(&describe_action(recorded));
-        let _ = match text.is_empty() {
-            true => writeln!(body, "\n# {}", recorded.time),
-            false => writeln!(body, "\n# {}: {text}", recorded.time),
+        let _ = if text.is_empty() {
+            writeln!(body, "\n# {}", recorded.time)
+        } else {
+            writeln!(body, "\n# {}: {text}", recorded.time)
         };
         // Nobody notices a shorter pause.
         if gap >= 10_000 {
@@ -57,9 +58,10 @@ pub(super) fn render_script(
                     ExportTarget::Compose => use_container_hostnames(&line, servers),
                     _ => line,
                 };
-                Some(match changes {
-                    true => format!("{RETRY_FN} {line}\n"),
-                    false => line + " &\n",
+                Some(if changes {
+                    format!("{RETRY_FN} {line}\n")
+                } else {
+                    line + " &\n"
                 })
             }
             Some(None) => None,

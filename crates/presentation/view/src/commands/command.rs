@@ -170,9 +170,10 @@ fn message_commands(world: &World, id: FlightId) -> Vec<Command> {
     let Some((_, flight)) = flights.find(|(other, _)| *other == id) else {
         return Vec::new();
     };
-    let hold = match flight.is_held_by(HeldBy::Hand) {
-        true => Command::ReleaseMessage,
-        false => Command::HoldMessage,
+    let hold = if flight.is_held_by(HeldBy::Hand) {
+        Command::ReleaseMessage
+    } else {
+        Command::HoldMessage
     };
     vec![Command::Drop, hold, Command::Deliver, Command::Duplicate]
 }

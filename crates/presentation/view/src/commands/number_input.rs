@@ -96,8 +96,9 @@ pub fn parse_number(text: &str, spec: &NumberSpec) -> Result<i64, NumberError> {
     let stored = format!("0{integer}{fraction:0<decimals$}").parse::<i64>();
     let value = stored.map_err(|_| NumberError::OutOfRange)?;
     let value = if negative { -value } else { value };
-    match (spec.least..=spec.most).contains(&value) {
-        true => Ok(value),
-        false => Err(NumberError::OutOfRange),
+    if (spec.least..=spec.most).contains(&value) {
+        Ok(value)
+    } else {
+        Err(NumberError::OutOfRange)
     }
 }

@@ -89,9 +89,10 @@ pub(super) fn describe_delivery(
             us => tr!("know.ago", what = kind, time = duration(us)),
         },
         term: label.term,
-        lines: match lines.is_empty() {
-            true => vec![TermSentence::plain(label.description)],
-            false => lines,
+        lines: if lines.is_empty() {
+            vec![TermSentence::plain(label.description)]
+        } else {
+            lines
         },
     })
 }

@@ -33,9 +33,10 @@ pub fn seek_member_event(session: &mut Session, member: NodeId, forward: bool) -
             .find(is_match)
             .map(position_of)
     };
-    let mut found = match forward {
-        true => find(session, read),
-        false => session.trace().iter().rev().find(is_match).map(position_of),
+    let mut found = if forward {
+        find(session, read)
+    } else {
+        session.trace().iter().rev().find(is_match).map(position_of)
     };
     if forward && found.is_none() {
         // The run goes on only if that leads somewhere.

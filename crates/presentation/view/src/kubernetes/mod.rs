@@ -179,9 +179,10 @@ pub fn describe_worker(worker: &Worker) -> String {
         .filter(|pod| pod.is_dead_endpoint())
         .count();
     let name = worker.client;
-    let state = match worker.runs {
-        true => tr!("shop.worker-runs", worker = name, n = running),
-        false => tr!("shop.worker-crashed", worker = name),
+    let state = if worker.runs {
+        tr!("shop.worker-runs", worker = name, n = running)
+    } else {
+        tr!("shop.worker-crashed", worker = name)
     };
     match waiting {
         0 => state,

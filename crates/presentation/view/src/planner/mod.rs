@@ -89,9 +89,10 @@ fn count_groupings(sides: &[usize]) -> u64 {
         ways *= binomial(left, *size as u64);
         left -= *size as u64;
         // Groups of the same size can be swapped, and it is the same split.
-        alike = match index > 0 && sides[index - 1] == *size {
-            true => alike + 1,
-            false => 1,
+        alike = if index > 0 && sides[index - 1] == *size {
+            alike + 1
+        } else {
+            1
         };
         ways /= alike;
     }

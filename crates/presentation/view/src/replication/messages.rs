@@ -61,9 +61,10 @@ impl<'a> MessageLabels<'a> {
             if label.label.is_empty() {
                 return label;
             }
-            let short = match is_routine(world, packet) {
-                true => Some(String::new()),
-                false => short_label(packet, self.key),
+            let short = if is_routine(world, packet) {
+                Some(String::new())
+            } else {
+                short_label(packet, self.key)
             };
             if let Some(text) = short.filter(|text| !(self.label_routine && text.is_empty())) {
                 label.label = text;

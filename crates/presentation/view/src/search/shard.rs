@@ -71,9 +71,12 @@ impl SearchQuery {
     /// Whether what must never be the case is the case.
     pub fn condition_holds(&self, moment: Moment<'_>) -> bool {
         let condition = self.condition.as_ref();
-        condition.is_some_and(|condition| match condition.text == LOST_WRITE {
-            true => lost_write(moment).is_some(),
-            false => condition.holds(moment, &NameBindings::default()),
+        condition.is_some_and(|condition| {
+            if condition.text == LOST_WRITE {
+                lost_write(moment).is_some()
+            } else {
+                condition.holds(moment, &NameBindings::default())
+            }
         })
     }
 }

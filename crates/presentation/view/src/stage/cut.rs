@@ -52,9 +52,12 @@ pub fn isolated_groups(groups: &[Vec<NodeId>], links: &[LinkView]) -> Vec<Vec<No
             is_cut(links, a, b) && is_cut(links, b, a)
         })
     };
-    let if_isolated = |(index, group)| match index > 0 && is_isolated(&group) {
-        true => group.clone(),
-        false => Vec::new(),
+    let if_isolated = |(index, group)| {
+        if index > 0 && is_isolated(&group) {
+            group.clone()
+        } else {
+            Vec::new()
+        }
     };
     groups.iter().enumerate().map(if_isolated).collect()
 }
@@ -81,12 +84,11 @@ pub fn split_groups(groups: &[Vec<NodeId>], far: &[NodeId]) -> Vec<Vec<NodeId>> 
     for group in groups {
         let is_far = |id: &NodeId| far.contains(id);
         let (inside, outside): (Vec<NodeId>, Vec<NodeId>) = group.iter().copied().partition(is_far);
-        match outside.is_empty() {
-            true => parts.push(inside),
-            false => {
-                parts.push(outside);
-                split_off.push(inside);
-            }
+        if outside.is_empty() {
+            parts.push(inside)
+        } else {
+            parts.push(outside);
+            split_off.push(inside);
         }
     }
     parts.extend(split_off);

@@ -453,9 +453,10 @@ impl<'a> BorderRouter<'a> {
                 .members
                 .iter()
                 .map(|it| layout.centre.towards(it.at, 50.0));
-            let cost = match rays.any(|far| intersect(gap, exit, layout.centre, far).is_some()) {
-                true => f64::INFINITY,
-                false => f64::from(tenth.abs()) * 2.0 + self.cost(gap, exit),
+            let cost = if rays.any(|far| intersect(gap, exit, layout.centre, far).is_some()) {
+                f64::INFINITY
+            } else {
+                f64::from(tenth.abs()) * 2.0 + self.cost(gap, exit)
             };
             (cost, exit)
         }))

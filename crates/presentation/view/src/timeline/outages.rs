@@ -64,12 +64,13 @@ pub(super) fn outage_bands(
 /// The names of an outage of a run that goes on until `end`: `nobody could write · 1.6 s`, then `1.6 s`.
 pub fn outage_labels(outage: &Outage, end: SimTime) -> Vec<String> {
     let time = duration(outage.duration_us(end));
-    match outage.is_startup() {
-        true => vec![
+    if outage.is_startup() {
+        vec![
             tr!("time.starting-for", time = time),
             tr!("time.starting").to_owned(),
-        ],
-        false => vec![tr!("time.outage", time = time), time],
+        ]
+    } else {
+        vec![tr!("time.outage", time = time), time]
     }
 }
 

@@ -90,9 +90,10 @@ impl FailureDomain {
         };
         let before = groups.clone();
         self.remove_members_from(&mut groups);
-        match groups.is_empty() || groups == before {
-            true => Action::Heal,
-            false => Action::Partition { groups },
+        if groups.is_empty() || groups == before {
+            Action::Heal
+        } else {
+            Action::Partition { groups }
         }
     }
 

@@ -50,9 +50,10 @@ impl Location {
     /// The name of a member in this place: `infra2-tokyo`, or `infra2-tokyo-b` if there are members in several zones.
     fn member_name(self, member: NodeId, with_zone: bool) -> String {
         let name = format!("{}-{}", default_name(member), self.region.slug());
-        match with_zone {
-            true => format!("{name}-{}", self.zone.letter()),
-            false => name,
+        if with_zone {
+            format!("{name}-{}", self.zone.letter())
+        } else {
+            name
         }
     }
 

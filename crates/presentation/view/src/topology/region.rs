@@ -54,9 +54,10 @@ impl Region {
     /// The round trip to another region, in milliseconds.
     pub fn rtt_ms(self, other: Region) -> u64 {
         let (first, second) = (self.min(other) as usize, self.max(other) as usize);
-        match first == second {
-            true => INTRA_REGION_RTT_MS,
-            false => INTER_REGION_RTT_MS[second][first],
+        if first == second {
+            INTRA_REGION_RTT_MS
+        } else {
+            INTER_REGION_RTT_MS[second][first]
         }
     }
 }

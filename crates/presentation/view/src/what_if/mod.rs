@@ -311,9 +311,10 @@ impl WhatIf {
             .map_or(0, |(_, _, late_us)| *late_us);
         ComparisonReport {
             changes: describe_changed_settings(&self.settings),
-            sentence: match compared.is_empty() {
-                true => self.describe_rejected_actions().unwrap_or_default(),
-                false => summarize_differences(&rows, broken.is_empty()),
+            sentence: if compared.is_empty() {
+                self.describe_rejected_actions().unwrap_or_default()
+            } else {
+                summarize_differences(&rows, broken.is_empty())
             },
             broken,
             executed: describe_unknown_writes(&compared),
@@ -455,9 +456,10 @@ fn comparison_row(metric: Metric, measured: &[&[RunMetrics; 2]]) -> Option<Compa
         figure: metric,
         differs: written[0] != written[1],
         written,
-        spread: match are_alike {
-            true => Default::default(),
-            false => all.map(|runs| runs.iter().map(scale).collect()),
+        spread: if are_alike {
+            Default::default()
+        } else {
+            all.map(|runs| runs.iter().map(scale).collect())
         },
     })
 }
@@ -550,9 +552,10 @@ fn describe_changed_settings(
 }
 
 fn on_off_label(on: bool) -> &'static str {
-    match on {
-        true => tr!("what-if.on"),
-        false => tr!("what-if.off"),
+    if on {
+        tr!("what-if.on")
+    } else {
+        tr!("what-if.off")
     }
 }
 

@@ -135,12 +135,11 @@ impl ScheduleReplay {
 
     fn apply_action(&mut self, action: &Action, leader: Option<NodeId>) {
         let world = self.session.world();
-        let mut translated = match self.is_original {
-            true => action.clone(),
-            false => {
-                self.member_map.align_leaders(leader, world);
-                self.member_map.translate(action, world)
-            }
+        let mut translated = if self.is_original {
+            action.clone()
+        } else {
+            self.member_map.align_leaders(leader, world);
+            self.member_map.translate(action, world)
         };
         // What was planned is as late as the plan.
         if let Action::At { time, .. } = &mut translated {

@@ -394,9 +394,10 @@ pub fn clipped(text: &str, max: usize) -> String {
 /// The beginning of a key or a value: at most `max` characters, the ellipsis included.
 fn clip_bytes(bytes: &[u8], max: usize) -> String {
     let text = lossy_text(bytes);
-    match text.chars().count() > max {
-        true => clipped(&text, max - 1),
-        false => text,
+    if text.chars().count() > max {
+        clipped(&text, max - 1)
+    } else {
+        text
     }
 }
 

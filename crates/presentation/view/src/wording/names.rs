@@ -80,9 +80,10 @@ pub fn format_progress(progress: (Index, Index)) -> String {
 
 /// `8`, or `8–11`.
 pub(crate) fn format_index_range(first: Index, last: Index) -> String {
-    match first == last {
-        true => first.to_string(),
-        false => format!("{first}–{last}"),
+    if first == last {
+        first.to_string()
+    } else {
+        format!("{first}–{last}")
     }
 }
 

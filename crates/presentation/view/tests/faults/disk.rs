@@ -57,9 +57,10 @@ fn crash_loses_unsynced_writes() {
         );
         act(
             &mut session,
-            match torn {
-                true => Action::TearWrite { member: f },
-                false => Action::Crash { member: f },
+            if torn {
+                Action::TearWrite { member: f }
+            } else {
+                Action::Crash { member: f }
             },
         );
         assert_eq!(durable_index(&session, f), before);

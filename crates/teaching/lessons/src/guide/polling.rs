@@ -99,9 +99,10 @@ impl Guide {
         if self.is_puzzle() && (reached == all || !self.waiting_reaches_goal(session)) {
             self.freeze_at_goal(at, session);
         }
-        Some(match reached == all {
-            true => GuideEvent::Done,
-            false => GuideEvent::Reached,
+        Some(if reached == all {
+            GuideEvent::Done
+        } else {
+            GuideEvent::Reached
         })
     }
 

@@ -36,9 +36,10 @@ impl Guide {
         let is_same = first.is_some_and(|first| {
             session.switch_branch(first).is_ok() && session.recording().is_same_until(&run, run.end)
         });
-        match is_same {
-            true => played.branch = session.current_branch(),
-            false => *session = fresh,
+        if is_same {
+            played.branch = session.current_branch();
+        } else {
+            *session = fresh;
         }
         let mut guide = Guide::new_at_step(lesson, played, step, session);
         if !is_same {

@@ -123,12 +123,13 @@ impl Parser<'_> {
                         .parse_fragment(rest_bytes, rest, |words| words.parse_until_condition());
                 }
                 _ => {
-                    let (words, expected) = match fence.is_puzzle {
-                        true => (
+                    let (words, expected) = if fence.is_puzzle {
+                        (
                             &TASK_KEYWORDS[..],
                             "`show`, `still`, `goal`, `hint`, `unless` or `almost`",
-                        ),
-                        false => (&TASK_KEYWORDS[..4], "`show`, `still`, `goal` or `hint`"),
+                        )
+                    } else {
+                        (&TASK_KEYWORDS[..4], "`show`, `still`, `goal` or `hint`")
                     };
                     let near = closest_match(word, words.iter().copied());
                     let help = match near {
@@ -248,11 +249,10 @@ impl Parser<'_> {
 /// The hints that help with a goal: those between it and the next goal. If all hints stand together, they are for the
 /// whole task. `above` has the number of goals above each hint.
 fn goal_hint_range(goal: usize, above: &[usize]) -> Range<usize> {
-    match above.first() == above.last() {
-        true => 0..above.len(),
-        false => {
-            above.partition_point(|goals| *goals <= goal)
-                ..above.partition_point(|goals| *goals <= goal + 1)
-        }
+    if above.first() == above.last() {
+        0..above.len()
+    } else {
+        above.partition_point(|goals| *goals <= goal)
+            ..above.partition_point(|goals| *goals <= goal + 1)
     }
 }

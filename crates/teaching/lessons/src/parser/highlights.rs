@@ -165,9 +165,10 @@ impl Parser<'_> {
         });
         if let Some(target) = url.strip_prefix('#') {
             // Markdown has no spaces in an address.
-            let target = match target.starts_with("entry-") || target.starts_with("link-") {
-                true => target.replace('-', " "),
-                false => target.to_owned(),
+            let target = if target.starts_with("entry-") || target.starts_with("link-") {
+                target.replace('-', " ")
+            } else {
+                target.to_owned()
             };
             let mark = self.parse_fragment(at.start + 1..at.end, &target, parse_target)?;
             return Some(Link::Mark(intern_target(mark, marks)));

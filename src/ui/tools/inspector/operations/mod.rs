@@ -237,9 +237,10 @@ impl State {
         }
         self.has_fitted = span.is_some();
         self.pane.follows_playhead = !self.has_fitted;
-        self.pane.window = match self.has_fitted {
-            true => TimeWindow::around(from, to, MIN_SPAN_US),
-            false => INITIAL_VIEW,
+        self.pane.window = if self.has_fitted {
+            TimeWindow::around(from, to, MIN_SPAN_US)
+        } else {
+            INITIAL_VIEW
         };
     }
 

@@ -98,12 +98,11 @@ fn view_details(page: &OperationPage) -> Html {
             button("moment", names::seconds(time), Message::Seek(time)),
         )
     };
-    let response = match page.unknown {
-        true => {
-            let not_known = tr!("clients.not-known");
-            html! { <span class="warn">{format!("{} · {not_known}", page.answer)}</span> }
-        }
-        false => page.answer.clone().into(),
+    let response = if page.unknown {
+        let not_known = tr!("clients.not-known");
+        html! { <span class="warn">{format!("{} · {not_known}", page.answer)}</span> }
+    } else {
+        page.answer.clone().into()
     };
     let why = Navigation::Explain(Some(Topic::Operation(page.id)));
     html! {

@@ -37,12 +37,13 @@ pub fn view(certainty: &Certainty, question: Option<Html>) -> Html {
         CertaintyStatus::Open => "open",
         CertaintyStatus::Gone => "gone",
     };
-    let caption = match certainty.futures.is_empty() {
-        false => tr!("certain.futures").to_owned(),
-        true => tr!(
+    let caption = if certainty.futures.is_empty() {
+        tr!(
             "certain.futures-many",
             all = certainty.shares.last().map_or(0, |share| share.all)
-        ),
+        )
+    } else {
+        tr!("certain.futures").to_owned()
     };
     html! {
         <div class="sect certainty" data-testid="certainty" data-verdict={verdict}>
@@ -129,9 +130,10 @@ fn view_scenario_counts(shares: &[SurvivalCount], axis: &LogTimeAxis) -> Vec<Htm
         let (anchor, width) = (x_at(axis, share.from_us), |text: &str| {
             text.chars().count() as f64 * CHAR_WIDTH
         });
-        let text = match numbers.is_empty() || anchor + width(&long_text) <= free {
-            true => long_text,
-            false => share.kept.to_string(),
+        let text = if numbers.is_empty() || anchor + width(&long_text) <= free {
+            long_text
+        } else {
+            share.kept.to_string()
         };
         let from = anchor.min(free - width(&text));
         // Far from its place, a number would tell something else.
@@ -158,9 +160,10 @@ fn view_scenario(
 ) -> Html {
     let without = scenario.without.iter().map(NodeId::to_string);
     let without: Vec<String> = without.collect();
-    let label = match without.is_empty() {
-        true => tr!("certain.nobody").to_owned(),
-        false => without.join(" "),
+    let label = if without.is_empty() {
+        tr!("certain.nobody").to_owned()
+    } else {
+        without.join(" ")
     };
     let bar = |class: &'static str, from: f64, to: f64| {
         let (x, width) = (format!("{from:.1}"), format!("{:.1}", to - from));

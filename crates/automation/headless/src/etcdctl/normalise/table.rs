@@ -53,9 +53,10 @@ fn split_cells(line: &str) -> Vec<String> {
     let text = |cell: &str| {
         let text = cell.trim();
         let alarms = text.ends_with("NOSPACE") || text.ends_with("CORRUPT");
-        match alarms && cell.ends_with("  ") {
-            true => format!("{text} "),
-            false => text.to_owned(),
+        if alarms && cell.ends_with("  ") {
+            format!("{text} ")
+        } else {
+            text.to_owned()
         }
     };
     inner.split('|').map(text).collect()

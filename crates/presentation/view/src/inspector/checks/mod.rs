@@ -189,9 +189,10 @@ pub(crate) fn evidence_views(session: &Session, violation: &Violation) -> Vec<Ev
     let last = ops.last().map(|operation| operation.id);
     let from_operation = |operation: &&Operation| EvidenceView {
         claim: format_operation(operation),
-        at: match Some(operation.id) == last {
-            true => observed_at(&violation.later),
-            false => response_position(session, operation),
+        at: if Some(operation.id) == last {
+            observed_at(&violation.later)
+        } else {
+            response_position(session, operation)
         },
         operation: Some(operation.id),
     };
@@ -200,11 +201,12 @@ pub(crate) fn evidence_views(session: &Session, violation: &Violation) -> Vec<Ev
         at: observed_at(evidence),
         operation: None,
     };
-    match ops.is_empty() {
-        false => ops.iter().map(from_operation).collect(),
-        true => [&violation.earlier, &violation.later]
+    if ops.is_empty() {
+        [&violation.earlier, &violation.later]
             .map(from_claim)
-            .into(),
+            .into()
+    } else {
+        ops.iter().map(from_operation).collect()
     }
 }
 

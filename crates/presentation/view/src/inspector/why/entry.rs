@@ -78,9 +78,10 @@ impl Explanation {
         let mut counted: Vec<_> = counted.collect();
         counted.shared_sort();
         for (at, member) in &counted {
-            let key = match *member == leader {
-                true => key!("why.entry.own-copy"),
-                false => key!("why.entry.ack"),
+            let key = if *member == leader {
+                key!("why.entry.own-copy")
+            } else {
+                key!("why.entry.ack")
             };
             let args = [
                 ("member", ctx.name_span(*member)),

@@ -210,13 +210,15 @@ impl Explanation {
             ("votes", text_span(ballots.iter().filter(granted).count())),
             ("needed", text_span(majority(ballots.len()))),
         ];
-        let (key, rule) = match pre {
-            true => (key!("why.leader.pre-campaign"), Rule::PreVote),
-            false => (key!("why.leader.campaign"), Rule::MajorityQuorum),
+        let (key, rule) = if pre {
+            (key!("why.leader.pre-campaign"), Rule::PreVote)
+        } else {
+            (key!("why.leader.campaign"), Rule::MajorityQuorum)
         };
-        let term = match pre {
-            true => candidate.term().next(),
-            false => candidate.term(),
+        let term = if pre {
+            candidate.term().next()
+        } else {
+            candidate.term()
         };
         self.add_text(start.map(position_of), key, &args);
         self.rule = ctx.rule_view(rule);

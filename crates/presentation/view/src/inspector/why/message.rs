@@ -77,9 +77,10 @@ fn packet_topic(packet: &Packet) -> Option<Topic> {
         return Some(Topic::Entry(last.index, last.term));
     }
     let (is_request, pre) = classify_vote_message(&envelope.message)?;
-    let (candidate, voter) = match is_request {
-        true => (envelope.from, envelope.to),
-        false => (envelope.to, envelope.from),
+    let (candidate, voter) = if is_request {
+        (envelope.from, envelope.to)
+    } else {
+        (envelope.to, envelope.from)
     };
     Some(Topic::Vote {
         candidate,

@@ -99,9 +99,10 @@ pub(super) fn explain(ctx: &Context, id: OperationId) -> Explanation {
         why.chain.extend(stale.during_read);
         why.rule = stale.rule.and_then(|rule| ctx.rule_view(rule));
     } else if arrived {
-        match operation.call.is_write() {
-            true => why.explain_write(ctx, operation, &events, history.as_ref()),
-            false => why.explain_read(ctx, operation),
+        if operation.call.is_write() {
+            why.explain_write(ctx, operation, &events, history.as_ref())
+        } else {
+            why.explain_read(ctx, operation)
         }
     }
     why.explain_unless_delivered(ctx, &events, |p| matches!(p, Packet::Response { .. }));
@@ -193,9 +194,10 @@ impl Explanation {
                 return;
             }
             if !history.is_committed {
-                return match any_member_has(ctx, index, term) {
-                    true => self.explain_uncommitted(ctx, history),
-                    false => self.explain_replaced(ctx, history),
+                return if any_member_has(ctx, index, term) {
+                    self.explain_uncommitted(ctx, history)
+                } else {
+                    self.explain_replaced(ctx, history)
                 };
             }
             let committed = history.committed.map(|(_, at)| at);
@@ -296,12 +298,13 @@ impl Explanation {
         self.add(ctx.disk_wait_reason(operation.member));
         self.add(ctx.disk_wait_reason(leader.id()));
         let own_term = leader.term_at(leader.commit_index()) == Some(leader.term());
-        let (key, rule) = match own_term {
-            true => (key!("why.operation.unconfirmed"), Rule::ReadFreshRound),
-            false => (
+        let (key, rule) = if own_term {
+            (key!("why.operation.unconfirmed"), Rule::ReadFreshRound)
+        } else {
+            (
                 key!("why.operation.no-own-commit"),
                 Rule::ReadAfterOwnCommit,
-            ),
+            )
         };
         self.rule = ctx.rule_view(rule);
         self.add_text(None, key, &[("leader", ctx.name_span(leader.id()))]);

@@ -35,9 +35,10 @@ pub(super) fn explain(ctx: &Context, member: NodeId) -> Explanation {
     if node.is_some_and(|node| node.was_removed()) {
         return why.add_text(None, key!("why.start.removed"), &args).clone();
     }
-    let key = match node.is_some_and(|node| node.read_disk().is_ok()) {
-        true => key!("why.start.lost"),
-        false => key!("why.start.promises"),
+    let key = if node.is_some_and(|node| node.read_disk().is_ok()) {
+        key!("why.start.lost")
+    } else {
+        key!("why.start.promises")
     };
     why.add_text(None, key, &args);
     let is_failure = |kind: &TraceEventKind| matches!(kind, TraceEventKind::FailedToStart { member: id, .. } if *id == member);

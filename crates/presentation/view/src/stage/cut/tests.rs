@@ -135,9 +135,10 @@ fn dragging_a_cut_past_a_member_changes_its_side() {
     assert_eq!(split_by_stroke(&layout, &still).unwrap().1, group(&[4, 5]));
     let first = layout.member(NodeId(1)).unwrap().at;
     let end = cut.points[cut.points.len() - 1];
-    let end = match end.distance(first) < cut.points[0].distance(first) {
-        true => end,
-        false => cut.points[0],
+    let end = if end.distance(first) < cut.points[0].distance(first) {
+        end
+    } else {
+        cut.points[0]
     };
     let over = drag_line(&cut.points, end, first.moved(90.0, -60.0));
     let (near, far) = split_by_stroke(&layout, &over).unwrap();

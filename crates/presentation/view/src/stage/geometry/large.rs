@@ -135,12 +135,13 @@ impl StageLayout {
         let named = (0..).map(|step| largest - 2.0 * f64::from(step));
         let named = named
             .take_while(|radius| *radius > MIN_RADIUS)
-            .map(
-                |radius| match radius >= MIN_ROLE_RADIUS && fits_second_lines(size) {
-                    true => (radius, LabelPlace::Below),
-                    false => (radius, LabelPlace::Name),
-                },
-            );
+            .map(|radius| {
+                if radius >= MIN_ROLE_RADIUS && fits_second_lines(size) {
+                    (radius, LabelPlace::Below)
+                } else {
+                    (radius, LabelPlace::Name)
+                }
+            });
         let unnamed = NAMELESS_RADII.map(|radius| (radius, LabelPlace::Hidden));
         // The ring becomes narrower, and then lower, to get out from under the corners.
         let margins = &[0.0, 15.0, 30.0, 50.0, 75.0][..if reserved.is_empty() { 1 } else { 5 }];
@@ -234,9 +235,10 @@ impl StageLayout {
             LabelPlace::Hidden => 0.0,
             _ => sizes.name_font * 3.4,
         };
-        let (width, height) = match self.fits_chips() {
-            true => sizes.card_size(4),
-            false => (0.0, 0.0),
+        let (width, height) = if self.fits_chips() {
+            sizes.card_size(4)
+        } else {
+            (0.0, 0.0)
         };
         let chip = sizes.chip_centre(width, self.width - at.x);
         [

@@ -95,9 +95,10 @@ impl StageLayout {
                 .iter()
                 .all(|it| it.label != LabelPlace::Hidden)
         };
-        match between.radius >= wide.radius.min(24.0) && is_named(&between) >= is_named(&wide) {
-            true => between,
-            false => wide,
+        if between.radius >= wide.radius.min(24.0) && is_named(&between) >= is_named(&wide) {
+            between
+        } else {
+            wide
         }
     }
 
@@ -112,9 +113,10 @@ impl StageLayout {
                 StageLayout::arrange((controls, min_margin, below), ids, size, radius, labels)
             };
             let layout = arranged(false);
-            match layout.overlaps_controls() {
-                true => arranged(true),
-                false => layout,
+            if layout.overlaps_controls() {
+                arranged(true)
+            } else {
+                layout
             }
         };
         let places = [LabelMode::Below, LabelMode::Beside, LabelMode::NameOnly];
@@ -338,9 +340,10 @@ impl StageLayout {
 
     /// The height of a member's label.
     fn label_height(&self) -> f64 {
-        match self.controls < CONTROLS_SIZE.0 {
-            true => LESSON_LABEL_HEIGHT,
-            false => LABEL_HEIGHT,
+        if self.controls < CONTROLS_SIZE.0 {
+            LESSON_LABEL_HEIGHT
+        } else {
+            LABEL_HEIGHT
         }
     }
 

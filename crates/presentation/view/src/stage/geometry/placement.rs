@@ -164,12 +164,13 @@ impl StageLayout {
         ];
         let half = (size.0 / 2.0 + 4.0, size.1 / 2.0 + 4.0);
         let far = self.centre.distance(near);
-        let outwards = match far > 0.0 {
-            true => Point::new(
+        let outwards = if far > 0.0 {
+            Point::new(
                 (near.x - self.centre.x) / far,
                 (near.y - self.centre.y) / far,
-            ),
-            false => Point::new(1.0, 0.0),
+            )
+        } else {
+            Point::new(1.0, 0.0)
         };
         let offsets = DISTANCES.into_iter();
         let offsets = offsets.flat_map(|distance| ANGLES.map(|turn| (distance, turn)));

@@ -226,9 +226,10 @@ impl SpanBuilder<'_> {
                 (key!("said.data-restored"), name, name)
             }
             DataChange::Certificates(certificates) => {
-                let key = match certificates.expired {
-                    true => key!("said.expired"),
-                    false => key!("said.renewed"),
+                let key = if certificates.expired {
+                    key!("said.expired")
+                } else {
+                    key!("said.renewed")
                 };
                 return self.push_for_member(key, NodeId(certificates.machine));
             }

@@ -38,9 +38,10 @@ impl SpanBuilder<'_> {
                 pre,
                 reason,
             } => {
-                let key = match pre {
-                    true => key!("said.refuses-pre-vote"),
-                    false => key!("said.refuses-vote"),
+                let key = if *pre {
+                    key!("said.refuses-pre-vote")
+                } else {
+                    key!("said.refuses-vote")
                 };
                 let args = [
                     ("member", Member(member)),

@@ -26,9 +26,10 @@ impl LatencyBreakdown {
         for (start, end) in self.unattributed.drain(..) {
             let (first, last) = (start.max(from).min(end), end.min(to).max(start));
             us += last.since(first);
-            let rests = match first < last {
-                true => [(start, first), (last, end)],
-                false => [(start, end), (end, end)],
+            let rests = if first < last {
+                [(start, first), (last, end)]
+            } else {
+                [(start, end), (end, end)]
             };
             remaining.extend(rests.into_iter().filter(|(start, end)| start < end));
         }

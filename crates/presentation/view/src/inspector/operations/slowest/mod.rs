@@ -108,9 +108,10 @@ pub fn slowest(session: &Session, view: TimeWindow, prefix: &str, explained: boo
     let slow = |operation: &Operation| {
         let until = ended(operation);
         let latency = until.since(operation.called);
-        let mut parts = match explained {
-            true => critical_path::latency_by_cause(session, operation, until),
-            false => Vec::new(),
+        let mut parts = if explained {
+            critical_path::latency_by_cause(session, operation, until)
+        } else {
+            Vec::new()
         };
         parts.retain(|(_, us)| us * MIN_SHARE_DIVISOR >= latency);
         parts.shared_sort_by_key(|(_, us)| std::cmp::Reverse(*us));
