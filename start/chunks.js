@@ -1,5 +1,5 @@
 // Which chunks of the program a page begins with. They are loaded beside the first one. The program asks for the others
-// later: see src/ui/pages/waiting.rs. PROGRAM has the files of each chunk: scripts/program.mjs fills it in.
+// later: see src/ui/pages/chunk_loading.rs. PROGRAM has the files of each chunk: scripts/program.mjs fills it in.
 
 /** What the workbench needs. */
 export const tools = ['lesson', 'workbench', 'console'];

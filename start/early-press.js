@@ -1,4 +1,4 @@
-// Buttons in static HTML, which have a name in `data-press`. The app handles the latest press: see src/ui/pages/press.rs.
+// Buttons in static HTML, which have a name in `data-press`. The app handles the latest press: see src/ui/pages/static_buttons.rs.
 
 let isLoading = true;
 

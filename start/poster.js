@@ -1,4 +1,4 @@
-// The poster: a picture of a cluster that loads the app when it is clicked. src/ui/prerender/ring.rs draws it.
+// The poster: a picture of a cluster that loads the app when it is clicked. src/ui/prerender/stage_placeholder.rs draws it.
 
 import { courseLink, element } from './dom.js';
 import { say } from './words.js';

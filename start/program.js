@@ -8,7 +8,7 @@ import { compiled, modules } from './modules.js';
 
 const bar = document.querySelector('.loading progress');
 const script = document.querySelector('link[rel=worker]');
-// src/ui/browser/crew.rs finds them here.
+// src/ui/browser/worker_pool.rs finds them here.
 if (script) script.modules = modules;
 
 // The page's own policy (scripts/assemble.mjs) forbids styles in attributes. As properties they are allowed.

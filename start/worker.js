@@ -1,5 +1,5 @@
 // A worker: the program without a page. It gets the compiled program from the page, and loads nothing. `serve` in
-// src/ui/browser/crew.rs finds its work here, and answers.
+// src/ui/browser/worker_pool.rs finds its work here, and answers.
 
 import start, { begin } from 'quorum-page';
 

@@ -33,7 +33,7 @@ pageTest('deleted keys and compacted revisions are told', {}, async (page) => {
   await page.getByLabel('Filter keys').selectOption('Include deleted');
   await listed(page, ['gone', 'name']);
   assert.match(await key(page, 'gone').textContent(), /deleted/);
-  // For axe: src/ui/pages/tests/store.rs checks the content of these states.
+  // For axe: src/ui/pages/tests/keys_tab.rs checks the content of these states.
   await page.locator('[data-lease]').waitFor();
   await accessible(page);
   await page.getByLabel('Filter keys').blur();

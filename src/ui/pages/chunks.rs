@@ -4,7 +4,7 @@
 //! its own. So a direct call from the first chunk to a lesson or a tool of the workbench works, but every page then waits for
 //! that code. Call it through a function here instead. Without the feature, all chunks are there from the start.
 //!
-//! A function of a chunk that is not loaded panics. Messages wait for their chunks (`waiting.rs`). Other callers check
+//! A function of a chunk that is not loaded panics. Messages wait for their chunks (`chunk_loading.rs`). Other callers check
 //! [`Chunk::is_loaded`] if they can do without it.
 
 use super::{

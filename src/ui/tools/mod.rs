@@ -8,7 +8,7 @@
 //! **A new tool in the sidebar** touches:
 //!
 //! - `crates/presentation/view/src`: the module with what it shows
-//! - this folder: the module with the tool. `real.rs` is an example
+//! - this folder: the module with the tool. `cluster_export.rs` is an example
 //! - this file: its `mod` line and its row
 //! - `crates/presentation/words/src`: its words, in each language
 //! - `styles`: a style sheet, if it needs one, and its line in `index.css`
