@@ -1,4 +1,4 @@
-//! The shell commands that cause the same faults in a real cluster.
+//! Fault injection for the exported script: translates simulated crashes, pauses and network faults to shell commands.
 
 use super::files::{command_line, container_ip};
 use super::{ExportTarget, MemberSpec, is_shell_safe, sanitize_comment};
@@ -14,25 +14,28 @@ use quorum_words::tr;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
-/// Translates faults into commands. It remembers what was done, because later commands depend on it.
+/// A translator from simulated faults to shell commands. It tracks earlier faults, because later commands depend on
+/// them.
 pub(super) struct FaultTranslator<'a> {
     servers: &'a [MemberSpec],
     target: ExportTarget,
-    /// The links between containers, by sender and receiver. What ends by itself is a layer, as in the simulation.
+    /// The desired state of each link between containers, by sender and receiver. A timed fault is a removable layer.
     links: BTreeMap<(NodeId, NodeId), Layered<LinkSettings, LinkChange>>,
-    /// What the containers were told about these links: a sender how it sends, a receiver whom it does not hear.
+    /// The link settings that the commands so far have applied: `tc` options on the sender, `iptables` on the receiver.
     applied_links: BTreeMap<(NodeId, NodeId), LinkSettings>,
-    /// The members that are down or paused for a while, and the fault that did this.
+    /// The members that are temporarily down or paused, each with the timed fault that stopped it.
     stopped_by_fault: BTreeMap<NodeId, FaultId>,
-    /// The members that were added and have been started.
+    /// The members that were added during the run and have been started.
     joined: BTreeSet<NodeId>,
-    /// The command lines of members that were started again with other flags.
+    /// The command lines of members that were relaunched with different flags.
     restart_commands: BTreeMap<NodeId, String>,
-    /// Whether the script needs the function `signal`, and those for the network.
-    needed_helpers: (bool, bool),
+    /// Whether the script calls the `signal` shell function.
+    needs_signal_helper: bool,
+    /// Whether the script calls the `in_network_of`, `block` or `unblock` shell functions.
+    needs_network_helpers: bool,
 }
 
-/// A duration in seconds, for `sleep`.
+/// Formats microseconds as a number of seconds for `sleep`.
 pub(super) fn format_seconds(us: u64) -> String {
     format_decimal(us / 1_000, 1_000)
 }
@@ -47,11 +50,12 @@ impl<'a> FaultTranslator<'a> {
             stopped_by_fault: BTreeMap::new(),
             joined: BTreeSet::new(),
             restart_commands: BTreeMap::new(),
-            needed_helpers: (false, false),
+            needs_signal_helper: false,
+            needs_network_helpers: false,
         }
     }
 
-    /// The shell functions that the commands use.
+    /// Returns the definitions of the shell functions that the translated commands call.
     pub fn helper_functions(&self) -> String {
         let mut text = String::new();
         if self.target == ExportTarget::Compose
@@ -59,10 +63,10 @@ impl<'a> FaultTranslator<'a> {
         {
             text.push_str("export COMPOSE_PROFILES=late\n");
         }
-        if self.needed_helpers.0 {
+        if self.needs_signal_helper {
             text.push_str("signal() { pkill \"-$1\" -f \"^[^ ]*etcd --name $2 \"; }\n");
         }
-        if self.needed_helpers.1 {
+        if self.needs_network_helpers {
             text.push_str(
                 "in_network_of() {
   pid=$(docker inspect --format '{{.State.Pid}}' \"quorum-$1-1\") && shift && sudo nsenter --net --target \"$pid\" \"$@\"
@@ -75,8 +79,8 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         text
     }
 
-    /// The lines that do the same as each action; `None` if no command can. What an action does or undoes later runs in
-    /// the background, and depends on everything that was done until then.
+    /// Returns the shell lines for each action, or `None` for one without an equivalent. Scheduled starts and ends of
+    /// faults run in the background, and are translated in time order because they depend on all earlier commands.
     pub fn translate(&mut self, actions: &[&RecordedAction]) -> Vec<Option<String>> {
         let mut events = Vec::new();
         for (number, recorded) in actions.iter().enumerate() {
@@ -102,7 +106,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         lines
     }
 
-    /// Does something for good, or until the fault ends.
+    /// Returns the commands that start a fault. `fault` identifies a timed fault, and is `None` for a permanent one.
     fn start_fault(&mut self, action: &Action, fault: Option<FaultId>) -> Option<String> {
         match (action, action.fault()) {
             (Action::Launch { machine, launch }, _) => self.launch(*machine, launch),
@@ -112,7 +116,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         }
     }
 
-    /// Deletes the data of a member, as `rm -rf` has done it.
+    /// Returns the command that deletes a member's data directory, or `None` for any other data change.
     fn change_data(&mut self, change: &DataChange) -> Option<String> {
         let DataChange::Remove(directory) = change else {
             return None;
@@ -122,7 +126,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         self.apply_member_fault(owner.id, MemberFault::Wipe, None)
     }
 
-    /// What `etcd` with flags does: it starts an added member for the first time, or starts another one with new flags.
+    /// Returns the commands that start a newly added member for the first time, or an existing member with new flags.
     fn launch(&mut self, machine: NodeId, launch: &Launch) -> Option<String> {
         let mut on_machine = (self.servers.iter()).filter(|server| server.machine == machine);
         let is_new =
@@ -137,19 +141,15 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         }
         let line = command_line(&flags);
         if self.target != ExportTarget::Procfile || !is_shell_safe(&launch.data_dir) {
-            let advice = tr!("real.other-flags", name = server.name);
-            return Some(format!(
-                "# {}\n# {}\n",
-                sanitize_comment(&advice),
-                sanitize_comment(&line)
-            ));
+            let advice = sanitize_comment(&tr!("real.other-flags", name = server.name));
+            return Some(format!("# {advice}\n# {}\n", sanitize_comment(&line)));
         }
         let line = format!("{line} &\n");
         self.restart_commands.insert(server.id, line.clone());
         Some(line)
     }
 
-    /// Undoes what a fault did, unless somebody has done that before.
+    /// Returns the commands that end a timed fault, or `None` if a later action has already superseded a member fault.
     fn end_fault(&mut self, action: &Action, fault: FaultId) -> Option<String> {
         match action.fault() {
             Some(Fault::Member(member, _))
@@ -176,7 +176,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         self.servers.iter().find(|server| server.id == member)
     }
 
-    /// What is done to a process or its disk.
+    /// Returns the commands for a fault of a member's process or disk, or `None` if there is no equivalent.
     fn apply_member_fault(
         &mut self,
         member: NodeId,
@@ -184,7 +184,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         until: Option<FaultId>,
     ) -> Option<String> {
         use MemberFault::{Crash, Join, Pause, Restart, Resume, Tear, Wipe};
-        // The signal that does this to a process, and the command of docker.
+        // The Unix signal and the `docker compose` subcommand for the fault.
         let (signal, command) = match fault {
             Crash | Tear => ("KILL", "kill"),
             Pause => ("STOP", "pause"),
@@ -217,7 +217,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
             }
             (ExportTarget::Procfile, Wipe) => format!("rm -rf {process}.etcd\n"),
             (ExportTarget::Procfile, _) => {
-                self.needed_helpers.0 = true;
+                self.needs_signal_helper = true;
                 format!("signal {signal} {process}\n")
             }
             (ExportTarget::Systemd, Restart | Join) => {
@@ -228,17 +228,15 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
                 format!("sudo systemctl kill --signal={signal} quorum-{name}\n")
             }
             (ExportTarget::Compose, Join | Restart) => {
-                // A container gets a new network when it starts, so it is told everything again.
+                // A container gets a new network namespace when it starts, so its link settings must be reapplied.
                 for ((from, to), applied) in &mut self.applied_links {
                     if *from == member {
                         applied.options = LinkOptions::default();
                     }
                     applied.cut &= *to != member;
                 }
-                format!(
-                    "docker compose {command} {name}\n{}",
-                    self.flush_link_changes()
-                )
+                let link_changes = self.flush_link_changes();
+                format!("docker compose {command} {name}\n{link_changes}")
             }
             (ExportTarget::Compose, Wipe) => {
                 format!("docker compose {command} {name} && docker compose create {name}\n")
@@ -247,7 +245,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         })
     }
 
-    /// What is done to the network between containers. Without containers all members share one address.
+    /// Returns the commands for a network fault. Only Docker Compose supports these: otherwise members share one IP.
     fn apply_network_fault(&mut self, action: &Action, fault: Option<FaultId>) -> Option<String> {
         if self.target != ExportTarget::Compose {
             return None;
@@ -272,7 +270,8 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
                 };
                 let mut affected = all;
                 affected.retain(|(from, to)| links.contains(*from, *to));
-                // `tc` changes everything that a container sends, and needs classes for less.
+                // `tc` affects all of a container's outgoing traffic; affecting only some links would need traffic
+                // classes.
                 let sends_to = |id| affected.iter().filter(|(from, _)| *from == id).count();
                 let possible = match kind {
                     LinkFault::Cut | LinkFault::Mend => true,
@@ -306,7 +305,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         }
     }
 
-    /// The lines that tell the containers what has changed on their links.
+    /// Returns the `iptables` and `tc` commands for the link changes that have not been applied yet.
     fn flush_link_changes(&mut self) -> String {
         let mut lines = String::new();
         for from in self.servers {
@@ -326,38 +325,30 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
             }
             lines.extend(options.map(|options| netem_command(from, options)));
         }
-        self.needed_helpers.1 |= !lines.is_empty();
+        self.needs_network_helpers |= !lines.is_empty();
         lines
     }
 }
 
-/// The command that sets how a container sends.
+/// Returns the `tc netem` command that sets the delay, loss and duplication of a container's outgoing packets.
 fn netem_command(server: &MemberSpec, options: LinkOptions) -> String {
-    // `tc` takes the mean, and how far the delay can differ from it in both directions.
-    let differs = options.jitter_us / 2;
+    // `tc` takes the mean delay and the maximum deviation from it.
+    let deviation = options.jitter_us / 2;
+    let (name, mean) = (&server.name, options.latency_us + deviation);
     let mut line = format!(
-        "in_network_of {} tc qdisc replace dev eth0 root netem delay {}us {differs}us",
-        server.name,
-        options.latency_us + differs,
+        "in_network_of {name} tc qdisc replace dev eth0 root netem delay {mean}us {deviation}us"
     );
+    let percent = |ppm: u32| format_decimal(ppm.into(), 10_000);
     if options.loss_ppm > 0 {
-        let _ = write!(
-            line,
-            " loss {}%",
-            format_decimal(options.loss_ppm.into(), 10_000)
-        );
+        let _ = write!(line, " loss {}%", percent(options.loss_ppm));
     }
     if options.duplicate_ppm > 0 {
-        let _ = write!(
-            line,
-            " duplicate {}%",
-            format_decimal(options.duplicate_ppm.into(), 10_000)
-        );
+        let _ = write!(line, " duplicate {}%", percent(options.duplicate_ppm));
     }
     line + "\n"
 }
 
-/// What an action does in the end, when it begins, and when it ends if it does so by itself.
+/// Strips the `At` and `During` wrappers, and returns the inner action, its start time and its end time, if timed.
 fn unwrap_schedule(recorded: &RecordedAction) -> (&Action, SimTime, Option<SimTime>) {
     let (action, start) = match &recorded.action {
         Action::At { action, time } => (&**action, *time),
@@ -369,7 +360,7 @@ fn unwrap_schedule(recorded: &RecordedAction) -> (&Action, SimTime, Option<SimTi
     }
 }
 
-/// Runs lines after a while, in the background.
+/// Wraps shell lines so that they run in the background after `us` microseconds. Leaves them as they are for 0.
 fn in_background_after(us: u64, lines: &str) -> String {
     match (us, lines) {
         (0, _) | (_, "") => lines.to_owned(),

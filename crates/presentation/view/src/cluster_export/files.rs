@@ -1,19 +1,17 @@
-//! The files that start a cluster.
+//! The exported files that start a real etcd cluster: a Procfile, systemd units or a Docker Compose file.
 
 use super::{ETCD_IMAGE, File, MemberSpec, flag_value, format_flag, sanitize_comment, shell_quote};
 use quorum_words::tr;
 use std::fmt::Write;
 
-/// A Procfile: a process on each line, run by a shell.
+/// Renders a Procfile for goreman, with one line per member.
 pub(super) fn procfile(servers: &[MemberSpec]) -> File {
     let mut text = format!("# {}\n", sanitize_comment(tr!("real.start-procfile")));
     for server in servers {
-        // goreman takes a line that begins with `#` for a comment.
-        let _ = if server.is_added_later {
-            write!(text, "# {}\n# ", sanitize_comment(tr!("real.late")))
-        } else {
-            Ok(())
-        };
+        // Comment out the line of a member that is added later, so that goreman does not start it.
+        if server.is_added_later {
+            let _ = write!(text, "# {}\n# ", sanitize_comment(tr!("real.late")));
+        }
         let _ = writeln!(text, "{}: {}", server.name, command_line(&server.flags));
     }
     File {
@@ -22,7 +20,7 @@ pub(super) fn procfile(servers: &[MemberSpec]) -> File {
     }
 }
 
-/// The command line with these flags, quoted for a shell.
+/// Returns the shell-quoted `etcd` command line with the given flags.
 pub(super) fn command_line(flags: &[(&'static str, String)]) -> String {
     let mut text = "etcd".to_owned();
     for (flag, value) in flags {
@@ -31,7 +29,7 @@ pub(super) fn command_line(flags: &[(&'static str, String)]) -> String {
     text
 }
 
-/// The systemd units that are started first: not those of members that were added later.
+/// Returns the space-separated systemd unit names of the initial members, excluding members added later.
 pub(super) fn initial_unit_names(servers: &[MemberSpec]) -> String {
     let first = servers.iter().filter(|server| !server.is_added_later);
     let names: Vec<String> = first
@@ -40,17 +38,12 @@ pub(super) fn initial_unit_names(servers: &[MemberSpec]) -> String {
     names.join(" ")
 }
 
-/// The systemd unit of a member.
+/// Renders the systemd unit file of `server`.
 pub(super) fn systemd_unit(server: &MemberSpec, servers: &[MemberSpec]) -> File {
     let file = format!("quorum-{}.service", server.name);
-    let mut text = format!(
-        "# {}\n",
-        sanitize_comment(&tr!(
-            "real.start-unit",
-            file = file,
-            units = initial_unit_names(servers)
-        ))
-    );
+    let units = initial_unit_names(servers);
+    let instructions = tr!("real.start-unit", file = file, units = units);
+    let mut text = format!("# {}\n", sanitize_comment(&instructions));
     if server.is_added_later {
         let _ = writeln!(text, "# {}", sanitize_comment(tr!("real.late")));
     }
@@ -88,8 +81,7 @@ WantedBy=multi-user.target
     File { name: file, text }
 }
 
-/// Quotes a word of a command line in a systemd unit. `%` and `$` are doubled, or systemd would replace what follows
-/// them.
+/// Quotes an `ExecStart` argument. Doubles `%` and `$`, which systemd would otherwise expand.
 fn systemd_quote(word: &str) -> String {
     let word = word.replace('%', "%%").replace('$', "$$");
     let plain = |c: char| c.is_ascii_alphanumeric() || "-_./:=,%$@+".contains(c);
@@ -100,18 +92,16 @@ fn systemd_quote(word: &str) -> String {
     }
 }
 
-/// The address of a container in the network of the members.
+/// Returns the IP address of a member's container in the Docker Compose network.
 pub(super) fn container_ip(server: &MemberSpec) -> String {
     format!("172.30.0.{}", 10 + server.id.0 % 240)
 }
 
-/// A compose file. Each member has a container with an address of its own; clients reach it at the same port as without
-/// containers.
+/// Renders a Docker Compose file. Each member gets a container with its own IP address, and clients reach it on the
+/// same localhost port as without containers.
 pub(super) fn compose_file(servers: &[MemberSpec]) -> File {
-    let mut text = format!(
-        "# {}\nname: quorum\nservices:\n",
-        sanitize_comment(tr!("real.start-compose"))
-    );
+    let instructions = sanitize_comment(tr!("real.start-compose"));
+    let mut text = format!("# {instructions}\nname: quorum\nservices:\n");
     for server in servers {
         let _ = write!(
             text,
@@ -120,11 +110,8 @@ pub(super) fn compose_file(servers: &[MemberSpec]) -> File {
             sanitize_comment(tr!("real.restart"))
         );
         if server.is_added_later {
-            let _ = write!(
-                text,
-                "    # {}\n    profiles: [late]\n",
-                sanitize_comment(tr!("real.late"))
-            );
+            let note = sanitize_comment(tr!("real.late"));
+            let _ = write!(text, "    # {note}\n    profiles: [late]\n");
         }
         text.push_str("    command:\n      - etcd\n");
         let mut ports = Vec::new();
@@ -154,7 +141,7 @@ pub(super) fn compose_file(servers: &[MemberSpec]) -> File {
     }
 }
 
-/// Quotes a string for a compose file. `$` is doubled, or compose would insert variables.
+/// Quotes a YAML string for a Docker Compose file. Doubles `$`, which Compose would otherwise interpolate.
 fn yaml_quote(text: &str) -> String {
     let mut quoted = "\"".to_owned();
     for c in text.chars() {
@@ -172,7 +159,7 @@ fn parse_port(url: &str) -> Option<u16> {
     url.rsplit_once(':')?.1.parse().ok()
 }
 
-/// Changes the value of a flag for a container: a member listens on all addresses, and the others call it by its name.
+/// Adapts a flag's value to a container: the member listens on all interfaces, and peers address it by host name.
 fn container_flag_value(flag: &str, value: &str, servers: &[MemberSpec]) -> String {
     match flag {
         "--listen-client-urls" | "--listen-peer-urls" => {
@@ -185,7 +172,7 @@ fn container_flag_value(flag: &str, value: &str, servers: &[MemberSpec]) -> Stri
     }
 }
 
-/// Replaces the peer addresses on this machine by the names of the members.
+/// Replaces the localhost peer addresses in `text` with the host names of the members' containers.
 pub(super) fn use_container_hostnames(text: &str, servers: &[MemberSpec]) -> String {
     let mut text = text.to_owned();
     for server in servers {

@@ -1,8 +1,8 @@
-//! Runs the cluster for real: a Procfile, systemd units or a compose file with the flags of etcd 3.5, and a shell
-//! script that repeats what was done here.
+//! Export of a simulated cluster to real etcd 3.5: a Procfile, systemd units or a Docker Compose file, plus a shell
+//! script that replays the run's actions.
 //!
-//! People run the scripts that they save, and a recording may come from somebody else. So nothing of it gets into these
-//! texts unquoted.
+//! Users execute the exported files, and a recording may come from an untrusted source. Every value taken from the
+//! recording must therefore be quoted or sanitized.
 
 mod faults;
 mod files;
@@ -18,78 +18,72 @@ use quorum_words::{key, tr};
 
 const ETCD_IMAGE: &str = "gcr.io/etcd-development/etcd:v3.5.16";
 
-/// Etcd refuses to start unless this many heartbeat intervals fit into the election timeout.
+/// The minimum ratio of election timeout to heartbeat interval. etcd refuses to start with less.
 const MIN_HEARTBEATS_PER_TIMEOUT: u64 = 5;
 
-/// etcd's longest election timeout, in milliseconds.
+/// The longest election timeout that etcd accepts.
 const MAX_ELECTION_MS: u64 = 50_000;
 
-/// The defaults of etcd 3.5: it takes a snapshot after this many entries, and keeps this many entries before it.
+/// etcd 3.5's defaults for the number of entries between Raft snapshots, and the number kept after compaction.
 const DEFAULT_SNAPSHOT_COUNT: u64 = 100_000;
 const DEFAULT_CATCHUP_ENTRIES: u64 = 5_000;
 
-/// What runs the processes.
+/// The process manager that runs the exported etcd cluster.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum ExportTarget {
-    /// goreman, which also runs etcd's own Procfile: everything on this machine.
+    /// goreman, as used for etcd's own Procfile. All members run on localhost.
     #[default]
     Procfile,
-    /// systemd: everything on this machine.
+    /// systemd units. All members run on localhost.
     Systemd,
-    /// docker compose: a container for each, with a network between them that can be cut.
+    /// Docker Compose, with one container per member. This is the only target that supports network faults.
     Compose,
 }
 
-/// A file to be saved.
+/// An exported file, with its name and contents.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct File {
     pub name: String,
     pub text: String,
 }
 
-/// Everything that is needed to run a cluster for real.
+/// The files for running a simulated cluster on real etcd, with notes on what differs.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ClusterExport {
-    /// The files; the last one is the script.
+    /// The exported files. The last one is the replay script, `commands.sh`.
     pub files: Vec<File>,
-    /// What is different in the real cluster, a sentence each.
+    /// Notes for the user, one per way in which the real cluster differs from the simulation.
     pub remarks: Vec<String>,
 }
 
-/// A member to be started.
+/// The configuration of one member of the exported cluster.
 struct MemberSpec {
-    /// Its name as a process of goreman, a unit or a container.
+    /// The member's name as a goreman process, systemd unit or container.
     name: String,
     id: NodeId,
     machine: NodeId,
     flags: Vec<(&'static str, String)>,
-    /// Whether it was added to a running cluster.
+    /// Whether the member was added to the running cluster, rather than being an initial member.
     is_added_later: bool,
-    /// Whether clients connect to it with TLS.
+    /// Whether clients connect to the member over TLS.
     uses_tls: bool,
 }
 
-/// The files that run the cluster at the playhead, and repeat what was done to it up to there.
+/// Generates the files that start the simulated cluster on real etcd and replay its actions up to the playhead.
 pub fn export_cluster(session: &Session, target: ExportTarget) -> ClusterExport {
     let world = session.world();
-    let until = session.steps();
-    let recording = session.recording();
-    let actions: Vec<_> = recording
-        .actions
-        .into_iter()
-        .filter(|action| action.step <= until)
-        .collect();
+    let mut actions = session.recording().actions;
+    actions.retain(|action| action.step <= session.steps());
     let old_api = actions.iter().any(|recorded| match &recorded.action {
         Action::Run { program, .. } => matches!(program.job, ClientSubcommand::V2(_)),
         _ => false,
     });
-    let mut remarks = Vec::new();
     let at = |step: u64| {
         let mut then = session.clone();
         then.seek_step(step);
         then
     };
-    // The flags are those of the first start. `commands.sh` repeats later ones.
+    // Export the flags of each member's first start. `commands.sh` replays later launches.
     let beginning = at(last_setup_step(&actions));
     let servers: Vec<MemberSpec> = world
         .members()
@@ -108,7 +102,6 @@ pub fn export_cluster(session: &Session, target: ExportTarget) -> ClusterExport 
             server
         })
         .collect();
-    collect_differences(world, target, &mut remarks);
     let mut files = match target {
         ExportTarget::Procfile => vec![files::procfile(&servers)],
         ExportTarget::Systemd => servers
@@ -121,15 +114,16 @@ pub fn export_cluster(session: &Session, target: ExportTarget) -> ClusterExport 
         name: "commands.sh".to_owned(),
         text: shell_script::render_script(&servers, target, &actions, world),
     });
+    let remarks = describe_differences(world, target);
     ClusterExport { files, remarks }
 }
 
-/// Whether a member was added to a running cluster.
+/// Returns whether a member was added to the running cluster, rather than being an initial member.
 fn is_added_later(world: &World, id: NodeId) -> bool {
     world.options().member_ids().all(|first| first != id)
 }
 
-/// Whether an action is part of how the cluster was set up with other flags at the start of the run.
+/// Returns whether an action is part of relaunching the members with custom flags at time zero.
 fn is_setup_action(recorded: &RecordedAction) -> bool {
     let starts = matches!(
         recorded.action,
@@ -138,13 +132,13 @@ fn is_setup_action(recorded: &RecordedAction) -> bool {
     starts && recorded.time == SimTime::ZERO
 }
 
-/// The last step of that.
+/// Returns the step of the last setup action (see [`is_setup_action`]), or 0 if there is none.
 fn last_setup_step(actions: &[RecordedAction]) -> u64 {
     let last = actions.iter().rfind(|recorded| is_setup_action(recorded));
     last.map_or(0, |recorded| recorded.step)
 }
 
-/// The steps at which somebody started this member, or another one on its machine.
+/// Returns the steps at which an action started `member`, or launched etcd on its machine.
 fn start_steps<'a>(
     actions: &'a [RecordedAction],
     member: &Member,
@@ -161,7 +155,7 @@ fn start_steps<'a>(
 }
 
 impl MemberSpec {
-    /// The value of its flag `--name`, by which its process is found. Its data directory is called after that, too.
+    /// Returns the `--name` value, which identifies the process and its data directory, or `self.name` if it is unsafe.
     fn process_name(&self) -> &str {
         let name = flag_value(&self.flags, "--name").unwrap_or_default();
         if is_shell_safe(name) {
@@ -172,19 +166,18 @@ impl MemberSpec {
     }
 }
 
-/// The value of a flag, if it is given.
 fn flag_value<'a>(flags: &'a [(&'static str, String)], wanted: &str) -> Option<&'a str> {
     let flag = flags.iter().find(|(flag, _)| *flag == wanted);
     flag.map(|(_, value)| &value[..])
 }
 
-/// Whether a name means nothing to a shell, and no other directory. A recording may come from somebody else.
+/// Returns whether an untrusted name is free of shell metacharacters and cannot refer to another directory.
 fn is_shell_safe(name: &str) -> bool {
     let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
     name.starts_with(|c: char| c.is_ascii_alphanumeric()) && name.chars().all(is_plain)
 }
 
-/// The command line that starts a member for real, a flag on each line.
+/// Returns the `etcd` command that starts a member on a real machine, with one flag per line.
 pub fn multiline_start_command(world: &World, member: NodeId) -> String {
     let server = member_spec(world, member);
     let mut text = "etcd".to_owned();
@@ -195,7 +188,7 @@ pub fn multiline_start_command(world: &World, member: NodeId) -> String {
     text
 }
 
-/// A flag with its value. A boolean needs a `=` before its value, or Go takes the value for another argument.
+/// Formats a command-line flag. A boolean value needs `=`, or Go's flag parser treats it as a separate argument.
 fn format_flag(flag: &str, value: &str) -> String {
     match value {
         "true" | "false" => format!("{flag}={value}"),
@@ -203,8 +196,8 @@ fn format_flag(flag: &str, value: &str) -> String {
     }
 }
 
-/// The same on one line, for the console of the page. It has no timeouts, so that the member gets those of the others,
-/// and founds no new cluster again.
+/// Returns the one-line `etcd` command that starts a member in the simulated console. It omits the timer flags, so that
+/// the member uses the cluster's timers, and `--force-new-cluster`, so that it does not start a new cluster again.
 pub fn console_start_command(world: &World, member: NodeId) -> String {
     let left_out = [
         "--heartbeat-interval",
@@ -222,10 +215,8 @@ fn member_spec(world: &World, id: NodeId) -> MemberSpec {
     let mut args = member_flags(world, id);
     let raft = &world.options().raft;
     let number = |wanted: &str, default: u64| {
-        let value = flag_value(&args, wanted);
-        value
-            .and_then(|value| value.parse().ok())
-            .unwrap_or(default)
+        let parsed = flag_value(&args, wanted).and_then(|value| value.parse().ok());
+        parsed.unwrap_or(default)
     };
     let election = number("--election-timeout", raft.election_timeout);
     let heartbeat = number("--heartbeat-interval", raft.heartbeat_interval);
@@ -246,7 +237,7 @@ fn member_spec(world: &World, id: NodeId) -> MemberSpec {
         let tail = raft.compaction_tail.to_string();
         args.push(("--experimental-snapshot-catchup-entries", tail));
     }
-    // Certificates are simulated here. In the real cluster each member creates its own.
+    // The simulation's certificate files do not exist, so each real member generates a self-signed certificate.
     let secured = |flags: &[(&'static str, String)], urls: &str| {
         flag_value(flags, urls).is_some_and(|url| url.starts_with("https:"))
     };
@@ -268,14 +259,15 @@ fn member_spec(world: &World, id: NodeId) -> MemberSpec {
     }
 }
 
-/// The heartbeat interval, reduced to what etcd accepts with this election timeout, both in milliseconds.
+/// Limits the heartbeat interval to what etcd accepts for the election timeout. All values are in milliseconds.
 fn clamp_heartbeat(heartbeat: u64, election: u64) -> u64 {
     let max = election.min(MAX_ELECTION_MS) / MIN_HEARTBEATS_PER_TIMEOUT;
     heartbeat.min(max).max(1)
 }
 
-/// Collects what is different in the real cluster.
-fn collect_differences(world: &World, target: ExportTarget, remarks: &mut Vec<String>) {
+/// Returns a note for each way in which the real cluster will differ from the simulation.
+fn describe_differences(world: &World, target: ExportTarget) -> Vec<String> {
+    let mut remarks = Vec::new();
     let raft = &world.options().raft;
     let heartbeat = clamp_heartbeat(raft.heartbeat_interval, raft.election_timeout);
     if heartbeat != raft.heartbeat_interval {
@@ -288,28 +280,27 @@ fn collect_differences(world: &World, target: ExportTarget, remarks: &mut Vec<St
     if raft.election_timeout_max != 2 * raft.election_timeout {
         remarks.push(tr!("real.timeouts", least = raft.election_timeout));
     }
+    let has_lease_reads = raft.read_mode == ReadMode::LeaseBased;
     let others = [
         (!raft.check_quorum, key!("real.check-quorum")),
-        (
-            raft.read_mode == ReadMode::LeaseBased,
-            key!("real.lease-reads"),
-        ),
+        (has_lease_reads, key!("real.lease-reads")),
         (!raft.forward_proposals, key!("real.forwarding")),
         (!raft.rules.all_on(), key!("real.rules")),
         (target != ExportTarget::Compose, key!("real.one-address")),
     ];
     let others = others.into_iter().filter(|(applies, _)| *applies);
     remarks.extend(others.map(|(_, key)| tr(key).to_owned()));
+    remarks
 }
 
-/// Quotes a word for a shell.
+/// Quotes one argument for a POSIX shell, dropping NUL bytes.
 fn shell_quote(text: &str) -> String {
     let text: String = text.chars().filter(|c| *c != '\0').collect();
-    // Quoting fails only for a zero byte.
+    // Quoting only fails on a NUL byte.
     shlex::try_quote(&text).map_or_else(|_| String::new(), |quoted| quoted.into_owned())
 }
 
-/// Makes a text safe for a comment: without control characters it stays on its line.
+/// Replaces control characters with spaces, so that the text cannot break out of a one-line comment.
 fn sanitize_comment(text: &str) -> String {
     text.replace(char::is_control, " ")
 }

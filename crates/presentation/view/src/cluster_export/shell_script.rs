@@ -1,4 +1,4 @@
-//! The actions of a run, as a shell script.
+//! The exported shell script, which replays the actions of a simulation run against a real etcd cluster.
 
 use super::faults::{FaultTranslator, format_seconds};
 use super::files::{initial_unit_names, use_container_hostnames};
@@ -15,10 +15,10 @@ use quorum_timeline::RecordedAction;
 use quorum_words::tr;
 use std::fmt::Write;
 
-/// Longer comments are cut off, in characters.
+/// The length at which an action's description is truncated in a script comment.
 const MAX_COMMENT_CHARS: usize = 160;
 
-/// The script. Each action is a comment with its time, followed by the commands that do the same, if there are any.
+/// Renders the replay script. Each action becomes a comment with its time, followed by the equivalent commands, if any.
 pub(super) fn render_script(
     servers: &[MemberSpec],
     target: ExportTarget,
@@ -28,14 +28,12 @@ pub(super) fn render_script(
     let mut faults = FaultTranslator::new(servers, target);
     let mut body = String::new();
     let mut before = SimTime::ZERO;
-    // Members that were set up with other flags at the start of the run are started with these flags by the files.
+    // If the run starts by relaunching members with other flags, the exported files already contain those flags.
     let launches = |recorded: &RecordedAction| matches!(recorded.action, Action::Launch { .. });
     let is_set_up =
         (actions.iter()).any(|recorded| is_setup_action(recorded) && launches(recorded));
-    let actions = actions
-        .iter()
-        .filter(|recorded| !(is_set_up && is_setup_action(recorded)));
-    let actions: Vec<&RecordedAction> = actions.collect();
+    let mut actions: Vec<&RecordedAction> = actions.iter().collect();
+    actions.retain(|recorded| !(is_set_up && is_setup_action(recorded)));
     for (recorded, fault) in actions.iter().zip(faults.translate(&actions)) {
         let gap = recorded.time.since(before);
         before = recorded.time;
@@ -45,12 +43,12 @@ pub(super) fn render_script(
         } else {
             writeln!(body, "\n# {}: {text}", recorded.time)
         };
-        // Nobody notices a shorter pause.
+        // A pause below 10 ms is not noticeable.
         if gap >= 10_000 {
             let _ = writeln!(body, "sleep {}", format_seconds(gap));
         }
-        // Etcd changes its members only if all have been connected for a while, and the commands that follow rely on
-        // it.
+        // Retry membership changes: etcd rejects them until all members have been connected for a while, and later
+        // commands depend on them.
         let changes = changes_members(&recorded.action);
         let lines = match client_command(&recorded.action, world, servers) {
             Some(Some(line)) => {
@@ -74,17 +72,13 @@ pub(super) fn render_script(
             }
         }
     }
-    let until = tr!("real.script", time = before);
+    let until = sanitize_comment(&tr!("real.script", time = before));
     let start = match target {
         ExportTarget::Procfile => tr!("real.start-procfile"),
         ExportTarget::Systemd => &tr!("real.start-units", units = initial_unit_names(servers)),
         ExportTarget::Compose => tr!("real.start-compose"),
     };
-    let mut text = format!(
-        "#!/bin/sh\n# {}\n# {}\n",
-        sanitize_comment(&until),
-        sanitize_comment(start)
-    );
+    let mut text = format!("#!/bin/sh\n# {until}\n# {}\n", sanitize_comment(start));
     if body.is_empty() {
         let _ = writeln!(text, "\n# {}", sanitize_comment(tr!("real.nothing")));
         return text;
@@ -103,10 +97,10 @@ pub(super) fn render_script(
     text
 }
 
-/// The shell function that repeats a command until it succeeds.
+/// The name of the shell function that retries a command until it succeeds, at most ten times.
 const RETRY_FN: &str = "patiently";
 
-/// Whether a client adds, removes or promotes a member.
+/// Returns whether the action is a client command that adds, removes or promotes a member.
 fn changes_members(action: &Action) -> bool {
     let Action::Run { program, .. } = action else {
         return false;
@@ -124,13 +118,13 @@ fn describe_action(recorded: &RecordedAction) -> String {
         time: recorded.time,
         fact: TraceEventKind::Acted(Box::new(recorded.action.clone())),
     };
-    // Later comments, too, have the names with which the members were started.
+    // Always use the members' default names, even for actions late in the run.
     let text = Names::default().event_text(&event).unwrap_or_default();
     clipped(&text, MAX_COMMENT_CHARS)
 }
 
-/// What a client does, as a command. `None` if the action is not that of a client; `Some(None)` if no command does the
-/// same.
+/// Translates a client's action into a shell command. Returns `None` if it is not a client action, and `Some(None)` if
+/// it has no equivalent command.
 fn client_command(
     action: &Action,
     world: &World,
@@ -144,12 +138,7 @@ fn client_command(
             let timeout = world.options().client_timeout_us / 1_000;
             let args = etcdctl_args(request);
             Some(args.map(|args| {
-                let endpoint = shell_quote(address);
-                let tls_flags = if uses_tls(servers) {
-                    SKIP_TLS_VERIFY_FLAGS
-                } else {
-                    ""
-                };
+                let (endpoint, tls_flags) = (shell_quote(address), tls_flags(servers));
                 format!(
                     "etcdctl{tls_flags} --endpoints {endpoint} --command-timeout {timeout}ms {args}"
                 )
@@ -165,14 +154,22 @@ fn client_command(
     }
 }
 
-/// Makes `etcdctl` accept the certificates that members create for themselves.
+/// The flags that make `etcdctl` accept the members' self-signed certificates.
 const SKIP_TLS_VERIFY_FLAGS: &str = " --insecure-skip-tls-verify --insecure-transport=false";
 
 fn uses_tls(servers: &[MemberSpec]) -> bool {
     servers.iter().any(|server| server.uses_tls)
 }
 
-/// A request as the words of an `etcdctl` command; `None` if there is no simple command for it.
+fn tls_flags(servers: &[MemberSpec]) -> &'static str {
+    if uses_tls(servers) {
+        SKIP_TLS_VERIFY_FLAGS
+    } else {
+        ""
+    }
+}
+
+/// Returns the shell-quoted `etcdctl` arguments for a request, or `None` if there is no simple command for it.
 fn etcdctl_args(request: &Request) -> Option<String> {
     let (name, mut words, flags) = match request {
         Request::Put(put) if put.lease.0 == 0 => ("put", vec![&put.key, &put.value], ""),
@@ -202,8 +199,8 @@ fn etcdctl_args(request: &Request) -> Option<String> {
     Some(text)
 }
 
-/// A command that somebody typed in the page. The result always runs `etcdctl` with quoted words, on quoted input, and
-/// nothing else.
+/// Rewrites a command that the user typed in the simulated console for use in a real shell. The result only ever runs
+/// `etcdctl`, with quoted arguments and quoted input. Returns `None` if the command cannot be rewritten safely.
 fn sanitize_typed_command(
     program: &Program,
     typed: &str,
@@ -214,22 +211,20 @@ fn sanitize_typed_command(
         Some((line, end)) if !input.is_empty() => (line, end.trim().trim_matches(['\'', '"'])),
         _ => (line, ""),
     };
-    // The variables of the page's own shell do not exist there.
+    // The simulated shell's variables do not exist in the real shell.
     if line.contains(['$', '`']) || line.contains("<<") {
         return None;
     }
     let mut words = shlex::split(line)?;
     let settings = words.iter().take_while(|word| word.starts_with("ETCDCTL_"));
     let settings = settings.count();
-    if matches!(
-        words.get(settings).map(String::as_str),
-        Some("kubeadm" | "kubectl")
-    ) && !words.iter().any(|word| word == "etcdctl")
-    {
+    let command = words.get(settings).map(String::as_str);
+    let etcdctl_index = words.iter().position(|word| word == "etcdctl");
+    if matches!(command, Some("kubeadm" | "kubectl")) && etcdctl_index.is_none() {
         return None;
     }
-    match words.iter().position(|word| word == "etcdctl") {
-        // The words before it, such as `sudo`, only say where it runs.
+    match etcdctl_index {
+        // Drop wrappers such as `sudo`, which only determine where `etcdctl` runs.
         Some(index) => drop(words.drain(settings..index)),
         None => words.insert(settings, "etcdctl".to_owned()),
     }
@@ -239,14 +234,11 @@ fn sanitize_typed_command(
     };
     let mut more = Vec::new();
     if !has(&["--endpoint", "--peers", "-C", "ETCDCTL_ENDPOINT"]) {
-        let endpoints: Vec<&str> = program
-            .endpoints
-            .iter()
-            .map(|url| strip_tls_prefix(url))
-            .collect();
+        let urls = program.endpoints.iter();
+        let endpoints: Vec<&str> = urls.map(|url| strip_tls_prefix(url)).collect();
         more.extend(["--endpoints".to_owned(), endpoints.join(",")]);
     }
-    // In a script of the page only the new member is named. These flags belong to `member add`, so they come last.
+    // A `.quorum` script only names the new member. These flags belong to `member add`, so they come last.
     let mut last = Vec::new();
     if let ClientSubcommand::MemberAdd(new) | ClientSubcommand::Call(Call::MemberAdd(new)) =
         &program.job
@@ -281,7 +273,7 @@ fn sanitize_typed_command(
             text.push(' ');
         }
         match named {
-            // The members have other ids there, so they are looked up by name.
+            // Member IDs differ in the real cluster, so look them up by name.
             Some(server) => {
                 text.push_str(&format!("\"$({MEMBER_ID_FN} {})\"", server.process_name()))
             }
@@ -302,10 +294,10 @@ fn remove_certificate_flags(words: &mut Vec<String>) {
     });
 }
 
-/// The shell function that finds the id of a member by its name.
+/// The name of the shell function that looks up a member's ID by its name.
 const MEMBER_ID_FN: &str = "id_of";
 
-/// The definition of this function, if the script uses it.
+/// Returns the definition of the [`MEMBER_ID_FN`] shell function, or an empty string if `body` does not call it.
 fn define_member_id_fn(body: &str, servers: &[MemberSpec]) -> String {
     if !body.contains("$(id_of ") {
         return String::new();
@@ -313,11 +305,7 @@ fn define_member_id_fn(body: &str, servers: &[MemberSpec]) -> String {
     let first = servers.iter().filter(|server| !server.is_added_later);
     let urls = first.filter_map(|server| flag_value(&server.flags, "--advertise-client-urls"));
     let urls: Vec<&str> = urls.collect();
-    let tls_flags = if uses_tls(servers) {
-        SKIP_TLS_VERIFY_FLAGS
-    } else {
-        ""
-    };
+    let tls_flags = tls_flags(servers);
     format!(
         "{MEMBER_ID_FN}() {{ etcdctl{tls_flags} --endpoints {} member list | sed -n \"s/^\\([0-9a-f]*\\), [a-z]*, $1, .*/\\1/p\"; }}\n",
         shell_quote(&urls.join(","))

@@ -1,11 +1,12 @@
-//! Compares the complete files for a few runs with stored ones, and checks what must never be in them.
+//! Golden-file and shell-injection tests of the cluster export.
 //!
-//! `UPDATE_GOLDEN=1` writes the stored files in `tests/real` again.
+//! `UPDATE_GOLDEN=1` regenerates the golden files in `tests/real`.
 
 use super::*;
 use crate::topology::{Arrangement, Placement};
 use quorum_cluster::{Address, ClientId, Launch, Links, Program, WorldOptions};
 use quorum_kv::{PutRequest, RangeRequest, Request};
+use quorum_raft::rules::Rule;
 use quorum_script::{Runner, Script, Verdict};
 use quorum_sim::SimTime;
 use std::path::Path;
@@ -28,15 +29,12 @@ fn assert_golden(name: &str, text: &str) {
     assert_eq!(text, expected, "{name}");
 }
 
-/// All files for a session in one text.
+/// Concatenates the export's notes and files, for comparison with a golden file.
 fn export_as_text(session: &Session, target: ExportTarget) -> String {
-    let real = export_cluster(session, target);
-    let mut text: String = real
-        .remarks
-        .iter()
-        .map(|remark| format!("! {remark}\n"))
-        .collect();
-    for file in real.files {
+    let export = export_cluster(session, target);
+    let remarks = export.remarks.iter();
+    let mut text: String = remarks.map(|remark| format!("! {remark}\n")).collect();
+    for file in export.files {
         text.push_str(&format!("=== {} ===\n{}", file.name, file.text));
     }
     text
@@ -54,7 +52,7 @@ fn target_name(target: ExportTarget) -> &'static str {
     }
 }
 
-/// Faults of all kinds, and a member that is added later.
+/// A script with many kinds of faults and a member that is added later.
 const FAULT_SCRIPT: &str = "start 3 members seed 7
 wait until leader within 10s
 wait until all except leader follow within 10s
@@ -82,25 +80,27 @@ lose 2% all <-> all
 wait 1s
 ";
 
-fn run_fault_script() -> Session {
-    let mut runner = Runner::new(Script::parse(FAULT_SCRIPT).unwrap());
+fn run_script(source: &str) -> Session {
+    let mut runner = Runner::new(Script::parse(source).unwrap());
     let mut session = runner.script().session(None).unwrap();
     assert_eq!(runner.run(&mut session), Verdict::Passed);
     session
 }
 
-#[test]
-fn run_is_exported_for_every_target() {
-    let session = run_fault_script();
+/// Compares the export for every target with the golden file `<prefix>-<target>.txt`.
+fn assert_golden_exports(prefix: &str, session: &Session) {
     for target in TARGETS {
-        assert_golden(
-            &format!("story-{}.txt", target_name(target)),
-            &export_as_text(&session, target),
-        );
+        let name = format!("{prefix}-{}.txt", target_name(target));
+        assert_golden(&name, &export_as_text(session, target));
     }
 }
 
-/// Starts `etcd` on a machine as somebody has typed it.
+#[test]
+fn run_is_exported_for_every_target() {
+    assert_golden_exports("story", &run_script(FAULT_SCRIPT));
+}
+
+/// Launches `etcd` on a machine with flags modified by `change`, and advances by two seconds.
 fn launch_etcd(session: &mut Session, machine: NodeId, change: impl FnOnce(&mut Launch)) {
     let mut launch = Launch::for_machine(machine, session.options());
     change(&mut launch);
@@ -122,22 +122,19 @@ fn relaunched_member_keeps_its_new_flags() {
     session.act(Action::Restart { member }).unwrap();
     let quota = "--quota-backend-bytes 4096";
     assert!(multiline_start_command(session.world(), member).contains(quota));
-    let real = export_cluster(&session, ExportTarget::Procfile);
-    assert!(!real.files[0].text.contains(quota), "not at first");
+    let export = export_cluster(&session, ExportTarget::Procfile);
+    assert!(!export.files[0].text.contains(quota), "not at first start");
     let starts = |line: &&str| line.starts_with("etcd --name infra3 ") && line.ends_with(" 4096 &");
-    let script = &real.files[1].text;
+    let script = &export.files[1].text;
     assert_eq!(script.lines().filter(starts).count(), 2, "{script}");
     for target in [ExportTarget::Systemd, ExportTarget::Compose] {
         let script = exported_script(&session, target);
-        let mut lines = script.lines();
-        assert!(
-            lines.any(|line| line.starts_with("# etcd ") && line.contains(quota)),
-            "{script}"
-        );
+        let is_hint = |line: &str| line.starts_with("# etcd ") && line.contains(quota);
+        assert!(script.lines().any(is_hint), "{script}");
     }
 }
 
-/// The usual repair: it is removed, loses its data, is added again, and joins as a new member under its old name.
+/// The standard repair: the member is removed, wiped, added again, and joins as a new member under its old name.
 #[test]
 fn member_replacement_is_exported() {
     let source = "start 3 members seed 7
@@ -153,28 +150,19 @@ wipe infra3
 add infra4 at http://127.0.0.1:32380 via infra1 as B
 wait 1s
 ";
-    let mut runner = Runner::new(Script::parse(source).unwrap());
-    let mut session = runner.script().session(None).unwrap();
-    assert_eq!(runner.run(&mut session), Verdict::Passed);
+    let mut session = run_script(source);
     launch_etcd(&mut session, NodeId(3), |launch| launch.existing = true);
     session.advance(2_000_000);
     let new = session.world().member_on_machine(NodeId(3)).unwrap();
     assert!(new.server().is_some() && new.id() != NodeId(3));
-    assert_golden(
-        "repair-procfile.txt",
-        &export_as_text(&session, ExportTarget::Procfile),
-    );
+    let exported = export_as_text(&session, ExportTarget::Procfile);
+    assert_golden("repair-procfile.txt", &exported);
 }
 
 #[test]
 fn default_cluster_exports_timers_that_etcd_accepts() {
     let session = Session::new(WorldOptions::default(), 7).unwrap();
-    for target in TARGETS {
-        assert_golden(
-            &format!("first-{}.txt", target_name(target)),
-            &export_as_text(&session, target),
-        );
-    }
+    assert_golden_exports("first", &session);
     let text = multiline_start_command(session.world(), NodeId(2));
     assert_golden("command.txt", &(text.clone() + "\n"));
     assert!(
@@ -184,7 +172,7 @@ fn default_cluster_exports_timers_that_etcd_accepts() {
     assert!(text.contains("--election-timeout 150 "));
 }
 
-/// The flags have the names, tokens and addresses with which the members were started, and booleans as Go reads them.
+/// The exported flags keep the members' names, tokens and URLs, and write booleans as Go parses them.
 #[test]
 fn custom_launch_flags_are_exported() {
     let mut options = WorldOptions::etcd();
@@ -194,26 +182,17 @@ fn custom_launch_flags_are_exported() {
     plan.set_up(&mut regional).unwrap();
     regional.advance(9_000_000);
     type_command(&mut regional, "ETCDCTL_API=2 etcdctl get a");
-    let mut control_plane = Session::new(
-        WorldOptions {
-            members: 1,
-            ..WorldOptions::etcd()
-        },
-        7,
-    )
-    .unwrap();
+    let single_member = WorldOptions {
+        members: 1,
+        ..WorldOptions::etcd()
+    };
+    let mut control_plane = Session::new(single_member, 7).unwrap();
     crate::settings::set_up_by_kubeadm(&mut control_plane).unwrap();
     control_plane.advance(9_000_000);
     let line = "sudo etcdctl --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert a --key b get /registry --prefix";
     type_command(&mut control_plane, line);
-    for target in TARGETS {
-        for (name, session) in [("places", &regional), ("kubeadm", &control_plane)] {
-            assert_golden(
-                &format!("{name}-{}.txt", target_name(target)),
-                &export_as_text(session, target),
-            );
-        }
-    }
+    assert_golden_exports("places", &regional);
+    assert_golden_exports("kubeadm", &control_plane);
 }
 
 #[test]
@@ -226,10 +205,8 @@ fn etcd_defaults_need_no_flags() {
         text.trim_end().ends_with("--initial-cluster-state new"),
         "{text}"
     );
-    assert_eq!(
-        export_cluster(&session, ExportTarget::Compose).remarks,
-        Vec::<String>::new()
-    );
+    let remarks = export_cluster(&session, ExportTarget::Compose).remarks;
+    assert_eq!(remarks, Vec::<String>::new());
 }
 
 #[test]
@@ -241,14 +218,11 @@ fn unsupported_options_are_reported() {
     options.raft.pre_vote = false;
     options.quota_bytes = 4096;
     options.raft.compaction_tail = 10;
-    options.raft.rules = options
-        .raft
-        .rules
-        .without(quorum_raft::rules::Rule::PreVote);
+    options.raft.rules = options.raft.rules.without(Rule::PreVote);
     let session = Session::new(options, 7).unwrap();
-    let real = export_cluster(&session, ExportTarget::Procfile);
-    assert_eq!(real.remarks.len(), 5, "{:?}", real.remarks);
-    let text = &real.files[0].text;
+    let export = export_cluster(&session, ExportTarget::Procfile);
+    assert_eq!(export.remarks.len(), 5, "{:?}", export.remarks);
+    let text = &export.files[0].text;
     for flag in [
         "--election-timeout 50000",
         "--heartbeat-interval 50",
@@ -263,7 +237,7 @@ fn unsupported_options_are_reported() {
 
 #[test]
 fn the_script_ends_at_the_playhead() {
-    let mut session = run_fault_script();
+    let mut session = run_script(FAULT_SCRIPT);
     let crash = Action::Crash { member: NodeId(1) };
     while session
         .last_action()
@@ -277,12 +251,10 @@ fn the_script_ends_at_the_playhead() {
     assert!(!script.contains("docker compose kill"), "{script}");
 }
 
-/// The lines of a script that are not comments.
+/// Returns the lines of a shell script that are neither blank nor comments.
 fn command_lines(script: &str) -> Vec<&str> {
-    let lines = script.lines();
-    lines
-        .filter(|line| !line.is_empty() && !line.starts_with('#'))
-        .collect()
+    let is_command = |line: &&str| !line.is_empty() && !line.starts_with('#');
+    script.lines().filter(is_command).collect()
 }
 
 fn type_command(session: &mut Session, typed: &str) {
@@ -341,14 +313,14 @@ fn hostile_recording_only_runs_quoted_etcdctl() {
     }
     for target in TARGETS {
         let script = exported_script(&session, target);
-        // Quoted text may have several lines, so each paragraph is split as a whole.
+        // Quoted text can span lines, so tokenize each paragraph as a whole.
         let mut commands: Vec<Vec<String>> = vec![Vec::new()];
         let runs = script.split("\n\n").skip(1);
         for paragraph in runs {
             let (comment, command) = paragraph.split_once('\n').unwrap_or((paragraph, ""));
             assert!(comment.starts_with("# ") || comment == "wait", "{comment}");
             let mut words = shlex::split(command).expect(command);
-            // The input of a command is quoted, too.
+            // A command's standard input is quoted too.
             if words.first().is_some_and(|word| word == "printf") {
                 let pipe = words.iter().position(|word| word == "|").unwrap();
                 assert!(command.split(" | ").next().unwrap().ends_with("reboot"));
@@ -383,19 +355,12 @@ fn command_stdin_is_piped_in() {
     let script = exported_script(&session, ExportTarget::Procfile);
     let lines = script.lines().filter(|line| line.contains("etcdctl"));
     let lines: Vec<&str> = lines.filter(|line| line.contains("printf")).collect();
-    assert!(
-        lines[0].starts_with(
-            r#"printf '%s\n' 'mod("name") > "0"' '' 'put name ann' '' '' | etcdctl --endpoints"#
-        ),
-        "{}",
-        lines[0]
-    );
+    let piped =
+        r#"printf '%s\n' 'mod("name") > "0"' '' 'put name ann' '' '' | etcdctl --endpoints"#;
+    assert!(lines[0].starts_with(piped), "{}", lines[0]);
     assert!(lines[0].ends_with("txn &"), "{}", lines[0]);
-    assert!(
-        lines[1].starts_with(r"printf '%s\n' '' 'put name joe' '' | etcdctl"),
-        "{}",
-        lines[1]
-    );
+    let piped = r"printf '%s\n' '' 'put name joe' '' | etcdctl";
+    assert!(lines[1].starts_with(piped), "{}", lines[1]);
     assert_eq!(lines.len(), 2);
 }
 
@@ -432,20 +397,15 @@ fn every_fault_gets_a_command_or_an_unsupported_note() {
     session.act(Action::Crash { member: NodeId(3) }).unwrap();
     session.act(Action::WipeDisk { member: NodeId(3) }).unwrap();
     for target in TARGETS {
-        assert_golden(
-            &format!("faults-{}.sh", target_name(target)),
-            &exported_script(&session, target),
-        );
+        let name = format!("faults-{}.sh", target_name(target));
+        assert_golden(&name, &exported_script(&session, target));
     }
     assert!(command_lines(&exported_script(&session, ExportTarget::Procfile)).len() < 12);
 }
 
-/// The lines that a script has for containers in which this was done.
+/// Runs the statements in `source` on three members, and returns the exported Docker Compose commands.
 fn compose_commands(source: &str) -> Vec<String> {
-    let source = format!("start 3 members seed 7\n{source}");
-    let mut runner = Runner::new(Script::parse(&source).unwrap());
-    let mut session = runner.script().session(None).unwrap();
-    assert_eq!(runner.run(&mut session), Verdict::Passed);
+    let session = run_script(&format!("start 3 members seed 7\n{source}"));
     let script = exported_script(&session, ExportTarget::Compose);
     let lines = script.lines().skip_while(|line| !line.is_empty());
     let lines = lines.filter(|line| !line.is_empty() && !line.starts_with('#'));

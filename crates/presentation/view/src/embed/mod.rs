@@ -1,4 +1,4 @@
-//! The HTML or Markdown that embeds a cluster in another page. `docs/embedding.md` has the parameters.
+//! Embed snippets: the HTML or Markdown that shows a cluster in a host page. See `docs/embedding.md` for parameters.
 
 mod poster;
 
@@ -10,24 +10,24 @@ use quorum_base::escape_markup;
 use quorum_timeline::MAX_LINK;
 use std::fmt::Write;
 
-/// A lesson that can be shared.
+/// A lesson as offered for sharing or embedding.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ShareableLesson {
-    /// The name of the lesson in an address: `keys`, `mine/first.md` or, if it is on no server, a link that holds all
-    /// of it: `#l=…`. The error says why the lesson cannot be shared.
+    /// The lesson's name in a URL: `keys`, `mine/first.md` or, for a lesson that is not hosted on a server, a fragment
+    /// that contains the entire lesson (`#l=…`). The error message explains why the lesson cannot be shared.
     pub name: Result<String, String>,
     pub title: String,
-    /// The step that is open, counted from 1.
+    /// The number of the open lesson step, starting at 1.
     pub step: usize,
-    /// The lesson as files: names and texts.
+    /// The lesson's source files, as `(name, contents)` pairs.
     pub files: Vec<(String, String)>,
 }
 
 impl ShareableLesson {
-    /// The lesson from this step on.
+    /// Returns embeddable content that opens the lesson at `step` (starting at 1).
     ///
     /// # Errors
-    /// If the lesson cannot be shared, or is too long for an address.
+    /// Returns a message if the lesson cannot be shared or is too long for a URL.
     pub fn content_at_step(&self, step: usize) -> Result<EmbedContent, String> {
         let name = self.name.clone()?;
         match name.len() {
@@ -37,12 +37,12 @@ impl ShareableLesson {
     }
 }
 
-/// What the embedded cluster shows.
+/// The simulation run or lesson that an embedded cluster shows.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum EmbedContent {
-    /// A run, at its moment: the end of a link to it, from the `#` on.
+    /// A simulation run at a given moment, as the fragment of its share link, including the `#`.
     Run(String),
-    /// A lesson as [`Lesson::name`] has it, from this step on, counted from 1.
+    /// A lesson's [`ShareableLesson::name`] and the number of the step to open, starting at 1.
     Lesson(String, usize),
 }
 
@@ -58,7 +58,7 @@ impl EmbedContent {
         parameters
     }
 
-    /// The part of the address behind the `#`.
+    /// Returns the URL fragment including the `#`, or an empty string.
     fn fragment(&self) -> &str {
         match self {
             EmbedContent::Run(link) => link,
@@ -67,14 +67,14 @@ impl EmbedContent {
         }
     }
 
-    /// The address that shows the subject, with these parameters. `home` is the address of the page.
+    /// Returns the URL that shows this content, with extra query `parameters`. `home` is the app's base URL.
     pub fn url(&self, home: &str, parameters: &[(&'static str, String)]) -> String {
         let (mut url, fragment) = (home.to_owned(), self.fragment());
         let subject_parameters = self.parameters();
         for (index, (name, value)) in subject_parameters.iter().chain(parameters).enumerate() {
             url.push(if index == 0 { '?' } else { '&' });
             url += name;
-            // A long link stands in the fragment, which is never sent to a server.
+            // An inline lesson goes in the fragment, which is never sent to a server.
             if !value.is_empty() && value != fragment {
                 url.push('=');
                 url.extend(utf8_percent_encode(value, QUERY_ESCAPE_SET));
@@ -84,37 +84,39 @@ impl EmbedContent {
     }
 }
 
-/// The form in which a cluster is embedded.
+/// The markup used to embed a cluster in a host page.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum EmbedFormat {
     /// An `<iframe>`.
     #[default]
+    #[doc(alias = "Iframe")]
     Frame,
-    /// The element `<quorum-cluster>`.
+    /// The `<quorum-cluster>` custom element.
     Element,
-    /// A picture that links to the cluster, for places where only Markdown can be written.
+    /// A poster image that links to the app, for sites that only allow Markdown.
     Markdown,
 }
 
-/// A cluster that is embedded in another page.
+/// The settings for embedding a cluster in a host page.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Embedding {
+    #[doc(alias = "content")]
     pub subject: EmbedContent,
-    /// The title in that page.
+    /// The `title` attribute of the embedded element, or the image's alt text in Markdown.
     pub title: String,
-    /// Parameters of the address other than those of the subject, with their values.
+    /// Extra query parameters, as `(name, value)` pairs. Excludes those that select the lesson and step.
     pub parameters: Vec<(&'static str, String)>,
-    /// In pixels; 0 for the full width.
+    /// The width in pixels, or 0 for the full width of the container.
     pub width: u32,
-    /// In pixels.
+    /// The height in pixels.
     pub height: u32,
 }
 
 impl Embedding {
-    /// The address that shows the cluster. `home` is the address of the page.
+    /// Returns the URL of the embedded cluster. `home` is the app's base URL.
     pub fn url(&self, home: &str) -> String {
         let mut parameters = self.parameters.clone();
-        // Until the program has loaded, only the titles of the course are known.
+        // Until the Wasm module has loaded, only the titles of the built-in course are known.
         let has_poster = parameters.iter().any(|(name, _)| *name == "poster");
         if let EmbedContent::Lesson(name, _) = &self.subject
             && has_poster
@@ -125,7 +127,7 @@ impl Embedding {
         self.subject.url(home, &parameters)
     }
 
-    /// The text to write into the other page.
+    /// Returns the HTML or Markdown to paste into the host page. `home` is the app's base URL.
     pub fn to_snippet(&self, format: EmbedFormat, home: &str) -> String {
         let url = escape_markup(&self.url(home));
         let title = escape_markup(&self.title);
@@ -136,7 +138,7 @@ impl Embedding {
                     0 => "100%".to_owned(),
                     width => width.to_string(),
                 };
-                // Pages that are made with React, as those of Docusaurus, refuse a `style`.
+                // React-based sites such as Docusaurus reject a string `style` attribute.
                 format!(
                     r#"<iframe src="{url}" title="{title}" width="{width}" height="{height}" frameborder="0"></iframe>"#
                 )
@@ -147,7 +149,7 @@ impl Embedding {
                     "<script type=\"module\" src=\"{}quorum-cluster.js\"></script>\n<quorum-cluster title=\"{title}\"",
                     escape_markup(folder)
                 );
-                // The host may have no page for a folder.
+                // The web server may not serve a directory index.
                 if !file.is_empty() {
                     let _ = write!(text, " home=\"{}\"", escape_markup(home));
                 }
@@ -173,10 +175,10 @@ impl Embedding {
     }
 }
 
-/// The file name of the picture in Markdown.
+/// The file name of the poster image that the Markdown snippet refers to.
 pub const POSTER_FILE_NAME: &str = "quorum.svg";
 
-/// What is encoded in the value of a parameter.
+/// The characters that are percent-encoded in a query parameter's value.
 const QUERY_ESCAPE_SET: &AsciiSet = &NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'_')
@@ -227,10 +229,8 @@ mod tests {
         let url = "q/?lesson&poster=fLf&title=%22Who%22%20leads%20%26%20why%3F#l=abc";
         assert_eq!(embedding.url("q/"), url);
         let element = embedding.to_snippet(EmbedFormat::Element, "q/");
-        assert!(
-            element.contains(r##" lesson="#l=abc" poster="fLf" style"##),
-            "{element}"
-        );
+        let attributes = r##" lesson="#l=abc" poster="fLf" style"##;
+        assert!(element.contains(attributes), "{element}");
         embedding.parameters.clear();
         assert_eq!(embedding.url("q/"), "q/?lesson#l=abc");
     }
@@ -243,11 +243,8 @@ mod tests {
             parameters: vec![("poster", "fLf".to_owned())],
             ..lesson_embedding()
         };
-        let question = poster("questions/why-odd").url("q/");
-        assert_eq!(
-            question,
-            "q/?lesson=questions/why-odd&poster=fLf&title=Why%3F"
-        );
+        let url = poster("questions/why-odd").url("q/");
+        assert_eq!(url, "q/?lesson=questions/why-odd&poster=fLf&title=Why%3F");
         assert_eq!(poster("keys").url("q/"), "q/?lesson=keys&poster=fLf");
     }
 
@@ -259,17 +256,11 @@ mod tests {
             step: 2,
             files: Vec::new(),
         };
-        assert!(
-            lesson
-                .content_at_step(1)
-                .unwrap_err()
-                .contains("too long for a link")
-        );
+        let error = lesson.content_at_step(1).unwrap_err();
+        assert!(error.contains("too long for a link"));
         lesson.name = Ok("keys".to_owned());
-        assert_eq!(
-            lesson.content_at_step(2),
-            Ok(EmbedContent::Lesson("keys".to_owned(), 2))
-        );
+        let expected = EmbedContent::Lesson("keys".to_owned(), 2);
+        assert_eq!(lesson.content_at_step(2), Ok(expected));
     }
 
     #[test]
@@ -281,10 +272,8 @@ mod tests {
         };
         let text = embedding.to_snippet(EmbedFormat::Element, "q/");
         assert!(text.contains(r#"src="q/quorum-cluster.js""#), "{text}");
-        assert!(
-            text.contains(r##" allow="crash,cut" recording="#r=abc""##),
-            "{text}"
-        );
+        let attributes = r##" allow="crash,cut" recording="#r=abc""##;
+        assert!(text.contains(attributes), "{text}");
         assert!(text.contains("width: 640px; height: 500px"), "{text}");
         let text = embedding.to_snippet(EmbedFormat::Element, "q/index.html");
         assert!(text.contains(r#"src="q/quorum-cluster.js""#), "{text}");

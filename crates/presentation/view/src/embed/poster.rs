@@ -1,4 +1,4 @@
-//! The poster: a moment as a picture that needs no program.
+//! The poster: a static SVG preview of an embedded cluster, which displays without the Wasm module.
 
 use crate::frame::{Frame, MemberView, RoleView};
 use crate::sequence::term_colour;
@@ -6,14 +6,13 @@ use crate::stage::cut::polyline;
 use crate::stage::geometry::{LabelPlace, StageLayout, format_coord, translate};
 use quorum_raft::{NodeId, Term};
 
-/// The size of the picture, in pixels.
+/// The width and height of the poster.
 const SIZE_PX: (f64, f64) = (800.0, 500.0);
-/// The members as the parameter `poster` has them: a letter for each.
+
+/// Encodes the members' roles for the `poster` query parameter, one letter per member.
 pub fn role_letters(members: &[MemberView]) -> String {
-    members
-        .iter()
-        .map(|member| role_letter(member.role))
-        .collect()
+    let letters = members.iter().map(|member| role_letter(member.role));
+    letters.collect()
 }
 
 fn role_letter(role: RoleView) -> char {
@@ -25,7 +24,7 @@ fn role_letter(role: RoleView) -> char {
     }
 }
 
-/// The moment as an SVG file, with a play button.
+/// Renders the cluster as a standalone SVG image with a play button in the centre.
 pub fn poster_svg(frame: &Frame) -> String {
     let ids: Vec<NodeId> = frame.members.iter().map(|member| member.id).collect();
     let layout = StageLayout::new(&ids, SIZE_PX.0, SIZE_PX.1);
@@ -111,25 +110,13 @@ mod tests {
         let mut expected = ['f'; 3];
         expected[leader.0 as usize - 1] = 'L';
         expected[others[0].0 as usize - 1] = 'x';
-        assert_eq!(
-            role_letters(&connected.members),
-            expected.iter().collect::<String>()
-        );
+        let expected: String = expected.iter().collect();
+        assert_eq!(role_letters(&connected.members), expected);
         let groups = vec![vec![leader], others];
         session.act(Action::Partition { groups }).unwrap();
-        let links = |picture: &str| {
-            picture
-                .split("<path d=\"")
-                .nth(1)
-                .unwrap()
-                .matches('L')
-                .count()
-        };
-        let picture = poster_svg(&frame(&session));
-        assert_eq!(
-            (links(&picture), picture.matches("<circle").count()),
-            (1, 4)
-        );
-        assert!(picture.len() < 3_000, "{} bytes", picture.len());
+        let svg = poster_svg(&frame(&session));
+        let links = svg.split("<path d=\"").nth(1).unwrap().matches('L').count();
+        assert_eq!((links, svg.matches("<circle").count()), (1, 4));
+        assert!(svg.len() < 3_000, "{} bytes", svg.len());
     }
 }

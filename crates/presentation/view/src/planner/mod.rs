@@ -1,7 +1,7 @@
-//! The arithmetic of majorities: how many failures a cluster tolerates, and what is left of it after a partition.
+//! Quorum arithmetic for the cluster size planner: fault tolerance, network partitions, availability and downtime.
 //!
-//! Everything but the number of nines is exact. Probabilities are whole numbers out of 10 000ⁿ, for `n` members that each
-//! fail with a probability given in ten-thousandths.
+//! Everything except [`nines`] is exact. Probabilities are integers out of 10 000ⁿ, for `n` members that each fail with
+//! a probability given in ten-thousandths.
 
 mod zones;
 
@@ -13,40 +13,41 @@ use quorum_raft::NodeId;
 use quorum_raft::quorum::majority;
 use quorum_timeline::Session;
 
-/// The most members that are planned for.
+/// The largest cluster size that the planner offers.
 pub const MAX_CLUSTER_SIZE: usize = 9;
 
-/// The chances of a member's failure that can be chosen, in ten-thousandths.
+/// The selectable probabilities that a member is down, in ten-thousandths.
 pub const FAILURE_RATES_PER_10K: [u32; 14] = [
     1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 3000, 4000, 5000,
 ];
 
-/// The place in [`FAILURE_RATES_PER_10K`] that is chosen at first: one percent.
+/// The index of the default in [`FAILURE_RATES_PER_10K`]: 1 %.
 pub const DEFAULT_RATE_INDEX: usize = 6;
 
-/// The seed of the clusters that are tried.
+/// The seed of the example clusters that the planner simulates.
 const SEED: u64 = 7;
 
-/// Seconds of a year (365¼ days).
+/// The length of a year of 365¼ days.
 const SECONDS_PER_YEAR: u128 = 31_557_600;
 
-/// How many members of a cluster of this size may fail.
+/// Returns the number of members that can fail without the cluster losing quorum.
 pub fn fault_tolerance(members: usize) -> usize {
     members - majority(members)
 }
 
-/// A way to split a cluster.
+/// A network partition of a cluster, described by the sizes of its sides.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Split {
-    /// How many members each side has, the largest first.
+    /// The number of members on each side, largest first.
     pub sides: Vec<usize>,
-    /// In how many ways the members can be split like this.
+    /// The number of distinct ways to assign the members to sides of these sizes.
     pub ways: u64,
-    /// How many more failures the side with a quorum tolerates; `None` if no side has one.
+    /// The number of further failures that the majority side tolerates, or `None` if no side has a quorum.
+    #[doc(alias = "remaining_fault_tolerance")]
     pub spare: Option<usize>,
 }
 
-/// All ways to split the members into this many sides. Those with the smallest majority come last.
+/// Returns every partition of `members` members into `sides` non-empty sides, from the most uneven to the most even.
 pub fn splits(members: usize, sides: usize) -> Vec<Split> {
     let mut found = Vec::new();
     let mut chosen = Vec::new();
@@ -59,8 +60,8 @@ pub fn splits(members: usize, sides: usize) -> Vec<Split> {
     found.into_iter().map(split).collect()
 }
 
-/// Fills `found` with all lists of `sides` numbers that add up to `left`, none larger than `max_size` or than the one
-/// before.
+/// Appends to `found` every non-increasing list of `sides` integers in `1..=max_size` that sum to `left`, each prefixed
+/// with `chosen`.
 fn collect_integer_partitions(
     left: usize,
     sides: usize,
@@ -81,31 +82,28 @@ fn collect_integer_partitions(
     }
 }
 
-/// In how many ways members can be put into groups of these sizes, the largest first.
+/// Counts the ways to divide members into unlabelled groups of the given sizes, which must be sorted largest first.
 fn count_groupings(sides: &[usize]) -> u64 {
     let mut left = sides.iter().sum::<usize>() as u64;
     let (mut ways, mut alike) = (1, 1);
     for (index, size) in sides.iter().enumerate() {
         ways *= binomial(left, *size as u64);
         left -= *size as u64;
-        // Groups of the same size can be swapped, and it is the same split.
-        alike = if index > 0 && sides[index - 1] == *size {
-            alike + 1
-        } else {
-            1
-        };
+        // Swapping groups of the same size gives the same split.
+        let is_repeat = index > 0 && sides[index - 1] == *size;
+        alike = if is_repeat { alike + 1 } else { 1 };
         ways /= alike;
     }
     ways
 }
 
-/// In how many ways `chosen` of `all` can be chosen.
+/// Returns the binomial coefficient "`all` choose `chosen`".
 fn binomial(all: u64, chosen: u64) -> u64 {
     (0..chosen).fold(1, |ways, i| ways * (all - i) / (i + 1))
 }
 
-/// The probability that a cluster has no quorum, out of 10 000ⁿ. Each member fails with this chance (in
-/// ten-thousandths), independently of the others.
+/// Returns the probability that a cluster has no quorum, out of 10 000 to the power of `members`. Each member fails
+/// independently with probability `chance` / 10 000.
 pub fn outage_probability(members: usize, chance: u32) -> u128 {
     let (fails, works) = (u128::from(chance), u128::from(10_000 - chance));
     let all = members as u32;
@@ -118,40 +116,36 @@ pub fn outage_probability(members: usize, chance: u32) -> u128 {
         .sum()
 }
 
-/// The probability that a cluster has a quorum, in percent, rounded down to two decimals, or to the second digit that
-/// differs from 100 %.
+/// Formats the probability that a cluster has a quorum as a percentage. Rounds down to two decimals, or to more if
+/// needed to show two significant digits of the difference from 100 %.
 pub fn availability_percent(members: usize, chance: u32) -> String {
-    let (total, out) = (
-        10_000u128.pow(members as u32),
-        outage_probability(members, chance),
-    );
-    // How many decimals the exact percentage has.
+    let total = 10_000u128.pow(members as u32);
+    let out = outage_probability(members, chance);
+    // The number of decimals in the exact percentage.
     let decimals = 4 * members - 2;
     let digits = format!("{:0>width$}", total - out, width = decimals + 1);
     let (percent, rest) = digits.split_at(digits.len() - decimals);
-    // The first digit of the outage stands at this decimal; 0 if it is a whole percent.
+    // The decimal position of the outage percentage's first significant digit; 0 if it is at least 1 %.
     let first = (decimals + 1).saturating_sub(out.to_string().len());
     let rest = &rest[..(first + 1).max(2).min(decimals)];
     let text = format!("{percent}.{rest}");
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-/// A span of time, in the unit in which it is a small whole number.
+/// A cluster's yearly downtime, in a unit that keeps the number small.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Downtime {
     Days(u64),
     Hours(u64),
     Minutes(u64),
-    /// Seconds; 0 stands for less than one.
+    /// Whole seconds; 0 means less than one second.
     Seconds(u64),
 }
 
-/// How long a cluster has no quorum in a year, rounded down.
+/// Returns the expected time per year without a quorum, rounded down.
 pub fn yearly_downtime(members: usize, chance: u32) -> Downtime {
-    let (mut total, mut out) = (
-        10_000u128.pow(members as u32),
-        outage_probability(members, chance),
-    );
+    let mut total = 10_000u128.pow(members as u32);
+    let mut out = outage_probability(members, chance);
     while total > 10_u128.pow(28) {
         total /= 10;
         out /= 10;
@@ -165,17 +159,17 @@ pub fn yearly_downtime(members: usize, chance: u32) -> Downtime {
     }
 }
 
-/// How many nines the availability has, in hundredths: −log₁₀ of the outage. 99 % has 200.
+/// Returns the "number of nines" of availability (−log₁₀ of the outage probability) times 100, so 200 for 99 %.
 pub fn nines(members: usize, chance: u32) -> u32 {
     let share = outage_probability(members, chance) as f64 / 10_000f64.powi(members as i32);
-    // Rounding must take nothing from a whole number of nines.
+    // The epsilon keeps floating-point error from truncating a whole number of nines.
     (-100.0 * share.log10() + 1e-6) as u32
 }
 
-/// How many steps a new cluster may take until all members know a leader.
+/// The maximum number of simulation steps to wait for all members of a new cluster to know the leader.
 const MAX_ELECTION_STEPS: u64 = 100_000;
 
-/// Lets a new cluster run until all members know a leader, and returns that.
+/// Runs a new cluster until all members agree on a leader, and returns it. Returns `None` at the step limit.
 fn run_until_leader(session: &mut Session) -> Option<NodeId> {
     let leader = |session: &Session| {
         let leader = session.world().leader()?.id();
@@ -191,11 +185,11 @@ fn run_until_leader(session: &mut Session) -> Option<NodeId> {
     leader(session)
 }
 
-/// A cluster that has elected a leader and was partitioned then, with the leader on the smallest side, which is the
-/// most interesting case. With one side there is no partition.
+/// Creates a cluster, lets it elect a leader, and partitions it into sides of the given sizes (largest first). The
+/// leader is on the smallest side, which is the most interesting case. A single side means no partition.
 ///
 /// # Errors
-/// An impossible number of members.
+/// Fails if the total number of members is invalid.
 pub fn split_cluster(sides: &[usize]) -> Result<Session, WorldOptionsError> {
     let members = sides.iter().sum();
     let mut session = Session::new(Preset::default().with_members(members), SEED)?;
@@ -207,7 +201,7 @@ pub fn split_cluster(sides: &[usize]) -> Result<Session, WorldOptionsError> {
         let smallest_first = sides.iter().rev();
         let groups = smallest_first.map(|size| ids.by_ref().take(*size).collect());
         let groups = groups.collect();
-        // Never refused: these are members, each in one group.
+        // Cannot fail: every member is in exactly one group.
         let _ = session.act(Action::Partition { groups });
     }
     Ok(session)
@@ -232,7 +226,7 @@ mod tests {
     use super::*;
     use std::collections::BTreeMap;
 
-    /// Every way to put each member into one of some sides, none of which is empty.
+    /// Returns the side sizes, largest first, of every assignment of members to `sides` non-empty, labelled sides.
     fn brute_force_splits(members: usize, sides: usize) -> Vec<Vec<usize>> {
         let mut found = Vec::new();
         for code in 0..sides.pow(members as u32) {
@@ -287,11 +281,8 @@ mod tests {
                         out += works.pow(up) * fails.pow(members as u32 - up);
                     }
                 }
-                assert_eq!(
-                    outage_probability(members, chance),
-                    out,
-                    "{members} members, {chance}"
-                );
+                let computed = outage_probability(members, chance);
+                assert_eq!(computed, out, "{members} members, {chance}");
             }
         }
     }
@@ -300,23 +291,17 @@ mod tests {
     fn even_cluster_size_adds_no_fault_tolerance() {
         for odd in (1..MAX_CLUSTER_SIZE).step_by(2) {
             assert_eq!(fault_tolerance(odd + 1), fault_tolerance(odd));
-            // Up to the chance at which more members make things worse anyway.
-            for chance in FAILURE_RATES_PER_10K
-                .into_iter()
-                .filter(|chance| *chance < 5000)
-            {
-                assert!(
-                    outage_probability(odd + 1, chance) > outage_probability(odd, chance) * 10_000
-                );
+            // From a failure rate of 50 %, more members make things worse anyway.
+            let rates = FAILURE_RATES_PER_10K.into_iter();
+            for chance in rates.filter(|chance| *chance < 5000) {
+                let outage = |members| outage_probability(members, chance);
+                assert!(outage(odd + 1) > outage(odd) * 10_000);
                 if odd > 1 {
-                    assert!(
-                        outage_probability(odd, chance)
-                            < outage_probability(odd - 2, chance) * 100_000_000
-                    );
+                    assert!(outage(odd) < outage(odd - 2) * 100_000_000);
                 }
             }
             let halves = splits(odd + 1, 2).pop().unwrap();
-            assert_eq!(halves.spare, None, "half of them are no quorum");
+            assert_eq!(halves.spare, None, "half of the members are not a quorum");
             let odd_splits = splits(odd, 2);
             assert!(odd_splits.iter().all(|split| split.spare.is_some()));
         }
@@ -374,7 +359,7 @@ mod tests {
                 if let Some(Action::Partition { groups }) =
                     session.last_action().map(|recorded| recorded.action)
                 {
-                    assert!(groups[0].contains(&leader), "it is on the smallest side");
+                    assert!(groups[0].contains(&leader), "leader on the smallest side");
                     let sizes: Vec<usize> = groups.iter().rev().map(Vec::len).collect();
                     assert_eq!(sizes, split.sides);
                 }

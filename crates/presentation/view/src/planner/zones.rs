@@ -1,4 +1,4 @@
-//! Members that are spread over zones, and what is left when a zone is lost.
+//! Availability zones in the cluster size planner: whether a cluster keeps its quorum when one zone is lost.
 
 use super::{SEED, run_until_leader};
 use crate::settings::Preset;
@@ -6,18 +6,20 @@ use crate::topology::{Location, Placement, Region, Zone, failure_domains};
 use quorum_raft::quorum::majority;
 use quorum_timeline::Session;
 
-/// How many zones members can be spread over. Most regions of clouds have as many.
+/// The maximum number of availability zones to spread members over. Most cloud regions have this many.
 pub const MAX_ZONES: usize = Zone::ALL.len();
 
-/// What is left when a zone is lost.
+/// The effect of losing one availability zone.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ZoneLoss {
     pub zone: Zone,
-    /// How many members are in the zone.
+    /// The number of members in the lost zone.
     pub members: usize,
-    /// How many members are elsewhere.
+    /// The number of members in the other zones.
+    #[doc(alias = "surviving_members")]
     pub left: usize,
-    /// Whether the members elsewhere are a quorum.
+    /// Whether the members in the other zones form a quorum.
+    #[doc(alias = "has_quorum")]
     pub goes_on: bool,
 }
 
@@ -27,15 +29,11 @@ fn spread_over_zones(members: usize, zones: usize) -> Placement {
     Placement::spread_evenly(&locations[..zones.clamp(1, MAX_ZONES)], members)
 }
 
-/// Spreads members evenly over zones, and returns what the loss of each zone would leave. Zones without members are
-/// left out.
+/// Spreads members evenly over `zones` zones, and returns the effect of losing each non-empty zone.
 pub fn zone_losses(members: usize, zones: usize) -> Vec<ZoneLoss> {
     let locations = spread_over_zones(members, zones).members;
     let losses = Zone::ALL.into_iter().map(|zone| {
-        let inside = locations
-            .iter()
-            .filter(|location| location.zone == zone)
-            .count();
+        let inside = locations.iter().filter(|at| at.zone == zone).count();
         let left = members - inside;
         ZoneLoss {
             zone,
@@ -47,16 +45,15 @@ pub fn zone_losses(members: usize, zones: usize) -> Vec<ZoneLoss> {
     losses.filter(|zone| zone.members > 0).collect()
 }
 
-/// A cluster that is spread over zones, has elected a leader, and was cut off from the zone `lost` then. `None` if
-/// there are no members elsewhere.
+/// Creates a cluster spread over `zones` zones, lets it elect a leader, and isolates the zone `lost`. Returns `None`
+/// unless there are members both inside and outside that zone.
 pub fn cluster_with_lost_zone(members: usize, zones: usize, lost: Zone) -> Option<Session> {
     let mut session = Session::new(Preset::default().with_members(members), SEED).ok()?;
-    spread_over_zones(members, zones)
-        .set_up(&mut session)
-        .ok()?;
+    let placement = spread_over_zones(members, zones);
+    placement.set_up(&mut session).ok()?;
     run_until_leader(&mut session)?;
-    let areas = failure_domains(session.world());
-    let zone = areas.iter().find(|area| area.zone == Some(lost))?;
+    let domains = failure_domains(session.world());
+    let zone = domains.iter().find(|domain| domain.zone == Some(lost))?;
     session.act(zone.isolate_action(&session)).ok()?;
     Some(session)
 }
@@ -73,10 +70,8 @@ mod tests {
             assert!(!safe(1) && !safe(2), "{members}");
             assert_eq!(safe(3), members >= 3 && members != 4, "{members}");
             for count in 1..=MAX_ZONES {
-                let all: usize = zone_losses(members, count)
-                    .iter()
-                    .map(|zone| zone.members)
-                    .sum();
+                let losses = zone_losses(members, count);
+                let all: usize = losses.iter().map(|zone| zone.members).sum();
                 assert_eq!(all, members);
             }
         }
@@ -89,14 +84,10 @@ mod tests {
                 for zone in zone_losses(members, count) {
                     let mut session = cluster_with_lost_zone(members, count, zone.zone).unwrap();
                     session.advance(3_000_000);
-                    let leads = crate::frame(&session).vitals.leader;
-                    // Where nobody has a majority, the old leader has stepped down.
+                    let has_leader = crate::frame(&session).vitals.leader.is_some();
+                    // If neither side has a quorum, the old leader has stepped down.
                     let has_quorum = zone.goes_on || zone.members >= majority(members);
-                    assert_eq!(
-                        leads.is_some(),
-                        has_quorum,
-                        "{members} in {count}: {zone:?}"
-                    );
+                    assert_eq!(has_leader, has_quorum, "{members} in {count}: {zone:?}");
                 }
             }
         }

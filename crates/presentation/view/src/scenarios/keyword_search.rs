@@ -1,4 +1,4 @@
-//! Scenarios by the words that they say. The page has no search for them any more, but programs may.
+//! Keyword search over the built-in scenarios. The app no longer uses it; it remains for API compatibility.
 
 use super::translate_comment;
 use quorum_script::{SCENARIOS, Scenario, Theme};
@@ -12,7 +12,7 @@ pub fn found(words: &str) -> Vec<(Theme, Vec<&'static Scenario>)> {
     let is_found = |scenario: &&Scenario| {
         searchable_texts(scenario).any(|passage| {
             let tokens = lowercase_words(&passage);
-            let is_present = |word: &String| tokens.iter().any(|tokens| tokens.starts_with(word));
+            let is_present = |word: &String| tokens.iter().any(|token| token.starts_with(word));
             wanted.iter().all(is_present)
         })
     };
@@ -32,8 +32,8 @@ fn lowercase_words(text: &str) -> Vec<String> {
     words.map(str::to_owned).collect()
 }
 
-/// What a scenario says of itself: its title and text with other words for the same, and each comment of its script. The comments are there in English,
-/// too, for those who know the words of the field only in that language.
+/// Returns a scenario's searchable passages: its name, title, description and synonyms as one, then each script
+/// comment. Comments are also included in English, for users who only know the technical terms in English.
 fn searchable_texts(scenario: &Scenario) -> impl Iterator<Item = String> {
     let [title, text, words] = [scenario.title, scenario.text, scenario.words].map(tr);
     let lines = scenario.script.lines().enumerate();
@@ -50,26 +50,24 @@ mod tests {
     use super::*;
     use quorum_words::{Language, set_language};
 
+    fn finds(words: &str, name: &str) -> bool {
+        let mut all = found(words).into_iter().flat_map(|(_, all)| all);
+        all.any(|scenario| scenario.name == name)
+    }
+
     #[test]
     fn search_matches_titles_descriptions_and_comments() {
         let count = |words: &str| found(words).iter().map(|(_, all)| all.len()).sum::<usize>();
         assert_eq!(count(" "), SCENARIOS.len());
         assert_eq!(found("").len(), Theme::ALL.len());
         let [(Theme::Operators, scenarios)] = &found("Certificates a year")[..] else {
-            panic!("operators meet old certificates");
+            panic!("expected matches in the operators theme only");
         };
         assert_eq!(scenarios[0].name, "old-certificates");
         assert_eq!(count("certificates unicorn"), 0);
-        let finds = |words: &str, name: &str| {
-            let mut all = found(words).into_iter().flat_map(|(_, all)| all);
-            all.any(|scenario| scenario.name == name)
-        };
         assert!(finds("old value", "stale-read") && finds("stale reads?", "stale-read"));
-        assert!(
-            finds("discarding revisions", "disk-full"),
-            "a comment of the script"
-        );
-        assert!(!finds("eader", "leader-crash"), "no part of a word");
+        assert!(finds("discarding revisions", "disk-full"), "script comment");
+        assert!(!finds("eader", "leader-crash"), "only prefixes match");
         set_language(Language::Portuguese);
         let in_portuguese =
             finds("valor antigo", "stale-read") && finds("stale read", "stale-read");
@@ -79,10 +77,6 @@ mod tests {
 
     #[test]
     fn search_matches_standard_terms() {
-        let finds = |words: &str, name: &str| {
-            let mut all = found(words).into_iter().flat_map(|(_, all)| all);
-            all.any(|scenario| scenario.name == name)
-        };
         let in_both = [
             ("split brain", "five-three-two"),
             ("nospace", "disk-full"),

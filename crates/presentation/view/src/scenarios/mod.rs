@@ -1,11 +1,10 @@
-//! Scenarios to watch: each is a run that was played to its end, with the moment at which each line of its script
-//! begins.
+//! The built-in scenarios: pre-recorded simulation runs, with the position at which each script statement starts.
 //!
-//! The run is a recording like any other, with the playhead at its beginning. People who only play and rewind it change
-//! nothing. Those who act on the way are on a branch of their own.
+//! A scenario opens as an ordinary recording with the playhead at the start. Playing and rewinding it changes nothing;
+//! a user action creates a new branch.
 //!
-//! The page plays the recordings, and not the scripts. The tests play each script, judge its expectations and compare
-//! the run.
+//! The app replays the recordings and never runs the scripts. The tests run each script, check its expectations and
+//! compare the result with the recording.
 
 mod keyword_search;
 
@@ -17,7 +16,7 @@ use quorum_script::{SCENARIOS, Scenario, Theme};
 use quorum_timeline::{BranchId, Position, Saved, Session};
 use quorum_words::translation;
 
-/// The scenarios that the page lists. Lessons and questions tell what the others do: those open with the runs that name them.
+/// The scenarios listed in the app. Lessons and FAQ pages cover the others, which only open from runs that name them.
 const LISTED_NAMES: [&str; 9] = [
     "figure-7",
     "slow-disk-power-failure",
@@ -30,7 +29,7 @@ const LISTED_NAMES: [&str; 9] = [
     "kubeadm",
 ];
 
-/// The scenarios that the page lists, by theme.
+/// Returns the scenarios that the app lists, grouped by theme. Omits themes without any.
 pub fn listed_by_theme() -> impl Iterator<Item = (Theme, Vec<&'static Scenario>)> {
     let themes = Theme::ALL.into_iter().map(|theme| {
         let all = SCENARIOS.iter().filter(|scenario| scenario.theme == theme);
@@ -40,28 +39,29 @@ pub fn listed_by_theme() -> impl Iterator<Item = (Theme, Vec<&'static Scenario>)
     themes.filter(|(_, listed): &(_, Vec<_>)| !listed.is_empty())
 }
 
-/// A statement of a script.
+/// A statement of a scenario's script, and the position in the run at which it starts.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Step {
-    /// Its line, from 1.
+    /// The statement's line number in the script, starting at 1.
     pub line: usize,
-    /// Where the run was when the statement began.
+    /// The position of the simulation run when the statement started.
+    #[doc(alias = "start")]
     pub from: Position,
 }
 
-/// The run of a script.
+/// The mapping from a scenario's script statements to positions in its recorded run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ScriptTimeline {
-    /// The statements, in order, without `start`.
+    /// The script's statements in order, excluding the initial `start` statement.
     pub steps: Vec<Step>,
-    /// Where the run was at the end.
+    /// The position of the simulation run when the script finished.
     pub end: Position,
 }
 
-/// The run of a scenario, with the playhead at the beginning.
+/// Loads a scenario's recorded run, with the playhead at the start.
 ///
 /// # Errors
-/// Why what was recorded cannot be read or played again.
+/// Returns a message if the recording cannot be decoded or replayed.
 pub fn open(scenario: &Scenario) -> Result<(Session, ScriptTimeline), String> {
     let (code, _) = scenario.played.split_once('\n').unwrap_or_default();
     let saved = Saved::from_text(code).map_err(|error| error.wording())?;
@@ -69,7 +69,7 @@ pub fn open(scenario: &Scenario) -> Result<(Session, ScriptTimeline), String> {
     Ok((session, script_timeline(scenario)))
 }
 
-/// When each statement of a scenario begins.
+/// Parses the positions at which a scenario's script statements start, from its `.played` file.
 pub fn script_timeline(scenario: &Scenario) -> ScriptTimeline {
     let (_, numbers) = scenario.played.split_once('\n').unwrap_or_default();
     let numbers = numbers.split_ascii_whitespace();
@@ -83,79 +83,73 @@ pub fn script_timeline(scenario: &Scenario) -> ScriptTimeline {
     }
     let steps = statement_lines(scenario.script).zip(positions);
     let steps = steps.map(|(line, from)| Step { line, from });
-    ScriptTimeline {
-        steps: steps.collect(),
-        end,
-    }
+    let steps = steps.collect();
+    ScriptTimeline { steps, end }
 }
 
-/// The lines of a script that are statements, without `start`; they count from 1.
+/// Returns the 1-based line numbers of a script's statements, excluding the initial `start` statement.
 fn statement_lines(script: &str) -> impl Iterator<Item = usize> {
     let lines = script.lines().enumerate();
     let lines = lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
     lines.map(|(index, _)| index + 1).skip(1)
 }
 
-/// A comment of a script in the language of the page. Scripts are in English. `line` counts from 1.
+/// Translates the English comment on `line` (1-based) of a scenario's script into the current UI language.
 pub fn translate_comment(scenario: &Scenario, line: usize, english: &'static str) -> &'static str {
     translation(&format!("script.{}.{line}", scenario.name), english)
 }
 
 impl ScriptTimeline {
-    /// The same run in larger steps: one for each comment of the script, with all statements that the comment is about.
+    /// Returns a coarser timeline with one step per script comment, covering the statements below that comment.
     pub fn grouped_by_comment(&self, scenario: &Scenario) -> ScriptTimeline {
         let lines: Vec<&str> = scenario.script.lines().collect();
         let mut steps: Vec<Step> = Vec::new();
         for step in &self.steps {
             let mut before = lines[..step.line].iter();
-            let line = before
-                .rposition(|line| line.starts_with('#'))
-                .map_or(step.line, |index| index + 1);
+            let comment = before.rposition(|line| line.starts_with('#'));
+            let line = comment.map_or(step.line, |index| index + 1);
             if steps.last().is_none_or(|last| last.line != line) {
-                steps.push(Step {
-                    line,
-                    from: step.from,
-                });
+                steps.push(Step { line, ..*step });
             }
         }
-        ScriptTimeline {
-            steps,
-            end: self.end,
-        }
+        ScriptTimeline { steps, ..*self }
     }
 
-    /// How many statements are done at this position of the run.
+    /// Returns the number of script statements that have completed at `position`.
     pub fn completed_steps(&self, position: Position) -> usize {
         let started = self.steps.partition_point(|step| step.from <= position);
-        // A statement is done where the next one begins.
+        // A statement completes where the next one starts.
         started.saturating_sub(usize::from(position < self.end))
     }
 
-    /// The nearest place before this one at which a statement begins.
+    /// Returns the last position before `position` at which a script statement starts.
     pub fn previous_boundary(&self, position: Position) -> Option<Position> {
         let mut earlier = self.steps.iter().rev().map(|step| step.from);
         earlier.find(|boundary| *boundary < position)
     }
 
-    /// The nearest place after this one at which a statement begins, or the script ends.
+    /// Returns the first position after `position` at which a script statement starts or the script ends.
     pub fn next_boundary(&self, position: Position) -> Option<Position> {
         let mut later = self.steps.iter().map(|step| step.from).chain([self.end]);
         later.find(|boundary| *boundary > position)
     }
 }
 
-/// How far along a script the playhead is, and whose run it is.
+/// The playhead's progress through a scenario's script.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct ScriptProgress {
-    /// How many statements are done. What the person did on a branch of their own does not count.
+    /// The number of completed script statements. On a user's branch, only those before the fork count.
     pub done: usize,
-    /// Whether the person has acted on the way: the run is on a branch of their own.
+    /// Whether the user has intervened, so that the run is on a branch other than the scenario's.
+    #[doc(alias = "has_branched")]
     pub is_own: bool,
-    /// Whether there is a place to go back to, and one to go on to.
+    /// Whether there is a previous statement boundary to seek to, and whether there is a next one.
+    #[doc(alias = "can_seek")]
     pub ends: (bool, bool),
 }
 
-/// How far along a script the playhead is. `branch` is the one on which it was played; it may be gone.
+/// Returns the playhead's progress through a scenario's script. `branch` is the scenario's branch, which may be
+/// deleted.
 pub fn script_progress(
     timeline: &ScriptTimeline,
     session: &Session,
@@ -172,11 +166,8 @@ pub fn script_progress(
         position = position.min(fork);
         current = parent;
     }
-    let ends = [
-        timeline.previous_boundary(position),
-        timeline.next_boundary(position),
-    ];
-    let [back, forward] = ends.map(|boundary| boundary.is_some());
+    let back = timeline.previous_boundary(position).is_some();
+    let forward = timeline.next_boundary(position).is_some();
     ScriptProgress {
         done: timeline.completed_steps(position),
         is_own,
@@ -203,7 +194,7 @@ mod tests {
     use std::fmt::Write;
     use std::path::Path;
 
-    /// Plays a script with the script language itself, and writes down when each statement begins.
+    /// Runs a script, and returns the session and the contents of its `.played` file.
     fn record_script(script: &str) -> (Session, String) {
         let mut runner = Runner::new(Script::parse(script).unwrap());
         let mut session = runner.script().session(None).unwrap();
@@ -237,15 +228,13 @@ mod tests {
         open(all.find(|scenario| scenario.name == name).unwrap()).unwrap()
     }
 
-    /// `UPDATE_GOLDEN=1` writes the files again. That is necessary whenever a script leads to another run.
+    /// `UPDATE_GOLDEN=1` regenerates the `.played` files, which is needed whenever a script produces a different run.
     #[test]
     fn stored_recordings_match_scripts() {
         for scenario in SCENARIOS {
+            let name = scenario.name;
             let (mut session, written) = record_script(scenario.script);
-            let file = format!(
-                "crates/automation/script/src/scenarios/{}.played",
-                scenario.name
-            );
+            let file = format!("crates/automation/script/src/scenarios/{name}.played");
             let file = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../..")).join(file);
             if std::env::var_os("UPDATE_GOLDEN").is_some() {
                 std::fs::write(file, written).unwrap();
@@ -254,63 +243,42 @@ mod tests {
             assert_eq!(std::fs::read_to_string(file).unwrap(), written);
             let (mut shown, timeline) = open(scenario).unwrap();
             assert_eq!(shown.position(), Position::START);
-            assert!(!shown.is_live(), "the whole story lies ahead");
+            assert!(!shown.is_live(), "the playhead is at the start");
             shown.go_live();
             session.go_live();
             assert_eq!(timeline.end, session.position());
-            assert_eq!(
-                shown.trace_hash(),
-                session.trace_hash(),
-                "{}",
-                scenario.name
-            );
-            assert_eq!(shown.recording(), session.recording(), "{}", scenario.name);
+            assert_eq!(shown.trace_hash(), session.trace_hash(), "{name}");
+            assert_eq!(shown.recording(), session.recording(), "{name}");
         }
     }
 
     #[test]
     fn every_boundary_is_seekable_and_counts_completed_steps() {
         for scenario in SCENARIOS {
+            let name = scenario.name;
             let (mut session, timeline) = open(scenario).unwrap();
             let mut position = Position::START;
             while let Some(boundary) = timeline.next_boundary(position) {
                 session.seek_position(boundary);
-                assert_eq!(session.position(), boundary, "{}", scenario.name);
-                assert!(
-                    timeline
-                        .previous_boundary(boundary)
-                        .is_some_and(|before| before < boundary)
-                );
-                let done = timeline
-                    .steps
-                    .iter()
-                    .filter(|step| step.from < boundary)
-                    .count();
-                assert!(
-                    timeline.completed_steps(boundary) >= done,
-                    "{}",
-                    scenario.name
-                );
+                assert_eq!(session.position(), boundary, "{name}");
+                let previous = timeline.previous_boundary(boundary);
+                assert!(previous.is_some_and(|before| before < boundary));
+                let started = timeline.steps.iter().filter(|step| step.from < boundary);
+                let completed = timeline.completed_steps(boundary);
+                assert!(completed >= started.count(), "{name}");
                 position = boundary;
             }
-            assert!(session.is_live(), "{}", scenario.name);
-            assert_eq!(
-                timeline.completed_steps(position),
-                timeline.steps.len(),
-                "{}",
-                scenario.name
-            );
-            let all = statement_lines(scenario.script).count();
-            assert_eq!(timeline.steps.len(), all, "{}", scenario.name);
+            assert!(session.is_live(), "{name}");
+            let steps = timeline.steps.len();
+            assert_eq!(timeline.completed_steps(position), steps, "{name}");
+            assert_eq!(steps, statement_lines(scenario.script).count(), "{name}");
         }
     }
 
     #[test]
     fn every_listed_scenario_exists() {
-        let listed: Vec<&str> = listed_by_theme()
-            .flat_map(|(_, all)| all)
-            .map(|scenario| scenario.name)
-            .collect();
+        let scenarios = listed_by_theme().flat_map(|(_, all)| all);
+        let listed: Vec<&str> = scenarios.map(|scenario| scenario.name).collect();
         assert_eq!(listed, LISTED_NAMES);
     }
 
@@ -330,17 +298,12 @@ mod tests {
                 }
                 _ => None,
             });
-        let crash = timeline
-            .steps
-            .iter()
-            .rposition(|step| step.from.step < next.unwrap())
-            .unwrap();
+        let mut steps = timeline.steps.iter();
+        let crash = steps.rposition(|step| step.from.step < next.unwrap());
+        let crash = crash.unwrap();
         session.seek_position(timeline.steps[crash].from);
-        assert_eq!(
-            script_progress(&timeline, &session, branch).done,
-            crash,
-            "it is about to crash"
-        );
+        let done = script_progress(&timeline, &session, branch).done;
+        assert_eq!(done, crash, "the crash is the next statement");
         session.step();
         assert_eq!(script_progress(&timeline, &session, branch).done, crash + 1);
         assert!(script_progress(&timeline, &session, branch).ends.0);
@@ -357,10 +320,7 @@ mod tests {
         session.advance(5_000_000);
         let branched = script_progress(&timeline, &session, branch);
         assert!(branched.is_own);
-        assert_eq!(
-            branched.done, before.done,
-            "what was true where the person left"
-        );
+        assert_eq!(branched.done, before.done, "progress stops at the fork");
         session.switch_branch(branch).unwrap();
         assert!(!script_progress(&timeline, &session, branch).is_own);
     }

@@ -1,5 +1,5 @@
-//! Searches for a run in which something goes wrong, and shrinks it. Several threads can take part; each reports its
-//! progress.
+//! Counterexample search: randomized testing with fault injection that finds a failing simulation run and shrinks it.
+//! The seeds are sharded across threads, each of which reports its progress.
 
 mod shard;
 #[cfg(test)]
@@ -18,12 +18,12 @@ use quorum_sim::SimTime;
 use quorum_timeline::{Saved, Session};
 use quorum_words::{Key, key, tr, tr_with};
 
-/// The name of a profile on the page.
+/// Returns the message catalogue key of a fault profile's display name.
 pub const fn profile_name(profile: Profile) -> Key {
     profile_keys(profile).0
 }
 
-/// The name of a profile, and what happens in its runs.
+/// Returns the message catalogue keys of a fault profile's name and of the description of its faults.
 const fn profile_keys(profile: Profile) -> (Key, Key) {
     match profile {
         Profile::Calm => (key!("search.calm"), key!("search.tried-calm")),
@@ -39,7 +39,7 @@ const fn profile_keys(profile: Profile) -> (Key, Key) {
     }
 }
 
-/// Conditions that people look for, each with its name.
+/// The failure conditions that the search form suggests, as `(label, condition)` pairs.
 pub const PRESET_CONDITIONS: [(Key, &str); 5] = [
     (key!("search.lost-write"), LOST_WRITE),
     (key!("search.overwritten"), "log has lost write at any"),
@@ -57,14 +57,14 @@ pub const OFTEN: [(Key, &str); 4] = [
     PRESET_CONDITIONS[1],
 ];
 
-/// Reads the condition that must never hold. An empty text means that all properties are checked.
+/// Parses the failure condition to search for. Returns `None` for blank text, which means checking all properties.
 ///
 /// # Errors
-/// What is wrong with it.
+/// Returns the parser's error message, followed by its help text if there is one.
 pub fn parse_condition(text: &str) -> Result<Option<Condition>, String> {
     let text = text.trim();
     let read = (!text.is_empty()).then(|| match text {
-        // Whether it holds is decided by `SearchQuery::condition_holds`.
+        // `SearchQuery::condition_holds` evaluates this condition itself.
         LOST_WRITE => Ok(Condition {
             text: text.to_owned(),
             tests: Vec::new(),
@@ -77,43 +77,44 @@ pub fn parse_condition(text: &str) -> Result<Option<Condition>, String> {
     })
 }
 
+/// The coordinator of a counterexample search, which merges the reports of its threads.
 #[derive(Debug)]
 pub struct Search {
     query: SearchQuery,
     /// The latest report of each thread.
     reports: Vec<ShardReport>,
-    /// The thread that has found a run, and the outcome of the run.
+    /// The index of the thread whose failing run was chosen, and the outcome of replaying that run.
     counterexample: Option<(usize, Outcome)>,
-    /// The acknowledged write that the run loses, if the search looks for one.
+    /// The acknowledged write that the counterexample loses, if the search looks for one.
     lost_write: Option<Operation>,
     is_stopped: bool,
 }
 
-/// The progress of a search.
+/// The progress of a counterexample search across all threads.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct SearchProgress {
-    /// How many runs were tried.
+    /// The number of simulation runs tried.
     pub tried: u64,
-    /// The steps of all these runs.
+    /// The total number of simulation steps in the runs tried.
     pub steps: u64,
     pub found: Option<CounterexampleView>,
 }
 
-/// A run that goes wrong, in words.
+/// The display text for a failing simulation run that the search has found.
 #[derive(Clone, PartialEq, Debug)]
 pub struct CounterexampleView {
-    /// What goes wrong.
+    /// A description of the failure.
     pub failure: String,
-    /// The size of the run, and whether it may still get shorter.
+    /// A summary of the run's numbers of members and actions, and of whether it is still being shrunk.
     pub size: String,
-    /// The actions, and when they happen.
+    /// The time and description of each action in the run.
+    #[doc(alias = "actions")]
     pub steps: Vec<(SimTime, String)>,
-    /// Whether no shorter one was found.
+    /// Whether shrinking has finished, because no shorter run fails in the same way.
     pub is_shortest: bool,
 }
 
 impl Search {
-    /// A search with this many threads.
     pub fn new(query: SearchQuery, threads: usize) -> Search {
         Search {
             query,
@@ -128,13 +129,13 @@ impl Search {
         &self.query
     }
 
-    /// The task of each thread.
+    /// Returns one shard of the seeds for each thread.
     pub fn shards(&self) -> impl Iterator<Item = SearchShard> {
         let threads = self.reports.len() as u64;
         (0..threads).map(move |first| SearchShard::new(self.query.clone(), first, threads))
     }
 
-    /// Whether there is more to be tried.
+    /// Returns whether the search is not stopped and still has seeds to try or a counterexample to shrink.
     pub fn has_more(&self) -> bool {
         !self.is_stopped
             && match self.shortest_counterexample() {
@@ -147,7 +148,7 @@ impl Search {
         self.is_stopped = true;
     }
 
-    /// The thread whose run is being shrunk. The others are not needed any more.
+    /// Returns the thread that is shrinking the chosen counterexample. Once there is one, the other threads can stop.
     pub fn shrinking_thread(&self) -> Option<usize> {
         self.counterexample.as_ref().map(|(thread, _)| *thread)
     }
@@ -174,8 +175,8 @@ impl Search {
         }
     }
 
-    /// The thread that has found the lowest failing seed, once all others are past that seed. So a search finds the
-    /// same run on any number of threads.
+    /// Returns the thread with the lowest failing seed, once all other threads have passed that seed. This makes the
+    /// result independent of the number of threads.
     fn lowest_seed_thread(&self) -> Option<usize> {
         let reports = self.reports.iter().enumerate();
         let found = reports.filter_map(|(thread, report)| {
@@ -187,7 +188,7 @@ impl Search {
         self.reports.iter().all(is_beyond).then_some(thread)
     }
 
-    /// Says that nothing was found, and what was tried.
+    /// Returns the message for a search that found no failure, including the kinds of faults that it tried.
     pub fn no_result_text(&self) -> String {
         let (_, tried) = profile_keys(self.query.profile);
         tr!("search.nothing", tried = tr(tried))
@@ -201,13 +202,13 @@ impl Search {
         }
     }
 
-    /// The run that was found, at its end.
+    /// Replays the counterexample, with the playhead at its end. Returns `None` if there is no counterexample yet.
     pub fn session(&self) -> Option<Session> {
         let (_, outcome) = self.counterexample.as_ref()?;
         Saved::from(outcome.recording.clone()).replay().ok()
     }
 
-    /// Returns the acknowledged write that the run loses in its last step, if the search looks for one.
+    /// Returns the acknowledged write that the counterexample loses in its last step, if the search looks for one.
     pub fn lost_write(&self) -> Option<OperationId> {
         self.lost_write.as_ref().map(|lost| lost.id)
     }

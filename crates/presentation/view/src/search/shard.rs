@@ -1,5 +1,5 @@
-//! One thread's part of a search: it tries every n-th seed, and shrinks the failing run that it finds. Its task and its
-//! results can be written as text, since threads share no memory.
+//! One thread's share of a counterexample search: it tries every n-th seed and shrinks the failing run that it finds.
+//! Tasks and reports are serialized as JSON, because Web Workers share no memory.
 
 use quorum_chaos::{
     Case, Failure, FailurePredicate, FaultSchedule, Outcome, Profile, TimedAction,
@@ -10,27 +10,28 @@ use quorum_script::{Condition, NameBindings, lost_write};
 use quorum_sim::SimTime;
 use quorum_timeline::{Moment, Position, RecordedAction, Recording, Saved};
 
-/// How many runs are tried.
+/// The number of seeds that a counterexample search tries, across all threads, before it gives up.
 pub const MAX_RUNS: u64 = 20_000;
 
-/// How many steps a run takes before all faults are healed.
+/// The number of simulation steps in each run before all faults are healed.
 const STEPS_PER_RUN: u64 = 2_000;
 
-/// How many shorter runs are tried at a time.
+/// The maximum number of candidate runs replayed per shrinking step.
 const SHRINK_BATCH_SIZE: usize = 4;
 
-/// The condition that a confirmed write is lost. It is none of the script language.
+/// The special search condition for a lost acknowledged write. It is not part of the script language.
 pub const LOST_WRITE: &str = "a confirmed write is lost";
 
-/// What a search looks for.
+/// The parameters of a randomized search for a failing simulation run.
 #[derive(Clone, PartialEq, Debug)]
 pub struct SearchQuery {
-    /// The faults that may happen.
+    /// The kinds of faults to inject.
     pub profile: Profile,
     pub members: usize,
-    /// The rule of Raft that is switched off.
+    /// The Raft rule to disable, if any.
+    #[doc(alias = "disabled_rule")]
     pub without: Option<Rule>,
-    /// The condition that must never hold. Without one, all properties are checked.
+    /// The condition that counts as a failure when it holds. If `None`, all properties are checked instead.
     pub condition: Option<Condition>,
 }
 
@@ -48,27 +49,23 @@ impl SearchQuery {
 
     fn run_seed(&self, seed: u64) -> Outcome {
         let holds = |moment: Moment<'_>| self.condition_holds(moment);
-        let predicate = self
-            .condition
-            .as_ref()
-            .map(|_| &holds as FailurePredicate<'_>);
+        let condition = self.condition.as_ref();
+        let predicate = condition.map(|_| &holds as FailurePredicate<'_>);
         match self.profile {
             Profile::Operators => play_with_operator_errors(&self.case(seed), predicate, |_| ()),
             _ => play_with_predicate(&self.case(seed), predicate, |_| ()),
         }
     }
 
-    /// Plays a run again.
+    /// Replays a fault schedule, checking it for the failure that this query looks for.
     pub fn replay(&self, schedule: &FaultSchedule) -> Outcome {
         let holds = |moment: Moment<'_>| self.condition_holds(moment);
-        let predicate = self
-            .condition
-            .as_ref()
-            .map(|_| &holds as FailurePredicate<'_>);
+        let condition = self.condition.as_ref();
+        let predicate = condition.map(|_| &holds as FailurePredicate<'_>);
         replay_with_predicate(schedule, predicate, |_| ())
     }
 
-    /// Whether what must never be the case is the case.
+    /// Returns whether the query's failure condition holds at `moment`. Returns `false` if there is no condition.
     pub fn condition_holds(&self, moment: Moment<'_>) -> bool {
         let condition = self.condition.as_ref();
         condition.is_some_and(|condition| {
@@ -81,7 +78,7 @@ impl SearchQuery {
     }
 }
 
-/// One thread's part of a search.
+/// One thread's share of the seeds in a counterexample search.
 #[derive(Debug)]
 pub struct SearchShard {
     query: SearchQuery,
@@ -90,26 +87,28 @@ pub struct SearchShard {
     shrinker: Option<Shrinker>,
 }
 
-/// The progress of a thread.
+/// The progress of one thread in a counterexample search.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct ShardReport {
     /// The next seed to try.
+    #[doc(alias = "next_seed")]
     pub next: u64,
-    /// How many runs it has tried.
+    /// The number of simulation runs that the thread has tried.
     pub tried: u64,
-    /// The steps of all these runs.
+    /// The total number of simulation steps in the runs tried.
     pub steps: u64,
     pub found: Option<Counterexample>,
 }
 
-/// A run that goes wrong.
+/// A failing simulation run found by the search.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Counterexample {
-    /// The seed with which it was found.
+    /// The seed of the original failing run, before shrinking.
     pub seed: u64,
-    /// The shortest run so far that fails in the same way.
+    /// The shortest fault schedule found so far that causes the same kind of failure.
+    #[doc(alias = "schedule")]
     pub story: FaultSchedule,
-    /// Whether no shorter one was found.
+    /// Whether shrinking has finished, because no shorter schedule fails in the same way.
     pub is_shortest: bool,
 }
 
@@ -117,12 +116,12 @@ pub struct Counterexample {
 struct Shrinker {
     failure: Failure,
     shortest: Outcome,
-    /// Shorter runs that do not fail in the same way.
+    /// The shorter schedules already tried that do not cause the same kind of failure.
     rejected: Vec<FaultSchedule>,
 }
 
 impl SearchShard {
-    /// Begins with the seed `first`, and tries every `stride`-th one.
+    /// Creates a shard that tries the seeds `first`, `first + stride`, and so on.
     pub fn new(query: SearchQuery, first: u64, stride: u64) -> SearchShard {
         SearchShard {
             query,
@@ -135,7 +134,7 @@ impl SearchShard {
         }
     }
 
-    /// Whether there is more to be tried.
+    /// Returns whether the shard still has seeds to try or a counterexample to shrink.
     pub fn has_more(&self) -> bool {
         match &self.report.found {
             Some(found) => !found.is_shortest,
@@ -143,7 +142,7 @@ impl SearchShard {
         }
     }
 
-    /// Tries the next run, or some that are shorter than the one that failed.
+    /// Tries the next seed or, once a run has failed, shrinks it by one batch. Returns the updated report.
     pub fn advance(&mut self) -> &ShardReport {
         match &mut self.shrinker {
             Some(shrinker) => {
@@ -178,20 +177,18 @@ impl SearchShard {
         }
     }
 
-    /// The task as text.
+    /// Serializes the shard's query, next seed and stride, to send to a Web Worker.
     pub fn to_json(&self) -> String {
         let query = &self.query;
-        let profile = Profile::ALL
-            .iter()
-            .position(|other| *other == query.profile);
+        let profile = Profile::ALL.iter().position(|each| *each == query.profile);
         let without = query.without.map(|rule| rule.info().name);
-        let condition = query.condition.as_ref().map(|other| &other.text);
+        let condition = query.condition.as_ref().map(|condition| &condition.text);
         let (next, stride) = (self.report.next, self.seed_stride);
         let task = (query.members, profile, without, condition, next, stride);
         serde_json::to_string(&task).unwrap_or_default()
     }
 
-    /// Reads a task. `None` if the text is none.
+    /// Parses the output of [`SearchShard::to_json`]. Returns `None` if it is invalid.
     pub fn from_json(text: &str) -> Option<SearchShard> {
         type TaskTuple = (usize, usize, Option<String>, Option<String>, u64, u64);
         let (members, profile, without, condition, first, stride): TaskTuple =
@@ -208,8 +205,8 @@ impl SearchShard {
 }
 
 impl Shrinker {
-    /// Shrinks the run a bit further. Repeats the search for shorter runs, but skips those that were tried before.
-    /// Returns whether none are left to try.
+    /// Restarts shrinking from the shortest run, replaying at most [`SHRINK_BATCH_SIZE`] candidates that have not been
+    /// rejected before. Returns whether shrinking has finished.
     fn shrink_batch(&mut self, query: &SearchQuery) -> bool {
         let (mut left, mut is_truncated) = (SHRINK_BATCH_SIZE, false);
         let (best, rejected) = (&self.shortest, &mut self.rejected);
@@ -244,7 +241,6 @@ impl Shrinker {
 }
 
 impl ShardReport {
-    /// The report as text.
     pub fn to_json(&self) -> String {
         let found = self.found.as_ref();
         let found = found.map(|run| (run.seed, encode_schedule(&run.story), run.is_shortest));
@@ -252,7 +248,7 @@ impl ShardReport {
         serde_json::to_string(&report).unwrap_or_default()
     }
 
-    /// Reads a report. `None` if the text is none.
+    /// Parses the output of [`ShardReport::to_json`]. Returns `None` if it is invalid.
     pub fn from_json(text: &str) -> Option<ShardReport> {
         type ReportTuple = (u64, u64, u64, Option<(u64, String, bool)>);
         let (next, tried, steps, found): ReportTuple = serde_json::from_str(text).ok()?;
@@ -271,7 +267,7 @@ impl ShardReport {
     }
 }
 
-/// A story as a saved run. The steps in it only number the actions.
+/// Encodes a fault schedule as a saved run in base64url. The step fields only number the actions.
 fn encode_schedule(schedule: &FaultSchedule) -> String {
     let numbered = schedule.deeds.iter().zip(0..);
     let actions = numbered.map(|(timed, step)| RecordedAction {

@@ -1,3 +1,5 @@
+//! Tests of the counterexample search and its shrinking.
+
 use super::*;
 use quorum_raft::rules::Rule;
 
@@ -10,15 +12,12 @@ fn query(profile: Profile, members: usize) -> SearchQuery {
     }
 }
 
-/// Searches on several threads that exchange nothing but texts, each as fast as `paces` says. Returns the finished
-/// search, and the number of reports.
+/// Runs a search on simulated threads that only exchange JSON. Thread `i` advances `paces[i]` times per round. Returns
+/// the finished search and the number of reports.
 fn run_search(query: &SearchQuery, paces: &[usize]) -> (Search, usize) {
     let mut search = Search::new(query.clone(), paces.len());
-    let jobs: Vec<String> = search.shards().map(|shard| shard.to_json()).collect();
-    let mut shards: Vec<SearchShard> = jobs
-        .iter()
-        .map(|job| SearchShard::from_json(job).unwrap())
-        .collect();
+    let send = |shard: SearchShard| SearchShard::from_json(&shard.to_json()).unwrap();
+    let mut shards: Vec<SearchShard> = search.shards().map(send).collect();
     let mut reports = 0;
     while search.has_more() {
         for (thread, pace) in paces.iter().enumerate() {
@@ -34,6 +33,16 @@ fn run_search(query: &SearchQuery, paces: &[usize]) -> (Search, usize) {
     (search, reports)
 }
 
+/// Runs a single-threaded search until it finds a counterexample, without shrinking it.
+fn search_until_found(query: SearchQuery) -> Search {
+    let mut search = Search::new(query, 1);
+    let mut shard = search.shards().next().unwrap();
+    while search.progress().found.is_none() {
+        search.apply_report(0, shard.advance().clone());
+    }
+    search
+}
+
 #[test]
 fn disabled_rule_yields_a_shrunk_replayable_counterexample() {
     let query = SearchQuery {
@@ -41,7 +50,7 @@ fn disabled_rule_yields_a_shrunk_replayable_counterexample() {
         ..query(Profile::Everything, 4)
     };
     let (search, reports) = run_search(&query, &[1]);
-    assert!(reports > 2, "it tells in between");
+    assert!(reports > 2, "progress is reported along the way");
     let found = search.progress().found.unwrap();
     assert!(found.is_shortest && found.steps.len() < 10, "{found:?}");
     let session = search.session().unwrap();
@@ -88,17 +97,12 @@ fn a_client_that_does_not_read_its_own_write_is_found() {
         condition: parse_condition("answer of any lacks own write").unwrap(),
         ..query(Profile::Partitions, 3)
     };
-    let mut search = Search::new(query.clone(), 1);
-    let mut shard = search.shards().next().unwrap();
-    while search.progress().found.is_none() {
-        search.apply_report(0, shard.advance().clone());
-    }
-    let session = search.session().unwrap();
+    let session = search_until_found(query.clone()).session().unwrap();
     let condition = query.condition.unwrap();
     assert!(condition.holds(session.moment(), &Default::default()));
     assert!(
         session.branch_violations().is_empty(),
-        "who asks for an old value may get one"
+        "a serializable read may be stale"
     );
 }
 
@@ -129,11 +133,7 @@ fn stopped_search_no_longer_reports_shrinking() {
         without: Some(Rule::MajorityQuorum),
         ..query(Profile::Everything, 4)
     };
-    let mut search = Search::new(query, 1);
-    let mut shard = search.shards().next().unwrap();
-    while search.progress().found.is_none() {
-        search.apply_report(0, shard.advance().clone());
-    }
+    let mut search = search_until_found(query);
     let size = |search: &Search| search.progress().found.unwrap().size;
     assert!(size(&search).contains("Shrinking"));
     search.stop();
@@ -160,7 +160,7 @@ fn restarting_wiped_member_as_existing_loses_acknowledged_write() {
     assert!(steps.contains("join the existing cluster"), "{steps}");
     let session = search.session().unwrap();
     assert!(quorum_script::lost_write(session.moment()).is_some());
-    // Without operators, an unconfirmed write is overwritten in the first runs, and a confirmed one never.
+    // Without operator errors, only unacknowledged writes are overwritten, which must not count as a lost write.
     let mut shard = SearchShard::new(lost(Profile::Partitions), 0, 1);
     for _ in 0..30 {
         shard.advance();
@@ -170,12 +170,8 @@ fn restarting_wiped_member_as_existing_loses_acknowledged_write() {
 
 #[test]
 fn no_result_text_names_the_tried_faults() {
-    let search = Search::new(query(Profile::Operators, 3), 1);
-    assert!(
-        search.no_result_text().contains("existing"),
-        "{}",
-        search.no_result_text()
-    );
+    let text = Search::new(query(Profile::Operators, 3), 1).no_result_text();
+    assert!(text.contains("existing"), "{text}");
 }
 
 #[test]
@@ -198,24 +194,17 @@ fn lost_write_is_named_and_explained_at_the_moment_of_its_loss() {
     assert_eq!(search.lost_write(), Some(lost.id));
     let answer = explain(&session, Topic::Operation(lost.id));
     let plain = |spans| Names::default().plain_text(spans);
-    let chain: Vec<String> = answer
-        .chain
-        .iter()
-        .map(|link| plain(&link.sentence))
-        .collect();
+    let links = answer.chain.iter();
+    let chain: Vec<String> = links.map(|link| plain(&link.sentence)).collect();
     assert_eq!(plain(&answer.question), format!("Why was {command} lost?"));
+    let last = chain.last().unwrap();
     assert!(
-        chain
-            .last()
-            .unwrap()
-            .ends_with("an acknowledged write is lost"),
+        last.ends_with("an acknowledged write is lost"),
         "{chain:#?}"
     );
     assert!(!chain.concat().contains("will not be lost"), "{chain:#?}");
-    assert_eq!(
-        answer.chain.last().unwrap().at.unwrap().step,
-        session.steps()
-    );
+    let lost_at = answer.chain.last().unwrap().at.unwrap();
+    assert_eq!(lost_at.step, session.steps());
     session.seek_step(session.steps() - 1);
     assert!(lost_write(session.moment()).is_none());
 }

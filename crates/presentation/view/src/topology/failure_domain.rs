@@ -1,4 +1,4 @@
-//! Regions and zones, which can fail as a whole.
+//! Failure domains (regions and zones), and the actions that isolate and reconnect them.
 
 use super::{Location, Region, Zone, member_locations};
 use crate::members::connected_groups;
@@ -9,23 +9,25 @@ use quorum_cluster::{Action, Address, Links, World};
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
 
-/// A region, or a zone of one, that has members.
+/// A region or availability zone that contains members and can fail as a unit.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FailureDomain {
     pub region: Region,
-    /// The zone, if it is one.
+    /// The zone, or `None` if the domain is the entire region.
     pub zone: Option<Zone>,
     pub members: Vec<NodeId>,
-    /// No message gets in or out.
+    /// Whether all links between the domain's members and the other members are cut, in both directions.
+    #[doc(alias = "is_isolated")]
     pub is_cut: bool,
-    /// How many voters are elsewhere.
+    /// The number of voters outside the domain.
+    #[doc(alias = "voters_outside")]
     pub left: usize,
-    /// How many voters there are.
+    /// The number of voters in the entire cluster.
     pub voters: usize,
 }
 
-/// The regions that have members, each followed by its zones. An area that has all members is left out: there is nobody
-/// to cut it off from.
+/// Returns the regions that have members, each followed by its zones. Omits a domain that contains every member,
+/// because there is nothing to isolate it from.
 pub fn failure_domains(world: &World) -> Vec<FailureDomain> {
     let located = member_locations(world);
     let voters = crate::members::voters(world);
@@ -53,7 +55,7 @@ pub fn failure_domains(world: &World) -> Vec<FailureDomain> {
             let target = Location { region, zone };
             domain(region, Some(zone), &|location| *location == target)
         });
-        // A region with a single zone fails with it.
+        // If only one zone has members, that zone is the same failure domain as its region.
         if zones.iter().filter(|zone| !zone.members.is_empty()).count() > 1 {
             domains.extend(zones);
         }
@@ -63,30 +65,28 @@ pub fn failure_domains(world: &World) -> Vec<FailureDomain> {
 }
 
 impl FailureDomain {
-    /// Whether the others are a quorum without it.
+    /// Returns whether the voters outside this domain form a quorum.
     pub fn has_quorum_outside(&self) -> bool {
         2 * self.left > self.voters
     }
 
-    /// The action that cuts the area off from all other members. What is cut already stays cut.
+    /// Returns the action that isolates this domain from all other members. Links that are already cut stay cut.
     pub fn isolate_action(&self, session: &Session) -> Action {
         let Some(mut groups) = split_off_groups(session) else {
-            return Action::CutLinks {
-                links: self.boundary_links(session.world()),
-            };
+            let links = self.boundary_links(session.world());
+            return Action::CutLinks { links };
         };
         self.remove_members_from(&mut groups);
         groups.push(self.members.clone());
         Action::Partition { groups }
     }
 
-    /// The action that connects the area again. Other areas that were cut off stay so, unless it is cut off from just
-    /// these.
+    /// Returns the action that reconnects this domain. Other isolated domains stay isolated, unless this domain is the
+    /// side that they were split off from, in which case the entire partition heals.
     pub fn reconnect_action(&self, session: &Session) -> Action {
         let Some(mut groups) = split_off_groups(session) else {
-            return Action::MendLinks {
-                links: self.boundary_links(session.world()),
-            };
+            let links = self.boundary_links(session.world());
+            return Action::MendLinks { links };
         };
         let before = groups.clone();
         self.remove_members_from(&mut groups);
@@ -97,7 +97,7 @@ impl FailureDomain {
         }
     }
 
-    /// Takes its members out of these groups.
+    /// Removes this domain's members from `groups`, and drops the groups that become empty.
     fn remove_members_from(&self, groups: &mut Vec<Vec<NodeId>>) {
         for group in &mut *groups {
             group.retain(|id| !self.members.contains(id));
@@ -105,7 +105,7 @@ impl FailureDomain {
         groups.retain(|group| !group.is_empty());
     }
 
-    /// All links between the members of the area and the others.
+    /// Returns the links between this domain's members and all other members, in both directions.
     fn boundary_links(&self, world: &World) -> Links {
         let outside = world.members().map(|member| member.id());
         let outside = outside.filter(|id| !self.members.contains(id));
@@ -118,8 +118,8 @@ impl FailureDomain {
     }
 }
 
-/// The groups that the last partition has split off; all other members are together. `None` if single links are cut,
-/// too: another partition would mend them.
+/// Returns the groups that the current network partition has split off from the rest of the cluster. Returns `None` if
+/// individual links are also cut, because a new partition action would restore them.
 fn split_off_groups(session: &Session) -> Option<Vec<Vec<NodeId>>> {
     let world = session.world();
     if has_partial_cuts(&connected_groups(world), &faulty_links(world)) {
@@ -128,7 +128,7 @@ fn split_off_groups(session: &Session) -> Option<Vec<Vec<NodeId>>> {
     for action in session.past_actions() {
         match action.action {
             Action::Partition { mut groups } => {
-                // If every member is named, the largest group is the one from which the others were split off.
+                // If the action lists every member, the largest group counts as the rest of the cluster.
                 let named: usize = groups.iter().map(Vec::len).sum();
                 if named >= world.visible_members().count() {
                     groups.shared_sort_by_key(Vec::len);

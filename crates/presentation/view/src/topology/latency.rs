@@ -1,5 +1,4 @@
-//! How long a request takes for a client in some region: the latencies of its messages, the majority and the disks,
-//! added up.
+//! Estimates of read and write latency for a client in each region, from link delays, quorum round trips and disks.
 
 use super::{Location, Region, latency_between, link_latency, member_locations};
 use crate::members::{is_active, leader_node};
@@ -11,15 +10,17 @@ use quorum_raft::quorum::majority;
 use quorum_timeline::Session;
 use std::ops::Add;
 
-/// A duration with its jitter, in microseconds.
+/// The minimum and maximum of a latency that varies with jitter, in microseconds.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct LatencyRange {
+    #[doc(alias = "min_us")]
     pub least_us: u64,
+    #[doc(alias = "max_us")]
     pub most_us: u64,
 }
 
 impl LatencyRange {
-    /// From `least_us` to `jitter_us` more.
+    /// Creates the range from `least_us` to `least_us + jitter_us`.
     pub const fn new(least_us: u64, jitter_us: u64) -> LatencyRange {
         let most_us = least_us.saturating_add(jitter_us);
         LatencyRange { least_us, most_us }
@@ -37,62 +38,64 @@ impl Add for LatencyRange {
     }
 }
 
-/// A part of the time that a write takes.
+/// A component of a write's total latency.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum WritePhase {
-    /// From the client to the member that it asks, and back.
+    /// The round trip between the client and the member that it sends the write to.
     Client,
-    /// From that member to the leader, and back.
+    /// The round trip between the client's endpoint and the leader, to which the write is forwarded.
     Forwarded,
-    /// Until a majority has the entry on disk, as the leader knows.
+    /// The time until the leader knows that a quorum has persisted the entry.
     Majority,
 }
 
-/// How long requests take for a client in a region.
+/// The estimated request latencies for a client in one region.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct RegionLatency {
-    /// The region of the client.
     pub region: Region,
-    /// The member that the client asks: the nearest one that reaches the leader.
+    /// The client's endpoint: the nearest member that is connected to the leader.
+    #[doc(alias = "endpoint")]
     pub through: NodeId,
-    /// The latency between the client and that member.
+    /// The one-way latency between the client and its endpoint.
+    #[doc(alias = "one_way")]
     pub way: LatencyRange,
-    /// The parts of a write.
+    /// The latency of a write, broken down by phase.
+    #[doc(alias = "phases")]
     pub legs: [(WritePhase, LatencyRange); 3],
-    /// A whole write.
+    /// The total latency of a write.
     pub write: LatencyRange,
-    /// A linearizable read.
+    /// The latency of a linearizable read.
     pub read: LatencyRange,
-    /// A serializable read: one from the member's own store.
+    /// The latency of a serializable read, which the endpoint serves from its own store.
+    #[doc(alias = "serializable_read")]
     pub local: LatencyRange,
 }
 
-/// How long requests take from all regions.
+/// The estimated request latencies for clients in every region.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LatencyTable {
     pub leader: NodeId,
-    /// Where the leader is.
+    /// The leader's region and zone.
+    #[doc(alias = "leader_location")]
     pub at: Location,
-    /// A row for each region: those with members first.
+    /// One row per region. Regions that have members come first.
     pub rows: Vec<RegionLatency>,
 }
 
-/// How long requests take from every region, with the current links and disks and without other load. `None` without a
-/// leader, without a majority that answers it, or if the leader has no place.
+/// Estimates request latencies from every region, given the current link and disk settings and no other load. Returns
+/// `None` if there is no leader, the leader cannot reach a quorum, or the leader has no location.
 pub fn estimate_latencies(world: &World) -> Option<LatencyTable> {
     let leader = leader_node(world)?.id();
     let located = member_locations(world);
     let (_, at) = *located.iter().find(|(id, _)| *id == leader)?;
-    let (commit, confirm) = (
-        quorum_latency(world, leader, true)?,
-        quorum_latency(world, leader, false)?,
-    );
+    let commit = quorum_latency(world, leader, true)?;
+    let confirm = quorum_latency(world, leader, false)?;
     let reachable: Vec<(NodeId, Location)> = located
         .iter()
         .copied()
         .filter(|(id, _)| is_connected_to_leader(world, *id, leader))
         .collect();
-    let cost = |region: Region| {
+    let row = |region: Region| {
         let delays = reachable
             .iter()
             .map(|member| (client_latency(world, &located, region, *member), member.0));
@@ -116,20 +119,13 @@ pub fn estimate_latencies(world: &World) -> Option<LatencyTable> {
         })
     };
     let mut regions = Region::ALL;
-    regions.shared_sort_by_key(|region| {
-        !located
-            .iter()
-            .any(|(_, location)| location.region == *region)
-    });
-    Some(LatencyTable {
-        leader,
-        at,
-        rows: regions.into_iter().filter_map(cost).collect(),
-    })
+    regions.shared_sort_by_key(|region| !located.iter().any(|(_, at)| at.region == *region));
+    let rows = regions.into_iter().filter_map(row).collect();
+    Some(LatencyTable { leader, at, rows })
 }
 
-/// The latency between a client in a region and a member. It is that of a member in the client's region, if there is
-/// one, else that of the table.
+/// Returns the one-way latency from a client in region `from` to a member. Across regions, this is the link latency of
+/// a member in the client's region, or half the published round-trip time if that region has no member.
 fn client_latency(
     world: &World,
     located: &[(NodeId, Location)],
@@ -140,33 +136,26 @@ fn client_latency(
     if from == location.region {
         return LatencyRange::new(near.latency_us, near.jitter_us);
     }
-    let mut nearby = located
-        .iter()
-        .filter(|(_, location)| location.region == from);
-    match nearby.next() {
+    match located.iter().find(|(_, at)| at.region == from) {
         Some((other, _)) => latency_between(world, *other, member),
         None => LatencyRange::new(from.rtt_ms(location.region) * 500, 0),
     }
 }
 
-/// Whether a member is awake and can talk with the leader.
+/// Returns whether a member is running, not paused, and connected to the leader in both directions.
 fn is_connected_to_leader(world: &World, id: NodeId, leader: NodeId) -> bool {
     world.member(id).is_some_and(is_active)
         && (id == leader || world.connected(id, leader) && world.connected(leader, id))
 }
 
-/// How long a leader waits until a majority has stored an entry or, if not `with_disk`, has only confirmed that it still
-/// follows.
+/// Returns the time until a quorum has responded to the leader, or `None` if no quorum is reachable. `with_disk`
+/// includes persisting an entry, as for a write; without it, members only confirm the leadership, as for a read.
 fn quorum_latency(world: &World, leader: NodeId, with_disk: bool) -> Option<LatencyRange> {
     let voters = crate::members::voters(world);
     let disk = |id: NodeId| {
         let disk = world.member(id)?.settings().disk;
         let write = LatencyRange::new(disk.write_us.saturating_add(disk.sync_us), disk.jitter_us);
-        Some(if with_disk {
-            write
-        } else {
-            LatencyRange::default()
-        })
+        Some(if with_disk { write } else { Default::default() })
     };
     let reachable = voters
         .iter()
@@ -188,10 +177,11 @@ fn quorum_latency(world: &World, leader: NodeId, with_disk: bool) -> Option<Late
     })
 }
 
-/// The actions with which a client in this region writes a key. If no client is there yet, one is moved there first.
-pub fn write_actions(session: &Session, cost: &RegionLatency) -> Vec<Action> {
+/// Returns the actions that write a key from a client in the region of `row`. If the region has no idle client, they
+/// first set a client's link delay to match.
+pub fn write_actions(session: &Session, row: &RegionLatency) -> Vec<Action> {
     let world = session.world();
-    let member = Address::Member(cost.through);
+    let member = Address::Member(row.through);
     let delays = world.links().filter_map(|((from, to), link)| match from {
         Address::Client(id) => Some((id, to, link_latency(link))),
         Address::Member(_) => None,
@@ -200,50 +190,44 @@ pub fn write_actions(session: &Session, cost: &RegionLatency) -> Vec<Action> {
     let default = world.options().client_network;
     let is_in_region = |id: &ClientId| {
         let mut links = delays.iter().filter(|(client, ..)| client == id).peekable();
-        links.peek().is_some() && links.all(|(_, to, delay)| *to == member && *delay == cost.way)
+        links.peek().is_some() && links.all(|(_, to, delay)| *to == member && *delay == row.way)
     };
-    let is_free = |id: &ClientId| {
-        !world
-            .pending_operations()
-            .any(|operation| operation.client == *id)
-    };
+    let is_free = |id: &ClientId| !world.pending_operations().any(|op| op.client == *id);
     let clients = || (0..ClientId::COUNT).map(ClientId);
     let existing = clients().find(|id| is_in_region(id) && is_free(id));
     let unused = || clients().find(|id| delays.iter().all(|(client, ..)| client != id));
     let client = existing.or_else(unused).unwrap_or(ClientId(0));
     let mut actions = Vec::new();
-    if existing.is_none() && cost.way != LatencyRange::new(default.latency_us, default.jitter_us) {
+    if existing.is_none() && row.way != LatencyRange::new(default.latency_us, default.jitter_us) {
         actions.push(Action::SetDelay {
             links: Links::between(Address::Client(client), member),
-            latency_us: cost.way.least_us,
-            jitter_us: cost.way.most_us - cost.way.least_us,
+            latency_us: row.way.least_us,
+            jitter_us: row.way.most_us - row.way.least_us,
         });
     }
     actions.push(Action::Request {
         client,
-        member: cost.through,
-        request: Request::put("from".to_owned(), cost.region.slug().to_owned()),
+        member: row.through,
+        request: Request::put("from".to_owned(), row.region.slug().to_owned()),
     });
     actions
 }
 
-/// How long the latest write from this region took, in microseconds. `None` if there is none, or if it still waits.
-pub fn last_write_latency_us(session: &Session, cost: &RegionLatency) -> Option<u64> {
-    /// How many operations are searched. The write that is looked for has only just been made.
+/// Returns the measured latency of the latest write from the region of `row`. Returns `None` if there is no such write
+/// or it has received no response.
+pub fn last_write_latency_us(session: &Session, row: &RegionLatency) -> Option<u64> {
+    /// The number of recent operations to search. The write of interest has only just been issued.
     const MAX_OPERATIONS_SEARCHED: usize = 200;
     let (world, operations) = (session.world(), session.operations());
     let mut latest = operations.iter().rev().take(MAX_OPERATIONS_SEARCHED);
+    let endpoint = Address::Member(row.through);
     let write = latest.find(|operation| {
-        let ends = (
-            Address::Client(operation.client),
-            Address::Member(cost.through),
-        );
+        let ends = (Address::Client(operation.client), endpoint);
         let is_in_region = || {
-            let mut links = world.links();
-            let link = links.find(|(link, _)| *link == ends);
-            link.is_some_and(|(_, link)| link_latency(link) == cost.way)
+            let link = world.links().find(|(link, _)| *link == ends);
+            link.is_some_and(|(_, link)| link_latency(link) == row.way)
         };
-        operation.member == cost.through && operation.call.is_write() && is_in_region()
+        operation.member == row.through && operation.call.is_write() && is_in_region()
     })?;
     match &write.returned {
         Some((at, Outcome::Answered(_))) => Some(at.since(write.called)),

@@ -1,8 +1,8 @@
-//! Places: the regions and zones of members, how far apart they are, and how long requests take because of that.
+//! Cluster topology: the regions and availability zones of members, and the request latencies that result.
 //!
-//! The engine knows no places. A cluster that is spread over regions is a run that begins with certain actions: its
-//! members start with names that say where they are, as operators name them ([`Location::from_member`]), and the links between
-//! regions are slower. So recordings and links to runs keep the places without a format of their own.
+//! The engine has no notion of location. A multi-region cluster is an ordinary run whose first actions launch the
+//! members under names that encode their locations ([`Location::from_member`]) and slow down the links between regions.
+//! Recordings and share links therefore preserve the topology without a format of their own.
 
 mod failure_domain;
 mod latency;
@@ -27,16 +27,15 @@ use quorum_cluster::{Address, Member, World, default_name};
 use quorum_raft::NodeId;
 use quorum_sim::Link;
 
-/// Where a member is.
+/// The region and availability zone of a member.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Location {
     pub region: Region,
-    /// The zone of the region: `a`, `b` or `c`.
     pub zone: Zone,
 }
 
 enum_table! {
-    /// A part of a region that fails independently: a building, or a few.
+    /// An availability zone: one or more data centres that fail independently of the rest of their region.
     #[derive(PartialOrd, Ord, Default)]
     enum Zone, pub letter: &'static str {
         #[default]
@@ -47,7 +46,7 @@ enum_table! {
 }
 
 impl Location {
-    /// The name of a member in this place: `infra2-tokyo`, or `infra2-tokyo-b` if there are members in several zones.
+    /// Returns a member name that encodes this location: `infra2-tokyo`, or `infra2-tokyo-b` if `with_zone` is set.
     fn member_name(self, member: NodeId, with_zone: bool) -> String {
         let name = format!("{}-{}", default_name(member), self.region.slug());
         if with_zone {
@@ -57,7 +56,7 @@ impl Location {
         }
     }
 
-    /// Where a member is, if its name says so.
+    /// Parses the location from a member's name. Returns `None` if the name does not encode one.
     pub fn from_member(member: &Member) -> Option<Location> {
         Location::from_name(&member.name())
     }
@@ -74,22 +73,19 @@ impl Location {
     }
 }
 
-/// The members that have a place, in the order of their ids.
+/// Returns the members that have a location, in ID order.
 pub fn member_locations(world: &World) -> Vec<(NodeId, Location)> {
-    let located = world
-        .visible_members()
-        .filter_map(|member| Some((member.id(), Location::from_member(member)?)));
-    located.collect()
+    let locate = |member: &Member| Some((member.id(), Location::from_member(member)?));
+    world.visible_members().filter_map(locate).collect()
 }
 
-/// The latency from one member to another.
+/// Returns the one-way latency between two members, or zero if there is no link.
 fn latency_between(world: &World, from: NodeId, to: NodeId) -> LatencyRange {
     let ends = (Address::Member(from), Address::Member(to));
     let link = world.links().find(|(link, _)| *link == ends);
     link.map_or_else(LatencyRange::default, |(_, link)| link_latency(link))
 }
 
-/// The latency of a link.
 fn link_latency(link: &Link) -> LatencyRange {
     let options = link.settings().options;
     LatencyRange::new(options.latency_us, options.jitter_us)

@@ -1,5 +1,4 @@
-//! A plan for a cluster that is spread over regions: where each member is, how far apart the regions are, and the
-//! actions with which such a run begins.
+//! Member placement across regions and zones, the actions that set it up, and etcd's timer tuning advice.
 
 use super::{Location, Region, Zone};
 use crate::enum_table::enum_table;
@@ -17,23 +16,22 @@ use quorum_timeline::Session;
 use quorum_words::{Key, key, tr};
 
 enum_table! {
-    /// Common ways to spread a cluster, in the order of the form.
+    /// A preset for spreading members over zones and regions. The variants are in the order of the settings form.
     enum Arrangement, pub name: Key {
-        /// All in one zone of a region.
+        /// All members in a single zone.
         OneZone: key!("places.one-zone");
-        /// Two zones of a region, the first with more members: two data centres of a town.
+        /// Two zones of one region, like two data centres in a city. The first gets the extra member of an odd size.
         DataCentres: key!("places.data-centres");
-        /// Evenly over three zones of a region.
+        /// Members spread evenly over three zones of one region.
         ThreeZones: key!("places.three-zones");
-        /// Evenly over three regions of a continent.
+        /// Members spread evenly over three regions of one continent.
         Continent: key!("places.continent");
-        /// Evenly over three regions on three continents.
+        /// Members spread evenly over three regions on three continents.
         World: key!("places.world");
     }
 }
 
 impl Arrangement {
-    /// The places that members are spread over.
     fn locations(self) -> Vec<Location> {
         use Region::{Frankfurt, London, Madrid, Tokyo, Washington};
         use Zone::{A, B, C};
@@ -44,42 +42,41 @@ impl Arrangement {
             Arrangement::Continent => &[(Frankfurt, A), (London, A), (Madrid, A)],
             Arrangement::World => &[(Frankfurt, A), (Washington, A), (Tokyo, A)],
         };
-        let locations = locations.iter();
-        locations
-            .map(|&(region, zone)| Location { region, zone })
-            .collect()
+        let location = |&(region, zone): &(Region, Zone)| Location { region, zone };
+        locations.iter().map(location).collect()
     }
 }
 
-/// Two regions, the first before the second.
+/// Two distinct regions, in ascending order.
 pub type RegionPair = (Region, Region);
 
-/// Where each member will be, as a person fills it in.
+/// The member locations and inter-region round-trip times that the user has entered for a new cluster.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Placement {
-    /// The place of each member, in the order of their ids.
+    /// The location of each member, in ID order.
     pub members: Vec<Location>,
-    /// Round trips between regions as typed, in milliseconds. The others are those of the table.
+    /// The round-trip times that the user has typed, in milliseconds. Other region pairs use [`Region::rtt_ms`].
+    #[doc(alias = "rtt_overrides")]
     pub typed: Vec<(RegionPair, String)>,
 }
 
-/// What can be changed about a [`Placement`].
+/// An edit to a [`Placement`].
 #[derive(Clone, PartialEq, Debug)]
 pub enum PlacementChange {
-    /// The member at this position moves to a region.
+    /// Moves the member at this index to a region.
     Region(usize, Region),
-    /// The member at this position moves to a zone.
+    /// Moves the member at this index to a zone.
     Zone(usize, Zone),
-    /// The round trip between two regions, as typed.
+    /// Sets the round-trip time between two regions to the typed text, in milliseconds.
     RoundTrip(RegionPair, String),
 }
 
-/// Why a cluster cannot be spread like this.
+/// An error from validating or applying a [`Placement`].
 #[derive(Clone, PartialEq, Debug)]
 pub enum PlacementError {
-    /// The round trip between these regions cannot be used. The sentence says what to write.
+    /// The round-trip time typed for a pair of regions is invalid. The message tells the user what to enter.
     RoundTrip(RegionPair, String),
-    /// An action is impossible.
+    /// The simulation rejected a setup action.
     Action(ActionError),
 }
 
@@ -90,13 +87,12 @@ impl From<ActionError> for PlacementError {
 }
 
 impl Placement {
-    /// A plan for this arrangement, with this number of members.
     pub fn from_arrangement(arrangement: Arrangement, members: usize) -> Placement {
         Placement::spread_evenly(&arrangement.locations(), members)
     }
 
-    /// Spreads members evenly over these places. If that is not possible, the first places have one more. Members of
-    /// the same place have consecutive ids, so they are side by side on the stage.
+    /// Spreads members evenly over `locations`, giving any remainder to the first ones. Members in the same location
+    /// get consecutive IDs, so they appear side by side in the cluster diagram.
     pub fn spread_evenly(locations: &[Location], members: usize) -> Placement {
         let members = members.min(MAX_MEMBERS);
         let spread = locations.iter().enumerate().flat_map(|(i, location)| {
@@ -109,16 +105,14 @@ impl Placement {
         }
     }
 
-    /// The arrangement that this plan follows, if any.
+    /// Returns the preset that the member locations match, if any.
     pub fn arrangement(&self) -> Option<Arrangement> {
         let mut all = Arrangement::ALL.into_iter();
-        all.find(|arrangement| {
-            Placement::from_arrangement(*arrangement, self.members.len()).members == self.members
-        })
+        let size = self.members.len();
+        all.find(|preset| Placement::from_arrangement(*preset, size).members == self.members)
     }
 
-    /// The plan with which a run began: the places of its members, and the round trips that were typed. `None` if the
-    /// members have no places.
+    /// Reconstructs the placement that a simulation run started with. Returns `None` if its members have no locations.
     pub fn from_session(session: &Session) -> Option<Placement> {
         let world = session.world();
         let members = session.options().member_ids();
@@ -146,7 +140,8 @@ impl Placement {
         Some(plan)
     }
 
-    /// Changes the number of members. An arrangement is kept; otherwise new members take the places of the first ones.
+    /// Changes the number of members. A preset arrangement is kept; otherwise new members cycle through the existing
+    /// locations.
     pub fn resize(&mut self, members: usize) {
         let arrangement = self.arrangement();
         let before = std::mem::take(&mut self.members);
@@ -156,13 +151,9 @@ impl Placement {
         };
     }
 
-    /// The regions that have members, in pairs.
+    /// Returns every pair of regions that have members.
     pub fn region_pairs(&self) -> Vec<RegionPair> {
-        let mut regions: Vec<Region> = self
-            .members
-            .iter()
-            .map(|location| location.region)
-            .collect();
+        let mut regions: Vec<Region> = self.members.iter().map(|at| at.region).collect();
         regions.shared_sort();
         regions.dedup();
         let pairs = regions.iter().enumerate();
@@ -170,13 +161,12 @@ impl Placement {
         pairs.collect()
     }
 
-    /// The round trip between two regions, as text.
+    /// Returns the round-trip time between two regions in milliseconds: the typed text, or else the default.
     pub fn rtt_text(&self, pair: RegionPair) -> String {
-        let typed = self.typed.iter().find(|(known, _)| *known == pair);
-        typed.map_or_else(
-            || pair.0.rtt_ms(pair.1).to_string(),
-            |(_, text)| text.clone(),
-        )
+        match self.typed.iter().find(|(known, _)| *known == pair) {
+            Some((_, text)) => text.clone(),
+            None => pair.0.rtt_ms(pair.1).to_string(),
+        }
     }
 
     pub fn change(&mut self, change: PlacementChange) {
@@ -193,7 +183,7 @@ impl Placement {
             }
             PlacementChange::RoundTrip(pair, text) => {
                 self.typed.retain(|(known, _)| *known != pair);
-                // A value that equals that of the table does not count as typed.
+                // A value equal to the default is not stored as an override.
                 if text != pair.0.rtt_ms(pair.1).to_string() {
                     self.typed.push((pair, text));
                 }
@@ -201,10 +191,10 @@ impl Placement {
         }
     }
 
-    /// The latency between two regions, in microseconds.
+    /// Returns the one-way latency between two regions.
     ///
     /// # Errors
-    /// A sentence that says what to write.
+    /// Returns a message for the user if the typed round-trip time is invalid.
     pub fn one_way_us(&self, pair: RegionPair) -> Result<u64, String> {
         Ok(parse_ms(&self.rtt_text(pair), 2 * MAX_DELAY_US)? / 2)
     }
@@ -214,10 +204,10 @@ impl Placement {
         delay.map_err(|error| PlacementError::RoundTrip(pair, error))
     }
 
-    /// How far apart the members are.
+    /// Returns the one-way latencies between members that constrain the Raft timers.
     ///
     /// # Errors
-    /// A round trip that cannot be used.
+    /// Fails if a typed round-trip time is invalid.
     pub fn distances(&self, options: &WorldOptions) -> Result<Latencies, PlacementError> {
         let mut delays = Vec::new();
         for pair in self.region_pairs() {
@@ -250,10 +240,10 @@ impl Placement {
         })
     }
 
-    /// Spreads the members of a session that has just begun.
+    /// Applies the placement to a new session: sets the inter-region delays and relaunches the members under new names.
     ///
     /// # Errors
-    /// A round trip that cannot be used, or an action that is impossible because the session has not just begun.
+    /// Fails if a typed round-trip time is invalid, or if an action is rejected because the session is not new.
     pub fn set_up(&self, session: &mut Session) -> Result<(), PlacementError> {
         for action in self.setup_actions(session.options())? {
             session.act(action)?;
@@ -262,10 +252,8 @@ impl Placement {
     }
 
     fn setup_actions(&self, options: &WorldOptions) -> Result<Vec<Action>, PlacementError> {
-        let members: Vec<(NodeId, Location)> = options
-            .member_ids()
-            .zip(self.members.iter().copied())
-            .collect();
+        let locations = self.members.iter().copied();
+        let members: Vec<(NodeId, Location)> = options.member_ids().zip(locations).collect();
         let name = |id: NodeId, location: Location| {
             let mut others = self.members.iter();
             let has_zones =
@@ -273,30 +261,24 @@ impl Placement {
             // A name without a zone means the first zone, so all other zones have to be named.
             location.member_name(id, has_zones || location.zone != Zone::A)
         };
-        let cluster = members.iter();
-        let cluster = cluster
-            .map(|(id, location)| format!("{}={}", name(*id, *location), default_peer_url(*id)));
-        let cluster = cluster.collect::<Vec<_>>().join(",");
-        let crashes = members
-            .iter()
-            .map(|(member, _)| Action::Crash { member: *member });
-        let launches = members.iter().map(|(machine, location)| {
-            let launch = Launch {
-                name: name(*machine, *location),
+        let peers = members.iter();
+        let peers = peers.map(|&(id, at)| format!("{}={}", name(id, at), default_peer_url(id)));
+        let cluster = peers.collect::<Vec<_>>().join(",");
+        let crashes = members.iter().map(|&(member, _)| Action::Crash { member });
+        let launches = members.iter().map(|&(machine, location)| {
+            let launch = Box::new(Launch {
+                name: name(machine, location),
                 initial_cluster: cluster.clone(),
-                ..Launch::for_machine(*machine, options)
-            };
-            let (machine, launch) = (*machine, Box::new(launch));
+                ..Launch::for_machine(machine, options)
+            });
             Action::Launch { machine, launch }
         });
-        // The latencies come first, so that they apply to the first messages of the members, too.
+        // Set the delays first, so that they also apply to the members' first messages.
         let mut actions = Vec::new();
         for pair in self.region_pairs() {
             let latency_us = self.checked_one_way_us(pair)?;
             let inside = |region: Region| {
-                let local = members
-                    .iter()
-                    .filter(move |(_, location)| location.region == region);
+                let local = members.iter().filter(move |(_, at)| at.region == region);
                 local.map(|(id, _)| Address::Member(*id))
             };
             let links =
@@ -312,24 +294,21 @@ impl Placement {
 
     fn sample_link(&self, pair: RegionPair) -> Option<(Address, Address)> {
         let first = |region| {
-            let member = self
-                .members
-                .iter()
-                .position(|member| member.region == region)?;
-            Some(Address::Member(NodeId(member as u64 + 1)))
+            let index = self.members.iter().position(|at| at.region == region)?;
+            Some(Address::Member(NodeId(index as u64 + 1)))
         };
         Some((first(pair.0)?, first(pair.1)?))
     }
 }
 
-/// The heartbeat interval and the election timeout that etcd's tuning guide advises, in ticks: one and ten times the
-/// longest round trip between members.
+/// Returns the heartbeat interval and election timeout, in ticks, that etcd's tuning guide recommends: one and ten
+/// times the longest round trip between members.
 pub fn advised_timers(distances: &Latencies) -> (u64, u64) {
     let rtt = (2 * distances.farthest_us).div_ceil(TICK_US).max(1);
     (rtt, 10 * rtt)
 }
 
-/// The advice of etcd's tuning guide, if the timers are too short for the distances.
+/// Returns a warning based on etcd's tuning guide if the Raft timers are too short for the latencies between members.
 pub fn timer_advice(options: &WorldOptions, distances: &Latencies) -> Option<String> {
     let (heartbeat, timeout) = advised_timers(distances);
     let raft = &options.raft;
@@ -346,7 +325,7 @@ pub fn timer_advice(options: &WorldOptions, distances: &Latencies) -> Option<Str
     })
 }
 
-/// The link delays that were set when a run began.
+/// Returns the `SetDelay` actions that were recorded at time zero.
 fn initial_delay_actions(session: &Session) -> impl Iterator<Item = Action> + use<> {
     let actions = session.recording().actions.into_iter();
     let first = actions.take_while(|action| action.time == SimTime(0));
@@ -354,13 +333,12 @@ fn initial_delay_actions(session: &Session) -> impl Iterator<Item = Action> + us
     delays.map(|action| action.action)
 }
 
-/// Whether the links between regions have lost their delays, since the network was reset.
+/// Returns whether there are links between regions and all of them have default settings, as after a network reset.
 pub fn are_region_delays_reset(world: &World) -> bool {
     let located = super::member_locations(world);
     let region = |address: Address| {
-        let member = located
-            .iter()
-            .find(|(id, _)| Address::Member(*id) == address);
+        let mut members = located.iter();
+        let member = members.find(|(id, _)| Address::Member(*id) == address);
         member.map(|(_, location)| location.region)
     };
     let far = |(from, to)| region(from).zip(region(to)).is_some_and(|(a, b)| a != b);
@@ -369,7 +347,7 @@ pub fn are_region_delays_reset(world: &World) -> bool {
         && links.all(|(_, link)| link.settings().options == *link.default_options())
 }
 
-/// The actions that restore the distances between regions after the network was reset.
+/// Returns the actions that restore the inter-region delays after a network reset.
 pub fn restore_delay_actions(session: &Session) -> Vec<Action> {
     initial_delay_actions(session).collect()
 }

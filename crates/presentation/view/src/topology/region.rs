@@ -1,15 +1,13 @@
-//! The regions, and how far apart they are.
+//! Cloud regions and the round-trip times (RTT) between them.
 
 use crate::enum_table::enum_table;
 use quorum_words::{Key, key};
 
-/// The round trip to another zone of the same region, in milliseconds. The source of [`Region::rtt_ms`] measured 0.6 to
-/// 2.8.
+/// The round-trip time between two zones of one region. IBM Cloud's published figures range from 0.6 to 2.8 ms.
 pub const INTRA_REGION_RTT_MS: u64 = 2;
 
 enum_table! {
-    /// A region of a cloud, by its city. From west to east, each with the key of its name in the catalogue, and its name
-    /// within that of a member.
+    /// A cloud region, named after its city. The variants are ordered from west to east.
     #[derive(PartialOrd, Ord)]
     enum Region, names: (Key, &'static str) {
         SaoPaulo: (key!("places.sao-paulo"), "saopaulo");
@@ -26,7 +24,7 @@ enum_table! {
 }
 
 /// Average round trips between the regions of IBM Cloud from 3 February to 3 March 2024, in milliseconds, as IBM
-/// publishes them (documentation of IBM Cloud VPC, "Network latency"). Each row has the regions before its own.
+/// publishes them (documentation of IBM Cloud VPC, "Network latency"). Row `i` lists the times to regions `0..i`.
 const INTER_REGION_RTT_MS: [&[u64]; Region::ALL.len()] = [
     &[],
     &[144],
@@ -41,17 +39,17 @@ const INTER_REGION_RTT_MS: [&[u64]; Region::ALL.len()] = [
 ];
 
 impl Region {
-    /// The key of its name in the catalogue.
+    /// Returns the message catalogue key of the region's display name.
     pub const fn name(self) -> Key {
         self.names().0
     }
 
-    /// The name of the region within a member's name, the same in every language.
+    /// Returns the untranslated identifier used in member names, such as `tokyo` in `infra2-tokyo`.
     pub const fn slug(self) -> &'static str {
         self.names().1
     }
 
-    /// The round trip to another region, in milliseconds.
+    /// Returns the round-trip time to `other`, or between two zones if `other` is the same region.
     pub fn rtt_ms(self, other: Region) -> u64 {
         let (first, second) = (self.min(other) as usize, self.max(other) as usize);
         if first == second {

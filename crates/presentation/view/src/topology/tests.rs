@@ -1,4 +1,4 @@
-//! Members keep their places whatever happens in a run, and requests take as long as predicted.
+//! Tests of member placement, failure domains and latency estimates.
 
 use super::*;
 use quorum_cluster::{Action, ActionError, Outcome, WorldOptions};
@@ -8,7 +8,7 @@ use quorum_timeline::{Saved, Session};
 
 const SECOND_US: u64 = 1_000_000;
 
-/// Options for members in these places: timers as etcd advises, and clients that wait.
+/// Returns options with the timers that etcd recommends for `plan`, and long client and request timeouts.
 fn advised_options(plan: &Placement) -> WorldOptions {
     let near = LinkOptions {
         latency_us: INTRA_REGION_RTT_MS * 500,
@@ -35,7 +35,7 @@ fn new_session(plan: &Placement) -> Session {
     session
 }
 
-/// A cluster in these places that has a leader and nothing to do.
+/// Returns an idle cluster with the given placement that has elected a leader.
 fn idle_cluster(plan: &Placement) -> Session {
     let mut session = new_session(plan);
     session.advance(60 * SECOND_US);
@@ -43,7 +43,11 @@ fn idle_cluster(plan: &Placement) -> Session {
     session
 }
 
-/// How long the latest request took.
+fn three_continents(members: usize) -> Placement {
+    Placement::from_arrangement(Arrangement::World, members)
+}
+
+/// Lets the latest request complete, and returns its latency.
 fn last_request_latency_us(session: &mut Session) -> u64 {
     session.advance(3 * SECOND_US);
     let operations = session.operations();
@@ -54,10 +58,9 @@ fn last_request_latency_us(session: &mut Session) -> u64 {
 }
 
 fn find_domain(session: &Session, region: Region, zone: Option<Zone>) -> FailureDomain {
-    let mut areas = failure_domains(session.world()).into_iter();
-    areas
-        .find(|area| (area.region, area.zone) == (region, zone))
-        .unwrap()
+    let mut domains = failure_domains(session.world()).into_iter();
+    let found = domains.find(|domain| (domain.region, domain.zone) == (region, zone));
+    found.unwrap()
 }
 
 #[test]
@@ -70,7 +73,7 @@ fn measured_latencies_match_estimates() {
             for cost in &costs.rows {
                 let actions = write_actions(&session, cost);
                 let Some(Action::Request { client, member, .. }) = actions.last().cloned() else {
-                    panic!("it writes");
+                    panic!("the last action is not a request");
                 };
                 for action in actions {
                     session.act(action).unwrap();
@@ -100,35 +103,21 @@ fn measured_latencies_match_estimates() {
 
 #[test]
 fn remote_client_waits_a_full_round_trip() {
-    let session = idle_cluster(&Placement::from_arrangement(Arrangement::World, 3));
+    let session = idle_cluster(&three_continents(3));
     let located = member_locations(session.world());
-    let region_of = |id| {
-        located
-            .iter()
-            .find(|(member, _)| *member == id)
-            .unwrap()
-            .1
-            .region
-    };
-    let is_empty = |region| {
-        located
-            .iter()
-            .all(|(_, location)| location.region != region)
-    };
-    let costs = estimate_latencies(session.world()).unwrap();
-    let far: Vec<&RegionLatency> = (costs.rows.iter())
-        .filter(|cost| is_empty(cost.region))
-        .collect();
+    let region_of = |id| located.iter().find(|(of, _)| *of == id).unwrap().1.region;
+    let mut far = estimate_latencies(session.world()).unwrap().rows;
+    far.retain(|row| located.iter().all(|(_, at)| at.region != row.region));
     assert!(far.len() >= 2);
-    for cost in far {
-        let round_trip_us = cost.region.rtt_ms(region_of(cost.through)) * 1000;
-        assert_eq!(cost.local, LatencyRange::new(round_trip_us, 0), "{cost:?}");
+    for row in far {
+        let round_trip_us = row.region.rtt_ms(region_of(row.through)) * 1000;
+        assert_eq!(row.local, LatencyRange::new(round_trip_us, 0), "{row:?}");
     }
 }
 
 #[test]
 fn no_latency_estimate_without_quorum() {
-    let mut session = idle_cluster(&Placement::from_arrangement(Arrangement::World, 3));
+    let mut session = idle_cluster(&three_continents(3));
     let leader = session.world().leader().unwrap().id();
     let mut others = (1..=3).map(NodeId).filter(|id| *id != leader);
     for (member, has_times) in [(others.next(), true), (others.next(), false)] {
@@ -140,25 +129,19 @@ fn no_latency_estimate_without_quorum() {
 
 #[test]
 fn write_latency_sums_its_phases_and_client_is_reused() {
-    let mut session = idle_cluster(&Placement::from_arrangement(Arrangement::World, 3));
-    let found = estimate_latencies(session.world()).unwrap();
-    let sydney = found
-        .rows
-        .iter()
-        .find(|cost| cost.region == Region::Sydney)
-        .unwrap();
-    let parts = sydney
-        .legs
-        .iter()
-        .fold(LatencyRange::default(), |sum, (_, leg)| sum + *leg);
-    assert_eq!(parts, sydney.write);
+    let mut session = idle_cluster(&three_continents(3));
+    let rows = estimate_latencies(session.world()).unwrap().rows;
+    let sydney = rows.iter().find(|row| row.region == Region::Sydney);
+    let sydney = sydney.unwrap();
+    let [client, forwarded, commit] = sydney.legs.map(|(_, latency)| latency);
+    assert_eq!(client + forwarded + commit, sydney.write);
     assert_eq!(sydney.through, NodeId(3), "Tokyo is the nearest");
     let first = write_actions(&session, sydney);
-    assert_eq!(first.len(), 2, "it is put there, and writes");
+    assert_eq!(first.len(), 2, "a link delay, then the write");
     for action in first {
         session.act(action).unwrap();
     }
-    assert_eq!(last_write_latency_us(&session, sydney), None, "it waits");
+    assert_eq!(last_write_latency_us(&session, sydney), None, "pending");
     let took = last_request_latency_us(&mut session);
     assert_eq!(last_write_latency_us(&session, sydney), Some(took));
     assert_eq!(write_actions(&session, sydney).len(), 1);
@@ -171,11 +154,8 @@ fn member_names_encode_locations() {
         let names = session.world().members().map(|member| member.name());
         names.collect::<Vec<_>>()
     };
-    let world = Placement::from_arrangement(Arrangement::World, 3);
-    assert_eq!(
-        names(&world),
-        ["infra1-frankfurt", "infra2-washington", "infra3-tokyo"]
-    );
+    let expected = ["infra1-frankfurt", "infra2-washington", "infra3-tokyo"];
+    assert_eq!(names(&three_continents(3)), expected);
     let zones = Placement::from_arrangement(Arrangement::DataCentres, 2);
     assert_eq!(names(&zones), ["infra1-frankfurt-a", "infra2-frankfurt-b"]);
     for name in [
@@ -191,7 +171,7 @@ fn member_names_encode_locations() {
 
 #[test]
 fn the_cluster_knows_the_names_with_which_members_were_started() {
-    let session = idle_cluster(&Placement::from_arrangement(Arrangement::World, 3));
+    let session = idle_cluster(&three_continents(3));
     let known = session.world().membership();
     let known: Vec<&str> = known.iter().map(|(_, info)| &info.name[..]).collect();
     let names = ["infra1-frankfurt", "infra2-washington", "infra3-tokyo"];
@@ -200,7 +180,7 @@ fn the_cluster_knows_the_names_with_which_members_were_started() {
 
 #[test]
 fn placement_survives_link_round_trip() {
-    let mut plan = Placement::from_arrangement(Arrangement::World, 5);
+    let mut plan = three_continents(5);
     let pair = (Region::Frankfurt, Region::Tokyo);
     plan.change(PlacementChange::RoundTrip(pair, "301.5".to_owned()));
     plan.members[4].zone = Zone::C;
@@ -208,14 +188,9 @@ fn placement_survives_link_round_trip() {
     let link = session.save_branch().to_link().unwrap();
     let opened = Saved::from_text(&link).unwrap().replay().unwrap();
     assert_eq!(Placement::from_session(&opened), Some(plan));
-    assert_eq!(
-        member_locations(opened.world()),
-        member_locations(session.world())
-    );
-    assert_eq!(
-        estimate_latencies(opened.world()),
-        estimate_latencies(session.world())
-    );
+    let (replayed, original) = (opened.world(), session.world());
+    assert_eq!(member_locations(replayed), member_locations(original));
+    assert_eq!(estimate_latencies(replayed), estimate_latencies(original));
     let elsewhere = Session::new(WorldOptions::default(), 1).unwrap();
     assert_eq!(Placement::from_session(&elsewhere), None);
     assert_eq!(estimate_latencies(elsewhere.world()), None);
@@ -224,32 +199,27 @@ fn placement_survives_link_round_trip() {
 
 #[test]
 fn reconnecting_one_region_keeps_another_isolated() {
-    let mut session = idle_cluster(&Placement::from_arrangement(Arrangement::World, 5));
+    let mut session = idle_cluster(&three_continents(5));
     let (tokyo, washington) = (Region::Tokyo, Region::Washington);
     let is_cut = |session: &Session, region| find_domain(session, region, None).is_cut;
+    let reconnect = |session: &mut Session, region| {
+        let action = find_domain(session, region, None).reconnect_action(session);
+        session.act(action).unwrap();
+    };
     for region in [tokyo, washington] {
         let before = session.recording().actions.len();
         let cut = find_domain(&session, region, None).isolate_action(&session);
         session.act(cut).unwrap();
-        assert_eq!(
-            session.recording().actions.len(),
-            before + 1,
-            "one action, one undo"
-        );
+        let after = session.recording().actions.len();
+        assert_eq!(after, before + 1, "one action, one undo");
     }
     assert!(is_cut(&session, tokyo) && is_cut(&session, washington));
-    session
-        .act(find_domain(&session, tokyo, None).reconnect_action(&session))
-        .unwrap();
+    reconnect(&mut session, tokyo);
     assert!(!is_cut(&session, tokyo) && is_cut(&session, washington));
     assert!(session.undo());
     assert!(is_cut(&session, tokyo));
-    session
-        .act(find_domain(&session, washington, None).reconnect_action(&session))
-        .unwrap();
-    session
-        .act(find_domain(&session, tokyo, None).reconnect_action(&session))
-        .unwrap();
+    reconnect(&mut session, washington);
+    reconnect(&mut session, tokyo);
     assert!(!is_cut(&session, tokyo) && !is_cut(&session, washington));
     let healed = session.act(Action::Heal);
     assert_eq!(healed, Err(ActionError::NothingToHeal));
@@ -263,7 +233,7 @@ fn region_reconnects_after_any_partition() {
         let groups = sizes.iter().map(|size| ids.by_ref().take(*size).collect());
         groups.collect::<Vec<Vec<NodeId>>>()
     };
-    // As the panel that cuts names them: each member in one group.
+    // Like the partition panel, list every member in exactly one group.
     for (sizes, region) in [
         (vec![4, 1], tokyo),
         (vec![2, 3], frankfurt),
@@ -271,16 +241,14 @@ fn region_reconnects_after_any_partition() {
         (vec![2, 2, 1], washington),
         (vec![2, 2, 1], frankfurt),
     ] {
-        let mut session = idle_cluster(&Placement::from_arrangement(Arrangement::World, 5));
+        let mut session = idle_cluster(&three_continents(5));
         let groups = groups(&sizes);
         session.act(Action::Partition { groups }).unwrap();
-        assert!(find_domain(&session, region, None).is_cut);
-        let mend = find_domain(&session, region, None).reconnect_action(&session);
-        session.act(mend).unwrap();
-        assert!(
-            !find_domain(&session, region, None).is_cut,
-            "{sizes:?} {region:?}"
-        );
+        let domain = find_domain(&session, region, None);
+        assert!(domain.is_cut);
+        session.act(domain.reconnect_action(&session)).unwrap();
+        let domain = find_domain(&session, region, None);
+        assert!(!domain.is_cut, "{sizes:?} {region:?}");
     }
 }
 
@@ -293,19 +261,17 @@ fn individually_cut_links_stay_cut() {
     let zone = |session: &Session| find_domain(session, Region::Frankfurt, Some(Zone::C));
     assert_eq!(zone(&session).members, [NodeId(5)]);
     assert!(zone(&session).has_quorum_outside());
-    session
-        .act(zone(&session).isolate_action(&session))
-        .unwrap();
+    let isolate = zone(&session).isolate_action(&session);
+    session.act(isolate).unwrap();
     assert!(zone(&session).is_cut && !session.world().connected(from, to));
-    session
-        .act(zone(&session).reconnect_action(&session))
-        .unwrap();
+    let reconnect = zone(&session).reconnect_action(&session);
+    session.act(reconnect).unwrap();
     assert!(!zone(&session).is_cut && !session.world().connected(from, to));
 }
 
 #[test]
 fn delays_are_restored_after_network_reset() {
-    let mut session = idle_cluster(&Placement::from_arrangement(Arrangement::World, 3));
+    let mut session = idle_cluster(&three_continents(3));
     let before = estimate_latencies(session.world());
     assert!(!are_region_delays_reset(session.world()));
     session.act(Action::ResetNetwork).unwrap();
@@ -319,7 +285,7 @@ fn delays_are_restored_after_network_reset() {
 
 #[test]
 fn warns_when_timers_are_too_short_for_rtt() {
-    let world = Placement::from_arrangement(Arrangement::World, 3);
+    let world = three_continents(3);
     let etcd = |plan: &Placement| {
         let mut options = advised_options(plan);
         options.raft.heartbeat_interval = 100;
@@ -331,29 +297,25 @@ fn warns_when_timers_are_too_short_for_rtt() {
         warning.contains("237") && warning.contains("2370"),
         "{warning}"
     );
-    assert_eq!(
-        etcd(&Placement::from_arrangement(Arrangement::Continent, 3)),
-        None
-    );
+    let continent = Placement::from_arrangement(Arrangement::Continent, 3);
+    assert_eq!(etcd(&continent), None);
     let advised = advised_options(&world);
-    assert_eq!(
-        timer_advice(&advised, &world.distances(&advised).unwrap()),
-        None
-    );
+    let distances = world.distances(&advised).unwrap();
+    assert_eq!(timer_advice(&advised, &distances), None);
 }
 
 #[test]
 fn invalid_rtt_is_rejected_with_a_message() {
     let pair = (Region::Frankfurt, Region::Tokyo);
     for text in ["", "far", "-3", "999999999"] {
-        let mut plan = Placement::from_arrangement(Arrangement::World, 3);
+        let mut plan = three_continents(3);
         plan.change(PlacementChange::RoundTrip(pair, text.to_owned()));
         let mut session = Session::new(WorldOptions::with_members(3), 1).unwrap();
         let Err(PlacementError::RoundTrip(invalid, message)) = plan.set_up(&mut session) else {
-            panic!("{text} is refused");
+            panic!("{text} should be rejected");
         };
         assert!(invalid == pair && !message.is_empty());
-        assert!(session.recording().actions.is_empty(), "nothing was begun");
+        assert!(session.recording().actions.is_empty(), "no partial setup");
     }
 }
 
@@ -365,7 +327,7 @@ fn rtts_are_symmetric_and_physically_possible() {
             assert_eq!(a.rtt_ms(b), b.rtt_ms(a));
         }
     }
-    // Great circles of 6,200 km, 9,300 km and 18,500 km, there and back at 200 km a millisecond.
+    // Round trips over great circles of 6,200 km, 9,300 km and 18,500 km, at 200 km per millisecond.
     assert!(Region::Frankfurt.rtt_ms(Region::Washington) >= 62);
     assert!(Region::Frankfurt.rtt_ms(Region::Tokyo) >= 93);
     assert!(Region::SaoPaulo.rtt_ms(Region::Tokyo) >= 185);
@@ -375,13 +337,11 @@ fn rtts_are_symmetric_and_physically_possible() {
 fn resize_reuses_existing_locations() {
     let mut plan = Placement::from_arrangement(Arrangement::ThreeZones, 3);
     plan.resize(5);
-    assert_eq!(
-        plan,
-        Placement::from_arrangement(Arrangement::ThreeZones, 5)
-    );
+    let expected = Placement::from_arrangement(Arrangement::ThreeZones, 5);
+    assert_eq!(plan, expected);
     plan.members[0].region = Region::Tokyo;
     plan.resize(6);
-    assert_eq!(plan.members[5].region, Region::Tokyo, "in turn");
+    assert_eq!(plan.members[5].region, Region::Tokyo, "locations cycle");
     assert_eq!(plan.arrangement(), None);
     assert_eq!(plan.region_pairs(), [(Region::Frankfurt, Region::Tokyo)]);
 }

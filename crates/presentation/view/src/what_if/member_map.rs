@@ -1,18 +1,18 @@
-//! Decides which members take each other's places. Under other settings another member may be elected. What was done to
-//! the leader of the original run, above all a crash, has to be done to the leader of the other run. Otherwise the
-//! crash of a leader would be compared with that of a follower.
+//! Maps the members of the original run to those of a what-if run, where different settings may elect a different
+//! leader. An action on the original leader, above all a crash, must target the what-if run's leader. Otherwise a
+//! leader crash would be compared with a follower crash.
 
 use crate::members::leader_node;
 use quorum_cluster::{Action, Address, Fault, Links, World};
 use quorum_raft::{Node, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Which member of the other run stands for which member of the original run.
+/// A mapping from the members of the original run to their counterparts in a what-if run.
 #[derive(Debug, Default)]
 pub struct MemberMap {
-    /// Only the members that do not stand for themselves.
+    /// The counterpart of each original member. A member without an entry maps to itself.
     mapping: BTreeMap<NodeId, NodeId>,
-    /// Members of the other run to which something lasting was done. They keep their places.
+    /// The members of the what-if run that an action with a lasting effect has targeted. They are never remapped.
     pinned: BTreeSet<NodeId>,
 }
 
@@ -21,8 +21,7 @@ impl MemberMap {
         self.mapping.get(&member).copied().unwrap_or(member)
     }
 
-    /// Makes the leader of this world stand for the leader of the original run (`original`), if both are free to change
-    /// places.
+    /// Maps the original run's leader (`original`) to the leader of `world`, if both members involved can be swapped.
     pub fn align_leaders(&mut self, original: Option<NodeId>, world: &World) {
         let leader = leader_node(world).map(Node::id);
         let (Some(original), Some(leader)) = (original, leader) else {
@@ -39,8 +38,8 @@ impl MemberMap {
         self.mapping.insert(of_leader, previous);
     }
 
-    /// Whether the member runs and reaches all others. Otherwise an action that undoes this will follow, and has to
-    /// meet the same member.
+    /// Returns whether a member can be remapped: it is not pinned, is running, and is connected to all others.
+    /// Otherwise a later action may undo its fault, and must target the same member.
     fn can_swap(&self, id: NodeId, world: &World) -> bool {
         let Some(member) = world.member(id) else {
             return true;
@@ -52,7 +51,7 @@ impl MemberMap {
             && world.members().all(|other| reaches(other.id()))
     }
 
-    /// The action, done to the members that stand for the original ones.
+    /// Rewrites an action of the original run to target the corresponding members of the what-if run.
     pub fn translate(&mut self, action: &Action, world: &World) -> Action {
         let mut action = action.clone();
         let is_lasting = has_lasting_effect(&action);
@@ -67,7 +66,7 @@ impl MemberMap {
     }
 }
 
-/// Whether an action has a lasting effect that does not show in whether the member runs and whom it reaches.
+/// Returns whether an action has a lasting effect other than stopping a member or cutting its links.
 fn has_lasting_effect(action: &Action) -> bool {
     match action {
         Action::Crash { .. }
@@ -83,8 +82,8 @@ fn has_lasting_effect(action: &Action) -> bool {
     }
 }
 
-/// Calls `change` for each member that an action names. Workloads choose their members themselves. Commands, flags and
-/// data directories have addresses of machines, not members.
+/// Calls `change` for each member that an action names. Skips workloads, which choose their own members, and commands,
+/// flags and data directories, which refer to machines.
 fn for_each_member(action: &mut Action, change: &mut dyn FnMut(&mut NodeId)) {
     match action {
         Action::Request { member, .. } => change(member),
@@ -115,7 +114,7 @@ fn for_each_member(action: &mut Action, change: &mut dyn FnMut(&mut NodeId)) {
     }
 }
 
-/// Removes the members that this world does not have: a cut between five members is possible between three of them.
+/// Removes members that `world` lacks from a partition or link cut, so that it also applies to a smaller cluster.
 fn remove_missing_members(action: &mut Action, world: &World) {
     let exists = |member: &NodeId| world.member(*member).is_some();
     match action {

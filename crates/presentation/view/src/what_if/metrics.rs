@@ -1,4 +1,4 @@
-//! What is measured of a run: what clients and operators notice.
+//! The metrics that a what-if comparison measures for each run: downtime, failed requests, elections and latency.
 
 use crate::enum_table::enum_table;
 use crate::inspector::checks::{ViolatedProperty, violated_properties};
@@ -13,28 +13,33 @@ use quorum_words::{Key, key, tr};
 use serde::{Deserialize, Serialize};
 
 enum_table! {
-    /// Something that is measured, in the order of the table. Requests are those that read or write: others may wait for
-    /// as long as they like, such as watches.
+    /// A quantity that a what-if comparison measures for each run, in the order of the results table. Request metrics
+    /// only cover reads and writes, because other requests, such as watches, can stay open indefinitely.
     enum Metric, key: Key {
-        /// How long nobody could write, with or without a leader, once somebody could; `None` if nobody ever could.
+        /// The total time without write availability, with or without a leader, after the cluster first became
+        /// available. It has no value if the cluster never did.
+        #[doc(alias = "Downtime")]
         Leaderless: key!("what-if.outages");
-        /// How many writes have no known result: they may have been carried out or not.
+        /// The number of indeterminate writes, which may or may not have taken effect.
+        #[doc(alias = "IndeterminateWrites")]
         Unknown: key!("what-if.unknown");
-        /// How many requests have failed, and changed nothing.
+        /// The number of requests that definitely failed and changed nothing.
         Failed: key!("what-if.failed");
-        /// How many times a leader was elected.
+        /// The number of times a leader was elected.
         Elections: key!("what-if.elections");
-        /// The median time that requests waited.
+        /// The median request latency.
         Median: key!("what-if.median");
-        /// The 99th percentile of the time that requests waited.
+        /// The 99th percentile of request latency.
+        #[doc(alias = "P99")]
         Most: key!("what-if.most");
-        /// The longest time that a request waited.
+        /// The maximum request latency.
         Slowest: key!("what-if.slowest");
-        /// How many messages members sent to each other.
+        /// The number of messages sent between members.
         Messages: key!("what-if.messages");
-        /// How many properties were violated. [`Found::broken`](super::Found::broken) says which, and when.
+        /// The number of safety properties that were violated.
         Violated: key!("what-if.violated");
-        /// How long it took until somebody could write.
+        /// The time from the start of the run until the cluster could first commit writes.
+        #[doc(alias = "StartupTime")]
         Founding: key!("what-if.start");
     }
 }
@@ -44,12 +49,12 @@ impl Metric {
         tr(self.key())
     }
 
-    /// Whether it is left out if it is zero.
+    /// Returns whether the results table omits this metric when it is zero.
     pub(super) fn is_hidden_if_zero(self) -> bool {
         matches!(self, Metric::Failed | Metric::Unknown | Metric::Violated)
     }
 
-    /// Writes a value with its unit.
+    /// Formats a value of this metric as a duration (given in microseconds) or as a count.
     pub(super) fn format_value(self, value: u64) -> String {
         match self {
             Metric::Leaderless
@@ -62,25 +67,25 @@ impl Metric {
     }
 }
 
-/// What is counted while a run is played.
+/// A message count that is accumulated while a what-if run is simulated.
 #[derive(Debug, Default)]
 pub struct MessageCounter {
-    /// How many messages members sent to each other.
+    /// The number of messages sent between members.
     pub messages: u64,
 }
 
-/// What was measured of a run.
+/// The value of every [`Metric`] for one simulation run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct RunMetrics {
     values: [Option<u64>; Metric::ALL.len()],
-    /// How many of the writes with an unknown outcome are certain.
+    /// The number of indeterminate writes that did take effect: their log entries can no longer be lost.
     pub executed: u64,
-    /// The promises that it broke: the place of the property in the list of all, and the step and the time.
+    /// The violated safety properties, as `(index in Property::ALL, step, time in microseconds)`.
     broken: Vec<(usize, u64, u64)>,
 }
 
 impl RunMetrics {
-    /// Measures a run up to its end.
+    /// Computes the metrics of the session's entire run.
     pub fn measure(session: &Session, counter: &MessageCounter) -> RunMetrics {
         let summary = session.summary();
         let now = session.end().time;
@@ -88,7 +93,7 @@ impl RunMetrics {
         let markers = summary.markers().iter();
         let elections = markers.filter(|marker| elected(&marker.what)).count() as u64;
         let requests = RequestStats::from_session(session);
-        // A run begins with the time in which nobody can write yet.
+        // The first outage is the startup, before the first leader is elected.
         let outages = summary.outages();
         let start = outages.first().and_then(|start| start.to);
         let later = || outages.iter().skip(1).map(|outage| outage.duration_us(now));
@@ -105,10 +110,11 @@ impl RunMetrics {
             Metric::Violated => Some(violations.len() as u64),
             Metric::Founding => start.map(|at| at.time.0),
         });
-        let index = |property| Property::ALL.iter().position(|it| *it == property);
-        let violations = violations.into_iter();
-        let violations =
-            violations.filter_map(|it| Some((index(it.property)?, it.at.step, it.at.time.0)));
+        let index = |property| Property::ALL.iter().position(|each| *each == property);
+        let violations = violations.into_iter().filter_map(|violated| {
+            let Position { step, time } = violated.at;
+            Some((index(violated.property)?, step, time.0))
+        });
         RunMetrics {
             values,
             executed: requests.unknown_but_executed,
@@ -120,7 +126,7 @@ impl RunMetrics {
         self.values[metric as usize]
     }
 
-    /// The promises that the run broke, the first before the others.
+    /// Returns the safety properties that the run violated, earliest first.
     pub fn violations(&self) -> impl Iterator<Item = ViolatedProperty> {
         self.broken.iter().filter_map(|(index, step, time)| {
             let (step, time) = (*step, SimTime(*time));
@@ -132,13 +138,13 @@ impl RunMetrics {
     }
 }
 
-/// How the requests of a run ended.
+/// The outcomes and latencies of the reads and writes in a simulation run.
 #[derive(Default)]
 struct RequestStats {
     failed: u64,
     unknown_writes: u64,
     unknown_but_executed: u64,
-    /// How long each has waited, in microseconds, the shortest time first.
+    /// The request latencies in ascending order, each including its retries.
     latencies_us: Vec<u64>,
 }
 
@@ -162,35 +168,32 @@ impl RequestStats {
                 }
                 _ => {}
             }
-            // Requests without an answer have waited as well. Otherwise a cluster that answers nobody would look fast.
+            // Count requests without a response too, or a cluster that never responds would look fast.
             if !was_refused(operation) {
                 let ended = request.returned.unwrap_or(now);
                 let earlier = |attempt: &&Request| summary.request(attempt.previous_attempt()?);
                 let first = std::iter::successors(Some(request), earlier).last();
-                stats
-                    .latencies_us
-                    .push(ended.since(first.unwrap_or(request).called));
+                let latency_us = ended.since(first.unwrap_or(request).called);
+                stats.latencies_us.push(latency_us);
             }
         }
         stats.latencies_us.shared_sort();
         stats
     }
 
-    /// So long this many percent of the requests have waited at most; `None` if there were no requests.
+    /// Returns the given percentile of request latency (nearest rank), or `None` if there were no requests.
     fn latency_percentile(&self, percent: usize) -> Option<u64> {
-        let index = (self.latencies_us.len() * percent)
-            .div_ceil(100)
-            .checked_sub(1)?;
-        self.latencies_us.get(index).copied()
+        let rank = (self.latencies_us.len() * percent).div_ceil(100);
+        self.latencies_us.get(rank.checked_sub(1)?).copied()
     }
 }
 
-/// Whether a request without an answer has waited for longer than a server would let it.
+/// Returns whether a pending request has waited longer than the server's request timeout.
 fn is_overdue(request: &Request, session: &Session) -> bool {
     request.latency_us(session.end().time) > session.options().request_timeout_us
 }
 
-/// Whether a member has refused a request at once.
+/// Returns whether an operation was rejected with an error that guarantees it had no effect.
 fn was_refused(operation: &Operation) -> bool {
     matches!(&operation.returned, Some((_, Outcome::Failed(error))) if error.is_definite_failure())
 }

@@ -1,6 +1,5 @@
-//! Shows what another timeout, network or seed would have changed: the actions of a run are repeated under other
-//! settings, with one seed or with many, and what clients and operators notice is measured in both. Several threads can
-//! share the work.
+//! What-if comparison: replays the actions of a simulation run (the baseline) under different settings (the variant),
+//! with one seed or many, and compares metrics and safety violations. The seeds can be divided among Web Workers.
 
 mod member_map;
 mod metrics;
@@ -20,94 +19,104 @@ use quorum_cluster::{Action, Property, WorldOptions};
 use quorum_raft::rules::Rule;
 use quorum_timeline::{Position, RecordedAction, Recording, Saved, Session};
 use quorum_words::{key, tr};
-use replay::{ActionSchedule, ScheduleReplay};
+use replay::{ActionSchedule, FinishedReplay, ScheduleReplay};
 use std::collections::BTreeMap;
 
-/// How many seeds are tried if one is not enough.
+/// The number of seeds that a many-seed comparison tries.
 pub const MAX_SEEDS: usize = 100;
 
-/// Compares a run with the same run under other settings.
+/// A comparison of a simulation run (the baseline) with a replay of its actions under different settings (the variant).
 #[derive(Debug)]
 pub struct WhatIf {
-    /// The original run, as it was when the comparison began.
+    /// The baseline run, as it was when the comparison started.
     recording: Recording,
     schedule: ActionSchedule,
-    /// The settings and seeds of the original run and of the other one.
+    /// The options and seed of the baseline and of the variant.
     settings: [(WorldOptions, u64); 2],
-    /// What was measured in both runs, by the distance of the seed from the first one; `None` if they cannot be compared.
+    /// The baseline and variant metrics for each finished seed offset; `None` if either run rejected an action.
     metrics_by_seed: BTreeMap<u64, Option<[RunMetrics; 2]>>,
-    /// How many seeds are to be tried.
+    /// The total number of seeds to try.
     seed_count: usize,
-    /// The run that is being played. If it is the other one, what was measured in the original one comes with it.
+    /// The replay in progress. The first part is `None` during a baseline, and the baseline's metrics during a variant.
     current_replay: Option<(Option<Option<RunMetrics>>, ScheduleReplay)>,
-    /// The other run with the first seed, the actions that were impossible in it, and how much later the others came.
-    first_variant: Option<(Box<Session>, Vec<Action>, u64)>,
+    /// The variant run with the first seed, once it has finished.
+    first_variant: Option<FinishedReplay>,
 }
 
-/// The results so far, in words.
+/// The results of a what-if comparison so far, as display text.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct ComparisonReport {
-    /// The settings that differ, one per line.
+    /// One line for each setting that differs between the two runs.
     pub changes: Vec<String>,
-    /// What matters most: the promises that were broken, the first before the others.
+    /// The safety properties violated in either run, earliest first.
+    #[doc(alias = "violations")]
     pub broken: Vec<ViolationReport>,
-    /// What else differs, in one sentence; empty as long as nothing is known.
+    /// A one-sentence summary of the metrics that differ, or of why the runs cannot be compared. May be empty.
+    #[doc(alias = "summary")]
     pub sentence: String,
     pub rows: Vec<ComparisonRow>,
-    /// Says how many of the writes with an unknown outcome were executed, if there are such writes and one seed was tried.
+    /// A note on how many indeterminate writes took effect. Only present if there are any and one seed was compared.
     pub executed: Option<String>,
-    /// How many seeds were tried, and how many will be.
+    /// The number of seeds finished, and the total number to try.
     pub runs: (usize, usize),
-    /// Says that some runs are not compared, because not every action was possible in them.
+    /// A note that some seeds are excluded because their runs rejected an action.
+    #[doc(alias = "rejected")]
     pub refused: Option<String>,
-    /// Says that the actions came later in the other run, if they had to wait for its first leader.
+    /// A note that the actions were delayed in the run with the changed settings, to wait for its first leader.
     pub delayed: Option<String>,
 }
 
-/// A promise that was broken, in the original run, in the other one, or in both.
+/// A safety property that was violated in the original run, the what-if run, or both.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ViolationReport {
-    /// `Leader Completeness is violated`
+    /// The headline, such as "Leader Completeness is violated".
+    #[doc(alias = "title")]
     pub sentence: String,
-    /// What was promised.
+    /// A description of what the safety property requires.
+    #[doc(alias = "description")]
     pub demand: &'static str,
+    /// One link for each side of the comparison that violates the property.
+    #[doc(alias = "links")]
     pub places: Vec<ViolationLink>,
 }
 
-/// Where a promise was broken.
+/// A link to the moment at which one side of a what-if comparison violated a safety property.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ViolationLink {
-    /// `in the other run at`; `with the other settings in`, if several seeds were tried.
+    /// The label before the link, which names the run or, with several seeds, the settings.
     pub name: &'static str,
-    /// When it was; in how many runs, if several seeds were tried.
+    /// The link text: the time of the violation or, with several seeds, the number of runs that violate the property.
     pub text: String,
     pub moment: ViolationMoment,
 }
 
-/// The moment at which a run broke a promise; with several seeds, the first run that did.
+/// The moment at which a run violated a safety property. With several seeds, it refers to the first such run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ViolationMoment {
-    /// Whether it was the original run (0) or the other one (1).
+    /// The side of the comparison: 0 for the baseline, 1 for the variant.
     run_index: usize,
-    /// What was added to the seed.
+    /// The run's seed, as an offset from the first seed.
     seed_offset: u64,
     violation: ViolatedProperty,
 }
 
-/// Something that was measured, in the original run and in the other one.
+/// A row of the what-if results table: one metric for the original run and for the run with changed settings.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ComparisonRow {
+    #[doc(alias = "metric")]
     pub figure: Metric,
-    /// The values as text, or the medians if there are several seeds.
+    /// The formatted values of the original run and the what-if run. With several seeds, these are the medians.
+    #[doc(alias = "formatted")]
     pub written: [String; 2],
-    /// Whether the two texts differ.
+    /// Whether the two formatted values differ.
     pub differs: bool,
-    /// The values of all seeds, in thousandths of the largest one; empty if all are equal.
+    /// Each side's values for all seeds, in thousandths of the overall maximum. Empty if all values are equal.
+    #[doc(alias = "distribution")]
     pub spread: [Vec<u32>; 2],
 }
 
 impl ViolationMoment {
-    /// The position of this moment in `session`, if that is the run that broke the promise.
+    /// Returns the violation's position if it occurred in the original run and `session` still contains it.
     pub fn position_in(self, session: &Session) -> Option<Position> {
         let is_original = (self.run_index, self.seed_offset) == (0, 0);
         let is_there =
@@ -117,11 +126,11 @@ impl ViolationMoment {
 }
 
 impl WhatIf {
-    /// Compares the run as it is with `chosen` settings. Options that the form of the settings does not have stay as
-    /// they are in the run.
+    /// Prepares a comparison of `session` with a variant that uses the `chosen` options and `seed`. Options that are
+    /// not in the settings form keep the session's values.
     ///
     /// # Errors
-    /// A sentence that says why there is nothing to compare.
+    /// Returns a message if the settings are unchanged or invalid, or resize a cluster that was launched with flags.
     pub fn new(session: &Session, chosen: &WorldOptions, seed: u64) -> Result<WhatIf, String> {
         let (options, base_seed) = (session.options().clone(), session.seed());
         let mut others = options.clone();
@@ -139,7 +148,7 @@ impl WhatIf {
         if others.members != options.members && run.actions.iter().any(is_launch) {
             return Err(tr!("what-if.flags").to_owned());
         }
-        // Settings that are invalid are refused before anything is played.
+        // Reject invalid settings before simulating anything.
         Session::new(others.clone(), seed).map_err(|error| error.wording())?;
         Ok(WhatIf {
             recording: run,
@@ -152,10 +161,10 @@ impl WhatIf {
         })
     }
 
-    /// Reads a comparison that [`WhatIf::encode`] has written.
+    /// Creates a comparison for `session` from the output of [`WhatIf::encode`].
     ///
     /// # Errors
-    /// A sentence that says why there is no comparison.
+    /// Returns a message if `code` cannot be decoded or [`WhatIf::new`] rejects its settings.
     pub fn decode(session: &Session, code: &str) -> Result<WhatIf, String> {
         let (seeds, settings) = code.split_once(',').unwrap_or(("1", code));
         let others = Saved::from_text(settings).map_err(|error| error.wording())?;
@@ -164,7 +173,7 @@ impl WhatIf {
         Ok(what_if)
     }
 
-    /// Writes the other settings, and how many seeds are tried, as a text.
+    /// Encodes the seed count and the variant's settings as `<count>,<base64url>`.
     pub fn encode(&self) -> String {
         let (options, seed) = self.settings[1].clone();
         let settings = Recording {
@@ -173,53 +182,49 @@ impl WhatIf {
             actions: Vec::new(),
             end: Position::START,
         };
-        format!(
-            "{},{}",
-            self.seed_count,
-            Saved::from(settings).to_base64url()
-        )
+        let code = Saved::from(settings).to_base64url();
+        format!("{},{code}", self.seed_count)
     }
 
-    /// The same comparison for a run that has changed since.
+    /// Starts a new comparison of `session` with the same variant settings, after the original run has been edited.
     pub fn rebuild_for(&self, session: &Session) -> Option<WhatIf> {
         let (options, seed) = &self.settings[1];
         WhatIf::new(session, options, *seed).ok()
     }
 
-    /// A link to the run and this comparison, without the address of the page.
+    /// Returns the query string and fragment of a share link to the run and this comparison.
+    ///
     /// # Errors
-    /// The run is too long for a link.
+    /// Returns a message if the run is too long for a link.
     pub fn link(&self) -> Result<String, String> {
         let run = Saved::from(self.recording.clone()).to_link();
         let run = run.map_err(|error| error.wording())?;
         Ok(format!("?workbench&compare={}{run}", self.encode()))
     }
 
-    /// Whether there are seeds left to try.
+    /// Returns whether there are seeds left to try.
     pub fn has_more(&self) -> bool {
         self.metrics_by_seed.len() < self.seed_count
     }
 
-    /// Sets how many seeds are tried. Those that are done stay.
+    /// Sets the total number of seeds to try, but never below the number already finished.
     pub fn set_seed_count(&mut self, seeds: usize) {
         self.seed_count = seeds.max(self.metrics_by_seed.len());
     }
 
-    /// The seeds that are still to be tried, as distances from the first one.
+    /// Returns the seeds still to be tried, as offsets from the first seed.
     fn remaining_seeds(&self) -> impl Iterator<Item = u64> {
         let all = 0..self.seed_count as u64;
         all.filter(|seed| !self.metrics_by_seed.contains_key(seed))
     }
 
-    /// Plays up to this many steps.
+    /// Advances the comparison by simulating at most `steps` steps.
     pub fn advance(&mut self, steps: u64) {
         let Some(seed) = self.remaining_seeds().next() else {
             return;
         };
-        let pending = self
-            .current_replay
-            .take()
-            .or_else(|| Some((None, self.start_replay(seed, 0)?)));
+        let pending = self.current_replay.take();
+        let pending = pending.or_else(|| Some((None, self.start_replay(seed, 0)?)));
         let Some((baseline, mut replay)) = pending else {
             return self.set_seed_count(0);
         };
@@ -239,19 +244,19 @@ impl WhatIf {
         }
     }
 
-    /// Begins the original run (`side` 0) or the other one (1). `seed_offset` is added to the seed.
+    /// Starts replaying the baseline (`side` 0) or the variant (`side` 1), with `seed_offset` added to its seed.
     fn start_replay(&self, seed_offset: u64, side: usize) -> Option<ScheduleReplay> {
         let (options, seed) = &self.settings[side];
         let is_same = (seed_offset, side) == (0, 0);
         ScheduleReplay::new(options.clone(), seed.wrapping_add(seed_offset), is_same)
     }
 
-    /// Whether the other run with the first seed is complete. Other threads can help from then on.
+    /// Returns whether both runs have finished for the first seed. Web Workers can then take over the remaining seeds.
     pub fn is_first_seed_done(&self) -> bool {
         self.first_variant.is_some()
     }
 
-    /// Divides the seeds that are missing among threads. Each text is the part of one thread, for [`WhatIf::run_task`].
+    /// Divides the remaining seeds among `threads` workers. Returns one JSON task per worker, for [`WhatIf::run_task`].
     pub fn worker_tasks(&self, threads: usize) -> Vec<String> {
         let run = Saved::from(self.recording.clone()).to_base64url();
         let others = self.encode();
@@ -263,7 +268,7 @@ impl WhatIf {
         tasks.collect()
     }
 
-    /// Does a part from [`WhatIf::worker_tasks`], and calls `emit` with what was measured for each seed.
+    /// Runs a task from [`WhatIf::worker_tasks`], passing each seed's JSON result to `emit`. Returns `None` if invalid.
     pub fn run_task(task: &str, emit: &mut dyn FnMut(String)) -> Option<()> {
         let (run, others, seeds): (String, String, Vec<u64>) = serde_json::from_str(task).ok()?;
         let session = Saved::from_text(&run).ok()?.replay().ok()?;
@@ -280,16 +285,17 @@ impl WhatIf {
         Some(())
     }
 
-    /// Takes what [`WhatIf::run_task`] told in another thread.
+    /// Stores a result that [`WhatIf::run_task`] emitted in a worker. Ignores invalid JSON.
     pub fn add_result(&mut self, json: &str) {
         if let Ok((seed, measured)) = serde_json::from_str(json) {
             self.metrics_by_seed.insert(seed, measured);
         }
     }
 
-    /// The other run with the first seed, at the same time as the playhead of `session`.
+    /// Returns a copy of the first seed's variant run, once finished, with its playhead at the same time as
+    /// `session`'s.
     pub fn variant_session(&self, session: &Session) -> Option<Session> {
-        let mut other = (*self.first_variant.as_ref()?.0).clone();
+        let mut other = (*self.first_variant.as_ref()?.session).clone();
         other.seek(session.now());
         Some(other)
     }
@@ -297,18 +303,12 @@ impl WhatIf {
     pub fn report(&self) -> ComparisonReport {
         let compared: Vec<&[RunMetrics; 2]> = self.metrics_by_seed.values().flatten().collect();
         let all = Metric::ALL.map(|metric| comparison_row(metric, &compared));
-        let rows: Vec<ComparisonRow> = all
-            .into_iter()
-            .filter(|_| !compared.is_empty())
-            .flatten()
-            .collect();
+        let rows = all.into_iter().filter(|_| !compared.is_empty());
+        let rows: Vec<ComparisonRow> = rows.flatten().collect();
         let broken = self.violated_properties();
         let done = self.metrics_by_seed.len();
         let left_out = done - compared.len();
-        let late_us = self
-            .first_variant
-            .as_ref()
-            .map_or(0, |(_, _, late_us)| *late_us);
+        let late_us = self.first_variant.as_ref().map_or(0, |run| run.delay_us);
         ComparisonReport {
             changes: describe_changed_settings(&self.settings),
             sentence: if compared.is_empty() {
@@ -329,13 +329,12 @@ impl WhatIf {
         }
     }
 
-    /// Says which of the compared runs violate no safety property; `None` if both sides do, or nothing is compared yet.
+    /// Returns a message naming the sides that violate no safety property, or `None` if both do or none has finished.
     pub fn safety_summary(&self) -> Option<&'static str> {
         let compared: Vec<&[RunMetrics; 2]> = self.metrics_by_seed.values().flatten().collect();
         let is_safe = [0, 1].map(|side| {
-            compared
-                .iter()
-                .all(|runs| runs[side].violations().next().is_none())
+            let mut runs = compared.iter().map(|both| &both[side]);
+            runs.all(|run| run.violations().next().is_none())
         });
         match (compared.len(), is_safe) {
             (0, _) | (_, [false, false]) => None,
@@ -347,19 +346,19 @@ impl WhatIf {
         }
     }
 
-    /// The promises that were broken, the first before the others.
+    /// Returns the safety properties violated on either side, earliest first.
     fn violated_properties(&self) -> Vec<ViolationReport> {
         let compared = self.metrics_by_seed.iter();
         let compared = compared.filter_map(|(seed, both)| Some((*seed, both.as_ref()?)));
         let runs = compared.clone().count();
         let link = |property: Property, side: usize| {
             let moments = compared.clone().filter_map(|(seed_offset, both)| {
-                let mut broken = both[side].violations();
-                let broken = broken.find(|broken| broken.property == property)?;
+                let mut violations = both[side].violations();
+                let violation = violations.find(|found| found.property == property)?;
                 Some(ViolationMoment {
                     run_index: side,
                     seed_offset,
-                    violation: broken,
+                    violation,
                 })
             });
             let moment = moments.clone().next()?;
@@ -374,57 +373,52 @@ impl WhatIf {
             Some(ViolationLink { name, text, moment })
         };
         let violated = Property::ALL.into_iter().filter_map(|property| {
-            let links: Vec<ViolationLink> = [0, 1]
-                .into_iter()
-                .filter_map(|side| link(property, side))
-                .collect();
-            let broken = links.first()?.moment.violation;
+            let links = [0, 1].into_iter().filter_map(|side| link(property, side));
+            let links: Vec<ViolationLink> = links.collect();
+            let violation = links.first()?.moment.violation;
             let entry = ViolationReport {
-                sentence: broken.description(),
+                sentence: violation.description(),
                 demand: rules::property_description(property),
                 places: links,
             };
-            Some((broken.at, entry))
+            Some((violation.at, entry))
         });
         let mut violated: Vec<_> = violated.collect();
         violated.shared_sort_by_key(|(at, _)| *at);
         violated.into_iter().map(|(_, entry)| entry).collect()
     }
 
-    /// The run that broke a promise, at the moment when it did. All but the first other run are played again for that.
+    /// Returns the run in which a violation occurred, with the playhead at the violation. Only the first seed's variant
+    /// run is cached; any other run is simulated again.
     pub fn session_at(&self, moment: ViolationMoment) -> Option<Session> {
-        let ViolationMoment {
-            run_index: side,
-            seed_offset,
-            violation: broken,
-        } = moment;
+        let (side, seed_offset) = (moment.run_index, moment.seed_offset);
         let mut session = match &self.first_variant {
-            Some((first, ..)) if (side, seed_offset) == (1, 0) => first.clone(),
+            Some(first) if (side, seed_offset) == (1, 0) => first.session.clone(),
             _ => {
                 let mut replay = self.start_replay(seed_offset, side)?;
                 replay.advance(&self.schedule, u64::MAX);
-                replay.finish().0
+                replay.finish().session
             }
         };
-        session.seek_position(broken.at);
+        session.seek_position(moment.violation.at);
         Some(*session)
     }
 
-    /// Says which actions were impossible in the other run with the first seed, if any were.
+    /// Returns a message about the actions that the first seed's variant run rejected, or `None` if it rejected none.
     fn describe_rejected_actions(&self) -> Option<String> {
-        let (_, refused, _) = self.first_variant.as_ref()?;
-        let action = Names::default().action_text(refused.first()?);
-        let (n, all) = (refused.len(), self.schedule.len());
+        let rejected = &self.first_variant.as_ref()?.rejected_actions;
+        let action = Names::default().action_text(rejected.first()?);
+        let (n, all) = (rejected.len(), self.schedule.len());
         Some(tr!("what-if.refused", action = action, n = n, all = all))
     }
 }
 
-/// What was measured in two runs, if both can be compared.
+/// Pairs the metrics of the baseline and the variant, or returns `None` if either is missing.
 fn zip_metrics([baseline, variant]: [Option<RunMetrics>; 2]) -> Option<[RunMetrics; 2]> {
     Some([baseline?, variant?])
 }
 
-/// Returns `None` if it is rare, and zero in all runs.
+/// Builds the table row for a metric. Returns `None` if it has no values, or is zero in all runs and hidden if zero.
 fn comparison_row(metric: Metric, measured: &[&[RunMetrics; 2]]) -> Option<ComparisonRow> {
     let all = [0, 1].map(|side| {
         let runs = measured.iter();
@@ -435,7 +429,7 @@ fn comparison_row(metric: Metric, measured: &[&[RunMetrics; 2]]) -> Option<Compa
     if max == 0 && metric.is_hidden_if_zero() {
         return None;
     }
-    // Where nobody could ever write, the figure for the start says so.
+    // If one side never became available, the startup time row already reports that.
     if metric == Metric::Leaderless && all.iter().any(Vec::is_empty) {
         return None;
     }
@@ -464,7 +458,7 @@ fn comparison_row(metric: Metric, measured: &[&[RunMetrics; 2]]) -> Option<Compa
     })
 }
 
-/// What the clients of writes with an unknown outcome cannot know.
+/// Returns a note on how many indeterminate writes took effect, if there are any and exactly one seed was compared.
 fn describe_unknown_writes(compared: &[&[RunMetrics; 2]]) -> Option<String> {
     let [both] = compared else {
         return None;
@@ -475,16 +469,14 @@ fn describe_unknown_writes(compared: &[&[RunMetrics; 2]]) -> Option<String> {
     both.iter().any(is_unknown).then(text)
 }
 
-/// `Nobody could write: 2.4 s instead of 0.9 s.`, for the first three rows that differ. `has_no_violations`: nothing else is told.
+/// Summarizes the first three rows that differ in one sentence. If none differs, says so only if `has_no_violations`.
 fn summarize_differences(rows: &[ComparisonRow], has_no_violations: bool) -> String {
     if rows.is_empty() {
         return String::new();
     }
-    // Broken promises are told by their names.
-    let different = rows
-        .iter()
-        .filter(|row| row.differs && row.figure != Metric::Violated)
-        .take(3);
+    // Safety violations are reported separately, by name.
+    let is_reported = |row: &&ComparisonRow| row.differs && row.figure != Metric::Violated;
+    let different = rows.iter().filter(is_reported).take(3);
     let texts = different.map(|row| describe_difference(row.figure.name(), &row.written));
     let texts: Vec<String> = texts.collect();
     match texts.is_empty() {
@@ -507,7 +499,7 @@ fn describe_difference(name: &str, [baseline, variant]: &[String; 2]) -> String 
     )
 }
 
-/// Says which settings differ, and how.
+/// Returns one line for each setting that differs between the baseline and the variant.
 fn describe_changed_settings(
     [(baseline, seed), (variant, other_seed)]: &[(WorldOptions, u64); 2],
 ) -> Vec<String> {
@@ -520,7 +512,7 @@ fn describe_changed_settings(
     let members = [baseline, variant].map(|options| options.members.to_string());
     compare(tr!("what-if.members"), members);
     compare(tr!("what-if.seed"), [seed, other_seed].map(u64::to_string));
-    // The form has one field for both ends of the usual range, and so has this list.
+    // Like the settings form, show a single election timeout if the maximum is twice the minimum.
     let is_default_range = |options: &WorldOptions| {
         let raft = &options.raft;
         raft.election_timeout_max == raft.election_timeout.saturating_mul(2)

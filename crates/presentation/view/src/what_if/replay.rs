@@ -1,4 +1,4 @@
-//! A run in which the actions of another run are repeated at the same times.
+//! Replays the actions of a recorded run at the same times in a new simulation, for a what-if comparison.
 
 use super::member_map::MemberMap;
 use super::metrics::{MessageCounter, RunMetrics};
@@ -7,16 +7,16 @@ use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, MemberStatus, RecordedAction, Session};
 
-/// The actions of a run, and when it ended.
+/// The timed actions of a simulation run, and the time at which the run ended.
 #[derive(Debug)]
 pub struct ActionSchedule {
-    /// Each action with the member that was leader at the time.
+    /// Each action, with the member that was the leader when it was applied.
     actions: Vec<(RecordedAction, Option<NodeId>)>,
     end: SimTime,
 }
 
 impl ActionSchedule {
-    /// The actions of the current branch.
+    /// Extracts the actions of the session's current branch.
     pub fn from_session(session: &Session) -> ActionSchedule {
         let actions = session.recording().actions.into_iter();
         let with_leader = |action: RecordedAction| {
@@ -34,39 +34,45 @@ impl ActionSchedule {
     }
 }
 
-/// The leader with the highest term just before this step.
+/// Returns the leader with the highest term just before `step`.
 fn leader_before(session: &Session, step: u64) -> Option<NodeId> {
     let lanes = session.summary().member_timelines().iter();
     let leads = lanes.filter_map(|lane| {
-        let before = lane
-            .stretches
-            .partition_point(|interval| interval.from.step < step);
-        let interval = lane.stretches[..before].last()?;
+        let intervals = &lane.stretches;
+        let before = intervals.partition_point(|interval| interval.from.step < step);
+        let interval = intervals[..before].last()?;
         (interval.standing == MemberStatus::Leader).then_some((interval.term, lane.member))
     });
     leads.max().map(|(_, member)| member)
 }
 
-/// How many election timeouts actions wait for the first leader.
+/// The longest that replayed actions wait for the first leader, in election timeouts.
 const MAX_LEADER_WAIT_TIMEOUTS: u64 = 10;
 
-/// The run in which the actions are repeated.
+/// A simulation run in progress that replays an [`ActionSchedule`].
 #[derive(Debug)]
 pub struct ScheduleReplay {
     session: Session,
-    /// Whether it has the settings of the original run. Then each action comes between the same two events as it did
-    /// there.
+    /// Whether the options and seed are the original ones. If so, each action is applied at its original step.
     is_original: bool,
     member_map: MemberMap,
-    /// How many actions were tried.
+    /// The index of the next action to apply.
     next_action: usize,
-    /// The actions that were impossible, as they were in the original run.
+    /// The actions that the simulation rejected, before their members were remapped.
     rejected_actions: Vec<Action>,
-    /// How much later than in the original run the actions come, in microseconds.
+    /// The delay of the actions relative to the original run, caused by waiting for the first leader.
     delay_us: u64,
     counter: MessageCounter,
-    /// How many facts of the trace are already counted in `tally`.
+    /// The number of trace events already counted in `counter`.
     counted_events: usize,
+}
+
+/// The result of a completed [`ScheduleReplay`], whose fields of the same names it keeps.
+#[derive(Debug)]
+pub struct FinishedReplay {
+    pub session: Box<Session>,
+    pub rejected_actions: Vec<Action>,
+    pub delay_us: u64,
 }
 
 impl ScheduleReplay {
@@ -84,7 +90,7 @@ impl ScheduleReplay {
         })
     }
 
-    /// Plays up to this many steps. Returns whether the run is over.
+    /// Simulates at most `steps` steps. Returns whether the replay has finished.
     pub fn advance(&mut self, schedule: &ActionSchedule, steps: u64) -> bool {
         let is_over = (0..steps).any(|_| !self.step(schedule));
         let trace = self.session.trace();
@@ -96,7 +102,7 @@ impl ScheduleReplay {
         is_over
     }
 
-    /// Plays the next event or action. Returns false if there is none.
+    /// Processes the next event or action. Returns `false` if the schedule has ended.
     fn step(&mut self, schedule: &ActionSchedule) -> bool {
         let next = schedule.actions.get(self.next_action);
         let until = next.map_or(schedule.end, |(next, _)| next.time);
@@ -123,8 +129,8 @@ impl ScheduleReplay {
         true
     }
 
-    /// Whether an action waits that was done to a cluster with a leader: for the first leader of this one, or the crash of
-    /// a leader would be compared with that of a follower.
+    /// Returns whether an action that originally met a leader must still wait for this run's first election. Without
+    /// the wait, a leader crash would be compared with a follower crash.
     fn waits_for_leader(&self) -> bool {
         let timeout_us = 1_000 * self.session.options().raft.election_timeout_max;
         let markers = || self.session.summary().markers().iter();
@@ -141,7 +147,7 @@ impl ScheduleReplay {
             self.member_map.align_leaders(leader, world);
             self.member_map.translate(action, world)
         };
-        // What was planned is as late as the plan.
+        // A scheduled action's target time is delayed by the same amount.
         if let Action::At { time, .. } = &mut translated {
             *time = time.after(self.delay_us);
         }
@@ -153,19 +159,22 @@ impl ScheduleReplay {
         self.next_action += 1;
     }
 
-    /// What was measured; `None` if some actions were impossible, so that the two runs cannot be compared.
+    /// Returns the run's metrics, or `None` if an action was rejected, which makes the run incomparable.
     pub fn metrics(&self) -> Option<RunMetrics> {
         let is_comparable = self.rejected_actions.is_empty();
         is_comparable.then(|| RunMetrics::measure(&self.session, &self.counter))
     }
 
-    /// The run, the actions that were impossible in it, and how much later they came, in microseconds.
-    pub fn finish(self) -> (Box<Session>, Vec<Action>, u64) {
-        (Box::new(self.session), self.rejected_actions, self.delay_us)
+    pub fn finish(self) -> FinishedReplay {
+        FinishedReplay {
+            session: Box::new(self.session),
+            rejected_actions: self.rejected_actions,
+            delay_us: self.delay_us,
+        }
     }
 }
 
-/// Whether an action was refused since what it was to end had ended by itself, or had not begun.
+/// Returns whether an action was rejected only because the fault or process that it ends is not active.
 fn is_no_op_error(error: &ActionError) -> bool {
     use ActionError::{
         NoProcess, NoSuchRun, NotCut, NotHeld, NothingToHeal, NothingToReset, ReadsNothing,
@@ -192,13 +201,9 @@ mod tests {
     fn same_settings_reproduce_the_trace() {
         let (mut session, leader) = three_members();
         for number in 0..40 {
-            send(
-                &mut session,
-                0,
-                leader,
-                Request::put("a", number.to_string()),
-            );
-            // Some requests come between two events of the same moment.
+            let request = Request::put("a", number.to_string());
+            send(&mut session, 0, leader, request);
+            // Some requests fall between two events with the same timestamp.
             session.step();
         }
         session.act(Action::Crash { member: leader }).unwrap();
@@ -208,7 +213,7 @@ mod tests {
             ScheduleReplay::new(session.options().clone(), session.seed(), true).unwrap();
         while !replay.advance(&schedule, 100) {}
         assert_eq!(replay.session.trace_hash(), session.trace_hash());
-        let (_, refused, delay_us) = replay.finish();
-        assert_eq!((refused.len(), delay_us), (0, 0));
+        let finished = replay.finish();
+        assert_eq!((finished.rejected_actions.len(), finished.delay_us), (0, 0));
     }
 }

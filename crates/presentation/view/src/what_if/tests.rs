@@ -1,3 +1,5 @@
+//! Tests of what-if comparisons: replaying actions under different settings, metrics and reports.
+
 use super::*;
 use crate::test_support::{run_with_leader, send, stale_read_session};
 use crate::topology::{Arrangement, Placement};
@@ -8,7 +10,7 @@ use quorum_kv::Request;
 use quorum_raft::rules::{Rule, Rules};
 use quorum_script::{Runner, SCENARIOS, Script};
 
-/// The leader crashes and comes back, and somebody writes meanwhile.
+/// Returns a run in which the leader crashes and restarts, with a write while it is down.
 fn leader_crash_session(members: usize) -> Session {
     let (mut session, leader) = run_with_leader(WorldOptions::with_members(members));
     let other = session.world().members().map(|member| member.id());
@@ -32,6 +34,18 @@ fn compare_with(session: &Session, change: impl FnOnce(&mut WorldOptions), seeds
     what_if
 }
 
+/// Returns a settings change that multiplies the election timeout by `factor`.
+fn slower_elections(factor: u64) -> impl FnOnce(&mut WorldOptions) {
+    move |options| {
+        options.raft.election_timeout *= factor;
+        options.raft.election_timeout_max *= factor;
+    }
+}
+
+fn find_row(report: &ComparisonReport, metric: Metric) -> Option<&ComparisonRow> {
+    report.rows.iter().find(|row| row.figure == metric)
+}
+
 fn first_seed_values(what_if: &WhatIf, metric: Metric) -> [u64; 2] {
     let both = what_if.metrics_by_seed[&0].as_ref();
     let both = both.unwrap_or_else(|| panic!("{}", what_if.report().sentence));
@@ -42,24 +56,14 @@ fn first_seed_values(what_if: &WhatIf, metric: Metric) -> [u64; 2] {
 #[test]
 fn longer_election_timeout_increases_downtime() {
     let session = leader_crash_session(5);
-    let what_if = compare_with(
-        &session,
-        |options| {
-            options.raft.election_timeout *= 3;
-            options.raft.election_timeout_max *= 3;
-        },
-        1,
-    );
+    let what_if = compare_with(&session, slower_elections(3), 1);
     let [baseline, variant] = first_seed_values(&what_if, Metric::Leaderless);
     assert!(variant > baseline * 2, "{baseline} {variant}");
     let report = what_if.report();
     let changed = ["Elections, election timeout (ms): 450 instead of 150"];
     assert_eq!(report.changes, changed, "the form has one field for it");
-    assert!(
-        report.sentence.contains(" instead of "),
-        "{}",
-        report.sentence
-    );
+    let summary = &report.sentence;
+    assert!(summary.contains(" instead of "), "{summary}");
     assert_eq!(report.refused, None);
     assert_eq!(report.runs, (1, 1));
 }
@@ -69,11 +73,7 @@ fn leader_crash_waits_for_variant_to_elect_a_leader() {
     let (mut session, member) = run_with_leader(WorldOptions::with_members(3));
     session.act(Action::Crash { member }).unwrap();
     session.advance(5_000_000);
-    let slower = |options: &mut WorldOptions| {
-        options.raft.election_timeout *= 10;
-        options.raft.election_timeout_max *= 10;
-    };
-    let what_if = compare_with(&session, slower, 3);
+    let what_if = compare_with(&session, slower_elections(10), 3);
     for [baseline, variant] in what_if.metrics_by_seed.values().flatten() {
         assert_eq!(baseline.get(Metric::Elections), Some(2));
         assert_eq!(variant.get(Metric::Elections), Some(2));
@@ -90,13 +90,9 @@ fn downtime_excludes_the_first_election() {
     session.advance(1_000_000);
     session.act(Action::Crash { member: leader }).unwrap();
     session.advance(1_000_000);
-    let slower = |options: &mut WorldOptions| {
-        options.raft.election_timeout *= 4;
-        options.raft.election_timeout_max *= 4;
-    };
-    let what_if = compare_with(&session, slower, 1);
+    let what_if = compare_with(&session, slower_elections(4), 1);
     let [baseline, variant] = first_seed_values(&what_if, Metric::Leaderless);
-    // The run itself says the same.
+    // The session's own outages agree.
     let outages = session.summary().outages().iter();
     let lasted: Vec<u64> = outages
         .map(|outage| outage.duration_us(session.now()))
@@ -104,20 +100,12 @@ fn downtime_excludes_the_first_election() {
     let [start, _] = first_seed_values(&what_if, Metric::Founding);
     assert_eq!(lasted, [start, baseline]);
     assert!(variant > baseline);
-    // If there never is a leader, the table says that, and no time.
+    // If no leader is ever elected, the table reports that instead of a downtime.
     let never = |options: &mut WorldOptions| options.network.latency_us = 2_000_000;
     let what_if = compare_with(&session, never, 1);
     let report = what_if.report();
-    assert!(
-        report
-            .rows
-            .iter()
-            .all(|row| row.figure != Metric::Leaderless)
-    );
-    let startup = report
-        .rows
-        .iter()
-        .find(|row| row.figure == Metric::Founding);
+    assert_eq!(find_row(&report, Metric::Leaderless), None);
+    let startup = find_row(&report, Metric::Founding);
     assert_eq!(startup.unwrap().written[1], "never");
 }
 
@@ -130,7 +118,7 @@ fn successfully_retried_request_is_not_counted_as_failed() {
     };
     session.act(load).unwrap();
     session.advance(500_000);
-    // A member that is down refuses the request, and the client asks the next one.
+    // A member that is down refuses the connection, and the client retries with the next one.
     let follower = session.options().member_ids().find(|id| *id != leader);
     let member = follower.unwrap();
     session.act(Action::Crash { member }).unwrap();
@@ -150,10 +138,8 @@ fn leader_crash_targets_the_variant_leader() {
     let what_if = compare_with(&session, |options| options.network.latency_us += 3_000, 20);
     // If a follower crashed, there would be no second election. The first one takes a second at most.
     let runs = &what_if.metrics_by_seed;
-    let crashed = runs
-        .values()
-        .flatten()
-        .filter(|[_, run]| run.get(Metric::Elections) >= Some(2));
+    let variants = runs.values().flatten().map(|[_, variant]| variant);
+    let crashed = variants.filter(|run| run.get(Metric::Elections) >= Some(2));
     assert_eq!(crashed.count(), runs.len(), "{crash:?}");
 }
 
@@ -161,11 +147,8 @@ fn leader_crash_targets_the_variant_leader() {
 fn run_with_rejected_actions_is_not_compared() {
     let (mut session, _) = run_with_leader(WorldOptions::with_members(5));
     let leader = session.world().leader().unwrap().id();
-    let others: Vec<_> = session
-        .options()
-        .member_ids()
-        .filter(|id| *id != leader)
-        .collect();
+    let members = session.options().member_ids();
+    let others: Vec<_> = members.filter(|id| *id != leader).collect();
     let groups = vec![vec![leader], others.clone()];
     session.act(Action::Partition { groups }).unwrap();
     session.advance(100_000);
@@ -178,7 +161,7 @@ fn run_with_rejected_actions_is_not_compared() {
     assert_eq!(report.rows, []);
 }
 
-/// The incident of a real cluster, as it is played again: the leader is chosen, and crashes two seconds later.
+/// Mimics a replayed real incident: leadership is transferred, and the new leader crashes two seconds later.
 #[test]
 fn replayed_incident_keeps_its_crash_at_any_timeout() {
     let source = "start 3 members seed 7 with heartbeat 100ms election 1000ms..2000ms
@@ -192,14 +175,11 @@ fn replayed_incident_keeps_its_crash_at_any_timeout() {
     Runner::new(script).run(&mut session);
     session.seek_position(quorum_timeline::Position::START);
     for timeout in [2_000, 3_000, 4_000, 5_000] {
-        let what_if = compare_with(
-            &session,
-            |options| {
-                options.raft.election_timeout = timeout;
-                options.raft.election_timeout_max = 2 * timeout;
-            },
-            1,
-        );
+        let change = |options: &mut WorldOptions| {
+            options.raft.election_timeout = timeout;
+            options.raft.election_timeout_max = 2 * timeout;
+        };
+        let what_if = compare_with(&session, change, 1);
         let [baseline, variant] = first_seed_values(&what_if, Metric::Leaderless);
         assert!(variant > baseline, "{timeout}: {baseline} {variant}");
     }
@@ -223,13 +203,10 @@ fn stalled_majority_disks_count_as_downtime() {
     assert_eq!(baseline, 50_000);
 }
 
-/// The run of Figure 8 of the paper, in which leaders commit only entries of their own term.
+/// Returns the run of Figure 8 of the Raft paper, which shows why leaders only commit entries of their own term.
 fn figure_8_session() -> Session {
-    let scenario = SCENARIOS
-        .iter()
-        .find(|entry| entry.name == "figure-8")
-        .unwrap();
-    let script = Script::parse(scenario.script).unwrap();
+    let scenario = SCENARIOS.iter().find(|entry| entry.name == "figure-8");
+    let script = Script::parse(scenario.unwrap().script).unwrap();
     let mut session = script.session(None).unwrap();
     Runner::new(script).run(&mut session);
     session
@@ -255,7 +232,7 @@ fn violations_are_listed_in_order_and_link_to_their_moment() {
     );
     for violated in &report.broken {
         let [link] = &violated.places[..] else {
-            panic!("only the other run breaks it: {violated:?}");
+            panic!("only the variant should violate it: {violated:?}");
         };
         assert_eq!(link.name, "in the other run:");
         assert_eq!(link.moment.position_in(&session), None);
@@ -263,7 +240,7 @@ fn violations_are_listed_in_order_and_link_to_their_moment() {
         assert_eq!(link.text, names::seconds(variant.now()));
         let checker = variant.checker();
         assert!(checker.count(link.moment.violation.property).violated > 0);
-        // Just before, the promise still held.
+        // One step earlier, the property still held.
         let mut before = variant.clone();
         before.seek_step(variant.steps() - 1);
         let count = before.checker().count(link.moment.violation.property);
@@ -273,14 +250,10 @@ fn violations_are_listed_in_order_and_link_to_their_moment() {
 
 #[test]
 fn actions_wait_for_a_leader_only_if_there_is_none() {
-    // In this run somebody acts as soon as the first leader is elected. The other one elects it at the same time.
+    // The script acts as soon as the first leader is elected, and the variant elects its leader at the same time.
     let report = compare_with(&figure_8_session(), disable_commit_own_term, 1).report();
     assert_eq!(report.delayed, None);
-    let start = report
-        .rows
-        .iter()
-        .find(|row| row.figure == Metric::Founding);
-    assert!(!start.unwrap().differs);
+    assert!(!find_row(&report, Metric::Founding).unwrap().differs);
 }
 
 #[test]
@@ -291,21 +264,18 @@ fn violation_only_in_baseline_is_reported() {
     assert!(!report.broken.is_empty());
     for violated in &report.broken {
         let [link] = &violated.places[..] else {
-            panic!("only this run breaks it: {violated:?}");
+            panic!("only the baseline should violate it: {violated:?}");
         };
         assert_eq!(link.name, "in this run:");
         let at = link.moment.position_in(&session).unwrap();
         assert_eq!(link.text, names::seconds(at.time));
     }
-    // If somebody has changed the run since, the moment is in the run as it was.
+    // After the user edits the run, the moment still refers to the run as it was.
     let moment = report.broken[0].places[0].moment;
     session.seek(quorum_sim::SimTime(1_000_000));
     session.act(Action::Heal).unwrap_err();
-    session
-        .act(Action::Crash {
-            member: quorum_raft::NodeId(1),
-        })
-        .unwrap();
+    let member = quorum_raft::NodeId(1);
+    session.act(Action::Crash { member }).unwrap();
     assert_eq!(moment.position_in(&session), None);
     let then = what_if.session_at(moment).unwrap();
     assert_eq!(checks::violated_properties(&then)[0], moment.violation);
@@ -335,7 +305,7 @@ fn violation_over_many_seeds_reports_run_count() {
         assert_eq!(variant.seed(), session.seed() + seeds[0]);
         assert!(checks::violated_properties(&variant).contains(&link.moment.violation));
     }
-    // Other threads tell the same.
+    // Workers produce the same report.
     let mut shared = compare_with(&session, disable_commit_own_term, 1);
     shared.set_seed_count(12);
     for task in shared.worker_tasks(2) {
@@ -419,12 +389,9 @@ fn unanswered_requests_count_towards_latency() {
     session.advance(9_000_000);
     let metrics = RunMetrics::measure(&session, &metrics::MessageCounter::default());
     assert_eq!(metrics.get(Metric::Unknown), Some(1));
-    assert!(
-        metrics.get(Metric::Slowest) > Some(1_000_000),
-        "{metrics:?}"
-    );
-    let p99 = metrics.get(Metric::Most);
-    assert_eq!(p99, metrics.get(Metric::Slowest), "one of two is over 1 %");
+    let (slowest, p99) = (metrics.get(Metric::Slowest), metrics.get(Metric::Most));
+    assert!(slowest > Some(1_000_000), "{metrics:?}");
+    assert_eq!(p99, slowest, "one of two is over 1 %");
 }
 
 #[test]
@@ -464,7 +431,7 @@ fn only_writes_have_an_unknown_outcome() {
     assert_eq!(first_seed_values(&what_if, Metric::Unknown), [0, 0]);
     let [failed, _] = first_seed_values(&what_if, Metric::Failed);
     assert!(failed > 10, "{failed}");
-    // Their clients have waited all the same.
+    // Failed reads still count towards latency.
     let [longest, _] = first_seed_values(&what_if, Metric::Slowest);
     assert_eq!(longest, session.options().client_timeout_us);
 }
@@ -474,7 +441,7 @@ fn write_with_unknown_outcome_may_take_effect() {
     let mut options = WorldOptions::with_members(3);
     options.raft.check_quorum = false;
     let (mut session, leader) = run_with_leader(options);
-    // Its entry comes to all members, and no answer comes back.
+    // The entry reaches all members, but their acknowledgements never reach the leader.
     send(&mut session, 0, leader, Request::put("name", "joe"));
     let links = Links::To(leader);
     session.act(Action::CutLinks { links }).unwrap();
