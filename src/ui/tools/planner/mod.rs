@@ -1,4 +1,4 @@
-//! The quorum planner: how many failures a cluster tolerates, which cuts leave a quorum, and how often there is one.
+//! The quorum planner panel: fault tolerance, network partitions and availability for a chosen cluster size.
 
 mod zones;
 
@@ -15,27 +15,26 @@ use crate::view::topology::Zone;
 use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
-/// What a person can ask of the planner.
+/// A user action in the quorum planner.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
-    /// Plan for this many members.
     SetMembers(usize),
-    /// Plan with the chance of failure at this place of [`FAILURE_RATES_PER_10K`].
+    /// Selects the member failure probability, by index into [`FAILURE_RATES_PER_10K`].
     SetFailureRate(usize),
-    /// Start a cluster that is split into sides of these sizes.
+    /// Starts a simulation of a cluster that is partitioned into sides of these sizes.
     SimulateSplit(Vec<usize>),
-    /// Spread the members over this many zones.
+    /// Sets the number of availability zones that the members are spread over.
     SetZones(usize),
-    /// Start a cluster that is spread like this, and cut this zone off.
+    /// Starts a simulation of the planned cluster with this availability zone isolated.
     SimulateZoneLoss(Zone),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct State {
     members: usize,
-    /// The index in [`FAILURE_RATES_PER_10K`] of the chance that a member fails.
+    /// The selected member failure probability, as an index into [`FAILURE_RATES_PER_10K`].
     failure_rate_index: usize,
-    /// Over how many zones the members are spread.
+    /// The number of availability zones that the members are spread over.
     zones: usize,
 }
 
@@ -55,8 +54,8 @@ impl Tool for State {
     fn update(&mut self, message: Message, player: &mut Player) {
         match message {
             Message::SetMembers(members) => self.members = members.clamp(1, MAX_CLUSTER_SIZE),
-            Message::SetFailureRate(chance) => {
-                self.failure_rate_index = chance.min(FAILURE_RATES_PER_10K.len() - 1)
+            Message::SetFailureRate(index) => {
+                self.failure_rate_index = index.min(FAILURE_RATES_PER_10K.len() - 1)
             }
             Message::SimulateSplit(sides) => {
                 let status = match sides[..] {
@@ -68,11 +67,8 @@ impl Tool for State {
             Message::SetZones(zones) => self.zones = zones.clamp(1, MAX_ZONES),
             Message::SimulateZoneLoss(zone) => {
                 let status = tr!("planner.lost", zone = zone.letter());
-                open_session(
-                    cluster_with_lost_zone(self.members, self.zones, zone),
-                    status,
-                    player,
-                );
+                let session = cluster_with_lost_zone(self.members, self.zones, zone);
+                open_session(session, status, player);
             }
         }
     }
@@ -100,7 +96,7 @@ impl Tool for State {
     }
 }
 
-/// Shows this cluster, if it is possible, and says what it is.
+/// Replaces the current run with `session` and shows `status` in the status line. Does nothing for `None`.
 fn open_session(session: Option<Session>, status: String, player: &mut Player) {
     if let Some(session) = session {
         player.status = Some(status);
@@ -108,13 +104,13 @@ fn open_session(session: Option<Session>, status: String, player: &mut Player) {
     }
 }
 
-/// The sizes of the sides, joined by `separator`.
+/// Joins the sizes of a partition's sides with `separator`, as in `3 | 2`.
 fn format_sides(sides: &[usize], separator: &str) -> String {
     let sizes: Vec<String> = sides.iter().map(usize::to_string).collect();
     sizes.join(separator)
 }
 
-/// The choice of a number from 1 to `max`.
+/// Renders a labelled row of buttons for choosing a number from 1 to `max`.
 fn view_number_picker(
     id: &'static str,
     name: Key,
@@ -133,7 +129,7 @@ fn view_number_picker(
     }
 }
 
-/// Explains the chosen number of members: an even one tolerates no more failures than the odd one below it.
+/// Returns text about the chosen cluster size: an even size tolerates no more failures than the odd size below it.
 fn explain_cluster_size(plan: State) -> String {
     let members = plan.members;
     let half = members / 2;
@@ -160,7 +156,7 @@ fn explain_cluster_size(plan: State) -> String {
     }
 }
 
-/// A table of the ways to cut the members into this many sides.
+/// Renders a table of the ways to partition the cluster into `sides` sides.
 fn view_splits(members: usize, sides: usize, title: &'static str) -> Html {
     let rows = splits(members, sides);
     if rows.is_empty() {
@@ -198,7 +194,7 @@ fn view_splits(members: usize, sides: usize, title: &'static str) -> Html {
     }
 }
 
-/// A chance in ten-thousandths, in percent.
+/// Formats a probability given in ten-thousandths as a percentage, without the `%` sign.
 fn format_percent(chance: u32) -> String {
     match chance % 100 {
         0 => (chance / 100).to_string(),
@@ -262,10 +258,11 @@ fn view_availability(plan: State) -> Html {
     }
 }
 
-/// The availability as bars, one nine more on each line.
+/// Renders a bar chart of availability by cluster size, on a logarithmic "number of nines" axis.
 fn view_nines_chart(chosen: usize, chance: u32) -> Html {
-    /// Width, height of the bars, and room at the left and below.
+    /// The width of the chart and the height of its plot area.
     const SIZE_PX: (u32, u32) = (332, 120);
+    /// The left and bottom margins for the axis labels.
     const MARGIN_PX: (u32, u32) = (58, 16);
     let all: Vec<u32> = (1..=MAX_CLUSTER_SIZE)
         .map(|members| nines(members, chance))
@@ -330,7 +327,7 @@ mod tests {
         state.update(Message::SimulateSplit(vec![3, 3]), &mut player);
         let [Effect::ReplaceSession(session, true)] = &std::mem::take(&mut player.effects)[..]
         else {
-            panic!("a run is to be watched");
+            panic!("expected a new run that plays");
         };
         assert_eq!(session.options().members, 6);
         assert!(session.is_live());
@@ -340,10 +337,8 @@ mod tests {
         assert!(player.effects.is_empty());
         state.update(Message::SetMembers(99), &mut player);
         state.update(Message::SetFailureRate(99), &mut player);
-        assert_eq!(
-            (state.members, state.failure_rate_index),
-            (MAX_CLUSTER_SIZE, FAILURE_RATES_PER_10K.len() - 1)
-        );
+        assert_eq!(state.members, MAX_CLUSTER_SIZE);
+        assert_eq!(state.failure_rate_index, FAILURE_RATES_PER_10K.len() - 1);
     }
 
     #[test]
@@ -353,7 +348,7 @@ mod tests {
         state.update(Message::SimulateZoneLoss(Zone::B), &mut player);
         let [Effect::ReplaceSession(session, true)] = &std::mem::take(&mut player.effects)[..]
         else {
-            panic!("a run is to be watched");
+            panic!("expected a new run that plays");
         };
         assert_eq!(session.options().members, 5);
         assert!(player.status.is_some());

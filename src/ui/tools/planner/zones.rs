@@ -1,4 +1,4 @@
-//! Members that are spread over zones: what is left when one of them is lost.
+//! The quorum planner's section on availability zones: whether the cluster survives the loss of each zone.
 
 use super::{Message, view_number_picker};
 use crate::ui::components::on_click;
@@ -6,7 +6,7 @@ use crate::view::planner::{MAX_ZONES, zone_losses};
 use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
-/// The choice of a number of zones, and a table of them.
+/// Renders the picker for the number of zones, and a table with the effect of losing each zone.
 pub fn view(members: usize, chosen: usize) -> Html {
     let losses = zone_losses(members, chosen);
     let explanation = match chosen {

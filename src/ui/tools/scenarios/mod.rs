@@ -1,4 +1,4 @@
-//! Ready-made scenarios: the list, or the one that is being watched, with its script.
+//! The scenarios panel: lists the built-in scenarios, and steps through the script of the open one.
 
 mod page;
 #[cfg(test)]
@@ -13,31 +13,29 @@ use crate::view::scenarios::{
 use crate::words::tr;
 use yew::Html;
 
-/// What a person can ask of the scenarios.
+/// A user action in the scenarios panel.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
     Open(&'static Scenario),
-    /// Show the list of scenarios.
     ShowList,
-    /// Go to where this statement begins.
+    /// Returns to the scenario's branch, seeks to the start of a script step, and pauses.
     Seek(Position),
-    /// Play to where the next statement begins, or the script ends. If the run already plays to there, jump there.
+    /// Plays to the next script step or the end of the script. If playback is already heading there, jumps there.
     NextStep,
-    /// Go to where the previous statement begins.
+    /// Seeks to the start of the previous script step.
     PreviousStep,
-    /// Leave one's own branch, and return to that of the scenario.
+    /// Switches from the user's branch back to the scenario's recorded branch.
     ReturnToScript,
-    /// Show the script, or its sentences.
+    /// Switches between showing the script's source and showing only its comments as captions.
     ToggleScript,
 }
 
-/// A scenario that is being watched.
+/// The state of the scenario that is loaded in the player.
 struct ActiveScenario {
     scenario: &'static Scenario,
     shows_script: bool,
-    /// The branch on which it was played. It may be deleted.
+    /// The branch that holds the scenario's recording. The user may have deleted it.
     branch: BranchId,
-    /// How far the playhead is.
     progress: ScriptProgress,
 }
 
@@ -51,7 +49,7 @@ impl ActiveScenario {
         }
     }
 
-    /// How it went: statement by statement if the script is shown, otherwise in sentences.
+    /// Returns the scenario's steps: one per statement if the script is shown, otherwise one per comment.
     fn timeline(&self) -> ScriptTimeline {
         let statements = script_timeline(self.scenario);
         if self.shows_script {
@@ -62,23 +60,23 @@ impl ActiveScenario {
     }
 }
 
-/// A scenario that is being watched, as the browser stores it.
+/// The state of the open scenario that is persisted in browser storage.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct SavedScenario {
     pub scenario: &'static Scenario,
-    /// The branch on which it was played, counted from 1; 0 if that was deleted.
+    /// The 1-based number of the branch that holds the scenario's recording, or 0 if it was deleted.
     pub branch_number: usize,
-    /// Whether the list of scenarios is open instead.
+    /// Whether the panel shows the scenario list instead of this scenario.
     pub shows_list: bool,
 }
 
 #[derive(Default)]
 pub struct State {
-    /// The scenario of the present run.
+    /// The scenario that the current simulation run belongs to.
     active: Option<ActiveScenario>,
-    /// The scenario that will be watched once its run has replaced the present one.
+    /// The scenario that becomes active once its run has replaced the current one.
     pending: Option<ActiveScenario>,
-    /// Whether the list is open although a scenario is being watched.
+    /// Whether the panel shows the scenario list even though a scenario is active.
     shows_list: bool,
 }
 
@@ -124,7 +122,7 @@ impl Tool for State {
         }
     }
 
-    /// The next run has a scenario only if it was opened for one.
+    /// Activates the pending scenario when the run is replaced. Any other new run has no scenario.
     fn reset(&mut self) {
         (self.active, self.shows_list) = (self.pending.take(), false);
     }
@@ -135,7 +133,7 @@ impl Tool for State {
 }
 
 impl State {
-    /// Whether the page of a scenario is open.
+    /// Returns whether the panel shows a scenario rather than the list.
     pub fn is_scenario_open(&self) -> bool {
         self.active.is_some() && !self.shows_list
     }
@@ -166,7 +164,7 @@ impl State {
         }
     }
 
-    /// Returns to the branch of the script.
+    /// Switches to the branch that holds the scenario's recording.
     fn return_to_script(&self, player: &mut Player) {
         let branch = self.active.as_ref().map(|active| active.branch);
         if let Some(branch) = branch.filter(|branch| *branch != player.session.current_branch()) {
@@ -175,7 +173,7 @@ impl State {
         }
     }
 
-    /// The scenario that is being watched, for the browser to store.
+    /// Returns the active scenario's state for browser storage, or `None` if there is no active scenario.
     pub fn save(&self, player: &Player) -> Option<SavedScenario> {
         let active = self.active.as_ref()?;
         let mut branches = player.session.branches();
@@ -187,7 +185,7 @@ impl State {
         })
     }
 
-    /// Continues a stored scenario in the restored run.
+    /// Reactivates a saved scenario after its run has been restored into `player`.
     pub fn restore(&mut self, saved: SavedScenario, player: &Player) {
         let branch = saved.branch_number.checked_sub(1);
         let branch = branch.and_then(|index| player.session.branches().nth(index));
@@ -198,7 +196,6 @@ impl State {
     }
 }
 
-/// Jumps to a position in the script, and pauses.
 fn seek_and_pause(player: &mut Player, position: Position) {
     player.seek(position);
     player.status = None;

@@ -1,4 +1,4 @@
-//! Renders the list of scenarios, or the page of one with its script.
+//! Renders the scenarios panel: the list of scenarios, or the open scenario with its script.
 
 use super::{ActiveScenario, Message, State};
 use crate::script::Scenario;
@@ -72,7 +72,7 @@ impl ActiveScenario {
         }
     }
 
-    /// How far the script has got, and the buttons for the previous and the next step.
+    /// Renders the progress through the script, and the previous and next step buttons.
     fn view_footer(&self) -> Html {
         let progress = self.progress;
         let total = self.timeline().steps.len();
@@ -108,7 +108,7 @@ impl ActiveScenario {
         }
     }
 
-    /// The scenario in sentences, or its script line by line. A click on a step goes there.
+    /// Renders the scenario's captions, or its script line by line. Clicking a step seeks to it.
     fn view_script(&self) -> Html {
         let steps = self.timeline().steps;
         let lines = self.scenario.script.lines().zip(1..).map(|(text, line)| {
@@ -125,7 +125,7 @@ impl ActiveScenario {
                 None if text.is_empty() => {
                     html! { <li class="script-gap" aria-hidden="true"></li> }
                 }
-                // The statement `start` is no step.
+                // The `start` statement is not a step.
                 None => html! {
                     <li data-state="done">
                         <span class="script-line"><i aria-hidden="true">{"✓"}</i>{code}</span>
@@ -166,7 +166,7 @@ struct ScrollToLineProps {
     progress: ScriptProgress,
 }
 
-/// Renders nothing, but scrolls to the present line of the script whenever it changes.
+/// A component that renders nothing, but scrolls to the script's current line whenever the progress changes.
 #[function_component]
 fn ScrollToCurrentLine(props: &ScrollToLineProps) -> Html {
     use_effect_with(*props, |_| {

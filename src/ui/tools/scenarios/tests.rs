@@ -1,4 +1,4 @@
-//! Tests of what the scenarios do to the run, without a browser.
+//! Native tests of how the scenarios panel drives the player.
 
 use super::*;
 use crate::cluster::{Action, WorldOptions};
@@ -7,7 +7,7 @@ use crate::script::SCENARIOS;
 use crate::timeline::Session;
 use crate::ui::player::ViewId;
 
-/// The scenarios beside a run.
+/// The scenarios panel's state, together with a player.
 struct Fixture {
     state: State,
     player: Player,
@@ -43,18 +43,15 @@ impl Fixture {
         self.send(Message::ToggleScript);
     }
 
-    /// Goes to a statement, counted from 0.
+    /// Seeks to the script statement with the given 0-based index.
     fn seek_statement(&mut self, statement: usize) {
         let position = self.active().timeline().steps[statement].from;
         self.send(Message::Seek(position));
     }
 
     fn crash_member(&mut self) {
-        let member = NodeId(1);
-        assert!(
-            self.player
-                .try_action(Action::Crash { member }, ViewId::Stage)
-        );
+        let crash = Action::Crash { member: NodeId(1) };
+        assert!(self.player.try_action(crash, ViewId::Stage));
         self.player.session.advance(500_000);
         self.state.refresh(&self.player);
     }
@@ -63,7 +60,7 @@ impl Fixture {
         self.state.active.as_ref().unwrap()
     }
 
-    /// The page after it was left and loaded again.
+    /// Simulates a page reload by saving the run and the scenario, and restoring them into a new fixture.
     fn reloaded(&self) -> Fixture {
         let saved = self.state.save(&self.player);
         let mut fresh = Fixture::new();
@@ -83,25 +80,20 @@ fn scenario_plays_from_the_start() {
     page.open_with_script("leader-crash");
     assert!(page.player.playback.is_playing);
     assert_eq!(page.player.session.steps(), 0);
-    assert!(
-        page.player
-            .status
-            .as_ref()
-            .unwrap()
-            .contains("leader crashes")
-    );
+    let status = page.player.status.as_ref().unwrap();
+    assert!(status.contains("leader crashes"));
     page.player.session.advance(300_000);
     page.state.refresh(&page.player);
     let before = page.active().progress.done;
-    assert!(before > 0, "the script is followed while it plays");
+    assert!(before > 0, "progress follows playback");
     page.send(Message::NextStep);
-    assert_eq!(page.active().progress.done, before, "it plays to there");
+    assert_eq!(page.active().progress.done, before, "plays, not jumps");
     let wall = (0..6_000).find(|_| {
         page.player.advance(100_000);
         !page.player.playback.is_playing
     });
     page.state.refresh(&page.player);
-    assert!(wall.is_some(), "it arrives");
+    assert!(wall.is_some(), "playback stops at the next step");
     assert!(page.active().progress.done > before);
     while page.active().progress.ends.1 {
         page.send(Message::NextStep);
@@ -128,7 +120,7 @@ fn acting_by_hand_is_undone_by_returning_to_the_scenario() {
     assert!(page.active().progress.done >= before);
     let other = Session::new(WorldOptions::with_members(5), 1).unwrap();
     page.load_session(other, true);
-    assert_eq!(page.state.save(&page.player), None, "it is no scenario");
+    assert_eq!(page.state.save(&page.player), None, "no active scenario");
 }
 
 #[test]
@@ -151,7 +143,7 @@ fn reload_keeps_the_scenario_branch() {
     page.crash_member();
     page.send(Message::ShowList);
     let mut reloaded = page.reloaded();
-    assert!(reloaded.state.shows_list, "as it was left");
+    assert!(reloaded.state.shows_list, "the list stays open");
     assert!(reloaded.active().progress.is_own);
     reloaded.send(Message::ReturnToScript);
     assert!(!reloaded.active().progress.is_own);
@@ -168,21 +160,11 @@ fn steps_are_grouped_by_comment_by_default() {
     let active = page.active();
     assert!(active.timeline().steps.len() < statements);
     let lines: Vec<&str> = active.scenario.script.lines().collect();
-    let sentences = active
-        .timeline()
-        .steps
-        .into_iter()
-        .map(|step| lines[step.line - 1]);
-    assert!(
-        sentences.clone().all(|line| line.starts_with("# ")),
-        "{:?}",
-        sentences.collect::<Vec<_>>()
-    );
+    let steps = active.timeline().steps;
+    let captions: Vec<&str> = steps.iter().map(|step| lines[step.line - 1]).collect();
+    let are_comments = captions.iter().all(|line| line.starts_with("# "));
+    assert!(are_comments, "{captions:?}");
     page.send(Message::NextStep);
     page.send(Message::NextStep);
-    assert_eq!(
-        page.active().progress.done,
-        1,
-        "whoever asks twice is there"
-    );
+    assert_eq!(page.active().progress.done, 1, "a second click jumps");
 }

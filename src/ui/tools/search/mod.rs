@@ -1,4 +1,4 @@
-//! Searches for a run in which something goes wrong: what may happen, how far the search is, and what it has found.
+//! The counterexample search panel: runs randomized fault injection on Web Workers and opens the failing run it finds.
 
 mod page;
 
@@ -14,35 +14,33 @@ use crate::view::worker_tasks;
 use crate::words::tr;
 use yew::Html;
 
-/// How many members a cluster may have here. With more of them a run takes longer, and shows nothing else.
+/// The largest cluster size to search. Larger clusters are slower to simulate and reveal nothing new.
 const MAX_MEMBERS: usize = 7;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
     SetMembers(usize),
-    /// Choose what may happen, by its index in [`Profile::ALL`].
+    /// Selects the kinds of faults to inject, by index into [`Profile::ALL`].
     SetProfile(usize),
-    /// Switch off the rule at this index of [`Rule::ALL`], or none if there is no such rule.
+    /// Disables the Raft rule at this index of [`Rule::ALL`]. An out-of-range index leaves all rules enabled.
     DisableRule(usize),
-    /// Search for a run in which this condition holds.
+    /// Sets the text of the failure condition to search for.
     SetCondition(String),
-    /// Begin the search.
     Start,
-    /// Read the progress of the workers, or try the next runs if there are none.
+    /// Polls the Web Workers for progress or, without workers, advances the search on the main thread.
     Advance,
-    /// Stop the search.
     Stop,
-    /// Watch the run that was found.
+    /// Loads the failing run that was found into the player.
     OpenCounterexample,
 }
 
-/// What a person has chosen.
+/// The user's input in the search form.
 struct Form {
-    /// Its condition is that of the last search.
+    /// The search parameters. The `condition` is only updated from `condition_text` when a search starts.
     query: SearchQuery,
-    /// The condition that must never hold; empty to check all properties.
+    /// The failure condition as typed. If it is empty, all properties are checked.
     condition_text: String,
-    /// The error in the condition.
+    /// The error from parsing `condition_text`.
     error: Option<String>,
 }
 
@@ -65,10 +63,10 @@ impl Default for Form {
 pub struct State {
     form: Form,
     search: Option<Box<Search>>,
-    /// The workers that search. Without workers, the page searches between two frames.
+    /// The Web Workers that run the search. Without them, `local_shard` runs on the main thread between frames.
     workers: Option<WorkerPool>,
     local_shard: Option<Box<SearchShard>>,
-    /// How many seconds the search will still take at most.
+    /// The estimated time until all seeds have been tried.
     seconds_left: Option<u64>,
 }
 
@@ -107,10 +105,8 @@ impl Tool for State {
     }
 
     fn background_work(&self) -> Option<(Message, u32)> {
-        let pause_ms = self
-            .workers
-            .as_ref()
-            .map_or(0, |_| WorkerPool::POLL_INTERVAL_MS);
+        let workers = self.workers.as_ref();
+        let pause_ms = workers.map_or(0, |_| WorkerPool::POLL_INTERVAL_MS);
         self.has_more().then_some((Message::Advance, pause_ms))
     }
 
@@ -124,18 +120,15 @@ impl Tool for State {
 }
 
 impl State {
-    /// Whether there are more runs to try.
+    /// Returns whether a search is in progress.
     fn has_more(&self) -> bool {
         self.search.as_ref().is_some_and(|search| search.has_more())
     }
 
-    /// Opens the run that was found. For a lost write, it also opens that write's *Why?*.
+    /// Loads the failing run into the player. If it loses a write, also opens that write's *Why?* explanation.
     fn open_counterexample(&self, player: &mut Player) {
-        let Some((search, session)) = self
-            .search
-            .as_ref()
-            .and_then(|current| Some((current, current.session()?)))
-        else {
+        let Some(search) = &self.search else { return };
+        let Some(session) = search.session() else {
             return;
         };
         player.status = Some(tr!("search.watched").to_owned());
@@ -149,12 +142,8 @@ impl State {
     fn start(&mut self) {
         let query = self.form.query.clone();
         let search = Search::new(query.clone(), WorkerPool::default_size());
-        self.workers = WorkerPool::new(
-            search
-                .shards()
-                .map(|shard| worker_tasks::shard(&shard))
-                .collect(),
-        );
+        let tasks = search.shards().map(|shard| worker_tasks::shard(&shard));
+        self.workers = WorkerPool::new(tasks.collect());
         match self.workers {
             Some(_) => (self.search, self.seconds_left) = (Some(Box::new(search)), None),
             None => self.start_on_main_thread(query),

@@ -1,4 +1,4 @@
-//! The page of the search.
+//! Renders the counterexample search panel: the form, the progress and the result.
 
 use super::{Form, MAX_MEMBERS, Message, State};
 use crate::chaos::Profile;
@@ -52,20 +52,18 @@ struct ResultsProps {
     children: Html,
 }
 
-/// The button, the progress and the result. They follow a long form, so they scroll into view when a search begins, finds a
-/// run, or ends.
+/// A wrapper for the search button, progress and result. They follow a long form, so it scrolls them into view when a
+/// search starts, finds a failing run, or ends.
 #[function_component]
 fn Results(props: &ResultsProps) -> Html {
     let element = use_node_ref();
     let target = element.clone();
-    use_effect_with(
-        (props.has_started, props.is_searching, props.has_found),
-        move |(has_started, ..)| {
-            if let Some(target) = target.cast().filter(|_| *has_started) {
-                scroll_into_view(&target);
-            }
-        },
-    );
+    let phase = (props.has_started, props.is_searching, props.has_found);
+    use_effect_with(phase, move |(has_started, ..)| {
+        if let Some(target) = target.cast().filter(|_| *has_started) {
+            scroll_into_view(&target);
+        }
+    });
     html! { <div class="search-result" ref={element}>{props.children.clone()}</div> }
 }
 
@@ -73,14 +71,11 @@ impl Form {
     fn view_options(&self) -> Html {
         let profiles = Profile::ALL.map(|profile| tr(profile_name(profile)));
         let query = &self.query;
-        let profile = Profile::ALL
-            .iter()
-            .position(|other| *other == query.profile);
+        let profile = Profile::ALL.iter().position(|each| *each == query.profile);
         let rules = Rule::ALL.map(rules::description).into_iter();
         let rules: Vec<&str> = rules.chain([tr!("search.all-rules")]).collect();
-        let off = Rule::ALL
-            .iter()
-            .position(|rule| Some(*rule) == query.without);
+        let is_disabled = |rule: &Rule| Some(*rule) == query.without;
+        let off = Rule::ALL.iter().position(is_disabled);
         let sizes: Vec<String> = (1..=MAX_MEMBERS).map(|size| size.to_string()).collect();
         let sizes: Vec<&str> = sizes.iter().map(String::as_str).collect();
         html! {
@@ -92,7 +87,7 @@ impl Form {
         }
     }
 
-    /// The condition that must never hold.
+    /// Renders the input for the failure condition, with buttons for the preset conditions.
     fn view_condition(&self) -> Html {
         let (text, problem) = (&self.condition_text, &self.error);
         let presets = PRESET_CONDITIONS.map(|(name, condition)| {
@@ -116,7 +111,7 @@ impl Form {
     }
 }
 
-/// A list of choices, of which one is the present one.
+/// Renders a labelled `<select>` with the option at index `current` selected.
 fn view_select(
     id: &'static str,
     name: Key,
@@ -137,7 +132,7 @@ fn view_select(
 }
 
 impl State {
-    /// How many runs there were, and how long the rest will take.
+    /// Returns a summary of the runs and steps tried, with the estimated time left while the search is running.
     fn progress_text(&self, progress: &SearchProgress) -> String {
         let counts: [(&str, &dyn Display); 2] =
             [("n", &progress.tried), ("steps", &progress.steps)];
@@ -151,7 +146,7 @@ impl State {
     }
 }
 
-/// The run that was found.
+/// Renders the failing run that the search found: the failure, its actions, and a button that opens it.
 fn view_counterexample(found: &CounterexampleView) -> Html {
     let steps = found.steps.iter().map(|(time, text)| {
         html! { <li><span class="mono faint">{seconds(*time)}</span>{" "}{text.clone()}</li> }

@@ -1,5 +1,4 @@
-//! The panel that starts another cluster: members, seed, a preset, and every option, with warnings while they are
-//! typed.
+//! The settings panel for starting a new cluster: member count, seed, preset and all options, with live warnings.
 
 mod options;
 mod panel;
@@ -28,37 +27,35 @@ use crate::words::tr;
 pub use panel::view;
 use std::collections::BTreeMap;
 
-/// What a person can ask of the panel.
+/// A user action in the new-cluster settings panel.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
-    /// The number of members is typed.
     SetMembers(String),
     SetSeed(String),
-    /// Use this seed; `None` if the browser had no random number.
+    /// Sets the seed to a random value; `None` if the browser could not generate one.
     SetRandomSeed(Option<u64>),
-    /// Use the options of a preset.
+    /// Selects a preset and discards the edited options.
     SetPreset(Preset),
     SetField(Field, String),
-    /// Switch an option on or off.
+    /// Toggles a boolean option.
     ToggleField(Field),
-    /// Reset a section of options to the preset.
+    /// Resets a section's options to the preset's values.
     ResetSection(Section),
-    /// Switch a rule of Raft on or off.
+    /// Enables or disables a Raft rule.
     ToggleRule(Rule),
-    /// Switch all rules of Raft on.
     EnableAllRules,
-    /// Have the cluster set up by kubeadm, or not.
+    /// Toggles setting up the cluster with kubeadm, and turns off the Kubernetes demo.
     ToggleKubeadm,
-    /// Open a shop above the cluster, or not.
+    /// Toggles running the Kubernetes demo on the cluster, and turns off kubeadm.
     ToggleKubernetesDemo,
-    /// Spread the members over regions and zones; `None` for no regions.
+    /// Spreads the members over regions and zones using a preset; `None` removes their locations.
     SetArrangement(Option<Arrangement>),
-    /// Move a member to another region or zone, or change the distance between two regions.
+    /// Moves a member to another region or zone, or changes the round-trip time between two regions.
     ChangePlacement(PlacementChange),
-    /// Set the timers as etcd advises for these distances.
+    /// Raises the Raft timers to what etcd's tuning guide recommends for the latencies between members.
     UseAdvisedTimers,
     Start,
-    /// Show what these settings would have changed in the present run.
+    /// Opens a what-if comparison of the current run with these settings.
     Compare,
 }
 
@@ -66,21 +63,20 @@ pub enum Message {
 pub struct State {
     members: NumberInput,
     seed: NumberInput,
-    /// The preset that sections are reset to.
+    /// The preset that supplies the value of every option without an override.
     preset: Preset,
-    /// The options as typed. The others are those of the preset.
+    /// The text of each option that the user has edited or that was loaded from the current run.
     overrides: BTreeMap<Field, String>,
-    /// The rules of Raft that are in force.
+    /// The Raft rules that are enabled.
     rules: Rules,
-    /// Whether kubeadm sets up the cluster.
     uses_kubeadm: bool,
-    /// Whether the cluster has a shop. One that kubeadm sets up has other objects instead.
+    /// Whether the cluster runs the Kubernetes demo. Mutually exclusive with `uses_kubeadm`.
     has_kubernetes_demo: bool,
     /// The regions and zones of the members, if they have any.
     placement: Option<Placement>,
 }
 
-/// A number as typed, and what is wrong with it; `None` until somebody tries to start.
+/// The text of a numeric input and its validation error, which only appears once the user submits the form.
 #[derive(Clone, PartialEq, Debug, Default)]
 struct NumberInput {
     text: String,
@@ -95,14 +91,14 @@ impl NumberInput {
         }
     }
 
-    /// Takes another text. An error disappears as soon as its text is valid, and changes with the text.
+    /// Replaces the text. An existing error is updated or cleared to match, but no new error is raised.
     fn edit<T>(&mut self, text: String, parse: fn(&str) -> Result<T, String>) {
         self.error = self.error.take().and(parse(&text).err());
         self.text = text;
     }
 }
 
-/// The options that depend on the regions: latencies within a region, and the timers that the distances need.
+/// The options that choosing an arrangement of regions resets: four link delay options, then the timers and timeouts.
 const TOPOLOGY_FIELDS: [Field; 9] = [
     Field::Latency,
     Field::Jitter,
@@ -115,7 +111,7 @@ const TOPOLOGY_FIELDS: [Field; 9] = [
     Field::RequestTimeout,
 ];
 
-/// Options that are invalid, each with a sentence that says why.
+/// The error message for each invalid option.
 type FieldErrors = BTreeMap<Field, String>;
 
 impl Tool for State {
@@ -161,10 +157,12 @@ impl Tool for State {
             Message::ToggleRule(rule) => self.rules = toggle_rule(self.rules, rule),
             Message::EnableAllRules => self.rules = Rules::all(),
             Message::ToggleKubeadm => {
-                (self.uses_kubeadm, self.has_kubernetes_demo) = (!self.uses_kubeadm, false)
+                self.uses_kubeadm = !self.uses_kubeadm;
+                self.has_kubernetes_demo = false;
             }
             Message::ToggleKubernetesDemo => {
-                (self.uses_kubeadm, self.has_kubernetes_demo) = (false, !self.has_kubernetes_demo)
+                self.has_kubernetes_demo = !self.has_kubernetes_demo;
+                self.uses_kubeadm = false;
             }
             Message::SetArrangement(arrangement) => self.set_arrangement(arrangement),
             Message::ChangePlacement(change) => {
@@ -189,7 +187,7 @@ impl Tool for State {
 }
 
 impl State {
-    /// Fills in the options of the present run.
+    /// Fills the form with the settings of the current simulation run.
     pub fn load_from_run(&mut self, player: &Player) {
         let options = player.session.options();
         let preset = Preset::from_options(options);
@@ -212,7 +210,7 @@ impl State {
         };
     }
 
-    /// The options and the seed. If they are invalid, shows the errors instead.
+    /// Returns the options and the seed. If any input is invalid, shows the errors, focuses one, and returns `None`.
     fn validate(&mut self, player: &mut Player) -> Option<(WorldOptions, u64)> {
         let members = parse_members(&self.members.text);
         let seed = parse_seed(&self.seed.text);
@@ -243,10 +241,10 @@ impl State {
         player.status = None;
         player.emit(Effect::ReplaceSession(session, true));
         if self.placement.is_some() && !self.uses_kubeadm {
-            // The page of the network says how long requests take, and can cut off regions.
+            // The network inspector shows request latencies and can isolate regions.
             player.emit(Navigation::Select(CommandTarget::Network, false));
         }
-        // The space bar pauses then, and does not open the settings again.
+        // Focus the play button, so that the space bar pauses instead of reopening the settings.
         player.emit(Effect::Focus(".play"));
     }
 
@@ -266,20 +264,19 @@ impl State {
         Ok(session)
     }
 
-    /// Spreads the members over regions and zones, and sets the timers that this needs.
+    /// Applies a preset arrangement of regions and zones, with matching link delays and timers. `None` removes them.
     fn set_arrangement(&mut self, arrangement: Option<Arrangement>) {
         self.overrides
             .retain(|field, _| !TOPOLOGY_FIELDS.contains(field));
         let members = self.parse_options().0.members;
-        self.placement =
-            arrangement.map(|arrangement| Placement::from_arrangement(arrangement, members));
+        self.placement = arrangement.map(|preset| Placement::from_arrangement(preset, members));
         if self.placement.is_some() {
             self.use_intra_region_latency();
             self.use_advised_timers();
         }
     }
 
-    /// Sets the latencies, also those of clients, to that between two zones of a region.
+    /// Sets the peer and client link delays to the latency between two zones of one region.
     fn use_intra_region_latency(&mut self) {
         let near = LinkOptions {
             latency_us: INTRA_REGION_RTT_MS * 500,
@@ -290,14 +287,12 @@ impl State {
             client_network: near,
             ..WorldOptions::default()
         };
-        let near = &TOPOLOGY_FIELDS[..4];
-        let times = near
-            .iter()
-            .map(|field| (*field, field.format_value(&options)));
+        let fields = TOPOLOGY_FIELDS[..4].iter();
+        let times = fields.map(|field| (*field, field.format_value(&options)));
         self.overrides.extend(times);
     }
 
-    /// The distances between the members.
+    /// Returns the one-way latencies between members. Fails if a typed round-trip time is invalid.
     fn distances(&self, options: &WorldOptions) -> Result<Latencies, PlacementError> {
         match &self.placement {
             Some(plan) if !self.uses_kubeadm => plan.distances(options),
@@ -305,7 +300,8 @@ impl State {
         }
     }
 
-    /// Sets the timers to what etcd advises for the distances, and the timeouts of clients to match. Longer ones stay.
+    /// Raises the Raft timers to etcd's recommendation for the latencies, and sets the request timeouts to match. Does
+    /// nothing if the timers are already long enough.
     fn use_advised_timers(&mut self) {
         let (options, _) = self.parse_options();
         let Ok(distances) = self.distances(&options) else {
@@ -318,7 +314,7 @@ impl State {
         if (heartbeat, timeout) == (raft.heartbeat_interval, raft.election_timeout) {
             return;
         }
-        // As with etcd's clients: five seconds plus two election timeouts. A member waits a little longer.
+        // Like etcd's clients, wait five seconds plus two election timeouts. The server waits a little longer.
         let wait_ms = 5_000 + 2 * timeout;
         let times = [
             (Field::Heartbeat, heartbeat),
@@ -331,7 +327,7 @@ impl State {
         self.overrides.extend(times);
     }
 
-    /// Warnings about these options at these distances.
+    /// Returns the warnings for `options`, taking the latencies between regions into account.
     fn warnings(&self, options: &WorldOptions) -> Vec<String> {
         let distances = self.distances(options);
         let distances = distances.unwrap_or_else(|_| Latencies::uniform(options));
@@ -341,7 +337,7 @@ impl State {
         too_short.into_iter().chain(others).collect()
     }
 
-    /// The options as typed, and what is wrong with them. Invalid options have the value of the preset.
+    /// Parses the form into options and per-field errors. An invalid field keeps the preset's value.
     fn parse_options(&self) -> (WorldOptions, FieldErrors) {
         let mut options = self.preset.options();
         options.members = parse_members(&self.members.text).unwrap_or(options.members);
@@ -358,8 +354,8 @@ impl State {
         (options, errors)
     }
 
-    /// Whether the present run has other election timeouts than etcd, where each is drawn between one and two times
-    /// `--election-timeout`, and nobody has typed another one.
+    /// Returns whether the form has an explicit maximum election timeout. Otherwise, as in etcd, the maximum is twice
+    /// the minimum. An explicit one comes from the current run, and is dropped when the user edits the minimum.
     fn has_custom_election_range(&self) -> bool {
         self.overrides.contains_key(&Field::ElectionMost)
     }
@@ -369,7 +365,7 @@ impl State {
         typed.unwrap_or_else(|| field.format_value(&self.preset.options()))
     }
 
-    /// Whether a section differs from the preset.
+    /// Returns whether any option in a section differs from the preset.
     fn is_changed(&self, section: Section) -> bool {
         let defaults = self.preset.options();
         let mut fields = section.fields().iter();

@@ -1,4 +1,4 @@
-//! Every option, in sections that open.
+//! Renders the settings panel's collapsible sections of cluster options and Raft rules.
 
 use super::{FieldErrors, Message, State};
 use crate::raft::rules::Rule;
@@ -64,7 +64,7 @@ fn view_field(state: &State, option: Field, errors: &FieldErrors) -> Html {
     }
 }
 
-/// The rules of Raft, to be switched off for an experiment.
+/// Renders the checkboxes for disabling individual Raft rules as an experiment.
 fn view_rules(state: &State) -> Html {
     let rows = Rule::ALL.into_iter().map(|rule| {
         let (info, on) = (rule.info(), state.rules.is_on(rule));

@@ -1,3 +1,5 @@
+//! Renders the new-cluster settings form.
+
 use super::options::view_options;
 use super::topology::{view_arrangement_select, view_placement};
 use super::{Message, NumberInput, State};
@@ -24,9 +26,9 @@ pub fn view(state: &State, player: &Player) -> Html {
 #[derive(PartialEq)]
 struct PanelProps {
     state: State,
-    /// Whether the members have the same regions and zones in the present run, and the same shop.
+    /// Whether the form's member placement and Kubernetes demo setting match the current run, as a comparison requires.
     can_compare: bool,
-    /// Why the last attempt to start failed.
+    /// The error from the last attempt to start a cluster.
     start_error: Option<String>,
 }
 
@@ -107,7 +109,7 @@ fn view_number_input(id: &str, input: &NumberInput, message: fn(String) -> Messa
     validated_input(id.to_owned(), "numeric", text, is_invalid, message)
 }
 
-/// The warnings. A screen reader reads them when they change.
+/// Renders the warnings in a live region, so that screen readers announce changes.
 fn view_warnings(warnings: &[String]) -> Html {
     let items = warnings.iter();
     let items = items.map(|text| html! { <li>{text.clone()}</li> });

@@ -1,8 +1,8 @@
-//! Tests of the panel that starts another cluster.
+//! Tests of the new-cluster settings panel.
 
 use super::*;
 
-/// The panel beside a run.
+/// The settings panel's state, together with a player.
 struct Fixture {
     state: State,
     player: Player,
@@ -19,7 +19,7 @@ impl Fixture {
         page
     }
 
-    /// Sends a message, and returns what gets the focus.
+    /// Sends a message, and returns the selector of the element that it focuses, if any.
     fn send(&mut self, message: Message) -> Option<&'static str> {
         let mut focus = None;
         self.state.update(message, &mut self.player);
@@ -47,7 +47,7 @@ fn a_preset_starts_with_its_options() {
     page.send(Message::SetPreset(Preset::Continents));
     assert_eq!(page.send(Message::Start), Some(".play"));
     assert_eq!(page.options(), &Preset::Continents.options());
-    assert_eq!(page.state.preset, Preset::Continents, "it knows what runs");
+    assert_eq!(page.state.preset, Preset::Continents, "loaded from the run");
 }
 
 #[test]
@@ -63,10 +63,7 @@ fn options_are_edited_and_sections_reset() {
     let options = page.options();
     assert_eq!((options.members, options.network.latency_us), (3, 55_500));
     assert!(options.raft.pre_vote);
-    assert!(
-        page.state.is_changed(Section::Network),
-        "it knows what runs"
-    );
+    assert!(page.state.is_changed(Section::Network), "read from the run");
     assert!(!page.state.is_changed(Section::Elections));
 }
 
@@ -105,10 +102,8 @@ fn members_and_seed_errors_show_from_start_until_fixed() {
     assert!(page.state.seed.error.is_some());
     page.send(Message::SetRandomSeed(Some(12)));
     page.send(Message::Start);
-    assert_eq!(
-        (page.options().members, page.player.session.seed()),
-        (4, 12)
-    );
+    assert_eq!(page.options().members, 4);
+    assert_eq!(page.player.session.seed(), 12);
 }
 
 #[test]
@@ -178,24 +173,15 @@ fn every_arrangement_is_applied_and_elects_a_leader() {
         let (options, _) = page.state.parse_options();
         let warnings = page.state.warnings(&options);
         assert!(warnings.is_empty(), "{arrangement:?}: {warnings:?}");
-        assert_ne!(
-            page.state.placement,
-            Placement::from_session(&page.player.session)
-        );
+        let running = |page: &Fixture| Placement::from_session(&page.player.session);
+        assert_ne!(page.state.placement, running(&page));
         page.send(Message::Start);
-        assert_eq!(
-            page.state.placement,
-            Some(Placement::from_arrangement(arrangement, 5))
-        );
-        assert_eq!(
-            page.state.placement,
-            Placement::from_session(&page.player.session)
-        );
+        let expected = Placement::from_arrangement(arrangement, 5);
+        assert_eq!(page.state.placement, Some(expected));
+        assert_eq!(page.state.placement, running(&page));
         page.player.session.advance(30_000_000);
-        assert!(
-            page.player.session.world().leader().is_some(),
-            "{arrangement:?}"
-        );
+        let leader = page.player.session.world().leader();
+        assert!(leader.is_some(), "{arrangement:?}");
     }
 }
 
@@ -212,7 +198,7 @@ fn advised_timers_clear_the_warning_for_three_continents() {
     page.send(Message::SetArrangement(None));
     let (options, _) = page.state.parse_options();
     let preset = Preset::DataCentre.options();
-    assert_eq!(options.raft, preset.raft, "all is as in the preset again");
+    assert_eq!(options.raft, preset.raft, "the preset is restored");
     assert_eq!(options.network, preset.network);
 }
 

@@ -1,5 +1,4 @@
-//! The regions and zones of the new cluster: common arrangements, each member by itself, and the distances between the
-//! regions.
+//! Renders the topology part of the settings form: arrangement presets, member locations and round-trip times.
 
 use super::{Message, State};
 use crate::raft::NodeId;
@@ -14,7 +13,7 @@ use yew::prelude::*;
 pub fn view_arrangement_select(state: &State) -> Html {
     let current = state.placement.as_ref().map(Placement::arrangement);
     let onchange = dispatcher().reform(|event: Event| {
-        // The first choice is to have no regions.
+        // The first option means no regions.
         let index = selected_index(&event).checked_sub(1);
         Message::SetArrangement(index.and_then(|index| Arrangement::ALL.get(index).copied()))
     });
@@ -33,7 +32,7 @@ pub fn view_arrangement_select(state: &State) -> Html {
     }
 }
 
-/// The region and the zone of each member, and all distances. `invalid`: an invalid distance, and why it is invalid.
+/// Renders each member's region and zone, and the round-trip time inputs. `invalid` is a rejected pair and its error.
 pub fn view_placement(plan: &Placement, invalid: Option<(RegionPair, String)>) -> Html {
     let members = (1..).map(NodeId).zip(&plan.members).enumerate();
     let members = members.map(|(index, (id, location))| {
@@ -53,10 +52,8 @@ pub fn view_placement(plan: &Placement, invalid: Option<(RegionPair, String)>) -
             </>
         }
     });
-    let trips = plan
-        .region_pairs()
-        .into_iter()
-        .map(|pair| view_rtt_input(plan, pair, &invalid));
+    let pairs = plan.region_pairs().into_iter();
+    let trips = pairs.map(|pair| view_rtt_input(plan, pair, &invalid));
     let trips: Vec<Html> = trips.collect();
     html! {
         <details class="places">
@@ -64,7 +61,7 @@ pub fn view_placement(plan: &Placement, invalid: Option<(RegionPair, String)>) -
             <div class="placement">
                 {for members}
                 if !trips.is_empty() { <p class="faint">{tr!("places.trips")}{" "}{tr!("places.source")}</p> }
-                // One child, however many there are, so that the list that was used above keeps the focus.
+                // Always a single child, so that the dropdown above keeps the focus when the number of inputs changes.
                 {trips.into_iter().collect::<Html>()}
                 {button("btn", tr!("places.fit"), Message::UseAdvisedTimers)}
             </div>
@@ -72,7 +69,7 @@ pub fn view_placement(plan: &Placement, invalid: Option<(RegionPair, String)>) -
     }
 }
 
-/// The round trip between two regions.
+/// Renders the input for the round-trip time between two regions.
 fn view_rtt_input(
     plan: &Placement,
     pair: RegionPair,

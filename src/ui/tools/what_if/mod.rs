@@ -1,4 +1,4 @@
-//! Compares the run with one under other settings: in figures, over one seed or many, and side by side.
+//! The what-if panel: compares the current run with a variant under different settings, by metrics or side by side.
 
 mod page;
 mod side_by_side;
@@ -13,53 +13,54 @@ use crate::words::tr;
 pub use side_by_side::view_side_by_side;
 use yew::Html;
 
-/// How many steps are played before the page can react again.
+/// The number of simulation steps to run on the main thread before yielding to the browser.
 const STEPS_PER_SLICE: u64 = 4_000;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
-    /// Compare the run with the settings in this code, which comes from the address of the page.
+    /// Starts a comparison with the encoded settings from the URL's `compare` parameter.
     OpenEncoded(String),
-    /// Play the next steps.
+    /// Simulates the next slice of steps, or polls the Web Workers for results.
     Advance,
-    /// Compare over many seeds.
+    /// Extends the comparison to [`MAX_SEEDS`] seeds.
     RunManySeeds,
-    /// Stop playing.
+    /// Stops the comparison and keeps the results of the finished seeds.
     Stop,
-    /// Watch the other run, from the present moment.
+    /// Loads the variant run into the player, at the current playhead time.
     OpenVariant,
-    /// Return from another run of the comparison to the original one.
+    /// Loads the original run back into the player.
     ReturnToOriginal,
-    /// Go to the moment at which a run broke a promise.
+    /// Seeks to a safety violation, first switching to the run in which it occurred.
     GoToViolation(ViolationMoment),
-    /// Watch both runs side by side.
+    /// Shows the original run and the variant side by side.
     ShowSideBySide,
-    /// Make a link to the comparison.
+    /// Creates a share link to the comparison.
     CreateLink,
-    /// Whether the browser has copied the link.
+    /// Reports whether copying the share link to the clipboard succeeded.
     LinkCopied(bool),
 }
 
 #[derive(Default)]
 pub struct State {
     what_if: Option<Box<WhatIf>>,
-    /// Why there is nothing to compare.
+    /// The error that prevented the comparison from starting.
     error: Option<String>,
-    /// A link to the comparison, or why there is none.
+    /// The share link to the comparison, or the error from creating it. `None` until the user requests one.
     link: Option<Result<String, String>>,
-    /// Whether the browser has copied the link, once that is known.
+    /// Whether copying the share link succeeded. `None` until the browser reports the result.
     is_link_copied: Option<bool>,
-    /// The workers that try other seeds.
+    /// The Web Workers that simulate the seeds after the first.
     workers: Option<WorkerPool>,
-    /// Whether there are no workers, so that the page plays every seed.
+    /// Whether Web Workers are unavailable, so that the main thread simulates every seed.
     is_main_thread_only: bool,
-    /// The other run, while both are watched.
+    /// The player of the variant run, for the side-by-side view.
     variant: Option<Box<Player>>,
-    /// How much had been done in the run with which it was compared.
+    /// The session's edit count when the comparison started, used to detect that the comparison is out of date.
     edits_at_comparison: u64,
-    /// The original run, while the page shows another run of the comparison.
+    /// The original run, saved while the player shows another run of the comparison.
     original: Option<Box<Session>>,
-    /// Whether the page's next run belongs to this comparison, which then survives the reset.
+    /// Whether the next run loaded into the player belongs to this comparison, so that `reset` must keep the
+    /// comparison.
     is_switching_run: bool,
 }
 
@@ -80,7 +81,7 @@ impl Tool for State {
             Message::Advance => {
                 let had_first = what_if.is_first_seed_done();
                 self.advance();
-                // If somebody has acted while watching both, the actions are now in the other run, too.
+                // If the user acted in the side-by-side view, the rebuilt variant now includes those actions.
                 if !had_first && self.is_first_seed_done() && self.variant.is_some() {
                     self.load_variant(player);
                 }
@@ -114,7 +115,7 @@ impl Tool for State {
         }
     }
 
-    /// Moves the other run to the present moment while both are watched.
+    /// Keeps the variant in sync with the playhead while the side-by-side view is open.
     fn refresh(&mut self, player: &Player) {
         if player.open_views.contains(&ViewId::SideBySide) {
             self.sync_variant(player);
@@ -136,10 +137,8 @@ impl Tool for State {
     }
 
     fn background_work(&self) -> Option<(Message, u32)> {
-        let pause_ms = self
-            .workers
-            .as_ref()
-            .map_or(0, |_| WorkerPool::POLL_INTERVAL_MS);
+        let workers = self.workers.as_ref();
+        let pause_ms = workers.map_or(0, |_| WorkerPool::POLL_INTERVAL_MS);
         self.has_more().then_some((Message::Advance, pause_ms))
     }
 
@@ -153,30 +152,27 @@ impl Tool for State {
 }
 
 impl State {
-    /// Whether there are more steps to play.
+    /// Returns whether a comparison is in progress.
     fn has_more(&self) -> bool {
-        self.what_if
-            .as_ref()
-            .is_some_and(|what_if| what_if.has_more())
+        self.what_if.as_deref().is_some_and(WhatIf::has_more)
     }
 
     fn is_first_seed_done(&self) -> bool {
-        self.what_if
-            .as_ref()
-            .is_some_and(|what_if| what_if.is_first_seed_done())
+        let what_if = self.what_if.as_deref();
+        what_if.is_some_and(WhatIf::is_first_seed_done)
     }
 
     pub fn variant_player(&self) -> Option<&Player> {
         self.variant.as_deref()
     }
 
-    /// Compares the run with one under these settings.
+    /// Starts comparing the current run with a variant that uses `options` and `seed`.
     pub fn start_comparison(&mut self, options: &WorldOptions, seed: u64, player: &Player) {
         self.set_comparison(WhatIf::new(&player.session, options, seed), player);
         self.variant = None;
     }
 
-    /// Shows another run of the comparison, and keeps the original one.
+    /// Loads another run of the comparison into the player, and saves the original run to return to.
     fn switch_to_run(&mut self, other: Session, status: &str, player: &mut Player) {
         self.original
             .get_or_insert_with(|| Box::new(player.session.clone()));
@@ -200,8 +196,7 @@ impl State {
         (self.link, self.workers, self.original) = (None, None, None);
     }
 
-    /// Plays the next steps. The page plays the first seed, and workers play the others. Without workers, the page
-    /// plays all.
+    /// Advances the comparison. The main thread simulates the first seed, and Web Workers the rest if available.
     fn advance(&mut self) {
         let Some(what_if) = &mut self.what_if else {
             return;
@@ -210,20 +205,15 @@ impl State {
             (self.workers, self.is_main_thread_only) = (None, true);
         }
         if let Some(workers) = &self.workers {
-            workers
-                .take_messages()
-                .iter()
-                .for_each(|(_, json)| what_if.add_result(json));
+            for (_, json) in workers.take_messages() {
+                what_if.add_result(&json);
+            }
             return;
         }
         if what_if.is_first_seed_done() && !self.is_main_thread_only {
             let tasks = what_if.worker_tasks(WorkerPool::default_size());
-            self.workers = WorkerPool::new(
-                tasks
-                    .iter()
-                    .map(|task| worker_tasks::comparison_task(task))
-                    .collect(),
-            );
+            let tasks = tasks.iter().map(|task| worker_tasks::comparison_task(task));
+            self.workers = WorkerPool::new(tasks.collect());
             self.is_main_thread_only = self.workers.is_none();
             return;
         }
@@ -235,14 +225,14 @@ impl State {
         let session = what_if.and_then(|what_if| what_if.variant_session(&player.session));
         self.variant = session.map(|session| {
             let mut other = Player::new(session);
-            // The actions of this run are repeated in the other one, which accepts no others.
+            // The variant only replays the original run's actions, so it accepts none from the user.
             other.permissions = Permissions::only(Vec::new());
             Box::new(other)
         });
         self.sync_variant(player);
     }
 
-    /// Moves the other run to the present moment. Its stage looks ahead as far as that of this run.
+    /// Syncs the variant's time, selection and look-ahead with `player`. Restarts the comparison if the run was edited.
     fn sync_variant(&mut self, player: &Player) {
         let Some(other) = &mut self.variant else {
             return;
@@ -254,14 +244,9 @@ impl State {
             other.session.seek(now)
         }
         other.selected_member = player.selected_member;
-        let shown = (other.frame.time, other.frame.step, other.look_ahead_us);
-        if shown
-            != (
-                other.session.now(),
-                other.session.steps(),
-                player.look_ahead_us,
-            )
-        {
+        let shown = (other.frame.time, other.frame.step);
+        let current = (other.session.now(), other.session.steps());
+        if shown != current || other.look_ahead_us != player.look_ahead_us {
             other.refresh(player.look_ahead_us);
         }
         let what_if = self.what_if.as_ref();

@@ -1,4 +1,4 @@
-//! The page of the comparison.
+//! Renders the what-if panel: the changed settings, safety violations and the table of metrics.
 
 use super::{Message, State};
 use crate::ui::browser::base_url;
@@ -13,10 +13,8 @@ pub fn view(state: &State) -> Html {
     let report = what_if.map(|what_if| what_if.report()).unwrap_or_default();
     let is_running = state.has_more();
     let (done, total) = report.runs;
-    let changes = report
-        .changes
-        .iter()
-        .map(|change| html! { <li>{change.clone()}</li> });
+    let changes = report.changes.iter();
+    let changes = changes.map(|change| html! { <li>{change.clone()}</li> });
     html! {
         <div class="sect what-if" data-testid="what-if">
             {error_alert("what-if-error", state.error.clone())}
@@ -62,11 +60,8 @@ pub fn view(state: &State) -> Html {
 fn view_violation(violated: &ViolationReport) -> Html {
     let links = violated.places.iter().enumerate().map(|(index, target)| {
         let comma = if index > 0 { ", " } else { " " };
-        let link = button(
-            "moment",
-            target.text.clone(),
-            Message::GoToViolation(target.moment),
-        );
+        let message = Message::GoToViolation(target.moment);
+        let link = button("moment", target.text.clone(), message);
         html! { <>{comma}{target.name}{" "}{link}</> }
     });
     violation_item(&violated.sentence, links.collect(), violated.demand)
@@ -88,7 +83,7 @@ fn view_link(state: &State) -> Html {
 
 fn view_table(report: &ComparisonReport) -> Html {
     let (done, _) = report.runs;
-    // The broken promises stand above it.
+    // Safety violations are listed above the table.
     let rows = report.rows.iter();
     let rows = rows.filter(|row| row.figure != Metric::Violated).map(|row| {
         let values = row.written.iter();
@@ -102,7 +97,7 @@ fn view_table(report: &ComparisonReport) -> Html {
             </>
         }
     });
-    // Medians belong to the settings, not to one run.
+    // Medians describe the settings rather than a single run.
     let (caption, baseline, variant) = match done {
         1 => (String::new(), tr!("what-if.here"), tr!("what-if.there")),
         _ => (
@@ -124,7 +119,7 @@ fn view_table(report: &ComparisonReport) -> Html {
     }
 }
 
-/// A stroke for each seed, from 0 to the highest value: those of the run above, those of the other one below.
+/// Renders a strip plot with one tick per seed, from 0 to the maximum: the baseline on top and the variant below.
 fn view_distribution(row: &ComparisonRow) -> Html {
     let strokes = |values: &[u32], top: u32| {
         let strokes = values.iter().map(|x| format!("M{x} {top}v7"));

@@ -1,11 +1,12 @@
-//! The run and the other one, side by side at the same moment.
+//! The side-by-side view of a what-if comparison: both runs' cluster diagrams at the same moment.
 
 use crate::ui::components::view_spans;
 use crate::ui::player::Player;
 use crate::words::tr;
 use yew::prelude::*;
 
-/// `baseline` and `variant`: the stages of the two runs. The other run accepts no input.
+/// Renders the `baseline` and `variant` cluster diagrams side by side. `other` is the variant's player; it takes no
+/// input.
 pub fn view_side_by_side(baseline: Html, variant: Html, other: &Player) -> Html {
     html! {
         <div class="both" data-testid="both">
