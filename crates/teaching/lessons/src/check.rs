@@ -1,4 +1,4 @@
-//! Checks lessons: each can be played, its tasks can be done, and it is the same in every language.
+//! The lesson linter: checks that a lesson plays without failing, its tasks are solvable and its translations match.
 
 mod decision;
 
@@ -16,24 +16,25 @@ use quorum_base::SharedSort;
 use quorum_raft::NodeId;
 use quorum_script::{Maintenance, StatementKind};
 use quorum_timeline::Session;
+use std::iter::zip;
 
-/// Plays a lesson from its start to its end, and says what is wrong with it. [`check_file`] also plays its decisions.
+/// Plays a lesson from start to end and returns the problems found. [`check_file`] also checks decision questions.
 pub fn check(lesson: &Lesson) -> Vec<Lint> {
     lint_lesson(lesson, &[])
 }
 
-/// The same for a lesson that was read from this text. Each answer that names a rule is played without it.
+/// Lints a lesson like [`check`], and also plays each wrong answer of a decision question with its Raft rule disabled.
+/// `text` is the Markdown source of `lesson`.
 pub fn check_file(lesson: &Lesson, text: &str) -> Vec<Lint> {
-    let extras = Lesson::parse_with_extras(text).map(|(_, extras)| extras);
-    lint_lesson(lesson, &extras.unwrap_or_default())
+    lint_lesson(lesson, &Lesson::parse_extras(text))
 }
 
 fn lint_lesson(lesson: &Lesson, extras: &[StepExtras]) -> Vec<Lint> {
-    let (mut session, played) = match play(lesson) {
+    let (mut session, run) = match play(lesson) {
         Ok(played) => played,
         Err(failure) => {
             let text = failure.to_string();
-            // The flaw has the line already.
+            // Strip the line number prefix; the lint has a field for it.
             let text = text.split_once(": ").map_or(&*text, |(_, text)| text);
             return vec![Lint {
                 line: failure.line,
@@ -42,36 +43,32 @@ fn lint_lesson(lesson: &Lesson, extras: &[StepExtras]) -> Vec<Lint> {
         }
     };
     let mut lints = Vec::new();
-    for (index, (step, played_step)) in lesson.steps.iter().zip(&played.steps).enumerate() {
+    for (index, (step, played)) in lesson.steps.iter().zip(&run.steps).enumerate() {
         if index > 0
             && lesson.cluster_start(index) != lesson.cluster_start(index - 1)
-            && let Some(run) = play_step_cluster(lesson, index)
+            && let Some(next_cluster) = play_step_cluster(lesson, index)
         {
-            session = run;
+            session = next_cluster;
         }
         match extras.get(index).and_then(|extra| extra.decision.as_ref()) {
-            Some(decision) => {
-                lints.extend(check_decision(step, played_step, decision, &mut session))
-            }
-            None => lints.extend(check_highlights(step, played_step, &mut session)),
+            Some(decision) => lints.extend(check_decision(step, played, decision, &mut session)),
+            None => lints.extend(check_highlights(step, played, &mut session)),
         }
-        lints.extend(check_goals(step, played_step, &played, &mut session));
+        lints.extend(check_goals(step, played, &run, &mut session));
         lints.extend(check_required_tools(lesson, index));
     }
     lints
 }
 
-/// Finds words that point at something which is not there.
+/// Reports highlights in a step's text whose target does not exist or is not visible.
 fn check_highlights(step: &Step, played: &PlayedStep, session: &mut Session) -> Vec<Lint> {
-    [
-        check_member_references(step, played),
-        check_visibility(step, played, session),
-    ]
-    .concat()
+    let mut lints = check_member_references(step, played);
+    lints.extend(check_visibility(step, played, session));
+    lints
 }
 
-/// Finds a task that needs a tool which is not open. The workbench has every tool, but a lesson that is embedded in
-/// another page shows only those that it names.
+/// Reports a task whose solution needs a tool (UI panel) that no step has opened yet. The workbench shows every tool,
+/// but an embedded lesson shows only the tools that it names.
 fn check_required_tools(lesson: &Lesson, index: usize) -> Option<Lint> {
     let step = &lesson.steps[index];
     step.task.as_ref()?;
@@ -87,8 +84,8 @@ fn check_required_tools(lesson: &Lesson, index: usize) -> Option<Lint> {
     Some(Lint::at_step(step, message))
 }
 
-/// The tools with which a learner can do what a statement does, and the name that `show` has for the simplest of them.
-/// `None` for what is done on the stage.
+/// Returns the `show` keyword of the simplest tool (UI panel) with which a student can perform a script statement, and
+/// all tools that can. Returns `None` if the statement needs no tool, for example an action on the cluster diagram.
 fn required_tools(kind: &StatementKind) -> Option<(&'static str, &'static [UiPart])> {
     match kind {
         StatementKind::Request { .. } => Some(("write", &[UiPart::Write, UiPart::Console])),
@@ -103,15 +100,15 @@ fn required_tools(kind: &StatementKind) -> Option<(&'static str, &'static [UiPar
     }
 }
 
-/// Finds members that a text mentions but that do not exist, or that have another name.
+/// Reports highlights that match no member, or whose label (such as "infra2") names a different member.
 fn check_member_references(step: &Step, played: &PlayedStep) -> Vec<Lint> {
     let mut lints = Vec::new();
     for HighlightedText { text, halos } in played.highlighted_texts(step) {
-        for (mark, halo) in halos.iter().enumerate() {
-            let Highlight::Members(members) = halo else {
+        for (index, highlight) in halos.iter().enumerate() {
+            let Highlight::Members(members) = highlight else {
                 continue;
             };
-            let links = |span: &&StyledSpan| span.link == Some(Link::Mark(mark));
+            let links = |span: &&StyledSpan| span.link == Some(Link::Mark(index));
             let label = text.spans().find(links).map(|span| span.text.trim());
             let named = label.and_then(|label| label.strip_prefix("infra")?.parse().ok());
             let message = match (&members[..], label, named) {
@@ -130,7 +127,7 @@ fn check_member_references(step: &Step, played: &PlayedStep) -> Vec<Lint> {
     lints
 }
 
-/// Checks that the story reaches all goals, and that the first is not reached before it begins.
+/// Checks that a task's solution script reaches every goal, and that the first goal is not already met at the start.
 fn check_goals(
     step: &Step,
     played_step: &PlayedStep,
@@ -139,12 +136,12 @@ fn check_goals(
 ) -> Option<Lint> {
     let task = step.task.as_ref()?;
     let goals = &task.goals;
-    // Its branch is the only one.
+    // The session has a single branch: the lesson's.
     debug_assert_eq!(session.current_branch(), played.branch);
     session.seek_position(played_step.from);
-    let mut watch = GoalTracker::new(session);
-    watch.update(session, goals, &played_step.names);
-    if watch.reached() > 0 {
+    let mut tracker = GoalTracker::new(session);
+    tracker.update(session, goals, &played_step.names);
+    if tracker.reached() > 0 {
         let goal = &goals[0].condition.text;
         let message = format!("this goal is already met when the task starts: {goal}");
         return Some(Lint::at_step(step, message));
@@ -159,41 +156,30 @@ fn check_goals(
         }
     }
     session.seek_position(played_step.stop);
-    watch.update(session, goals, &played_step.names);
-    let missed = &goals.get(watch.reached())?.condition.text;
+    tracker.update(session, goals, &played_step.names);
+    let missed = &goals.get(tracker.reached())?.condition.text;
     let message = format!("the script does not reach this goal: {missed}");
     Some(Lint::at_step(step, message))
 }
 
-/// Finds differences between a lesson and its translation, other than in the words. The line numbers are those of
-/// `lesson`.
+/// Reports differences between a lesson and its translation other than the prose. Line numbers refer to `lesson`.
 pub fn compare_translation(lesson: &Lesson, other: &Lesson) -> Vec<Lint> {
     let mut lints = Vec::new();
     let mut report = |line, message: String| lints.push(Lint { line, message });
     if lesson.minutes != other.minutes {
-        report(
-            1,
-            format!("`minutes` is {} in the other language", other.minutes),
-        );
+        let message = format!("`minutes` is {} in the other language", other.minutes);
+        report(1, message);
     }
     if lesson.more.is_some() != other.more.is_some() {
         report(1, "`more` is set in only one language".to_owned());
     }
     let (start, others) = (&lesson.script.start, &other.script.start);
     if (&start.options, start.seed) != (&others.options, others.seed) {
-        report(
-            start.line,
-            "the other language starts a different cluster".to_owned(),
-        );
+        let message = "the other language starts a different cluster";
+        report(start.line, message.to_owned());
     }
-    let pairs = lesson
-        .script
-        .statements
-        .iter()
-        .zip(&other.script.statements);
-    if let Some((ours, other)) =
-        { pairs }.find(|(ours, other)| !is_same_statement(&ours.kind, &other.kind))
-    {
+    let mut pairs = zip(&lesson.script.statements, &other.script.statements);
+    if let Some((ours, other)) = pairs.find(|(a, b)| !is_same_statement(&a.kind, &b.kind)) {
         let message = format!("the other language has this instead: {}", other.text);
         report(ours.line, message);
     }
@@ -203,15 +189,15 @@ pub fn compare_translation(lesson: &Lesson, other: &Lesson) -> Vec<Lint> {
         return lints;
     }
     for (step, other) in lesson.steps.iter().zip(&other.steps) {
-        let differences = step_differences(step, other).into_iter();
-        let to_lint =
-            |difference| Lint::at_step(step, format!("{difference} from the other language"));
-        lints.extend(differences.map(to_lint));
+        for difference in step_differences(step, other) {
+            let message = format!("{difference} from the other language");
+            lints.push(Lint::at_step(step, message));
+        }
     }
     lints
 }
 
-/// Whether two statements do the same, whatever their lines.
+/// Returns whether two script statements are equal, ignoring line numbers.
 fn is_same_statement(a: &StatementKind, b: &StatementKind) -> bool {
     match (a, b) {
         (StatementKind::Start(a), StatementKind::Start(b)) => {
@@ -235,38 +221,27 @@ fn step_differences(step: &Step, other: &Step) -> Vec<&'static str> {
         let goals = task.goals.iter().map(|goal| goal.condition.tests.clone());
         let hints = task.hints.iter().map(sorted_targets);
         let goal_hints = task.goals.iter().map(|goal| goal.hints.clone());
-        Some((
-            task.show.clone(),
-            (
-                task.still_until.as_ref().map(|until| until.tests.clone()),
-                goals.collect::<Vec<_>>(),
-            ),
-            (hints.collect::<Vec<_>>(), goal_hints.collect::<Vec<_>>()),
-        ))
+        let until = task.still_until.as_ref().map(|until| until.tests.clone());
+        let hints: (Vec<_>, Vec<_>) = (hints.collect(), goal_hints.collect());
+        Some((task.show.clone(), until, goals.collect::<Vec<_>>(), hints))
     };
-    let (script, others) = (&step.story, &other.story);
-    let alike = [
-        (
-            "the script differs",
-            (script, &step.rest) == (others, &other.rest),
-        ),
-        (
-            "the highlights differ",
-            sorted_targets(&step.text) == sorted_targets(&other.text),
-        ),
-        (
-            "the answers or their highlights differ",
-            answers(step) == answers(other),
-        ),
-        ("the task differs", task_key(step) == task_key(other)),
-    ];
-    { alike.iter() }
-        .filter(|(_, same)| !same)
-        .map(|(what, _)| *what)
-        .collect()
+    let mut differences = Vec::new();
+    if (&step.story, &step.rest) != (&other.story, &other.rest) {
+        differences.push("the script differs");
+    }
+    if sorted_targets(&step.text) != sorted_targets(&other.text) {
+        differences.push("the highlights differ");
+    }
+    if answers(step) != answers(other) {
+        differences.push("the answers or their highlights differ");
+    }
+    if task_key(step) != task_key(other) {
+        differences.push("the task differs");
+    }
+    differences
 }
 
-/// What a text refers to, sorted: another language may have another order.
+/// Returns a text's highlight targets as sorted strings, since a translation may mention them in a different order.
 fn sorted_targets(text: &Text) -> Vec<String> {
     let mut marks: Vec<String> = text.marks.iter().map(|mark| format!("{mark:?}")).collect();
     marks.shared_sort();

@@ -1,5 +1,5 @@
-//! Plays a decision: the same story with its rule and without it. The two runs are the same up to the moment at which the
-//! member decides.
+//! Decision questions, in which the student answers as one Raft member. The step's script is played with and without a
+//! Raft rule; the two simulation runs diverge at the moment the member decides.
 
 use super::lesson::{Decision, Lesson, Moral, Step};
 use super::play::{Highlight, PlayedStep, resolve_highlights};
@@ -9,45 +9,47 @@ use quorum_raft::rules::Rule;
 use quorum_sim::SimTime;
 use quorum_timeline::{Position, RecordedAction, Session};
 
-/// Returns the moral of each step in the file of a lesson. The list is empty if the lesson has errors.
+/// Returns the [`Moral`] (closing takeaway), if any, of each step in a lesson's Markdown source. The list is empty if
+/// the source has errors.
 pub fn morals(lesson: &str) -> Vec<Option<Moral>> {
-    let steps = Lesson::parse_with_extras(lesson).map_or_else(|_| Vec::new(), |(_, extras)| extras);
+    let steps = Lesson::parse_extras(lesson);
     steps.into_iter().map(|step| step.decision?.moral).collect()
 }
 
-/// A decision in the run of its lesson.
+/// The point in a lesson's simulation run at which a member makes the decision that the student is asked about.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PlayedDecision {
-    /// Who decides.
+    /// The member that decides.
     pub member: NodeId,
-    /// The last moment before the member decides.
+    /// The last position in the run before the member decides.
     pub moment: Position,
-    /// The arrival of the message that it decides about. `None` if a timer makes it decide.
+    /// The trace event that delivers the message that triggers the decision, or `None` if a timer triggers it.
     pub arrival: Option<TraceEvent>,
 }
 
-/// The story of a step, played without a rule.
+/// A replay of a lesson step's script with one Raft rule disabled.
 #[derive(Clone, Debug)]
 pub(super) struct RuleOffRun {
-    /// It ends at the time at which the story stops.
+    /// The replayed run, which ends at the time of the step's stop position.
     pub(super) session: Session,
-    /// `None` if the two runs are the same up to there.
+    /// The first difference from the original run, or `None` if the runs are identical.
     pub(super) divergence: Option<Divergence>,
 }
 
-/// The first event that differs between two runs.
+/// The first trace event that differs between two simulation runs.
 #[derive(Clone, Debug)]
 pub(super) struct Divergence {
     pub(super) time: SimTime,
-    /// The member that acts otherwise.
+    /// The member that behaves differently, if a member caused the event.
     pub(super) member: Option<NodeId>,
-    /// How many facts both runs have before the event.
+    /// The number of trace events before the simulation step in which the runs diverge.
     pub(super) shared_events: usize,
+    /// The message delivery that starts the diverging simulation step, if any.
     delivery: Option<TraceEvent>,
 }
 
 impl Decision {
-    /// Finds the moment of the decision. `session` has the run of the step.
+    /// Finds the position in the run at which the member decides. `session` must hold the run of the lesson step.
     pub(super) fn locate(&self, played: &PlayedStep, session: &Session) -> Option<PlayedDecision> {
         let mut session = session.clone();
         session.seek_position(played.from);
@@ -58,21 +60,21 @@ impl Decision {
         let first = runs
             .filter_map(|run| run.divergence)
             .min_by_key(|divergence| divergence.shared_events);
-        // `check` reports the others.
+        // Any other divergence is an authoring error, which `check_file` reports.
         let first = first
             .filter(|first| first.member == Some(member) && first.shared_events >= prior_events);
+        let before = first.as_ref().map(|first| first.seek_before(&mut session));
         Some(PlayedDecision {
             member,
-            moment: first.as_ref().map_or(played.from, |first| {
-                first.seek_before(&mut session).max(played.from)
-            }),
+            moment: before.map_or(played.from, |before| before.max(played.from)),
             arrival: first.and_then(|first| first.delivery),
         })
     }
 }
 
 impl RuleOffRun {
-    /// Repeats what the current branch does up to `stop`, each action at its time. One that is impossible now is left out.
+    /// Replays the actions of `original`'s current branch up to `stop` with `rule` disabled, each at its original time.
+    /// Actions that are no longer possible are skipped.
     pub(super) fn play(rule: Rule, stop: Position, original: &Session) -> Option<RuleOffRun> {
         let recording = original.recording().truncated_to(stop);
         let mut options = recording.options;
@@ -91,7 +93,7 @@ impl RuleOffRun {
         })
     }
 
-    /// Where the step is in this run.
+    /// Returns `original` with its positions, actions and feedback highlights recomputed for the run without the rule.
     pub(super) fn locate_step(&mut self, step: &Step, original: &PlayedStep) -> PlayedStep {
         let session = &mut self.session;
         session.go_live();
@@ -118,8 +120,9 @@ impl RuleOffRun {
     }
 }
 
-/// Lets time pass up to a position of another run. Of the facts at that very time, as many happen as there. The numbers of
-/// steps would not do, since a rule may have a timer of its own.
+/// Advances `session` to the time of a position in `other`, including as many trace events at that exact time as
+/// `other` has up to the position. Step numbers aren't comparable between the runs, since a rule may have its own
+/// timer.
 fn advance_to_match(session: &mut Session, other: &Session, Position { step, time }: Position) {
     let events = other.branch_trace().between(time, time.after(1));
     let wanted = events.take_while(|event| event.step <= step).count();
@@ -143,7 +146,7 @@ impl Divergence {
         let same = pairs
             .take_while(|(ours, theirs)| (ours.time, &ours.fact) == (theirs.time, &theirs.fact))
             .count();
-        // In one run the member does something. The other may go on with anything, a little later.
+        // In one run the member acts, while the other run's next event may be unrelated and later. Take the earlier.
         let diverge = |events: &[&TraceEvent]| {
             let event = events.get(same)?;
             let first = events.partition_point(|before| before.step < event.step);
@@ -159,12 +162,10 @@ impl Divergence {
         both.min_by_key(|difference| (difference.time, difference.shared_events))
     }
 
-    /// Moves the playhead of either run to just before the difference.
+    /// Moves the playhead of either run to just before the divergence, and returns the new position.
     fn seek_before(&self, session: &mut Session) -> Position {
-        let last = self
-            .shared_events
-            .checked_sub(1)
-            .and_then(|last| session.branch_trace().get(last));
+        let last = self.shared_events.checked_sub(1);
+        let last = last.and_then(|last| session.branch_trace().get(last));
         match last.map_or((0, SimTime::ZERO), |last| (last.step, last.time)) {
             (step, time) if time == self.time => session.seek_step(step),
             _ => session.seek(SimTime(self.time.0 - 1)),
@@ -173,7 +174,7 @@ impl Divergence {
     }
 }
 
-/// The member that does what a fact says.
+/// Returns the member that performed a trace event, if any.
 fn acting_member(event: &TraceEventKind) -> Option<NodeId> {
     match event {
         TraceEventKind::Learned { member, .. }

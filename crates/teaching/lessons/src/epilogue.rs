@@ -1,12 +1,13 @@
-//! The text below the story of a step: what learners read while the run goes on after their answer, or when they have
-//! done the task.
+//! Step epilogues: the text below a lesson step's script. Students read it while the simulation run continues after
+//! their quiz answer, or once they have completed the task.
 
 use super::markdown::Section;
 use super::parser::step_sections;
 use super::text::Text;
 use std::ops::Range;
 
-/// These texts in the file of a lesson, one for each step. A step without one has an empty text.
+/// Returns the epilogue (the text below the script) of each step in a lesson's Markdown source. A step without an
+/// epilogue yields an empty text.
 pub fn step_epilogues(lesson: &str) -> Vec<Text> {
     let text = |section: Section<'_>| Text {
         blocks: section.blocks(section.epilogue_range(), &mut |_, _| None),
@@ -16,14 +17,14 @@ pub fn step_epilogues(lesson: &str) -> Vec<Text> {
 }
 
 impl Section<'_> {
-    /// Where the first story ends, which is also the end of what is read before it.
+    /// Returns the byte offset at which the step's first script block ends, or `usize::MAX` if it has no script.
     pub(super) fn script_end(&self) -> usize {
         let script = self.fences_tagged("quorum").next();
         script.map_or(usize::MAX, |script| script.bytes.end)
     }
 
-    /// Where the text below the story may stand: in a task anywhere behind the story, and after a question before the
-    /// story that leads on to the next step. Elsewhere nobody would read it.
+    /// Returns the byte range in which epilogue text is allowed: everything after a task's script, or the gap between a
+    /// quiz question's two script blocks. The range is empty for other steps, which never display an epilogue.
     pub(super) fn epilogue_range(&self) -> Range<usize> {
         let from = self.script_end();
         let rest = self.fences_tagged("quorum").nth(1);

@@ -1,27 +1,22 @@
-//! The block `explain`: a question that learners answer in their own words, for their teacher.
+//! The `explain` block of a lesson: a free-text question that students answer for their teacher.
 
 use super::lesson::Lesson;
-use super::lint::Lint;
+use super::lint::{Lint, compare_extras};
 use super::text::Text;
 
-/// What each step in the file of a lesson asks learners to explain. The list is empty if the lesson has mistakes.
+/// Returns the free-text question (`explain` block), if any, of each step in a lesson's Markdown source. The list is
+/// empty if the source has errors.
 pub fn explain_prompts(lesson: &str) -> Vec<Option<Text>> {
-    let steps = Lesson::parse_with_extras(lesson).map_or_else(|_| Vec::new(), |(_, extras)| extras);
+    let steps = Lesson::parse_extras(lesson);
     steps.into_iter().map(|step| step.explain_prompt).collect()
 }
 
-/// Finds steps that ask for an explanation in only one of two languages. The line numbers are those of `lesson`.
+/// Reports steps that have an `explain` block in only one of two translations. Line numbers refer to `lesson`.
 pub fn compare_explanations(lesson: &str, other: &str) -> Vec<Lint> {
-    let steps = Lesson::parse(lesson).map_or_else(|_| Vec::new(), |lesson| lesson.steps);
-    let pairs = explain_prompts(lesson)
-        .into_iter()
-        .zip(explain_prompts(other));
-    let differ =
-        { steps.iter().zip(pairs) }.filter(|(_, (ours, other))| ours.is_some() != other.is_some());
     let message = "this step has an `explain` block in only one language";
-    differ
-        .map(|(step, _)| Lint::at_step(step, message))
-        .collect()
+    compare_extras(lesson, other, message, &|a, b| {
+        a.explain_prompt.is_some() != b.explain_prompt.is_some()
+    })
 }
 
 #[cfg(test)]
@@ -40,10 +35,8 @@ mod tests {
             "{START}## A\n{TASK}{SCRIPT}Seen.\n{EXPLAIN}## B\n{TASK}{EXPLAIN}{SCRIPT}## C\nWords.\n## D\n{EXPLAIN}"
         );
         let plain = |text: Text| text.spans().map(|span| &span.text[..]).collect::<String>();
-        let prompts: Vec<_> = explain_prompts(&text)
-            .into_iter()
-            .map(|text| text.map(plain))
-            .collect();
+        let prompts = explain_prompts(&text).into_iter();
+        let prompts: Vec<_> = prompts.map(|text| text.map(plain)).collect();
         let why = Some("Why so?".to_owned());
         assert_eq!(prompts, [why.clone(), why.clone(), None, why]);
     }
@@ -60,11 +53,8 @@ mod tests {
             ),
         ] {
             let errors = Lesson::parse(&format!("{START}## A\n{step}")).unwrap_err();
-            assert!(
-                errors.render("x").contains(expected),
-                "{}",
-                errors.render("x")
-            );
+            let report = errors.render("x");
+            assert!(report.contains(expected), "{report}");
         }
     }
 

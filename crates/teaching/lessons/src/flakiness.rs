@@ -1,5 +1,4 @@
-//! Plays the story of each puzzle at many moments, as learners do it: they let time pass before they begin, and read
-//! between two moves.
+//! Detects flaky puzzles by playing each reference solution with varied start times and pauses, as students would.
 
 use super::guide::{Guide, StepPhase};
 use super::lesson::{Lesson, Step};
@@ -8,22 +7,23 @@ use super::play::play;
 use quorum_script::{Progress, Runner, StatementKind, Verdict};
 use quorum_timeline::Session;
 
-/// How many learners try each puzzle.
+/// The number of attempts simulated for each puzzle.
 const SIMULATED_STUDENTS: u64 = 60;
-/// How much later each of them begins than the one before, in microseconds: all of them together cover several heartbeats
-/// and more than an election timeout.
+/// The offset between the start times of consecutive attempts. Together the attempts span several heartbeats and more
+/// than one election timeout.
 const START_STAGGER_US: u64 = 7_300;
-/// How long a learner reads before the next move, in microseconds of the run: at least so long, and at most so much longer.
-/// At the usual speed a second of wall-clock time is 20 ms of the run, and ten times as much while no message is on its way.
+/// The minimum and the spread of the simulated time that a student spends reading between two moves. At the default
+/// speed, one wall-clock second is 20 ms of simulated time, or 200 ms while no message is in flight.
 const READING_DELAY_US: (u64, u64) = (20_000, 230_000);
-/// How long a learner waits for the goal after the last move, and how long after that it has to be reached still.
+/// The simulated time to wait for the goal after the last move.
 const GOAL_TIMEOUT_US: u64 = 5_000_000;
+/// The simulated time after which the last goal must still hold.
 const MIN_GOAL_HOLD_US: u64 = 2_000_000;
-/// How often a learner looks, in microseconds.
+/// The simulated time between two checks of the puzzle's goals.
 const POLL_INTERVAL_US: u64 = 2_000;
 
-/// Finds puzzles that are solved only with luck, or not for long. Such a lesson can be played all the same. `text` is the
-/// file of the lesson.
+/// Reports puzzles whose reference solution depends on lucky timing, or whose last goal holds only briefly. These are
+/// warnings; the lesson is still playable. `text` is the Markdown source of `lesson`.
 pub fn find_flaky_puzzles(lesson: &Lesson, text: &str) -> Vec<Lint> {
     let Ok((mut session, played)) = play(lesson) else {
         return Vec::new();
@@ -42,13 +42,13 @@ pub fn find_flaky_puzzles(lesson: &Lesson, text: &str) -> Vec<Lint> {
     notes
 }
 
-/// How an attempt ended.
+/// The outcome of one simulated attempt at a puzzle.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum AttemptOutcome {
     Solved,
-    /// This goal was not reached.
+    /// The goal with the given index was not reached.
     MissedGoal(usize),
-    /// The last goal was reached, and soon after that it was gone.
+    /// The last goal was reached, but no longer held shortly afterwards.
     SolvedBriefly,
 }
 
@@ -78,7 +78,7 @@ fn flakiness_lint(step: &Step, results: &[AttemptOutcome]) -> Option<Lint> {
     Some(Lint::at_step(step, message))
 }
 
-/// Follows the story of a puzzle at which the guide is.
+/// Plays the reference solution of the guide's current puzzle, with timing derived from the `student` number.
 fn simulate_attempt(student: u64, guide: &Guide, session: &Session, step: &Step) -> AttemptOutcome {
     let (mut guide, mut session) = (guide.clone(), session.clone());
     let script = guide.lesson().script.clone();
@@ -87,14 +87,12 @@ fn simulate_attempt(student: u64, guide: &Guide, session: &Session, step: &Step)
     let mut delay_us = 0;
     advance_until_frozen(student * START_STAGGER_US, &mut guide, &mut session);
     while runner.statement_index() < step.story.end && guide.phase() == StepPhase::Doing {
-        let waits = runner.statement().is_some_and(|statement| {
-            matches!(
-                statement.kind,
-                StatementKind::Wait(_) | StatementKind::WaitUntil { .. } | StatementKind::Step(_)
-            )
-        });
+        let waits = matches!(
+            runner.statement().map(|statement| &statement.kind),
+            Some(StatementKind::Wait(_) | StatementKind::WaitUntil { .. } | StatementKind::Step(_))
+        );
         if !waits {
-            // While time stands still it does not matter how long somebody reads.
+            // Reading takes no simulated time while time is frozen.
             if !guide.is_frozen() {
                 advance_until_frozen(delay_us, &mut guide, &mut session);
             }
@@ -129,7 +127,7 @@ fn simulate_attempt(student: u64, guide: &Guide, session: &Session, step: &Step)
     }
 }
 
-/// Lets time pass until a goal is reached, where it stands still.
+/// Advances the session by `us` microseconds, stopping early if the guide freezes time.
 fn advance_until_frozen(us: u64, guide: &mut Guide, session: &mut Session) {
     let until = session.now().after(us);
     while session.now() < until {

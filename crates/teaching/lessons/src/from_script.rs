@@ -1,15 +1,15 @@
-//! Turns a script into a lesson, so that it can be read and played step by step: each comment becomes a step, and the
-//! statements below it are its story.
+//! Converts a `.quorum` script into a lesson that can be played step by step. Each comment becomes a step, and the
+//! statements below it become that step's script.
 
 use quorum_base::pasted;
 use std::borrow::Cow;
 
-/// Whether a text is a script: its first statement starts a cluster.
+/// Returns whether `text` is a `.quorum` script rather than Markdown: it begins with `start` and has no code fence.
 pub fn is_script(text: &str) -> bool {
     extract_script(text).is_some()
 }
 
-/// The script without what pasting has added; `None` if the text is none.
+/// Returns the script in `text` with copy-and-paste artifacts removed, or `None` if `text` is not a script.
 fn extract_script(text: &str) -> Option<Cow<'_, str>> {
     let (script, result) = pasted::parse_with_cleanup(text, |text| {
         let starts = first_statement(text).is_some_and(|statement| statement.starts_with("start "));
@@ -24,21 +24,17 @@ fn is_blank_or_comment(line: &&str) -> bool {
 }
 
 fn first_statement(script: &str) -> Option<&str> {
-    script
-        .lines()
-        .map(str::trim)
-        .find(|line| !is_blank_or_comment(line))
+    let mut lines = script.lines().map(str::trim);
+    lines.find(|line| !is_blank_or_comment(line))
 }
 
-/// The text of the lesson; `None` if this is no script.
+/// Converts a `.quorum` script into the Markdown source of a lesson. Returns `None` if the input is not a script.
 pub fn from_script(script: &str) -> Option<String> {
     let script = extract_script(script)?;
     let start = first_statement(&script)?;
     let mut lines = script.lines().map(str::trim);
-    let before: Vec<&str> = lines.by_ref().take_while(is_blank_or_comment).collect();
-    let comment = before
-        .iter()
-        .map(|line| line.trim_start_matches('#').trim());
+    let header = lines.by_ref().take_while(is_blank_or_comment);
+    let comment = header.map(|line| line.trim_start_matches('#').trim());
     let summary = comment.collect::<Vec<_>>().join(" ");
     let summary = match summary.trim() {
         "" => "A script",
@@ -51,10 +47,8 @@ pub fn from_script(script: &str) -> Option<String> {
     for line in lines {
         match line.strip_prefix('#') {
             Some(comment) => {
-                lesson += &format!(
-                    "```\n\n## {}\n\n```quorum\n",
-                    comment.trim().trim_end_matches('.')
-                );
+                let heading = comment.trim().trim_end_matches('.');
+                lesson += &format!("```\n\n## {heading}\n\n```quorum\n");
                 has_step = true;
             }
             None if !line.is_empty() => {
@@ -66,11 +60,8 @@ pub fn from_script(script: &str) -> Option<String> {
     }
     lesson += "```\n";
     if !has_step {
-        lesson = lesson.replacen(
-            &format!("{start}\n"),
-            &format!("{start}\n```\n\n## {title}\n\n```quorum\n"),
-            1,
-        );
+        let with_step = format!("{start}\n```\n\n## {title}\n\n```quorum\n");
+        lesson = lesson.replacen(&format!("{start}\n"), &with_step, 1);
     }
     Some(lesson)
 }
@@ -87,14 +78,9 @@ mod tests {
             let text = from_script(scenario.script).unwrap();
             let lesson = Lesson::parse(&text)
                 .unwrap_or_else(|errors| panic!("{}\n{text}", errors.render(scenario.name)));
-            let comments = scenario
-                .script
-                .lines()
-                .skip_while(|line| line.starts_with('#'));
-            assert_eq!(
-                lesson.steps.len(),
-                comments.filter(|line| line.starts_with('#')).count()
-            );
+            let is_comment = |line: &&str| line.starts_with('#');
+            let body = scenario.script.lines().skip_while(is_comment);
+            assert_eq!(lesson.steps.len(), body.filter(is_comment).count());
             play(&lesson).unwrap_or_else(|failure| panic!("{}: {failure}", scenario.name));
         }
     }

@@ -1,25 +1,25 @@
-//! Notices when the goals of a task are reached.
+//! Detects when the goals of a lesson task are reached.
 
 use super::lesson::Goal;
 use quorum_script::NameBindings;
 use quorum_timeline::{BranchId, Moment, Position, Session, TraceCursor};
 
-/// Sees every step of a learner's run once, also those that pass between two frames.
+/// A tracker that checks a task's goals after every simulation step, including those between two animation frames.
 ///
-/// A goal is reached when it holds at one moment: two candidates at once may last no longer than a message. It counts
-/// from the moment on at which the goal before it was reached.
+/// A goal counts if it holds at any one moment after the previous goal was reached, since a state such as two
+/// simultaneous candidates may last no longer than one message delay.
 #[derive(Clone, Debug)]
 pub(super) struct GoalTracker {
-    /// The run at the beginning of the task.
+    /// The trace cursor at the start of the task.
     task_start: TraceCursor,
-    /// How far the run has been looked at, and on which branch.
+    /// The branch and the trace cursor up to which goals have been checked.
     checked_until: (BranchId, TraceCursor),
-    /// How many goals were reached until there.
+    /// The number of goals reached up to `checked_until`.
     reached: usize,
 }
 
 impl GoalTracker {
-    /// Watches from the playhead on.
+    /// Creates a tracker that starts at the session's playhead.
     pub(super) fn new(session: &Session) -> GoalTracker {
         let start = session.cursor_at_playhead();
         GoalTracker {
@@ -29,14 +29,12 @@ impl GoalTracker {
         }
     }
 
-    /// How many goals have been reached.
     pub(super) fn reached(&self) -> usize {
         self.reached
     }
 
-    /// Looks at what has happened since the last call. If a goal was reached, returns where: the last one, if there were
-    /// several. After a change of branch, or a step back in time, looks again at everything since the beginning of the
-    /// task; the branch has to include that beginning.
+    /// Checks the simulation steps since the last call, and returns the position of the latest newly reached goal, if
+    /// any. After a branch switch or a rewind, rechecks from the start of the task, which the branch must include.
     pub(super) fn update(
         &mut self,
         session: &Session,
@@ -59,12 +57,12 @@ impl GoalTracker {
             }
         };
         session.visit_steps_since_cursor(&mut self.checked_until.1, &mut visit);
-        // Nothing may have happened, or only time have passed.
+        // Also check the current moment, in case no simulation step has run since the last call.
         visit(session.moment());
         last
     }
 
-    /// Goes on with the same run on the branch to which it has just been copied.
+    /// Continues tracking on the session's current branch, a fresh fork of the tracked one, without rechecking goals.
     pub(super) fn follow_fork(&mut self, session: &Session) {
         self.checked_until = (session.current_branch(), session.cursor_at_playhead());
     }

@@ -1,4 +1,4 @@
-//! A learner's way through a lesson.
+//! [`Guide`], the state machine that tracks a student's progress through a lesson.
 
 mod decision;
 mod hints;
@@ -25,55 +25,54 @@ use quorum_timeline::{BranchId, Position, Recording, Session};
 use sandbox::SandboxBranch;
 use time_freeze::TimeFreeze;
 
-/// Where a learner is in a lesson, and where each button leads.
+/// A student's progress through a lesson: the current step, its phase, and the effect of each lesson button.
 ///
-/// The lesson's run stays as it was played. While the learner reads a step, answers its question or does its task, the
-/// session is on a separate branch that begins at the step's moment: time may pass there, and the learner may act,
-/// while the lesson's story stays where it is. The branch is kept if the learner has acted on it; otherwise it is
-/// deleted when the lesson goes on.
+/// The lesson's own simulation run is never modified. While the student reads a step, answers its question or works on
+/// its task, the session is on a sandbox branch forked at the start of the step, where time can pass and the student
+/// can act. When the lesson moves on, that branch is deleted unless the student has acted on it.
 ///
-/// Call [`Guide::poll`] after letting time pass. The guide never lets time pass itself.
+/// The guide never advances time itself. Call [`Guide::poll`] after advancing the session.
 #[derive(Clone, Debug)]
 pub struct Guide {
     lesson: Lesson,
     played: PlayedLesson,
     step: usize,
     phase: StepPhase,
-    /// The chosen answer to the question of this step, as a place among the choices.
+    /// The index of the answer chosen for the current step's quiz question.
     answer: Option<usize>,
-    /// The puzzle or the decision of each step.
+    /// The puzzle, decision and `explain` data of each step. Empty until [`Guide::load_extras`] is called.
     extras: Vec<StepExtras>,
-    /// The decision of this step.
+    /// The current step's decision point, if the step is a decision question.
     decision: Option<PlayedDecision>,
-    /// The rule that the chosen answer breaks, and where the step is in the run without it.
+    /// The Raft rule that the chosen answer breaks, and the step as played with that rule disabled.
     rule_off: Option<(Rule, PlayedStep)>,
-    /// How often another run has taken the place of the session.
+    /// The number of times the guide has replaced the session with a different simulation run.
     session_generation: u64,
-    /// The last of the runs that were replaced, if the learner had acted in it.
+    /// The most recently replaced session in which the student had acted.
     replaced_session: Option<Box<Session>>,
-    /// The hints that were given for the next goal, as places among those of the task.
+    /// The indices into the task's hints of those revealed for the next goal.
     revealed_hints: Vec<usize>,
-    /// Whether the run was stopped once while the learner read this step: its text is true only for a while.
+    /// Whether the run has already auto-paused in this step to keep the cluster matching the step's text.
     has_auto_paused: bool,
-    /// Where time stands still until the learner has done something; `None` while it passes.
+    /// The time freeze that lasts until the student acts, or `None` while time advances.
     freeze: Option<TimeFreeze>,
-    /// Where the learner is free to act; `None` while the lesson plays.
+    /// The branch on which the student can act freely, or `None` while the lesson's script is playing.
     sandbox: Option<SandboxBranch>,
-    /// Which goals are reached while the lesson does the task.
+    /// The goal progress of the *Show me* demonstration.
     demo_goals: Option<GoalTracker>,
-    /// The run in which the learner did the task of this step, up to the moment when it was done.
+    /// The run in which the student solved the current task, truncated at the moment of completion.
     solved_run: Option<Recording>,
-    /// The run in which the learner did the previous task: its branch, and how far they were.
+    /// The branch and position at which the student left the previous task.
     student_run: Option<(BranchId, Position)>,
 }
 
 impl Guide {
-    /// Begins a lesson that was [played](super::play), at its first step.
+    /// Creates a guide at the first step of a lesson. `played` and `session` come from [`play`](super::play()).
     pub fn new(lesson: Lesson, played: PlayedLesson, session: &mut Session) -> Guide {
         Guide::new_at_step(lesson, played, 0, session)
     }
 
-    /// Begins at a step. The session has its cluster.
+    /// Creates a guide at the given step. `session` must hold the run of that step's cluster.
     fn new_at_step(
         lesson: Lesson,
         played: PlayedLesson,
@@ -103,13 +102,12 @@ impl Guide {
         guide
     }
 
-    /// Reads in the file of the lesson which tasks are puzzles, and which questions are decisions. Call it after
-    /// [`Guide::new`], [`Guide::resume`] and [`Guide::translate`]. Without it, they are tasks and questions like any other.
-    /// Returns whether the step begins anew, since it has another decision now.
+    /// Loads the puzzles and decision questions from the lesson's Markdown source; until then they behave as ordinary
+    /// tasks and questions. Call this after [`Guide::new`], [`Guide::resume`] and [`Guide::translate`]. Returns whether
+    /// the current step was restarted because its decision changed.
     pub fn load_extras(&mut self, text: &str, session: &mut Session) -> bool {
         let (were_known, before) = (!self.extras.is_empty(), self.decision_key());
-        self.extras =
-            Lesson::parse_with_extras(text).map_or_else(|_| Vec::new(), |(_, extras)| extras);
+        self.extras = Lesson::parse_extras(text);
         if !were_known && self.is_puzzle() {
             self.maybe_freeze(session);
         }
@@ -126,10 +124,10 @@ impl Guide {
         &self.lesson
     }
 
-    /// Goes on with the same lesson in another language. Returns `false` and changes nothing if that has another story:
-    /// see [`Guide::resume`].
+    /// Switches to a translation of the lesson, keeping the student's progress. Returns `false` and changes nothing if
+    /// the translation's script plays differently; use [`Guide::resume`] in that case.
     pub fn translate(&mut self, lesson: Lesson) -> bool {
-        // Halos are listed in the order of the text, which depends on the language.
+        // Play it again, since highlights are listed in text order, which depends on the language.
         let Ok((_, mut played)) = play(&lesson) else {
             return false;
         };
@@ -145,12 +143,12 @@ impl Guide {
         is_same
     }
 
-    /// How the lesson's run went.
+    /// Returns the positions and highlights of every step in the lesson's simulation run.
     pub fn played(&self) -> &PlayedLesson {
         &self.played
     }
 
-    /// The number of the step, from 0. At the end it is that of the last one.
+    /// Returns the 0-based index of the current step, or of the last step once the lesson is finished.
     pub fn step_index(&self) -> usize {
         self.step
     }
@@ -159,7 +157,8 @@ impl Guide {
         &self.lesson.steps[self.step]
     }
 
-    /// Where the step is in the lesson's run, or in the run without the rule that the learner has broken.
+    /// Returns the current step's positions and highlights. If the chosen answer breaks a Raft rule, they refer to the
+    /// run with that rule disabled.
     pub fn played_step(&self) -> &PlayedStep {
         match &self.rule_off {
             Some((_, played)) => played,
@@ -186,7 +185,7 @@ impl Guide {
         self.step().task.as_ref()
     }
 
-    /// How many goals of the task are reached. They are reached in order.
+    /// Returns the number of goals reached in the current task. Goals are reached in order.
     pub fn goals_reached(&self) -> usize {
         let goals = self.task().map_or(0, |task| task.goals.len());
         match (self.phase, &self.sandbox, &self.demo_goals) {
@@ -199,7 +198,7 @@ impl Guide {
         }
     }
 
-    /// How many moves the learner has made in this task. Those that they went back behind do not count.
+    /// Returns the number of moves (actions) the student has made in the current task, excluding any that were rewound.
     pub fn moves(&self, session: &Session) -> usize {
         let (from, now) = (self.played_step().from, session.position());
         let count = |run: &Recording, until: Position| {
@@ -214,17 +213,17 @@ impl Guide {
         }
     }
 
-    /// How many moves the story of this task has.
+    /// Returns the number of moves (actions) in the current task's reference solution.
     pub fn fewest_moves(&self) -> usize {
         self.played_step().actions.len()
     }
 
-    /// The chosen answer, as a place among the choices.
+    /// Returns the index of the answer that the student chose for the current quiz question.
     pub fn chosen_answer(&self) -> Option<usize> {
         self.answer
     }
 
-    /// The reply to the chosen answer, once the run has stopped.
+    /// Returns the feedback for the chosen quiz answer, or `None` unless playback has stopped to show the outcome.
     pub fn feedback(&self) -> Option<HighlightedText<'_>> {
         if self.phase != StepPhase::Stopped {
             return None;
@@ -236,13 +235,13 @@ impl Guide {
         })
     }
 
-    /// The run with which the learner has done the task of this step, up to where it was done: for a
-    /// [proof](super::Submission).
+    /// Returns the simulation run in which the student solved the current task, truncated at the moment of completion,
+    /// for use in a [`Submission`](super::Submission).
     pub fn solved_run(&self) -> Option<&Recording> {
         self.solved_run.as_ref()
     }
 
-    /// What is marked with a halo now.
+    /// Returns the highlights of the lesson text, hint or feedback that is currently displayed.
     pub fn highlights(&self) -> Vec<&Highlight> {
         match self.phase {
             StepPhase::Doing if !self.revealed_hints.is_empty() => {
@@ -253,16 +252,15 @@ impl Guide {
                 let played = self.played_step();
                 played.text.iter().chain(&played.question).collect()
             }
-            StepPhase::Stopped => self
-                .feedback()
-                .into_iter()
-                .flat_map(|reply| reply.halos)
-                .collect(),
+            StepPhase::Stopped => {
+                let feedback = self.feedback().into_iter();
+                feedback.flat_map(|text| text.halos).collect()
+            }
             _ => Vec::new(),
         }
     }
 
-    /// The parts of the page that are open: those that the steps so far have mentioned.
+    /// Returns the UI parts to show: those that the current step or an earlier one mentions or needs.
     pub fn visible_parts(&self) -> Vec<UiPart> {
         let steps = &self.lesson.steps[..=self.step];
         let mut parts: Vec<UiPart> = steps.iter().flat_map(Step::parts).collect();

@@ -1,51 +1,53 @@
-//! What a text can refer to.
+//! Highlight targets: the members, links, log entries and UI parts that a lesson's text can point at.
 
 use quorum_cluster::ClientId;
 use quorum_raft::Index;
 use quorum_script::{Members, Target};
 
-/// A part of the page that a lesson can open.
+/// A UI panel or diagram element that a lesson can open or highlight. Each variant's docs start with its keyword.
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum UiPart {
     /// `write`: the form that writes and reads keys.
     Write,
-    /// `log`: the logs of all members.
+    /// `log`: the Raft logs of all members.
     Log,
-    /// `keys`: what the members have stored.
+    /// `keys`: the contents of each member's key-value store.
     Keys,
-    /// `timeline`: the line of time with all branches.
+    /// `timeline`: the timeline with all branches.
     Timeline,
-    /// `console`: `etcdctl`.
+    /// `console`: the `etcdctl` console.
     Console,
-    /// `futures`: the line of certainty of the latest write.
+    /// `futures`: the chart of failure scenarios for the latest write.
+    #[doc(alias = "FailureScenarios")]
     Futures,
-    /// `pods`: those of the shop. This and the next three are on the stage, and no task has to open them.
+    /// `pods`: the Pods of the Kubernetes demo. The demo's parts are in the cluster diagram, so no task has to open
+    /// them.
     Pods,
-    /// `api-server`
+    /// `api-server`: the API server of the Kubernetes demo.
     ApiServer,
-    /// `controllers`
+    /// `controllers`: the controllers of the Kubernetes demo.
     Controllers,
-    /// `worker3`
+    /// `worker3`: a worker node of the Kubernetes demo.
     Worker(ClientId),
-    /// `milestones`: the events of the latest write, before and after it became certain.
+    /// `milestones`: the times at which the latest write became durable, was committed and was acknowledged.
     Milestones,
 }
 
-/// Something that a text refers to. Which member is the leader, say, is decided at the moment that the text describes.
+/// An unresolved highlight target in a lesson's text. Names such as `leader` are resolved against the cluster's state
+/// at the moment that the text describes.
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum HighlightTarget {
-    /// Members, as the script language names them.
+    /// One or more members, selected as in a script: `infra1`, `leader`.
     Members(Members),
-    /// `link infra1 infra2`: the link between two members.
+    /// `link infra1 infra2`: the network link between two members.
     Link(Target, Target),
     /// `messages`: all messages in flight.
     Messages,
-    /// `entry 5`: this entry of the logs.
+    /// `entry 5`: the Raft log entry with the given index.
     Entry(Index),
-    /// A part of the page.
     Part(UiPart),
 }

@@ -1,4 +1,4 @@
-//! Everything that a learner has done in a lesson, in one link: `#by=Ana&lesson=catching-up&p=…`. `docs/homework.md`
+//! Homework links, which hold all of a student's work on a lesson: `#by=Ana&lesson=catching-up&p=…`. `docs/homework.md`
 //! describes the format.
 
 use super::submission::{
@@ -7,35 +7,36 @@ use super::submission::{
 use quorum_timeline::{MAX_LINK, OpenError, Saved, link_codec};
 use std::collections::BTreeMap;
 
-/// The longest explanation, in characters.
+/// The maximum length of a student's free-text answer to an `explain` question.
 pub const MAX_EXPLANATION_CHARS: usize = 10_000;
 
-/// The key of the runs and the explanations in the fragment of a link.
+/// The URL fragment parameter that holds a homework's encoded runs and free-text answers.
 const FRAGMENT_KEY: &str = "p";
 
-/// Separates the parts. None of them contains it.
+/// The separator between the entries of a homework link's payload. No entry contains it.
 const SEPARATOR: char = '\0';
 
-/// What a learner hands in. All its texts are untrusted.
+/// A student's solved tasks and free-text answers for one lesson. All strings are untrusted input.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Homework {
-    /// The lesson, as a [`Submission`] names it.
+    /// The lesson's name, as in [`Submission::lesson`].
     pub lesson: String,
-    /// The name of the learner; can be empty.
+    /// The student's name, which may be empty.
+    #[doc(alias = "student")]
     pub by: String,
-    /// The [code](Saved::to_code) of the run that has done each task, by the number of its step, from 0.
+    /// The encoded simulation run ([`Saved::to_base64url`]) that solved each task, keyed by 0-based step index.
     pub runs: BTreeMap<usize, String>,
-    /// The explanations, by the step that has asked for each. That of `None` is about the whole lesson.
+    /// The student's free-text answers, keyed by step index. The key `None` is for the lesson as a whole.
     pub explanations: BTreeMap<Option<usize>, String>,
 }
 
 impl Homework {
-    /// Whether the learner has done no task, and explained nothing.
+    /// Returns whether the homework has no solved task and no non-blank free-text answer.
     pub fn is_empty(&self) -> bool {
         self.runs.is_empty() && self.nonempty_explanations().next().is_none()
     }
 
-    /// The explanation of a step, or of the whole lesson; `None` if there is only space in it.
+    /// Returns the student's trimmed free-text answer for a step (`None` for the whole lesson), unless it is blank.
     pub fn explanation(&self, step: Option<usize>) -> Option<&str> {
         let text = self.explanations.get(&step)?.trim();
         (!text.is_empty()).then_some(text)
@@ -46,10 +47,10 @@ impl Homework {
         steps.filter_map(|step| Some((*step, self.explanation(*step)?)))
     }
 
-    /// The proof of one task, to be judged.
+    /// Returns the submission for one step's task, ready for grading.
     ///
     /// # Errors
-    /// The learner has not done this task, or its run cannot be read.
+    /// Fails if the homework has no run for the step, or if the run cannot be decoded.
     pub fn submission(&self, step: usize) -> Result<Submission, SubmissionError> {
         let code = self.runs.get(&step).ok_or(SubmissionError::NoTask)?;
         Ok(Submission {
@@ -60,7 +61,7 @@ impl Homework {
         })
     }
 
-    /// The fragment of a link, however long it is.
+    /// Encodes the homework as a URL fragment, without checking its length.
     pub fn to_text(&self) -> String {
         let runs = { self.runs.iter() }.map(|(step, code)| format!("r{}={code}", step + 1));
         let explanations = self.nonempty_explanations().map(|(step, text)| {
@@ -68,18 +69,16 @@ impl Homework {
             format!("e{number}={}", text.replace(SEPARATOR, ""))
         });
         let body = runs.chain(explanations).collect::<Vec<_>>().join("\0");
-        let (by, lesson) = (
-            percent_encode(&sanitize_name(&self.by)),
-            percent_encode(&self.lesson),
-        );
+        let by = percent_encode(&sanitize_name(&self.by));
+        let lesson = percent_encode(&self.lesson);
         let body = link_codec::write(body.as_bytes());
         format!("#by={by}&lesson={lesson}&{FRAGMENT_KEY}={body}")
     }
 
-    /// The fragment of a link.
+    /// Encodes the homework as a URL fragment.
     ///
     /// # Errors
-    /// It is too long for a link.
+    /// Fails if the fragment is longer than [`MAX_LINK`].
     pub fn to_link(&self) -> Result<String, OpenError> {
         match self.to_text() {
             link if link.len() > MAX_LINK => Err(OpenError::TooLongForALink(link.len())),
@@ -87,10 +86,10 @@ impl Homework {
         }
     }
 
-    /// Reads a link: the whole of it, or what follows the `#`. That of a single [`Submission`] is a homework with one run.
+    /// Decodes a homework from a full URL or its fragment. A single [`Submission`] link yields a homework with one run.
     ///
     /// # Errors
-    /// Text that is neither.
+    /// Fails if `link` is neither a valid homework link nor a valid submission link.
     pub fn from_link(link: &str) -> Result<Homework, SubmissionError> {
         let Some(body) = fragment_param(link, FRAGMENT_KEY) else {
             return Submission::from_link(link).map(Homework::from);
@@ -101,10 +100,8 @@ impl Homework {
             by: Homework::parse_student_name(link),
             ..Homework::default()
         };
-        for (name, text) in body
-            .split(SEPARATOR)
-            .filter_map(|part| part.split_once('='))
-        {
+        let entries = body.split(SEPARATOR);
+        for (name, text) in entries.filter_map(|entry| entry.split_once('=')) {
             let step = { name.get(1..) }.and_then(|number| number.parse::<usize>().ok());
             match (name.chars().next(), step.map(|step| step.checked_sub(1))) {
                 (Some('r'), Some(Some(step))) => _ = homework.runs.insert(step, text.to_owned()),
@@ -112,14 +109,14 @@ impl Homework {
                     let text = text.chars().take(MAX_EXPLANATION_CHARS).collect();
                     homework.explanations.insert(step, text);
                 }
-                // A later release may hand in more.
+                // Ignore entry kinds added by later releases.
                 _ => {}
             }
         }
         Ok(homework)
     }
 
-    /// The name of the learner in a link, also if its end is lost.
+    /// Returns the student's name from a homework link, even if the link is truncated.
     pub fn parse_student_name(link: &str) -> String {
         sanitize_name(&fragment_param(link, "by").unwrap_or_default())
     }

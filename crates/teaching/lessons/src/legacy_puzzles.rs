@@ -1,9 +1,9 @@
-//! Puzzles of the course as they were in an earlier release, so that its proofs stay valid: the cluster, the goals and a
-//! way to reach them. Nothing here is ever changed.
+//! Frozen copies of puzzles from an earlier release (cluster, goals and solution), kept so that old submissions can
+//! still be graded. Never edit them.
 
 use super::lesson::Lesson;
 
-/// The names of these puzzles, and their files.
+/// Pairs of a lesson name and the Markdown source of its puzzle in an earlier release.
 const LEGACY_PUZZLES: [(&str, &str); 7] = [
     ("back-to-power", include_str!("earlier/back-to-power.md")),
     ("done-unheard", include_str!("earlier/done-unheard.md")),
@@ -14,7 +14,7 @@ const LEGACY_PUZZLES: [(&str, &str); 7] = [
     ("two-leaders", include_str!("earlier/two-leaders.md")),
 ];
 
-/// A puzzle as it was, by the name of its lesson.
+/// Returns the earlier release's version of the named puzzle lesson, if there is one.
 pub(super) fn legacy_puzzle(name: &str) -> Option<Lesson> {
     let (_, text) = LEGACY_PUZZLES.iter().find(|(known, _)| *known == name)?;
     Lesson::parse(text).ok()

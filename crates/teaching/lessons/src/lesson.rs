@@ -1,4 +1,4 @@
-//! The content of a lesson, as typed values.
+//! The data model of a parsed lesson: steps, quiz questions, tasks, goals, puzzles and decisions.
 
 use super::highlight::{HighlightTarget, UiPart};
 use super::text::{Link, StyledSpan, Text};
@@ -6,59 +6,61 @@ use quorum_raft::rules::Rule;
 use quorum_script::{Condition, Script, StatementKind, Target};
 use std::ops::Range;
 
-/// A lesson in one language.
+/// A parsed lesson in one language.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Lesson {
     pub title: String,
-    /// How long the lesson takes.
+    /// The estimated time to complete the lesson.
     pub minutes: u32,
-    /// What learners know at the end, as a sentence.
+    /// The learning objective, as one sentence.
+    #[doc(alias = "objective")]
     pub learn: String,
-    /// What learners may try at the end if they want more.
+    /// A suggestion for further practice, shown at the end of the lesson.
+    #[doc(alias = "further_practice")]
     pub more: Option<String>,
-    /// At least one.
+    /// The lesson's steps; never empty.
     pub steps: Vec<Step>,
-    /// The story of all steps. Its line numbers are those of the lesson's file.
+    /// The script blocks of all steps, combined. Line numbers refer to the lesson's Markdown file.
     pub script: Script,
 }
 
-/// A step: something to read, and then something to guess, to watch or to do.
+/// One section of a lesson: text to read, optionally followed by a quiz question, a task or a script to watch.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Step {
-    /// The line of its heading, from 1.
+    /// The 1-based line number of the step's heading.
     pub line: usize,
     pub title: String,
-    /// What is read before anything happens.
+    /// The text shown before the step's script plays.
     pub text: Text,
     pub question: Option<Question>,
     pub task: Option<Task>,
-    /// The story up to where the run stops by itself, as places in the script's statements. It can be empty.
+    /// The indices of the statements in [`Lesson::script`] that play up to the step's stop position. May be empty.
+    #[doc(alias = "script")]
     pub story: Range<usize>,
-    /// The story from there to the next step: the second block, or nothing.
+    /// The indices of the statements in the step's second script block, which play after the stop. May be empty.
+    #[doc(alias = "continuation")]
     pub rest: Range<usize>,
 }
 
 impl Lesson {
-    /// How many steps have a question or a task.
+    /// Returns the number of steps that have a quiz question or a task.
     pub fn interactive_step_count(&self) -> usize {
-        self.steps
-            .iter()
-            .filter(|step| step.is_interactive())
-            .count()
+        let steps = self.steps.iter();
+        steps.filter(|step| step.is_interactive()).count()
     }
 
-    /// The place of the statement that starts the cluster of a step; `None` if that is the first cluster.
+    /// Returns the index of the `start` statement that creates a step's cluster, or `None` for the first cluster.
     pub(super) fn cluster_start(&self, step: usize) -> Option<usize> {
         let before = &self.script.statements[..self.steps.get(step)?.story.start];
         { before.iter() }.rposition(|statement| matches!(statement.kind, StatementKind::Start(_)))
     }
 
-    /// Whether all steps play in the same cluster.
+    /// Returns whether all steps use the same simulated cluster.
     pub fn has_one_cluster(&self) -> bool {
         self.cluster_start(0) == self.cluster_start(self.steps.len().saturating_sub(1))
     }
 
-    /// The names of the lessons that this one links to, each with the line of the step that has the link.
+    /// Returns each link to another lesson as the line number of the linking step and the target lesson's name.
     pub fn linked_lessons(&self) -> Vec<(usize, &str)> {
         let spans = self.steps.iter().flat_map(|step| {
             let texts = step.texts();
@@ -73,12 +75,12 @@ impl Lesson {
 }
 
 impl Step {
-    /// Whether the step has a question or a task.
+    /// Returns whether the step has a quiz question or a task.
     pub fn is_interactive(&self) -> bool {
         self.question.is_some() || self.task.is_some()
     }
 
-    /// All texts of the step: what is read at first, the question, the replies, the hints.
+    /// Returns the step's main text, quiz question, answer feedback and hints, in that order.
     pub fn texts(&self) -> impl Iterator<Item = &Text> {
         let quiz = self.question.iter().flat_map(|question| {
             let replies = question.choices.iter().map(|choice| &choice.reply);
@@ -88,7 +90,7 @@ impl Step {
         [&self.text].into_iter().chain(quiz).chain(hints)
     }
 
-    /// The parts of the page that the step mentions or needs.
+    /// Returns the UI parts that the step's texts highlight or its task needs.
     pub fn parts(&self) -> impl Iterator<Item = UiPart> {
         let needed = self.task.iter().flat_map(|task| &task.show).copied();
         let marks = self.texts().flat_map(|text| &text.marks);
@@ -101,86 +103,92 @@ impl Step {
     }
 }
 
-/// A question that asks for a prediction.
+/// A multiple-choice quiz question that asks the student to predict what the cluster will do.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Question {
     pub text: Text,
-    /// Two to four answers. One of them is right.
+    /// Two to four answers, exactly one of which is correct.
     pub choices: Vec<Choice>,
 }
 
-/// A possible answer.
+/// One answer to a multiple-choice quiz question.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Choice {
     pub text: Vec<StyledSpan>,
-    /// Whether the run shows that this answer is right.
+    /// Whether this is the correct answer.
+    #[doc(alias = "is_correct")]
     pub is_right: bool,
-    /// What learners who chose this answer read when the run has stopped.
+    /// The feedback shown to a student who chose this answer, once playback has stopped.
+    #[doc(alias = "feedback")]
     pub reply: Text,
 }
 
+/// An exercise in which the student acts on the cluster to reach one or more goals.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Task {
-    /// The parts of the page that the task needs. They stay open in later steps.
+    /// The UI parts that the task needs. They stay open in later steps.
     pub show: Vec<UiPart>,
-    /// At least one. Goals are reached in this order, and stay reached.
+    /// The task's goals; never empty. They must be reached in order, and a reached goal stays reached.
     pub goals: Vec<Goal>,
     pub hints: Vec<Text>,
-    /// Time stands still until this holds, so that all actions before that happen at the same moment.
+    /// A condition until which simulated time is frozen, so that the student's actions happen at the same instant.
+    #[doc(alias = "frozen_until")]
     pub still_until: Option<Condition>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Goal {
-    /// The goal is reached as soon as this holds.
+    /// The condition that completes the goal as soon as it holds.
     pub condition: Condition,
-    /// The text beside the tick. Empty if the goal is the only one and the text of the step says enough.
+    /// The label next to the goal's check mark. May be empty if the task has only one goal.
     pub text: Vec<StyledSpan>,
-    /// The hints of the task that help with this goal, as places among them.
+    /// The indices into [`Task::hints`] of the hints for this goal.
     pub hints: Range<usize>,
 }
 
-/// What a step says besides its [`Step`], whose fields are released.
+/// Additional parsed data of a lesson step. It is separate because adding fields to [`Step`] would break the public
+/// API.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct StepExtras {
     pub(super) puzzle: Option<Puzzle>,
     pub(super) decision: Option<Decision>,
-    /// What learners explain in their own words.
+    /// The free-text question of the step's `explain` block.
     pub(super) explain_prompt: Option<Text>,
 }
 
-/// What a question says that begins with `as infra3`.
+/// The data of a decision question: a quiz question (`as infra3`) that the student answers as one Raft member.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Decision {
     pub(super) member: Target,
-    /// For each answer, the rule without which it is played.
+    /// For each answer, the Raft rule that is disabled when the answer is played, if any.
     pub(super) broken_rules: Vec<Option<Rule>>,
     pub(super) moral: Option<Moral>,
 }
 
-/// What learners remember of a decision: `**I vote once in a term.** A term has one leader at most.`
+/// The takeaway that ends a decision question: `**I vote once in a term.** A term has one leader at most.`
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Moral {
-    /// The rule, in the voice of the member.
+    /// The Raft rule, phrased in the first person as the member would state it.
     pub rule: Vec<StyledSpan>,
-    /// The promise that the rule keeps.
+    /// The safety property that the Raft rule protects.
+    #[doc(alias = "safety_property")]
     pub promise: Vec<StyledSpan>,
 }
 
-/// What a puzzle says besides its task.
+/// The data that a `puzzle` block has in addition to its [`Task`].
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Puzzle {
     pub(super) near_misses: Vec<NearMiss>,
-    /// For each hint of the task: while this holds, nobody needs it.
+    /// For each of the task's hints, the `unless` condition under which the hint is skipped.
     pub(super) hint_skip_conditions: Vec<Option<Condition>>,
 }
 
-/// An attempt that does not count, although one may think so: `almost CONDITION | TEXT`.
+/// A puzzle attempt that looks like a solution but isn't, written as `almost CONDITION | TEXT`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct NearMiss {
-    /// The goal that is not reached, as a place among those of the task.
+    /// The index of the goal that the attempt misses.
     pub(super) goal: usize,
     pub(super) condition: Condition,
-    /// Why it does not count.
+    /// The explanation of why the attempt does not count.
     pub(super) text: Vec<StyledSpan>,
 }

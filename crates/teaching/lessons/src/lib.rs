@@ -1,35 +1,29 @@
-//! Lessons about a cluster. In each step the learner reads, predicts, watches or tries something.
+//! Interactive lessons about an etcd cluster. In each step the student reads, predicts, watches or tries something.
 //!
-//! Internal: what is new here may change at any time. The head of the package `quorum` says more.
+//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
 //!
-//! A lesson is a Markdown file for each language, with the story of its run in the script language (`docs/lessons.md`
-//! is the manual). This crate reads lessons, plays them and guides learners through them. It depends on no browser and
-//! no clock.
+//! A lesson is one Markdown file per language, with embedded scripts that drive a simulation run (see
+//! `docs/lessons.md`). This crate parses, plays, lints and grades lessons. It needs neither a browser nor a clock.
 //!
-//! # The parts
-//! - `lesson`, `text`, `mark`: the content of a lesson, as typed values.
-//! - `markdown` and `parser`: turn a file into those values, or into a list of errors like those of
-//!   [`script`](quorum_script), with places in the Markdown file.
-//! - `afterword`: the text below the story of a step.
-//! - `passages`: all prose of each step, for finding glossary terms.
-//! - `guide`: where a learner is, and where each button leads. `watch` sees when a task is done.
-//! - `decision`: a question that a learner answers as one member. A wrong answer is played without a rule of Raft.
-//! - `proof`: a run that proves that somebody has done a task. `earlier` has the puzzles as they were.
-//! - `homework`: all proofs of a learner in one link, with the explanations that the lesson asks for (`explanation`).
-//! - `puzzle`: tasks that count the moves. `search` looks for a shorter way, and `trial` plays the way of the lesson at
-//!   many moments.
-//! - `handout`: a link that holds a whole lesson.
-//! - `from_script`: turns a script into a lesson.
-//! - `package`: lessons for a learning platform.
-//! - `check`: whether a lesson can be played, and its tasks can be done. `sight`: whether learners can see what the text
-//!   refers to.
+//! # Modules
+//! - `lesson`, `text`, `highlight`: the data model.
+//! - `markdown`, `parser`, `source`: parse a file into the model, or into [`quorum_script`] errors located in the file.
+//! - `epilogue`, `prose`: extract the text below a step's script, and all prose for glossary checks.
+//! - `play`, `guide`, `goal_tracker`: play a lesson's script, track the student's progress and detect reached goals.
+//! - `decision`: questions that the student answers as one member. A wrong answer plays with a Raft rule disabled.
+//! - `submission`, `legacy_puzzles`: grade the run that solved a task, also against puzzles of earlier releases.
+//! - `homework`, `explanation`: all of a student's submissions and free-text answers in one link.
+//! - `puzzle`, `solution_search`, `flakiness`: tasks that count moves, and checks for shorter or unreliable solutions.
+//! - `shared_lesson`, `scorm`: export lessons as a link, or as a package for a learning management system.
+//! - `from_script`: converts a script into a lesson.
+//! - `check`, `lint`, `visibility`: check that a lesson plays, its tasks are solvable and its highlights are visible.
 //!
-//! # One run, many ways
-//! The lesson's run is a branch of a session, played to its end before the first step is shown. Learners who watch move
-//! along it. Learners who act get a branch of their own, so the next step stays where it was.
+//! # Branches and sessions
+//! The lesson's run is one branch of a session, played to its end before the first step is shown. A student who watches
+//! moves along that branch. A student who acts gets a separate branch, so later steps are unaffected.
 //!
-//! A step with its own cluster, and an answer without a rule, have other options, so they are other sessions. The guide
-//! puts them in the place of the one that it is given.
+//! A step with its own cluster, or an answer that disables a Raft rule, needs different cluster options and therefore a
+//! different session. The [`Guide`] then replaces the session that it is given.
 
 mod check;
 mod decision;

@@ -1,14 +1,14 @@
-//! What is wrong with a lesson that can be read.
+//! Lints: problems found in a lesson that parses successfully.
 
-use super::lesson::Step;
+use super::lesson::{Lesson, Step, StepExtras};
 use std::fmt;
 
-/// Something that is wrong with a lesson that can be read.
+/// A problem in a lesson that parses successfully, such as an unreachable goal.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Lint {
-    /// The line of the lesson's file, from 1.
+    /// The 1-based line number in the lesson's Markdown file.
     pub line: usize,
-    /// What is wrong, in one or more lines.
+    /// A description of the problem, which may span several lines.
     pub message: String,
 }
 
@@ -26,4 +26,22 @@ impl Lint {
             message,
         }
     }
+}
+
+/// Reports `message` at each step whose extras `differ` between the Markdown sources of two translations. Reports
+/// nothing if either source has errors.
+pub(super) fn compare_extras(
+    source: &str,
+    other: &str,
+    message: &str,
+    differ: &dyn Fn(&StepExtras, &StepExtras) -> bool,
+) -> Vec<Lint> {
+    let Ok((lesson, extras)) = Lesson::parse_with_extras(source) else {
+        return Vec::new();
+    };
+    let others = Lesson::parse_extras(other);
+    let pairs = lesson.steps.iter().zip(extras.iter().zip(&others));
+    let steps = pairs.filter(|(_, (ours, theirs))| differ(ours, theirs));
+    let lints = steps.map(|(step, _)| Lint::at_step(step, message));
+    lints.collect()
 }

@@ -1,48 +1,48 @@
-//! Parses Markdown. No other file knows the parser.
+//! Splits a lesson's Markdown into sections and text blocks. This is the only module that uses `pulldown_cmark`.
 //!
-//! A lesson uses little of it: headings, paragraphs, lists, tables, blocks of code, and within a line what is strong,
-//! stressed, code or a link. HTML is text like any other.
+//! Lessons support headings, paragraphs, lists, tables, code blocks, bold, italics, inline code and links. HTML is
+//! treated as plain text.
 
 use super::text::{Block, Link, StyledSpan};
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 use std::ops::Range;
 
-/// A parser event, and its place in the text.
+/// A Markdown parser event with its byte range in the source.
 type SpannedEvent<'a> = (Event<'a>, Range<usize>);
 
-/// A heading with everything up to the next one.
+/// A Markdown heading and everything up to the next heading.
 #[derive(Default)]
 pub(super) struct Section<'a> {
-    /// The heading; before the first one there is none.
+    /// The section's heading, or `None` for the content before the first heading.
     pub(super) heading: Option<Heading>,
-    /// The fenced blocks that have a meaning in lessons, in order.
+    /// The fenced blocks with a lesson tag such as `quorum` or `ask`, in source order.
     pub(super) fences: Vec<Fence>,
-    /// Everything else.
+    /// The Markdown events of the section's ordinary text.
     events: Vec<SpannedEvent<'a>>,
-    /// Pictures, which a lesson does not show.
+    /// The byte ranges of images, which lessons do not support.
     pub(super) images: Vec<Range<usize>>,
 }
 
 pub(super) struct Heading {
-    /// Whether it is one of the second level: `## `.
+    /// Whether the heading starts a lesson step: it is a `## ` heading outside any list or quote.
     pub(super) is_step: bool,
     pub(super) title: String,
     pub(super) bytes: Range<usize>,
 }
 
-/// A fenced block.
+/// A fenced code block with a special meaning in lessons, such as a script, a quiz question or a task.
 pub(super) struct Fence {
-    /// The word behind the first fence, such as `quorum`. A `puzzle` is a `do` that counts the moves, and a story that
-    /// starts the cluster of a step is a `cluster`.
+    /// The block's lowercase language tag, such as `quorum`. `puzzle` is normalized to `do`, and a `quorum` block that
+    /// starts a step's own cluster to `cluster`.
     pub(super) tag: String,
     pub(super) is_puzzle: bool,
     pub(super) bytes: Range<usize>,
-    /// The bytes between the fences; empty if there are none.
+    /// The byte range of the content between the fences, which may be empty.
     pub(super) body: Range<usize>,
 }
 
-/// Reads the sections in this part of a text. Fenced blocks with one of these words behind their first fence are kept
-/// apart.
+/// Splits a byte range of Markdown `text` into sections. Fenced blocks tagged with one of `tags` are collected in
+/// `Section::fences` instead of being treated as text.
 pub(super) fn parse_sections<'a>(
     text: &'a str,
     bytes: Range<usize>,
@@ -52,7 +52,7 @@ pub(super) fn parse_sections<'a>(
     let parser = Parser::new_ext(&text[bytes], Options::ENABLE_TABLES).into_offset_iter();
     let mut items = parser.map(|(event, at)| (event, at.start + start..at.end + start));
     let mut sections = vec![Section::default()];
-    // How many lists and quotes are open: a heading within one begins nothing.
+    // The number of open lists and quotes. A heading inside one does not start a step.
     let mut depth = 0;
     while let Some((event, bytes)) = items.next() {
         match event {
@@ -111,15 +111,14 @@ pub(super) fn parse_sections<'a>(
     sections
 }
 
-/// Whether a story begins with `start`.
+/// Returns whether a script's first statement is `start`.
 fn starts_cluster(script: &str) -> bool {
-    let mut words = script
-        .lines()
-        .filter_map(|line| line.split_whitespace().next());
+    let lines = script.lines();
+    let mut words = lines.filter_map(|line| line.split_whitespace().next());
     words.find(|word| !word.starts_with('#')) == Some("start")
 }
 
-/// The items before the end of an element.
+/// Consumes Markdown events up to and including the end tag that matches `is_end`, and returns those before it.
 fn take_until_end<'a>(
     items: &mut dyn Iterator<Item = SpannedEvent<'a>>,
     is_end: impl Fn(&TagEnd) -> bool,
@@ -129,7 +128,7 @@ fn take_until_end<'a>(
     items.take_while(is_inside).collect()
 }
 
-/// The words of a text without its markup.
+/// Concatenates the text of Markdown events, dropping the markup.
 fn plain_text(items: &[SpannedEvent<'_>]) -> String {
     let texts = items.iter().map(|(event, _)| match event {
         Event::Text(text) | Event::Code(text) | Event::InlineHtml(text) => text.as_ref(),
@@ -140,18 +139,18 @@ fn plain_text(items: &[SpannedEvent<'_>]) -> String {
 }
 
 impl Section<'_> {
-    /// The fenced blocks with this word, in order.
     pub(super) fn fences_tagged(&self, tag: &str) -> impl DoubleEndedIterator<Item = &Fence> {
         self.fences.iter().filter(move |fence| fence.tag == tag)
     }
 
-    /// The first text behind this byte.
+    /// Returns the byte range of the section's first ordinary text at or after `byte`.
     pub(super) fn text_after(&self, byte: usize) -> Option<Range<usize>> {
         let mut texts = self.events.iter().map(|(_, bytes)| bytes);
         texts.find(|bytes| bytes.start >= byte).cloned()
     }
 
-    /// The text in this range as data. `link` gets the address and the place of each link, and returns where it leads.
+    /// Converts the section's text within a byte range to blocks. `link` resolves each link from its URL and byte
+    /// range.
     pub(super) fn blocks(
         &self,
         range: Range<usize>,
@@ -178,19 +177,19 @@ impl Section<'_> {
     }
 }
 
-/// Builds blocks from parser events.
+/// A builder that turns Markdown parser events into [`Block`]s.
 #[derive(Default)]
 struct BlockBuilder {
     blocks: Vec<Block>,
-    /// The style of the next words.
+    /// The style to apply to the next text.
     style: StyledSpan,
-    /// The words of the current paragraph, item or cell.
+    /// The spans of the current paragraph, list item or table cell.
     spans: Vec<StyledSpan>,
-    /// The list that is open, with the number of its first item.
+    /// The outermost open list: its start number, if it is numbered, and its items so far.
     open_list: Option<(Option<u64>, Vec<Vec<StyledSpan>>)>,
-    /// How many lists are open, one in the other.
+    /// The current nesting depth of lists.
     list_depth: usize,
-    /// The rows of the table that is open.
+    /// The rows of the table being built.
     table_rows: Vec<Vec<Vec<StyledSpan>>>,
 }
 
@@ -203,7 +202,7 @@ impl BlockBuilder {
                 self.open_list.get_or_insert_with(|| (*first, Vec::new()));
                 self.list_depth += 1;
             }
-            // The items of a list within an item come after it, on the same level.
+            // Nested lists are flattened: their items follow the parent item.
             Tag::Item => self.end_item(),
             Tag::TableHead | Tag::TableRow => self.table_rows.push(Vec::new()),
             _ => {}
@@ -241,7 +240,7 @@ impl BlockBuilder {
                 let code: String = lines.map(|line| line.text).collect();
                 self.blocks.push(Block::Code(code.trim_end().to_owned()));
             }
-            // A paragraph within an item is a part of it.
+            // A paragraph inside a list item is merged into the item.
             TagEnd::Paragraph if self.list_depth > 0 => self.push_text(" ", false),
             TagEnd::Paragraph | TagEnd::HtmlBlock => {
                 let spans = trim_end(std::mem::take(&mut self.spans));
@@ -258,7 +257,7 @@ impl BlockBuilder {
         }
     }
 
-    /// Adds words in the current style.
+    /// Appends text in the current style, extending the last span if its style is the same.
     fn push_text(&mut self, text: &str, code: bool) {
         self.style.code = code;
         let style = |span: &StyledSpan| (span.strong, span.emphasis, span.code, span.link.clone());
@@ -273,7 +272,7 @@ impl BlockBuilder {
     }
 }
 
-/// The same words without space at the end.
+/// Trims trailing whitespace from the last span and removes empty spans.
 fn trim_end(mut spans: Vec<StyledSpan>) -> Vec<StyledSpan> {
     if let Some(last) = spans.last_mut() {
         last.text.truncate(last.text.trim_end().len());

@@ -7,7 +7,7 @@ mod highlights;
 
 pub use highlights::MAX_HIGHLIGHTS;
 
-use super::lesson::{Lesson, Puzzle, Question, Step, StepExtras, Task};
+use super::lesson::{Lesson, Question, Step, StepExtras};
 use super::markdown::{Fence, Heading, Section, parse_sections};
 use super::source::Source;
 use super::text::Text;
@@ -16,26 +16,26 @@ use quorum_cluster::EDITION;
 use quorum_script::{LineParser, MAX_STATEMENTS, ScriptError, ScriptErrors};
 use std::ops::Range;
 
-/// The largest lesson, in bytes.
+/// The maximum size of a lesson's Markdown source.
 pub const MAX_LESSON_BYTES: usize = 256 * 1024;
 
-/// The fenced blocks that have a meaning in lessons.
+/// The language tags of the fenced code blocks that have a special meaning in lessons.
 const FENCE_TAGS: [&str; 6] = ["quorum", "look", "ask", "do", "puzzle", "explain"];
 
-/// What separates an answer from its reply.
+/// The separator between the fields of a line, such as a quiz answer and its feedback.
 const FIELD_SEPARATOR: &str = " | ";
 
-/// The steps in the file of a lesson, whatever is wrong with it.
+/// Returns the Markdown section of each step in a lesson's source, ignoring any errors.
 pub(super) fn step_sections(lesson: &str) -> impl Iterator<Item = Section<'_>> {
     let (_, body) = Parser::new(lesson).parse_front_matter();
     let sections = parse_sections(lesson, body..lesson.len(), &FENCE_TAGS);
     { sections.into_iter() }.filter(|section| section.heading.is_some())
 }
 
-/// A file that is being read.
+/// The state of parsing one lesson file.
 ///
-/// A text can refer to members by the names that the story before it has given. So in each step the text is parsed
-/// first, then the story up to the stop, and then the replies.
+/// A text can refer to members by names that earlier script statements have bound. Each step is therefore parsed in
+/// this order: its text, its script up to the stop position, and then the feedback for its quiz answers.
 struct Parser<'a> {
     source: Source<'a>,
     script: LineParser,
@@ -43,21 +43,24 @@ struct Parser<'a> {
 }
 
 impl Lesson {
-    /// Reads a lesson. The lines and columns of errors are those of the text.
+    /// Parses a lesson from its Markdown source.
     ///
     /// # Errors
-    /// Everything that is wrong with it.
+    /// Returns every error found, with its line and column in `text`.
     pub fn parse(text: &str) -> Result<Lesson, ScriptErrors> {
         Lesson::parse_with_extras(text).map(|(lesson, _)| lesson)
     }
 
-    /// Reads a lesson, and what each step says besides.
+    /// Parses each step's puzzle, decision and `explain` data. Returns an empty list if the lesson has errors.
+    pub(super) fn parse_extras(text: &str) -> Vec<StepExtras> {
+        Lesson::parse_with_extras(text).map_or_else(|_| Vec::new(), |(_, extras)| extras)
+    }
+
+    /// Parses a lesson together with each step's puzzle, decision and `explain` data.
     pub(super) fn parse_with_extras(text: &str) -> Result<(Lesson, Vec<StepExtras>), ScriptErrors> {
-        if text.len() > MAX_LESSON_BYTES {
-            let message = format!(
-                "this lesson has {} bytes; the limit is {MAX_LESSON_BYTES}",
-                text.len()
-            );
+        let size = text.len();
+        if size > MAX_LESSON_BYTES {
+            let message = format!("this lesson has {size} bytes; the limit is {MAX_LESSON_BYTES}");
             return Err(ScriptErrors::for_whole_script(message));
         }
         let mut parser = Parser::new(text);
@@ -74,12 +77,10 @@ impl Lesson {
                 "this lesson has no steps; start one with a heading: ## Leader election".to_owned(),
             ));
         }
-        let Parser {
-            mut errors, script, ..
-        } = parser;
+        let mut errors = parser.errors;
         errors.shared_sort_by_key(|error| error.place);
         errors.dedup_by_key(|error| error.place);
-        match script.finish() {
+        match parser.script.finish() {
             Some(script) if errors.is_empty() => {
                 let lesson = Lesson {
                     title: front.title,
@@ -104,36 +105,27 @@ impl<'a> Parser<'a> {
             errors: Vec::new(),
         }
     }
-}
-
-impl Parser<'_> {
     fn error(&mut self, bytes: Range<usize>, message: &str, help: &str) {
         self.errors.push(self.source.error(bytes, message, help));
     }
 
-    /// Returns what was read, or keeps the error.
+    /// Returns the `Ok` value, or records the error and returns `None`.
     fn ok_or_report<T>(&mut self, result: Result<T, ScriptError>) -> Option<T> {
         result.map_err(|error| self.errors.push(error)).ok()
     }
 
-    /// Reads what comes before the first step: the cluster, and what happens before the learner sees it.
+    /// Parses the content before the first step: the script that starts and prepares the cluster.
     fn parse_preamble(&mut self, section: &Section<'_>) {
         if let Some(text) = section.text_after(0) {
+            let message = "text must be inside a step, which starts with `## `";
             let help = "put the title in the front matter, between two --- lines";
-            self.error(
-                text,
-                "text must be inside a step, which starts with `## `",
-                help,
-            );
+            self.error(text, message, help);
         }
-        for fence in &section.fences {
-            if fence.tag == "quorum" {
+        for fence @ Fence { tag, .. } in &section.fences {
+            if tag == "quorum" {
                 self.parse_script(fence);
             } else {
-                let message = format!(
-                    "`{}` must be inside a step, which starts with `## `",
-                    fence.tag
-                );
+                let message = format!("`{tag}` must be inside a step, which starts with `## `");
                 self.error(fence.bytes.clone(), &message, "");
             }
         }
@@ -156,10 +148,8 @@ impl Parser<'_> {
         let (mut question, answers) = quiz.map(|fence| self.parse_question(fence)).unzip();
         let answers = answers.unwrap_or_default();
         let decision = self.parse_decision(section, &text, question.as_ref(), &answers);
-        let mut tasks = section.fences_tagged("do");
-        let task: Option<(Task, Option<Puzzle>)> =
-            tasks.next().and_then(|fence| self.parse_task(fence));
-        let (task, puzzle) = task.unzip();
+        let task = section.fences_tagged("do").next();
+        let (task, puzzle) = task.and_then(|fence| self.parse_task(fence)).unzip();
         self.check_highlight_count(heading, &text, question.as_ref());
 
         let start = self.script.statement_count();
@@ -185,36 +175,25 @@ impl Parser<'_> {
             story: start..stop,
             rest: stop..self.script.statement_count(),
         };
-        let puzzle = puzzle.flatten();
-        let explain =
-            { section.fences_tagged("explain").next() }.map(|fence| self.parse_explain(fence));
-        Some((
-            step,
-            StepExtras {
-                puzzle,
-                decision,
-                explain_prompt: explain,
-            },
-        ))
+        let explain = section.fences_tagged("explain").next();
+        let extras = StepExtras {
+            puzzle: puzzle.flatten(),
+            decision,
+            explain_prompt: explain.map(|fence| self.parse_explain(fence)),
+        };
+        Some((step, extras))
     }
 
-    /// Checks that the blocks of a step go together.
+    /// Checks a step's heading and that its blocks form a valid combination.
     fn check_step(&mut self, heading: &Heading, section: &Section<'_>) {
         let at = heading.bytes.clone();
         if !heading.is_step {
-            let help = "use bold text if this is not a step";
-            self.error(
-                at.clone(),
-                "only `## ` headings are allowed; each starts a step",
-                help,
-            );
+            let message = "only `## ` headings are allowed; each starts a step";
+            self.error(at.clone(), message, "use bold text if this is not a step");
         }
         if heading.title.trim().is_empty() {
-            self.error(
-                at.clone(),
-                "a step needs a heading",
-                "for example: ## Leader election",
-            );
+            let help = "for example: ## Leader election";
+            self.error(at.clone(), "a step needs a heading", help);
         }
         if !self.script.has_started() {
             let message = "the first block must be a `quorum` block that starts the cluster";
@@ -254,33 +233,28 @@ impl Parser<'_> {
         self.check_block_order(section);
     }
 
-    /// Checks that everything that is read before the story stands above it.
+    /// Checks that everything displayed before a step's script plays is also written above the script.
     fn check_block_order(&mut self, section: &Section<'_>) {
         let mut fences = section.fences.iter();
         if !fences.any(|fence| fence.tag == "quorum") {
             return;
         }
-        // Learners explain when they have done the task, or have read the reply.
-        let is_interactive = section
-            .fences_tagged("do")
-            .chain(section.fences_tagged("ask"))
-            .count()
-            > 0;
+        // An `explain` block may follow the script, since it is shown after the task or the quiz feedback.
+        let has_block = |tag| section.fences_tagged(tag).next().is_some();
+        let is_interactive = has_block("do") || has_block("ask");
         let late = fences
             .find(|fence| fence.tag != "quorum" && !(is_interactive && fence.tag == "explain"));
         let late = late.map(|fence| fence.bytes.clone());
-        // A decision ends with its moral.
+        // A decision question may end with its takeaway (`Moral`).
         let text = section.text_after(section.epilogue_range().end);
-        if let Some(late) = text
-            .filter(|_| self.decider_range(section).is_none())
-            .or(late)
-        {
+        let text = text.filter(|_| self.decider_range(section).is_none());
+        if let Some(late) = text.or(late) {
             let message = "move this above the step's script, since it is shown first";
             self.error(late, message, "or start a new step with `## `");
         }
     }
 
-    /// Checks the text below the story. It refers to nothing, since the run goes on meanwhile.
+    /// Rejects links in the text below a step's script, since the cluster keeps changing while that text is shown.
     fn check_epilogue(&mut self, section: &Section<'_>) {
         section.blocks(section.epilogue_range(), &mut |_, at| {
             self.error(at, "links are not allowed here", "");
@@ -288,7 +262,7 @@ impl Parser<'_> {
         });
     }
 
-    /// Reads a `quorum` block.
+    /// Parses a `quorum` block and appends its statements to the lesson's script.
     fn parse_script(&mut self, fence: &Fence) {
         for number in self.line_numbers(&fence.body) {
             let line = self.source.line(number);
@@ -302,7 +276,7 @@ impl Parser<'_> {
         }
     }
 
-    /// The numbers of the lines that have these bytes.
+    /// Returns the 1-based numbers of the lines that a byte range covers.
     fn line_numbers(&self, bytes: &Range<usize>) -> Range<usize> {
         if bytes.is_empty() {
             return 0..0;

@@ -1,4 +1,4 @@
-//! Plays the story of a lesson, and notes where its steps are in the run.
+//! Plays a lesson's script and records each step's positions and highlights in the resulting simulation run.
 
 use super::highlight::{HighlightTarget, UiPart};
 use super::lesson::{Lesson, Step};
@@ -10,53 +10,55 @@ use quorum_sim::SimTime;
 use quorum_timeline::{BranchId, Position, RecordedAction, Session};
 use std::ops::Range;
 
-/// The run of a lesson.
+/// The result of playing a lesson's script: its timeline branch and the location of each step in the run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PlayedLesson {
     pub branch: BranchId,
-    /// In the order of the lesson's steps.
+    /// One entry per lesson step, in order.
     pub steps: Vec<PlayedStep>,
 }
 
-/// Where a step is in the run.
+/// The positions, actions and resolved highlights of one lesson step in the simulation run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PlayedStep {
-    /// Where the run stands while the text is read.
+    /// The position at which the step's text is shown.
     pub from: Position,
-    /// Where the run stops by itself, and the reply is read.
+    /// The position at which playback pauses to show the quiz feedback: the end of the step's first script block.
     pub stop: Position,
-    /// Where the next step begins.
+    /// The position at which the next step starts.
     pub end: Position,
-    /// How many microseconds may pass after `from` while the text stays true: until a member changes its role, its term
-    /// or its log.
+    /// The microseconds after `from` for which the step's text stays accurate: no member changes its role, term or log.
+    #[doc(alias = "stable_duration_us")]
     pub calm_us: u64,
-    /// The decisive moments from `from` to `end`, where a `wait until` came true. The page may play the run fast
-    /// between them, and slowly just before them.
+    /// The positions between `from` and `end` at which a `wait until` statement was satisfied. The UI may slow playback
+    /// just before each one.
     pub moments: Vec<Position>,
-    /// What the story does from `from` to `stop`: in a task, what *Show me* does.
+    /// The script's actions between `from` and `stop`. For a task, they are the solution that *Show me* plays.
     pub actions: Vec<RecordedAction>,
-    /// What has a halo for each mark of the step's text.
+    /// The resolved highlights of the step's main text.
     pub text: Vec<Highlight>,
-    /// The same for the question's text.
+    /// The resolved highlights of the step's quiz question.
     pub question: Vec<Highlight>,
-    /// For each hint of the task, and for each of its marks, what has a halo.
+    /// The resolved highlights of each of the task's hints.
     pub hints: Vec<Vec<Highlight>>,
-    /// For each choice, and for each mark of its reply, what has a halo at the stop.
+    /// The highlights of each quiz answer's feedback, resolved at `stop`.
+    #[doc(alias = "feedback")]
     pub replies: Vec<Vec<Highlight>>,
-    /// The members that the names of the script stand for at `from`.
+    /// The members bound to the script's `let` names at `from`.
     pub names: NameBindings,
 }
 
-/// A text, and for each of its marks what has a halo.
+/// A lesson text together with its resolved highlights.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct HighlightedText<'a> {
     pub text: &'a Text,
-    /// One for each mark, in the same order.
+    /// The resolved highlights, one for each target in [`Text::marks`].
+    #[doc(alias = "highlights")]
     pub halos: &'a [Highlight],
 }
 
 impl PlayedStep {
-    /// All texts of this step: what is read at first, the question, the replies, the hints.
+    /// Pairs each of the step's texts (main text, quiz question, feedback, hints) with its resolved highlights.
     pub fn highlighted_texts<'a>(
         &'a self,
         step: &'a Step,
@@ -69,31 +71,30 @@ impl PlayedStep {
     }
 }
 
-/// Something that is shown with a halo.
+/// A highlight target of a lesson's text, resolved against the cluster's state.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Highlight {
-    /// Empty if the lesson refers to a member that does not exist.
+    /// The highlighted members. Empty if the target matches no member.
     Members(Vec<NodeId>),
-    /// The link between two members.
+    /// The network link between two members.
     Link(NodeId, NodeId),
     /// All messages in flight.
     Messages,
-    /// This entry in the logs.
+    /// The Raft log entry with the given index.
     Entry(Index),
-    /// A part of the page.
     Part(UiPart),
 }
 
-/// Plays a lesson to its end. The session returns to the beginning of the first step, with the rest of the run ahead. If
-/// steps start clusters of their own, it has that of the first step.
+/// Plays a lesson's script to its end and rewinds the session to the first step. If the lesson uses several clusters,
+/// the session holds the first step's.
 ///
 /// # Errors
-/// The statement that fails. Its line is that of the lesson's file.
+/// Returns the first failing statement, with its line number in the lesson's Markdown file.
 pub fn play(lesson: &Lesson) -> Result<(Session, PlayedLesson), Failure> {
     play_for_step(lesson, 0)
 }
 
-/// The same, but the session has the cluster of this step.
+/// Plays a lesson like [`play`], but returns the session of step `wanted`'s cluster, rewound to that step.
 pub(super) fn play_for_step(
     lesson: &Lesson,
     wanted: usize,
@@ -120,26 +121,23 @@ pub(super) fn play_for_step(
     Ok((session, PlayedLesson { branch, steps }))
 }
 
-/// The run of the cluster of a step, to its end. The other clusters are not played. `None` if the story fails.
+/// Plays only the cluster that the given step uses, to its end. Returns `None` if the script fails.
 pub(super) fn play_step_cluster(lesson: &Lesson, step: usize) -> Option<Session> {
     let start = lesson.cluster_start(step);
     let mut steps = lesson.steps.iter().enumerate();
     let (_, last) = steps.rfind(|(other, _)| lesson.cluster_start(*other) == start)?;
     let mut session = lesson.script.session(None).ok()?;
-    let mut runner = Runner::new_at_statement(
-        lesson.script.clone(),
-        start.unwrap_or(0),
-        NameBindings::new(),
-    );
+    let (script, first) = (lesson.script.clone(), start.unwrap_or(0));
+    let mut runner = Runner::new_at_statement(script, first, NameBindings::new());
     run_statements(0..last.rest.end, &mut runner, &mut session).ok()?;
     Some(session)
 }
 
-/// Plays a lesson that was read from a text. If the text names no edition, and the story succeeds only by the rules of an
-/// older one, the lesson gets that edition.
+/// Plays a lesson, retrying with older editions (simulator versions) if it fails and its source `text` names no
+/// edition. On success, `lesson` is set to the edition that worked.
 ///
 /// # Errors
-/// The statement that fails by today's rules, or by those that the text names.
+/// Returns the failure under the edition that `text` names, or else under the current edition.
 pub fn play_with_edition_fallback(
     lesson: &mut Lesson,
     text: &str,
@@ -206,8 +204,7 @@ fn play_step(
     })
 }
 
-/// How many microseconds the members keep their roles, terms and logs if nobody acts. Looks no further ahead than
-/// `LOOKAHEAD_US`.
+/// Returns the microseconds for which all members keep their role, term and log without input, up to `LOOKAHEAD_US`.
 fn stable_duration_us(session: &Session) -> u64 {
     const LOOKAHEAD_US: u64 = 3_000_000;
     let state = |world: &World| -> Vec<_> {
@@ -225,11 +222,11 @@ fn stable_duration_us(session: &Session) -> u64 {
             change = Some(world.now());
         }
     });
-    // Until just before it.
+    // Stop one microsecond before the change.
     change.map_or(LOOKAHEAD_US, |at| at.since(now).saturating_sub(1))
 }
 
-/// Plays the statements before the end of a range, and returns where a `wait until` came true.
+/// Runs the script up to statement `range.end`, and returns the positions at which a `wait until` was satisfied.
 fn run_statements(
     range: Range<usize>,
     runner: &mut Runner,
@@ -238,9 +235,8 @@ fn run_statements(
     let mut moments = Vec::new();
     while runner.statement_index() < range.end {
         let index = runner.statement_index();
-        let waits = runner
-            .statement()
-            .is_some_and(|statement| matches!(statement.kind, StatementKind::WaitUntil { .. }));
+        let kind = runner.statement().map(|statement| &statement.kind);
+        let waits = matches!(kind, Some(StatementKind::WaitUntil { .. }));
         match runner.next(session, SimTime(u64::MAX)) {
             Progress::Finished(Verdict::Passed) => break,
             Progress::Finished(Verdict::Failed(failure)) => return Err(*failure),

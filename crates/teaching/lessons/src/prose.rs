@@ -1,23 +1,23 @@
-//! All prose of a lesson, step by step, for tools that examine its wording.
+//! Extracts all prose of a lesson, step by step, for tools that check its wording.
 
 use super::epilogue::step_epilogues;
 use super::lesson::{Lesson, Step, StepExtras};
 use super::text::{StyledSpan, Text};
 
-/// The prose of one step.
+/// The prose of one lesson step, split by whether every student is sure to see it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct StepProse {
-    /// The line of the step's heading, from 1.
+    /// The 1-based line number of the step's heading.
     pub line: usize,
     /// Text that every student who completes the step has time to read.
     pub essential: Vec<StyledSpan>,
-    /// The remaining text: headings, answers, feedback, goals, hints, and text that is shown while the run continues. The
-    /// last step also has the title and the summary, which describe the whole lesson.
+    /// The text that a student may miss: headings, answers, feedback, goals, hints, and text shown during playback. The
+    /// last step also holds the lesson's title and summary.
     pub incidental: Vec<StyledSpan>,
 }
 
-/// Returns the prose of each step in a lesson's file; nothing if the file has errors.
+/// Returns the prose of each step in a lesson's Markdown source. The list is empty if the source has errors.
 pub fn extract_prose(source: &str) -> Vec<StepProse> {
     let Ok((lesson, extras)) = Lesson::parse_with_extras(source) else {
         return Vec::new();
@@ -27,24 +27,24 @@ pub fn extract_prose(source: &str) -> Vec<StepProse> {
         .map(|((step, extras), epilogue)| step_prose(step, extras, &epilogue))
         .collect();
     if let Some(last) = steps.last_mut() {
-        let front_matter = [&lesson.title, &lesson.learn]
-            .into_iter()
-            .chain(&lesson.more);
-        last.incidental
-            .extend(front_matter.map(|text| plain_span(text)));
+        let front_matter = [&lesson.title, &lesson.learn].into_iter();
+        let spans = front_matter
+            .chain(&lesson.more)
+            .map(|text| StyledSpan::plain(text));
+        last.incidental.extend(spans);
     }
     steps
 }
 
 fn step_prose(step: &Step, extras: &StepExtras, epilogue: &Text) -> StepProse {
-    let (mut essential, mut incidental) = (Vec::new(), vec![plain_span(&step.title)]);
+    let (mut essential, mut incidental) = (Vec::new(), vec![StyledSpan::plain(&step.title)]);
     let add = |spans: &mut Vec<StyledSpan>, text: &Text| spans.extend(text.spans().cloned());
     add(&mut essential, &step.text);
     if let Some(question) = &step.question {
         add(&mut essential, &question.text);
         for choice in &question.choices {
             incidental.extend_from_slice(&choice.text);
-            // A wrong decision is replayed until the student gets it right.
+            // A decision question repeats until it is answered correctly, so every student sees that feedback.
             if choice.is_right && extras.decision.is_some() {
                 add(&mut essential, &choice.reply);
             } else {
@@ -63,11 +63,8 @@ fn step_prose(step: &Step, extras: &StepExtras, epilogue: &Text) -> StepProse {
     } else {
         add(&mut incidental, epilogue);
     }
-    if let Some(moral) = extras
-        .decision
-        .as_ref()
-        .and_then(|extra| extra.moral.as_ref())
-    {
+    let decision = extras.decision.as_ref();
+    if let Some(moral) = decision.and_then(|decision| decision.moral.as_ref()) {
         essential.extend_from_slice(&moral.rule);
         essential.extend_from_slice(&moral.promise);
     }
@@ -81,12 +78,5 @@ fn step_prose(step: &Step, extras: &StepExtras, epilogue: &Text) -> StepProse {
         line: step.line,
         essential,
         incidental,
-    }
-}
-
-fn plain_span(text: &str) -> StyledSpan {
-    StyledSpan {
-        text: text.to_owned(),
-        ..StyledSpan::default()
     }
 }

@@ -1,44 +1,26 @@
-//! Which tasks are puzzles, and whether they say the same in another language.
+//! Finds a lesson's puzzles (tasks whose moves are counted) and compares them between translations.
 
-use super::lesson::{Lesson, Puzzle, StepExtras};
-use super::lint::Lint;
+use super::lesson::StepExtras;
+use super::lint::{Lint, compare_extras};
 use super::markdown::Section;
 use super::parser::step_sections;
 
-/// Whether each step in the file of a lesson is a puzzle.
+/// Returns, for each step in a lesson's Markdown source, whether it is a puzzle.
 pub fn puzzle_flags(lesson: &str) -> Vec<bool> {
     let is_puzzle = |section: Section<'_>| section.fences_tagged("do").any(|fence| fence.is_puzzle);
     step_sections(lesson).map(is_puzzle).collect()
 }
 
-/// Finds puzzles that say something else than in another language. Only the words may differ. The line numbers are
-/// those of `lesson`.
+/// Reports puzzles whose conditions differ between two translations of a lesson. Line numbers refer to `lesson`.
 pub fn compare_puzzles(lesson: &str, other: &str) -> Vec<Lint> {
-    let (Ok((lesson, puzzles)), Ok((_, others))) = (
-        Lesson::parse_with_extras(lesson),
-        Lesson::parse_with_extras(other),
-    ) else {
-        return Vec::new();
+    let key = |extras: &StepExtras| -> Option<(Vec<_>, Vec<_>)> {
+        let puzzle = extras.puzzle.clone()?;
+        let misses = puzzle.near_misses.into_iter();
+        let misses = misses.map(|miss| (miss.goal, miss.condition.tests));
+        let skip_if = puzzle.hint_skip_conditions.into_iter();
+        let skip_if = skip_if.map(|condition| condition.map(|condition| condition.tests));
+        Some((misses.collect(), skip_if.collect()))
     };
-    let key = |extras: &StepExtras| {
-        let Puzzle {
-            near_misses,
-            hint_skip_conditions: skip_if,
-        } = extras.puzzle.clone()?;
-        let near_misses = near_misses.into_iter();
-        let skip_if = skip_if.into_iter();
-        Some((
-            near_misses
-                .map(|miss| (miss.goal, miss.condition.tests))
-                .collect::<Vec<_>>(),
-            skip_if
-                .map(|condition| condition.map(|condition| condition.tests))
-                .collect::<Vec<_>>(),
-        ))
-    };
-    let pairs = lesson.steps.iter().zip(puzzles.iter().zip(&others));
-    let differ = pairs.filter(|(_, (ours, other))| key(ours) != key(other));
-    differ
-        .map(|(step, _)| Lint::at_step(step, "the puzzle differs from the other language"))
-        .collect()
+    let message = "the puzzle differs from the other language";
+    compare_extras(lesson, other, message, &|a, b| key(a) != key(b))
 }

@@ -1,34 +1,33 @@
-//! Lessons as a package for a learning platform: SCORM 1.2, which all of them read.
+//! Exports lessons as a SCORM 1.2 package, which every learning management system (LMS) can import.
 //!
-//! A package holds the whole page as one file, and for each lesson a page that shows it and tells the platform how far
-//! the learner is (`embed/scorm.js`).
+//! A package holds the whole app as one HTML file, plus a launch page per lesson that shows the lesson and reports the
+//! student's progress to the LMS (`embed/scorm.js`).
 
 use miniz_oxide::deflate::compress_to_vec;
 use quorum_base::escape_markup;
 use rawzip::{CompressionMethod, Error, ZipArchiveWriter};
 use std::io::{Write, sink};
 
-/// The compression level, from 1 to 10.
+/// The DEFLATE compression level, from 1 to 10.
 const COMPRESSION_LEVEL: u8 = 6;
 
-/// A lesson in a package.
+/// A lesson to include in a SCORM package.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PackagedLesson {
-    /// The name in the address of the page.
+    /// The value that identifies the lesson in the app's URL.
     pub name: String,
-    /// The title in the platform's list.
+    /// The title shown in the learning management system.
     pub title: String,
 }
 
-/// The files that a package needs beside those that are made for it: the page as one file, and the script that talks to
-/// the platform.
+/// The static files that every SCORM package needs: the single-file app and the script that reports progress.
 pub const SCORM_ASSETS: [&str; 2] = ["quorum.html", "scorm.js"];
 
-/// Makes a package. `files` has the [`SCORM_ASSETS`] files, and those lessons that are not part of the page, under their
-/// names in `lessons`.
+/// Builds a SCORM package as a ZIP archive. `files` holds the names and contents of the [`SCORM_ASSETS`] and of any
+/// lessons that are not built into the app, the latter named as in `lessons`.
 ///
 /// # Errors
-/// A name is too long for an archive.
+/// Fails if a file name is too long for a ZIP archive.
 pub fn build_scorm_package(
     title: &str,
     lessons: &[PackagedLesson],
@@ -38,24 +37,19 @@ pub fn build_scorm_package(
     let mut archive = ZipArchiveWriter::new(&mut bytes);
     let mut add = |name: &str, content: &[u8]| -> Result<(), Error> {
         let file = archive.new_file(name);
-        let (mut entry, measure) = file
-            .compression_method(CompressionMethod::DEFLATE)
-            .start()?;
+        let file = file.compression_method(CompressionMethod::DEFLATE);
+        let (mut entry, measure) = file.start()?;
         let mut measured = measure.wrap(sink());
         measured.write_all(content)?;
         entry.write_all(&compress_to_vec(content, COMPRESSION_LEVEL))?;
         let (_, size) = measured.finish()?;
         entry.finish(size).map(|_| ())
     };
-    add(
-        "imsmanifest.xml",
-        manifest_xml(title, lessons, files).as_bytes(),
-    )?;
+    let manifest = manifest_xml(title, lessons, files);
+    add("imsmanifest.xml", manifest.as_bytes())?;
     for (index, lesson) in lessons.iter().enumerate() {
-        add(
-            &launch_page_name(index),
-            launch_page_html(lesson).as_bytes(),
-        )?;
+        let page = launch_page_html(lesson);
+        add(&launch_page_name(index), page.as_bytes())?;
     }
     for (name, content) in files {
         add(archive_path(name), content)?;
@@ -64,7 +58,7 @@ pub fn build_scorm_package(
     Ok(bytes)
 }
 
-/// The name of a file within the package. A lesson may lie beside the page (`../`), but nothing lies beside a package.
+/// Returns a file's path inside the ZIP archive. A leading `../` is valid on a website, but is stripped here.
 fn archive_path(name: &str) -> &str {
     name.trim_start_matches("../")
 }
@@ -73,19 +67,17 @@ fn launch_page_name(index: usize) -> String {
     format!("lesson-{}.html", index + 1)
 }
 
-/// The page that the platform opens for a lesson.
+/// Renders the HTML page that the learning management system opens for a lesson.
 fn launch_page_html(lesson: &PackagedLesson) -> String {
-    let (name, title) = (
-        escape_markup(archive_path(&lesson.name)),
-        escape_markup(&lesson.title),
-    );
+    let name = escape_markup(archive_path(&lesson.name));
+    let title = escape_markup(&lesson.title);
     format!(
         "<!doctype html>\n<html>\n<head><meta charset=\"utf-8\" /><title>{title}</title></head>\n\
          <body data-lesson=\"{name}\"><script src=\"scorm.js\"></script></body>\n</html>\n"
     )
 }
 
-/// The table of contents, as SCORM wants it.
+/// Renders `imsmanifest.xml`, the SCORM package's table of contents.
 fn manifest_xml(title: &str, lessons: &[PackagedLesson], files: &[(&str, &[u8])]) -> String {
     let title = escape_markup(title);
     let indexed = lessons.iter().enumerate();
@@ -142,11 +134,9 @@ mod tests {
             ("scorm.js", b"script"),
             ("../mine/a&b.md", b"text"),
         ];
-        let bytes = build_scorm_package("Both", &lessons, &files).unwrap();
-        assert_eq!(
-            bytes,
-            build_scorm_package("Both", &lessons, &files).unwrap()
-        );
+        let build = || build_scorm_package("Both", &lessons, &files).unwrap();
+        let bytes = build();
+        assert_eq!(bytes, build());
         let archive = rawzip::ZipArchive::from_slice(&bytes).unwrap();
         let read = |wanted: &str| {
             let mut entries = archive.entries();

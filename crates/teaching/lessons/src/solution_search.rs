@@ -1,4 +1,4 @@
-//! The search for a shorter way through a puzzle. Its story is the shortest that its author knows.
+//! Random search for a puzzle solution with fewer moves than the author's reference solution.
 
 use super::goal_tracker::GoalTracker;
 use super::lesson::{Lesson, Task};
@@ -11,25 +11,25 @@ use rand::RngExt;
 use rand::seq::IndexedRandom;
 use rand_pcg::Pcg32;
 
-/// How long a search waits before a move, in microseconds.
+/// The delays between two moves from which the solution search picks at random.
 const MOVE_DELAYS_US: [u64; 5] = [0, 15_000, 60_000, 200_000, 600_000];
-/// How long it waits for the goal after the last move, in microseconds.
+/// The simulated time to wait for the goal after the last move.
 const GOAL_TIMEOUT_US: u64 = 2_500_000;
 
-/// What a search for a shorter way has found.
+/// The result of searching for a puzzle solution with fewer moves than the reference solution.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ShorterSolution {
-    /// How many runs it has tried.
+    /// The number of random simulation runs tried.
     pub runs: usize,
-    /// The moves that reach the goal, and are fewer than those of the story.
+    /// The moves of the shorter solution, or `None` if none was found.
     pub moves: Option<Vec<Action>>,
 }
 
-/// Plays random runs with fewer moves than the story of a task has, and looks whether one reaches its goals. `step` is the
-/// number of the step, from 0.
+/// Tries up to `runs` random simulation runs, looking for one that solves the task at the 0-based index `step` in fewer
+/// moves than the reference solution.
 ///
 /// # Errors
-/// The statement that fails in the lesson's story.
+/// Returns the failure if a statement of the lesson's script fails.
 pub fn find_shorter_solution(
     lesson: &Lesson,
     step: usize,
@@ -40,22 +40,18 @@ pub fn find_shorter_solution(
         runs: 0,
         moves: None,
     };
-    let found = played.steps.get(step).zip(lesson.steps.get(step));
-    let Some((played_step, task)) =
-        found.and_then(|(played_step, step)| Some((played_step, step.task.as_ref()?)))
-    else {
+    let task = lesson.steps.get(step).and_then(|step| step.task.as_ref());
+    let (Some(played), Some(task)) = (played.steps.get(step), task) else {
         return Ok(nothing);
     };
-    session.seek_position(played_step.from);
+    session.seek_position(played.from);
     session.fork();
-    let max = played_step.actions.len().saturating_sub(1);
-    // Without moves there is one run: to wait.
+    let max = played.actions.len().saturating_sub(1);
+    // With zero moves there is only one possible run: waiting.
     let runs = if max == 0 { 1 } else { runs };
     let mut random = Pcg32::new(0, 0);
     for run in 0..runs {
-        if let Some(moves) =
-            try_random_moves(session.clone(), (played_step, task), max, &mut random)
-        {
+        if let Some(moves) = try_random_moves(session.clone(), played, task, max, &mut random) {
             return Ok(ShorterSolution {
                 runs: run + 1,
                 moves: Some(moves),
@@ -65,10 +61,11 @@ pub fn find_shorter_solution(
     Ok(ShorterSolution { runs, ..nothing })
 }
 
-/// Plays a run with so many random moves. Returns those that were made until the goal was reached.
+/// Plays up to `max` random moves. Returns the moves made if they reach all of the task's goals.
 fn try_random_moves(
     mut session: Session,
-    (played, task): (&PlayedStep, &Task),
+    played: &PlayedStep,
+    task: &Task,
     max: usize,
     random: &mut Pcg32,
 ) -> Option<Vec<Action>> {
@@ -79,11 +76,8 @@ fn try_random_moves(
             0 => 0,
             _ => *MOVE_DELAYS_US.choose(random)?,
         };
-        session.advance(if number == max {
-            GOAL_TIMEOUT_US
-        } else {
-            pause
-        });
+        let is_last = number == max;
+        session.advance(if is_last { GOAL_TIMEOUT_US } else { pause });
         tracker.update(&session, &task.goals, &played.names);
         if tracker.reached() == task.goals.len() {
             return Some(moves);
@@ -99,7 +93,7 @@ fn try_random_moves(
     None
 }
 
-/// What a person could do now: to the members, to the network, and what the story does.
+/// Returns the moves to choose from: member faults, network partitions, healing and the reference solution's actions.
 fn candidate_moves(world: &World, played: &PlayedStep) -> Vec<Action> {
     let ids: Vec<NodeId> = world.visible_members().map(|member| member.id()).collect();
     let mut actions = vec![Action::Heal];
@@ -142,7 +136,7 @@ mod tests {
     use super::*;
     use crate::puzzle_flags;
 
-    /// A puzzle: two members have to crash. `solution` is how its author does it.
+    /// Returns a lesson whose puzzle is to crash two members, with `solution` as its reference script.
     fn puzzle_source(solution: &str) -> String {
         format!(
             "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 3 members seed 7\n\

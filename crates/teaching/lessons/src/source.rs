@@ -1,12 +1,12 @@
-//! Places in the file of a lesson.
+//! Maps byte offsets in a lesson's Markdown source to lines and columns for error messages.
 
 use quorum_script::{ScriptError, SourceSpan};
 use std::ops::Range;
 
-/// A text with the places of its lines.
+/// A lesson's source text with an index of its lines.
 pub(super) struct Source<'a> {
     pub(super) text: &'a str,
-    /// Where each line begins, in bytes.
+    /// The byte offset at which each line starts.
     line_starts: Vec<usize>,
 }
 
@@ -19,14 +19,13 @@ impl<'a> Source<'a> {
         }
     }
 
-    /// The number of the line that has this byte, from 1.
+    /// Returns the 1-based number of the line that contains a byte offset.
     pub(super) fn line_at(&self, byte: usize) -> usize {
-        self.line_starts
-            .partition_point(|start| *start <= byte)
-            .max(1)
+        let line = self.line_starts.partition_point(|start| *start <= byte);
+        line.max(1)
     }
 
-    /// The bytes of a line by its number, without its end.
+    /// Returns the byte range of the line with the given 1-based number, without its line ending.
     pub(super) fn line_range(&self, line: usize) -> Range<usize> {
         let length = self.text.len();
         let start = self.line_starts.get(line - 1).copied().unwrap_or(length);
@@ -35,12 +34,12 @@ impl<'a> Source<'a> {
         start..start + text.len()
     }
 
-    /// A line by its number.
+    /// Returns the text of the line with the given 1-based number, without its line ending.
     pub(super) fn line(&self, line: usize) -> &'a str {
         &self.text[self.line_range(line)]
     }
 
-    /// The place of some bytes. It ends with the line on which they begin.
+    /// Converts a byte range to a line, column and length, clipped to the line on which the range starts.
     pub(super) fn span(&self, bytes: Range<usize>) -> SourceSpan {
         let number = self.line_at(bytes.start);
         let line = self.line_range(number);
@@ -56,7 +55,7 @@ impl<'a> Source<'a> {
         }
     }
 
-    /// An error about these bytes.
+    /// Creates an error located at a byte range. An empty `help` is omitted.
     pub(super) fn error(&self, bytes: Range<usize>, message: &str, help: &str) -> ScriptError {
         let place = self.span(bytes);
         ScriptError {

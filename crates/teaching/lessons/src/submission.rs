@@ -1,8 +1,8 @@
-//! Proofs that a task was done: links that hold the run. To judge a proof, the run is played again, so nobody has to be
-//! trusted.
+//! Submissions: links that hold the simulation run in which a student solved a task. Grading replays the run, so the
+//! student does not have to be trusted.
 //!
-//! The link to one proof is that to a saved run, with three more fields: `#r=…&lesson=leader-crashes&step=3&by=Ana`. The page
-//! reads such links, and writes all proofs of a learner into one: see [`Homework`](super::Homework).
+//! A submission link is a saved-run link with three more parameters: `#r=…&lesson=leader-crashes&step=3&by=Ana`. The
+//! app reads such links, but writes all of a student's submissions into one [`Homework`](super::Homework) link.
 
 use super::goal_tracker::GoalTracker;
 use super::legacy_puzzles::legacy_puzzle;
@@ -13,54 +13,56 @@ use quorum_base::{Localize, Phrase, impl_localized_display, phrase};
 use quorum_timeline::{OpenError, Recording, ReplayError, Saved, Session};
 use thiserror::Error;
 
-/// The longest name that is kept, in characters.
+/// The length to which student and lesson names are truncated.
 const MAX_NAME_CHARS: usize = 80;
 
-/// What is written as it is in a link. Everything else is percent-encoded.
+/// The characters to percent-encode in a link parameter: all except ASCII letters, digits, `-`, `_` and `.`.
 const ENCODE_SET: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');
 
-/// How many steps a run may have after the beginning of its task: some minutes of a busy cluster.
+/// The maximum number of simulation steps in a submitted run after its task starts: a few minutes of a busy cluster.
 const MAX_REPLAY_STEPS: u64 = 500_000;
 
-/// The claim that somebody has done a task, with the run that shows it.
+/// A student's solution to one lesson task, with the simulation run to replay for grading.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Submission {
-    /// The lesson, by the name of its folder.
+    /// The name of the lesson's folder.
     pub lesson: String,
-    /// The number of the step, from 0.
+    /// The 0-based index of the lesson step.
     pub step: usize,
-    /// The name of the learner; can be empty. This is untrusted text.
+    /// The student's name, which may be empty. It is untrusted input.
+    #[doc(alias = "student")]
     pub by: String,
     pub run: Saved,
 }
 
-/// The result of judging a proof.
+/// The result of grading a [`Submission`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Grade {
-    /// Whether the run reaches all goals.
+    /// Whether the submitted run reaches all of the task's goals.
     pub is_reached: bool,
-    /// How many actions it took: up to the last goal, or in all if it is not reached.
+    /// The number of actions the student took up to the last goal, or in total if the task was not solved.
     pub actions: usize,
-    /// A hash of everything that happened until then. Equal runs have the same one.
+    /// The hash of the run's trace up to the last goal (or its end, if unsolved). Identical runs have the same hash.
+    #[doc(alias = "trace_hash")]
     pub fingerprint: u64,
 }
 
-/// Why a proof cannot be judged.
+/// An error in decoding or grading a [`Submission`].
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub enum SubmissionError {
-    /// The link holds no run.
+    /// The link does not contain a valid simulation run.
     Unreadable(#[from] OpenError),
     /// The link holds a run, but does not name a task.
     NoTask,
-    /// The lesson has no such task.
+    /// The lesson has no task at the given 1-based step number.
     NoSuchTask(usize),
-    /// The lesson itself fails.
+    /// The lesson's own script fails, with the given message.
     Lesson(String),
-    /// The run does not begin like this task.
+    /// The submitted run does not start from the task's initial state.
     OtherRun,
-    /// The run would take too long to play.
+    /// The submitted run has too many simulation steps to replay, or more than one branch. Holds the step count.
     TooLong(u64),
-    /// The run cannot be played.
+    /// The submitted run cannot be replayed.
     Replay(#[from] ReplayError),
 }
 
@@ -107,7 +109,7 @@ impl Localize for SubmissionError {
 impl_localized_display!(SubmissionError);
 
 impl Submission {
-    /// A proof with the run of [`Guide::solved_run`](super::Guide::solved_run).
+    /// Creates a submission from the run returned by [`Guide::solved_run`](super::Guide::solved_run).
     pub fn new(lesson: &str, step: usize, by: &str, run: &Recording) -> Submission {
         Submission {
             lesson: lesson.to_owned(),
@@ -117,16 +119,13 @@ impl Submission {
         }
     }
 
-    /// The proof as the fragment of a link.
+    /// Encodes the submission as a URL fragment.
     ///
     /// # Errors
-    /// A run that is too long for a link.
+    /// Fails if the run is too long for a link.
     pub fn to_link(&self) -> Result<String, OpenError> {
-        let (run, lesson, step) = (
-            self.run.to_link()?,
-            percent_encode(&self.lesson),
-            self.step + 1,
-        );
+        let run = self.run.to_link()?;
+        let (lesson, step) = (percent_encode(&self.lesson), self.step + 1);
         let link = format!("{run}&lesson={lesson}&step={step}");
         Ok(match &self.by[..] {
             "" => link,
@@ -134,10 +133,10 @@ impl Submission {
         })
     }
 
-    /// Reads a proof from a link: the whole of it, or what follows the `#`.
+    /// Decodes a submission from a full URL or its fragment.
     ///
     /// # Errors
-    /// Text that is no proof.
+    /// Fails if the link has no valid run, or does not name a lesson and a step.
     pub fn from_link(link: &str) -> Result<Submission, SubmissionError> {
         let run = Saved::from_text(link)?;
         let field = |name: &str| Some(sanitize_name(&fragment_param(link, name)?));
@@ -153,17 +152,17 @@ impl Submission {
         })
     }
 
-    /// Plays the run and says whether it does the task. `lesson` is the one that the proof names, in any language. A run
-    /// that does a puzzle as it was in an earlier release counts, too.
+    /// Replays the submitted run and grades it against the task. `lesson` is the lesson that the submission names, in
+    /// any language. A run that solves an earlier release's version of the puzzle also passes.
     ///
     /// # Errors
-    /// A run that cannot be played, or does not belong to this task.
+    /// Fails if the run cannot be replayed or does not belong to the task.
     pub fn grade(&self, lesson: &Lesson) -> Result<Grade, SubmissionError> {
         self.grade_with_hasher(lesson, Session::trace_hash)
     }
 
-    /// Returns whether [`grade`](Self::grade) finds the goal reached. It computes no trace hash, which keeps the hashing
-    /// code out of the lesson chunk.
+    /// Returns whether the submission passes [`grade`](Self::grade). Skips the trace hash, which keeps the hashing code
+    /// out of the lazily loaded Wasm chunk for lessons.
     pub fn reaches_goal(&self, lesson: &Lesson) -> bool {
         let grade = self.grade_with_hasher(lesson, |_| 0);
         grade.is_ok_and(|grade| grade.is_reached)
@@ -174,7 +173,7 @@ impl Submission {
         lesson: &Lesson,
         hash: fn(&Session) -> u64,
     ) -> Result<Grade, SubmissionError> {
-        // A proof ends where its goal was reached, so that tells which of both puzzles it did.
+        // A submitted run ends at its last goal, which shows whether it solved the current or the legacy puzzle.
         let rank = |grade: &Grade, ends: bool| (grade.is_reached, grade.is_reached && ends);
         let latest = self.grade_against(lesson, hash);
         if matches!(&latest, Ok((grade, ends)) if rank(grade, *ends) == (true, true)) {
@@ -193,17 +192,16 @@ impl Submission {
         }
     }
 
-    /// Also returns whether the run ends where it is judged.
+    /// Grades the run against one version of the lesson. Also returns whether the graded position is the run's end.
     fn grade_against(
         &self,
         lesson: &Lesson,
         hash: fn(&Session) -> u64,
     ) -> Result<(Grade, bool), SubmissionError> {
         let task = { lesson.steps.get(self.step) }.and_then(|step| step.task.as_ref());
-        let goals = &task
-            .ok_or(SubmissionError::NoSuchTask(self.step + 1))?
-            .goals;
-        // A run of an earlier release follows the rules of that release.
+        let task = task.ok_or(SubmissionError::NoSuchTask(self.step + 1))?;
+        let goals = &task.goals;
+        // Play the lesson under the edition (simulator version) with which the run was recorded.
         let mut lesson = lesson.clone();
         lesson.script.start.options.edition = self.run.options.edition;
         let played = play_for_step(&lesson, self.step);
@@ -227,20 +225,18 @@ impl Submission {
         let last = tracker.update(&session, goals, names);
         let reached = last.filter(|_| tracker.reached() == goals.len());
         session.seek_position(reached.unwrap_or(session.end()));
-        let last = session.steps();
+        let graded = from.step + 1..=session.steps();
         let action_steps = recording.actions.iter().map(|action| action.step);
         let grade = Grade {
             is_reached: reached.is_some(),
-            actions: action_steps
-                .filter(|step| (from.step + 1..=last).contains(step))
-                .count(),
+            actions: action_steps.filter(|step| graded.contains(step)).count(),
             fingerprint: hash(&session),
         };
         Ok((grade, session.position() == recording.end))
     }
 }
 
-/// Makes untrusted text safe for a table that is pasted into a spreadsheet, so that it never becomes a formula there.
+/// Sanitizes untrusted text for a spreadsheet cell, so that it is never evaluated as a formula.
 pub fn escape_spreadsheet_cell(text: &str) -> String {
     let text = sanitize_name(text);
     if text.starts_with(['=', '+', '-', '@']) {
@@ -250,23 +246,20 @@ pub fn escape_spreadsheet_cell(text: &str) -> String {
     }
 }
 
-/// A text as a field of a link has it.
 pub(super) fn percent_encode(text: &str) -> String {
     utf8_percent_encode(text, ENCODE_SET).to_string()
 }
 
-/// The text of a field in the fragment of a link.
+/// Returns the percent-decoded value of the named parameter in a URL's fragment.
 pub(super) fn fragment_param(link: &str, name: &str) -> Option<String> {
     let fragment = link.rsplit_once('#').map_or(link, |(_, fragment)| fragment);
-    let mut fields = fragment
-        .trim()
-        .split('&')
-        .filter_map(|field| field.split_once('='));
+    let fields = fragment.trim().split('&');
+    let mut fields = fields.filter_map(|field| field.split_once('='));
     let (_, value) = fields.find(|(field, _)| *field == name)?;
     Some(percent_decode_str(value).decode_utf8_lossy().into_owned())
 }
 
-/// A name in one line, and not too long.
+/// Replaces control characters with spaces, truncates to [`MAX_NAME_CHARS`] and trims whitespace.
 pub(super) fn sanitize_name(text: &str) -> String {
     let chars = text.chars().map(|c| if c.is_control() { ' ' } else { c });
     let short: String = chars.take(MAX_NAME_CHARS).collect();

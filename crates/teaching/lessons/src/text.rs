@@ -1,19 +1,19 @@
-//! The texts of a lesson, as data to draw.
+//! The rich text of a lesson as data for rendering: blocks, styled spans and links.
 
 use super::highlight::HighlightTarget;
 
-/// A text, and what it refers to.
+/// A passage of formatted lesson text with its highlight targets.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Text {
-    /// Paragraphs, lists and tables, in order.
     pub blocks: Vec<Block>,
-    /// What has a halo while the text is read, at most [`MAX_HIGHLIGHTS`](super::MAX_HIGHLIGHTS): what its links and its `look`
-    /// block refer to. [`Link::Mark`] is a place in this list.
+    /// The targets to highlight while the text is shown, taken from its links and its `look` block. There are at most
+    /// [`MAX_HIGHLIGHTS`](super::MAX_HIGHLIGHTS), and [`Link::Mark`] indexes into this list.
+    #[doc(alias = "highlight_targets")]
     pub marks: Vec<HighlightTarget>,
 }
 
 impl Text {
-    /// All words outside blocks of code, in order.
+    /// Returns all spans outside code blocks, in order.
     pub fn spans(&self) -> impl Iterator<Item = &StyledSpan> {
         self.blocks.iter().flat_map(|block| match block {
             Block::Paragraph(spans) => spans.iter().collect::<Vec<_>>(),
@@ -24,39 +24,49 @@ impl Text {
     }
 }
 
-/// A block of a text, such as a paragraph.
+/// A block-level element of lesson text, such as a paragraph.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Block {
     Paragraph(Vec<StyledSpan>),
-    /// A list; with the number of its first item if it is numbered.
+    /// A list: its start number, if it is numbered, and its items.
     List(Option<u64>, Vec<Vec<StyledSpan>>),
-    /// A table: the first row is its head. All rows have as many cells as that.
+    /// A table as rows of cells. The first row is the header, and all rows have the same length.
     Table(Vec<Vec<Vec<StyledSpan>>>),
-    /// Lines as they were written, for example commands.
+    /// A code block, such as shell commands.
     Code(String),
 }
 
-/// Words in one style.
+/// A piece of lesson text with uniform formatting.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct StyledSpan {
-    /// Plain text, even if it looks like markup.
+    /// The plain text, to be displayed literally even if it looks like markup.
     pub text: String,
-    /// A term where it is introduced: `**leader**`.
+    /// Whether the text is bold (`**leader**`), which marks a term where it is introduced.
     pub strong: bool,
-    /// Words that are stressed: `*all*`.
+    /// Whether the text is italic (`*all*`).
     pub emphasis: bool,
-    /// Something as it is typed: `` `name` ``.
+    /// Whether the text is inline code.
     pub code: bool,
     pub link: Option<Link>,
 }
 
-/// The target of a link.
+impl StyledSpan {
+    pub(super) fn plain(text: &str) -> StyledSpan {
+        StyledSpan {
+            text: text.to_owned(),
+            ..StyledSpan::default()
+        }
+    }
+}
+
+/// The target of a link in lesson text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Link {
-    /// To a thing with a halo: its place in [`Text::marks`]. The words are a button that selects it.
+    /// A highlight target, as an index into [`Text::marks`]. The link is rendered as a button that selects the target.
+    #[doc(alias = "Highlight")]
     Mark(usize),
-    /// To another lesson, by the name of its folder.
+    /// Another lesson, identified by its folder name.
     Lesson(String),
-    /// Out of the page: an address that begins with `http://` or `https://`.
+    /// An external `http://` or `https://` URL.
     Web(String),
 }

@@ -1,4 +1,4 @@
-//! Checks that learners can see what a text refers to, at the moment at which they read it.
+//! Checks that the messages and log entries highlighted by a lesson's text are visible when the text is shown.
 
 use super::lesson::Step;
 use super::lint::Lint;
@@ -7,10 +7,11 @@ use quorum_cluster::{Address, Member, Server, World};
 use quorum_raft::Index;
 use quorum_timeline::Session;
 
-/// The part of their way that messages must have covered, in percent. Before that they lie on top of their sender.
+/// The percentage of its path that a message must have travelled so that it no longer overlaps its sender in the
+/// diagram.
 const MIN_TRAVEL_PERCENT: u64 = 12;
 
-/// Finds what a text refers to and nobody can see.
+/// Reports highlights in a step's text, quiz question or feedback that the student could not see.
 pub(super) fn check_visibility(
     step: &Step,
     played: &PlayedStep,
@@ -24,10 +25,9 @@ pub(super) fn check_visibility(
         (played.stop, replies.collect()),
     ] {
         session.seek_position(at);
-        for message in highlights
-            .into_iter()
-            .filter_map(|highlight| hidden_reason(highlight, session.world()))
-        {
+        let world = session.world();
+        let highlights = highlights.into_iter();
+        for message in highlights.filter_map(|highlight| hidden_reason(highlight, world)) {
             let lint = Lint::at_step(step, message);
             if !lints.contains(&lint) {
                 lints.push(lint);
@@ -37,7 +37,7 @@ pub(super) fn check_visibility(
     lints
 }
 
-/// Why something cannot be seen.
+/// Returns the reason why a highlight's target is not visible, or `None` if it is visible.
 fn hidden_reason(highlight: &Highlight, world: &World) -> Option<String> {
     match highlight {
         Highlight::Messages => messages_hidden_reason(world),
@@ -46,7 +46,7 @@ fn hidden_reason(highlight: &Highlight, world: &World) -> Option<String> {
     }
 }
 
-/// The page marks an entry where it is on the disk.
+/// Returns the reason why a log entry cannot be highlighted, if any. The UI highlights only persisted entries.
 fn entry_hidden_reason(index: Index, world: &World) -> Option<String> {
     let is_saved = |member: &Member| match member.server().map(Server::node) {
         Some(node) => node.entry(index).map(|_| index <= node.persisted_index()),
@@ -85,22 +85,19 @@ fn messages_hidden_reason(world: &World) -> Option<String> {
 mod tests {
     use crate::{Lesson, check};
 
-    /// What is wrong with a lesson whose reply refers to something at the end of this story.
+    /// Lints a lesson whose quiz feedback highlights `refers_to` after `script` has played, and returns the messages.
     fn lint_messages(refers_to: &str, script: &str) -> Vec<String> {
         let text = format!(
             "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 2 members seed 7\n```\n## One\n```ask\nWhat?\n\
              - This. | See [it](#{refers_to}).\n+ That. | Yes.\n```\n```quorum\n{script}\n```\n"
         );
-        let lesson = Lesson::parse(&text).unwrap();
-        check(&lesson)
-            .into_iter()
-            .map(|lint| lint.message)
-            .collect()
+        let lints = check(&Lesson::parse(&text).unwrap());
+        lints.into_iter().map(|lint| lint.message).collect()
     }
 
     #[test]
     fn invisible_highlight_is_reported() {
-        // Only the first entry is on its way then.
+        // At this point, only the first entry is being replicated.
         let elected = "wait until any leads";
         assert!(lint_messages("entry-1", elected)[0].contains("is synced at any"));
         let saved = format!("{elected}\nwait until entry 1 is synced at any");

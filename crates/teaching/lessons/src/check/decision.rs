@@ -1,14 +1,15 @@
-//! Checks decisions: each rule makes its first difference in what the member does, in every language.
+//! Lints decision questions: disabling an answer's Raft rule must first affect the deciding member, and translations
+//! must name the same member and rules.
 
 use super::check_highlights;
 use crate::decision::{Divergence, RuleOffRun};
-use crate::lesson::{Decision, Lesson, Step, StepExtras};
-use crate::lint::Lint;
+use crate::lesson::{Decision, Step, StepExtras};
+use crate::lint::{Lint, compare_extras};
 use crate::play::PlayedStep;
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
 
-/// Plays each answer of a decision in its own run.
+/// Lints a decision question by playing each answer in its own simulation run.
 pub(super) fn check_decision(
     step: &Step,
     played: &PlayedStep,
@@ -24,19 +25,14 @@ pub(super) fn check_decision(
     for (choice, rule) in decision.broken_rules.iter().enumerate() {
         let run = rule.and_then(|rule| Some((rule, RuleOffRun::play(rule, played.stop, session)?)));
         let Some((rule, mut run)) = run else {
-            lints.extend(check_highlights(
-                step,
-                &keep_choice_highlights(choice, played.clone()),
-                session,
-            ));
+            let played = keep_choice_highlights(choice, played.clone());
+            lints.extend(check_highlights(step, &played, session));
             continue;
         };
-        if let Some(error) = divergence_error(run.divergence.as_ref(), member, prior_events, played)
-        {
-            lints.push(Lint::at_step(
-                step,
-                format!("`without {}` {error}", rule.info().name),
-            ));
+        let divergence = run.divergence.as_ref();
+        if let Some(error) = divergence_error(divergence, member, prior_events, played) {
+            let message = format!("`without {}` {error}", rule.info().name);
+            lints.push(Lint::at_step(step, message));
         }
         let replayed = keep_choice_highlights(choice, run.locate_step(step, played));
         lints.extend(check_highlights(step, &replayed, &mut run.session));
@@ -45,7 +41,8 @@ pub(super) fn check_decision(
     lints
 }
 
-/// Why the first difference is not the decision of the member. `prior_events`: how many facts there are before the question.
+/// Returns an error message unless the first effect of disabling a Raft rule is an action of `member` after the
+/// question is asked. `prior_events` is the number of trace events before the question.
 fn divergence_error(
     first: Option<&Divergence>,
     member: NodeId,
@@ -55,23 +52,20 @@ fn divergence_error(
     let Some(first) = first else {
         return Some("has no effect before the script ends".to_owned());
     };
+    let (time, asked_at) = (first.time, played.from.time);
     let when = match first.member {
-        _ if first.shared_events < prior_events => {
-            format!("before the question at {}", played.from.time)
-        }
+        _ if first.shared_events < prior_events => format!("before the question at {asked_at}"),
         Some(actor) if actor == member => return None,
         _ => format!("before infra{member} decides"),
     };
-    let actor = first
-        .member
-        .map_or("something".to_owned(), |id| format!("infra{id}"));
+    let actor = first.member.map(|id| format!("infra{id}"));
+    let actor = actor.as_deref().unwrap_or("something");
     Some(format!(
-        "makes {actor} behave differently at {}, {when}",
-        first.time
+        "makes {actor} behave differently at {time}, {when}"
     ))
 }
 
-/// A place in which only the reply to this choice points at anything: the others are read in other runs.
+/// Clears the feedback highlights of every answer except `choice`, since other answers are shown in other runs.
 fn keep_choice_highlights(choice: usize, mut played: PlayedStep) -> PlayedStep {
     for (other, highlights) in played.replies.iter_mut().enumerate() {
         highlights.retain(|_| other == choice);
@@ -79,25 +73,13 @@ fn keep_choice_highlights(choice: usize, mut played: PlayedStep) -> PlayedStep {
     played
 }
 
-/// Finds decisions that are others than in another language. The line numbers are those of `lesson`.
+/// Reports decision questions that differ between two translations of a lesson. Line numbers refer to `lesson`.
 pub fn compare_decisions(lesson: &str, other: &str) -> Vec<Lint> {
-    let (Ok((lesson, extras)), Ok((_, others))) = (
-        Lesson::parse_with_extras(lesson),
-        Lesson::parse_with_extras(other),
-    ) else {
-        return Vec::new();
-    };
     let key = |extras: &StepExtras| {
         let decision = extras.decision.clone()?;
-        Some((
-            decision.member,
-            decision.broken_rules,
-            decision.moral.is_some(),
-        ))
+        let has_moral = decision.moral.is_some();
+        Some((decision.member, decision.broken_rules, has_moral))
     };
-    let pairs = lesson.steps.iter().zip(extras.iter().zip(&others));
-    let differ = pairs.filter(|(_, (ours, other))| key(ours) != key(other));
-    differ
-        .map(|(step, _)| Lint::at_step(step, "the decision differs from the other language"))
-        .collect()
+    let message = "the decision differs from the other language";
+    compare_extras(lesson, other, message, &|a, b| key(a) != key(b))
 }

@@ -1,4 +1,4 @@
-//! What the guide does for a learner who decides as one member.
+//! [`Guide`] methods for decision questions, in which the student answers as one Raft member.
 
 use super::{Guide, StepPhase};
 use crate::decision::{PlayedDecision, RuleOffRun};
@@ -9,23 +9,23 @@ use quorum_script::Target;
 use quorum_timeline::{Position, Session};
 
 impl Guide {
-    /// The decision of this step, before and after the learner has made it.
+    /// Returns the current step's decision point if the step is a decision question, whether answered or not.
     pub fn decision(&self) -> Option<&PlayedDecision> {
         self.decision.as_ref()
     }
 
-    /// The rule that the chosen answer breaks. The session plays without it then, and [`Guide::next`] leads from its end
-    /// back to the decision.
+    /// Returns the Raft rule that the chosen answer breaks, if any. The session then plays with that rule disabled, and
+    /// afterwards [`Guide::next`] returns to the question.
     pub fn broken_rule(&self) -> Option<Rule> {
         self.rule_off.as_ref().map(|(rule, _)| *rule)
     }
 
-    /// What learners remember of a step, if it is a decision and says so.
+    /// Returns the closing takeaway of the given step, if the step is a decision question that has one.
     pub fn moral(&self, step: usize) -> Option<&Moral> {
         self.extras.get(step)?.decision.as_ref()?.moral.as_ref()
     }
 
-    /// Whether any step is a decision.
+    /// Returns whether any step of the lesson is a decision question.
     pub fn has_decisions(&self) -> bool {
         self.extras.iter().any(|step| step.decision.is_some())
     }
@@ -34,13 +34,13 @@ impl Guide {
         self.extras.get(self.step)?.decision.as_ref()
     }
 
-    /// Who decides in this step, and which rules the answers break.
+    /// Returns the current step's deciding member and the Raft rule that each answer breaks, for detecting changes.
     pub(super) fn decision_key(&self) -> Option<(Target, Vec<Option<Rule>>)> {
         let decision = self.parsed_decision()?;
         Some((decision.member.clone(), decision.broken_rules.clone()))
     }
 
-    /// Where the run stands while the text is read, and from where its story plays.
+    /// Returns the position in the run at which the step's text is shown and from which its script plays.
     pub(super) fn start_position(&self) -> Position {
         match (&self.decision, &self.rule_off) {
             (Some(decision), None) => decision.moment,
@@ -48,7 +48,7 @@ impl Guide {
         }
     }
 
-    /// Finds the moment of the decision, in a step that has just been opened.
+    /// Sets `self.decision` to the decision point of the newly opened step, or to `None` if it has none.
     pub(super) fn locate_decision(&mut self, session: &mut Session) {
         self.decision = None;
         if self.phase == StepPhase::Asking && self.parsed_decision().is_some() {
@@ -59,7 +59,7 @@ impl Guide {
         }
     }
 
-    /// If an answer breaks a rule, puts the run without it in the place of the session.
+    /// Replaces the session with a run in which the Raft rule that answer `choice` breaks, if any, is disabled.
     pub(super) fn switch_to_rule_off_run(&mut self, choice: usize, session: &mut Session) {
         let parsed = self.decision.as_ref().and(self.parsed_decision());
         if let Some(rule) = parsed.and_then(|decision| *decision.broken_rules.get(choice)?)
@@ -70,7 +70,7 @@ impl Guide {
         }
     }
 
-    /// Looks again what the replies point at: their order depends on the language.
+    /// Recomputes the feedback highlights in the run with a Raft rule disabled, since their order depends on language.
     pub(super) fn refresh_rule_off_highlights(&mut self) {
         if let Some(rule) = self.broken_rule()
             && let Some(mut run) = self.play_without_rule(rule)

@@ -1,11 +1,11 @@
-//! The hints of a task.
+//! [`Guide`] methods that reveal a task's hints one at a time.
 
 use super::{Guide, StepPhase};
 use crate::play::HighlightedText;
 use std::ops::Range;
 
 impl Guide {
-    /// Gives another hint for the next goal. `false` if there is none.
+    /// Reveals one more hint for the task's next goal. Returns `false` if there is none.
     pub fn reveal_hint(&mut self) -> bool {
         let next = self.next_hint(|_| false);
         let next = next.filter(|_| self.phase == StepPhase::Doing);
@@ -13,14 +13,14 @@ impl Guide {
         next.is_some()
     }
 
-    /// The next hint, as a place among those of the task.
+    /// Returns the index into the task's hints of the next one to reveal, skipping obsolete hints.
     pub(super) fn next_hint(&self, is_obsolete: impl Fn(usize) -> bool) -> Option<usize> {
         let from = self.revealed_hints.last().map_or(0, |last| last + 1);
         let mut hints = self.next_goal_hints();
         hints.find(|index| *index >= from && !is_obsolete(*index))
     }
 
-    /// The hints that were given for the next goal.
+    /// Returns the hints revealed so far for the task's next goal.
     pub fn revealed_hints(&self) -> Vec<HighlightedText<'_>> {
         let hints = self.task().map_or(&[][..], |task| &task.hints);
         let revealed = self.revealed_hints.iter().filter_map(|&index| {
@@ -32,11 +32,10 @@ impl Guide {
         revealed.collect()
     }
 
-    /// The hints of the task that help with the next goal, as places among them.
+    /// Returns the index range of the hints for the task's next goal, or for its last goal once all are reached.
     pub(super) fn next_goal_hints(&self) -> Range<usize> {
-        let goal = self
-            .task()
-            .and_then(|task| task.goals.get(self.goals_reached()).or(task.goals.last()));
+        let goals = self.task().map_or(&[][..], |task| &task.goals);
+        let goal = goals.get(self.goals_reached()).or(goals.last());
         goal.map_or(0..0, |goal| goal.hints.clone())
     }
 }

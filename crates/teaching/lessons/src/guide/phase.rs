@@ -1,67 +1,71 @@
-//! What a guide tells the page: the phase of a step, where the button leads, and what has happened.
+//! The enums that a lesson guide exposes to the UI: [`StepPhase`], [`ForwardLabel`] and [`GuideEvent`].
 
-/// What a learner is doing.
+/// The student's current activity within a lesson step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StepPhase {
-    /// The learner reads the text of a step.
+    /// The student is reading the step's text.
     Reading,
-    /// The learner is asked what will happen.
+    /// A quiz question is waiting for the student's answer.
     Asking,
-    /// The run plays up to where it stops by itself.
+    /// The step's script is playing up to its stop position.
     Playing,
-    /// The run has stopped there, and the page says whether the answer was right.
+    /// Playback has paused at the step's stop position, and the feedback for the quiz answer, if any, is shown.
     Stopped,
-    /// The run plays on to the next step.
+    /// The rest of the step's script is playing, from the stop position to the next step.
+    #[doc(alias = "Continuing")]
     GoingOn,
-    /// The learner has a task to do.
+    /// The student is working on the step's task.
+    #[doc(alias = "Solving")]
     Doing,
-    /// The lesson does the task for the learner.
+    /// The task's reference solution is playing (*Show me*).
+    #[doc(alias = "Demonstrating")]
     Showing,
-    /// The task is done.
+    /// The step's task is complete.
     Done {
-        /// Whether the learner did it, and not the lesson.
+        /// Whether the student solved the task, as opposed to watching *Show me*.
+        #[doc(alias = "by_student")]
         by_learner: bool,
     },
-    /// The last step is over.
+    /// The student has finished the lesson's last step.
     Finished,
 }
 
 impl StepPhase {
-    /// Whether the story plays, so that another phase will follow by itself.
+    /// Returns whether the step's script is playing, so that the next phase will follow without user input.
     pub fn is_playing(self) -> bool {
-        matches!(
-            self,
-            StepPhase::Playing | StepPhase::GoingOn | StepPhase::Showing
-        )
+        matches!(self, Self::Playing | Self::GoingOn | Self::Showing)
     }
 }
 
-/// The label of the button that goes forward.
+/// The label of a lesson's forward button.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ForwardLabel {
-    /// To the next step, or on with the story.
+    /// *Next*: opens the next step or starts the current step's script.
     Next,
-    /// Past a question, a task, or what is playing.
+    /// *Skip*: skips a quiz question, a task or the current playback.
     Skip,
-    /// On with the run that has stopped.
+    /// *Continue*: resumes playback from the step's stop position.
+    #[doc(alias = "Continue")]
     GoOn,
-    /// To the next lesson.
+    /// Opens the next lesson.
     NextLesson,
 }
 
-/// Something that [`Guide::poll`](super::Guide::poll) has noticed. The page announces it, and can stop time.
+/// A change detected by [`Guide::poll`](super::Guide::poll). The UI announces it and may pause the simulation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum GuideEvent {
-    /// The run has stopped at the moment that answers the question.
+    /// Playback has reached the step's stop position, which shows the outcome of the quiz question.
     Stopped,
-    /// Time has passed while the learner read, for as long as the text stays true.
+    /// The run has auto-paused while the student was reading, before the cluster stops matching the step's text.
+    #[doc(alias = "AutoPaused")]
     Rested,
-    /// Another step has begun, or the lesson is at its end.
+    /// The next step has opened, or the lesson has finished.
     Opened,
-    /// The learner has done what time has stood still for.
+    /// Simulated time is no longer frozen, because the student has acted or advanced it.
+    #[doc(alias = "Unfrozen")]
     Moved,
-    /// One goal of the task is reached, and others are left.
+    /// A goal of the task has been reached, and more goals remain.
     Reached,
-    /// The task is done.
+    /// The task is complete.
     Done,
 }

@@ -1,11 +1,11 @@
-//! How the guide moves the session.
+//! [`Guide`] methods that start and finish playback, and that seek, fork or replace the session.
 
 use super::{Guide, SandboxBranch, StepPhase};
 use crate::play::{PlayedStep, play_step_cluster};
 use quorum_timeline::{Position, Session};
 
 impl Guide {
-    /// Where the run is going while it plays, and where it is while it rests.
+    /// Returns the position in the run that the current phase plays to or pauses at.
     pub(super) fn target_position(&self) -> Position {
         let played = self.played_step();
         match self.phase {
@@ -21,23 +21,23 @@ impl Guide {
         }
     }
 
-    /// Changes the phase when the run has reached its destination.
+    /// Moves to the next phase once playback has reached its target position or is skipped.
     pub(super) fn finish_playback(&mut self, session: &mut Session) {
         let PlayedStep { stop, end, .. } = *self.played_step();
         self.phase = match self.phase {
-            // Without a reply, and with nothing to come, there is no reason to stop.
+            // Stop only if there is feedback to show or more of the script to play.
             StepPhase::Playing if self.answer.is_some() || stop < end => StepPhase::Stopped,
             StepPhase::Showing => StepPhase::Done { by_learner: false },
             _ => return self.open_step(self.step + 1, session),
         };
         self.pause_in_sandbox(session);
-        // Whoever skips the rest of the story sees what it has reached, too.
+        // Update the goals even if the student skipped the rest of *Show me*.
         if matches!(self.phase, StepPhase::Done { .. }) {
             self.update_demo_goals(session);
         }
     }
 
-    /// Plays the lesson's run from here on.
+    /// Enters a playback phase and moves the session to `from` in the lesson's own run.
     pub(super) fn start_playback(
         &mut self,
         phase: StepPhase,
@@ -48,7 +48,7 @@ impl Guide {
         self.seek_lesson_run(from, session);
     }
 
-    /// Stops at the moment that the text describes, on a new branch on which the learner is free to act.
+    /// Seeks to the moment that the step's text describes and forks a sandbox branch on which the student can act.
     pub(super) fn pause_in_sandbox(&mut self, session: &mut Session) {
         self.seek_lesson_run(self.target_position(), session);
         session.fork();
@@ -57,10 +57,10 @@ impl Guide {
         self.maybe_freeze(session);
     }
 
-    /// Goes to a place of the lesson's run.
+    /// Switches the session to the lesson's own branch and seeks to `to`. Deletes the sandbox branch if it is unused.
     pub(super) fn seek_lesson_run(&mut self, to: Position, session: &mut Session) {
         if session.switch_branch(self.played.branch).is_err() {
-            // The learner has deleted the lesson's branch.
+            // The student has deleted the lesson's branch.
             self.rebuild_session(session);
         }
         session.seek_position(to);
@@ -69,7 +69,7 @@ impl Guide {
         }
     }
 
-    /// Puts the run of this step in the place of the session.
+    /// Replaces the session with a newly played run of the current step's cluster.
     pub(super) fn rebuild_session(&mut self, session: &mut Session) {
         let run = match &self.rule_off {
             Some((rule, _)) => self.play_without_rule(*rule).map(|run| run.session),
@@ -80,13 +80,11 @@ impl Guide {
         }
     }
 
-    /// The new session has none of the branches of the old one.
+    /// Replaces `session` with `run`, dropping all old branches. Stashes the old session if the student acted in it.
     pub(super) fn replace_session(&mut self, run: Session, session: &mut Session) {
         let old = std::mem::replace(session, run);
-        let is_untouched = self
-            .sandbox
-            .take()
-            .is_some_and(|sandbox| sandbox.is_untouched(&old));
+        let sandbox = self.sandbox.take();
+        let is_untouched = sandbox.is_some_and(|sandbox| sandbox.is_untouched(&old));
         if old.branches().count() > 1 + usize::from(is_untouched) {
             self.replaced_session = Some(Box::new(old));
         }
@@ -94,12 +92,12 @@ impl Guide {
         (self.student_run, self.session_generation) = (None, self.session_generation + 1);
     }
 
-    /// Changes whenever the guide puts another run in the place of the session.
+    /// Returns a counter that increases whenever the guide replaces the session with a different simulation run.
     pub fn session_generation(&self) -> u64 {
         self.session_generation
     }
 
-    /// Takes the run that was replaced, if the learner had acted in it. A page keeps it, so that nothing is lost.
+    /// Takes the last session that the guide replaced after the student had acted in it, so that the UI can save it.
     pub fn take_replaced_session(&mut self) -> Option<Box<Session>> {
         self.replaced_session.take()
     }

@@ -1,40 +1,33 @@
-//! What the guide notices while time passes.
+//! [`Guide::poll`]: detects stop positions, reached goals and free exploration as simulated time advances.
 
 use super::{Guide, GuideEvent, StepPhase};
 use crate::play::PlayedStep;
 use quorum_timeline::Session;
 
 impl Guide {
-    /// Whether the learner has gone their own way: has acted without being asked to, or gone to a moment that the text
-    /// does not describe.
+    /// Returns whether the student has left the lesson's path, by acting when not asked to or by moving to a moment
+    /// that the step's text does not describe.
     pub fn is_exploring(&self, session: &Session) -> bool {
         let (branch, now) = (session.current_branch(), session.position());
         let from = self.played_step().from;
-        // Here the learner is asked to act, or may.
+        // In these phases, acting is part of the lesson.
         let may_act = matches!(
             self.phase,
             StepPhase::Doing | StepPhase::Done { .. } | StepPhase::Finished
         );
+        let is_deciding = self.phase == StepPhase::Asking && self.decision.is_some();
         match &self.sandbox {
             None => branch != self.played.branch || now < from,
-            // Time waits for whoever decides.
-            _ if self.phase == StepPhase::Asking
-                && self.decision.is_some()
-                && now != self.start_position() =>
-            {
-                true
-            }
-            Some(sandbox) if may_act => {
-                !sandbox.is_ancestor_of(branch, session) || now < sandbox.start
-            }
-            Some(sandbox) => {
-                branch != sandbox.branch || now < sandbox.start || !sandbox.is_untouched(session)
-            }
+            // Time must not advance while a decision question is open.
+            _ if is_deciding && now != self.start_position() => true,
+            Some(sandbox) if now < sandbox.start => true,
+            Some(sandbox) if may_act => !sandbox.is_ancestor_of(branch, session),
+            Some(sandbox) => branch != sandbox.branch || !sandbox.is_untouched(session),
         }
     }
 
-    /// Notices what has happened since the last call. If the run has reached the place where it should stop, the
-    /// playhead is put exactly there.
+    /// Updates the guide after the session has advanced, and returns the resulting event, if any. If playback has
+    /// passed its stop position, moves the playhead back to it.
     pub fn poll(&mut self, session: &mut Session) -> Option<GuideEvent> {
         if self.is_exploring(session) {
             return None;
@@ -43,7 +36,7 @@ impl Guide {
             StepPhase::Reading | StepPhase::Asking => {
                 let PlayedStep { from, calm_us, .. } = *self.played_step();
                 let until = from.time.after(calm_us);
-                // A learner who lets time pass after that wants to see more.
+                // Pause only once: a student who resumes wants to see more.
                 let pauses = !self.has_auto_paused && session.now() > until;
                 if pauses {
                     self.has_auto_paused = true;
@@ -71,9 +64,9 @@ impl Guide {
         }
     }
 
-    /// The same while the learner does a task.
+    /// Checks goals, hints and the time freeze while the student is working on a task.
     fn poll_task(&mut self, session: &mut Session) -> Option<GuideEvent> {
-        let thawed = self.maybe_unfreeze(session);
+        let unfrozen = self.maybe_unfreeze(session);
         let hints = self.next_goal_hints();
         let goals = &self.lesson.steps[self.step].task.as_ref()?.goals;
         let names = &self.played.steps[self.step].names;
@@ -81,21 +74,21 @@ impl Guide {
         let before = tracker.reached();
         let at = tracker.update(session, goals, names);
         let (reached, all) = (tracker.reached(), goals.len());
-        // The hints were for a goal that is reached now.
+        // The revealed hints belong to a goal that has now been reached.
         if self.next_goal_hints() != hints {
             self.revealed_hints.clear();
         }
         let needed = |hint: &usize| !self.is_hint_obsolete(*hint, session);
         self.revealed_hints = self.revealed_hints.iter().copied().filter(needed).collect();
         let Some(at) = at.filter(|_| reached > before || reached == all) else {
-            return thawed.then_some(GuideEvent::Moved);
+            return unfrozen.then_some(GuideEvent::Moved);
         };
         if reached == all {
             self.solved_run = Some(session.recording().truncated_to(at));
             self.phase = StepPhase::Done { by_learner: true };
             self.freeze = None;
         }
-        // Nobody should have to press Play only to see the next goal reached.
+        // Don't freeze if waiting reaches the next goal: the student would have to press Play just to see that.
         if self.is_puzzle() && (reached == all || !self.waiting_reaches_goal(session)) {
             self.freeze_at_goal(at, session);
         }
@@ -106,17 +99,18 @@ impl Guide {
         })
     }
 
-    /// Microseconds until the next decisive moment; `None` if nothing is playing.
+    /// Returns the microseconds until the next key moment of the step's playback (a `wait until` is satisfied or the
+    /// quiz outcome shows), or `None` if nothing is playing or no such moment remains.
     pub fn us_to_next_moment(&self, session: &Session) -> Option<u64> {
         let (now, played) = (session.position(), self.played_step());
-        // The run shows the answer where it stops.
+        // The stop position shows the outcome of a quiz question.
         let stop = self.question().map(|_| &played.stop);
         let moments = played.moments.iter().chain(stop);
         let next = moments.filter(|moment| self.sandbox.is_none() && **moment > now);
         Some(next.min()?.time.since(now.time))
     }
 
-    /// Looks which goals are reached while the lesson does the task.
+    /// Updates the goal progress of the *Show me* demonstration.
     pub(super) fn update_demo_goals(&mut self, session: &Session) {
         let task = self.lesson.steps[self.step].task.as_ref();
         if let (Some(task), Some(demo)) = (task, &mut self.demo_goals) {

@@ -1,26 +1,27 @@
-//! What the guide does for a learner who solves a puzzle.
+//! [`Guide`] methods for puzzles: restarting, near misses and hints that depend on the cluster's state.
 
 use super::{Guide, StepPhase};
 use crate::lesson::Puzzle;
 use crate::text::StyledSpan;
 use quorum_timeline::Session;
 
-/// How long a learner may have to wait for the next goal, in microseconds.
+/// The simulated time to look ahead when checking whether waiting alone reaches the next goal.
 const GOAL_TIMEOUT_US: u64 = 5_000_000;
 
-/// What somebody gets who asks for help in a puzzle.
+/// The result of a student's request for help in a puzzle.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum HelpOutcome {
-    /// Another hint: [`Guide::revealed_hints`] has it.
+    /// A new hint was added to [`Guide::revealed_hints`].
     Hint,
-    /// The learner has done enough: the next goal is reached as soon as time passes.
+    /// No hint is needed: the next goal will be reached once time advances.
+    #[doc(alias = "Wait")]
     Time,
-    /// There is no other hint.
+    /// No more hints are available.
     Nothing,
 }
 
 impl Guide {
-    /// Whether the task counts the moves.
+    /// Returns whether the current task is a puzzle, that is, a task whose moves are counted.
     pub fn is_puzzle(&self) -> bool {
         self.puzzle().is_some()
     }
@@ -29,14 +30,14 @@ impl Guide {
         self.extras.get(self.step)?.puzzle.as_ref()
     }
 
-    /// Begins the task anew, with no moves.
+    /// Restarts the current task and resets its move count.
     pub fn start_again(&mut self, session: &mut Session) {
         self.open_step(self.step, session);
-        // Who begins anew has seen enough of what they did.
+        // Don't offer a way back to the abandoned attempt.
         self.student_run = None;
     }
 
-    /// Why the present attempt does not count, although one may think so.
+    /// Returns the lesson's explanation of why the current puzzle attempt looks like a solution but isn't, if any.
     pub fn near_miss(&self, session: &Session) -> Option<&[StyledSpan]> {
         if self.phase != StepPhase::Doing || self.is_exploring(session) {
             return None;
@@ -48,12 +49,12 @@ impl Guide {
         miss.map(|miss| &miss.text[..])
     }
 
-    /// Whether there is another hint for the next goal of a puzzle. Hints about what is done do not count.
+    /// Returns whether another hint is available for the puzzle's next goal, ignoring hints that are no longer needed.
     pub fn has_hint(&self, session: &Session) -> bool {
         self.phase == StepPhase::Doing && self.next_needed_hint(session).is_some()
     }
 
-    /// Helps a learner who has asked for it.
+    /// Reveals the puzzle's next hint, unless there is none or waiting alone would reach the next goal.
     pub fn request_help(&mut self, session: &Session) -> HelpOutcome {
         let next = self.next_needed_hint(session);
         match next.filter(|_| self.phase == StepPhase::Doing) {
@@ -70,23 +71,22 @@ impl Guide {
         self.next_hint(|hint| self.is_hint_obsolete(hint, session))
     }
 
-    /// Whether what a hint says is done.
+    /// Returns whether a hint's `unless` condition holds, meaning that the student has already done what it suggests.
     pub(super) fn is_hint_obsolete(&self, hint: usize, session: &Session) -> bool {
         let skip_if = self
             .puzzle()
-            .and_then(|puzzle| puzzle.hint_skip_conditions.get(hint));
-        let skip_if = skip_if.and_then(Option::as_ref);
-        skip_if
-            .is_some_and(|condition| condition.holds(session.moment(), &self.played_step().names))
+            .and_then(|puzzle| puzzle.hint_skip_conditions.get(hint)?.as_ref());
+        let names = &self.played_step().names;
+        skip_if.is_some_and(|condition| condition.holds(session.moment(), names))
     }
 
-    /// Whether the next goal is reached if nobody does anything more.
+    /// Returns whether the task's next goal would be reached without any further action by the student.
     pub(super) fn waiting_reaches_goal(&self, session: &Session) -> bool {
         let (Some(sandbox), Some(task)) = (&self.sandbox, self.task()) else {
             return false;
         };
         let mut ahead = session.clone();
-        // What the learner did later, if they have gone back, does not happen there.
+        // Fork, so that actions recorded after the playhead are not replayed.
         ahead.fork();
         ahead.advance(GOAL_TIMEOUT_US);
         let mut tracker = sandbox.goals.clone();

@@ -1,4 +1,4 @@
-//! Going on after a break.
+//! [`Guide::resume`]: continues a lesson from a saved session.
 
 use super::sandbox::SandboxBranch;
 use super::{Guide, StepPhase};
@@ -8,18 +8,17 @@ use quorum_script::Failure;
 use quorum_timeline::Session;
 
 impl Guide {
-    /// Goes on after a break: at this step, in a session that was saved and opened again. Goals that were reached stay
-    /// reached. If the session belongs to another lesson, or to an earlier version of this one, a new session takes its
-    /// place.
+    /// Resumes a lesson at the given step in a restored session, keeping the goals already reached. The session is
+    /// replaced with a fresh one if it belongs to another lesson or to an older version of this one.
     ///
     /// # Errors
-    /// The statement at which the lesson cannot be played.
+    /// Returns the failure if a statement of the lesson's script fails.
     pub fn resume(
         mut lesson: Lesson,
         step: usize,
         session: &mut Session,
     ) -> Result<Guide, Failure> {
-        // What was begun with an earlier release goes on by its rules, if the lesson succeeds by them.
+        // Keep the edition (simulator version) of the saved session, provided the lesson still plays under it.
         let edition = session.options().edition;
         let latest = std::mem::replace(&mut lesson.script.start.options.edition, edition);
         let index = step.min(lesson.steps.len() - 1);
@@ -31,7 +30,7 @@ impl Guide {
             result?
         };
         let run = fresh.recording();
-        let saved = (session.current_branch(), session.position());
+        let (saved_branch, saved_position) = (session.current_branch(), session.position());
         let first = session.branches().next().map(|info| info.id);
         let is_same = first.is_some_and(|first| {
             session.switch_branch(first).is_ok() && session.recording().is_same_until(&run, run.end)
@@ -47,9 +46,9 @@ impl Guide {
         }
         let from = guide.played_step().from;
         if guide.phase == StepPhase::Doing
-            && saved.0 != guide.played.branch
-            && saved.1 >= from
-            && session.switch_branch(saved.0).is_ok()
+            && saved_branch != guide.played.branch
+            && saved_position >= from
+            && session.switch_branch(saved_branch).is_ok()
             && session.recording().is_same_until(&run, from)
         {
             let unused = guide.sandbox.take();
@@ -58,19 +57,17 @@ impl Guide {
                 prior_actions: run.clone().truncated_to(from).actions.len(),
                 ..SandboxBranch::new(session)
             });
-            session.seek_position(saved.1);
+            session.seek_position(saved_position);
             if let Some(unused) = unused {
                 unused.delete_if_untouched(session);
             }
         }
-        // Delete the branch on which the learner was, too, if nobody has acted on it.
-        let mut others = session.branches();
-        let previous = others.find(|info| info.id == saved.0 && info.parent.is_some());
-        drop(others);
-        if previous.is_some_and(|previous| {
-            previous.actions == run.truncated_to(previous.fork).actions.len()
-        }) {
-            let _ = session.delete_branch(saved.0);
+        // Also delete the student's saved branch if it has no actions of its own.
+        let previous = session.branches().find(|info| info.id == saved_branch);
+        if let Some(previous) = previous.filter(|info| info.parent.is_some())
+            && previous.actions == run.truncated_to(previous.fork).actions.len()
+        {
+            let _ = session.delete_branch(saved_branch);
         }
         Ok(guide)
     }

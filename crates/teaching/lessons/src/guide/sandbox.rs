@@ -1,20 +1,21 @@
-//! The branch on which a learner is free to act.
+//! The sandbox branch, on which a student can act without changing the lesson's own simulation run.
 
 use crate::goal_tracker::GoalTracker;
 use quorum_timeline::{BranchId, Position, Session};
 
-/// A branch on which time may pass without the lesson's story going on.
+/// A timeline branch on which time can pass and the student can act without advancing the lesson's script.
 #[derive(Clone, Debug)]
 pub(super) struct SandboxBranch {
     pub(super) branch: BranchId,
-    /// Where the branch begins, and how many actions there were before that.
+    /// The position at which the branch was forked.
     pub(super) start: Position,
+    /// The number of actions before `start`.
     pub(super) prior_actions: usize,
     pub(super) goals: GoalTracker,
 }
 
 impl SandboxBranch {
-    /// For the current branch, which has just been created.
+    /// Tracks the session's current branch, which must have just been forked.
     pub(super) fn new(session: &Session) -> SandboxBranch {
         SandboxBranch {
             branch: session.current_branch(),
@@ -24,24 +25,24 @@ impl SandboxBranch {
         }
     }
 
-    /// Whether nobody has acted on this branch.
+    /// Returns whether the student has not acted on the sandbox branch.
     pub(super) fn is_untouched(&self, session: &Session) -> bool {
         count_actions(self.branch, session) == self.prior_actions
     }
 
-    /// Whether somebody has acted on the current branch of the session, which began on this one.
+    /// Returns whether the student has acted on the session's current branch, which is the sandbox or a fork of it.
     pub(super) fn has_new_actions(&self, session: &Session) -> bool {
         count_actions(session.current_branch(), session) > self.prior_actions
     }
 
-    /// Deletes the branch if nobody has acted on it. It may be gone already.
+    /// Deletes the sandbox branch if it still exists and the student has not acted on it.
     pub(super) fn delete_if_untouched(self, session: &mut Session) {
         if self.is_untouched(session) {
             let _ = session.delete_branch(self.branch);
         }
     }
 
-    /// Goes on after the present branch of the session was forked from `old`, which will be deleted.
+    /// Moves the sandbox to the session's current branch, a fresh fork of `old`, before `old` is deleted.
     pub(super) fn follow_fork(&mut self, old: BranchId, session: &Session) {
         if self.branch == old {
             self.branch = session.current_branch();
@@ -49,7 +50,7 @@ impl SandboxBranch {
         self.goals.follow_fork(session);
     }
 
-    /// Whether a branch is this one, or was forked from it after its beginning.
+    /// Returns whether `branch` is the sandbox branch or descends from it at or after the sandbox's start.
     pub(super) fn is_ancestor_of(&self, branch: BranchId, session: &Session) -> bool {
         let mut current = Some(branch);
         while let Some(id) = current {
@@ -63,7 +64,7 @@ impl SandboxBranch {
     }
 }
 
-/// How many actions a branch has; none if it is gone.
+/// Returns the number of actions on a branch, or 0 if the branch has been deleted.
 pub(super) fn count_actions(branch: BranchId, session: &Session) -> usize {
     let info = session.branches().find(|info| info.id == branch);
     info.map_or(0, |info| info.actions)

@@ -1,4 +1,4 @@
-//! Where time stands still until the learner has done something.
+//! Freezes simulated time in a task until the student has acted.
 
 use super::sandbox::count_actions;
 use super::{Guide, StepPhase};
@@ -6,7 +6,7 @@ use quorum_script::Condition;
 use quorum_sim::SimTime;
 use quorum_timeline::{Position, Session};
 
-/// The moment at which time stands still, and how many actions there were before it.
+/// The simulated time at which a task was frozen, and the number of actions recorded by then.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct TimeFreeze {
     frozen_at: SimTime,
@@ -14,13 +14,13 @@ pub(super) struct TimeFreeze {
 }
 
 impl Guide {
-    /// Whether time stands still, so that all actions happen at the same moment. In a puzzle it does so at the beginning,
-    /// and where a goal is reached, until the learner acts. Where the next goal needs only time, it passes.
+    /// Returns whether simulated time is frozen, so that all of the student's actions happen at the same instant. A
+    /// puzzle freezes until the next move at its start and at each goal, unless waiting alone reaches the next goal.
     pub fn is_frozen(&self) -> bool {
         self.freeze.is_some()
     }
 
-    /// Has time stand still here, if the task asks for it.
+    /// Freezes time at the playhead if the current task is a puzzle or has a `still until` condition.
     pub(super) fn maybe_freeze(&mut self, session: &Session) {
         let freezes = match self.phase {
             StepPhase::Doing => self.unfreeze_condition().is_some() || self.is_puzzle(),
@@ -33,7 +33,7 @@ impl Guide {
         });
     }
 
-    /// Returns whether time begins to pass again: the learner has done enough for that, or has let it pass already.
+    /// Ends the time freeze if the student has acted as required or has advanced time. Returns whether it ended.
     pub(super) fn maybe_unfreeze(&mut self, session: &Session) -> bool {
         let Some(freeze) = self.freeze else {
             return false;
@@ -49,14 +49,15 @@ impl Guide {
         unfreezes
     }
 
-    /// What time waits for besides the next action: what the task says, until a goal of a puzzle is reached.
+    /// Returns the task's `still until` condition, which ends the time freeze. Returns `None` if any action ends the
+    /// freeze, as in a puzzle after its first goal.
     fn unfreeze_condition(&self) -> Option<&Condition> {
         let until = self.task()?.still_until.as_ref();
         until.filter(|_| !self.is_puzzle() || self.goals_reached() == 0)
     }
 
-    /// Stops a puzzle where a goal was reached, so that the learner sees what its text says. Time may have passed since:
-    /// that is taken back, unless the learner has acted in it.
+    /// Rewinds a puzzle to `at`, where a goal was reached, and freezes time so that the cluster matches the goal's
+    /// description. Does nothing if the student has acted since then or the playhead is in the past.
     pub(super) fn freeze_at_goal(&mut self, at: Position, session: &mut Session) {
         let last = session.last_action();
         if last.is_some_and(|action| action.step > at.step) || !session.is_live() {
@@ -69,7 +70,7 @@ impl Guide {
             if let Some(sandbox) = &mut self.sandbox {
                 sandbox.follow_fork(old, session);
             }
-            // It is not the current one any more.
+            // The fork is now the current branch, so the old one can be deleted.
             let _ = session.delete_branch(old);
         }
         self.maybe_freeze(session);

@@ -1,4 +1,4 @@
-//! The blocks `ask`, `do`, `puzzle` and `explain`.
+//! Parses a lesson's `ask` (quiz question), `do` (task), `puzzle` and `explain` (free-text question) blocks.
 
 use super::decision::AnswerRanges;
 use super::highlights::parse_ui_part;
@@ -9,21 +9,20 @@ use crate::text::{Block, StyledSpan, Text};
 use quorum_script::closest_match;
 use std::ops::Range;
 
-/// What begins the lines of a task. Only a puzzle has the last two.
+/// The keywords that can start a line in a task block. The last two are allowed only in a `puzzle`.
 const TASK_KEYWORDS: [&str; 6] = ["show", "still", "goal", "hint", "unless", "almost"];
 
 const CHOICE_HELP: &str =
     "for example: - All writes fail. | The other members still have a quorum.";
 
 impl Parser<'_> {
-    /// Reads an `ask` block. Returns only the places of the replies: they refer to the story that comes next, so they
-    /// are parsed after it.
+    /// Parses an `ask` block (quiz question). The feedback is returned as unparsed byte ranges, since it can use names
+    /// bound by the script that follows.
     pub(super) fn parse_question(&mut self, fence: &Fence) -> (Question, Vec<AnswerRanges>) {
         let (mut choices, mut answers) = (Vec::new(), Vec::new());
         let errors = self.errors.len();
-        let first = self
-            .as_member_range(fence)
-            .map_or(fence.body.start, |member| member.end);
+        let member = self.as_member_range(fence);
+        let first = member.map_or(fence.body.start, |member| member.end);
         let mut prompt = first..first;
         for number in self.line_numbers(&fence.body) {
             let (bytes, line) = (self.source.line_range(number), self.source.line(number));
@@ -39,20 +38,14 @@ impl Parser<'_> {
                 _ if line.trim().is_empty() => continue,
                 _ => {
                     let message = "an answer must start with `- `, or with `+ ` if it is correct";
-                    self.error(
-                        bytes,
-                        message,
-                        "keep an answer and its feedback on one line",
-                    );
+                    let help = "keep an answer and its feedback on one line";
+                    self.error(bytes, message, help);
                     continue;
                 }
             };
             let Some(bar) = line[indent + 2..].find(FIELD_SEPARATOR) else {
-                self.error(
-                    start..bytes.end,
-                    "this answer has no feedback; add it after ` | `",
-                    CHOICE_HELP,
-                );
+                let message = "this answer has no feedback; add it after ` | `";
+                self.error(start..bytes.end, message, CHOICE_HELP);
                 continue;
             };
             choices.push(Choice {
@@ -62,7 +55,7 @@ impl Parser<'_> {
             });
             answers.push(self.split_answer(start + bar + FIELD_SEPARATOR.len()..bytes.end));
         }
-        // The error of a line that cannot be read is enough.
+        // If a line is malformed, don't report follow-up errors for the whole block.
         let is_valid = self.errors.len() == errors;
         let text = self.parse_text(prompt);
         let right = choices.iter().filter(|choice| choice.is_right).count();
@@ -80,12 +73,12 @@ impl Parser<'_> {
         (Question { text, choices }, answers)
     }
 
-    /// Reads a `do` or a `puzzle` block.
+    /// Parses a `do` or `puzzle` block.
     pub(super) fn parse_task(&mut self, fence: &Fence) -> Option<(Task, Option<Puzzle>)> {
         let (mut show, mut goals, mut hints) = (Vec::new(), Vec::new(), Vec::new());
         let mut puzzle = Puzzle::default();
         let mut still_until = None;
-        // How many goals stand above each hint.
+        // For each hint, the number of goals written above it.
         let mut above = Vec::new();
         for number in self.line_numbers(&fence.body) {
             let (bytes, line) = (self.source.line_range(number), self.source.line(number));
@@ -124,19 +117,16 @@ impl Parser<'_> {
                 }
                 _ => {
                     let (words, expected) = if fence.is_puzzle {
-                        (
-                            &TASK_KEYWORDS[..],
-                            "`show`, `still`, `goal`, `hint`, `unless` or `almost`",
-                        )
+                        let expected = "`show`, `still`, `goal`, `hint`, `unless` or `almost`";
+                        (&TASK_KEYWORDS[..], expected)
                     } else {
                         (&TASK_KEYWORDS[..4], "`show`, `still`, `goal` or `hint`")
                     };
-                    let near = closest_match(word, words.iter().copied());
-                    let help = match near {
-                        _ if TASK_KEYWORDS.contains(&word) => {
-                            Some("this is allowed only in a `puzzle`".to_owned())
-                        }
-                        near => near.map(|near| format!("did you mean `{near}`?")),
+                    let help = if TASK_KEYWORDS.contains(&word) {
+                        Some("this is allowed only in a `puzzle`".to_owned())
+                    } else {
+                        let near = closest_match(word, words.iter().copied());
+                        near.map(|near| format!("did you mean `{near}`?"))
                     };
                     let message = format!("expected {expected}, found `{word}`");
                     let end = bytes.end - line.len() + (line.len() - text.len()) + word.len();
@@ -169,16 +159,13 @@ impl Parser<'_> {
         Some((task, fence.is_puzzle.then_some(puzzle)))
     }
 
-    /// Reads an `explain` block. It refers to nothing, since it is read at the end of the lesson, too.
+    /// Parses an `explain` block (free-text question). Links are rejected, since it is also shown at the lesson's end.
     pub(super) fn parse_explain(&mut self, fence: &Fence) -> Text {
         let blocks = self.parse_linkless_blocks(fence.body.clone());
         if blocks.is_empty() {
+            let message = "the question is missing; write it inside the block";
             let help = "for example: Why couldn't the old leader commit?";
-            self.error(
-                fence.bytes.clone(),
-                "the question is missing; write it inside the block",
-                help,
-            );
+            self.error(fence.bytes.clone(), message, help);
         }
         Text {
             blocks,
@@ -186,23 +173,21 @@ impl Parser<'_> {
         }
     }
 
-    /// `CONDITION | TEXT`
+    /// Parses the rest of a puzzle's `almost` line: `CONDITION | TEXT`.
     fn parse_near_miss(&mut self, goal: usize, bytes: Range<usize>) -> Option<NearMiss> {
-        let Goal {
-            condition, text, ..
-        } = self.parse_goal(bytes.clone())?;
-        if text.is_empty() {
+        let parsed = self.parse_goal(bytes.clone())?;
+        if parsed.text.is_empty() {
             let help = "for example: almost any is crashed | A crashed member is not enough.";
             self.error(bytes, "after ` | `, explain why this does not count", help);
         }
         Some(NearMiss {
             goal,
-            condition,
-            text,
+            condition: parsed.condition,
+            text: parsed.text,
         })
     }
 
-    /// `CONDITION [ | TEXT]`
+    /// Parses the rest of a task's `goal` line: `CONDITION [ | TEXT]`.
     fn parse_goal(&mut self, bytes: Range<usize>) -> Option<Goal> {
         let line = &self.source.text[bytes.clone()];
         let end = line.find(FIELD_SEPARATOR).unwrap_or(line.len());
@@ -216,7 +201,7 @@ impl Parser<'_> {
         })
     }
 
-    /// Reads a text without links.
+    /// Parses Markdown text and reports every link in it as an error.
     fn parse_linkless_blocks(&mut self, bytes: Range<usize>) -> Vec<Block> {
         let mut blocks = Vec::new();
         for section in parse_sections(self.source.text, bytes, &[]) {
@@ -228,7 +213,7 @@ impl Parser<'_> {
         blocks
     }
 
-    /// Reads words without links, in one paragraph.
+    /// Parses Markdown text without links and flattens it into one list of spans.
     fn parse_inline(&mut self, bytes: Range<usize>) -> Vec<StyledSpan> {
         let mut spans = Vec::new();
         for block in self.parse_linkless_blocks(bytes) {
@@ -236,18 +221,15 @@ impl Parser<'_> {
                 Block::Paragraph(more) => spans.extend(more),
                 Block::List(_, items) => spans.extend(items.into_iter().flatten()),
                 Block::Table(rows) => spans.extend(rows.into_iter().flatten().flatten()),
-                Block::Code(text) => spans.push(StyledSpan {
-                    text,
-                    ..StyledSpan::default()
-                }),
+                Block::Code(text) => spans.push(StyledSpan::plain(&text)),
             }
         }
         spans
     }
 }
 
-/// The hints that help with a goal: those between it and the next goal. If all hints stand together, they are for the
-/// whole task. `above` has the number of goals above each hint.
+/// Returns the index range of a goal's hints: those written between it and the next goal. If all hints are written
+/// together, they apply to every goal. `above` holds the number of goals written above each hint.
 fn goal_hint_range(goal: usize, above: &[usize]) -> Range<usize> {
     if above.first() == above.last() {
         0..above.len()

@@ -1,4 +1,4 @@
-//! What makes a question a decision: `as infra3`, `without RULE`, and the moral at the end of the step.
+//! Parses the syntax of decision questions: `as infra3`, `without RULE` and the closing takeaway ([`Moral`]).
 
 use super::{FIELD_SEPARATOR, Parser};
 use crate::lesson::{Decision, Moral, Question};
@@ -6,15 +6,16 @@ use crate::markdown::{Fence, Section};
 use crate::text::{Block, Text};
 use std::ops::Range;
 
-/// The places of what stands behind an answer.
+/// The byte ranges of the fields that follow a quiz answer's text.
 pub(super) struct AnswerRanges {
-    /// The name of the rule without which it is played.
+    /// The byte range of `RULE` in `without RULE`: the Raft rule to disable when the answer is played.
     broken_rule: Option<Range<usize>>,
     pub(super) feedback: Range<usize>,
 }
 
 impl Parser<'_> {
-    /// The place of the second word, if these bytes are `first` and one more word. Anything else is a sentence.
+    /// Returns the byte range of the second word if `bytes` holds exactly `first` and one more word, and does not end
+    /// like a sentence.
     fn word_after(&self, first: &str, bytes: Range<usize>) -> Option<Range<usize>> {
         let text = self.source.text[bytes.clone()].trim_end();
         let word = text.trim_start().strip_prefix(first)?;
@@ -24,34 +25,34 @@ impl Parser<'_> {
         is_one_word.then_some(end - word.len()..end)
     }
 
-    /// The place of the member in `as infra3`, the first line of a question.
+    /// Returns the byte range of the member name if an `ask` block starts with a line such as `as infra3`.
     pub(super) fn as_member_range(&self, ask: &Fence) -> Option<Range<usize>> {
         let mut lines = self.line_numbers(&ask.body);
         let first = lines.find(|number| !self.source.line(*number).trim().is_empty())?;
         self.word_after("as", self.source.line_range(first))
     }
 
-    /// The same for a step.
+    /// Returns the byte range of the deciding member's name, or `None` if the step is not a decision question.
     pub(super) fn decider_range(&self, section: &Section<'_>) -> Option<Range<usize>> {
         self.as_member_range(section.fences_tagged("ask").next()?)
     }
 
-    /// `[without RULE | ]REPLY`
+    /// Splits the fields after a quiz answer's text: `[without RULE | ]FEEDBACK`.
     pub(super) fn split_answer(&self, bytes: Range<usize>) -> AnswerRanges {
         let bar = self.source.text[bytes.clone()].find(FIELD_SEPARATOR);
         let bar = bar.map(|bar| bytes.start + bar);
-        let without = bar.and_then(|bar| self.word_after("without", bytes.start..bar));
-        let reply = match (&without, bar) {
+        let broken_rule = bar.and_then(|bar| self.word_after("without", bytes.start..bar));
+        let feedback = match (&broken_rule, bar) {
             (Some(_), Some(bar)) => bar + FIELD_SEPARATOR.len()..bytes.end,
             _ => bytes,
         };
         AnswerRanges {
-            broken_rule: without,
-            feedback: reply,
+            broken_rule,
+            feedback,
         }
     }
 
-    /// Reads the decision of a step, if it has one. `text` is what is read before the question.
+    /// Parses a step's decision data, if the step is a decision question. `text` is the step's main text.
     pub(super) fn parse_decision(
         &mut self,
         section: &Section<'_>,
@@ -74,12 +75,9 @@ impl Parser<'_> {
                 continue;
             };
             if decider.is_none() {
+                let message = "`without` needs a member that makes the decision";
                 let help = "begin the question with a line such as: as infra3";
-                self.error(
-                    name.clone(),
-                    "`without` needs a member that makes the decision",
-                    help,
-                );
+                self.error(name.clone(), message, help);
             } else if choice.is_right {
                 let help = "use `without` only on answers that start with `- `";
                 self.error(name.clone(), "the correct answer cannot break a rule", help);
@@ -107,7 +105,7 @@ impl Parser<'_> {
         })
     }
 
-    /// Reads the text below the last story of a decision.
+    /// Parses the takeaway paragraph below the last script block of a decision question.
     fn parse_moral(&mut self, section: &Section<'_>) -> Option<Moral> {
         let from = section.fences_tagged("quorum").next_back()?.bytes.end;
         let at = section.text_after(from)?;
@@ -116,9 +114,8 @@ impl Parser<'_> {
             None
         });
         if let [Block::Paragraph(spans)] = &blocks[..] {
-            let (rule, promise) =
-                spans.split_at(spans.iter().take_while(|span| span.strong).count());
-            let (rule, mut promise) = (rule.to_vec(), promise.to_vec());
+            let bold = spans.iter().take_while(|span| span.strong).count();
+            let (rule, mut promise) = (spans[..bold].to_vec(), spans[bold..].to_vec());
             if let (false, Some(first)) = (rule.is_empty(), promise.first_mut()) {
                 first.text = first.text.trim_start().to_owned();
                 return Some(Moral { rule, promise });

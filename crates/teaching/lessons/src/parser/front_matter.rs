@@ -1,4 +1,4 @@
-//! The top of a lesson file: its title, how long it takes, what learners know at its end.
+//! Parses a lesson's front matter: its title, duration, learning objective and further practice.
 
 use super::Parser;
 use quorum_script::closest_match;
@@ -11,28 +11,24 @@ pub(crate) struct FrontMatter {
     pub(super) further_practice: Option<String>,
 }
 
-/// The names of the fields. The last one is optional.
+/// The front matter's field names. The last one is optional.
 const FIELDS: [&str; 4] = ["title", "minutes", "learn", "more"];
 
 const FRONT_MATTER_HELP: &str =
     "write title, minutes and learn between two --- lines, for example: title: The leader crashes";
 
 impl Parser<'_> {
-    /// Reads the top of the file. Returns it, and the byte at which the rest begins.
+    /// Parses the front matter. Also returns the byte offset at which the lesson's body starts.
     pub(crate) fn parse_front_matter(&mut self) -> (FrontMatter, usize) {
         let lines = self.source.text.lines().count();
         let is_fence = |line: &str| line.trim_start_matches('\u{feff}').trim_end() == "---";
-        // An empty line above keeps site generators from taking this for their own front matter.
+        // Allow leading blank lines, which stop static site generators from treating the front matter as their own.
         let top = (1..=lines).find(|line| !self.source.line(*line).trim().is_empty());
         let top = top.unwrap_or(1);
         let end = (top + 1..=lines).find(|line| is_fence(self.source.line(*line)));
         let (true, Some(end)) = (is_fence(self.source.line(top)), end) else {
-            let first = self.source.line_range(1);
-            self.error(
-                first,
-                "a lesson must start with front matter",
-                FRONT_MATTER_HELP,
-            );
+            let message = "a lesson must start with front matter";
+            self.error(self.source.line_range(1), message, FRONT_MATTER_HELP);
             return (FrontMatter::default(), 0);
         };
         let mut front = FrontMatter::default();
@@ -46,15 +42,10 @@ impl Parser<'_> {
             let (name, value) = line.split_once(':').unwrap_or((line, ""));
             let (name, value) = (name.trim(), unquote(value.trim()));
             if !FIELDS.contains(&name) {
-                let near = closest_match(name, FIELDS);
-                let help = near.map_or(FRONT_MATTER_HELP.to_owned(), |near| {
-                    format!("did you mean `{near}`?")
-                });
-                self.error(
-                    bytes,
-                    "expected `title:`, `minutes:`, `learn:` or `more:`",
-                    &help,
-                );
+                let help =
+                    closest_match(name, FIELDS).map(|near| format!("did you mean `{near}`?"));
+                let message = "expected `title:`, `minutes:`, `learn:` or `more:`";
+                self.error(bytes, message, help.as_deref().unwrap_or(FRONT_MATTER_HELP));
                 continue;
             }
             missing.retain(|missing| *missing != name);
@@ -72,19 +63,14 @@ impl Parser<'_> {
         if let Some(name) = missing.first()
             && self.errors.len() == errors
         {
-            let at = self.source.line_range(end);
-            self.error(
-                at,
-                &format!("the front matter has no `{name}`"),
-                FRONT_MATTER_HELP,
-            );
+            let message = format!("the front matter has no `{name}`");
+            self.error(self.source.line_range(end), &message, FRONT_MATTER_HELP);
         }
-        let rest = self.source.line_range(end).end;
-        (front, rest)
+        (front, self.source.line_range(end).end)
     }
 }
 
-/// A value without the quotes that YAML allows around it.
+/// Strips the single or double quotes that YAML allows around a value.
 fn unquote(value: &str) -> &str {
     let inner = |quote: char| value.strip_prefix(quote)?.strip_suffix(quote);
     inner('"').or_else(|| inner('\'')).unwrap_or(value)

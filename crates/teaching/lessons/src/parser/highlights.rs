@@ -1,4 +1,4 @@
-//! Marks, which are what a text refers to and shows with a halo, and links.
+//! Parses the links and highlight targets in a lesson's text and `look` blocks.
 
 use super::Parser;
 use crate::highlight::{HighlightTarget, UiPart};
@@ -9,7 +9,7 @@ use quorum_raft::Index;
 use quorum_script::{FragmentParser, ScriptError, closest_match};
 use std::ops::Range;
 
-/// How many things can have a halo at the same time.
+/// The maximum number of highlights that a lesson may show at once.
 pub const MAX_HIGHLIGHTS: usize = 3;
 
 const UI_PART_NAMES: [(&str, UiPart); 7] = [
@@ -22,7 +22,7 @@ const UI_PART_NAMES: [(&str, UiPart); 7] = [
     ("milestones", UiPart::Milestones),
 ];
 
-/// What a text can refer to if there is a shop, besides its workers.
+/// The UI parts that a lesson can highlight only if it uses the Kubernetes demo. Worker nodes are parsed separately.
 const KUBERNETES_PART_NAMES: [(&str, UiPart); 3] = [
     ("pods", UiPart::Pods),
     ("api-server", UiPart::ApiServer),
@@ -31,20 +31,19 @@ const KUBERNETES_PART_NAMES: [(&str, UiPart); 3] = [
 
 type TargetParser = fn(&mut FragmentParser<'_>) -> Result<HighlightTarget, ScriptError>;
 
-/// The words for things other than members and parts of the page, with what reads the rest.
+/// The keywords of highlight targets other than members and UI parts, each with a parser for its arguments.
 const TARGET_KEYWORDS: [(&str, TargetParser); 3] = [
     ("link", |parser| {
         Ok(HighlightTarget::Link(parser.target()?, parser.target()?))
     }),
     ("messages", |_| Ok(HighlightTarget::Messages)),
     ("entry", |parser| {
-        Ok(HighlightTarget::Entry(Index(
-            parser.number("an entry index", 1)?,
-        )))
+        let index = parser.number("an entry index", 1)?;
+        Ok(HighlightTarget::Entry(Index(index)))
     }),
 ];
 
-/// `PART`, `WORKER`, `messages`, `entry NUMBER`, `link MEMBER MEMBER` or `MEMBERS`
+/// Parses a highlight target: `PART`, `WORKER`, `messages`, `entry NUMBER`, `link MEMBER MEMBER` or `MEMBERS`.
 fn parse_target(parser: &mut FragmentParser<'_>) -> Result<HighlightTarget, ScriptError> {
     if let Some(part) = parser.one_of(&UI_PART_NAMES) {
         return Ok(HighlightTarget::Part(part));
@@ -61,12 +60,10 @@ fn parse_target(parser: &mut FragmentParser<'_>) -> Result<HighlightTarget, Scri
         return rest(parser);
     }
     let members = parser.members().map_err(|error| {
-        // The next word is the one that was not understood.
+        // The parser is still at the unrecognized word.
         let keywords = TARGET_KEYWORDS.map(|(word, _)| word);
-        let others = UI_PART_NAMES
-            .map(|(word, _)| word)
-            .into_iter()
-            .chain(keywords);
+        let parts = UI_PART_NAMES.map(|(word, _)| word);
+        let others = parts.into_iter().chain(keywords);
         match parser.peek().and_then(|word| closest_match(word, others)) {
             Some(near) => error.with_help(format!("did you mean `{near}`?")),
             None => error,
@@ -75,15 +72,13 @@ fn parse_target(parser: &mut FragmentParser<'_>) -> Result<HighlightTarget, Scri
     Ok(HighlightTarget::Members(members?))
 }
 
-/// Reads the name of a part of the page.
 pub(super) fn parse_ui_part(parser: &mut FragmentParser<'_>) -> Result<UiPart, ScriptError> {
-    parser
-        .one_of(&UI_PART_NAMES)
-        .ok_or_else(|| parser.unexpected_token())
+    let part = parser.one_of(&UI_PART_NAMES);
+    part.ok_or_else(|| parser.unexpected_token())
 }
 
 impl Parser<'_> {
-    /// Parses a part of a line with a rule. `text` is parsed in place of these bytes.
+    /// Parses `text` with the script grammar function `rule`. Errors are recorded at the source range `bytes`.
     pub(super) fn parse_fragment<T>(
         &mut self,
         bytes: Range<usize>,
@@ -91,14 +86,12 @@ impl Parser<'_> {
         rule: impl FnOnce(&mut FragmentParser<'_>) -> Result<T, ScriptError>,
     ) -> Option<T> {
         let span = self.source.span(bytes);
-        let line = self.source.line(span.line);
-        let result = self
-            .script
-            .parse_fragment((span.line, span.column), line, text, rule);
+        let (start, line) = ((span.line, span.column), self.source.line(span.line));
+        let result = self.script.parse_fragment(start, line, text, rule);
         self.ok_or_report(result)
     }
 
-    /// Parses a list with commas, each item with the rule.
+    /// Parses a comma-separated list, applying `rule` to each item.
     pub(super) fn parse_list<T>(
         &mut self,
         bytes: Range<usize>,
@@ -114,7 +107,7 @@ impl Parser<'_> {
         items
     }
 
-    /// Reads a `look` block.
+    /// Parses a `look` block, which lists extra highlight targets, and adds them to `marks`.
     pub(super) fn parse_look_block(&mut self, fence: &Fence, marks: &mut Vec<HighlightTarget>) {
         for number in self.line_numbers(&fence.body) {
             let bytes = self.source.line_range(number);
@@ -126,7 +119,7 @@ impl Parser<'_> {
         }
     }
 
-    /// The text of a section in this range. What its links refer to is added to `marks`.
+    /// Parses a section's text within a byte range, adding the highlight targets of its links to `marks`.
     pub(super) fn parse_blocks(
         &mut self,
         section: &Section<'_>,
@@ -136,7 +129,7 @@ impl Parser<'_> {
         section.blocks(range, &mut |url, bytes| self.parse_link(url, bytes, marks))
     }
 
-    /// Reads a text that stands somewhere within a block.
+    /// Parses Markdown text inside a fenced block, such as a hint or quiz feedback.
     pub(super) fn parse_text(&mut self, bytes: Range<usize>) -> Text {
         let mut text = Text::default();
         for section in parse_sections(self.source.text, bytes.clone(), &[]) {
@@ -158,13 +151,13 @@ impl Parser<'_> {
         if url.starts_with("https://") || url.starts_with("http://") {
             return Some(Link::Web(url.to_owned()));
         }
-        // The address stands behind the words.
+        // Search from the end, since the URL follows the link text.
         let start = self.source.text[bytes.clone()].rfind(url);
         let at = start.map_or(bytes.clone(), |start| {
             bytes.start + start..bytes.start + start + url.len()
         });
         if let Some(target) = url.strip_prefix('#') {
-            // Markdown has no spaces in an address.
+            // A Markdown URL cannot contain spaces, so hyphens stand in for them.
             let target = if target.starts_with("entry-") || target.starts_with("link-") {
                 target.replace('-', " ")
             } else {
@@ -186,7 +179,7 @@ impl Parser<'_> {
         lesson.map(Link::Lesson)
     }
 
-    /// Checks that a step does not refer to too many things at once.
+    /// Checks that a step's text and quiz question together have at most [`MAX_HIGHLIGHTS`] highlights.
     pub(super) fn check_highlight_count(
         &mut self,
         heading: &Heading,
@@ -205,7 +198,7 @@ impl Parser<'_> {
     }
 }
 
-/// The place of a mark among the others, where it is added if it is new.
+/// Returns the index of a highlight target in `marks`, appending it first if it is new.
 fn intern_target(mark: HighlightTarget, marks: &mut Vec<HighlightTarget>) -> usize {
     let found = marks.iter().position(|known| *known == mark);
     found.unwrap_or_else(|| {

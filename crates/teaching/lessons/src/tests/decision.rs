@@ -1,6 +1,6 @@
-//! Decisions, and steps with a cluster of their own.
+//! Tests of decision questions and of steps that start their own cluster.
 
-use super::{parse, put, run_until_event};
+use super::{assert_next_event, parse, put, run_until_event};
 use crate::{
     ForwardLabel, Guide, GuideEvent, Highlight, Lesson, StepPhase, Submission, check_file,
     compare_decisions, compare_translation, play, step_epilogues,
@@ -10,7 +10,7 @@ use quorum_raft::rules::Rule;
 use quorum_raft::{Index, NodeId, Role};
 use quorum_timeline::Session;
 
-/// A decision between two steps, each in another cluster.
+/// A lesson with a decision question between two other steps. Each step has its own cluster.
 const LESSON: &str = "---
 title: T
 minutes: 1
@@ -76,24 +76,21 @@ fn start_at_decision(text: &str) -> (Guide, Session) {
 fn leaders(session: &Session) -> Vec<u64> {
     let members = session.world().members();
     let leading = members.filter(|member| {
-        member
-            .server()
-            .is_some_and(|member| member.node().role() == Role::Leader)
+        let role = member.server().map(|server| server.node().role());
+        role == Some(Role::Leader)
     });
     leading.map(|member| member.id().0).collect()
 }
 
-/// What the checker says of the lesson with this change.
+/// Replaces `from` with `to` in [`LESSON`] and returns the resulting parse errors or lints as text.
 fn lints_after_edit(from: &str, to: &str) -> String {
     assert!(LESSON.contains(from), "{from}");
     let text = LESSON.replace(from, to);
-    match Lesson::parse(&text) {
-        Ok(lesson) => check_file(&lesson, &text)
-            .iter()
-            .map(ToString::to_string)
-            .collect(),
-        Err(errors) => errors.render("lesson"),
-    }
+    let lints = match Lesson::parse(&text) {
+        Ok(lesson) => check_file(&lesson, &text),
+        Err(errors) => return errors.render("lesson"),
+    };
+    lints.iter().map(ToString::to_string).collect()
 }
 
 #[test]
@@ -108,8 +105,8 @@ fn each_step_plays_in_its_own_cluster_with_hidden_setup() {
     assert_eq!(seen, [(1, 0), (5, 1), (3, 2), (1, 3), (3, 4)]);
     let vote = &guide.played().steps[1];
     assert_eq!((vote.from.time.0, vote.actions.len()), (3_000, 1));
-    let after = &step_epilogues(LESSON)[1];
-    assert_eq!(after.spans().next().unwrap().text, "It goes on.");
+    let epilogue = &step_epilogues(LESSON)[1];
+    assert_eq!(epilogue.spans().next().unwrap().text, "It goes on.");
 }
 
 #[test]
@@ -137,7 +134,7 @@ fn time_freezes_just_before_the_decisive_message() {
     assert!(!guide.is_exploring(&session));
     session.step();
     assert!(session.trace().iter().any(|event| event == arrival));
-    assert!(guide.is_exploring(&session), "it has decided by itself");
+    assert!(guide.is_exploring(&session), "the member has decided");
 }
 
 #[test]
@@ -147,23 +144,14 @@ fn wrong_answer_plays_with_its_rule_off_then_asks_again() {
     guide.answer(0, &mut session);
     assert_eq!(guide.broken_rule(), Some(Rule::OneVotePerTerm));
     assert_eq!(session.position(), before.0);
-    assert_eq!(
-        run_until_event(&mut guide, &mut session),
-        Some(GuideEvent::Stopped)
-    );
+    assert_next_event(&mut guide, &mut session, GuideEvent::Stopped);
     assert_eq!(leaders(&session), [1, 5]);
     assert_eq!(session.now(), guide.played().steps[1].stop.time);
-    assert_eq!(
-        session.operations().len(),
-        1,
-        "the story goes on, and no `expect` stops it"
-    );
+    let operations = session.operations().len();
+    assert_eq!(operations, 1, "the script runs on and ignores `expect`");
     assert_eq!(guide.highlights(), [&Highlight::Members(vec![NodeId(5)])]);
-    assert_eq!(
-        guide.forward_label(),
-        ForwardLabel::Next,
-        "the rest is not played"
-    );
+    let label = guide.forward_label();
+    assert_eq!(label, ForwardLabel::Next, "the second script is skipped");
 
     guide.next(&mut session);
     assert_eq!((guide.step_index(), guide.phase()), (1, StepPhase::Asking));
@@ -174,10 +162,8 @@ fn wrong_answer_plays_with_its_rule_off_then_asks_again() {
     assert_eq!((guide.broken_rule(), leaders(&session)), (None, vec![1]));
     assert_eq!(guide.forward_label(), ForwardLabel::GoOn);
     let moral = guide.moral(1).unwrap();
-    assert_eq!(
-        (moral.rule.len(), &moral.promise[0].text[..]),
-        (3, "One leader.")
-    );
+    assert_eq!(moral.rule.len(), 3);
+    assert_eq!(moral.promise[0].text, "One leader.");
 }
 
 #[test]
@@ -196,10 +182,8 @@ fn deleted_rule_off_run_is_rebuilt() {
     put(&mut session, "other", 1);
     session.delete_branch(guide.played().branch).unwrap();
     guide.return_to_lesson(&mut session);
-    assert_eq!(
-        (leaders(&session), session.operations().len()),
-        (vec![1, 5], 1)
-    );
+    assert_eq!(leaders(&session), [1, 5]);
+    assert_eq!(session.operations().len(), 1);
 }
 
 #[test]
@@ -223,19 +207,13 @@ fn translation_keeps_the_answer_but_a_changed_rule_resets_it() {
     run_until_event(&mut guide, &mut session);
     let other = LESSON.replace("Both lead:", "[It](#entry-1), and");
     assert!(guide.translate(parse(&other)) && !guide.load_extras(&other, &mut session));
-    assert_eq!(
-        guide.highlights(),
-        [
-            &Highlight::Entry(Index(1)),
-            &Highlight::Members(vec![NodeId(5)])
-        ]
-    );
+    let entry = Highlight::Entry(Index(1));
+    let leader = Highlight::Members(vec![NodeId(5)]);
+    assert_eq!(guide.highlights(), [&entry, &leader]);
     let other = LESSON.replace("one-vote-per-term", "step-down");
     assert!(guide.translate(parse(&other)) && guide.load_extras(&other, &mut session));
-    assert_eq!(
-        (guide.phase(), guide.broken_rule()),
-        (StepPhase::Asking, None)
-    );
+    assert_eq!(guide.phase(), StepPhase::Asking);
+    assert_eq!(guide.broken_rule(), None);
 }
 
 #[test]
@@ -243,10 +221,7 @@ fn task_in_a_later_cluster_can_be_graded() {
     let (mut guide, mut session) = start_at_decision(LESSON);
     guide.open_step(2, &mut session);
     put(&mut session, "name", 2);
-    assert_eq!(
-        run_until_event(&mut guide, &mut session),
-        Some(GuideEvent::Done)
-    );
+    assert_next_event(&mut guide, &mut session, GuideEvent::Done);
     let submission = Submission::new("own", 2, "", guide.solved_run().unwrap());
     assert!(submission.grade(&parse(LESSON)).unwrap().is_reached);
 }
@@ -271,7 +246,7 @@ fn the_checker_plays_each_answer_with_its_rule() {
             "before the question at 0.023 s",
         ),
         ("as infra3", "as leader", "`as` matches no member"),
-        // Each reply is read in its own run.
+        // Each answer's feedback is checked in that answer's run.
         (
             "[infra5](#leader)",
             "[infra1](#leader)",
@@ -288,7 +263,7 @@ fn the_checker_plays_each_answer_with_its_rule() {
     }
 }
 
-/// Without jitter many things happen in the same microsecond, and the story acts between them.
+/// Without jitter, many events share one microsecond, and the script acts between them.
 #[test]
 fn irrelevant_rule_causes_no_divergence_at_any_action_step() {
     for steps in 1..12 {
@@ -297,10 +272,8 @@ fn irrelevant_rule_causes_no_divergence_at_any_action_step() {
              crash infra5\n```\n```ask\nas infra3\nDo I?\n- Yes. | without read-fresh-round | So.\n+ No. | So.\n```\n```quorum\nstep 1\n```\n"
         );
         let lints = check_file(&parse(&text), &text);
-        assert!(
-            lints[0].message.contains("has no effect"),
-            "{steps}: {lints:?}"
-        );
+        let has_no_effect = lints[0].message.contains("has no effect");
+        assert!(has_no_effect, "{steps}: {lints:?}");
     }
 }
 
@@ -382,10 +355,7 @@ fn a_translation_has_the_same_clusters_and_decisions() {
         ("as infra3", "as infra2"),
         ("one-vote-per-term", "step-down"),
     ] {
-        assert_eq!(
-            compare_decisions(&LESSON.replace(from, to), LESSON).len(),
-            1,
-            "{to}"
-        );
+        let lints = compare_decisions(&LESSON.replace(from, to), LESSON);
+        assert_eq!(lints.len(), 1, "{to}");
     }
 }

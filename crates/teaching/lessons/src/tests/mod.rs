@@ -1,4 +1,4 @@
-//! Lessons as a learner and a teacher meet them, without a page.
+//! Tests of the lesson API as students and teachers use it, without a UI, and their shared helpers.
 
 mod decision;
 mod guide;
@@ -69,7 +69,7 @@ fn start_lesson(text: &str) -> (Guide, Session) {
     (Guide::new(lesson, played, &mut session), session)
 }
 
-/// Lets time pass as a page does, a frame at a time, until the guide notices something.
+/// Advances time one animation frame at a time, as the UI does, until the guide emits an event or 3.4 s have passed.
 fn run_until_event(guide: &mut Guide, session: &mut Session) -> Option<GuideEvent> {
     for _ in 0..2_000 {
         session.advance(1_700);
@@ -79,6 +79,11 @@ fn run_until_event(guide: &mut Guide, session: &mut Session) -> Option<GuideEven
         }
     }
     None
+}
+
+#[track_caller]
+fn assert_next_event(guide: &mut Guide, session: &mut Session, expected: GuideEvent) {
+    assert_eq!(run_until_event(guide, session), Some(expected));
 }
 
 fn put(session: &mut Session, name: &str, member: u64) {

@@ -1,22 +1,22 @@
-//! What a Markdown file becomes.
+//! Tests of parsing Markdown into a lesson.
 
 use super::{LESSON, parse};
 use crate::{
     Block, HighlightTarget, Lesson, Link, MAX_LESSON_BYTES, StyledSpan, compare_translation,
 };
 
-/// The blocks of a text in the first step.
+/// Parses `text` as the main text of a lesson step and returns its blocks.
 fn parse_blocks(text: &str) -> Vec<Block> {
-    let lesson =
-        parse(&LESSON.replace("The [**leader**](#old) sends *heartbeats* to `all`.", text));
-    lesson.steps[0].text.blocks.clone()
+    let original = "The [**leader**](#old) sends *heartbeats* to `all`.";
+    parse(&LESSON.replace(original, text))
+        .steps
+        .remove(0)
+        .text
+        .blocks
 }
 
 fn span(text: &str) -> StyledSpan {
-    StyledSpan {
-        text: text.to_owned(),
-        ..StyledSpan::default()
-    }
+    StyledSpan::plain(text)
 }
 
 #[test]
@@ -40,10 +40,8 @@ fn spans_keep_their_style_and_link() {
     );
     assert!(spans[1].strong && spans[3].emphasis && spans[5].code);
     assert_eq!(spans[1].link, Some(Link::Mark(0)));
-    assert!(matches!(
-        lesson.steps[0].text.marks[0],
-        HighlightTarget::Members(_)
-    ));
+    let target = &lesson.steps[0].text.marks[0];
+    assert!(matches!(target, HighlightTarget::Members(_)));
 }
 
 #[test]
@@ -76,12 +74,9 @@ fn a_text_can_have_lists_tables_and_commands() {
 
 #[test]
 fn html_is_text() {
-    let html = "<script>alert(1)</script>";
-    assert_eq!(parse_blocks(html), [Block::Paragraph(vec![span(html)])]);
-    assert_eq!(
-        parse_blocks("a <b>c</b>"),
-        [Block::Paragraph(vec![span("a <b>c</b>")])]
-    );
+    for html in ["<script>alert(1)</script>", "a <b>c</b>"] {
+        assert_eq!(parse_blocks(html), [Block::Paragraph(vec![span(html)])]);
+    }
 }
 
 #[test]
@@ -116,9 +111,8 @@ fn translations_may_differ_only_in_prose() {
         ("+ The", "- Nobody. | No.\n+ The", "## Guess"),
         ("minutes: 4", "minutes: 5", "---"),
     ] {
-        let line = LESSON
-            .lines()
-            .position(|line| line.starts_with(reported_at));
+        let mut source_lines = LESSON.lines();
+        let line = source_lines.position(|line| line.starts_with(reported_at));
         let other = parse(&LESSON.replacen(ours, theirs, 1));
         let lints = compare_translation(&other, &parse(LESSON));
         let lines: Vec<usize> = lints.iter().map(|lint| lint.line - 1).collect();
@@ -128,7 +122,7 @@ fn translations_may_differ_only_in_prose() {
 
 #[test]
 fn parser_never_panics_on_truncated_input() {
-    // Every beginning and every end of a lesson, and the lesson with a line left out.
+    // Try every prefix and suffix of a lesson, and the lesson with each line removed.
     for (at, _) in LESSON.char_indices() {
         let _ = Lesson::parse(&LESSON[..at]);
         let _ = Lesson::parse(&LESSON[at..]);

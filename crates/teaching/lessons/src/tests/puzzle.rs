@@ -1,6 +1,6 @@
-//! Puzzles: time waits for the learner, help comes when it is asked for, and what is solved stays solved.
+//! Tests of puzzles: time freezes, move counts, hints, near misses and flakiness checks.
 
-use super::{parse, put, run_until_event, start_lesson};
+use super::{assert_next_event, parse, put, run_until_event, start_lesson};
 use crate::{
     Guide, GuideEvent, HelpOutcome, Lesson, StepPhase, compare_puzzles, find_flaky_puzzles,
 };
@@ -8,7 +8,7 @@ use quorum_cluster::Action;
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
 
-/// First infra1 has to crash, and then somebody writes a name.
+/// A puzzle with two goals: crash infra1, then write the key `name`.
 const PUZZLE: &str = "---
 title: T
 minutes: 1
@@ -58,28 +58,17 @@ fn time_freezes_before_the_first_move_and_at_each_goal() {
     let crashed = session.position();
     session.advance(9_000);
     assert_eq!(guide.poll(&mut session), Some(GuideEvent::Reached));
-    assert_eq!(
-        session.position(),
-        crashed,
-        "what has passed since is taken back"
-    );
+    assert_eq!(session.position(), crashed, "time is rewound to the goal");
     assert!(guide.is_frozen() && !guide.is_exploring(&session));
     put(&mut session, "name", 3);
     assert_eq!(guide.poll(&mut session), Some(GuideEvent::Moved));
-    assert_eq!(
-        run_until_event(&mut guide, &mut session),
-        Some(GuideEvent::Done)
-    );
+    assert_next_event(&mut guide, &mut session, GuideEvent::Done);
     assert_eq!(session.position(), guide.solved_run().unwrap().end);
-    assert!(guide.is_frozen(), "the picture shows what the goal says");
+    assert!(guide.is_frozen(), "time freezes at the last goal");
     assert_eq!((guide.moves(&session), guide.fewest_moves()), (2, 2));
     session.advance(1_000);
     assert_eq!(guide.poll(&mut session), Some(GuideEvent::Moved));
-    assert_eq!(
-        session.branches().count(),
-        2,
-        "the lesson's and the learner's"
-    );
+    assert_eq!(session.branches().count(), 2, "the lesson and the sandbox");
 }
 
 #[test]
@@ -90,10 +79,7 @@ fn time_keeps_running_if_waiting_reaches_the_next_goal() {
     crash(&mut session, 1);
     assert_eq!(guide.poll(&mut session), Some(GuideEvent::Reached));
     assert!(!guide.is_frozen());
-    assert_eq!(
-        run_until_event(&mut guide, &mut session),
-        Some(GuideEvent::Done)
-    );
+    assert_next_event(&mut guide, &mut session, GuideEvent::Done);
 }
 
 #[test]
@@ -106,12 +92,10 @@ fn restart_resets_the_move_count_even_after_resume() {
     let mut guide = Guide::resume(parse(PUZZLE), 0, &mut session).unwrap();
     guide.load_extras(PUZZLE, &mut session);
     assert_eq!(guide.moves(&session), 1);
-    assert!(guide.is_frozen(), "whoever comes back looks first");
+    assert!(guide.is_frozen(), "a resumed puzzle starts frozen");
     guide.start_again(&mut session);
-    assert_eq!(
-        (guide.moves(&session), guide.phase()),
-        (0, StepPhase::Doing)
-    );
+    assert_eq!(guide.moves(&session), 0);
+    assert_eq!(guide.phase(), StepPhase::Doing);
     assert_eq!(session.position(), guide.played_step().from);
     assert!(guide.is_frozen() && !guide.has_student_run());
     crash(&mut session, 1);
@@ -132,7 +116,7 @@ fn hints_skip_what_is_already_done() {
     guide.poll(&mut session);
     assert!(guide.revealed_hints().is_empty() && guide.has_hint(&session));
 
-    // A write that is in a log, but at no majority, since infra3 is alone.
+    // Isolate infra3, so that the write is appended to a log but cannot reach a quorum.
     let groups = vec![vec![NodeId(3)], vec![NodeId(1), NodeId(2)]];
     session.act(Action::Partition { groups }).unwrap();
     guide.request_help(&session);
@@ -141,7 +125,7 @@ fn hints_skip_what_is_already_done() {
     put(&mut session, "name", leader.0);
     session.advance(9_000);
     guide.poll(&mut session);
-    assert!(guide.revealed_hints().is_empty(), "that is done");
+    assert!(guide.revealed_hints().is_empty(), "the hint is obsolete");
     assert_eq!(guide.request_help(&session), HelpOutcome::Hint);
     assert!(hint_text(&guide).starts_with("Write it through"));
 }
@@ -180,7 +164,7 @@ fn near_miss_text_belongs_to_the_next_goal() {
 #[test]
 fn flaky_puzzle_gets_a_note_but_no_error() {
     assert_eq!(find_flaky_puzzles(&parse(PUZZLE), PUZZLE), []);
-    // The old leader gives up after a while, sometimes before there is a new one.
+    // The isolated leader steps down after a while, sometimes before a new leader is elected.
     let source = |rest: &str| {
         format!(
             "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 5 members seed 4 with pre-vote off\n\
@@ -191,10 +175,8 @@ fn flaky_puzzle_gets_a_note_but_no_error() {
         source("puzzle\ngoal 2 lead\n```\n```quorum\nisolate leader\nwait until 2 lead within 2s");
     let note = &find_flaky_puzzles(&parse(&lucky), &lucky)[0];
     assert_eq!(note.line, 11);
-    assert!(
-        note.message.contains("is unreliable") && note.message.ends_with("2 lead"),
-        "{note}"
-    );
+    assert!(note.message.contains("is unreliable"), "{note}");
+    assert!(note.message.ends_with("2 lead"), "{note}");
     assert_eq!(crate::check(&parse(&lucky)), []);
     let task = lucky.replace("```puzzle", "```do");
     assert_eq!(find_flaky_puzzles(&parse(&task), &task), []);
@@ -213,9 +195,8 @@ fn almost_and_unless_lines_are_validated() {
     };
     assert!(errors_for("```puzzle", "```do").contains("allowed only in a `puzzle`"));
     assert!(errors_for(" | That is infra2.", "").contains("why this does not count"));
-    assert!(
-        errors_for("goal infra1", "unless leader\ngoal infra1").contains("must follow a `hint`")
-    );
+    let errors = errors_for("goal infra1", "unless leader\ngoal infra1");
+    assert!(errors.contains("must follow a `hint`"));
     assert!(errors_for("almost infra2", "almost infar2").contains("infar2"));
     let other = PUZZLE.replace("That is infra2.", "Esse é o infra2.");
     assert_eq!(compare_puzzles(PUZZLE, &other), []);

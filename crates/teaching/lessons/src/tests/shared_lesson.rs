@@ -1,4 +1,4 @@
-//! Lessons in links.
+//! Tests of share links that embed a whole lesson.
 
 use crate::{LessonLinkError, SharedLesson};
 
@@ -16,10 +16,8 @@ fn lesson_round_trips_through_a_link() {
     for prefix in ["https://x.example/q/?lesson", "", "https://x.example/#old"] {
         assert_eq!(parse_link(&format!("{prefix}{link}")), Ok(single.clone()));
     }
-    assert_eq!(
-        parse_link(&format!("#r=AAAA&step=2&{}", &link[1..])),
-        Ok(single.clone())
-    );
+    let with_run = format!("#r=AAAA&step=2&{}", &link[1..]);
+    assert_eq!(parse_link(&with_run), Ok(single.clone()));
     assert_eq!(single.in_language("pt"), TEXT);
 
     let both = SharedLesson::translated([("en", "Who?"), ("pt", "Quem?")]);
@@ -32,13 +30,10 @@ fn lesson_round_trips_through_a_link() {
 
 #[test]
 fn link_from_the_first_release_still_opens() {
-    // Written by the first version that had such links.
-    let (link, name) = ("#l=AldobyBsZWFkcz8qjDX1", "own-0475cb29");
-    let lesson = parse_link(link).unwrap();
-    assert_eq!(
-        (lesson.in_language("en"), &lesson.name()[..]),
-        ("Who leads?", name)
-    );
+    // Written by the first release that supported lesson links.
+    let lesson = parse_link("#l=AldobyBsZWFkcz8qjDX1").unwrap();
+    assert_eq!(lesson.in_language("en"), "Who leads?");
+    assert_eq!(lesson.name(), "own-0475cb29");
 }
 
 #[test]
@@ -56,11 +51,8 @@ fn unrelated_damaged_and_newer_links_are_rejected() {
     let link = SharedLesson::new(TEXT).to_link();
     let half = &link[..link.len() / 2];
     for damaged in ["#l=", "#l=hello world", half, "#l=AgBhAGL_____"] {
-        assert_eq!(
-            parse_link(damaged),
-            Err(LessonLinkError::Damaged),
-            "{damaged}"
-        );
+        let result = parse_link(damaged);
+        assert_eq!(result, Err(LessonLinkError::Damaged), "{damaged}");
     }
     assert_eq!(parse_link("#l=_y7XKWs"), Err(LessonLinkError::Newer));
 }

@@ -1,10 +1,10 @@
-//! Proofs: what was done can be judged anywhere, and nothing else can.
+//! Tests of submission links and grading.
 
 use super::{LESSON, parse, put, run_until_event, start_lesson};
 use crate::{Guide, Submission, SubmissionError, escape_spreadsheet_cell, play};
 use quorum_timeline::Session;
 
-/// The proof of a learner with this name.
+/// Solves the task in [`LESSON`] and returns a submission under the student name `by`.
 fn solve_and_submit(by: &str) -> (Submission, Session) {
     let (mut guide, mut session) = start_lesson(LESSON);
     guide.open_step(2, &mut session);
@@ -18,10 +18,8 @@ fn solve_and_submit(by: &str) -> (Submission, Session) {
 #[test]
 fn submission_round_trips_through_a_link_and_passes() {
     let (submission, _) = solve_and_submit("Zoë & Ana=#1%");
-    let link = format!(
-        " https://example.org/quorum/{}\n",
-        submission.to_link().unwrap()
-    );
+    let fragment = submission.to_link().unwrap();
+    let link = format!(" https://example.org/quorum/{fragment}\n");
     assert!(link.len() < 1_000, "{link}");
     let read_back = Submission::from_link(&link).unwrap();
     assert_eq!(read_back, submission);
@@ -29,11 +27,8 @@ fn submission_round_trips_through_a_link_and_passes() {
     assert!(grade.is_reached && read_back.reaches_goal(&parse(LESSON)));
     assert_eq!(grade.actions, 2);
     let (same, _) = solve_and_submit("somebody else");
-    assert_eq!(
-        same.grade(&parse(LESSON)).unwrap(),
-        grade,
-        "equal runs are found"
-    );
+    let same_grade = same.grade(&parse(LESSON)).unwrap();
+    assert_eq!(same_grade, grade, "identical runs have the same trace hash");
 }
 
 #[test]
@@ -54,25 +49,17 @@ fn submission_that_misses_the_goal_fails() {
 fn invalid_submissions_report_the_reason() {
     let (submission, _) = solve_and_submit("");
     let lesson = parse(LESSON);
-    assert!(matches!(
-        Submission::from_link("hello"),
-        Err(SubmissionError::Unreadable(_))
-    ));
+    let unreadable = Submission::from_link("hello");
+    assert!(matches!(unreadable, Err(SubmissionError::Unreadable(_))));
     let run = submission.run.to_link().unwrap();
     assert_eq!(Submission::from_link(&run), Err(SubmissionError::NoTask));
-    let elsewhere = Submission {
-        step: 1,
-        ..submission.clone()
+    let grade_step = |step| {
+        let mut moved = submission.clone();
+        moved.step = step;
+        moved.grade(&lesson)
     };
-    assert_eq!(
-        elsewhere.grade(&lesson),
-        Err(SubmissionError::NoSuchTask(2))
-    );
-    let beyond = Submission {
-        step: 99,
-        ..submission.clone()
-    };
-    assert_eq!(beyond.grade(&lesson), Err(SubmissionError::NoSuchTask(100)));
+    assert_eq!(grade_step(1), Err(SubmissionError::NoSuchTask(2)));
+    assert_eq!(grade_step(99), Err(SubmissionError::NoSuchTask(100)));
     let easier = parse(&LESSON.replace("seed 7", "seed 8"));
     assert_eq!(submission.grade(&easier), Err(SubmissionError::OtherRun));
     let other = parse(&LESSON.replace("crash old", "crash infra3 infra1"));
