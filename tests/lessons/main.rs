@@ -1,5 +1,5 @@
-//! Every lesson of the course and every question, played from its start to its end in each language, as a teacher would check them; and
-//! lessons with mistakes, which have to be reported.
+//! Plays and lints every course lesson and FAQ page in each language, and checks the errors reported for invalid
+//! lessons.
 //!
 //! To update the expected messages after a change that you can explain:
 //! `UPDATE_GOLDEN=1 cargo test --test lessons`.
@@ -25,17 +25,17 @@ fn run_lesson_command(folder: &Path, path: &str) -> Output {
 }
 
 fn utf8(bytes: &[u8]) -> String {
-    String::from_utf8(bytes.to_vec()).expect("the program writes UTF-8")
+    String::from_utf8(bytes.to_vec()).expect("the CLI writes UTF-8")
 }
 
-/// Each one in the folder has all languages, comes through in each of them, and needs no luck.
+/// Asserts that every lesson in `folder` exists in all languages and passes the linter without warnings.
 fn assert_all_pass_checks(folder: &str) {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let output = run_lesson_command(root, folder);
     let (out, err) = (utf8(&output.stdout), utf8(&output.stderr));
     assert!(output.status.success(), "{err}");
-    assert_eq!(err, "", "there are no notes either");
-    // A language has all lessons or none.
+    assert_eq!(err, "", "the linter reports no warnings");
+    // Every language must cover all lessons, so any one lesson lists the languages.
     let languages = files::list("../lessons/keys", &["md"]);
     for entry in std::fs::read_dir(root.join(folder)).unwrap() {
         let entry = entry.unwrap().path();
@@ -61,7 +61,7 @@ fn every_faq_page_passes_checks_in_each_language() {
     assert_all_pass_checks("questions");
 }
 
-/// What the command says of a question with these steps, and the story that it writes for its page.
+/// Builds an FAQ page with the given steps. Returns the CLI's stderr and the keyframes file, if it was written.
 fn build_faq_page(name: &str, steps: &str) -> (String, Option<String>) {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = std::fs::remove_dir_all(&folder);
@@ -69,14 +69,10 @@ fn build_faq_page(name: &str, steps: &str) -> (String, Option<String>) {
     let head = "---\ntitle: T?\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 1 member\n```\n";
     std::fs::write(folder.join("en.md"), format!("{head}{steps}")).unwrap();
     let mut command = Command::new(env!("CARGO_BIN_EXE_quorum-headless"));
-    let output = command
-        .args(["lesson", "--story", "."])
-        .current_dir(&folder);
-    let stderr = utf8(&output.output().unwrap().stderr);
-    (
-        stderr,
-        std::fs::read_to_string(folder.join("story.txt")).ok(),
-    )
+    command.args(["lesson", "--story", "."]);
+    let output = command.current_dir(&folder).output().unwrap();
+    let keyframes = std::fs::read_to_string(folder.join("story.txt")).ok();
+    (utf8(&output.stderr), keyframes)
 }
 
 #[test]
@@ -112,13 +108,11 @@ fn lesson_in_the_faq_folder_is_checked_as_a_question() {
     let faq = Path::new(env!("CARGO_TARGET_TMPDIR")).join("faq");
     build_faq_page("faq/unplayed", "## What to do now\n- Nothing\n");
     std::fs::write(faq.join("questions.json"), "[]").unwrap();
-    assert!(
-        utf8(&run_lesson_command(&faq, "unplayed").stderr)
-            .contains("needs at least one step with a script")
-    );
+    let stderr = utf8(&run_lesson_command(&faq, "unplayed").stderr);
+    assert!(stderr.contains("needs at least one step with a script"));
 }
 
-/// The last step of "When is a write durable?" says this of all ten pairs. Learners try one.
+/// The lesson "When is a write durable?" claims that the write survives losing any of the ten pairs; students try one.
 #[test]
 fn certain_write_survives_power_failure_and_loss_of_any_two_members() {
     let text = files::read(files::path("../lessons/when-certain/en.md"));
@@ -137,41 +131,35 @@ fn certain_write_survives_power_failure_and_loss_of_any_two_members() {
     }
 }
 
-/// The proof is from a time when the lesson had four steps, and infra1 was removed in the third one.
+/// The submission was made when the lesson had four steps and removed infra1 in the third.
 #[test]
 fn submission_stays_valid_when_earlier_steps_are_split_differently() {
     const SUBMISSION_LINK: &str = "#r=A2WOK08DQRRGZ-7MLjdTFm43YcUK0iBIeaTdmZK-JLIk_AcIsyEkS0nToAmqiodB8RcQrCQIFI40KASKpAaHQFS0SbeVbT7xiSPOyaPve-gW2RXwHsg7YFhU0Vq9_wgBavr_pP0VJRVwUK6SQjouYomGH7kWC3Cbnv6cjDtKcBDTm_Ed6g-8FkPcpPFXLuKHKRz4Wzw47XYvmuWyNrVSlE03janUGuzt4RnY0u_gNb19GfWuebie2OTYdgodm7QvbaFutI71SRRX9-KKqTaCLOD9Rix6dyn9Xp525ennHub5auiRG8rzo8RuiLO2nQBSJLho&lesson=split-network&step=4";
     let text = files::read(files::path("../lessons/split-network/en.md"));
     let submission = lessons::Submission::from_link(SUBMISSION_LINK).unwrap();
     let grade = submission.grade(&Lesson::parse(&text).unwrap()).unwrap();
-    assert_eq!(
-        (grade.is_reached, grade.actions, grade.fingerprint),
-        (true, 2, 1_552_366_683_443_265_573)
-    );
+    assert_eq!((grade.is_reached, grade.actions), (true, 2));
+    assert_eq!(grade.fingerprint, 1_552_366_683_443_265_573);
 }
 
-/// Without its value, a key such as `a` reads as a word of the sentence around it.
+/// A one-letter key such as `a` looks like a word of the sentence unless its value follows.
 #[test]
 fn lesson_texts_name_no_bare_key_of_one_letter() {
     for folder in std::fs::read_dir(files::path("../lessons")).unwrap() {
         let path = folder.unwrap().path().join("en.md");
         let text = std::fs::read_to_string(&path).unwrap_or_default();
-        let keys = text
-            .lines()
-            .filter_map(|line| line.strip_prefix("put ")?.split(' ').next());
+        let puts = text.lines().filter_map(|line| line.strip_prefix("put "));
+        let keys = puts.filter_map(|args| args.split(' ').next());
         for key in keys.filter(|key| key.len() == 1) {
             let name = format!("`{key}`");
             let mut after = text.split(&name).skip(1);
-            assert!(
-                after.all(|rest| rest.starts_with(" = ")),
-                "{}: {key}",
-                path.display()
-            );
+            let has_value = after.all(|rest| rest.starts_with(" = "));
+            assert!(has_value, "{}: {key}", path.display());
         }
     }
 }
 
-/// The page plays the whole lesson before it shows the first step, so each event delays the start.
+/// The app plays the whole lesson before it shows the first step, so every simulated event delays the start.
 #[test]
 fn a_lesson_opens_after_few_simulated_events() {
     let source = files::read(files::path("../lessons/leader-crashes/en.md"));
@@ -185,7 +173,7 @@ fn invalid_lessons_report_errors_with_locations() {
     for path in files::list("lessons/bad", &["md"]) {
         let name = format!("{}.md", files::stem(&path));
         let output = run_lesson_command(path.parent().unwrap(), &name);
-        let status = output.status.code().expect("the program ends by itself");
+        let status = output.status.code().expect("the CLI exits normally");
         let report = format!("exit status {status}\n{}", utf8(&output.stderr));
         files::compare(&path.with_extension("said"), &report);
     }

@@ -1,4 +1,4 @@
-//! Each `almost` of the puzzles, with an attempt that does not count. Its sentence has to be true then.
+//! Plays an attempt for each near miss (`almost` line) in the course's puzzles, and checks that its message is shown.
 
 use super::support::files;
 use quorum::lessons::{Guide, Lesson, StepPhase, play};
@@ -7,7 +7,7 @@ use quorum::sim::SimTime;
 use quorum::timeline::Session;
 use std::collections::BTreeSet;
 
-/// The lesson, what somebody does instead of its story, and the beginning of what they are told.
+/// Test cases: the lesson name, the script of a failed attempt, and the start of the expected near-miss message.
 #[rustfmt::skip]
 const NEAR_MISS_CASES: [(&str, &str, &str); 21] = [
     ("stop-four", "cut infra1 | others\nwait 1s", "A quorum can still reach"),
@@ -33,7 +33,7 @@ const NEAR_MISS_CASES: [(&str, &str, &str); 21] = [
     ("one-rule-less", "put name joe via old\nwait 1s", "infra3 now has the write"),
 ];
 
-/// What somebody is told who does this in a puzzle. The goals that they reach on the way count.
+/// Plays the script `attempt` in the named puzzle, tracking goals along the way, and returns the near-miss message.
 fn play_attempt(name: &str, attempt: &str) -> String {
     let text = files::read(files::path(&format!("../lessons/{name}/en.md")));
     let lesson = Lesson::parse(&text).unwrap();
@@ -42,15 +42,13 @@ fn play_attempt(name: &str, attempt: &str) -> String {
     guide.load_extras(&text, &mut session);
     let step = guide.step().clone();
 
-    // The same lesson with another story.
+    // Parse the lesson again with the attempt in place of its reference solution.
     let (before, rest) = text.rsplit_once("```puzzle").unwrap();
     let (puzzle, _) = rest.split_once("```quorum\n").unwrap();
     let other = format!("{before}```puzzle{puzzle}```quorum\n{attempt}\n```\n");
-    let script = Lesson::parse(&other)
-        .unwrap_or_else(|errors| panic!("{}", errors.render(name)))
-        .script;
-    let mut runner =
-        Runner::new_at_statement(script, step.story.start, guide.played_step().names.clone());
+    let other = Lesson::parse(&other).unwrap_or_else(|errors| panic!("{}", errors.render(name)));
+    let names = guide.played_step().names.clone();
+    let mut runner = Runner::new_at_statement(other.script, step.story.start, names);
     loop {
         match runner.next(&mut session, SimTime(u64::MAX)) {
             Progress::Finished(Verdict::Passed) => break,
@@ -78,16 +76,8 @@ fn every_near_miss_shows_its_explanation() {
     let folders = std::fs::read_dir(files::path("../lessons")).unwrap();
     let texts = folders
         .filter_map(|folder| std::fs::read_to_string(folder.unwrap().path().join("en.md")).ok());
-    let all: usize = texts
-        .map(|text| {
-            text.lines()
-                .filter(|line| line.starts_with("almost "))
-                .count()
-        })
-        .sum();
-    assert_eq!(
-        tested.len(),
-        all,
-        "each sentence has an attempt: {tested:#?}"
-    );
+    let is_near_miss = |line: &&str| line.starts_with("almost ");
+    let counts = texts.map(|text| text.lines().filter(is_near_miss).count());
+    let total: usize = counts.sum();
+    assert_eq!(tested.len(), total, "untested near miss: {tested:#?}");
 }

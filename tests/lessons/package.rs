@@ -1,21 +1,18 @@
-//! Tests `quorum-headless package`: reads the package as a learning platform does.
+//! Tests `quorum-headless package` by reading its SCORM package as a learning management system would.
 
 use quorum::lessons::SharedLesson;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-/// A file of a package.
 fn read_zip_entry(package: &[u8], wanted: &str) -> String {
-    let archive = rawzip::ZipArchive::from_slice(package).expect("it is an archive");
+    let archive = rawzip::ZipArchive::from_slice(package).expect("a valid ZIP archive");
     let mut entries = archive.entries();
-    while let Some(entry) = entries.next_entry().expect("it lists its files") {
+    while let Some(entry) = entries.next_entry().expect("a valid ZIP directory") {
         if entry.file_path().as_ref() == wanted.as_bytes() {
-            let packed = archive
-                .get_entry(entry.wayfinder())
-                .expect("it has the file");
+            let packed = archive.get_entry(entry.wayfinder()).unwrap();
             let bytes = miniz_oxide::inflate::decompress_to_vec(packed.data());
-            return String::from_utf8(bytes.expect("it is whole")).expect("it is a text");
+            return String::from_utf8(bytes.expect("valid DEFLATE data")).expect("UTF-8 text");
         }
     }
     panic!("there is no {wanted}");
@@ -36,26 +33,20 @@ fn lessons_with_the_same_file_name_get_separate_pages() {
         ("b/en.md", lesson("Two")),
     ] {
         let path = folder.join(file);
-        fs::create_dir_all(path.parent().expect("it is in a folder")).expect("it can be made");
-        fs::write(path, content).expect("it can be written");
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, content).unwrap();
     }
     let mut command = Command::new(env!("CARGO_BIN_EXE_quorum-headless"));
-    let status = command
-        .args(["package", "a/en.md", "b/en.md"])
-        .current_dir(&folder)
-        .status();
-    assert!(status.expect("it can be started").success());
+    command.args(["package", "a/en.md", "b/en.md"]);
+    assert!(command.current_dir(&folder).status().unwrap().success());
 
-    let package = fs::read(folder.join("lessons.zip")).expect("it has been written");
+    let package = fs::read(folder.join("lessons.zip")).expect("the CLI writes the package");
     for (page, title) in [("lesson-1.html", "One"), ("lesson-2.html", "Two")] {
         let page = read_zip_entry(&package, page);
-        let (_, link) = page
-            .split_once("data-lesson=\"")
-            .expect("it names its lesson");
-        let (link, _) = link.split_once('"').expect("the name ends");
-        let shared = SharedLesson::from_link(link)
-            .expect("the lesson is in it")
-            .expect("it can be read");
+        let (_, link) = page.split_once("data-lesson=\"").unwrap();
+        let (link, _) = link.split_once('"').unwrap();
+        let shared = SharedLesson::from_link(link).expect("the page embeds a lesson");
+        let shared = shared.expect("the lesson link is valid");
         assert_eq!(shared.in_language("en"), lesson(title));
     }
 }

@@ -1,4 +1,4 @@
-//! The course against the glossary and the syllabus.
+//! Checks the course's lessons against the glossary and the syllabus.
 
 use super::support::files;
 use super::{run_lesson_command, utf8};
@@ -7,7 +7,7 @@ use quorum::view::lesson::{introductions, key_terms};
 use quorum::words::{Language, glossary, set_language};
 use std::path::Path;
 
-/// Returns the name and the file of each lesson of the course, in order.
+/// Returns the name and Markdown source of each lesson in the course, in order.
 fn course_sources(language: Language) -> Vec<(String, String)> {
     let index = files::read(files::path("../lessons/course.json"));
     let groups: Vec<serde_json::Value> = serde_json::from_str(&index).unwrap();
@@ -22,7 +22,7 @@ fn course_sources(language: Language) -> Vec<(String, String)> {
     names.map(read).collect()
 }
 
-/// Returns the key of each term with the lesson and the step that introduce it, sorted.
+/// Returns each glossary term's key with the indices of the lesson and step that introduce it, sorted by key.
 fn term_introductions(language: Language) -> Vec<(&'static str, usize, usize)> {
     set_language(language);
     let course = course_sources(language);
@@ -66,10 +66,8 @@ fn every_lesson_has_the_same_key_terms_in_every_language() {
             keys.sort_unstable();
             (name, keys)
         };
-        course_sources(language)
-            .into_iter()
-            .map(lesson_keys)
-            .collect::<Vec<_>>()
+        let course = course_sources(language);
+        course.into_iter().map(lesson_keys).collect::<Vec<_>>()
     };
     for language in Language::ALL {
         assert_eq!(keys(language), keys(Language::English));
@@ -130,7 +128,7 @@ fn syllabus_matches_the_lessons() {
     assert_eq!(rows.len(), course.len());
     for (index, (row, (name, source))) in rows.iter().zip(&course).enumerate() {
         let lesson = Lesson::parse(source).unwrap();
-        let terms: Vec<&str> = key_terms(source).iter().map(|cell| cell.name).collect();
+        let terms: Vec<&str> = key_terms(source).iter().map(|term| term.name).collect();
         let tasks = lesson.steps.iter().filter(|step| step.task.is_some());
         let expected = [
             (index + 1).to_string(),
