@@ -1,11 +1,11 @@
-//! The time axis, with the times of the logs.
+//! Ticks and labels of an incident's time axis, which shows the time of day in the etcd logs.
 
 use super::DrawnIncident;
 use quorum_incident::stamp::{self, Timestamp};
 use quorum_sim::SimTime;
 use quorum_view::timeline::{self, Window, decimal_places};
 
-/// The possible distances between two labels: parts of a second in microseconds, and whole seconds.
+/// The candidate tick intervals below one second. Longer ones are in `TICK_STEPS_SECS`.
 const TICK_STEPS_US: [u64; 12] = [
     1, 10, 100, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000,
 ];
@@ -13,10 +13,9 @@ const TICK_STEPS_SECS: [u64; 14] = [
     1, 2, 5, 10, 30, 60, 300, 600, 1_800, 3_600, 10_800, 21_600, 43_200, 86_400,
 ];
 
-/// The smallest distance between two labels, in pixels.
 const MIN_TICK_GAP_PX: u64 = 100;
 
-/// The moments that get a label on an axis from `from` to `to`, and how many decimals they need.
+/// Returns the tick times of an axis that is `width` pixels wide, and the number of decimals that their labels need.
 pub(super) fn tick_times(
     from: SimTime,
     to: SimTime,
@@ -30,24 +29,20 @@ pub(super) fn tick_times(
     let step = steps.find(|step| span / step <= max_labels);
     let step = step.unwrap_or(86_400_000_000);
     let digits = decimal_places(step);
-    // A year has more days than there is room for labels, so only every nth day gets one.
+    // A very long span has more days than labels fit, so only every nth day gets one.
     let step = step * (span / step / max_labels).max(1);
     (timeline::tick_times(from, to, step), digits)
 }
 
-/// The labels below the timeline, and where they stand, in pixels.
+/// Returns the x position, in pixels, and the text of each label below the timeline.
 pub(super) fn tick_labels(drawn: &DrawnIncident, window: Window, width: u32) -> Vec<(u32, String)> {
     let (ticks, digits) = tick_times(window.from, window.to(), width.into());
-    let labels = ticks.map(|time| {
-        (
-            window.x_at(time, width),
-            stamp::format_time(drawn.timestamp(time), digits),
-        )
-    });
+    let label = |time| stamp::format_time(drawn.timestamp(time), digits);
+    let labels = ticks.map(|time| (window.x_at(time, width), label(time)));
     labels.collect()
 }
 
-/// The date and time, with milliseconds.
+/// Formats a timestamp as date and time, with milliseconds.
 pub fn format_timestamp(at: Timestamp) -> String {
     format!("{} {}", stamp::format_date(at), stamp::format_time(at, 3))
 }

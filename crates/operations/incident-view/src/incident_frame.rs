@@ -1,5 +1,5 @@
-//! One moment of an incident, as the stage draws it. What no line says is not invented: the members have no logs and no
-//! timers here.
+//! Builds the `Frame` that the stage (cluster diagram) draws for one moment of an incident. It contains only what the
+//! etcd logs show, so members have no Raft log and no timers.
 
 use super::sequence::{VOTE_LOOKBACK_US, vote_label, votes_between};
 use super::{DrawnIncident, member_id};
@@ -17,38 +17,31 @@ use quorum_view::{
 use quorum_words::tr;
 use std::collections::BTreeSet;
 
-/// As many letters of a name have room on the ring.
+/// The longest member name that fits on the stage (cluster diagram).
 const MAX_NAME_CHARS: usize = 16;
-/// How long a lost message is shown, in microseconds of the logs.
+/// The time for which a lost vote message stays visible, in microseconds of log time.
 const LOSS_VISIBLE_US: i64 = 3_000;
-/// Only votes that were sent within this time, in microseconds, belong to the current election.
+/// The maximum age of a vote message that counts as part of the current election.
 const ELECTION_WINDOW_US: i64 = 200_000;
 
 pub fn frame(drawn: &DrawnIncident, now: SimTime) -> Frame {
     let at = drawn.timestamp(now);
     let incident = &drawn.incident;
     let ids: Vec<NodeId> = (0..incident.members.len()).map(member_id).collect();
-    let names = drawn
-        .names()
-        .abbreviated(&ids, MAX_NAME_CHARS)
-        .into_iter()
-        .enumerate();
-    let members: Vec<MemberView> = names
-        .map(|(index, name)| member_view(drawn, index, name, at))
-        .collect();
+    let names = drawn.names().abbreviated(&ids, MAX_NAME_CHARS);
+    let view = |(index, name)| member_view(drawn, index, name, at);
+    let members: Vec<MemberView> = names.into_iter().enumerate().map(view).collect();
     let leader = members
         .iter()
         .filter(|member| member.role == RoleView::Leader)
         .max_by_key(|member| member.term);
     let cut = cut_links(drawn, at);
-    let running = members
-        .iter()
-        .filter(|member| member.role != RoleView::Crashed && !member.machine.paused);
-    let running = running.count();
+    let is_running = |view: &&MemberView| view.role != RoleView::Crashed && !view.machine.paused;
+    let running = members.iter().filter(is_running).count();
     let groups = connected_groups(&members, &cut);
-    let voters = Some(incident.voters)
-        .filter(|known| *known > 0)
-        .unwrap_or(members.len());
+    let known_voters = Some(incident.voters).filter(|count| *count > 0);
+    let voters = known_voters.unwrap_or(members.len());
+    let term = members.iter().map(|member| member.term).max();
     let largest = groups.iter().map(Vec::len).max().unwrap_or(0);
     let (flights, losses) = flights_and_losses(drawn, at);
     Frame {
@@ -56,11 +49,7 @@ pub fn frame(drawn: &DrawnIncident, now: SimTime) -> Frame {
         time: now,
         step: now.0,
         vitals: Vitals {
-            term: members
-                .iter()
-                .map(|member| member.term)
-                .max()
-                .unwrap_or_default(),
+            term: term.unwrap_or_default(),
             leader: leader.map(|leader| leader.id),
             quorum: voters / 2 + 1,
             voters,
@@ -91,7 +80,7 @@ fn interval_at(drawn: &DrawnIncident, index: usize, at: Timestamp) -> Option<&St
 fn member_view(drawn: &DrawnIncident, index: usize, name: String, at: Timestamp) -> MemberView {
     let interval = interval_at(drawn, index, at).copied();
     let state = match interval {
-        // A log may begin in the middle of a term. Until a line names it, nobody knows whether the member follows.
+        // A log may start in the middle of a term. The member's role is unknown until a line names the term.
         Some(interval) if (interval.standing, interval.term) != (MemberState::Follower, 0) => {
             interval.standing
         }
@@ -134,9 +123,8 @@ fn member_view(drawn: &DrawnIncident, index: usize, name: String, at: Timestamp)
     }
 }
 
-/// What each member has answered in the latest election of a candidate.
+/// Returns the state of each member's vote in the latest election that `candidate` started before `at`.
 fn ballots(drawn: &DrawnIncident, candidate: usize, at: Timestamp) -> Vec<(NodeId, BallotView)> {
-    let voters = 0..drawn.incident.members.len();
     let ballot = |voter: usize| {
         if voter == candidate {
             return BallotView::Granted;
@@ -147,23 +135,18 @@ fn ballots(drawn: &DrawnIncident, candidate: usize, at: Timestamp) -> Vec<(NodeI
         });
         let last = between.last();
         match last.and_then(|vote| Some((vote.answer?, vote.arrived?))) {
-            Some((granted, arrived)) if arrived <= at => {
-                if granted {
-                    BallotView::Granted
-                } else {
-                    BallotView::Refused
-                }
-            }
+            Some((true, arrived)) if arrived <= at => BallotView::Granted,
+            Some((false, arrived)) if arrived <= at => BallotView::Refused,
             _ if last.is_some() => BallotView::InFlight,
             _ => BallotView::NotAsked,
         }
     };
-    voters
-        .map(|voter| (member_id(voter), ballot(voter)))
-        .collect()
+    let voters = 0..drawn.incident.members.len();
+    let ballots = voters.map(|voter| (member_id(voter), ballot(voter)));
+    ballots.collect()
 }
 
-/// The links that are cut, in both directions.
+/// Returns the network links that are cut at time `at`, each in both directions.
 fn cut_links(drawn: &DrawnIncident, at: Timestamp) -> BTreeSet<(NodeId, NodeId)> {
     let findings = drawn.incident.findings.iter();
     let cuts = findings.filter(|finding| matches!(finding.what, FindingKind::CutOff { .. }));
@@ -177,20 +160,13 @@ fn cut_links(drawn: &DrawnIncident, at: Timestamp) -> BTreeSet<(NodeId, NodeId)>
     links
 }
 
-/// The groups of members that can reach each other, if only through others, the largest first.
+/// Returns the groups of members that can reach each other, directly or through other members, largest group first.
 fn connected_groups(members: &[MemberView], cut: &BTreeSet<(NodeId, NodeId)>) -> Vec<Vec<NodeId>> {
     let mut groups: Vec<Vec<NodeId>> = Vec::new();
     for member in members {
-        let is_reached = |group: &mut Vec<NodeId>| {
-            group
-                .iter()
-                .any(|other| !cut.contains(&(member.id, *other)))
-        };
-        let mut joined: Vec<NodeId> = groups
-            .extract_if(.., is_reached)
-            .flatten()
-            .chain([member.id])
-            .collect();
+        let is_linked = |other: &NodeId| !cut.contains(&(member.id, *other));
+        let reached = groups.extract_if(.., |group| group.iter().any(is_linked));
+        let mut joined: Vec<NodeId> = reached.flatten().chain([member.id]).collect();
         joined.shared_sort();
         groups.push(joined);
     }
@@ -199,23 +175,21 @@ fn connected_groups(members: &[MemberView], cut: &BTreeSet<(NodeId, NodeId)>) ->
 }
 
 fn link_views(cut: &BTreeSet<(NodeId, NodeId)>) -> Vec<LinkView> {
-    cut.iter()
-        .copied()
-        .map(|(from, to)| LinkView {
-            from: Address::Member(from),
-            to: Address::Member(to),
-            cut: true,
-            refused: false,
-            held: false,
-            loss_ppm: 0,
-            duplicate_ppm: 0,
-            delay_us: None,
-            label: tr!("state.cut").to_owned(),
-        })
-        .collect()
+    let view = |&(from, to): &(NodeId, NodeId)| LinkView {
+        from: Address::Member(from),
+        to: Address::Member(to),
+        cut: true,
+        refused: false,
+        held: false,
+        loss_ppm: 0,
+        duplicate_ppm: 0,
+        delay_us: None,
+        label: tr!("state.cut").to_owned(),
+    };
+    cut.iter().map(view).collect()
 }
 
-/// The votes that are in flight, and those that were lost just now.
+/// Returns the vote messages that are in flight at time `at`, and those that were lost just before.
 fn flights_and_losses(drawn: &DrawnIncident, at: Timestamp) -> (Vec<FlightView>, Vec<LossView>) {
     let (mut flights, mut losses) = (Vec::new(), Vec::new());
     for (id, vote) in votes_between(drawn, at - VOTE_LOOKBACK_US, at) {
@@ -224,12 +198,8 @@ fn flights_and_losses(drawn: &DrawnIncident, at: Timestamp) -> (Vec<FlightView>,
             continue;
         }
         let ends = [vote.from, vote.to].map(|index| Address::Member(member_id(index)));
-        let flight = flight_view(
-            FlightId(id as u64),
-            ends.into(),
-            (drawn.sim_time(vote.sent), drawn.sim_time(arrives)),
-            vote_label(vote),
-        );
+        let times = (drawn.sim_time(vote.sent), drawn.sim_time(arrives));
+        let flight = flight_view(FlightId(id as u64), ends.into(), times, vote_label(vote));
         match vote.arrived {
             Some(_) => flights.push(flight),
             None => losses.push(LossView {
@@ -242,41 +212,34 @@ fn flights_and_losses(drawn: &DrawnIncident, at: Timestamp) -> (Vec<FlightView>,
     (flights, losses)
 }
 
-/// Says what happened last.
+/// Returns the status line for time `at`: the latest new leader, candidacy or finding.
 fn status_text(drawn: &DrawnIncident, at: Timestamp) -> String {
     let incident = &drawn.incident;
     let name = |index: usize| &incident.members[index].name;
     let with_time =
         |from: Timestamp, text: String| (from, format!("{}: {text}", stamp::format_time(from, 3)));
-    let elected = incident
-        .reigns
-        .iter()
-        .filter(|reign| reign.from <= at)
-        .map(|reign| {
-            let (member, term) = (name(reign.leader), reign.term);
-            let text = match (reign.elected, term) {
-                (true, _) => tr!("time.elected", member = member, term = term),
-                (false, 0) => tr!("question.leads", who = member),
-                (false, _) => tr!("stage.leads", member = member, term = term),
-            };
-            with_time(reign.from, text)
-        });
+    let tenures = incident.reigns.iter().filter(|tenure| tenure.from <= at);
+    let elected = tenures.map(|tenure| {
+        let (member, term) = (name(tenure.leader), tenure.term);
+        let text = match (tenure.elected, term) {
+            (true, _) => tr!("time.elected", member = member, term = term),
+            (false, 0) => tr!("question.leads", who = member),
+            (false, _) => tr!("stage.leads", member = member, term = term),
+        };
+        with_time(tenure.from, text)
+    });
     let campaigns = incident.lanes.iter().enumerate().filter_map(|(index, _)| {
         let interval = interval_at(drawn, index, at)
             .filter(|interval| interval.standing == MemberState::Candidate)?;
-        Some(with_time(
-            interval.from,
-            tr!("incident.campaigns", who = name(index)),
-        ))
+        let text = tr!("incident.campaigns", who = name(index));
+        Some(with_time(interval.from, text))
     });
     let summary = sentences::describe_findings(incident);
     let started = incident.findings.iter().zip(summary);
     let started =
         started.filter(|(finding, _)| finding.from <= at && finding.what != FindingKind::Began);
     let started = started.map(|(finding, summary)| (finding.from, summary.what));
-    let last = elected
-        .chain(campaigns)
-        .chain(started)
-        .max_by_key(|(from, _)| *from);
+    let events = elected.chain(campaigns).chain(started);
+    let last = events.max_by_key(|(from, _)| *from);
     last.map_or_else(String::new, |(_, text)| text)
 }

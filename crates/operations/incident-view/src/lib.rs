@@ -1,8 +1,11 @@
-//! The incident of a real cluster, drawn by the same parts of the page that show simulated runs. They need no simulated
-//! world: the timeline and the lanes of the sequence view draw a [`RunSummary`], the stage draws a
-//! [`Frame`](quorum_view::Frame), and both are made here from the logs.
+//! View models for an incident (what the logs of a real etcd cluster show). `quorum::view` re-exports this crate as
+//! `incident`.
 //!
-//! A [`SimTime`] is in microseconds since the midnight before the first line here, in the time of the logs.
+//! Incidents are drawn by the same components as simulation runs: the timeline and the sequence diagram from a
+//! [`RunSummary`], the stage (cluster diagram) from a [`Frame`](quorum_view::Frame). This crate builds both from the
+//! logs. A [`SimTime`] here counts microseconds from the last midnight before the first log line.
+//!
+//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
 
 mod axis;
 mod deprecated;
@@ -28,16 +31,18 @@ use quorum_incident::{FindingKind, Incident, MemberState};
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{
-    Marker, MarkerKind, MemberTimeline, Outage, PartitionInterval, Position, RemovalInterval,
-    RunSummary, StatusInterval,
+    Marker, MarkerKind, MemberStatus, MemberTimeline, Outage, PartitionInterval, Position,
+    RemovalInterval, RunSummary, StatusInterval,
 };
 use quorum_view::Names;
 use quorum_view::timeline::{TimelineView, Window, lay_out, outage_labels};
 
-/// An incident, prepared for drawing.
+/// An incident read from etcd logs, together with the summary that the timeline and the sequence diagram draw.
 #[derive(Debug, Default)]
 pub struct DrawnIncident {
     pub incident: Incident,
+    /// The incident's member states, markers, partitions and outages, in the format of a simulation run.
+    #[doc(alias = "summary")]
     pub chronicle: RunSummary,
     midnight: Timestamp,
 }
@@ -46,7 +51,7 @@ pub struct DrawnIncident {
 #[deprecated(note = "now `view::incident::DrawnIncident`")]
 pub type Night = DrawnIncident;
 
-/// The id with which the member at this index of [`Incident::members`] is drawn.
+/// Returns the `NodeId` that the views use for the member at `index` in [`Incident::members`].
 pub fn member_id(index: usize) -> NodeId {
     NodeId(index as u64 + 1)
 }
@@ -63,29 +68,29 @@ impl DrawnIncident {
         drawn
     }
 
-    /// Converts a time of the logs to one of the drawing.
+    /// Converts a log timestamp to a time on the timeline.
     pub fn sim_time(&self, at: Timestamp) -> SimTime {
         SimTime(u64::try_from(at - self.midnight).unwrap_or(0))
     }
 
-    /// Converts a time of the drawing to one of the logs.
+    /// Converts a time on the timeline to a log timestamp.
     pub fn timestamp(&self, time: SimTime) -> Timestamp {
         self.midnight + time.0 as i64
     }
 
-    /// The times of the first and the last line.
+    /// Returns the times of the first and the last log line.
     pub fn span(&self) -> (SimTime, SimTime) {
         let (from, to) = self.incident.span;
         (self.sim_time(from), self.sim_time(to))
     }
 
-    /// What the members are called, as in the logs.
+    /// Returns the member names that the logs use.
     pub fn names(&self) -> Names {
         let members = self.incident.members.iter().enumerate();
         Names::new(members.map(|(index, member)| (member_id(index), member.name.clone())))
     }
 
-    /// Everything, with a little room on both sides.
+    /// Returns the time window that shows the entire incident, with a small margin on both sides.
     pub fn full_window(&self) -> Window {
         let (from, to) = self.span();
         let span = to.since(from).max(1_000_000);
@@ -95,7 +100,7 @@ impl DrawnIncident {
         }
     }
 
-    /// The timeline of this window, `width` pixels wide.
+    /// Lays out the timeline for `window`, `width` pixels wide.
     pub fn timeline(&self, window: Window, width: u32) -> TimelineView {
         let names = |outage: &Outage| outage_labels(outage, self.span().1);
         let mut view = lay_out(&self.chronicle, window, width, self.span().1, &names);
@@ -104,8 +109,7 @@ impl DrawnIncident {
         view
     }
 
-    /// The parts of the lanes that no line of the member itself supports: the member, and from where to where, in
-    /// pixels.
+    /// Returns the lane segments whose state is inferred, not logged by the member itself, as `(member, from_x, to_x)`.
     fn inferred_ranges(&self, window: Window, width: u32) -> Vec<(NodeId, u32, u32)> {
         let x_at = |at: Timestamp| window.x_at(self.sim_time(at), width);
         let mut inferred = Vec::new();
@@ -162,17 +166,15 @@ impl DrawnIncident {
                 stretches: lane,
             });
         }
-        let elected = incident.reigns.iter().filter(|reign| reign.elected);
-        markers.extend(elected.map(|reign| Marker {
-            at: self.position(reign.from),
-            what: MarkerKind::Elected(member_id(reign.leader), Term(reign.term)),
+        let elected = incident.reigns.iter().filter(|tenure| tenure.elected);
+        markers.extend(elected.map(|tenure| Marker {
+            at: self.position(tenure.from),
+            what: MarkerKind::Elected(member_id(tenure.leader), Term(tenure.term)),
         }));
         markers.shared_sort_by_key(|marker| marker.at);
-        let partitions = incident
-            .findings
-            .iter()
-            .filter(|finding| matches!(finding.what, FindingKind::CutOff { .. }));
-        let mut partitions: Vec<PartitionInterval> = partitions
+        let findings = incident.findings.iter();
+        let cuts = findings.filter(|finding| matches!(finding.what, FindingKind::CutOff { .. }));
+        let mut partitions: Vec<PartitionInterval> = cuts
             .map(|cut| PartitionInterval {
                 from: self.position(cut.from),
                 to: cut.until.map(|until| self.position(until)),
@@ -182,7 +184,7 @@ impl DrawnIncident {
         RunSummary::from_parts(lanes, markers, partitions, absences, self.outages())
     }
 
-    /// The times in which certainly nobody could write.
+    /// Returns the intervals in which the logs prove that the cluster could not commit writes.
     fn outages(&self) -> Vec<Outage> {
         let outages = self.incident.outages();
         let all = outages.certain.iter().map(|(from, to)| Outage {
@@ -193,17 +195,17 @@ impl DrawnIncident {
     }
 }
 
-/// The steps of an incident are its microseconds.
+/// Returns the timeline position for `time`. An incident has no simulation steps, so each microsecond counts as one.
 fn position(time: SimTime) -> Position {
     Position { step: time.0, time }
 }
 
-fn member_status(state: MemberState) -> quorum_timeline::MemberStatus {
+fn member_status(state: MemberState) -> MemberStatus {
     match state {
-        MemberState::Unknown | MemberState::Follower => quorum_timeline::MemberStatus::Follower,
-        MemberState::Candidate => quorum_timeline::MemberStatus::Candidate,
-        MemberState::Leader => quorum_timeline::MemberStatus::Leader,
-        MemberState::Paused => quorum_timeline::MemberStatus::Paused,
-        MemberState::Down => quorum_timeline::MemberStatus::Crashed,
+        MemberState::Unknown | MemberState::Follower => MemberStatus::Follower,
+        MemberState::Candidate => MemberStatus::Candidate,
+        MemberState::Leader => MemberStatus::Leader,
+        MemberState::Paused => MemberStatus::Paused,
+        MemberState::Down => MemberStatus::Crashed,
     }
 }

@@ -1,14 +1,12 @@
-//! An incident as a scene.
+//! Implements `Scene` for an incident, so that the timeline and the playback controls work on real etcd logs.
 
 use super::{AdaptiveSpeed, DrawnIncident, axis, frame, position, sequence};
 use quorum_incident::stamp::Timestamp;
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Position, RunSummary, StepFilter};
-use quorum_view::Frame;
-use quorum_view::Names;
-use quorum_view::Scene;
 use quorum_view::sequence::{Diagram, DiagramOptions, TimeWindow};
 use quorum_view::timeline::{TimelineView, Window};
+use quorum_view::{Frame, Names, Scene};
 use quorum_words::tr;
 use std::rc::Rc;
 
@@ -21,7 +19,7 @@ pub struct IncidentScene {
 }
 
 impl IncidentScene {
-    /// The incident at its worst finding.
+    /// Creates a scene with the playhead at the incident's most severe finding.
     pub fn new(drawn: Rc<DrawnIncident>) -> IncidentScene {
         let worst = drawn.incident.findings.first();
         let from = worst.map_or(drawn.incident.span.0, |worst| worst.from);
@@ -33,20 +31,23 @@ impl IncidentScene {
     }
 }
 
-/// How an incident plays. The page holds it by this trait, so it needs none of its code until there is one.
+/// Playback of an incident. The app holds it as a trait object, so that the implementation can be loaded lazily.
 pub trait IncidentPlayback: Scene {
     fn drawn(&self) -> &Rc<DrawnIncident>;
 
-    /// Takes the same incident with other names.
+    /// Replaces the incident with a copy that differs only in its member names.
     fn set_drawn(&mut self, drawn: Rc<DrawnIncident>);
 
-    /// Messages over time.
+    /// Lays out the sequence diagram of the incident's vote messages.
+    #[doc(alias = "sequence_diagram")]
     fn messages(&self, request: &DiagramOptions) -> Diagram;
 
-    /// How fast it plays, in microseconds of the logs per millisecond, and until when.
+    /// Returns the playback speed, in log microseconds per real millisecond, and the time at which it next changes.
+    #[doc(alias = "speed")]
     fn pace(&self) -> (f64, SimTime);
 
-    /// Plays for this much real time, in microseconds. Returns `false` at the end. `factor`: a factor for the speed.
+    /// Plays for `wall_us` of real time, at `factor` times the speed. Returns `false` at the end of the incident.
+    #[doc(alias = "advance")]
     fn pass(&mut self, wall_us: u64, factor: f64) -> bool;
 }
 
@@ -60,13 +61,8 @@ impl IncidentPlayback for IncidentScene {
     }
 
     fn messages(&self, request: &DiagramOptions) -> Diagram {
-        sequence(
-            &self.drawn,
-            request.view,
-            request.size,
-            self.now,
-            request.member,
-        )
+        let (view, size) = (request.view, request.size);
+        sequence(&self.drawn, view, size, self.now, request.member)
     }
 
     fn pace(&self) -> (f64, SimTime) {
@@ -101,7 +97,7 @@ impl Scene for IncidentScene {
         self.seek(to.time);
     }
 
-    /// Logs know no landmarks, so it goes to the next line that changed anything.
+    /// Seeks to the next or previous event in the logs. Step filters apply only to simulation runs and are ignored.
     fn step(&mut self, _: StepFilter, forward: bool) -> bool {
         let target = self.speed.adjacent_event(self.now, forward);
         target.into_iter().for_each(|target| self.seek(target));
@@ -128,9 +124,8 @@ impl Scene for IncidentScene {
         120_000_000
     }
 
-    /// The finding at the playhead, with what its change of leader took.
+    /// Returns a time window around the finding nearest to the playhead, including the leader change that it caused.
     fn first_view(&self) -> Option<TimeWindow> {
-        /// Before it and after it, in microseconds.
         const MARGIN_US: Timestamp = 500_000;
         let now = self.drawn.timestamp(self.now);
         let findings = self.drawn.incident.findings.iter();
@@ -145,7 +140,7 @@ impl Scene for IncidentScene {
         })
     }
 
-    /// The timeline marks whoever goes down alike, also a member that was stopped in order.
+    /// Describes a timeline marker. A `Crashed` marker reads "went down", because it also covers a clean shutdown.
     fn happening_words(&self, kind: MarkerKind) -> String {
         match kind {
             MarkerKind::Crashed(member) => {

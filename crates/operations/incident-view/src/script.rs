@@ -1,6 +1,5 @@
-//! Turns an incident into a script: the same things happen to a simulated cluster of the same size, at the same
-//! intervals. What the logs do not say is left to the simulation, so its members may behave differently, and people can
-//! try what else could have happened.
+//! Turns an incident into a script that injects the same faults, at the same intervals, into a simulated cluster of the
+//! same size. The simulation fills in what the logs don't show, so its members may behave differently.
 
 use super::{DrawnIncident, member_id};
 use quorum_base::SharedSort;
@@ -12,18 +11,18 @@ use quorum_timeline::{MarkerKind, Position, Session};
 use quorum_view::wording::names;
 use quorum_words::tr;
 
-/// The most members that a script can have.
+/// The largest cluster that a script supports.
 const MAX_MEMBERS: usize = 25;
-/// Only findings that are closer than this to the worst one become part of the script, in microseconds.
+/// The script leaves out findings that start this far from the most severe one, or further.
 const MAX_FINDING_DISTANCE_US: i64 = 90 * SECOND;
-/// The time before the first event, in microseconds.
+/// The time that the script waits before the first fault.
 const LEAD_IN_US: i64 = 2 * SECOND;
-/// The time after the last event, in microseconds.
+/// The time that the script runs on after the last fault has ended.
 const LEAD_OUT_US: i64 = 5 * SECOND;
-/// Longer faults are shortened to this, in microseconds: by then everybody has seen their effects.
+/// Longer faults are shortened to this duration, by which all their effects have shown.
 const MAX_FAULT_US: i64 = 60 * SECOND;
 
-/// The worst finding that a simulated cluster can repeat, and those around it, in order of time.
+/// Returns the most severe finding that a simulation can reproduce and the reproducible ones near it, in time order.
 fn reproducible_findings(incident: &Incident) -> Vec<&Finding> {
     let mut all: Vec<&Finding> = incident.findings.iter().collect();
     all.retain(|finding| fault_statement(finding, incident.members.len()).is_some());
@@ -33,31 +32,27 @@ fn reproducible_findings(incident: &Incident) -> Vec<&Finding> {
     all
 }
 
-/// Whether a member with a higher term threw the leader out, which it can only without pre-vote.
+/// Returns whether a member with a higher term deposed the leader, which can happen only without pre-vote.
 fn is_deposed_by_higher_term(finding: &Finding) -> bool {
     finding.what == FindingKind::LeaderLost && finding.members.len() > 1
 }
 
-/// The script for the worst finding, and those around it, that a simulated cluster can repeat. `None` if there is none,
-/// or if the cluster is too large.
+/// Returns a script that reproduces the most severe reproducible finding and those near it in time, or `None` if there
+/// is no such finding or the cluster is too large.
 pub fn script(drawn: &DrawnIncident) -> Option<String> {
     let incident = &drawn.incident;
     let findings = reproducible_findings(incident);
     let first = findings.first()?.from;
-    // Who was added later has the next number.
-    let added = findings
-        .iter()
-        .filter(|finding| finding.what == FindingKind::Added);
-    let members = incident.members.len().max(incident.voters) - added.count();
+    // Members that are added during the incident are not part of the initial cluster.
+    let is_added = |finding: &&&Finding| finding.what == FindingKind::Added;
+    let added = findings.iter().filter(is_added).count();
+    let members = incident.members.len().max(incident.voters) - added;
     if members > MAX_MEMBERS {
         return None;
     }
     let (heartbeat, election) = (incident.heartbeat / 1_000, incident.election.0 / 1_000);
-    let pre_vote = if incident.findings.iter().any(is_deposed_by_higher_term) {
-        " pre-vote off"
-    } else {
-        ""
-    };
+    let was_deposed = incident.findings.iter().any(is_deposed_by_higher_term);
+    let pre_vote = if was_deposed { " pre-vote off" } else { "" };
     let mut lines = vec![
         format!(
             "start {members} members seed 7 with heartbeat {heartbeat}ms election {election}ms..{}ms client-timeout 5s request-timeout 7s{pre_vote}",
@@ -67,49 +62,46 @@ pub fn script(drawn: &DrawnIncident) -> Option<String> {
     ];
     if let Some(leader) = incident.leader_at(first) {
         let name = simulated_name(leader);
-        // In the simulation it is random who is elected first.
+        // The simulation elects a random first leader.
         lines.push(format!("move-leader {name}"));
         lines.push(format!("wait until leader is {name} within 60s"));
     }
-    // How far the script has come, in milliseconds.
+    // The time that the script has reached, in milliseconds.
     let mut now = 0;
     for finding in &findings {
         let at = (finding.from - first + LEAD_IN_US) / 1_000;
-        // Whoever won the last election here, the fault has to meet the leader that it met.
-        let mut before = incident.reigns.iter().rev();
-        let led = before.find(|reign| reign.from < finding.from - SECOND);
-        if let Some(reign) = led.filter(|reign| reign.from > first && at - now > 1_000) {
+        // The simulation may have elected another leader, but the fault must hit the same one as in the logs.
+        let mut tenures = incident.reigns.iter().rev();
+        let last = tenures.find(|tenure| tenure.from < finding.from - SECOND);
+        if let Some(tenure) = last.filter(|tenure| tenure.from > first && at - now > 1_000) {
             lines.push(format!("wait {}ms", at - now - 500));
-            lines.push(format!("move-leader {}", simulated_name(reign.leader)));
+            lines.push(format!("move-leader {}", simulated_name(tenure.leader)));
             lines.push("wait 400ms".to_owned());
             now = at - 100;
         }
         let statements = fault_statement(finding, incident.members.len()).unwrap_or_default();
-        // A member is started some time after it was added.
+        // Space the statements one second apart: a new member starts some time after it was added.
         let times = (at - now..).step_by(1_000);
         let statements = statements.lines().zip(times);
         lines.extend(statements.map(|(line, after)| format!("after {after}ms {line}")));
     }
     let ends = findings.iter().map(|finding| {
-        finding
-            .until
-            .unwrap_or(incident.span.1)
-            .min(finding.from + MAX_FAULT_US)
+        let until = finding.until.unwrap_or(incident.span.1);
+        until.min(finding.from + MAX_FAULT_US)
     });
     let end = ends.max()?;
-    let total_ms = (end - first + LEAD_IN_US + LEAD_OUT_US)
-        .min(MAX_FINDING_DISTANCE_US * 2 + MAX_FAULT_US)
-        / 1_000;
+    let max_us = MAX_FINDING_DISTANCE_US * 2 + MAX_FAULT_US;
+    let total_ms = (end - first + LEAD_IN_US + LEAD_OUT_US).min(max_us) / 1_000;
     lines.push(format!("wait {}ms", total_ms - now));
     Some(lines.join("\n") + "\n")
 }
 
-/// The name of the simulated member for a member of the incident.
+/// Returns the name of the simulated member that stands for the incident's member at `index`.
 fn simulated_name(index: usize) -> String {
     names::default_member_name(member_id(index))
 }
 
-/// The statement that does the same to a simulated cluster, if there is one.
+/// Returns the script statements that inject the finding's fault, one per line, or `None` if it can't be simulated.
 fn fault_statement(finding: &Finding, members: usize) -> Option<String> {
     let name_list = |indices: &[usize]| -> String {
         let names: Vec<String> = indices.iter().copied().map(simulated_name).collect();
@@ -124,9 +116,7 @@ fn fault_statement(finding: &Finding, members: usize) -> Option<String> {
         FindingKind::Killed
         | FindingKind::Gone(_)
         | FindingKind::Failed { .. }
-        | FindingKind::Stopped { .. } => {
-            format!("crash {targets}{suffix}")
-        }
+        | FindingKind::Stopped { .. } => format!("crash {targets}{suffix}"),
         FindingKind::Paused => format!("pause {targets}{suffix}"),
         FindingKind::CutOff { others, .. } => {
             format!("cut {targets} <-> {}{suffix}", name_list(others))
@@ -134,7 +124,7 @@ fn fault_statement(finding: &Finding, members: usize) -> Option<String> {
         FindingKind::SlowDisk { longest, .. } => {
             format!("disk sync {}ms {targets}{suffix}", longest / 1_000)
         }
-        // A follower's disk: a request waits for about two writes there.
+        // Modelled as a slow disk on a follower, where a request waits for about two disk syncs.
         FindingKind::SlowRequests { longest, .. } if *longest > SECOND => {
             format!("disk sync {}ms {targets}{suffix}", longest / 2_000)
         }
@@ -150,23 +140,21 @@ fn fault_statement(finding: &Finding, members: usize) -> Option<String> {
     })
 }
 
-/// Plays a script to its end, and goes back to the beginning. `None` if the script is invalid, which the tests would
-/// notice.
+/// Runs a script to its end and rewinds the session to the start. Returns `None` if the script is invalid.
 pub fn simulate(script: &str) -> Option<Session> {
     let mut session = run_script(script, None)?;
     session.seek_position(Position::START);
     Some(session)
 }
 
-/// Has a simulated cluster go through the same, with a client that writes this often a second, and goes to where the
-/// incident begins. Also says how that differs from the real one. `None` if nothing of it can be simulated.
+/// Replays the incident in a simulated cluster while a client writes `per_second` times a second. Returns the session,
+/// positioned at the incident's start, and a text on how it differs from the logs; `None` if no fault can be simulated.
 pub fn replay(drawn: &DrawnIncident, per_second: u64) -> Option<(Session, String)> {
     let mut session = run_script(&script(drawn)?, Some(per_second))?;
     let actions = session.recording().actions;
-    let mut plans = actions
-        .iter()
-        .filter(|done| matches!(done.action, Action::At { .. }));
-    let start = plans.next().map_or(Position::START, |plan| Position {
+    let mut plans = actions.iter();
+    let first_plan = plans.find(|recorded| matches!(recorded.action, Action::At { .. }));
+    let start = first_plan.map_or(Position::START, |plan| Position {
         step: plan.step,
         time: plan.time,
     });
@@ -175,7 +163,7 @@ pub fn replay(drawn: &DrawnIncident, per_second: u64) -> Option<(Session, String
     Some((session, differences))
 }
 
-/// Says how a run that was played to its end differs from the incident. `start`: where the incident begins in it.
+/// Describes how a finished simulation run differs from the real incident, which begins at `start` in the run.
 fn describe_differences(
     incident: &Incident,
     session: &Session,
@@ -183,50 +171,37 @@ fn describe_differences(
     per_second: u64,
 ) -> String {
     let findings = reproducible_findings(incident);
-    // These come of the rest.
+    // Quorum loss and a deposed leader are consequences of other findings.
     let is_root_cause = |finding: &&Finding| {
         let follows = finding.what == FindingKind::NoMajority || is_deposed_by_higher_term(finding);
         finding.what != FindingKind::Began && !follows
     };
     let all = incident.findings.iter().filter(is_root_cause).count();
+    let n = per_second;
     let mut notes = vec![match all - findings.len() {
-        0 => tr!("incident.played", n = per_second),
-        left => tr!(
-            "incident.played-without",
-            n = per_second,
-            left = left,
-            all = all
-        ),
+        0 => tr!("incident.played", n = n),
+        left => tr!("incident.played-without", n = n, left = left, all = all),
     }];
     let is_long =
         |finding: &&Finding| finding.until.unwrap_or(incident.span.1) - finding.from > MAX_FAULT_US;
     if findings.iter().any(is_long) {
-        notes.push(tr!(
-            "incident.played-shorter",
-            most = format_duration(MAX_FAULT_US)
-        ));
+        let most = format_duration(MAX_FAULT_US);
+        notes.push(tr!("incident.played-shorter", most = most));
     }
     let outages = session.summary().outages().iter();
     let outages = outages.filter(|outage| outage.from.time > start.time);
-    let simulated: u64 = outages
-        .map(|outage| outage.duration_us(session.now()))
-        .sum();
-    let (simulated, logged) = (simulated as i64, incident.outages().min_downtime_us());
+    let durations = outages.map(|outage| outage.duration_us(session.now()));
+    let simulated = durations.sum::<u64>() as i64;
+    let logged = incident.outages().min_downtime_us();
     if simulated.max(logged) > SECOND / 10 {
+        let (here, there) = (format_duration(simulated), format_duration(logged));
         notes.push(match logged {
-            0 => tr!(
-                "incident.played-only-here",
-                here = format_duration(simulated)
-            ),
-            _ => tr!(
-                "incident.played-writes",
-                here = format_duration(simulated),
-                there = format_duration(logged)
-            ),
+            0 => tr!("incident.played-only-here", here = here),
+            _ => tr!("incident.played-writes", here = here, there = there),
         });
     }
     let first = findings.first().map_or(0, |first| first.from);
-    let real = incident.reigns.iter().filter(|reign| reign.from > first);
+    let real = incident.reigns.iter().filter(|tenure| tenure.from > first);
     let markers = session.summary().markers().iter();
     let elected = markers
         .filter(|marker| marker.at.time > start.time)
@@ -234,20 +209,20 @@ fn describe_differences(
             MarkerKind::Elected(leader, _) => Some(leader),
             _ => None,
         });
-    if !elected.eq(real.map(|reign| member_id(reign.leader))) {
+    if !elected.eq(real.map(|tenure| member_id(tenure.leader))) {
         notes.push(tr!("incident.played-elections").to_owned());
     }
     notes.join(" ")
 }
 
-/// Plays a script to its end. `per_second`: how often a client writes, from the first plan on.
+/// Runs a script to its end. With `per_second`, a client writes at that rate from the first `after` statement on.
 fn run_script(script: &str, per_second: Option<u64>) -> Option<Session> {
     let plans = script.find("after ").unwrap_or(script.len());
     let start = script.lines().next()?;
     let before = Script::parse(&script[..plans]).ok()?;
     let after = Script::parse(&format!("{start}\n{}", &script[plans..])).ok()?;
     let mut session = before.session(None).ok()?;
-    // If the simulation takes another course, the part that was played is still worth a look.
+    // Even if the simulation diverges and a statement fails, the part that ran is worth showing.
     let _ = Runner::new(before).run(&mut session);
     if let Some(per_second) = per_second {
         let load = Workload {

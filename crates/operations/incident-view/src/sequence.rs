@@ -1,26 +1,23 @@
-//! The votes of an incident, drawn as messages over time.
+//! The sequence diagram of an incident, which shows the vote requests and responses found in the etcd logs.
 
 use super::axis::tick_times;
 use super::{DrawnIncident, member_id, position};
 use quorum_cluster::Address;
-use quorum_incident::stamp::Timestamp;
-use quorum_incident::{Vote, stamp};
+use quorum_incident::Vote;
+use quorum_incident::stamp::{self, Timestamp};
 use quorum_raft::{NodeId, Term};
 use quorum_sim::{FlightId, SimTime};
-use quorum_view::MessageLabel;
-use quorum_view::MessageShape;
-use quorum_view::internal::{DeliveryStatus, MessageArrow};
-use quorum_view::internal::{LabelPlacer, LabelPriority};
+use quorum_view::internal::{DeliveryStatus, LabelPlacer, LabelPriority, MessageArrow};
 use quorum_view::internal::{draw_background, draw_markers};
 use quorum_view::sequence::{Diagram, LaneView, MAX_LANE_NAME_CHARS, Plot, ShapeStyle, TimeWindow};
+use quorum_view::{MessageLabel, MessageShape};
 use quorum_words::{key, tr, tr_with};
 
-/// The most messages that are drawn at once.
+/// The maximum number of message arrows in the diagram.
 const MAX_MESSAGES: usize = 400;
-/// Half the width of a time of day on the axis.
 const TICK_LABEL_HALF_WIDTH_PX: f64 = 40.0;
-/// How far before the visible time votes are looked for, in microseconds. Those that took longer waited for a network
-/// that was cut.
+/// The time before the visible window that is searched for vote messages still in flight. A message takes longer only
+/// if a network partition holds it up.
 pub(super) const VOTE_LOOKBACK_US: i64 = 30 * stamp::SECOND;
 
 pub fn sequence(
@@ -37,26 +34,18 @@ pub fn sequence(
         axis: axis_labels(drawn, &plot),
         ..Diagram::default()
     };
-    draw_background(
-        &mut diagram,
-        &drawn.chronicle,
-        now,
-        &plot,
-        TICK_LABEL_HALF_WIDTH_PX,
-    );
+    let summary = &drawn.chronicle;
+    draw_background(&mut diagram, summary, now, &plot, TICK_LABEL_HALF_WIDTH_PX);
     draw_votes(&mut diagram, drawn, &plot, now);
-    draw_markers(&mut diagram, &drawn.chronicle, position(now), &plot, false);
+    draw_markers(&mut diagram, summary, position(now), &plot, false);
     diagram.sort_by_layer();
     diagram
 }
 
 fn lane_views(drawn: &DrawnIncident, plot: &Plot, selected: Option<NodeId>) -> Vec<LaneView> {
     let all: Vec<NodeId> = (0..drawn.incident.members.len()).map(member_id).collect();
-    let names = drawn
-        .names()
-        .abbreviated(&all, MAX_LANE_NAME_CHARS)
-        .into_iter();
-    let lanes = names.enumerate().map(|(index, name)| {
+    let names = drawn.names().abbreviated(&all, MAX_LANE_NAME_CHARS);
+    let lanes = names.into_iter().enumerate().map(|(index, name)| {
         let intervals = &drawn.incident.lanes[index];
         let end = drawn.timestamp(plot.view.to());
         let last = intervals.iter().rev().find(|interval| interval.from <= end);
@@ -71,19 +60,14 @@ fn lane_views(drawn: &DrawnIncident, plot: &Plot, selected: Option<NodeId>) -> V
     lanes.collect()
 }
 
-/// The moments of the axis, with the times of the logs.
+/// Returns the x position and the text of each label on the time axis.
 fn axis_labels(drawn: &DrawnIncident, plot: &Plot) -> Vec<(f64, String)> {
     let (ticks, digits) = tick_times(plot.view.start(), plot.view.to(), plot.width as u64);
-    let label = |time| {
-        (
-            plot.x(time),
-            stamp::format_time(drawn.timestamp(time), digits),
-        )
-    };
-    ticks.map(label).collect()
+    let label = |time| stamp::format_time(drawn.timestamp(time), digits);
+    ticks.map(|time| (plot.x(time), label(time))).collect()
 }
 
-/// The votes that were sent between two moments, with their indices in `Incident::votes`.
+/// Returns the vote messages sent in `from..=to`, each with its index in `Incident::votes`.
 pub(super) fn votes_between(
     drawn: &DrawnIncident,
     from: Timestamp,
@@ -91,10 +75,8 @@ pub(super) fn votes_between(
 ) -> impl Iterator<Item = (usize, &Vote)> {
     let all = &drawn.incident.votes;
     let first = all.partition_point(|vote| vote.sent < from);
-    all.iter()
-        .enumerate()
-        .skip(first)
-        .take_while(move |(_, vote)| vote.sent <= to)
+    let votes = all.iter().enumerate().skip(first);
+    votes.take_while(move |(_, vote)| vote.sent <= to)
 }
 
 fn draw_votes(diagram: &mut Diagram, drawn: &DrawnIncident, plot: &Plot, now: SimTime) {
@@ -108,11 +90,10 @@ fn draw_votes(diagram: &mut Diagram, drawn: &DrawnIncident, plot: &Plot, now: Si
     let mut labels = LabelPlacer::default();
     for (index, vote) in visible.into_iter().take(MAX_MESSAGES) {
         let sent = drawn.sim_time(vote.sent);
-        // A message that nobody saw arrive is drawn as long as the fastest ones.
-        let arrives = vote
-            .arrived
-            .map_or(sent.after(500), |arrived| drawn.sim_time(arrived));
-        let how = match vote.arrived {
+        // A message with no logged arrival is drawn with the latency of the fastest ones.
+        let arrived = vote.arrived.map(|at| drawn.sim_time(at));
+        let arrives = arrived.unwrap_or(sent.after(500));
+        let status = match arrived {
             None => DeliveryStatus::Lost,
             Some(_) if arrives > now => DeliveryStatus::InFlight,
             Some(_) => DeliveryStatus::Delivered,
@@ -123,15 +104,10 @@ fn draw_votes(diagram: &mut Diagram, drawn: &DrawnIncident, plot: &Plot, now: Si
             to: Address::Member(member_id(vote.to)),
             sent_at: sent,
             ended_at: arrives,
-            status: how,
+            status,
         };
-        message.draw(
-            diagram,
-            vote_label(vote),
-            LabelPriority::Major,
-            plot,
-            &mut labels,
-        );
+        let label = vote_label(vote);
+        message.draw(diagram, label, LabelPriority::Major, plot, &mut labels);
     }
     labels.draw(diagram, ShapeStyle::Label);
 }

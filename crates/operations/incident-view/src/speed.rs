@@ -1,18 +1,18 @@
-//! The speed at which an incident is played. Votes take less than a millisecond, and between them there may be hours.
-//! So the speed changes, and each event is shown long enough to be seen.
+//! Adaptive playback speed for incidents. A vote takes less than a millisecond, while hours may pass between events, so
+//! the speed varies to keep each event on screen long enough to see.
 
 use super::DrawnIncident;
 use quorum_base::CollectByInsert;
 use quorum_sim::SimTime;
 use std::collections::BTreeSet;
 
-/// A gap between two events that is ten times as long as this, in microseconds, takes about one unit of playing time,
-/// one that is a hundred times as long two units, and so on.
+/// The base of the logarithmic playback scale. A gap between events that is 10 times this long plays for about one
+/// `PLAYBACK_UNIT_MS`, a gap 100 times this long for two, and so on.
 const BASE_GAP_US: f64 = 100.0;
-/// One unit of playing time, in milliseconds.
+/// The real playback time that each tenfold increase in the gap between two events adds.
 const PLAYBACK_UNIT_MS: f64 = 260.0;
 
-/// The moments at which something happens.
+/// A playback speed that depends on the gap between an incident's events: slow during elections, fast when idle.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct AdaptiveSpeed {
     event_times: Vec<SimTime>,
@@ -32,31 +32,25 @@ impl AdaptiveSpeed {
         times.extend(intervals.map(|interval| interval.from));
         let (from, to) = drawn.span();
         let times = times.into_iter().map(|at| drawn.sim_time(at));
-        let times: BTreeSet<SimTime> = times
-            .filter(|at| (from..=to).contains(at))
-            .collect_by_insert();
-        AdaptiveSpeed {
-            event_times: times.into_iter().collect(),
-        }
+        let times = times.filter(|at| (from..=to).contains(at));
+        let times: BTreeSet<SimTime> = times.collect_by_insert();
+        let event_times = times.into_iter().collect();
+        AdaptiveSpeed { event_times }
     }
 
-    /// The speed, in microseconds of the logs per millisecond, and the moment until which it stays the same.
+    /// Returns the speed at `now`, in log microseconds per real millisecond, and the time at which it next changes.
     pub fn speed_at(&self, now: SimTime) -> (f64, SimTime) {
         let after = self.event_times.partition_point(|at| *at <= now);
         let Some(next) = self.event_times.get(after) else {
             return (0.0, now);
         };
-        let before = after
-            .checked_sub(1)
-            .map_or(SimTime::ZERO, |before| self.event_times[before]);
-        let gap = next.since(before).max(1) as f64;
-        (
-            gap / (PLAYBACK_UNIT_MS * (1.0 + gap / BASE_GAP_US).log10()).max(1.0),
-            *next,
-        )
+        let previous = after.checked_sub(1).map(|index| self.event_times[index]);
+        let gap = next.since(previous.unwrap_or(SimTime::ZERO)).max(1) as f64;
+        let playback_ms = (PLAYBACK_UNIT_MS * (1.0 + gap / BASE_GAP_US).log10()).max(1.0);
+        (gap / playback_ms, *next)
     }
 
-    /// Where the playhead is after `wall_us` microseconds of real time. `factor`: a factor for the speed.
+    /// Returns the playhead time after playing from `now` for `wall_us` of real time, at `factor` times the speed.
     pub fn advance(&self, mut now: SimTime, wall_us: u64, factor: f64) -> SimTime {
         let mut left_ms = wall_us as f64 / 1_000.0 * factor;
         while left_ms > 0.0 {
@@ -74,14 +68,15 @@ impl AdaptiveSpeed {
         now
     }
 
-    /// The next moment at which something happens, or the previous one.
+    /// Returns the time of the first event after `now` if `forward`, and otherwise of the last event before it.
     pub fn adjacent_event(&self, now: SimTime, forward: bool) -> Option<SimTime> {
+        let times = &self.event_times;
         if forward {
-            self.event_times
-                .get(self.event_times.partition_point(|at| *at <= now))
+            times.get(times.partition_point(|at| *at <= now)).copied()
         } else {
-            self.event_times[..self.event_times.partition_point(|at| *at < now)].last()
+            times[..times.partition_point(|at| *at < now)]
+                .last()
+                .copied()
         }
-        .copied()
     }
 }

@@ -1,10 +1,11 @@
+//! Tests of the incident view models, on synthetic and on recorded etcd logs.
+
 use super::*;
 use quorum_cluster::Address;
 use quorum_incident::{IncidentMember, Reader, StateInterval};
 use quorum_script::{Runner, Script, Verdict};
-use quorum_view::RoleView;
-use quorum_view::Scene;
 use quorum_view::internal::member_label;
+use quorum_view::{RoleView, Scene};
 use std::rc::Rc;
 
 const MEMBER_X: &str = "3946eed05236dc5f";
@@ -22,7 +23,7 @@ fn log_line(ms: u32, message: &str) -> String {
     )
 }
 
-/// Three members. The first one is leader and stands still for a while, and the third one votes for the second.
+/// Returns a three-member incident in which the leader X pauses for a while, and Z votes for Y as the new leader.
 fn paused_leader() -> DrawnIncident {
     let x = [
         (
@@ -67,10 +68,8 @@ fn read_logs(logs: &[(&str, &[(u32, &str)])]) -> DrawnIncident {
     let mut reader = Reader::default();
     for (name, lines) in logs {
         reader.begin_file(name).unwrap();
-        let text: String = lines
-            .iter()
-            .map(|(ms, message)| log_line(*ms, message))
-            .collect();
+        let lines = lines.iter().map(|(ms, message)| log_line(*ms, message));
+        let text: String = lines.collect();
         reader.feed(text.as_bytes()).unwrap();
         reader.end_file().unwrap();
     }
@@ -85,11 +84,8 @@ fn at_ms(drawn: &DrawnIncident, ms: u64) -> SimTime {
 fn frame_shows_roles_and_votes_from_logs() {
     let drawn = paused_leader();
     let roles = |ms: u64| -> Vec<RoleView> {
-        frame(&drawn, at_ms(&drawn, ms))
-            .members
-            .iter()
-            .map(|member| member.role)
-            .collect()
+        let members = frame(&drawn, at_ms(&drawn, ms)).members;
+        members.iter().map(|member| member.role).collect()
     };
     assert_eq!(
         roles(1_000),
@@ -98,19 +94,14 @@ fn frame_shows_roles_and_votes_from_logs() {
     assert_eq!(roles(5_003)[1], RoleView::Candidate);
     assert_eq!(roles(6_000)[1], RoleView::Leader);
     let view = frame(&drawn, at_ms(&drawn, 5_001));
-    let flights: Vec<(Address, Address, &str)> = view
-        .flights
-        .iter()
-        .map(|flight| (flight.from, flight.to, &flight.label[..]))
-        .collect();
+    let flights = view.flights.iter();
+    let flights = flights.map(|flight| (flight.from, flight.to, &flight.label[..]));
     let address = |id| Address::Member(NodeId(id));
-    assert_eq!(flights, [(address(2), address(3), "vote?")]);
+    assert_eq!(Vec::from_iter(flights), [(address(2), address(3), "vote?")]);
     assert_eq!(view.losses.len(), 1, "the first member never answered");
     let view = frame(&drawn, at_ms(&drawn, 5_003));
-    assert_eq!(
-        (view.flights[0].from, &view.flights[0].label[..]),
-        (address(3), "✓")
-    );
+    let reply = &view.flights[0];
+    assert_eq!((reply.from, &reply.label[..]), (address(3), "✓"));
 }
 
 #[test]
@@ -130,7 +121,7 @@ fn frame_claims_nothing_without_log_evidence() {
     assert_eq!(members, unknown.join("; "));
     assert_eq!(stage, "Cluster: 3 members, no data yet");
     assert_eq!(text, "");
-    // It led already when the log begins. Nobody knows when it was elected.
+    // X is already the leader when the log starts, so the time of its election is unknown.
     let (_, stage, text) = describe("raft.node: Z lost leader X at term 2");
     assert_eq!(
         stage,
@@ -148,15 +139,9 @@ fn timeline_shows_log_times_and_inferred_ranges() {
     let drawn = paused_leader();
     let view = drawn.timeline(drawn.full_window(), 1_000);
     assert_eq!(view.lanes.len(), 3);
-    assert!(
-        view.axis.iter().any(|(_, label)| label == "20:13:04"),
-        "{:?}",
-        view.axis
-    );
-    assert!(
-        !view.concluded.is_empty(),
-        "nobody logs that the first member stood still"
-    );
+    let axis = &view.axis;
+    assert!(axis.iter().any(|tick| tick.1 == "20:13:04"), "{axis:?}");
+    assert!(!view.concluded.is_empty(), "the pause is inferred");
     assert_eq!(view.outages.len(), 1);
 }
 
@@ -170,7 +155,7 @@ fn playback_is_slow_during_votes_and_fast_when_idle() {
     let (from, to) = drawn.span();
     let seconds: u64 = (1..1_000)
         .find(|s| speed.advance(from, s * 1_000_000, 1.0) == to)
-        .expect("it comes to an end");
+        .expect("playback reaches the end");
     assert!((3..30).contains(&seconds), "{seconds} s");
     let (_, next) = speed.speed_at(from);
     assert_eq!(speed.adjacent_event(from, true), Some(next));
@@ -181,24 +166,18 @@ fn playback_is_slow_during_votes_and_fast_when_idle() {
 #[test]
 fn generated_script_reproduces_leader_change() {
     let drawn = paused_leader();
-    let text = script(&drawn).expect("something happened");
+    let text = script(&drawn).expect("the pause is reproducible");
     let script =
         Script::parse(&text).unwrap_or_else(|errors| panic!("{}\n{text}", errors.render("drawn")));
     let mut session = script.session(None).unwrap();
     let verdict = Runner::new(script).run(&mut session);
     assert!(matches!(verdict, Verdict::Passed), "{text}");
-    assert!(
-        session
-            .summary()
-            .markers()
-            .iter()
-            .filter(|mark| matches!(mark.what, MarkerKind::Elected(..)))
-            .count()
-            >= 2
-    );
+    let markers = session.summary().markers().iter();
+    let elections = markers.filter(|marker| matches!(marker.what, MarkerKind::Elected(..)));
+    assert!(elections.count() >= 2);
 }
 
-/// A recorded incident, with the logs of all three members.
+/// Loads a recorded incident from the logs of all three members.
 fn load_recorded(name: &str) -> DrawnIncident {
     let mut reader = Reader::default();
     for member in 1..=3 {
@@ -215,20 +194,14 @@ fn load_recorded(name: &str) -> DrawnIncident {
 fn single_cut_link_isolates_no_member() {
     let cut = |name: &str| {
         let drawn = load_recorded(name);
-        let view = frame(
-            &drawn,
-            drawn.sim_time(drawn.incident.findings[0].from + SECOND),
-        );
-        let links = view.links.iter().map(|link| (link.from, link.to));
-        (
-            links.collect::<Vec<_>>(),
-            view.groups.len(),
-            script(&drawn).unwrap(),
-        )
+        let at = drawn.sim_time(drawn.incident.findings[0].from + SECOND);
+        let view = frame(&drawn, at);
+        let links: Vec<_> = view.links.iter().map(|link| (link.from, link.to)).collect();
+        (links, view.groups.len(), script(&drawn).unwrap())
     };
     let (links, groups, played) = cut("leader-half-cut");
-    let [outage, two] = [1, 2].map(|id| Address::Member(NodeId(id)));
-    assert_eq!((links, groups), (vec![(outage, two), (two, outage)], 1));
+    let [one, two] = [1, 2].map(|id| Address::Member(NodeId(id)));
+    assert_eq!((links, groups), (vec![(one, two), (two, one)], 1));
     assert!(played.contains(" cut infra2 <-> infra1\n"), "{played}");
     let (links, groups, _) = cut("leader-cut-off");
     assert_eq!((links.len(), groups), (4, 2));
@@ -238,11 +211,8 @@ fn single_cut_link_isolates_no_member() {
 fn replay_reproduces_outages_and_reports_differences() {
     let played = |drawn: &DrawnIncident| {
         let (session, text) = replay(drawn, 4).unwrap();
-        let outages = session
-            .summary()
-            .outages()
-            .iter()
-            .filter(|outage| !outage.is_startup());
+        let outages = session.summary().outages().iter();
+        let outages = outages.filter(|outage| !outage.is_startup());
         let long = outages.filter(|outage| outage.duration_us(session.end().time) > 500_000);
         (long.count(), text)
     };
@@ -254,15 +224,10 @@ fn replay_reproduces_outages_and_reports_differences() {
     ] {
         let (count, text) = played(&load_recorded(name));
         assert_eq!(count, outages, "{name}: {text}");
-        assert_eq!(
-            text.contains(", compared with at least"),
-            outages > 0,
-            "{text}"
-        );
-        assert!(
-            !text.contains("leaves out") && !text.contains("Long faults"),
-            "{text}"
-        );
+        let compares_downtime = text.contains(", compared with at least");
+        assert_eq!(compares_downtime, outages > 0, "{text}");
+        assert!(!text.contains("leaves out"), "{text}");
+        assert!(!text.contains("Long faults"), "{text}");
         assert!(outages > 0 || !text.contains("elections"), "{text}");
     }
     let (_, text) = played(&load_recorded("leaders-in-turn"));
@@ -270,7 +235,7 @@ fn replay_reproduces_outages_and_reports_differences() {
         text.ends_with("at least 2.0 s in the logs. The simulated elections turn out differently from the real ones."),
         "{text}"
     );
-    // What comes much later is left out, and what lasts long is shortened.
+    // A distant finding is left out, and a long fault is shortened.
     let mut far = load_recorded("leaders-in-turn").incident;
     far.findings[0].until = far.findings[0].until.map(|until| until + 100 * SECOND);
     far.findings[1].from -= 100 * SECOND;
@@ -291,15 +256,15 @@ fn empty_incident_has_empty_frame_and_timeline() {
 
 #[test]
 fn stopped_member_is_described_as_down_not_crashed() {
-    let stretch = |from, standing| StateInterval {
+    let interval = |from, standing| StateInterval {
         from,
         term: 2,
         standing,
         is_concluded: false,
     };
     let lane = vec![
-        stretch(0, MemberState::Follower),
-        stretch(SECOND, MemberState::Down),
+        interval(0, MemberState::Follower),
+        interval(SECOND, MemberState::Down),
     ];
     let incident = Incident {
         members: vec![IncidentMember::default()],
