@@ -1,4 +1,4 @@
-//! The properties that are checked after every step, with the results.
+//! The inspector's checks tab: the result of each safety property check, and the Raft rules disabled in this run.
 
 use crate::cluster::Property;
 use crate::timeline::Position;
@@ -8,7 +8,7 @@ use crate::view::inspector::checks::{
     CheckRow, CheckStatus, ChecksView, DisabledRule, EvidenceView,
 };
 use crate::view::names;
-use crate::words::{key, tr, tr_with};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
 pub fn view(view: &ChecksView) -> Html {
@@ -21,7 +21,7 @@ pub fn view(view: &ChecksView) -> Html {
                 } else {
                     <p class="error">{format!("✕ {}", tr!("checks.broken", n = view.violated))}</p>
                 }
-                <ul class="check-list">{for view.rows.iter().map(|row| self::view_property(row, view.now))}</ul>
+                <ul class="check-list">{for view.rows.iter().map(|row| view_property(row, view.now))}</ul>
             </div>
             <div class="sect">
                 <button type="button" class="btn" onclick={on_click(Navigation::Open(ViewId::Search))}>{
@@ -63,7 +63,7 @@ fn view_property(row: &CheckRow, now: Position) -> Html {
     }
 }
 
-/// What contradicts the property, in the order in which it happened.
+/// Renders the evidence for one violation of a safety property, in chronological order.
 fn view_violation(evidence: &[EvidenceView], now: Position) -> Html {
     let last = evidence.len().saturating_sub(1);
     let items = evidence.iter().enumerate().map(|(index, item)| {
@@ -72,15 +72,15 @@ fn view_violation(evidence: &[EvidenceView], now: Position) -> Html {
         } else {
             tr!("checks.earlier")
         };
-        self::view_evidence(name, item, now)
+        view_evidence(name, item, now)
     });
     html! { <ol class="evidence" data-testid="evidence">{for items}</ol> }
 }
 
-fn view_evidence(name: &'static str, fact: &EvidenceView, now: Position) -> Html {
-    let (at, claim) = (fact.at, fact.claim.clone());
+fn view_evidence(name: &'static str, evidence: &EvidenceView, now: Position) -> Html {
+    let (at, claim) = (evidence.at, evidence.claim.clone());
     let is_current = at.step == now.step;
-    let claim = match fact.operation {
+    let claim = match evidence.operation {
         Some(id) => html! {
             <button type="button" class="asked" title={tr!("checks.in-clients")}
                 onclick={on_click(Navigation::ShowOperation(id))}><code>{claim}</code></button>
@@ -96,7 +96,7 @@ fn view_evidence(name: &'static str, fact: &EvidenceView, now: Position) -> Html
     }
 }
 
-/// The verdict on a property: a class, a sign, and words.
+/// Returns the CSS class, the symbol and the text for the result of a property check.
 fn describe_verdict(row: &CheckRow) -> (&'static str, &'static str, String) {
     let is_linearizability = row.property == Property::Linearizability;
     let text = |key| tr(key).to_owned();
@@ -104,41 +104,32 @@ fn describe_verdict(row: &CheckRow) -> (&'static str, &'static str, String) {
         CheckStatus::Violated if is_linearizability => {
             ("error", "✕", text(key!("checks.linear.violated")))
         }
-        CheckStatus::Violated => {
-            let text = tr!("checks.violated", n = row.violated);
-            ("error", "✕", text)
-        }
+        CheckStatus::Violated => ("error", "✕", tr!("checks.violated", n = row.violated)),
         CheckStatus::Unknown { budget, groups } => {
-            let args: [(&str, &dyn std::fmt::Display); 2] =
-                [("groups", &groups), ("budget", &group_digits(budget))];
-            ("warn", "?", tr_with(key!("checks.unknown"), &args))
+            let budget = group_digits(budget);
+            let text = tr!("checks.unknown", groups = groups, budget = budget);
+            ("warn", "?", text)
         }
         CheckStatus::NotYet if row.later.is_none() => ("faint", "·", text(key!("checks.not-yet"))),
         CheckStatus::Holds | CheckStatus::NotYet => match row.later {
-            Some(at) => {
-                let text = tr!("checks.later", time = at.time);
-                ("warn", "✓", text)
-            }
+            Some(at) => ("warn", "✓", tr!("checks.later", time = at.time)),
             None if is_linearizability => ("ok", "✓", text(key!("checks.linear.holds"))),
             None => ("ok", "✓", text(key!("checks.holds"))),
         },
     }
 }
 
-/// A rule that is switched off in this run.
 fn view_disabled_rule(rule: &DisabledRule) -> Html {
-    let args: [(&str, &dyn std::fmt::Display); 2] =
-        [("section", &rule.section), ("property", &rule.property)];
     html! {
         <li class="rule-off">
             <p>{rule.sentence}</p>
             <p class="warn">{format!("⚠ {}", tr!("checks.rule-off", without = rule.without))}</p>
-            <p class="faint">{tr_with(key!("checks.rule"), &args)}</p>
+            <p class="faint">{tr!("checks.rule", section = rule.section, property = rule.property)}</p>
         </li>
     }
 }
 
-/// A number with its digits in groups of three.
+/// Formats a number with a narrow no-break space between groups of three digits.
 fn group_digits(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();

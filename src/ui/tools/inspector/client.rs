@@ -1,5 +1,5 @@
-//! The page of a client: the member that it talks to, what it waits for, the last answer, and the requests that it
-//! sends by itself. A worker of a shop has only its pods.
+//! The inspector page for a client: its endpoint, pending request, last response and workload. For a worker node of the
+//! Kubernetes demo, the page shows only the node's Pods.
 
 use super::fault_form::view_form;
 use crate::cluster::{Address, ClientId};
@@ -12,13 +12,14 @@ use crate::words::tr;
 use yew::prelude::*;
 
 pub fn view(id: ClientId, player: &Player) -> Html {
+    let names = &player.panel_frame.names;
     let notice = error_alert("client-error", player.error_for(ViewId::Selected));
-    let mut workers = player.kubernetes.iter().flat_map(|shop| &shop.workers);
+    let mut workers = player.kubernetes.iter().flat_map(|demo| &demo.workers);
     if let Some(worker) = workers.find(|worker| worker.client == id) {
         return html! {
             <div class="sect" data-testid="client">
                 <b class="title">{client_name(id)}</b>
-                {view_action_bar(&player.selection, &player.panel_frame.names, ViewId::Selected)}
+                {view_action_bar(&player.selection, names, ViewId::Selected)}
                 {notice}
                 <dl>{name_value_row(tr!("shop.worker-state"), describe_worker(worker).into())}</dl>
             </div>
@@ -26,10 +27,10 @@ pub fn view(id: ClientId, player: &Player) -> Html {
     }
     let mut clients = player.panel_frame.clients.iter();
     let Some(client) = clients.find(|client| client.id == id) else {
-        // It has not sent anything yet.
+        // The client has not sent a request yet.
         return html! {
             <div class="sect" data-testid="client">
-                <b class="title">{target_name(CommandTarget::Client(id), &player.panel_frame.names)}</b>
+                <b class="title">{target_name(CommandTarget::Client(id), names)}</b>
                 <p class="faint">{tr!("client.gone")}</p>
                 {notice}
                 {view_form(player)}
@@ -39,9 +40,9 @@ pub fn view(id: ClientId, player: &Player) -> Html {
     html! {
         <div class="sect" data-testid="client">
             <b class="title">{client.name.clone()}</b>
-            {view_action_bar(&player.selection, &player.panel_frame.names, ViewId::Selected)}
+            {view_action_bar(&player.selection, names, ViewId::Selected)}
             {notice}
-            {view_details(client, &player.panel_frame.names)}
+            {view_details(client, names)}
             {view_form(player)}
         </div>
     }
@@ -51,9 +52,8 @@ fn view_details(client: &ClientView, names: &Names) -> Html {
     let link = CommandTarget::Link(Address::Client(client.id), Address::Member(client.member));
     let link = Navigation::Select(link, true);
     let member = names.member(client.member);
-    let is_waiting = |outcome: &OutcomeView| *outcome == OutcomeView::Pending;
     let operation = client.operation.as_ref();
-    let waiting = operation.filter(|operation| is_waiting(&operation.outcome));
+    let waiting = operation.filter(|operation| operation.outcome == OutcomeView::Pending);
     let last = client.last.as_ref().map(|last| {
         let response = match &last.outcome {
             OutcomeView::Done(lines) => lines.join(" "),

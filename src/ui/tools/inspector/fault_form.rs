@@ -1,4 +1,4 @@
-//! The form for faults: how long they last, when they happen, and all commands that need numbers.
+//! The inspector's fault injection form: a fault's duration and start time, and the commands with their parameters.
 
 use super::Message;
 use crate::ui::components::{button, command_button, labeled_number_input};
@@ -8,12 +8,12 @@ use crate::view::commands::{CommandTarget, CommandView, Section};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The form for the selected thing. It is collapsed, except for a client.
+/// Renders the fault form for the current selection. The form starts collapsed unless a client is selected.
 pub fn view_form(player: &Player) -> Html {
     memo(player.selection.clone())
 }
 
-/// The form has a hundred fields and buttons, and mostly stays as it is while the run plays.
+/// Memoized because the form has about a hundred fields and buttons and rarely changes during playback.
 impl Memo for Shared<Selection> {
     fn view(&self) -> Html {
         let selection: &Selection = self;
@@ -51,13 +51,13 @@ impl Memo for Shared<Selection> {
     }
 }
 
-/// The commands of a section: first those without numbers, side by side.
+/// Renders one section of the fault form. Commands without parameters come first, in a single row.
 fn view_section(section: Section, selection: &Selection) -> Html {
     let all = selection.commands.iter();
-    let (plain, numbered): (Vec<_>, Vec<_>) = all
+    let (plain, parameterized): (Vec<_>, Vec<_>) = all
         .filter(|view| view.command.section() == section)
         .partition(|view| view.command.parameters().is_empty());
-    if plain.is_empty() && numbered.is_empty() {
+    if plain.is_empty() && parameterized.is_empty() {
         return Html::default();
     }
     let buttons = plain.into_iter();
@@ -65,26 +65,22 @@ fn view_section(section: Section, selection: &Selection) -> Html {
         <fieldset>
             <legend>{tr(section.title())}</legend>
             <div class="row">{for buttons.map(|view| command_button(selection, view, ViewId::Selected))}</div>
-            {for numbered.into_iter().map(|view| view_command(selection, view))}
+            {for parameterized.into_iter().map(|view| view_command(selection, view))}
         </fieldset>
     }
 }
 
-/// A command with its numbers.
+/// Renders a command's button, preceded by an input for each of its parameters.
 fn view_command(selection: &Selection, view: &CommandView) -> Html {
-    let numbers = view.command.parameters().iter().map(|&parameter| {
+    let inputs = view.command.parameters().iter().map(|&parameter| {
         let id = format!("knob-{}", parameter as usize);
         let message = move |text| Message::SetParameter(parameter, text);
-        labeled_number_input(
-            id,
-            parameter.knob().name,
-            &selection.input_value(parameter),
-            message,
-        )
+        let value = selection.input_value(parameter);
+        labeled_number_input(id, parameter.knob().name, &value, message)
     });
     html! {
         <div class="row command">
-            {for numbers}
+            {for inputs}
             {command_button(selection, view, ViewId::Selected)}
             if view.changed {
                 {button("btn ghost", tr!("command.usual"), Message::RestoreDefault(view.command))}

@@ -1,4 +1,4 @@
-//! Temporary faults that will end, and planned ones.
+//! The inspector's list of temporary faults in progress and faults scheduled for later.
 
 use crate::ui::components::view_spans;
 use crate::ui::player::SharedFrame;
@@ -6,7 +6,7 @@ use crate::view::names;
 use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
-/// The list of faults. Renders nothing if there are none.
+/// Renders the list of temporary and scheduled faults, or nothing if there are none.
 pub fn view_faults(frame: &SharedFrame) -> Html {
     if frame.faults.is_empty() {
         return Html::default();

@@ -1,4 +1,4 @@
-//! The page of a link: its state in each direction, and what can be done to it.
+//! The inspector page for a network link: its state in each direction, and the faults that can be injected.
 
 use super::fault_form::view_form;
 use crate::cluster::Address;
@@ -20,11 +20,10 @@ pub fn view(from: Address, to: Address, player: &Player) -> Html {
     }
 }
 
-/// The state of the link in one direction.
+/// Renders the state of the link in the direction from `from` to `to`.
 fn view_direction(from: Address, to: Address, player: &Player) -> Html {
-    let ends = (from, to);
     let mut links = player.panel_frame.links.iter();
-    let state = match links.find(|link| (link.from, link.to) == ends) {
+    let state = match links.find(|link| (link.from, link.to) == (from, to)) {
         Some(link) => link.label.clone(),
         None => tr!("link.well").to_owned(),
     };

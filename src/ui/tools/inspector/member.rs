@@ -1,4 +1,4 @@
-//! The page of a member: its state, its keys, and the command that would start it with real etcd.
+//! The inspector page for a member: its Raft state, its keys, and the command line that would start it in real etcd.
 
 use super::Message;
 use super::fault_form::view_form;
@@ -7,47 +7,41 @@ use crate::ui::components::{
     button, error_alert, member_view_button, on_click, term_button, term_style, view_action_bar,
 };
 use crate::ui::player::{Navigation, Player, ViewId};
-use crate::view::cluster_export;
 use crate::view::inspector::member::{
     DiskView, disk_view, log_on_disk_text, log_range_text, lost_writes_text, synced_index_text,
 };
-use crate::view::{MemberView, Names, RoleView, names};
+use crate::view::{MemberView, Names, RoleView, cluster_export, names};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
 #[derive(Default)]
 pub struct State {
-    /// Whether the command that starts the member is shown.
+    /// Whether the section with the member's etcd command line is expanded.
     pub(super) shows_command: bool,
-    /// The command that would start the member with real etcd, if it is shown.
+    /// The command line that would start the member in real etcd, or `None` while that section is collapsed.
     pub(super) start_command: Option<String>,
-    /// What the disk of the member holds, if it is down.
+    /// The contents of the member's disk, or `None` while the member is running.
     pub(super) disk: Option<DiskView>,
 }
 
 impl State {
-    /// Updates the command, and what the disk holds.
     pub fn refresh(&mut self, player: &Player) {
-        let world = player.session.world();
-        self.disk = disk_view(&player.session, player.selected_member);
-        self.start_command = self
-            .shows_command
-            .then(|| cluster_export::multiline_start_command(world, player.selected_member));
+        let (world, member) = (player.session.world(), player.selected_member);
+        self.disk = disk_view(&player.session, member);
+        let command = || cluster_export::multiline_start_command(world, member);
+        self.start_command = self.shows_command.then(command);
     }
 
-    /// Draws the page of the selected member.
     pub fn view(&self, player: &Player) -> Html {
+        let names = &player.panel_frame.names;
         let Some(member) = player.panel_frame.member(player.selected_member) else {
-            let text = tr!(
-                "look.absent",
-                member = player.panel_frame.names.member(player.selected_member)
-            );
+            let text = tr!("look.absent", member = names.member(player.selected_member));
             return html! { <p class="sect dim">{text}</p> };
         };
         let disk = self.disk.as_ref();
         let disk = disk.filter(|disk| disk.member == member.id);
         let role = match member.role {
-            // Crashed, removed, or not able to start.
+            // The note says whether the member crashed, was removed, or failed to start.
             RoleView::Crashed => member.note.to_string(),
             role => names::role(role, member.term),
         };
@@ -59,10 +53,10 @@ impl State {
                             <span class="dim" data-testid="role">{role}</span></p>
                         <span class="mono faint">{member.address.clone()}</span>
                     </div>
-                    {view_action_bar(&player.selection, &player.panel_frame.names, ViewId::Selected)}
+                    {view_action_bar(&player.selection, names, ViewId::Selected)}
                     {error_alert("member-error", player.error_for(ViewId::Selected))}
                     {member_view_button()}
-                    {view_details(member, disk, &player.panel_frame.names)}
+                    {view_details(member, disk, names)}
                     {view_form(player)}
                 </div>
                 {view_faults(&player.panel_frame)}
@@ -73,7 +67,8 @@ impl State {
     }
 }
 
-/// The first keys, and a button that leads to all of them. Nobody can list those of a member that is down.
+/// Renders a member's first few keys and a button that opens the keys tab. For a member that is down, the keys come
+/// from its disk and there is no button.
 fn view_keys(member: &MemberView, disk: Option<&DiskView>) -> Html {
     let is_down = member.role == RoleView::Crashed;
     let (keys, more) = if is_down {
@@ -111,7 +106,7 @@ fn view_keys(member: &MemberView, disk: Option<&DiskView>) -> Html {
     }
 }
 
-/// The command line that starts the member with real etcd.
+/// Renders the collapsible section with the member's etcd command line. `command` is `None` while it is collapsed.
 fn view_start_command(member: &MemberView, command: Option<&str>) -> Html {
     html! {
         <div class="sect start-flags">
@@ -128,12 +123,12 @@ fn view_start_command(member: &MemberView, command: Option<&str>) -> Html {
     }
 }
 
-/// The state of the member: of its process or, while it is down, what its disk holds.
+/// Renders a member's term, log, vote and other state. For a member that is down, shows the state on its disk.
 fn view_details(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> Html {
     let none = || tr!("vital.none").to_owned();
     let name = |text: &'static str| html! { {text} };
-    let row = |name: Html, test: &'static str, value: String| {
-        html! { <><dt>{name}</dt><dd data-fact={test}>{value}</dd></> }
+    let row = |name: Html, test_id: &'static str, value: String| {
+        html! { <><dt>{name}</dt><dd data-fact={test_id}>{value}</dd></> }
     };
     let is_down = member.role == RoleView::Crashed;
     let log = if is_down {

@@ -1,4 +1,4 @@
-//! The page of a message: its fields, named as in the Raft paper, and whether it has arrived.
+//! The inspector page for a network message: its fields, named as in the Raft paper, and its delivery status.
 
 use super::fault_form::view_form;
 use crate::cluster::LossReason;
@@ -34,7 +34,7 @@ pub fn view(player: &Player) -> Html {
     }
 }
 
-/// Says whether the message has arrived, or why it was lost.
+/// Describes whether a network message is in flight, held, delivered or lost, and why it was lost.
 fn describe_delivery(state: MessageState) -> String {
     let (key, at) = match state {
         MessageState::Flying(at) => (key!("message.flying"), at),

@@ -1,10 +1,10 @@
-//! The inspector: what is selected, and pages about the run that stay whatever is selected.
+//! The inspector: a tabbed side panel with details of the current selection and of the simulation run.
 //!
-//! There is one module per page. What is selected has a page of its kind: `member`, `link`, `message`, `client` or
-//! `network`. The others are questions and answers (`why`), the `keys` of the selected member, the `operations` of the
-//! clients, and the `checks`. A page knows nothing of the others.
+//! Each page has its own module and is independent of the others. The first tab shows the selection: a `member`,
+//! `link`, `message`, `client` or the `network`. The other tabs show *Why?* explanations (`why`), the selected member's
+//! `keys`, the clients' `operations`, and the safety `checks`.
 //!
-//! Only the open page gets data, and none does while the inspector is hidden.
+//! Only the open page is refreshed, and none is while the inspector is hidden.
 
 mod checks;
 mod client;
@@ -36,34 +36,29 @@ use crate::words::tr;
 use tabs::Tabs;
 use yew::prelude::*;
 
-/// What a person can ask of the inspector.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
-    /// The inspector has become visible or hidden.
+    /// Reports that the inspector became visible (`true`) or hidden.
     SetVisible(bool),
-    /// Selects a client that has not sent anything yet.
+    /// Selects a client that has not sent a request yet.
     NewClient,
-    /// Resets what this command changes to its value at the start of the run.
+    /// Resets the setting that the command changes to its value at the start of the simulation run.
     RestoreDefault(Command),
-    /// Changes a number that a command needs.
+    /// Sets the text of a command parameter's input in the fault form.
     SetParameter(Parameter, String),
-    /// Changes how long the next fault lasts.
+    /// Sets the text of the input for the duration of the next fault.
     SetFaultDuration(String),
-    /// Changes when the next fault happens.
+    /// Sets the text of the input for the start time of the next fault.
     SetFaultTime(String),
-    /// Chooses the ends of a link.
+    /// Sets the source and destination members in the network page's link picker.
     SetLinkEnds(NodeId, NodeId),
-    /// Shows the command that would start the member with real etcd, or hides it.
+    /// Shows or hides the command line that would start the selected member in real etcd.
     ToggleStartCommand,
-    /// Types the command that starts the member into the console.
+    /// Prefills the console with the command that starts the selected member.
     TypeStartCommand,
-    /// For the answer to a question.
     Why(why::Message),
-    /// For the page of the keys.
     Keys(keys::Message),
-    /// For the page of the operations.
     Operations(operations::Message),
-    /// For the regions and zones on the page of the network.
     Topology(topology::Message),
 }
 
@@ -98,10 +93,8 @@ impl Tool for State {
                 player.emit(Navigation::Select(client, true));
             }
             Message::TypeStartCommand => {
-                let line = cluster_export::console_start_command(
-                    player.session.world(),
-                    player.selected_member,
-                );
+                let (world, member) = (player.session.world(), player.selected_member);
+                let line = cluster_export::console_start_command(world, member);
                 player.emit(Effect::PrefillConsole(line));
             }
             Message::ToggleStartCommand => self.member.shows_command = !self.member.shows_command,
@@ -126,10 +119,9 @@ impl Tool for State {
         }
     }
 
-    /// Refreshes the open page, and drops what the others showed.
+    /// Refreshes the open inspector page and drops the data of the hidden keys, operations and checks tabs.
     fn refresh(&mut self, player: &Player) {
-        let is_hidden = self.is_hidden;
-        let shows = |page| !is_hidden && player.open_views.contains(&page);
+        let shows = |page| !self.is_hidden && player.open_views.contains(&page);
         if shows(ViewId::Selected) {
             self.member.refresh(player);
         }
@@ -159,7 +151,7 @@ impl Tool for State {
     }
 
     fn language_changed(&mut self) {
-        // The whole page is drawn anew, so the list of keys is at its top.
+        // A language change remounts the whole app, which scrolls the key list back to the top.
         self.keys.hide();
         self.operations.language_changed();
         self.why.language_changed();
@@ -167,7 +159,7 @@ impl Tool for State {
 }
 
 impl State {
-    /// The moment that this page was made for, if that takes long.
+    /// Returns the playhead position that the *Why?* or checks tab was last computed for, or `None` for other tabs.
     #[cfg(test)]
     pub fn computed_at(&self, page: ViewId) -> Option<crate::timeline::Position> {
         match page {
@@ -177,14 +169,14 @@ impl State {
         }
     }
 
-    /// How many keys the list has.
+    /// Returns the number of keys listed in the keys tab, or 0 while it is hidden.
     #[cfg(test)]
     pub fn key_count(&self) -> usize {
         self.keys.view.as_ref().map_or(0, |view| view.total)
     }
 }
 
-/// The first client that has nothing to do and has not sent anything yet, or the first one if there is none.
+/// Returns the first client that has no workload and has not sent a request, or client 0 if all are in use.
 fn unused_client(player: &Player) -> ClientId {
     let has_workload = |id: &ClientId| player.session.world().workload_of(*id).is_some();
     let used = |id: &ClientId| {
@@ -194,26 +186,23 @@ fn unused_client(player: &Player) -> ClientId {
     ids.find(|id| !used(id)).unwrap_or(ClientId(0))
 }
 
-/// Resets what the command changes to its value at the start of the run.
+/// Resets the setting that `command` changes to its value at the start of the simulation run.
 fn restore_default(command: Command, player: &mut Player) {
-    let (world, target, way) = (
-        player.session.world(),
-        player.selection.target,
-        player.selection.direction,
-    );
-    // A temporary fault may have ended since the button was drawn.
-    let Some(defaults) = commands::reset_values(world, target, way, command) else {
+    let world = player.session.world();
+    let (target, direction) = (player.selection.target, player.selection.direction);
+    // A temporary fault may have ended since the button was rendered.
+    let Some(defaults) = commands::reset_values(world, target, direction, command) else {
         return;
     };
-    let action = commands::action(world, target, way, command, &defaults);
+    let action = commands::action(world, target, direction, command, &defaults);
     player.try_action(action, ViewId::Selected);
 }
 
-/// Renders the inspector around the `body` of a page. `open`: whether it is open, where it is a drawer. `resizer`: the
-/// handle that makes it wider.
+/// Renders the inspector's header and tabs around the `body` of the open page. `open` applies only in layouts where the
+/// inspector is a drawer. `resizer` is the drag handle that changes its width.
 pub fn view(page: ViewId, body: Html, player: &Player, open: bool, resizer: Html) -> Html {
     let selected = match player.selection.target {
-        // The names of both ends would be too long.
+        // The names of both ends would be too long for a tab label.
         CommandTarget::Link(..) => tr!("why.tab.selected").to_owned(),
         target => target_name(target, &player.panel_frame.names),
     };
@@ -233,9 +222,7 @@ pub fn view_page(state: &State, page: ViewId, player: &Player) -> Html {
     let selected = match (page, player.selection.target) {
         (ViewId::Why, _) => return why::view_panel(&state.why, names),
         (ViewId::Keys, _) => return keys::view_panel(&state.keys, names),
-        (ViewId::Operations, _) => {
-            return operations::view_panel(&state.operations);
-        }
+        (ViewId::Operations, _) => return operations::view_panel(&state.operations),
         (ViewId::Checks, _) => return state.checks.as_ref().map(checks::view).unwrap_or_default(),
         (_, CommandTarget::Member(_)) => state.member.view(player),
         (_, CommandTarget::Link(from, to)) => link::view(from, to, player),

@@ -1,5 +1,4 @@
-//! The page of the network: what can be done to all links, the links that have faults, and temporary and planned
-//! faults.
+//! The inspector page for the network: commands for all links, the faulty links, and temporary and scheduled faults.
 
 use super::fault_form::view_form;
 use super::faults::view_faults;
@@ -11,23 +10,17 @@ use crate::view::commands::CommandTarget;
 use crate::words::{key, tr};
 use yew::prelude::*;
 
-/// How many links are listed at most.
 const MAX_LISTED_LINKS: usize = 40;
 
-/// Renders the page, with the regions and zones of the members first.
+/// Renders the network page, starting with the members' regions and zones.
 pub fn view(topology: &topology::State, player: &Player) -> Html {
-    let names = &player.panel_frame.names;
-    let links = player
-        .panel_frame
-        .links
-        .iter()
-        .take(MAX_LISTED_LINKS)
-        .map(|link| {
-            let (from, to) = (link.from, link.to);
-            let ends = format!("{} → {}", names.address_name(from), names.address_name(to));
-            let select = Navigation::Select(CommandTarget::Link(from, to), true);
-            html! { <li>{button("btn ghost", format!("{ends}: {}", link.label), select)}</li> }
-        });
+    let (frame, names) = (&player.panel_frame, &player.panel_frame.names);
+    let links = frame.links.iter().take(MAX_LISTED_LINKS).map(|link| {
+        let (from, to) = (link.from, link.to);
+        let ends = format!("{} → {}", names.address_name(from), names.address_name(to));
+        let select = Navigation::Select(CommandTarget::Link(from, to), true);
+        html! { <li>{button("btn ghost", format!("{ends}: {}", link.label), select)}</li> }
+    });
     html! {
         <>
             {topology.view(player)}
@@ -42,16 +35,16 @@ pub fn view(topology: &topology::State, player: &Player) -> Html {
             </div>
             <div class="sect">
                 <h2>{tr!("network.links")}</h2>
-                if player.panel_frame.links.is_empty() { <p class="faint">{tr!("network.no-links")}</p> }
+                if frame.links.is_empty() { <p class="faint">{tr!("network.no-links")}</p> }
                 <ul class="plain">{for links}</ul>
-                if player.panel_frame.member_ids.len() > 1 { {view_link_picker(player)} }
+                if frame.member_ids.len() > 1 { {view_link_picker(player)} }
             </div>
-            {view_faults(&player.panel_frame)}
+            {view_faults(frame)}
         </>
     }
 }
 
-/// Selects a link by its two ends.
+/// Renders two member dropdowns and a button that selects the link between the chosen members.
 fn view_link_picker(player: &Player) -> Html {
     let ((from, to), frame) = (player.selection.link_ends, &player.panel_frame);
     let members = (&frame.member_ids[..], &*frame.names);

@@ -1,3 +1,5 @@
+//! The list of recent events at the bottom of the inspector's selection tab.
+
 use crate::ui::components::{autoscroll_list, view_spans};
 use crate::ui::player::Player;
 use crate::ui::scheduler::{Memo, Shared, memo};
@@ -5,10 +7,10 @@ use crate::view::{Names, RecentEvent, names};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// How many events are drawn while the run plays, since nobody scrolls back then.
+/// The number of events rendered during playback, when the user is unlikely to scroll back.
 const MAX_EVENTS_WHILE_PLAYING: usize = 14;
 
-/// The latest events, newest last, below the page of the selected thing.
+/// Renders the most recent events of the simulation run, newest last.
 pub fn view(player: &Player) -> Html {
     memo(RecentEventsProps {
         events: player.panel_frame.recent.clone(),
@@ -32,7 +34,7 @@ impl Memo for RecentEventsProps {
             0
         };
         let events = self.events.iter().skip(hidden).map(|event| {
-            // The key keeps the element of each line when newer lines are added.
+            // The key lets Yew reuse each row's element when newer events are appended.
             html! {
                 <li key={event.number} class={if event.major { "major" } else { "faint" }}>
                     <span class="mono">{names::seconds(event.time)}</span>

@@ -1,4 +1,4 @@
-//! The tabs of the inspector, one per page.
+//! The inspector's tab bar.
 
 use super::Message;
 use crate::ui::browser::SizeObserver;
@@ -9,13 +9,12 @@ use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct TabsProps {
-    /// The open page.
     pub active_page: ViewId,
-    /// The name of the selected thing.
+    /// The label of the first tab: the name of the selected member, client or other target.
     pub selection_label: String,
 }
 
-/// The tabs also report whether the inspector is visible: in a closed drawer they have no size.
+/// The inspector's tab bar. It also reports whether the inspector is visible, since it has no width in a closed drawer.
 #[function_component]
 pub fn Tabs(props: &TabsProps) -> Html {
     let node = use_node_ref();

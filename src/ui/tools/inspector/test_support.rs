@@ -1,4 +1,4 @@
-//! A run for the tests of the pages.
+//! Fixtures shared by the inspector's tests.
 
 use crate::cluster::{Action, ClientId, WorldOptions};
 use crate::kv::Request;
@@ -6,7 +6,7 @@ use crate::timeline::Session;
 use crate::ui::player::Player;
 use crate::view::commands::CommandTarget;
 
-/// Three members with a leader, which is selected and has this many keys: `key0000`, `key0001`, …
+/// Returns a paused player with three members, the leader selected, and `keys` keys named `key0000`, `key0001`, …
 pub fn player_with_keys(keys: usize) -> Player {
     let mut player = Player::new(Session::new(WorldOptions::with_members(3), 1).unwrap());
     player.playback.is_playing = false;
@@ -20,7 +20,7 @@ pub fn player_with_keys(keys: usize) -> Player {
     player
 }
 
-/// A client puts a key at the leader.
+/// Sends a put request for `key` to the leader and advances the simulation by 5 ms.
 pub fn put(player: &mut Player, key: &str) {
     let action = Action::Request {
         client: ClientId(0),
@@ -31,7 +31,7 @@ pub fn put(player: &mut Player, key: &str) {
     player.session.advance(5_000);
 }
 
-/// Advances the run by `us` microseconds, and refreshes what it shows.
+/// Advances the simulation by `us` microseconds and refreshes the player's frames.
 pub fn advance(player: &mut Player, us: u64) {
     player.session.advance(us);
     player.refresh(0);

@@ -1,3 +1,5 @@
+//! Tests of the inspector: lazy refresh of its tabs, the fault form, and reset for a new run.
+
 use super::test_support::{advance, player_with_keys};
 use super::*;
 use crate::cluster::{OperationId, WorldOptions};
@@ -5,7 +7,7 @@ use crate::raft::Index;
 use crate::timeline::Session;
 use crate::ui::player::PlayerMessage;
 
-/// Sends a message, and refreshes the page as the app does.
+/// Sends a message and refreshes the inspector with `page` open, as the app does.
 fn send(state: &mut State, message: Message, page: ViewId, player: &mut Player) {
     state.update(message, player);
     assert!(player.effects.is_empty());
@@ -13,20 +15,20 @@ fn send(state: &mut State, message: Message, page: ViewId, player: &mut Player) 
     refresh(state, page, player);
 }
 
-/// Presses a button of the selected thing.
+/// Simulates a click on a command button for the current selection.
 fn press_control(state: &mut State, control: PlayerMessage, player: &mut Player) {
     player.message(control);
     player.refresh(0);
     refresh(state, ViewId::Selected, player);
 }
 
-/// Refreshes the inspector while this page is open.
+/// Refreshes the inspector with `page` open.
 fn refresh(state: &mut State, page: ViewId, player: &mut Player) {
     player.open_views = vec![page];
     state.refresh(player);
 }
 
-/// The pages that have something to show.
+/// Returns the inspector tabs that currently hold computed data.
 fn pages_with_data(state: &State) -> Vec<ViewId> {
     let pages = [
         (ViewId::Keys, state.keys.view.is_some()),
@@ -47,22 +49,14 @@ fn hidden_page_is_not_computed() {
     assert_eq!(pages_with_data(&state), [ViewId::Keys]);
     refresh(&mut state, ViewId::Checks, &mut player);
     assert_eq!(pages_with_data(&state), [ViewId::Checks]);
-    send(
-        &mut state,
-        Message::SetVisible(false),
-        ViewId::Checks,
-        &mut player,
-    );
+    let hide = Message::SetVisible(false);
+    send(&mut state, hide, ViewId::Checks, &mut player);
     assert_eq!(pages_with_data(&state), [], "the drawer is closed");
     advance(&mut player, 10_000);
     refresh(&mut state, ViewId::Checks, &mut player);
     assert_eq!(pages_with_data(&state), []);
-    send(
-        &mut state,
-        Message::SetVisible(true),
-        ViewId::Checks,
-        &mut player,
-    );
+    let show = Message::SetVisible(true);
+    send(&mut state, show, ViewId::Checks, &mut player);
     assert_eq!(pages_with_data(&state), [ViewId::Checks]);
 }
 
@@ -80,33 +74,21 @@ fn command_uses_typed_parameters_and_restores_default() {
     let mut state = State::default();
     let member = player.selected_member;
     let faster = |player: &Player| {
-        let view = player.selection.commands.iter();
-        let mut view = view.filter(|view| view.command == Command::ClockRate);
-        view.next().unwrap().changed
+        let mut commands = player.selection.commands.iter();
+        let view = commands.find(|view| view.command == Command::ClockRate);
+        view.unwrap().changed
     };
     let parameter = Command::ClockRate.parameters()[0];
-    send(
-        &mut state,
-        Message::SetParameter(parameter, "20".into()),
-        ViewId::Selected,
-        &mut player,
-    );
+    let valid = Message::SetParameter(parameter, "20".into());
+    send(&mut state, valid, ViewId::Selected, &mut player);
     let clock = PlayerMessage::RunCommand(Command::ClockRate, ViewId::Selected);
     press_control(&mut state, clock, &mut player);
     assert!(faster(&player), "{:?}", player.error);
-    send(
-        &mut state,
-        Message::RestoreDefault(Command::ClockRate),
-        ViewId::Selected,
-        &mut player,
-    );
+    let restore = Message::RestoreDefault(Command::ClockRate);
+    send(&mut state, restore, ViewId::Selected, &mut player);
     assert!(!faster(&player));
-    send(
-        &mut state,
-        Message::SetParameter(parameter, "fast".into()),
-        ViewId::Selected,
-        &mut player,
-    );
+    let invalid = Message::SetParameter(parameter, "fast".into());
+    send(&mut state, invalid, ViewId::Selected, &mut player);
     press_control(&mut state, clock, &mut player);
     assert!(player.error_for(ViewId::Selected).is_some() && !faster(&player));
     assert_eq!(player.selected_member, member);
@@ -149,12 +131,8 @@ fn toggle_shows_start_command() {
     let mut state = State::default();
     refresh(&mut state, ViewId::Selected, &mut player);
     assert_eq!(state.member.start_command, None);
-    send(
-        &mut state,
-        Message::ToggleStartCommand,
-        ViewId::Selected,
-        &mut player,
-    );
+    let toggle = Message::ToggleStartCommand;
+    send(&mut state, toggle, ViewId::Selected, &mut player);
     let name = format!("--name infra{}", player.selected_member);
     assert!(state.member.start_command.as_ref().unwrap().contains(&name));
 }
@@ -164,9 +142,8 @@ fn queried_entry_is_exposed_by_player() {
     let mut player = player_with_keys(1);
     let mut state = State::default();
     assert_eq!(player.explained_entry(), None);
-    state
-        .why
-        .open_query(why::topic_for_index(Index(1), &player), &mut player);
+    let topic = why::topic_for_index(Index(1), &player);
+    state.why.open_query(topic, &mut player);
     assert_eq!(player.explained_entry(), Some(Index(1)));
     state.why.open_query(None, &mut player);
     assert_eq!(player.explained_entry(), None);
@@ -176,16 +153,11 @@ fn queried_entry_is_exposed_by_player() {
 fn new_run_clears_query_but_keeps_start_command_open() {
     let mut player = player_with_keys(1);
     let mut state = State::default();
-    send(
-        &mut state,
-        Message::ToggleStartCommand,
-        ViewId::Selected,
-        &mut player,
-    );
+    let toggle = Message::ToggleStartCommand;
+    send(&mut state, toggle, ViewId::Selected, &mut player);
     state.operations.select_and_reveal(OperationId(1), &player);
-    state
-        .why
-        .open_query(why::topic_for_index(Index(1), &player), &mut player);
+    let topic = why::topic_for_index(Index(1), &player);
+    state.why.open_query(topic, &mut player);
     let next = Session::new(WorldOptions::with_members(3), 2).unwrap();
     player.replace_session(next, false);
     state.reset();

@@ -1,5 +1,4 @@
-//! The regions and zones of the members, on the page of the network: each can be cut off as a whole, and a table says
-//! how long requests take from each region.
+//! The topology section of the inspector's network page: isolating a region or zone, and request latency by region.
 
 use crate::cluster::Action;
 use crate::ui::components::{button, on_click};
@@ -15,13 +14,13 @@ use yew::prelude::*;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Message {
-    /// Cuts off a region or a zone, or mends it if it is cut off already.
+    /// Isolates a region or zone from the rest of the cluster, or reconnects it if it is already isolated.
     ToggleIsolation(Region, Option<Zone>),
-    /// Shows what the time of a write from this region is made of.
+    /// Selects the client region whose write latency is broken down by phase.
     SelectOrigin(Region),
-    /// Sends a write from this region.
+    /// Sends a write from a client in the given region.
     WriteFrom(Region),
-    /// Restores the distances between the regions, after the links were reset.
+    /// Restores the latencies between regions after the links were reset.
     RestoreLatencies,
 }
 
@@ -33,22 +32,22 @@ pub struct State {
 impl State {
     pub fn update(&mut self, message: Message, player: &mut Player) {
         let actions = match message {
-            Message::ToggleIsolation(region, zone) => toggle_isolation_action(region, zone, player)
-                .into_iter()
-                .collect(),
+            Message::ToggleIsolation(region, zone) => {
+                let action = toggle_isolation_action(region, zone, player);
+                action.into_iter().collect()
+            }
             Message::SelectOrigin(region) => {
                 self.client_region = Some(region);
                 Vec::new()
             }
             Message::WriteFrom(region) => {
                 self.client_region = Some(region);
-                let found = estimate_latencies(player.session.world());
-                let cost =
-                    found.and_then(|found| found.rows.into_iter().find(|row| row.region == region));
-                cost.map_or_else(Vec::new, |cost| {
-                    // The next requests of the form go to the same member.
-                    player.pin_endpoint(cost.through);
-                    write_actions(&player.session, &cost)
+                let table = estimate_latencies(player.session.world());
+                let row = table.and_then(|t| t.rows.into_iter().find(|row| row.region == region));
+                row.map_or_else(Vec::new, |row| {
+                    // Later requests from the write form use the same endpoint.
+                    player.pin_endpoint(row.through);
+                    write_actions(&player.session, &row)
                 })
             }
             Message::RestoreLatencies => restore_delay_actions(&player.session),
@@ -60,11 +59,11 @@ impl State {
         }
     }
 
-    /// Renders nothing if the members have no regions.
+    /// Renders the list of regions and zones and the latency table, or nothing if the members have no regions.
     pub fn view(&self, player: &Player) -> Html {
         let world = player.session.world();
-        let (areas, costs) = (failure_domains(world), estimate_latencies(world));
-        if areas.is_empty() && costs.is_none() {
+        let (areas, table) = (failure_domains(world), estimate_latencies(world));
+        if areas.is_empty() && table.is_none() {
             return Html::default();
         }
         html! {
@@ -72,65 +71,58 @@ impl State {
                 if !areas.is_empty() {
                     <div class="sect places" data-testid="places">
                         <h2>{tr!("places.title")}</h2>
-                        <ul class="plain">{for areas.iter().map(|item| view_area(item, &player.panel_frame.names))}</ul>
+                        <ul class="plain">{for areas.iter().map(|area| view_area(area, &player.panel_frame.names))}</ul>
                         if are_region_delays_reset(world) {
                             <p>{tr!("places.reset")}</p>
                             {button("btn", tr!("places.put-back"), Message::RestoreLatencies)}
                         }
                     </div>
                 }
-                {self.view_latencies(costs, &areas, player)}
+                {self.view_latencies(table, &areas, player)}
             </>
         }
     }
 
-    /// How long requests take from each region, with details of one: by default the region with members from which a
-    /// write takes longest.
+    /// Renders the request latencies from each region, with a breakdown for the selected region. The default selection
+    /// is the region with the slowest writes among those that contain members.
     fn view_latencies(
         &self,
-        costs: Option<LatencyTable>,
+        table: Option<LatencyTable>,
         areas: &[FailureDomain],
         player: &Player,
     ) -> Html {
-        let rows = costs.as_ref().map_or(&[][..], |costs| &costs.rows);
+        let rows = table.as_ref().map_or(&[][..], |table| &table.rows);
         let has_members = |row: &&RegionLatency| areas.iter().any(|area| area.region == row.region);
-        let selected = rows
-            .iter()
-            .find(|row| Some(row.region) == self.client_region);
-        let farthest = || {
-            rows.iter()
-                .filter(has_members)
-                .max_by_key(|row| row.write.least_us)
-        };
-        let (Some(costs), Some(selected)) = (&costs, selected.or_else(farthest).or(rows.first()))
+        let origin = self.client_region;
+        let selected = rows.iter().find(|row| Some(row.region) == origin);
+        let with_members = rows.iter().filter(has_members);
+        let slowest = || with_members.max_by_key(|row| row.write.least_us);
+        let (Some(table), Some(selected)) = (&table, selected.or_else(slowest).or(rows.first()))
         else {
             return html! {
                 <div class="sect prices"><h2>{tr!("places.costs")}</h2><p class="faint">{tr!("places.no-leader")}</p></div>
             };
         };
-        let rows = costs.rows.iter().map(|cost| {
-            let name = tr(cost.region.name());
-            let is_selected = cost.region == selected.region;
+        let rows = rows.iter().map(|row| {
+            let name = tr(row.region.name());
+            let is_selected = row.region == selected.region;
             html! {
-                <tr data-from={cost.region.slug()} aria-current={is_selected.then_some("true")}>
+                <tr data-from={row.region.slug()} aria-current={is_selected.then_some("true")}>
                     <th scope="row"><button type="button" class="btn ghost" aria-pressed={is_selected.to_string()}
-                        onclick={on_click(Message::SelectOrigin(cost.region))}>{name}</button></th>
-                    <td data-kind="write">{format_range(cost.write)}</td>
-                    <td>{format_range(cost.read)}</td>
-                    <td>{format_range(cost.local)}</td>
+                        onclick={on_click(Message::SelectOrigin(row.region))}>{name}</button></th>
+                    <td data-kind="write">{format_range(row.write)}</td>
+                    <td>{format_range(row.read)}</td>
+                    <td>{format_range(row.local)}</td>
                 </tr>
             }
         });
-        let leader = tr!(
-            "places.leader",
-            leader = player.panel_frame.names.member(costs.leader),
-            place = tr(costs.at.region.name())
-        );
+        let names = &player.panel_frame.names;
+        let (leader, region) = (names.member(table.leader), tr(table.at.region.name()));
         html! {
             <div class="sect prices" data-testid="costs">
                 <h2>{tr!("places.costs")}</h2>
-                <p>{leader}</p>
-                {view_write_breakdown(selected, last_write_latency_us(&player.session, selected), &player.panel_frame.names)}
+                <p>{tr!("places.leader", leader = leader, place = region)}</p>
+                {view_write_breakdown(selected, last_write_latency_us(&player.session, selected), names)}
                 <table>
                     <caption>{tr!("places.unit")}</caption>
                     <thead><tr>
@@ -148,10 +140,8 @@ impl State {
 }
 
 fn toggle_isolation_action(region: Region, zone: Option<Zone>, player: &Player) -> Option<Action> {
-    let areas = failure_domains(player.session.world());
-    let area = areas
-        .into_iter()
-        .find(|area| (area.region, area.zone) == (region, zone))?;
+    let mut areas = failure_domains(player.session.world()).into_iter();
+    let area = areas.find(|area| (area.region, area.zone) == (region, zone))?;
     Some(if area.is_cut {
         area.reconnect_action(&player.session)
     } else {
@@ -159,7 +149,7 @@ fn toggle_isolation_action(region: Region, zone: Option<Zone>, player: &Player) 
     })
 }
 
-/// A region or a zone, with what its loss would mean.
+/// Renders a region or zone: its members, whether the cluster keeps quorum without it, and a button to isolate it.
 fn view_area(area: &FailureDomain, names: &Names) -> Html {
     let name = area_name(area.region, area.zone);
     let without = if area.has_quorum_outside() {
@@ -185,11 +175,12 @@ fn view_area(area: &FailureDomain, names: &Names) -> Html {
     }
 }
 
-/// What the time of a write from one region is made of.
-fn view_write_breakdown(cost: &RegionLatency, measured: Option<u64>, names: &Names) -> Html {
-    let region = tr(cost.region.name());
-    let member = names.member(cost.through);
-    let legs = cost.legs.iter().map(|(leg, time)| {
+/// Renders the estimated latency of a write from one region, split into phases. `measured` is the latency of the last
+/// actual write, in microseconds.
+fn view_write_breakdown(row: &RegionLatency, measured: Option<u64>, names: &Names) -> Html {
+    let region = tr(row.region.name());
+    let member = names.member(row.through);
+    let legs = row.legs.iter().map(|(leg, time)| {
         let key = match leg {
             WritePhase::Client => key!("places.leg-client"),
             WritePhase::Forwarded => key!("places.leg-forwarded"),
@@ -204,16 +195,16 @@ fn view_write_breakdown(cost: &RegionLatency, measured: Option<u64>, names: &Nam
         <div class="legs" role="group" aria-label={tr!("places.write-from", place = region)}>
             <dl>
                 <dt><b>{tr!("places.write-from", place = region)}</b></dt>
-                <dd><b data-testid="cost">{format_range(cost.write)}</b></dd>
+                <dd><b data-testid="cost">{format_range(row.write)}</b></dd>
                 {for legs}
                 {measured}
             </dl>
-            {button("btn primary", tr!("places.do-write", place = region), Message::WriteFrom(cost.region))}
+            {button("btn primary", tr!("places.do-write", place = region), Message::WriteFrom(row.region))}
         </div>
     }
 }
 
-/// `Frankfurt`, or `Frankfurt a`.
+/// Returns the name of a region (`Frankfurt`) or zone (`Frankfurt a`).
 fn area_name(region: Region, zone: Option<Zone>) -> String {
     let name = tr(region.name());
     match zone {
@@ -222,7 +213,7 @@ fn area_name(region: Region, zone: Option<Zone>) -> String {
     }
 }
 
-/// Milliseconds, rounded: `12`, `2.5`.
+/// Formats microseconds as milliseconds, with at most one decimal below 10 ms: `12`, `2.5`.
 fn format_ms(us: u64) -> String {
     match us {
         ..10_000 if us % 1_000 >= 50 => format!("{}.{}", us / 1_000, us % 1_000 / 100),
@@ -230,7 +221,7 @@ fn format_ms(us: u64) -> String {
     }
 }
 
-/// `104–106`, or one number where both are the same.
+/// Formats a latency range in milliseconds, such as `104–106`, or as one number if both ends are equal.
 fn format_range(range: LatencyRange) -> String {
     let (min, max) = (format_ms(range.least_us), format_ms(range.most_us));
     if min == max {
@@ -247,7 +238,7 @@ mod tests {
     use crate::timeline::Session;
     use crate::view::topology::{Arrangement, Placement};
 
-    /// Five members in three zones, with a leader.
+    /// Returns a paused player with five members in three zones and an elected leader.
     fn three_zone_player() -> Player {
         let mut session = Session::new(WorldOptions::default(), 7).unwrap();
         let plan = Placement::from_arrangement(Arrangement::ThreeZones, 5);
@@ -261,13 +252,10 @@ mod tests {
     #[test]
     fn toggle_isolates_and_heals_zone_in_one_undo_step_each() {
         let (mut state, mut player) = (State::default(), three_zone_player());
-        let cut = |player: &Player| {
+        let cut = |player: &Player| -> Vec<_> {
             let areas = failure_domains(player.session.world());
-            areas
-                .iter()
-                .filter(|area| area.is_cut)
-                .map(|area| area.zone)
-                .collect::<Vec<_>>()
+            let isolated = areas.iter().filter(|area| area.is_cut);
+            isolated.map(|area| area.zone).collect()
         };
         let zone = Message::ToggleIsolation(Region::Frankfurt, Some(Zone::B));
         state.update(zone, &mut player);

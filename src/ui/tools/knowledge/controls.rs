@@ -1,4 +1,4 @@
-//! What leads to another member, and through the time of this one.
+//! The controls of the single-member view: member picker, status line, step buttons and time slider.
 
 use super::{Message, State};
 use crate::base::CollectByInsert;
@@ -15,7 +15,7 @@ use crate::words::{key, tr};
 use std::collections::BTreeMap;
 use yew::prelude::*;
 
-/// Says who somebody is, and lets them be another member that this one knows of.
+/// Renders the dropdown that switches the single-member view to another member that the current one knows of.
 pub fn view_member_picker(state: &State, player: &Player) -> Html {
     let Some(known) = &state.knowledge else {
         return Html::default();
@@ -30,39 +30,32 @@ pub fn view_member_picker(state: &State, player: &Player) -> Html {
     html! { <select id="know-who" aria-label={tr!("know.who")} {onchange}>{for options}</select> }
 }
 
-/// What the member has just done.
+/// Renders a status line that describes the selected member's most recent action.
 pub fn view_status_line(state: &State, player: &Player) -> Html {
-    let text = match &state.knowledge {
-        Some(known) => known
-            .deed
-            .clone()
-            .unwrap_or_else(|| tr!("know.only").to_owned()),
-        None => tr!(
-            "know.absent",
-            member = player.frame.names.member(player.selected_member)
-        ),
+    let text = match state.knowledge.as_ref().map(|known| &known.deed) {
+        Some(Some(action)) => action.clone(),
+        Some(None) => tr!("know.only").to_owned(),
+        None => {
+            let member = player.frame.names.member(player.selected_member);
+            tr!("know.absent", member = member)
+        }
     };
-    // A screen reader would never stop while the run plays.
-    let live = if player.playback.is_playing {
-        "off"
-    } else {
-        "polite"
-    };
+    // During playback, a live region would make a screen reader talk constantly.
+    let is_playing = player.playback.is_playing;
+    let live = if is_playing { "off" } else { "polite" };
     html! { <div class="say"><p data-testid="deed" aria-live={live}>{text}</p></div> }
 }
 
-/// The steps, the roles that the member had over time, and the clock. `play`: the button between the steps.
+/// Renders the step buttons, a time slider that shows the member's roles over time, and the clock. `play` is the play
+/// button, placed between the step buttons.
 pub fn view_transport(player: &Player, play: Html) -> Html {
     let session = &player.session;
     let end = session.end().time.0.max(1);
     let mut lanes = session.summary().member_timelines().iter();
-    let intervals = lanes
-        .find(|lane| lane.member == player.selected_member)
-        .map_or(&[][..], |lane| &lane.stretches);
-    // Each lies on the one before, and reaches to the end. Of those that begin at the same place only the last is seen.
-    let starts = intervals
-        .iter()
-        .map(|it| (1_000 * it.from.time.0 / end, it));
+    let lane = lanes.find(|lane| lane.member == player.selected_member);
+    let intervals = lane.map_or(&[][..], |lane| &lane.stretches);
+    // Each bar extends to the end and covers the previous one, so keep only the last bar for each start position.
+    let starts = intervals.iter().map(|i| (1_000 * i.from.time.0 / end, i));
     let starts: BTreeMap<u64, &StatusInterval> = starts.collect_by_insert();
     let bars = starts.into_iter().map(|(thousandths, interval)| {
         let left = thousandths as f64 / 10.0;

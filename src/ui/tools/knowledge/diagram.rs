@@ -1,15 +1,15 @@
-//! The ring as one member has heard of it, with the last message in its middle.
+//! The cluster diagram as one member knows it, with the last message that it received in the center.
 
 use super::{CROWDED_MEMBER_COUNT, State};
 use crate::cluster::Address;
 use crate::ui::components::{election_timer_arc, leader_crown, role_name, term_style};
-use crate::view::knowledge::{Knowledge, Peer, ReceivedMessage, TermSentence};
+use crate::view::knowledge::{Knowledge, Peer, TermSentence};
 use crate::view::stage::geometry::{Point, ring_angle};
 use crate::view::{RoleView, names};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The radius of a member in its own small picture, and that of its timer.
+/// The radius of a member's disc, in the units of its own 100 × 100 SVG.
 const MEMBER_RADIUS: f64 = 30.0;
 const TIMER_RADIUS: f64 = 38.0;
 
@@ -19,18 +19,12 @@ pub fn view_diagram(state: &State) -> Html {
     };
     let count = known.ring.len();
     let position_of = |id| {
-        known
-            .ring
-            .iter()
-            .position(|peer| peer.id == id)
-            .map(|at| member_position(at, count))
+        let index = known.ring.iter().position(|peer| peer.id == id)?;
+        Some(member_position(index, count))
     };
     let me = position_of(known.member).unwrap_or_default();
-    let sender = match &known.message {
-        Ok(ReceivedMessage {
-            from: Address::Member(id),
-            ..
-        }) => position_of(*id),
+    let sender = match known.message.as_ref().map(|message| message.from) {
+        Ok(Address::Member(id)) => position_of(id),
         _ => None,
     };
     let peers = known.ring.iter().map(|peer| {
@@ -44,7 +38,7 @@ pub fn view_diagram(state: &State) -> Html {
     });
     let hue = known.message.as_ref().ok().and_then(|message| message.term);
     let hue = hue.map_or("--term:var(--ink2)", term_style);
-    // From the sender through the card to the member.
+    // The line runs from the sender through the message card to the receiving member.
     let path = sender.into_iter().chain([Point::default(), me]);
     let path: Vec<String> = path.map(|at| format!("{:.3},{:.3}", at.x, at.y)).collect();
     html! {
@@ -70,14 +64,15 @@ pub fn view_diagram(state: &State) -> Html {
     }
 }
 
-/// Where a member is, from -1 to 1 in both directions. The ring is nearly a square, which leaves its middle to the message.
+/// Returns a member's position, with both coordinates from -1 to 1. The members lie on a square instead of a circle,
+/// which leaves more space for the message in the center.
 fn member_position(member: usize, count: usize) -> Point {
     let at = Point::at_angle(ring_angle(member, count));
     let edge = at.x.abs().max(at.y.abs());
     Point::new(at.x / edge, at.y / edge)
 }
 
-/// For the style sheet, which puts a name where the message is not.
+/// Returns the `data-place` value that the style sheet uses to keep a member's name clear of the message card.
 fn label_side(at: Point) -> &'static str {
     match (at.x.abs(), at.y) {
         (..0.01, ..0.0) => "top",
@@ -127,7 +122,7 @@ fn view_peer(peer: &Peer) -> Html {
     }
 }
 
-/// A sentence whose term has its hue.
+/// Renders a sentence in which the Raft term, if there is one, is shown in that term's color.
 pub(super) fn view_line(line: &TermSentence) -> Html {
     html! {
         <>

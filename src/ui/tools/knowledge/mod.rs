@@ -1,6 +1,6 @@
-//! What one member knows: the ring as it has heard of it, what it has, and its own time.
+//! The single-member view: shows only what one member knows, namely its own state and what it has heard from its peers.
 //!
-//! Everything here is drawn from [`Knowledge`], and nothing from the frame of the run.
+//! Everything is rendered from [`Knowledge`], never from the frame, which describes the whole cluster.
 
 mod controls;
 mod diagram;
@@ -19,26 +19,25 @@ use crate::view::knowledge::{
     Knowledge, MessageHistory, knowledge, seek_member_event, vote_position,
 };
 
-/// From so many members on there is no room for the names of all.
+/// The cluster size from which there is no longer enough space to show every member's name.
 const CROWDED_MEMBER_COUNT: usize = 8;
 
-/// What a person can ask who is a member.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Message {
-    /// Goes to the next thing that happens to the member (`true`), or to the one before.
+    /// Seeks to the selected member's next event (`true`) or previous event (`false`).
     Step(bool),
-    /// Goes to the moment of its vote.
+    /// Seeks to the time when the selected member cast its vote.
     SeekToVote,
     Seek(SimTime),
 }
 
-/// Whose mailbox it is, and in which run: the number of the run, its branch, and how often it was edited.
+/// The inputs of a cached [`MessageHistory`]: the member, the player's generation, the branch, and the edit count.
 type HistoryCacheKey = (NodeId, u64, BranchId, u64);
 
 #[derive(Default)]
 pub struct State {
     message_history: Option<(HistoryCacheKey, MessageHistory)>,
-    /// `None` if there is no such member at this moment.
+    /// The displayed member's knowledge, or `None` if the member does not exist at the playhead.
     pub knowledge: Option<Knowledge>,
 }
 
@@ -67,7 +66,7 @@ impl Tool for State {
 }
 
 impl State {
-    /// Looks up what a member knows now. `arrival`: a message at its door.
+    /// Recomputes what `member` knows at the playhead. `arrival` is a message that it has received but not processed.
     pub fn refresh_member(
         &mut self,
         player: &Player,
@@ -75,16 +74,11 @@ impl State {
         arrival: Option<&TraceEvent>,
     ) {
         let session = &player.session;
-        let cache_key = (
-            member,
-            player.generation,
-            session.current_branch(),
-            session.edits(),
-        );
-        self.message_history
-            .take_if(|(other, _)| *other != cache_key);
-        let (_, history) = { &mut self.message_history }
-            .get_or_insert_with(|| (cache_key, MessageHistory::new(session, member)));
+        let branch = session.current_branch();
+        let key = (member, player.generation, branch, session.edits());
+        let cache = &mut self.message_history;
+        cache.take_if(|(cached_key, _)| *cached_key != key);
+        let (_, history) = cache.get_or_insert_with(|| (key, MessageHistory::new(session, member)));
         history.sync_to_playhead(session);
         self.knowledge = knowledge(session, history, arrival);
     }

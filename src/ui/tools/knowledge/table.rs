@@ -1,4 +1,4 @@
-//! What one member has: its log between those that it cannot see, its role, its vote and its timer.
+//! The table of one member's state: its own log among placeholders for its peers' logs, its role, vote and timer.
 
 use super::diagram::view_line;
 use super::{CROWDED_MEMBER_COUNT, Message, State};
@@ -9,12 +9,13 @@ use crate::view::knowledge::{Knowledge, Peer};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// `can_seek`: whether a person may go to other moments.
+/// Renders the table of one member's state. `can_seek` is whether the user is allowed to move the playhead.
 pub fn view_table(state: &State, can_seek: bool) -> Html {
     let Some(known) = &state.knowledge else {
         return html! { <section class="has" /> };
     };
-    // In a crowd, the rows of the others would push the facts out of sight. Those that say something come behind them.
+    // In a large cluster, the peers' rows would push the member's state out of view. They go below it instead, and only
+    // if something is known about the peer's log.
     let is_first =
         |peer: &&Peer| peer.id == known.member || known.ring.len() < CROWDED_MEMBER_COUNT;
     let (first, mut rest): (Vec<&Peer>, Vec<&Peer>) = known.ring.iter().partition(is_first);

@@ -1,21 +1,22 @@
-//! A decision: the curtain that rises after it, what has come of it, and the rules at the end of the lesson.
+//! Decision steps, in which the student acts as a member: the prompt, the curtain animation, the outcome, and the
+//! summary of Raft rules at the end of the lesson.
 
 use super::{OpenLesson, State};
 use crate::lessons::{Guide, Moral, PlayedDecision, StepPhase, StyledSpan};
 use crate::ui::components::button;
 use crate::ui::player::{Navigation, Player};
-use crate::view::lesson::{ClientExchange, PageText, RuleImpact};
+use crate::view::lesson::{ClientExchange, PageText};
 use crate::view::rules;
 use crate::words::tr;
 use yew::prelude::*;
 
 impl State {
-    /// The decision that the learner has to make now.
+    /// Returns the decision that the lesson is waiting for the student to make, if any.
     pub fn pending_decision(&self, player: &Player) -> Option<&PlayedDecision> {
         self.guide()?.decision().filter(|_| self.is_asking(player))
     }
 
-    /// Whether the rules of the lesson have the place of the picture.
+    /// Returns whether the lesson's summary of Raft rules replaces the cluster diagram.
     pub fn shows_summary(&self) -> bool {
         self.guide().is_some_and(shows_summary)
     }
@@ -29,19 +30,16 @@ fn step_rules(guide: &Guide) -> impl Iterator<Item = (usize, &Moral)> {
     (0..guide.lesson().steps.len()).filter_map(|step| Some((step, guide.moral(step)?)))
 }
 
-/// Replaces the sentence while the learner decides.
+/// Renders the prompt that replaces the status line while the student makes a decision.
 pub fn view_decision_prompt() -> Html {
     html! { <div class="say asks"><p><b>{tr!("know.waits")}</b>{" "}{tr!("know.only")}</p></div> }
 }
 
-/// Replaces the sentence where a run without a rule has stopped.
+/// Renders the notice that replaces the status line when a run with a disabled Raft rule has stopped.
 pub fn view_disabled_rule_notice(state: &State, player: &Player) -> Option<Html> {
-    let guide = state
-        .guide()
-        .filter(|guide| guide.phase() == StepPhase::Stopped);
-    let rule = guide?
-        .broken_rule()
-        .filter(|_| !state.is_exploring(player))?;
+    let guide = state.guide()?;
+    let is_stopped = guide.phase() == StepPhase::Stopped && !state.is_exploring(player);
+    let rule = guide.broken_rule().filter(|_| is_stopped)?;
     Some(html! {
         <div class="say">
             <p class="sentence" data-testid="sentence">{tr!("lesson.lacks", rule = rules::description(rule))}</p>
@@ -50,49 +48,44 @@ pub fn view_disabled_rule_notice(state: &State, player: &Player) -> Option<Html>
     })
 }
 
-/// Lies on the ring when that comes into sight, and rises.
+/// Renders the curtain animation that reveals the cluster diagram after the student has made a decision.
 pub fn view_curtain(state: &State) -> Html {
     let has_decided =
         |guide: &Guide| guide.decision().is_some() && guide.phase() == StepPhase::Playing;
     html! { if state.guide().is_some_and(has_decided) { <div class="curtain" /> } }
 }
 
-/// The heading of what has come of an answer, and the sentence below it.
+/// Returns the heading and text for the outcome of the student's decision, or `None` if there is no outcome to show.
 fn describe_outcome(open: &OpenLesson) -> Option<(&'static str, Vec<StyledSpan>)> {
     let guide = &open.guide;
     let moral = guide.moral(guide.step_index());
-    match &open.rule_violation {
-        Some(RuleImpact {
-            broken: Some(broken),
-            ..
-        }) => {
-            let demand = || StyledSpan {
-                text: rules::property_description(broken.property).to_owned(),
-                ..StyledSpan::default()
-            };
-            let promise = moral.map_or_else(|| vec![demand()], |moral| moral.promise.clone());
-            Some((tr!("lesson.broken"), promise))
+    let plain = |text: &str| StyledSpan {
+        text: text.to_owned(),
+        ..StyledSpan::default()
+    };
+    match open.rule_violation.as_ref().map(|impact| &impact.broken) {
+        Some(Some(broken)) => {
+            let fallback = || vec![plain(rules::property_description(broken.property))];
+            let property = moral.map_or_else(fallback, |moral| moral.promise.clone());
+            Some((tr!("lesson.broken"), property))
         }
-        Some(_) => Some((tr!("lesson.vain"), Vec::new())),
+        Some(None) => Some((tr!("lesson.vain"), Vec::new())),
         None => {
             let chosen = guide.question()?.choices.get(guide.chosen_answer()?)?;
             let moral = moral.filter(|_| chosen.is_right && guide.phase() == StepPhase::Stopped)?;
-            let line_break = StyledSpan {
-                text: "\n".to_owned(),
-                ..StyledSpan::default()
-            };
-            let paragraph = [&moral.rule[..], &[line_break], &moral.promise].concat();
+            let paragraph = [&moral.rule[..], &[plain("\n")], &moral.promise].concat();
             Some((tr!("lesson.remember"), paragraph))
         }
     }
 }
 
-/// The promise that an answer breaks and the clients who suffer, or else the rule that it keeps.
+/// Renders the outcome of a decision: the violated safety property and the affected clients after a wrong answer, or
+/// the Raft rule to remember after a correct one.
 pub(super) fn view_outcome(open: &OpenLesson) -> Html {
     let Some((heading, sentence)) = describe_outcome(open) else {
         return Html::default();
     };
-    let clients = open.rule_violation.iter().flat_map(|harm| &harm.clients);
+    let clients = open.rule_violation.iter().flat_map(|rule| &rule.clients);
     let clients: Vec<Html> = clients.map(view_client_exchange).collect();
     html! {
         <section class="consequence" data-harm={open.rule_violation.is_some().to_string()} data-testid="outcome">
@@ -111,19 +104,18 @@ fn view_client_exchange(exchange: &ClientExchange) -> Html {
     }
 }
 
-/// The same for a screen reader, behind the reply.
+/// Returns the outcome of a decision as plain text, to be appended to the screen reader announcement.
 pub(super) fn outcome_announcement(open: &OpenLesson) -> String {
     let Some((heading, sentence)) = describe_outcome(open) else {
         return String::new();
     };
     let sentence: String = sentence.iter().map(|span| &span.text[..]).collect();
-    let clients = open.rule_violation.iter().flat_map(|harm| &harm.clients);
-    let clients =
-        clients.map(|call| format!(" {}, {}: {}.", call.client, call.command, call.answer));
+    let clients = open.rule_violation.iter().flat_map(|rule| &rule.clients);
+    let clients = clients.map(|c| format!(" {}, {}: {}.", c.client, c.command, c.answer));
     format!(" {heading}: {sentence}{}", clients.collect::<String>())
 }
 
-/// All rules of the lesson, each with what it protects.
+/// Renders the table of all Raft rules that the lesson covers, each with the safety property that it protects.
 pub fn view_rule_summary(state: &State) -> Html {
     let Some(open) = &state.open else {
         return Html::default();

@@ -1,5 +1,4 @@
-//! One's own lesson: written in the editor or opened from a file, and played at once. After each change it continues at
-//! the same step.
+//! The editor for the user's draft lesson. Every edit replays the lesson and stays at the same step.
 
 use super::{Message, State};
 use crate::lessons::{MAX_LESSON_BYTES, check_file};
@@ -10,50 +9,38 @@ use crate::words::{Language, tr};
 use web_sys::File;
 use yew::prelude::*;
 
-/// The name of one's own lesson, under which its progress is stored. No lesson of the course has this name.
+/// The name under which progress in the user's draft lesson is stored. No lesson of the course has this name.
 pub const DRAFT_NAME: &str = "own";
-/// The text of the editor before somebody has written anything.
+/// The initial text of the lesson editor.
 pub const EXAMPLE_LESSON: &str = include_str!("example.md");
 
-/// Reads a lesson from the files that somebody has chosen: one file, or one for each language, named by its code as in
-/// the folders of the course.
+/// Reads a draft lesson from the files that the user chose: either a single file, or one file per language, named after
+/// the language code as in the course's folders (`en.md`, `pt.md`).
 pub fn read_lesson_files(files: &[File]) {
     let too_long = tr!("lesson.too-long");
+    let read = |file: &File, on_load| read_file(file, MAX_LESSON_BYTES, too_long, on_load);
     let codes = Language::ALL.map(Language::code);
-    let translation = |file: &File| {
+    let translations = files.iter().filter_map(|file| {
         let name = file.name();
         let code = name.strip_suffix(".md")?;
-        codes.contains(&code).then(|| code.to_owned())
-    };
-    let translations: Vec<(&File, String)> = files
-        .iter()
-        .filter_map(|file| Some((file, translation(file)?)))
-        .collect();
+        codes.contains(&code).then(|| (file, code.to_owned()))
+    });
+    let translations: Vec<(&File, String)> = translations.collect();
     if translations.len() < 2 {
         let lesson = files.iter().find(|file| file.name().ends_with(".md"));
         if let Some(file) = lesson.or(files.first()) {
-            read_file(
-                file,
-                MAX_LESSON_BYTES,
-                too_long,
-                dispatcher().reform(Message::FileLoaded),
-            );
+            read(file, dispatcher().reform(Message::FileLoaded));
         }
         return;
     }
     dispatcher().emit(Message::ClearTranslations);
     for (file, code) in translations {
         let on_load = move |text| Message::TranslationLoaded(code.clone(), text);
-        read_file(
-            file,
-            MAX_LESSON_BYTES,
-            too_long,
-            dispatcher().reform(on_load),
-        );
+        read(file, dispatcher().reform(on_load));
     }
 }
 
-/// The editor, with the errors in the text.
+/// Renders the lesson editor, with the draft's errors or lints below it.
 pub fn view_editor(state: &State) -> Html {
     let text = state.draft.as_deref().unwrap_or_default();
     let oninput = on_input(Message::SetDraft);
@@ -73,7 +60,7 @@ pub fn view_editor(state: &State) -> Html {
 }
 
 impl State {
-    /// Plays one's own lesson as its readers would, and says what is wrong with it.
+    /// Plays the draft lesson through as a student would, and stores the resulting lints in `lint_output`.
     pub(super) fn lint_draft(&mut self) {
         self.needs_lint = false;
         let open = self.open.as_ref().filter(|open| open.name == DRAFT_NAME);

@@ -1,15 +1,15 @@
-//! The buttons that lead back and forward, always at the same place; and what leads back to the lesson.
+//! The lesson's footer with the *Back* and *Next* buttons, and the notices that lead back to the lesson or a saved run.
 
 use super::next_button::{NextButton, view_arrow};
 use super::{Message, State};
-use crate::lessons::{ForwardLabel as Leads, StepPhase};
+use crate::lessons::{ForwardLabel, Guide, StepPhase};
 use crate::ui::browser::base_url;
 use crate::ui::components::{button, on_click};
 use crate::view::lesson::LessonPage;
 use crate::words::tr;
 use yew::prelude::*;
 
-/// Says that the learner has left the way of the lesson, and leads back.
+/// Renders a notice with a *Back to the lesson* button while the student is exploring outside the lesson's script.
 pub fn view_exploring_notice(state: &State) -> Html {
     if !state.page.as_ref().is_some_and(|page| page.is_exploring) {
         return Html::default();
@@ -22,7 +22,7 @@ pub fn view_exploring_notice(state: &State) -> Html {
     }
 }
 
-/// Leads to the run in which the learner did the previous task, above the text of the next step.
+/// Renders a link to the simulation run in which the student solved the previous task, if there is one.
 pub(super) fn view_student_run_link(page: &LessonPage) -> Html {
     if !page.has_own_run {
         return Html::default();
@@ -39,10 +39,8 @@ pub fn view_footer(state: &State) -> Html {
     let Some(page) = &state.page else {
         return Html::default();
     };
-    let is_broken = state
-        .guide()
-        .is_some_and(|guide| guide.broken_rule().is_some());
-    let is_retry = is_broken && page.phase == StepPhase::Stopped;
+    let disabled_rule = state.guide().and_then(Guide::broken_rule);
+    let is_retry = disabled_rule.is_some() && page.phase == StepPhase::Stopped;
     html! {
         <div class="lesson-foot" data-returns={is_retry.to_string()}>
             <button type="button" class="btn big" id="lesson-back" data-press="back" disabled={!page.can_go_back}
@@ -52,16 +50,16 @@ pub fn view_footer(state: &State) -> Html {
     }
 }
 
-/// `is_retry`: whether it leads back to a decision.
+/// Renders the lesson's *Next* button. `is_retry` is whether it leads back to a decision that the student got wrong.
 fn view_next_button(page: &LessonPage, state: &State, is_retry: bool) -> Html {
     let label = match page.forward {
-        Leads::Next if is_retry => tr!("lesson.again").to_owned(),
-        Leads::Next => tr!("lesson.next").to_owned(),
-        Leads::Skip => tr!("lesson.skip").to_owned(),
-        Leads::GoOn => tr!("lesson.go-on").to_owned(),
-        Leads::NextLesson => match state.next_in_course() {
+        ForwardLabel::Next if is_retry => tr!("lesson.again").to_owned(),
+        ForwardLabel::Next => tr!("lesson.next").to_owned(),
+        ForwardLabel::Skip => tr!("lesson.skip").to_owned(),
+        ForwardLabel::GoOn => tr!("lesson.go-on").to_owned(),
+        ForwardLabel::NextLesson => match state.next_in_course() {
             Some(next) => next.label(),
-            // The lesson is in no course, so its end leads nowhere.
+            // A standalone lesson has no next lesson and no course page.
             None if state.course.is_empty() => return Html::default(),
             None => {
                 return html! {
@@ -70,7 +68,7 @@ fn view_next_button(page: &LessonPage, state: &State, is_retry: bool) -> Html {
             }
         },
     };
-    let is_primary = page.forward != Leads::Skip && !page.is_exploring;
+    let is_primary = page.forward != ForwardLabel::Skip && !page.is_exploring;
     let step_id = format!("{} {}", state.name().unwrap_or_default(), page.step.0);
     html! { <NextButton {label} {is_primary} {is_retry} {step_id} phase={page.phase} /> }
 }

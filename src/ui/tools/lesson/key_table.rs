@@ -1,4 +1,4 @@
-//! What the members have stored, side by side.
+//! The table in a lesson that shows every member's keys, values and revision side by side.
 
 use super::State;
 use crate::lessons::UiPart;
@@ -11,26 +11,22 @@ use yew::prelude::*;
 pub fn view_key_table(state: &State, player: &Player) -> Html {
     let world = player.session.world();
     let stored = lesson::stored_keys(world);
-    let page = state
-        .page
-        .as_ref()
-        .filter(|_| player.highlights.has_part(UiPart::Keys));
+    let is_highlighted = player.highlights.has_part(UiPart::Keys);
+    let page = state.page.as_ref().filter(|_| is_highlighted);
     let mentioned = page.map_or_else(lesson::MentionedRows::default, |page| {
         lesson::mentioned_rows(page, world, state.step_start_revision)
     });
     let members = stored.members.iter().map(|(member, term, _)| {
         html! { <th scope="col" class="name" style={term_style(*term)}>{player.frame.names.member(*member)}</th> }
     });
+    let view_cell = |text: Option<String>| html! { <td>{text.unwrap_or_else(|| "–".into())}</td> };
     let rows = stored.keys.iter().map(|(key, values)| {
-        let values = values
-            .iter()
-            .map(|value| html! { <td>{value.clone().unwrap_or_else(|| "–".to_owned())}</td> });
+        let values = values.iter().map(|value| view_cell(value.clone()));
         let is_mentioned = mentioned.keys.contains(key).to_string();
         html! { <tr key={key.clone()} data-spoken={is_mentioned}><th scope="row">{key.clone()}</th>{for values}</tr> }
     });
-    let revisions = stored.members.iter().map(|(.., revision)| {
-        html! { <td>{revision.map_or_else(|| "–".to_owned(), |revision| revision.to_string())}</td> }
-    });
+    let revisions = stored.members.iter().map(|(.., revision)| revision);
+    let revisions = revisions.map(|revision| view_cell(revision.map(|n| n.to_string())));
     html! {
         <section class="stored" aria-label={tr!("lesson.stored")} data-testid="stored">
             <table>

@@ -1,28 +1,27 @@
-//! The marks that a learner knows. Each is explained when it first appears.
+//! Tracks which legend symbols the student knows, so that a lesson explains each one when it first appears.
 
 use crate::lessons::UiPart;
 use crate::raft::Role;
 use crate::timeline::Session;
 use crate::ui::components::LegendSymbol;
 
-/// How many marks a step explains at most.
+/// The maximum number of legend symbols that one lesson step introduces.
 const MAX_NEW_PER_STEP: usize = 2;
 
-/// The marks that a learner knows, which the browser stores, and those that the present step explains.
+/// The legend symbols that the student has already been shown. Persisted in the browser.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct KnownSymbols {
     known: Vec<LegendSymbol>,
-    /// The marks that the present step explains.
+    /// The symbols that the current lesson step introduces.
     pub introduced: Vec<LegendSymbol>,
 }
 
 impl KnownSymbols {
-    /// Reads the known marks. Unknown words are ignored.
+    /// Parses a whitespace-separated list of known symbols. Unrecognized names are ignored.
     pub fn from_text(text: &str) -> KnownSymbols {
-        let named = |word: &str| {
-            LegendSymbol::ALL
-                .into_iter()
-                .find(|mark| format!("{mark:?}") == word)
+        let named = |name: &str| {
+            let mut all = LegendSymbol::ALL.into_iter();
+            all.find(|symbol| format!("{symbol:?}") == name)
         };
         KnownSymbols {
             known: text.split_ascii_whitespace().filter_map(named).collect(),
@@ -30,36 +29,30 @@ impl KnownSymbols {
         }
     }
 
-    /// The known marks as a text.
+    /// Serializes the known symbols as a space-separated list of their names.
     pub fn to_text(&self) -> String {
-        let words: Vec<String> = self.known.iter().map(|mark| format!("{mark:?}")).collect();
-        words.join(" ")
+        let names: Vec<String> = self.known.iter().map(|s| format!("{s:?}")).collect();
+        names.join(" ")
     }
 
-    /// Leaves a step: the marks that it explained are known now.
+    /// Marks the symbols that the current lesson step introduced as known.
     pub fn end_step(&mut self) {
         self.known.append(&mut self.introduced);
     }
 
-    /// Begins a step: explains the first marks that are visible and not known yet.
+    /// Chooses the symbols that a new lesson step introduces: the first few that are visible and not yet known.
     pub fn start_step(&mut self, session: &Session, parts: &[UiPart]) {
-        let is_new =
-            |mark: &LegendSymbol| !self.known.contains(mark) && is_visible(*mark, session, parts);
-        self.introduced = LegendSymbol::ALL
-            .into_iter()
-            .filter(is_new)
-            .take(MAX_NEW_PER_STEP)
-            .collect();
+        let all = LegendSymbol::ALL.into_iter();
+        let new = all.filter(|s| !self.known.contains(s) && is_visible(*s, session, parts));
+        self.introduced = new.take(MAX_NEW_PER_STEP).collect();
     }
 }
 
-fn is_visible(mark: LegendSymbol, session: &Session, parts: &[UiPart]) -> bool {
+fn is_visible(symbol: LegendSymbol, session: &Session, parts: &[UiPart]) -> bool {
     let world = session.world();
-    let mut nodes = world
-        .members()
-        .map(|member| member.server().map(|server| server.node()));
+    let mut nodes = world.members().map(|member| Some(member.server()?.node()));
     let logs = parts.contains(&UiPart::Log);
-    match mark {
+    match symbol {
         LegendSymbol::Leader | LegendSymbol::Term => world.leader().is_some(),
         LegendSymbol::Follower | LegendSymbol::Timer => {
             nodes.flatten().any(|node| node.role() == Role::Follower)
@@ -72,9 +65,9 @@ fn is_visible(mark: LegendSymbol, session: &Session, parts: &[UiPart]) -> bool {
         LegendSymbol::Request | LegendSymbol::Answer => {
             world.messages_in_flight().next().is_some() && !world.has_kubernetes()
         }
-        // The words of a lesson tell what a shop is.
+        // The lesson text explains the symbols of the Kubernetes demo.
         LegendSymbol::Pod | LegendSymbol::Unanswered => false,
-        // These carry their own labels, or the text of a lesson explains them.
+        // These symbols have their own labels, or the lesson text explains them.
         LegendSymbol::Value | LegendSymbol::Meter | LegendSymbol::Alive => false,
         LegendSymbol::Committed | LegendSymbol::Stored => {
             logs && nodes.flatten().any(|node| node.commit_index().0 > 0)
@@ -89,21 +82,15 @@ mod tests {
 
     #[test]
     fn each_symbol_is_introduced_once_and_at_most_two_per_step() {
+        use LegendSymbol::{Committed, Follower, Leader, Term, Timer};
         let mut session = Session::new(WorldOptions::with_members(3), 7).unwrap();
         let mut symbols = KnownSymbols::default();
         symbols.start_step(&session, &[]);
-        assert_eq!(
-            symbols.introduced,
-            [LegendSymbol::Follower, LegendSymbol::Timer],
-            "nobody leads yet"
-        );
+        assert_eq!(symbols.introduced, [Follower, Timer], "no leader yet");
         symbols.end_step();
         session.advance(3_000_000);
         symbols.start_step(&session, &[UiPart::Log]);
-        assert_eq!(
-            symbols.introduced,
-            [LegendSymbol::Leader, LegendSymbol::Term]
-        );
+        assert_eq!(symbols.introduced, [Leader, Term]);
         symbols.end_step();
         symbols = KnownSymbols::from_text(&(symbols.to_text() + " Unicorn"));
         assert_eq!(symbols.to_text(), "Follower Timer Leader Term");
@@ -113,6 +100,6 @@ mod tests {
             later.extend(symbols.introduced.clone());
             symbols.end_step();
         }
-        assert!(later.contains(&LegendSymbol::Committed) && !later.contains(&LegendSymbol::Leader));
+        assert!(later.contains(&Committed) && !later.contains(&Leader));
     }
 }

@@ -1,13 +1,11 @@
-//! Loads lessons: from the course, from another file of the page's site, from a link, from the editor, or from a file
-//! that somebody opens.
+//! Loads a lesson from the course, another file on the same site, a link, the editor, or a local file.
 
 use super::editor::{DRAFT_NAME, EXAMPLE_LESSON};
 use super::submission::load_homework;
 use super::{Message, OpenLesson, State};
 use crate::base::pasted;
 use crate::lessons::{
-    Guide, Lesson, LessonLinkError, SharedLesson, from_script, play_with_edition_fallback,
-    step_epilogues,
+    Guide, Lesson, SharedLesson, from_script, play_with_edition_fallback, step_epilogues,
 };
 use crate::script::Failure;
 use crate::ui::player::{Effect, Navigation, Player, ViewId};
@@ -15,52 +13,42 @@ use crate::view::Wording;
 use crate::view::embed::EmbedContent;
 use crate::view::lesson::{self as view, source_urls};
 use crate::view::proofs::Assignment;
-use crate::words::{key, language, tr_with};
+use crate::words::{language, tr};
 use std::collections::BTreeSet;
-use std::fmt::Display;
 
 impl State {
-    /// Opens another lesson, which may have to be loaded first.
+    /// Opens a lesson, fetching it first if necessary. `name` is a lesson's name or link, or empty for the draft.
     pub(super) fn load(&mut self, name: String, player: &mut Player) {
         self.is_editing = name.is_empty();
         if self.is_editing {
             let text = self.draft.as_deref().unwrap_or(EXAMPLE_LESSON).to_owned();
             return self.set_draft(text, player);
         }
-        if let Some(handout) = SharedLesson::from_link(&name) {
-            return self.open_handout(handout, player);
+        match SharedLesson::from_link(&name) {
+            Some(Ok(shared)) => {
+                self.loading_name = None;
+                let text = shared.in_language(language().code()).to_owned();
+                self.parse_and_open(shared.name(), shared.to_link(), "lesson", text, player);
+            }
+            Some(Err(error)) => {
+                (self.error, self.loading_name) = (Some(error.wording()), None);
+                player.emit(Navigation::Open(ViewId::Lesson));
+            }
+            None => {
+                let [url, _] = source_urls(&name);
+                player.emit(Effect::fetch(url, Message::Loaded));
+                (self.error, self.loading_name) = (None, Some(name));
+            }
         }
-        let [address, _] = source_urls(&name);
-        player.emit(Effect::fetch(address, Message::Loaded));
-        (self.error, self.loading_name) = (None, Some(name));
     }
 
     pub(super) fn navigate_to(&mut self, name: String, player: &mut Player) {
-        let address = EmbedContent::Lesson(name.clone(), 1).url("", &[]);
-        player.emit(Effect::PushQuery(address));
+        let url = EmbedContent::Lesson(name.clone(), 1).url("", &[]);
+        player.emit(Effect::PushQuery(url));
         self.load(name, player);
     }
 
-    /// Opens a lesson whose full text came in a link.
-    fn open_handout(
-        &mut self,
-        handout: Result<SharedLesson, LessonLinkError>,
-        player: &mut Player,
-    ) {
-        self.loading_name = None;
-        match handout {
-            Ok(handout) => {
-                let text = handout.in_language(language().code()).to_owned();
-                self.parse_and_open(handout.name(), handout.to_link(), "lesson", text, player);
-            }
-            Err(error) => {
-                self.error = Some(error.wording());
-                player.emit(Navigation::Open(ViewId::Lesson));
-            }
-        }
-    }
-
-    /// Opens one's own lesson, after each change of its text.
+    /// Replaces the text of the user's draft lesson and reopens it. Called after every edit.
     pub(super) fn set_draft(&mut self, text: String, player: &mut Player) {
         self.draft = Some(text.as_str().into());
         (self.needs_lint, self.lint_output) = (true, String::new());
@@ -71,7 +59,7 @@ impl State {
         self.parse_and_open(DRAFT_NAME.to_owned(), String::new(), "lesson", text, player);
     }
 
-    /// Opens a lesson or a script from a file.
+    /// Opens the contents of a file, either a lesson or a script, as the user's draft.
     pub(super) fn open_file(&mut self, file: Result<String, String>, player: &mut Player) {
         match file {
             Ok(text) => self.set_draft(from_script(&text).unwrap_or(text), player),
@@ -82,8 +70,7 @@ impl State {
         }
     }
 
-    /// Takes one language of a lesson that comes in several files. The page shows its own language, or the first that
-    /// comes.
+    /// Adds one translation of a multi-file draft lesson. Opens it if it is in the UI language or is the first to load.
     pub(super) fn open_translation(
         &mut self,
         code: String,
@@ -99,55 +86,51 @@ impl State {
         }
     }
 
-    /// Takes a text that has been loaded, if it belongs to the lesson that was asked for.
+    /// Handles the response from the URL `from`, unless another lesson has been requested since. If the preferred URL
+    /// failed, tries the fallback URL.
     pub(super) fn handle_loaded(
         &mut self,
         from: &str,
         text: Result<String, String>,
         player: &mut Player,
     ) {
-        let is_wanted = |name: &mut String| source_urls(name).iter().any(|address| address == from);
+        let is_wanted = |name: &mut String| source_urls(name).iter().any(|url| url == from);
         let Some(name) = self.loading_name.take_if(is_wanted) else {
             return;
         };
-        let [_, first] = source_urls(&name);
+        let [_, fallback] = source_urls(&name);
         match text {
             Ok(text) => self.parse_and_open(name.clone(), name, from, text, player),
-            Err(_) if from != first => {
+            Err(_) if from != fallback => {
                 self.loading_name = Some(name);
-                player.emit(Effect::fetch(first, Message::Loaded));
+                player.emit(Effect::fetch(fallback, Message::Loaded));
             }
-            Err(why) => {
-                let args: [(&str, &dyn Display); 2] = [("address", &from), ("why", &why)];
-                self.error = Some(tr_with(key!("lesson.missing"), &args));
-            }
+            Err(why) => self.error = Some(tr!("lesson.missing", address = from, why = why)),
         }
     }
 
-    /// Reads a lesson and opens it, or says what is wrong with it.
+    /// Parses and opens a lesson, or stores the error for display. `from` is the file name used in error messages.
     fn parse_and_open(
         &mut self,
         name: String,
-        address: String,
+        locator: String,
         from: &str,
         text: String,
         player: &mut Player,
     ) {
         let (text, lesson) = pasted::parse_with_cleanup(&text, Lesson::parse);
-        let (text, lesson) = (
-            text.into_owned(),
-            lesson.map_err(|errors| errors.render(from)),
-        );
-        let result =
-            lesson.and_then(|lesson| self.open_parsed(name, address, text, lesson, player));
-        self.error = result.err();
+        let text = text.into_owned();
+        self.error = match lesson {
+            Ok(lesson) => self.open_parsed(name, locator, text, lesson, player).err(),
+            Err(errors) => Some(errors.render(from)),
+        };
     }
 
-    /// Opens a lesson: where it was left, or at its beginning.
+    /// Opens a parsed lesson at the step where the student left it, or at the first step.
     fn open_parsed(
         &mut self,
         name: String,
-        address: String,
+        locator: String,
         text: String,
         mut lesson: Lesson,
         player: &mut Player,
@@ -168,16 +151,15 @@ impl State {
         }
         let step = self.progress.resume_step(&name);
         let failed = |failure: Failure| failure.to_string();
-        let (run_of_lesson, played) =
-            play_with_edition_fallback(&mut lesson, &text).map_err(failed)?;
-        let reigns = view::leader_changes(&run_of_lesson);
+        let (scripted, played) = play_with_edition_fallback(&mut lesson, &text).map_err(failed)?;
+        let leader_intervals = view::leader_changes(&scripted);
         let (mut session, mut guide) = match self.saved_session.take() {
             Some(mut saved) => {
                 let guide = Guide::resume(lesson, step, &mut saved).map_err(failed)?;
                 (saved, guide)
             }
             None => {
-                let mut session = run_of_lesson;
+                let mut session = scripted;
                 let mut guide = Guide::new(lesson, played, &mut session);
                 guide.open_step(step, &mut session);
                 (session, guide)
@@ -194,14 +176,14 @@ impl State {
             homework,
             assignment,
             name,
-            locator: address,
+            locator,
             epilogues: step_epilogues(&text),
             key_terms: view::key_terms(&text),
             source: text,
             furthest_seen: guide.played_step().from,
             run_generation: guide.session_generation(),
             guide,
-            leader_intervals: reigns,
+            leader_intervals,
             rule_violation: None,
             rule_breaking_steps: BTreeSet::new(),
         });
@@ -209,11 +191,11 @@ impl State {
         Ok(())
     }
 
-    /// Loads the lesson in the new language of the page.
+    /// Reloads the open lesson after the UI language has changed.
     pub fn reload_for_language(&mut self, player: &mut Player) {
         match self.locator().map(str::to_owned) {
             None => {}
-            Some(address) if !address.is_empty() => self.load(address, player),
+            Some(locator) if !locator.is_empty() => self.load(locator, player),
             Some(_) => {
                 if let Some(text) = self.translations.get(language().code()).cloned() {
                     self.set_draft(text, player);

@@ -1,7 +1,7 @@
-//! The lesson: its text, the buttons that lead through it, its timeline, and what the members have stored.
+//! The lesson tool: a lesson's text, navigation buttons, timeline and table of keys.
 //!
-//! [`Guide`] knows where a learner is, and where each button leads. This module plays the run as the lesson needs it:
-//! paused, slowly where it matters, and faster where nothing happens.
+//! [`Guide`] tracks the student's position in the lesson and decides where each button leads. This module controls
+//! playback to match: paused, in slow motion at key moments, and fast-forwarded while nothing happens.
 
 mod decision;
 mod editor;
@@ -61,121 +61,117 @@ use std::rc::Rc;
 use submission::SubmissionForm;
 use yew::prelude::*;
 
-/// The parts that show when the latest write became certain.
+/// The UI parts that show when the latest write became certain (impossible to lose).
 const CERTAINTY_PARTS: [UiPart; 2] = [UiPart::Futures, UiPart::Milestones];
 
-/// What a person can ask of the lesson.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
-    /// Opens the lesson that the address of the page names: one of the course, or, with a dot in its name, a file.
+    /// Opens the lesson named in the URL: a lesson of the course, or a file if the name contains a dot.
     Open(String),
-    /// Goes to another lesson of the course.
+    /// Navigates to another lesson of the course, or to the user's draft if the name is empty.
     SelectLesson(String),
-    /// The text at this address has been loaded, or could not be.
+    /// Delivers the result of fetching a lesson: its URL, and its text or an error.
     Loaded(String, Result<String, String>),
-    /// Goes on to the next place.
+    /// Advances to the lesson's next phase or step.
     Next,
-    /// Skips what plays. Does nothing if that has ended since the button was drawn.
+    /// Skips the rest of the step's playback. Does nothing if playback has ended since the button was rendered.
     Skip,
     Back,
-    /// Goes to a step, from 0.
+    /// Goes to the lesson step with the given zero-based index.
     GoToStep(usize),
-    /// Chooses an answer.
+    /// Answers the quiz question with the choice at the given index.
     Answer(usize),
-    /// Lets the lesson do the task.
+    /// Plays the lesson's own solution to the task (*Show me*).
     ShowSolution,
-    /// Gives another hint in a puzzle.
+    /// Reveals the next hint of a puzzle.
     Hint,
-    /// Begins the puzzle anew.
     RestartPuzzle,
-    /// Returns to the lesson.
+    /// Returns to the lesson's scripted run after the student has explored on their own.
     ReturnToLesson,
-    /// Shows the learner's own run of the previous task.
+    /// Shows the simulation run in which the student solved the previous task.
     ShowStudentRun,
-    /// Shows or hides the script of the step.
+    /// Shows or hides the lesson step's script.
     ToggleScript,
-    /// Changes the text of one's own lesson.
+    /// Replaces the text of the user's draft lesson.
     SetDraft(String),
-    /// Opens one's own lesson from the text of a file, or says why there is none.
+    /// Delivers the contents of a file to open as the user's draft lesson, or a read error.
     FileLoaded(Result<String, String>),
-    /// Announces one's own lesson in several files, one for each language.
+    /// Discards the draft's translations, before a lesson with one file per language is loaded.
     ClearTranslations,
-    /// One of these files, for the language with this code.
+    /// Delivers one translation of the draft lesson: its language code, and its text or a read error.
     TranslationLoaded(String, Result<String, String>),
-    /// Checks one's own lesson as `quorum-headless lesson` does.
+    /// Lints the user's draft lesson, as `quorum-headless lesson` does.
     LintDraft,
-    /// Switches between writing and reading.
+    /// Switches between editing and previewing the draft lesson.
     ToggleEditor,
-    /// Changes or copies what the learner hands in.
     Submission(FormMessage),
 }
 
-/// A lesson that is open.
 struct OpenLesson {
     name: String,
-    /// The lesson as an address has it: its name, nothing for one's own, or the full text of one that came in a link.
+    /// The lesson's identifier in a URL: its name, its whole encoded text if it came in a link, or empty for the draft.
     locator: String,
-    /// The text of its file.
+    /// The lesson's Markdown source.
     source: String,
     guide: Guide,
-    /// Who led its run, and when.
+    /// The changes of leader in the lesson's scripted run.
     leader_intervals: Vec<LeaderChange>,
-    /// How far the learner has seen its run.
+    /// The furthest position in the scripted run that the student has seen.
     furthest_seen: Position,
-    /// The text below the story of each step: what is read while the run goes on, or when a task is done.
+    /// The text after each step's script, shown while the run advances to the next step or once a task is done.
     epilogues: Vec<Text>,
     key_terms: Vec<&'static Term>,
-    /// What the learner can hand in, and what they have so far.
+    /// The tasks and explanations that the lesson asks the student to submit.
     assignment: Assignment,
+    /// The student's work on `assignment` so far.
     homework: Homework,
-    /// The run of the guide that the page knows: see [`Guide::session_generation`].
+    /// The value of [`Guide::session_generation`] that the app was last notified of.
     run_generation: u64,
-    /// What has come of the rule that the learner has broken, once the run has stopped.
+    /// The consequences of the Raft rule that the student's decision broke. Set once the run has stopped.
     rule_violation: Option<RuleImpact>,
-    /// The steps in which the learner has broken a rule.
+    /// The indexes of the steps in which the student's decision broke a Raft rule.
     rule_breaking_steps: BTreeSet<usize>,
 }
 
 #[derive(Default)]
 pub struct State {
     pub course: Shared<Vec<ListedLesson>>,
-    /// How far somebody is in the lessons.
     pub progress: CourseProgress,
     pub symbols: KnownSymbols,
-    /// Whether a learning platform marks the answers.
+    /// Whether a learning management system (LMS) grades the student's answers.
     pub is_lms_graded: bool,
-    /// The text for a screen reader.
+    /// The text of the ARIA live region, which screen readers announce.
     pub announcement: String,
-    /// The lesson and the step whose marks are explained.
+    /// The lesson name and step index for which new legend symbols were last chosen.
     legend_step: Option<(String, usize)>,
-    /// The run that the browser has stored since the last visit.
+    /// The simulation run that the browser saved during the previous visit.
     saved_session: Option<Session>,
     open: Option<OpenLesson>,
-    /// The lesson that will be open once its run has replaced the present one.
+    /// The lesson that becomes `open` once its simulation run has replaced the current one.
     pending_open: Option<OpenLesson>,
-    /// The lesson that is being loaded.
     loading_name: Option<String>,
     error: Option<String>,
-    /// Whether one's own lesson has changed since it was checked, and what was found then.
+    /// Whether the draft lesson has changed since it was last linted.
     needs_lint: bool,
     lint_output: String,
     shows_script: bool,
-    /// One's own lesson, if there is one. `writes`: whether it is being written, and not read.
+    /// The source of the lesson that the user is writing, if any.
     pub draft: Option<Rc<str>>,
+    /// Whether the draft's editor is shown instead of its preview.
     pub is_editing: bool,
-    /// One's own lesson by the codes of its languages, if it has several.
+    /// The draft's source by language code. Empty unless the draft was loaded from one file per language.
     translations: BTreeMap<String, String>,
     submission_form: SubmissionForm,
     pacer: Pacer,
     page: Option<LessonPage>,
-    /// How far the learner is in this puzzle; `None` elsewhere.
+    /// The student's progress in the current puzzle, or `None` if the step is not a puzzle.
     puzzle: Option<PuzzleStatus>,
-    /// Whether somebody has asked for a hint who only has to wait.
+    /// Whether the student asked for a hint but only needs to wait for the goal to be reached.
     shows_wait_hint: bool,
     timeline: LessonTimeline,
-    /// What the text refers to.
+    /// The members, links and UI parts that the lesson currently highlights.
     pub highlights: Shared<Highlights>,
-    /// The newest revision when the step began.
+    /// The highest store revision when the current lesson step began.
     step_start_revision: Revision,
 }
 
@@ -198,9 +194,9 @@ impl Tool for State {
             Message::ClearTranslations => self.translations.clear(),
             Message::TranslationLoaded(code, file) => self.open_translation(code, file, player),
             Message::LintDraft => self.lint_draft(),
-            // A lesson with mistakes cannot be read. They stand below its text.
+            // A draft with errors can't be previewed, so the editor stays open and lists them.
             Message::ToggleEditor => self.is_editing = !self.is_editing || self.error.is_some(),
-            Message::Submission(edit) => self.message(edit, player),
+            Message::Submission(message) => self.update_submission(message, player),
             Message::ShowStudentRun => {
                 if let Some(open) = &self.open {
                     open.guide.show_student_run(&mut player.session);
@@ -219,22 +215,8 @@ impl Tool for State {
         };
         let (guide, session) = (&open.guide, &player.session);
         let mut page = view::page(guide, session);
-        let you = guide.decision().map(|decision| decision.member);
-        let of_text = || {
-            if page.is_exploring {
-                Highlights::default()
-            } else {
-                Highlights {
-                    items: guide.highlights().into_iter().cloned().collect(),
-                    dims_others: matches!(
-                        page.phase,
-                        StepPhase::Reading | StepPhase::Asking | StepPhase::Stopped
-                    ) && you.is_none(),
-                    student_member: you,
-                }
-            }
-        };
-        let highlights = self.pacer.highlights(guide).unwrap_or_else(of_text);
+        let highlights = self.pacer.highlights(guide);
+        let highlights = highlights.unwrap_or_else(|| text_highlights(guide, &page));
         let played = guide.played_step();
         let position = match guide.phase() {
             phase if phase.is_playing() && !page.is_exploring => session.position(),
@@ -244,29 +226,26 @@ impl Tool for State {
         };
         open.furthest_seen = open.furthest_seen.max(position);
         let position = (guide.step_index(), position);
-        // Who has led is known of one run only, and a member that decides cannot know it.
+        // Leader changes are known for a single run only, and would reveal too much in a decision.
         let shows_leaders = guide.lesson().has_one_cluster() && !guide.has_decisions();
-        let reigns = if shows_leaders {
-            &open.leader_intervals[..]
-        } else {
-            &[]
-        };
-        self.timeline = view::timeline(guide.played(), reigns, open.furthest_seen, position);
-        // There, *Start again* leads back.
+        let leaders = shows_leaders.then_some(&open.leader_intervals[..]);
+        let leaders = leaders.unwrap_or_default();
+        self.timeline = view::timeline(guide.played(), leaders, open.furthest_seen, position);
+        // A puzzle needs no exploring notice, because its *Start again* button leads back.
         page.is_exploring &= !guide.is_puzzle();
         self.page = Some(page);
         self.highlights.set_if_changed(highlights);
         self.refresh_puzzle(session);
     }
 
-    /// A lesson is checked when its author pauses, since that takes longer than reading it.
+    /// Lints the draft lesson only once its author stops typing, because linting is slower than parsing.
     fn background_work(&self) -> Option<(Message, u32)> {
         const PAUSE_MS: u32 = 600;
         let is_due = self.is_editing && self.needs_lint && self.error.is_none();
         is_due.then_some((Message::LintDraft, PAUSE_MS))
     }
 
-    /// The next run has a lesson only if it was opened for one.
+    /// Closes the lesson, unless the new simulation run was started to open one.
     fn reset(&mut self) {
         *self = State {
             course: self.course.clone(),
@@ -283,7 +262,7 @@ impl Tool for State {
         };
     }
 
-    /// The text, for the workbench, which has the tools elsewhere.
+    /// Renders the lesson text for the workbench, which shows a task's tools elsewhere.
     fn view(&self, _: &Player) -> Html {
         html! {
             <div class="words docked">
@@ -298,69 +277,68 @@ impl Tool for State {
 }
 
 impl State {
-    /// Whether a lesson is open, is being loaded, or could not be loaded.
+    /// Returns whether a lesson is open, is loading, or failed to load.
     pub fn is_active(&self) -> bool {
         self.open.is_some() || self.loading_name.is_some() || self.error.is_some()
     }
 
-    /// Keeps the run of the last visit. If the lesson that is opened next has the same run, it continues there.
+    /// Stores the simulation run of the previous visit. The next lesson to open resumes from it if the runs match.
     pub fn set_saved_run(&mut self, saved: Result<Saved, OpenError>) {
         self.saved_session = saved.ok().and_then(|saved| saved.replay().ok());
     }
 
-    /// Whether a lesson is being loaded and none is open, so that the present run is of no interest.
+    /// Returns whether a lesson is loading and none is open yet, in which case the current run is only a placeholder.
     pub fn is_initial_load(&self) -> bool {
         self.loading_name.is_some() && self.open.is_none()
     }
 
-    /// Whether a lesson is being loaded.
     pub fn is_loading(&self) -> bool {
         self.loading_name.is_some()
     }
 
-    /// The name of the lesson that is being loaded, or else of the open one.
+    /// Returns the name of the lesson that is loading, or else of the open lesson.
     pub fn name(&self) -> Option<&str> {
         let open = self.open.as_ref().map(|open| &open.name);
         self.loading_name.as_ref().or(open).map(String::as_str)
     }
 
-    /// The same lesson as an address has it.
+    /// Returns the URL identifier of the loading or open lesson: its name, its whole encoded text if it came in a link,
+    /// or an empty string for the user's draft.
     pub fn locator(&self) -> Option<&str> {
         let open = self.open.as_ref().map(|open| &open.locator);
         self.loading_name.as_ref().or(open).map(String::as_str)
     }
 
-    /// Where the learner is in the open lesson.
+    /// Returns the open lesson's [`Guide`], which tracks the student's position in it.
     pub fn guide(&self) -> Option<&Guide> {
         self.open.as_ref().map(|open| &open.guide)
     }
 
-    /// The name of the lesson, the step from 0, and the number of steps.
+    /// Returns the open lesson's name, the zero-based index of the current step, and the number of steps.
     pub fn step_position(&self) -> Option<(String, usize, usize)> {
         let open = self.open.as_ref()?;
         let steps = open.guide.lesson().steps.len();
         Some((open.name.clone(), open.guide.step_index(), steps))
     }
 
-    /// Whether the answer that the learner has chosen in this step is right. The reply to it comes later.
+    /// Returns whether the student's quiz answer is correct, even before its feedback shows, or `None` if unanswered.
     pub fn is_answer_correct(&self) -> Option<bool> {
         let guide = self.guide()?;
         let chosen = guide.question()?.choices.get(guide.chosen_answer()?)?;
         Some(chosen.is_right)
     }
 
-    /// What the learner is doing.
     pub fn phase(&self) -> Option<StepPhase> {
         self.guide().map(Guide::phase)
     }
 
-    /// Whether the learner has left the lesson to explore the run.
+    /// Returns whether the student has left the lesson's script to explore the simulation run.
     pub fn is_exploring(&self, player: &Player) -> bool {
         let guide = self.guide();
         guide.is_some_and(|guide| guide.is_exploring(&player.session))
     }
 
-    /// The kind of step, for the style sheet.
+    /// Returns the style sheet's name for the lesson step: `asks` for a quiz question, `does` for a task, else `None`.
     pub fn step_css_kind(&self) -> Option<&'static str> {
         let guide = self.guide()?;
         match (guide.question(), guide.task()) {
@@ -371,28 +349,28 @@ impl State {
         }
     }
 
-    /// Whether a question is open.
+    /// Returns whether a quiz question is waiting for the student's answer.
     pub fn is_asking(&self, player: &Player) -> bool {
         self.phase() == Some(StepPhase::Asking) && !self.is_exploring(player)
     }
 
-    /// The proof that was made, if there is one.
+    /// Returns the link generated for the student's submission, if any.
     #[cfg(test)]
     pub fn submission_link(&self) -> Option<String> {
         self.submission_form.link.clone()?.ok()
     }
 
-    /// Why the lesson that was asked for cannot be opened.
+    /// Returns the reason why the requested lesson could not be opened.
     pub fn error(&self) -> Option<&str> {
         self.error.as_deref()
     }
 
-    /// Whether a part of the page is shown in the present step: if the step names it and, in a task, if an earlier step
-    /// did.
+    /// Returns whether the current lesson step shows a UI part. A step shows the parts that it lists, and a task also
+    /// keeps most parts from earlier steps.
     pub fn shows_part(&self, part: UiPart) -> bool {
         let task = self.guide().filter(|guide| guide.task().is_some());
         let is_kept = task.is_some_and(|guide| match part {
-            // A task that is done in the console needs the room of the form.
+            // In a console task, the console needs the write form's space unless the task involves a key.
             UiPart::Write if self.step_lists_part(UiPart::Console) => {
                 client_requests(&guide.played_step().actions).any(|request| request.key().is_some())
             }
@@ -402,45 +380,38 @@ impl State {
             && (self.step_lists_part(part) || is_kept && self.has_introduced_part(part))
     }
 
-    /// Whether the present step shows when the latest write became certain.
+    /// Returns whether the current lesson step shows when the latest write became certain (impossible to lose).
     pub fn shows_certainty(&self) -> bool {
-        CERTAINTY_PARTS
-            .into_iter()
-            .any(|part| self.shows_part(part))
+        CERTAINTY_PARTS.iter().any(|&part| self.shows_part(part))
     }
 
-    /// Whether the present step or an earlier one has shown when a write became certain.
+    /// Returns whether any lesson step so far has shown when a write became certain (impossible to lose).
     pub fn has_shown_certainty(&self) -> bool {
-        CERTAINTY_PARTS
-            .into_iter()
-            .any(|part| self.has_introduced_part(part))
+        CERTAINTY_PARTS.iter().any(|&p| self.has_introduced_part(p))
     }
 
-    /// Whether a script of the lesson sends a request of this kind.
+    /// Returns whether any of the lesson's scripts sends a client request that matches the predicate.
     pub fn sends_request(&self, is_of_kind: fn(&Request) -> bool) -> bool {
-        let mut steps = self
-            .guide()
-            .into_iter()
-            .flat_map(|guide| &guide.played().steps);
+        let mut steps = self.guide().into_iter().flat_map(|g| &g.played().steps);
         steps.any(|step| client_requests(&step.actions).any(is_of_kind))
     }
 
-    /// Whether the present step or an earlier one names a part of the page.
+    /// Returns whether the current lesson step or an earlier one lists a UI part.
     pub fn has_introduced_part(&self, part: UiPart) -> bool {
         self.guide()
             .is_some_and(|guide| guide.visible_parts().contains(&part))
     }
 
-    /// Whether the present step names a part of the page.
+    /// Returns whether the current lesson step lists a UI part.
     pub fn step_lists_part(&self, part: UiPart) -> bool {
         let guide = self.guide();
-        // What comes of a decision is seen in the logs.
+        // A decision step always shows the Raft logs, where its outcome is visible.
         let decides = |guide: &Guide| part == UiPart::Log && guide.decision().is_some();
         guide.is_some_and(|guide| decides(guide) || guide.step().parts().any(|named| named == part))
     }
 
-    /// Whether this is a task in which somebody may have to cut the network: the lesson does, or the task is a puzzle, whose
-    /// solution it must not give away.
+    /// Returns whether the current task may require a network partition: either the lesson's script creates one, or the
+    /// task is a puzzle, whose solution must not be given away.
     pub fn may_need_partition(&self) -> bool {
         let Some(guide) = self.guide().filter(|guide| guide.task().is_some()) else {
             return false;
@@ -450,7 +421,7 @@ impl State {
         guide.is_puzzle() || cuts.next().is_some()
     }
 
-    /// Goes to another place of the lesson.
+    /// Handles the messages that move to another step or phase of the lesson.
     fn handle_navigation(&mut self, message: &Message, player: &mut Player) {
         let Some(OpenLesson { guide, .. }) = &mut self.open else {
             return;
@@ -476,18 +447,27 @@ impl State {
         self.enter_phase_and_focus(player);
     }
 
-    /// The lesson after the open one in the course.
     fn next_in_course(&self) -> Option<&ListedLesson> {
-        let open = self.open.as_ref()?;
-        let index = self
-            .course
-            .iter()
-            .position(|lesson| lesson.slug == open.name)?;
+        let name = &self.open.as_ref()?.name;
+        let index = self.course.iter().position(|lesson| lesson.slug == *name)?;
         self.course.get(index + 1)
     }
 }
 
-/// The client requests among the actions of a script.
+/// Returns the highlights that the lesson step's text refers to, or none while the student is exploring.
+fn text_highlights(guide: &Guide, page: &LessonPage) -> Highlights {
+    use StepPhase::{Asking, Reading, Stopped};
+    if page.is_exploring {
+        return Highlights::default();
+    }
+    let student_member = guide.decision().map(|decision| decision.member);
+    Highlights {
+        items: guide.highlights().into_iter().cloned().collect(),
+        dims_others: matches!(page.phase, Reading | Asking | Stopped) && student_member.is_none(),
+        student_member,
+    }
+}
+
 fn client_requests(actions: &[RecordedAction]) -> impl Iterator<Item = &Request> {
     actions.iter().filter_map(|item| match &item.action {
         Action::Request { request, .. } => Some(request),

@@ -1,5 +1,5 @@
-//! The button that leads forward. While answers to a question are below the edge of the text, it leads to them; and where
-//! the picture is above the text, they get the room that it can spare.
+//! The lesson's *Next* button, and the scrolling of the lesson text. While a quiz question's choices are out of view,
+//! the button scrolls to them, and a diagram above the text shrinks to make space.
 
 use super::{Message, feedback};
 use crate::lessons::StepPhase;
@@ -11,27 +11,26 @@ use crate::words::tr;
 use std::cell::Cell;
 use yew::prelude::*;
 
-/// The text, and the last answer in it.
 const TEXT_SELECTOR: &str = ".lesson-text";
 const LAST_CHOICE: &str = ".choice:last-child";
-/// The space above a question to which the text is scrolled, in pixels.
+/// The space left above a quiz question that is scrolled into view.
 const SCROLL_MARGIN_PX: f64 = 8.0;
 
 #[derive(Properties, PartialEq)]
 pub struct NextButtonProps {
-    /// What the button says while no answer is below the edge.
+    /// The button's label, used unless a quiz question's choices are out of view.
     pub label: String,
-    /// Whether it is the thing to do.
+    /// Whether the button is styled as the primary action.
     pub is_primary: bool,
-    /// Whether it leads back to a decision.
+    /// Whether the button leads back to a decision that the student got wrong.
     pub is_retry: bool,
-    /// The lesson and its step.
+    /// The lesson's name and step number. A change of this ID refits the diagram's height.
     pub step_id: String,
     pub phase: StepPhase,
 }
 
 impl NextButtonProps {
-    /// Whether a question is open.
+    /// Returns whether a quiz question is waiting for an answer.
     fn is_asking(&self) -> bool {
         self.phase == StepPhase::Asking
     }
@@ -39,14 +38,15 @@ impl NextButtonProps {
 
 pub enum ButtonMessage {
     Pressed,
-    /// Whether the last answer is in sight.
+    /// Reports whether the quiz question's last choice is in view.
     ChoicesVisible(bool),
-    /// The lesson has another width.
+    /// Reports that the lesson's width changed.
     Resized,
 }
 
+#[derive(Default)]
 pub struct NextButton {
-    /// The place for which the picture has its height.
+    /// The ID of the lesson step that the diagram's height was last fitted to.
     step_id: String,
     has_hidden_choices: bool,
     choices_observer: Option<InViewObserver>,
@@ -58,16 +58,11 @@ impl Component for NextButton {
     type Properties = NextButtonProps;
 
     fn create(_: &Context<Self>) -> Self {
-        NextButton {
-            step_id: String::new(),
-            has_hidden_choices: false,
-            choices_observer: None,
-            size_observer: None,
-        }
+        NextButton::default()
     }
 
-    fn update(&mut self, ctx: &Context<Self>, event: ButtonMessage) -> bool {
-        match event {
+    fn update(&mut self, ctx: &Context<Self>, message: ButtonMessage) -> bool {
+        match message {
             ButtonMessage::ChoicesVisible(is_visible) => self.has_hidden_choices = !is_visible,
             ButtonMessage::Resized => {
                 if ctx.props().is_asking() {
@@ -91,7 +86,7 @@ impl Component for NextButton {
         let (props, link) = (ctx.props(), ctx.link());
         if let Some(lesson) = query_selector(".lesson > main").filter(|_| first) {
             let (link, last_width) = (link.clone(), Cell::new(0.0));
-            // The toolbars of a phone come and go while somebody scrolls, which changes only the height.
+            // Ignore height changes: a phone's toolbars appear and disappear while the user scrolls.
             let notify = move |width, _| {
                 if last_width.replace(width) != width {
                     link.send_message(ButtonMessage::Resized);
@@ -106,24 +101,22 @@ impl Component for NextButton {
         }
         if props.is_asking() != self.choices_observer.is_some() {
             let link = link.clone();
-            let notify =
-                move |is_visible| link.send_message(ButtonMessage::ChoicesVisible(is_visible));
-            let answers = query_selector(LAST_CHOICE)
-                .zip(query_selector(TEXT_SELECTOR))
-                .filter(|_| props.is_asking());
-            self.choices_observer =
-                answers.map(|(last, text)| InViewObserver::new(&last, &text, notify));
+            let notify = move |visible| link.send_message(ButtonMessage::ChoicesVisible(visible));
+            let elements = query_selector(LAST_CHOICE).zip(query_selector(TEXT_SELECTOR));
+            self.choices_observer = elements
+                .filter(|_| props.is_asking())
+                .map(|(last, text)| InViewObserver::new(&last, &text, notify));
         }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
-        let (name, path) = match props.is_asking() && self.has_hidden_choices {
-            true => (tr!("lesson.answers"), "M8 3v10M4 9l4 4 4-4"),
-            false if props.is_retry => {
-                (&props.label[..], "M3 6h6.5a3.5 3.5 0 0 1 0 7H6M6 3L3 6l3 3")
-            }
-            false => (&props.label[..], "M3 8h10M9 4l4 4-4 4"),
+        let (name, path) = if props.is_asking() && self.has_hidden_choices {
+            (tr!("lesson.answers"), "M8 3v10M4 9l4 4 4-4")
+        } else if props.is_retry {
+            (&props.label[..], "M3 6h6.5a3.5 3.5 0 0 1 0 7H6M6 3L3 6l3 3")
+        } else {
+            (&props.label[..], "M3 8h10M9 4l4 4-4 4")
         };
         let onclick = ctx.link().callback(|_| ButtonMessage::Pressed);
         html! {
@@ -139,26 +132,24 @@ pub(super) fn view_arrow(path: &'static str) -> Html {
     }
 }
 
-/// Chooses the height of a picture that is above the text: what the text of a question leaves of it, within the limits of
-/// the style sheet. A step keeps that height, whatever its text says later.
+/// Shrinks a diagram above the lesson text so that a quiz question fits, within the limits of the style sheet. The
+/// height then stays fixed for the lesson step, even if the text changes.
 fn fit_diagram_height(is_asking: bool) {
     let Some(lesson) = query_selector(".lesson > main") else {
         return;
     };
-    // Without it, the style sheet says how high the picture is.
+    // Without an inline style, the style sheet determines the diagram's height.
     let _ = lesson.remove_attribute("style");
-    let diagram = query_selector(".lesson-picture")
-        .zip(query_selector(TEXT_SELECTOR))
-        .filter(|_| is_asking);
-    if let Some((diagram, text)) = diagram {
+    let elements = query_selector(".lesson-picture").zip(query_selector(TEXT_SELECTOR));
+    if let Some((diagram, text)) = elements.filter(|_| is_asking) {
         let overflow = text.scroll_height() - text.client_height();
         let (left, height) = (diagram.client_height() - overflow, window_size().1.max(1));
         let _ = lesson.set_attribute("style", &format!("--picture:calc(100cqh*{left}/{height})"));
     }
 }
 
-/// Scrolls the text of the lesson when a new place has got the focus: to its top, or to a question with the reply below it.
-/// The question stands at the top then, unless the reply needs more room.
+/// Scrolls the lesson text after the element with the selector `focused` has received the focus. An answered quiz
+/// question is scrolled to the top, or further if its feedback needs the space. Other text is scrolled to its start.
 pub fn scroll_after_focus(focused: &str) {
     if !["#lesson-question", "#lesson-words", "#lesson-next"].contains(&focused) {
         return;
@@ -171,31 +162,29 @@ pub fn scroll_after_focus(focused: &str) {
     let replied = rect(".lesson-question").zip(rect(".choice-reply"));
     let down = replied.map_or(0.0, |(question, reply)| {
         let from = f64::from(text.scroll_top()) - top;
-        let shows = |edge: f64| edge + from - f64::from(bottom);
-        // What has come of a decision stands below the reply, and must not push that out.
+        let scroll_for = |edge: f64| edge + from - f64::from(bottom);
+        // The outcome of a decision is below the feedback and must not push it out of view.
         let outcome = rect(".consequence")
-            .map(|rect| shows(rect.bottom() + SCROLL_MARGIN_PX).min(reply.top() + from));
-        let least = shows(reply.bottom()).max(outcome.unwrap_or(0.0));
-        // A reply that is higher than the text area shows its beginning.
+            .map(|rect| scroll_for(rect.bottom() + SCROLL_MARGIN_PX).min(reply.top() + from));
+        let least = scroll_for(reply.bottom()).max(outcome.unwrap_or(0.0));
+        // If the feedback is taller than the text area, show its start.
         let least = least.min(reply.top() + from);
         least.max(question.top() + from - SCROLL_MARGIN_PX)
     });
     text.set_scroll_top(down.ceil() as i32);
     feedback::scroll_into_view();
-    // What the words speak of may be further down in a table.
+    // The table row that the text mentions may be out of view.
     scroll_to_row(".stored [data-spoken=true]", ".lesson-table");
     scroll_to_row(".cell.asked", ".scroller");
 }
 
-/// Scrolls a table, as little as needed, until this row of it is in sight.
+/// Scrolls a table by the minimum needed to bring a row into view. Both arguments are CSS selectors.
 fn scroll_to_row(row: &str, table: &str) {
     let row = query_selector(row);
     let table = row.as_ref().and_then(|row| row.closest(table).ok()?);
     if let (Some(row), Some(table)) = (row, table) {
-        let (inner, outer) = (
-            row.get_bounding_client_rect(),
-            table.get_bounding_client_rect(),
-        );
+        let inner = row.get_bounding_client_rect();
+        let outer = table.get_bounding_client_rect();
         let top = (inner.top() - outer.top()) as i32 + table.scroll_top();
         scroll_range_into_view(&table, top, inner.height() as i32 + 2);
     }

@@ -1,61 +1,64 @@
-//! How fast the run of a lesson plays, and when a learner gets help.
+//! Lesson pacing: playback speed, pauses after key events, and the timing of hints.
 
 use crate::cluster::Action;
 use crate::lessons::{Guide, Highlight, StepPhase, UiPart};
 use crate::timeline::{Position, Session};
 use crate::ui::player::{Highlights, Player, Speed, Wait};
+use std::mem::discriminant;
 
-/// Steps of the speed scale: the usual one, and the one for this many microseconds before the decisive moment.
+/// A lesson's normal playback speed. All speeds in this module are steps on the [`Speed`] scale.
 const DEFAULT_SPEED: usize = 4;
-const SLOW_MOTION: (u64, usize) = (25_000, 2);
-/// In a film of more than this many microseconds, slow motion is a step faster: the learner has waited already.
+/// The simulated time before a key moment that plays in slow motion, and the speed for it.
+const SLOW_MOTION_US: u64 = 25_000;
+const SLOW_MOTION_SPEED: usize = 2;
+/// The simulated duration of a lesson step above which slow motion is one speed faster, to limit the student's wait.
 const LONG_PLAYBACK_US: u64 = 75_000;
-/// The step of the speed scale while the decisive moment is at least this many microseconds away.
+/// Pairs of a minimum distance to the next key moment, in simulated microseconds, and the speed to use until then.
 const FAST_FORWARD_TIERS: [(u64, usize); 2] = [(300_000, 8), (120_000, 7)];
-/// Time passes faster while no message is on its way. To show how the timers run out, it passes this many steps slower
-/// than that in the last microseconds before the decisive moment.
-const IDLE_SLOWDOWN: (u64, usize) = (120_000, 2);
-/// After this time without progress there is a hint. After the same time again there is another one, or an offer to do
-/// the task. In microseconds of wall-clock time.
+/// Playback speeds up while no message is in flight. This close to a key moment it speeds up less, by
+/// `IDLE_SLOWDOWN_STEPS`, so that the student can watch the election timers expire.
+const IDLE_SLOWDOWN_US: u64 = 120_000;
+const IDLE_SLOWDOWN_STEPS: usize = 2;
+/// The wall-clock time without progress before each further hint, or before the offer to show the solution.
 const HINT_DELAY_US: u64 = 20_000_000;
-/// How long a control is shown before the lesson presses it, in microseconds.
+/// The time for which *Show me* highlights a control before the lesson operates it.
 const CONTROL_HIGHLIGHT_US: u64 = 1_600_000;
-/// How long the run waits before the story begins, in microseconds, so that the learner can look up from the text; and
-/// how long it waits after the story has done something to the cluster, so that the learner sees it before the next event.
+/// The pause before a step's script starts, so that the student can look from the text to the diagram.
 const START_DELAY_US: u64 = 700_000;
+/// The pause after the script acts on the cluster, so that the student sees the action before the next event.
 const ACTION_PAUSE_US: u64 = 1_500_000;
-/// How long it waits when something has come of that.
+/// The pause after a key moment, such as the outcome of an action.
 const OUTCOME_PAUSE_US: u64 = 700_000;
 
 #[derive(Default)]
 pub struct Pacer {
-    /// How long the learner has made no progress, in microseconds.
+    /// The wall-clock time since the student last made progress.
     idle_us: u64,
-    /// Whether the lesson offers to do the task.
+    /// Whether the lesson offers the *Show me* button, which plays the task's solution.
     pub offers_solution: bool,
-    /// How many actions the present branch had, and whether time stood, when somebody looked last.
-    last_activity: (usize, bool),
-    /// How much longer the first control is shown before the lesson does the task, in microseconds.
+    /// The number of actions on the current branch at the last check for off-track moves.
+    last_action_count: usize,
+    was_paused: bool,
+    /// The time left to highlight the solution's first control, before the solution plays.
     highlight_left_us: Option<u64>,
-    /// How far the learner has seen the story, and what has just happened in it.
+    /// The playhead at the last check for script events.
     last_position: Option<Position>,
     action_highlights: Vec<Highlight>,
-    /// How many steps faster than the lesson a person wants the run, or slower; and the speed that was set last.
+    /// The number of speed steps by which the user has overridden the lesson's speed. Positive is faster.
     speed_offset: isize,
     last_speed: Option<Speed>,
 }
 
 impl Pacer {
-    /// The learner makes progress, so the time until the next help begins again.
+    /// Restarts the countdown to the next hint and withdraws the *Show me* offer.
     pub fn reset_hint_timer(&mut self) {
         self.idle_us = 0;
         self.offers_solution = false;
     }
 
-    /// Counts wall-clock time without progress. Returns whether there is more help now. In a puzzle there is help only for
-    /// those who ask.
+    /// Adds wall-clock time without progress. Returns whether a new hint or the *Show me* offer appeared.
     pub fn tick_hint_timer(&mut self, wall_us: u64, guide: &mut Guide, session: &Session) -> bool {
-        if guide.phase() != StepPhase::Doing || guide.is_exploring(session) || guide.is_puzzle() {
+        if !gives_automatic_hints(guide, session) {
             return false;
         }
         self.idle_us += wall_us;
@@ -69,40 +72,33 @@ impl Pacer {
         is_new || !offered
     }
 
-    /// Whether the learner has just done something that the story of the task does not need, or has stopped time where a
-    /// member is to be paused. Then a hint is welcome at once.
+    /// Returns whether the student just did something that the task's solution doesn't do, or paused playback in a task
+    /// that is about pausing a member.
     pub fn is_off_track(&mut self, guide: &Guide, player: &Player) -> bool {
-        if guide.phase() != StepPhase::Doing
-            || guide.is_exploring(&player.session)
-            || guide.is_puzzle()
-        {
+        if !gives_automatic_hints(guide, &player.session) {
             return false;
         }
         let actions = player.session.recording().actions;
         let is_paused = !player.playback.is_playing;
-        let (seen, was_paused) =
-            std::mem::replace(&mut self.last_activity, (actions.len(), is_paused));
+        let seen = std::mem::replace(&mut self.last_action_count, actions.len());
+        let was_paused = std::mem::replace(&mut self.was_paused, is_paused);
         let script = &guide.played_step().actions;
         let needs = |action: &Action| {
-            let kind = std::mem::discriminant(action);
-            let mut kinds = script
-                .iter()
-                .map(|needed| std::mem::discriminant(&needed.action));
-            is_client_action(action) || kinds.any(|needed| needed == kind)
+            let is_same_kind = |needed| discriminant(needed) == discriminant(action);
+            is_client_action(action) || script.iter().any(|item| is_same_kind(&item.action))
         };
         let strays = actions.iter().skip(seen).any(|item| !needs(&item.action));
-        let pauses = script
-            .iter()
-            .any(|item| matches!(item.action, Action::Pause { .. }));
+        let is_pause = |action: &Action| matches!(action, Action::Pause { .. });
+        let pauses = script.iter().any(|item| is_pause(&item.action));
         strays || is_paused && !was_paused && pauses
     }
 
-    /// Lets the lesson do the task. First it shows the control that it is going to press.
+    /// Starts the *Show me* solution by highlighting the first control that it will operate.
     pub fn start_solution(&mut self) {
         self.highlight_left_us = Some(CONTROL_HIGHLIGHT_US);
     }
 
-    /// Counts wall-clock time while a control is shown. Returns whether that was long enough.
+    /// Counts down the highlight before a *Show me* solution. Returns `true` once, when the time is up.
     pub fn tick_highlight(&mut self, wall_us: u64) -> bool {
         if let Some(left) = &mut self.highlight_left_us {
             *left = left.saturating_sub(wall_us);
@@ -110,41 +106,37 @@ impl Pacer {
         self.highlight_left_us.take_if(|left| *left == 0).is_some()
     }
 
-    /// Highlights what the lesson is about to press, or what has just happened in its story.
+    /// Returns highlights for the control that *Show me* is about to operate, or for the script's latest actions.
     pub fn highlights(&self, guide: &Guide) -> Option<Highlights> {
+        let first = guide.played_step().actions.first();
         let items = match self.highlight_left_us {
-            Some(_) => vec![control_highlight(
-                &guide.played_step().actions.first()?.action,
-            )?],
+            Some(_) => vec![control_highlight(&first?.action)?],
             None => self.action_highlights.clone(),
         };
-        let (alone, you) = (false, guide.decision().map(|decision| decision.member));
         (!items.is_empty()).then_some(Highlights {
             items,
-            dims_others: alone,
-            student_member: you,
+            dims_others: false,
+            student_member: guide.decision().map(|decision| decision.member),
         })
     }
 
-    /// Begins at another place of the lesson, where the run may have to wait.
+    /// Resets the pacer for a new lesson phase and sets the pause that the phase starts with.
     pub fn enter_phase(&mut self, guide: &Guide, player: &mut Player) {
         self.action_highlights.clear();
-        self.last_activity = (
-            player.session.recording().actions.len(),
-            !player.playback.is_playing,
-        );
+        self.last_action_count = player.session.recording().actions.len();
+        self.was_paused = !player.playback.is_playing;
         self.last_position = Some(player.session.position());
         player.playback.wait = match guide.phase() {
             StepPhase::Playing => Wait::Timed(START_DELAY_US),
-            // The text has changed, and says what to watch.
+            // Give the student time to read the new text, which says what to watch.
             StepPhase::GoingOn => Wait::Timed(ACTION_PAUSE_US),
             _ if guide.is_frozen() => Wait::ForUser,
             _ => Wait::None,
         };
     }
 
-    /// Looks for events of the story since the last frame. After an event the run waits, so that the learner sees it
-    /// before the next one. Returns whether there is anything to draw.
+    /// Pauses playback briefly if the script acted or reached a key moment since the last frame, so that the student
+    /// sees each event. Returns whether a re-render is needed.
     pub fn pause_after_events(&mut self, guide: &Guide, player: &mut Player) -> bool {
         let plays = matches!(guide.phase(), StepPhase::Playing | StepPhase::Showing);
         if !plays || player.playback.is_waiting() || guide.is_exploring(&player.session) {
@@ -152,70 +144,57 @@ impl Pacer {
         }
         let was_shown = !std::mem::take(&mut self.action_highlights).is_empty();
         let (now, played) = (player.session.position(), guide.played_step());
-        let Some(before) = self
-            .last_position
-            .replace(now)
-            .filter(|before| *before < now)
-        else {
+        let before = self.last_position.replace(now);
+        let Some(before) = before.filter(|before| *before < now) else {
             return was_shown;
         };
         let is_new = |step: u64| before.step < step && step <= now.step;
         let actions = played.actions.iter().filter(|item| is_new(item.step));
-        let actions: Vec<&Action> = actions.map(|item| &item.action).collect();
-        let decided = played.moments.iter().any(|moment| is_new(moment.step));
+        let mut actions: Vec<&Action> = actions.map(|item| &item.action).collect();
         // Requests need no highlight, since their messages are visible.
-        let acted = actions.iter().any(|action| !is_client_action(action));
-        let is_news = decided || acted;
-        if is_news {
-            let shown = actions
-                .into_iter()
-                .filter(|action| !is_client_action(action));
-            self.action_highlights = shown.filter_map(control_highlight).collect();
-            player.playback.wait = Wait::Timed(if acted {
-                ACTION_PAUSE_US
-            } else {
-                OUTCOME_PAUSE_US
-            });
-        }
-        is_news || was_shown
+        actions.retain(|action| !is_client_action(action));
+        player.playback.wait = if !actions.is_empty() {
+            Wait::Timed(ACTION_PAUSE_US)
+        } else if played.moments.iter().any(|moment| is_new(moment.step)) {
+            Wait::Timed(OUTCOME_PAUSE_US)
+        } else {
+            return was_shown;
+        };
+        self.action_highlights = actions.into_iter().filter_map(control_highlight).collect();
+        true
     }
 
-    /// Sets the speed that the lesson needs now. If a person has changed it, it stays as much faster or slower.
+    /// Sets the playback speed for the current point in the lesson, keeping any offset that the user has applied.
     pub fn update_speed(&mut self, guide: &Guide, player: &mut Player) {
         let chosen = player.playback.speed;
         if let Some(set) = self.last_speed.filter(|set| *set != chosen) {
             self.speed_offset += chosen.step() as isize - set.step() as isize;
         }
         let left = guide.us_to_next_moment(&player.session).unwrap_or(0);
-        // After a decision all of the story matters, and not only its end.
+        // After a decision the whole script matters, not just its end.
         let left = match guide.decision() {
             Some(_) if left < FAST_FORWARD_TIERS[0].0 => 0,
             _ => left,
         };
-        let steady = player.playback.is_sped_up() && (1..IDLE_SLOWDOWN.0).contains(&left);
-        let steadier = if steady { IDLE_SLOWDOWN.1 } else { 0 };
-        let speed = |step: usize| {
-            Speed::from_step(
-                step.saturating_sub(steadier)
-                    .saturating_add_signed(self.speed_offset),
-            )
-        };
-        let has_shop = player.kubernetes.is_some();
+        let is_idle = player.playback.is_sped_up() && (1..IDLE_SLOWDOWN_US).contains(&left);
+        let slowdown = if is_idle { IDLE_SLOWDOWN_STEPS } else { 0 };
+        let has_kubernetes = player.kubernetes.is_some();
         let far = match guide.phase() {
-            _ if left > 0 || has_shop => left,
-            // No moment is left to see on the way to the next step, or to the end of a task.
+            _ if left > 0 || has_kubernetes => left,
+            // No key moment remains before the next step or the end of the task.
             StepPhase::GoingOn => guide.played_step().end.time.since(player.session.now()),
             StepPhase::Showing => guide.played_step().stop.time.since(player.session.now()),
             _ => 0,
         };
         let base = match FAST_FORWARD_TIERS.iter().find(|(from, _)| far >= *from) {
             Some((_, step)) => *step,
-            // What a shop is about takes seconds, and no single message decides it.
-            None if has_shop => DEFAULT_SPEED + 1,
+            // Events in the Kubernetes demo take seconds, and no single message is decisive.
+            None if has_kubernetes => DEFAULT_SPEED + 1,
             None if left == 0 => DEFAULT_SPEED,
             None => speed_before_key_moment(guide, &player.session, left),
         };
-        let speed = speed(base);
+        let step = base.saturating_sub(slowdown);
+        let speed = Speed::from_step(step.saturating_add_signed(self.speed_offset));
         if speed != chosen || player.playback.is_auto_speed() {
             player.playback.set_speed(speed);
         }
@@ -223,17 +202,19 @@ impl Pacer {
     }
 }
 
-/// The step of the speed scale while the next moment of the story is `left_us` microseconds away.
+/// Returns whether the student is working on a task with automatic hints. Puzzles give hints only on request.
+fn gives_automatic_hints(guide: &Guide, session: &Session) -> bool {
+    guide.phase() == StepPhase::Doing && !guide.is_exploring(session) && !guide.is_puzzle()
+}
+
+/// Returns the speed step to use while the script's next key moment is `left_us` away.
 ///
-/// Slow motion before each moment would make a film boring. So it has one decisive moment at most: the last one before
-/// the reply to a question or the end of a task, or else its only one. The way to the next step has none.
+/// Slow motion before every key moment would be tedious, so a lesson step has at most one: the last before a question's
+/// feedback or the end of a task, or else the step's only moment. The transition to the next step has none.
 fn speed_before_key_moment(guide: &Guide, session: &Session, left_us: u64) -> usize {
     let played = guide.played_step();
-    let mut moments = played
-        .moments
-        .iter()
-        .filter(|moment| **moment <= played.stop);
-    let soon_after = session.now().after(left_us + SLOW_MOTION.0);
+    let mut moments = played.moments.iter().filter(|at| **at <= played.stop);
+    let soon_after = session.now().after(left_us + SLOW_MOTION_US);
     let is_decisive = match guide.phase() {
         StepPhase::GoingOn => false,
         _ if guide.decision().is_some() => true,
@@ -241,22 +222,20 @@ fn speed_before_key_moment(guide: &Guide, session: &Session, left_us: u64) -> us
         _ => moments.count() == 1,
     };
     let is_long = played.stop.time.since(played.from.time) > LONG_PLAYBACK_US;
-    match (is_decisive, left_us < SLOW_MOTION.0) {
-        (true, true) => SLOW_MOTION.1 + usize::from(is_long),
+    match (is_decisive, left_us < SLOW_MOTION_US) {
+        (true, true) => SLOW_MOTION_SPEED + usize::from(is_long),
         (true, false) | (false, true) => DEFAULT_SPEED,
         (false, false) => DEFAULT_SPEED + 1,
     }
 }
 
-/// Whether an action only asks the cluster something.
+/// Returns whether an action is a client request or console input, rather than a change to the cluster.
 fn is_client_action(action: &Action) -> bool {
-    matches!(
-        action,
-        Action::Request { .. } | Action::Run { .. } | Action::Feed { .. }
-    )
+    use Action::{Feed, Request, Run};
+    matches!(action, Request { .. } | Run { .. } | Feed { .. })
 }
 
-/// What a person would press for an action, if it is on the page.
+/// Returns a highlight for the control that the user would click to perform `action`, if there is one.
 fn control_highlight(action: &Action) -> Option<Highlight> {
     Some(match action {
         Action::Request { .. } => Highlight::Part(UiPart::Write),

@@ -1,4 +1,4 @@
-//! The list of the lessons in the top bar.
+//! The lesson dropdown in the top bar.
 
 use super::editor::DRAFT_NAME;
 use super::{Message, State};
@@ -9,14 +9,14 @@ use crate::words::{language, tr};
 use yew::prelude::*;
 
 impl ListedLesson {
-    /// For example `11 · The leader crashes`.
+    /// Returns the lesson's number and title in the current language, such as `11 · The leader crashes`.
     pub(super) fn label(&self) -> String {
         let title = self.titles.get(language() as usize).or(self.titles.first());
         format!("{} · {}", self.number, title.map_or("", String::as_str))
     }
 }
 
-/// The list of lessons, with the open one selected. Empty if a lesson is shown alone.
+/// Renders the lesson dropdown with the open lesson selected, or nothing if the lesson is not part of a course.
 pub fn view_picker(state: &State) -> Html {
     if state.course.is_empty() {
         return Html::default();
@@ -24,13 +24,13 @@ pub fn view_picker(state: &State) -> Html {
     let open = state.name();
     let is_listed =
         |name: &str| name == DRAFT_NAME || state.course.iter().any(|lesson| lesson.slug == name);
-    // The title of the open lesson, if it is neither in the course nor one's own.
+    // The open lesson gets an extra option if it is neither in the course nor the user's draft.
     let title = state.guide().map(|guide| guide.lesson().title.clone());
     let other = title.filter(|_| !open.is_some_and(is_listed));
     let course = state.course.clone();
     let onchange = move |event: Event| {
         let lesson = course.get(selected_index(&event));
-        // The entry after the course is one's own lesson.
+        // The option after the course's lessons is the user's draft.
         let name = lesson.map_or_else(String::new, |lesson| lesson.slug.clone());
         dispatcher().emit(Message::SelectLesson(name));
     };

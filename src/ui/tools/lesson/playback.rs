@@ -1,4 +1,4 @@
-//! Follows the run of a lesson: stops it where the lesson needs it, and sets the text for a screen reader.
+//! Drives a lesson's simulation run: pauses and resumes it at each phase, and updates the screen reader announcement.
 
 use super::submission::SubmissionForm;
 use super::{CERTAINTY_PARTS, OpenLesson, State, client_requests, decision, rich_text};
@@ -11,13 +11,12 @@ use crate::view::lesson as view;
 use crate::words::tr;
 
 impl State {
-    /// Checks how far the lesson has got after this much wall-clock time. Returns whether something has changed by
-    /// itself.
+    /// Advances the lesson by `wall_us` of wall-clock time. Returns whether its state changed without user input.
     pub fn tick(&mut self, wall_us: u64, player: &mut Player) -> bool {
         let Some(OpenLesson { guide, .. }) = &mut self.open else {
             return false;
         };
-        // Somebody who plays a run that the lesson has stopped wants to go on.
+        // Resuming playback after the lesson has paused it counts as pressing *Next*.
         if guide.phase() == StepPhase::Stopped && !guide.is_exploring(&player.session) {
             guide.next(&mut player.session);
             self.enter_phase(player);
@@ -31,16 +30,16 @@ impl State {
             self.handle_guide_event(event, player);
             return true;
         }
-        let is_new = self.pacer.tick_hint_timer(wall_us, guide, &player.session);
-        if is_new {
+        let has_new_hint = self.pacer.tick_hint_timer(wall_us, guide, &player.session);
+        if has_new_hint {
             self.announcement = last_hint_text(guide);
         }
-        let has_news = self.pacer.pause_after_events(guide, player);
+        let has_new_events = self.pacer.pause_after_events(guide, player);
         self.pacer.update_speed(guide, player);
-        is_new || has_news
+        has_new_hint || has_new_events
     }
 
-    /// Looks at what a person has just done. What does not lead to the goal brings a hint at once.
+    /// Reveals the first hint immediately if the student's latest action does not lead toward the task's goal.
     pub fn hint_if_off_track(&mut self, player: &Player) {
         if let Some(OpenLesson { guide, .. }) = &mut self.open
             && self.pacer.is_off_track(guide, player)
@@ -52,7 +51,7 @@ impl State {
         }
     }
 
-    /// Reacts to a change that nobody has asked for.
+    /// Handles a lesson state change caused by the simulation rather than by the user.
     fn handle_guide_event(&mut self, event: GuideEvent, player: &mut Player) {
         match event {
             GuideEvent::Rested => player.playback.is_playing = false,
@@ -63,10 +62,7 @@ impl State {
                 if let Some(open) = &mut self.open {
                     open.save_completed_run(player);
                 }
-                let is_frozen = self
-                    .open
-                    .as_ref()
-                    .is_some_and(|open| open.guide.is_frozen());
+                let is_frozen = self.guide().is_some_and(Guide::is_frozen);
                 player.playback.wait = if is_frozen { Wait::ForUser } else { Wait::None };
                 self.announcement = tr!("lesson.reached").to_owned();
             }
@@ -74,12 +70,12 @@ impl State {
         }
     }
 
-    /// Shows another place. The question or the task gets the focus, so that Enter does not skip it, or else the button
-    /// that leads on.
+    /// Enters the lesson's current phase and moves the keyboard focus. A quiz question or task gets the focus, so that
+    /// Enter does not skip it; otherwise the *Next* button does.
     pub(super) fn enter_phase_and_focus(&mut self, player: &mut Player) {
         self.enter_phase(player);
         player.emit(Navigation::Close(ViewId::Why));
-        // What was selected belongs to the place before.
+        // The selection belongs to the previous phase.
         player.emit(Effect::CloseActionBar);
         player.emit(Effect::Focus(match self.phase() {
             Some(StepPhase::Asking) => "#lesson-question",
@@ -88,46 +84,42 @@ impl State {
         }));
     }
 
-    /// Must be called when the lesson is at another place: pauses or plays the run as needed there, and sets the text
-    /// for a screen reader.
+    /// Pauses or resumes playback as the lesson's current phase requires, and updates the screen reader announcement.
+    /// Must be called after every change of step or phase.
     pub fn enter_phase(&mut self, player: &mut Player) {
         let Some(open) = &mut self.open else {
             return;
         };
-        if std::mem::replace(&mut open.run_generation, open.guide.session_generation())
-            != open.run_generation
-        {
+        let generation = open.guide.session_generation();
+        if std::mem::replace(&mut open.run_generation, generation) != generation {
             player.emit(Effect::SessionReplaced(open.guide.take_replaced_session()));
         }
         let guide = &open.guide;
-        // A term that leaves the page gets no event to close its tooltip.
+        // A glossary term that is removed from the DOM gets no event that would close its tooltip.
         close_definition();
         self.pacer.reset_hint_timer();
         self.submission_form = SubmissionForm::default();
-        let decides = guide.phase() == StepPhase::Asking && guide.decision().is_some();
-        if decides {
-            // The workbench would show everything.
+        let is_deciding = guide.phase() == StepPhase::Asking && guide.decision().is_some();
+        if is_deciding {
+            // The workbench would reveal more than the deciding member knows.
             player.emit(Effect::ShowLesson);
         }
         if guide.broken_rule().is_some() {
             open.rule_breaking_steps.insert(guide.step_index());
         }
-        player.playback.is_playing = guide.phase() != StepPhase::Stopped && !decides;
+        player.playback.is_playing = guide.phase() != StepPhase::Stopped && !is_deciding;
         self.pacer.enter_phase(guide, player);
         (player.error, player.status) = (None, None);
         if self.legend_step != Some((open.name.clone(), guide.step_index())) {
             self.legend_step = Some((open.name.clone(), guide.step_index()));
             self.symbols.end_step();
-            // A step with a question or a task has enough to read, so the legend waits for one that is about the ring.
+            // A quiz question or task has enough text already, so new legend symbols wait for a step about the diagram.
             if guide.phase() == StepPhase::Reading && is_about_cluster_diagram(guide) {
-                self.symbols
-                    .start_step(&player.session, &guide.visible_parts());
+                let parts = guide.visible_parts();
+                self.symbols.start_step(&player.session, &parts);
             }
         }
-        if matches!(
-            guide.phase(),
-            StepPhase::Reading | StepPhase::Asking | StepPhase::Doing
-        ) {
+        if let StepPhase::Reading | StepPhase::Asking | StepPhase::Doing = guide.phase() {
             self.step_start_revision = view::newest_revision(player.session.world());
         }
         match guide.phase() {
@@ -143,7 +135,7 @@ impl State {
         self.update_announcement(player);
     }
 
-    /// Puts into words what has come of an answer, and sets the text for a screen reader.
+    /// Recomputes the outcome of the student's decision and the screen reader announcement.
     pub(super) fn update_announcement(&mut self, player: &Player) {
         let Some(open) = &mut self.open else {
             return;
@@ -158,7 +150,7 @@ impl State {
     }
 }
 
-/// Whether the step plays a script or points at something, and no chart takes the place of the ring.
+/// Returns whether the lesson step plays a script or highlights something, and no chart replaces the cluster diagram.
 fn is_about_cluster_diagram(guide: &Guide) -> bool {
     let step = guide.step();
     let has_chart = step.parts().any(|part| CERTAINTY_PARTS.contains(&part));
@@ -167,11 +159,12 @@ fn is_about_cluster_diagram(guide: &Guide) -> bool {
 
 fn last_hint_text(guide: &Guide) -> String {
     let hints = guide.revealed_hints();
-    { hints.last() }.map_or_else(String::new, |hint| rich_text::plain_text(hint.text))
+    let last = hints.last();
+    last.map_or_else(String::new, |hint| rich_text::plain_text(hint.text))
 }
 
-/// The key that a task asks for first, and its value, so that the form has both already. A task that asks for none has
-/// those with which every form begins.
+/// Returns the key and value that prefill the write form for a task: those of the first request in the task's solution,
+/// or the form's defaults if no request has a key.
 fn initial_key_value(actions: &[RecordedAction]) -> (String, String) {
     let first = client_requests(actions).find_map(|request| {
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();

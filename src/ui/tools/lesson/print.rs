@@ -1,7 +1,7 @@
-//! A lesson on paper: all its steps, with the questions unanswered, and room for the explanations.
+//! The printable version of a lesson: every step, with unanswered questions and space for written explanations.
 
 use super::State;
-use super::rich_text::{view_spans, view_text, view_unlinked_span};
+use super::rich_text::{view_spans, view_text, view_unhighlighted, view_unlinked_span};
 use super::terms::view_key_terms;
 use crate::cluster::TraceEvent;
 use crate::lessons::{Guide, UiPart, explain_prompts, play_with_edition_fallback};
@@ -12,60 +12,51 @@ use crate::view::lesson::{self as view, LessonPage, PageText};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// A step, as it is when a learner comes to it.
+/// A lesson step prepared for printing, in the state in which a student first sees it.
 pub struct PrintedStep {
-    /// Its heading, its text, and its question or its task.
+    /// The step's heading, text, and quiz question or task.
     pub content: Html,
-    /// The question that learners answer in their own words, with lines for that.
+    /// The question that students answer in their own words, with ruled lines for the answer.
     pub explanation_prompt: Html,
     pub player: Player,
-    /// Whether the step has a question, which its picture must not answer.
+    /// Whether the step has a quiz question, whose answer the printed diagram must not reveal.
     pub has_question: bool,
-    /// The parts of the page that it speaks of.
+    /// The UI parts that the step lists.
     pub parts: Vec<UiPart>,
-    /// The member as which the learner decides, and the message at its door.
+    /// For a decision step, the member that the student acts as, and the message that has just reached it.
     pub decision: Option<(NodeId, Option<TraceEvent>)>,
 }
 
-/// The steps of the open lesson. It is played anew, so the learner stays where they are.
+/// Returns the open lesson's steps for printing. Replays a copy of the lesson, so the student's position is unchanged.
 pub fn printed_steps(state: &State) -> Option<Vec<PrintedStep>> {
     let open = state.open.as_ref()?;
     let mut lesson = open.guide.lesson().clone();
     let (mut session, played) = play_with_edition_fallback(&mut lesson, &open.source).ok()?;
     let mut guide = Guide::new(lesson, played, &mut session);
     guide.load_extras(&open.source, &mut session);
-    let steps = explain_prompts(&open.source)
-        .into_iter()
-        .enumerate()
-        .map(|(step, question)| {
-            guide.open_step(step, &mut session);
-            let mut player = Player::paused(session.clone());
-            player.set_highlights(Shared::new(Highlights {
-                items: guide.highlights().into_iter().cloned().collect(),
-                ..Highlights::default()
-            }));
-            let explain = question.map(|text| {
-                let question = view_text(
-                    &PageText {
-                        text,
-                        ..PageText::default()
-                    },
-                    &open.locator,
-                );
-                let written = open.homework.explanation(Some(step)).map(str::to_owned);
-                html! { <div class="to-explain">{question}<p class="ruled">{written}</p></div> }
-            });
-            PrintedStep {
-                content: view_step(&view::page(&guide, &session), &open.locator),
-                explanation_prompt: explain.unwrap_or_default(),
-                player,
-                has_question: guide.step().question.is_some(),
-                parts: guide.step().parts().collect(),
-                decision: guide
-                    .decision()
-                    .map(|decision| (decision.member, decision.arrival.clone())),
-            }
+    let prompts = explain_prompts(&open.source).into_iter();
+    let steps = prompts.enumerate().map(|(step, question)| {
+        guide.open_step(step, &mut session);
+        let mut player = Player::paused(session.clone());
+        player.set_highlights(Shared::new(Highlights {
+            items: guide.highlights().into_iter().cloned().collect(),
+            ..Highlights::default()
+        }));
+        let explain = question.map(|text| {
+            let question = view_unhighlighted(text, &open.locator);
+            let written = open.homework.explanation(Some(step)).map(str::to_owned);
+            html! { <div class="to-explain">{question}<p class="ruled">{written}</p></div> }
         });
+        let decision = guide.decision();
+        PrintedStep {
+            content: view_step(&view::page(&guide, &session), &open.locator),
+            explanation_prompt: explain.unwrap_or_default(),
+            player,
+            has_question: guide.step().question.is_some(),
+            parts: guide.step().parts().collect(),
+            decision: decision.map(|decision| (decision.member, decision.arrival.clone())),
+        }
+    });
     Some(steps.collect())
 }
 
@@ -74,22 +65,22 @@ pub(crate) fn view_printed_terms(state: &State) -> Option<Html> {
     Some(view_key_terms(&state.open.as_ref()?.key_terms, None))
 }
 
-fn view_step(page: &LessonPage, address: &str) -> Html {
+fn view_step(page: &LessonPage, locator: &str) -> Html {
     let question = page.question.as_ref().map(|(question, choices)| {
         let choices = choices.iter().map(|choice| html! { <li>{for choice.iter().map(view_unlinked_span)}</li> });
-        html! { <><div class="asked">{view_text(question, address)}</div><ul class="boxes">{for choices}</ul></> }
+        html! { <><div class="asked">{view_text(question, locator)}</div><ul class="boxes">{for choices}</ul></> }
     });
     let goals = page.goals.0.iter().map(|goal| {
         if goal.is_empty() {
             html! { <li>{tr!("lesson.goal")}</li> }
         } else {
-            html! { <li>{view_spans(goal, &PageText::default(), address)}</li> }
+            html! { <li>{view_spans(goal, &PageText::default(), locator)}</li> }
         }
     });
     html! {
         <>
             <h2>{format!("{}. {}", page.step.0, page.heading)}</h2>
-            {view_text(&page.text, address)}
+            {view_text(&page.text, locator)}
             {question}
             if !page.goals.0.is_empty() { <ul class="boxes">{for goals}</ul> }
         </>

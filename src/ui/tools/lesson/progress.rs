@@ -1,35 +1,35 @@
-//! The progress in the lessons, which the browser stores.
+//! The student's progress through the course, persisted in the browser.
 //!
-//! A text with a word for each lesson: `leader-crashes:done`, or `leader-crashes:3` for one that was left at its third step.
-//! `start/welcome.js` reads it, too.
+//! The format is a space-separated list with one entry per lesson: `leader-crashes:done`, or `leader-crashes:3` for a
+//! lesson left at its third step. `start/welcome.js` reads the same format.
 
 use std::fmt::{self, Display};
 
-/// How far a learner is in each lesson: at a step, from 0, or `None` if it is finished.
+/// The student's progress in each lesson: its name, and the zero-based step reached or `None` if it is finished.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct CourseProgress(Vec<(String, Option<usize>)>);
 
 impl CourseProgress {
-    /// Reads the stored text. Invalid words are ignored.
+    /// Parses the stored progress. Malformed entries are ignored.
     pub fn from_text(text: &str) -> CourseProgress {
-        let words = text.split_ascii_whitespace().filter_map(|word| {
-            let (name, reached) = word.rsplit_once(':')?;
+        let entries = text.split_ascii_whitespace().filter_map(|entry| {
+            let (name, reached) = entry.rsplit_once(':')?;
             let step = match reached {
                 "done" => None,
                 step => Some(step.parse::<usize>().ok()?.checked_sub(1)?),
             };
             Some((name.to_owned(), step))
         });
-        CourseProgress(words.collect())
+        CourseProgress(entries.collect())
     }
 
-    /// The step at which a lesson continues, from 0. A finished lesson begins again.
+    /// Returns the zero-based step at which to resume a lesson. A finished lesson starts again from step 0.
     pub fn resume_step(&self, name: &str) -> usize {
         let known = self.0.iter().find(|(other, _)| other == name);
         known.and_then(|(_, step)| *step).unwrap_or(0)
     }
 
-    /// Records that a learner has reached a step. A finished lesson stays finished.
+    /// Records that the student has reached a step. A finished lesson stays finished.
     pub fn record_step(&mut self, name: &str, step: usize) {
         match self.0.iter_mut().find(|(other, _)| other == name) {
             Some((_, None)) => {}
@@ -38,7 +38,6 @@ impl CourseProgress {
         }
     }
 
-    /// Records that a lesson is finished.
     pub fn mark_finished(&mut self, name: &str) {
         self.0.retain(|(other, _)| other != name);
         self.0.push((name.to_owned(), None));
@@ -72,10 +71,8 @@ mod tests {
         assert_eq!(progress.to_string(), "one-member:1 keys:done");
         let again = CourseProgress::from_text(&progress.to_string());
         assert_eq!(again, progress);
-        assert_eq!(
-            (again.resume_step("keys"), again.resume_step("other")),
-            (0, 0)
-        );
+        assert_eq!(again.resume_step("keys"), 0);
+        assert_eq!(again.resume_step("other"), 0);
     }
 
     #[test]

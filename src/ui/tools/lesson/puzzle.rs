@@ -1,7 +1,7 @@
-//! What a puzzle has below its goals: the number of moves, help for those who ask for it, and a new start.
+//! The controls and feedback of a puzzle: move counter, hints on request, and restart button.
 
 use super::feedback::Feedback;
-use super::rich_text::{view_spans, view_text};
+use super::rich_text::{plain_text, view_spans, view_text};
 use super::{Message, OpenLesson, State};
 use crate::lessons::{Guide, HelpOutcome, StepPhase, StyledSpan};
 use crate::timeline::Session;
@@ -11,21 +11,21 @@ use crate::view::lesson::{LessonPage, PageText};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// How far a learner is in a puzzle.
+/// The student's progress in a puzzle.
 #[derive(Clone, PartialEq, Debug)]
 pub struct PuzzleStatus {
-    /// How many moves the learner has made, and how many the story has.
+    /// The number of moves that the student has made, and the number in the lesson's solution.
     moves_and_par: (usize, usize),
-    /// Whether there is another hint.
+    /// Whether another hint is available.
     has_hint: bool,
-    /// Why the present attempt does not count, although one may think so.
+    /// The reason why the current attempt doesn't count, if it only looks like a solution.
     near_miss: Option<Vec<StyledSpan>>,
-    /// Whether the learner has gone to a moment or a run in which nothing counts.
+    /// Whether the student has moved to a time or branch where moves don't count.
     is_exploring: bool,
 }
 
 impl PuzzleStatus {
-    /// `None` in other steps.
+    /// Returns the status of the current puzzle, or `None` if the lesson step is not a puzzle.
     pub fn from_guide(guide: &Guide, session: &Session) -> Option<PuzzleStatus> {
         guide.is_puzzle().then(|| PuzzleStatus {
             moves_and_par: (guide.moves(session), guide.fewest_moves()),
@@ -36,13 +36,12 @@ impl PuzzleStatus {
     }
 }
 
-/// The words of a sentence without its style.
 fn spans_to_text(line: &[StyledSpan]) -> String {
     line.iter().map(|span| span.text.as_str()).collect()
 }
 
 impl State {
-    /// Looks how far the learner is in a puzzle. A screen reader says at once why an attempt does not count.
+    /// Recomputes the puzzle's status, and has screen readers announce a new near miss.
     pub(super) fn refresh_puzzle(&mut self, session: &Session) {
         let guide = self.open.as_ref().map(|open| &open.guide);
         let puzzle = guide.and_then(|guide| PuzzleStatus::from_guide(guide, session));
@@ -50,13 +49,12 @@ impl State {
         if let Some(why) = near_miss(&puzzle).filter(|_| near_miss(&self.puzzle).is_none()) {
             self.announcement = spans_to_text(&why);
         }
-        let moves =
-            |puzzle: &Option<PuzzleStatus>| puzzle.as_ref().map(|puzzle| puzzle.moves_and_par);
+        let moves = |puzzle: &Option<PuzzleStatus>| Some(puzzle.as_ref()?.moves_and_par);
         self.shows_wait_hint &= moves(&puzzle) == moves(&self.puzzle);
         self.puzzle = puzzle;
     }
 
-    /// Gives the next hint to somebody who has asked for it. Whoever has done enough learns that instead.
+    /// Reveals the next puzzle hint, or tells the student that they only need to wait.
     pub(super) fn give_hint(&mut self, player: &Player) {
         let Some(open) = &mut self.open else {
             return;
@@ -65,7 +63,7 @@ impl State {
         let hints = open.guide.revealed_hints();
         let hint = hints.last().filter(|_| !self.shows_wait_hint);
         self.announcement = match hint {
-            Some(hint) => super::rich_text::plain_text(hint.text),
+            Some(hint) => plain_text(hint.text),
             None => tr!("puzzle.time").to_owned(),
         };
     }
@@ -96,7 +94,7 @@ pub fn view_puzzle_controls(page: &LessonPage, puzzle: &PuzzleStatus) -> Html {
     }
 }
 
-/// What the learner is told about the present attempt, and the latest hint.
+/// Renders the latest puzzle hint and the feedback on the student's current attempt.
 pub fn view_puzzle_feedback(
     page: &LessonPage,
     puzzle: &PuzzleStatus,
@@ -104,8 +102,8 @@ pub fn view_puzzle_feedback(
     state: &State,
 ) -> Html {
     let hint = page.hints.last().filter(|_| !state.shows_wait_hint);
-    let has_news = puzzle.near_miss.is_some() || puzzle.is_exploring;
-    let has_feedback = has_news || state.shows_wait_hint || hint.is_some();
+    let has_note = puzzle.near_miss.is_some() || puzzle.is_exploring;
+    let has_feedback = has_note || state.shows_wait_hint || hint.is_some();
     if page.phase != StepPhase::Doing || !has_feedback {
         return Html::default();
     }
@@ -115,14 +113,11 @@ pub fn view_puzzle_feedback(
         puzzle.is_exploring.then(|| tr!("lesson.exploring")),
     ];
     let notes = notes.into_iter().flatten();
-    let text = {
-        hint.map(|hint| super::rich_text::plain_text(&hint.text))
-            .into_iter()
-    }
-    .chain(notes.clone().map(str::to_owned))
-    .chain(puzzle.near_miss.as_deref().map(spans_to_text));
+    let mut text = hint.map(|hint| plain_text(&hint.text)).unwrap_or_default();
+    text.extend(notes.clone());
+    text += &spans_to_text(puzzle.near_miss.as_deref().unwrap_or_default());
     html! {
-        <Feedback text={text.collect::<String>()}>
+        <Feedback {text}>
             <div class="lesson-hint" data-testid="hint">
                 if let Some(hint) = hint { {view_text(hint, &open.locator)} }
                 {for notes.map(|note| html! { <p>{note}</p> })}

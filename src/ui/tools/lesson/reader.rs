@@ -1,12 +1,13 @@
-//! The text of a lesson: the words of the step, the question with its answers, the task with its goals and hints, the
-//! end.
+//! Renders a lesson's text: the step's prose, quiz question, goals and hints, and the summary screen at the end.
 
 use super::decision::view_outcome;
 use super::editor::{DRAFT_NAME, view_editor};
 use super::feedback::Feedback;
 use super::footer::view_student_run_link;
 use super::puzzle::{view_puzzle_controls, view_puzzle_feedback};
-use super::rich_text::{plain_text, view_spans, view_text, view_unlinked_span, view_with_code};
+use super::rich_text::{
+    plain_text, view_spans, view_text, view_unhighlighted, view_unlinked_span, view_with_code,
+};
 use super::submission::{view_step_explanation, view_submission};
 use super::terms::view_key_terms;
 use super::{Message, OpenLesson, State};
@@ -18,8 +19,7 @@ use crate::view::lesson::{LessonPage, PageText, glossary_url, visible_script};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The text, or the editor. Before a lesson is there, says that it is being loaded, or why it could not be. `tools` are
-/// those that a task needs.
+/// Renders the lesson text, the editor, a loading notice or a load error. `tools` holds the controls that a task needs.
 pub fn view_reader(state: &State, tools: Html) -> Html {
     if state.is_editing {
         return view_editor(state);
@@ -33,17 +33,15 @@ pub fn view_reader(state: &State, tools: Html) -> Html {
             </div>
         },
         (None, Some(page), Some(open)) => view_step(page, open, state, tools),
-        _ => {
-            html! { <div class="lesson-text"><p class="dim">{tr!("lesson.loading")}</p></div> }
-        }
+        _ => html! { <div class="lesson-text"><p class="dim">{tr!("lesson.loading")}</p></div> },
     };
     html! { <>{content}<p class="visually-hidden" aria-live="polite">{state.announcement.clone()}</p></> }
 }
 
-/// The page of a step, or the end of the lesson.
+/// Renders the current lesson step, or the summary screen if the lesson is finished.
 fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -> Html {
     let (number, all) = page.step;
-    // With a key for each step, the text of a new one is at its top.
+    // A new key makes Yew recreate the element, so each step starts scrolled to the top.
     let step_id = format!("{number} {}", page.phase == StepPhase::Finished);
     if page.phase == StepPhase::Finished {
         return html! { <div class="lesson-step" key={step_id}><div class="lesson-text">{view_end_screen(page, open, view_submission(open, state))}</div></div> };
@@ -54,11 +52,10 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
         tr!("lesson.script")
     };
     let decision = open.guide.decision();
-    // The script says what the member cannot know. After the answer, the voice of the member would take the room of the reply.
-    let (decides, has_decided) = (
-        decision.is_some() && page.answer.is_none(),
-        decision.is_some() && page.answer.is_some(),
-    );
+    // Before a decision, hide the script, which reveals what the member can't know. Afterwards, hide the step's text to
+    // make space for the feedback.
+    let is_deciding = decision.is_some() && page.answer.is_none();
+    let has_decided = decision.is_some() && page.answer.is_some();
     let full = EmbedContent::Lesson(open.locator.clone(), number).url("", &[]);
     let text = html! {
         // A tooltip doesn't scroll with its term. Touch scrolling starts with `pointercancel`.
@@ -69,17 +66,17 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
                 if can_fullscreen() {
                     <button type="button" class="quiet full" onclick={|_| request_fullscreen()}>{tr!("embed.fill")}</button>
                 } else if !state.is_lms_graded {
-                    // What is done in another window does not count for a learning platform.
+                    // An LMS can't grade work done in another window.
                     <a class="quiet full" target="_blank" href={full}>{tr!("embed.full")}</a>
                 }
                 if open.name == DRAFT_NAME { {button("quiet", tr!("lesson.write"), Message::ToggleEditor)} }
-                if !decides {
+                if !is_deciding {
                     <button type="button" class="quiet" aria-expanded={state.shows_script.to_string()}
                         onclick={on_click(Message::ToggleScript)}>{name}</button>
                 }
             </div>
             <h1 id="lesson-words" tabindex="-1">{page.heading.clone()}</h1>
-            if state.shows_script && !decides {
+            if state.shows_script && !is_deciding {
                 <pre class="lesson-script" tabindex="0" lang="en"><code>{
                     visible_script(&open.source, &open.guide)
                 }</code></pre>
@@ -109,23 +106,18 @@ fn view_step(page: &LessonPage, open: &OpenLesson, state: &State, tools: Html) -
     }
 }
 
-/// What is read now that the story has been played; `otherwise` if the lesson says nothing.
+/// Renders the text that follows the lesson step's script, or `otherwise` if the step has none.
 fn view_epilogue(open: &OpenLesson, otherwise: &'static str) -> Html {
     let epilogue = open.epilogues.get(open.guide.step_index());
     match epilogue.filter(|text| !text.blocks.is_empty()) {
-        Some(text) => {
-            let read = PageText {
-                text: text.clone(),
-                ..PageText::default()
-            };
-            view_text(&read, &open.locator)
-        }
+        Some(text) => view_unhighlighted(text.clone(), &open.locator),
         None if otherwise.is_empty() => Html::default(),
         None => html! { <p>{otherwise}</p> },
     }
 }
 
-/// The state of the question, for the style sheet, which shows less text beside the answers. `None` without a question.
+/// Returns the quiz question's state for the style sheet, which shows less text beside the choices, or `None` if the
+/// step shows no question.
 fn question_css_state(page: &LessonPage) -> Option<&'static str> {
     page.question.as_ref()?;
     match page.phase {
@@ -140,14 +132,12 @@ fn view_question(page: &LessonPage, open: &OpenLesson, is_graded: bool) -> Html 
     let Some((question, choices)) = &page.question else {
         return Html::default();
     };
-    let answers = choices
-        .iter()
-        .enumerate()
-        .map(|(index, choice)| view_choice(page, open, index, choice));
+    let choices = choices.iter().enumerate();
+    let choices = choices.map(|(index, choice)| view_choice(page, open, index, choice));
     html! {
         <div class="lesson-question" id="lesson-question" role="group" tabindex="-1" aria-label={plain_text(&question.text)}>
             {view_text(question, &open.locator)}
-            <div class="choices">{for answers}</div>
+            <div class="choices">{for choices}</div>
             if is_graded && page.phase == StepPhase::Asking { <p class="small">{tr!("lesson.marked")}</p> }
         </div>
     }
@@ -157,13 +147,11 @@ fn view_choice(page: &LessonPage, open: &OpenLesson, index: usize, choice: &[Sty
     let letter = char::from(b'A' + index as u8).to_string();
     let text: Html = choice.iter().map(view_unlinked_span).collect();
     if page.answer.is_some_and(|answer| answer != index) {
-        // A wrong answer is played, and not marked.
-        if open.guide.decision().is_some()
-            && (open.guide.broken_rule().is_some() || page.right != Some(index))
-        {
+        let is_right = page.right == Some(index);
+        // After a wrong decision, the simulation shows the consequences instead of marking the correct choice.
+        if open.guide.decision().is_some() && (open.guide.broken_rule().is_some() || !is_right) {
             return Html::default();
         }
-        let is_right = page.right == Some(index);
         let sign = if is_right { "✓".to_owned() } else { letter };
         return html! {
             <div class="choice other" data-right={is_right.to_string()}>
@@ -179,7 +167,7 @@ fn view_choice(page: &LessonPage, open: &OpenLesson, index: usize, choice: &[Sty
             </button>
         };
     }
-    // First the run shows whether the answer is right.
+    // The choice is marked as correct only after the simulation has played and the feedback is shown.
     let is_right = page.reply.as_ref().is_some_and(|(_, is_right)| *is_right);
     let sign = if is_right { "✓".to_owned() } else { letter };
     let name = match open.guide.decision() {
@@ -219,7 +207,7 @@ fn view_goals(page: &LessonPage, open: &OpenLesson) -> Html {
     html! { <ul class="goals">{for goals}</ul> }
 }
 
-/// The moves of a puzzle, and the hints or the conclusion of a task.
+/// Renders a puzzle's move counter, and a task's hints or conclusion.
 fn view_feedback(page: &LessonPage, open: &OpenLesson, state: &State) -> Html {
     let conclusion = html! {
         if matches!(page.phase, StepPhase::Done { .. }) {
@@ -227,8 +215,8 @@ fn view_feedback(page: &LessonPage, open: &OpenLesson, state: &State) -> Html {
         }
     };
     match &state.puzzle {
-        Some(found) => {
-            html! { <>{view_puzzle_controls(page, found)}{view_puzzle_feedback(page, found, open, state)}{conclusion}</> }
+        Some(puzzle) => {
+            html! { <>{view_puzzle_controls(page, puzzle)}{view_puzzle_feedback(page, puzzle, open, state)}{conclusion}</> }
         }
         None => html! { <>{conclusion}{view_hints(page, open, state.pacer.offers_solution)}</> },
     }

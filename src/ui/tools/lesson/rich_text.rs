@@ -1,4 +1,4 @@
-//! Renders the text of a lesson. Words that refer to something with a halo are marked, and select it.
+//! Renders a lesson's formatted text. Phrases that refer to a highlighted object are styled and select it on click.
 
 use super::terms::view_with_tooltips;
 use crate::cluster::Address;
@@ -10,14 +10,13 @@ use crate::view::embed::EmbedContent;
 use crate::view::lesson::{LessonPage, PageText, resolve_link};
 use yew::prelude::*;
 
-/// Renders paragraphs, lists, tables and code. `from` is the address of the lesson.
+/// Renders paragraphs, lists, tables and code. `from` is the lesson's locator, used to resolve relative links.
 pub fn view_text(rich: &PageText, from: &str) -> Html {
     let blocks = rich.text.blocks.iter().map(|block| match block {
         Block::Paragraph(line) => html! { <p>{view_spans(line, rich, from)}</p> },
         Block::List(start, items) => {
-            let items = items
-                .iter()
-                .map(|item| html! { <li>{view_spans(item, rich, from)}</li> });
+            let view_item = |item: &Vec<_>| html! { <li>{view_spans(item, rich, from)}</li> };
+            let items = items.iter().map(view_item);
             match start {
                 Some(start) => {
                     html! { <ol class="list" start={start.to_string()}>{for items}</ol> }
@@ -31,23 +30,27 @@ pub fn view_text(rich: &PageText, from: &str) -> Html {
     blocks.collect()
 }
 
+/// Renders lesson text that refers to no highlights. `from` is the lesson's locator, used to resolve relative links.
+pub fn view_unhighlighted(text: Text, from: &str) -> Html {
+    let rich = PageText {
+        text,
+        ..PageText::default()
+    };
+    view_text(&rich, from)
+}
+
 fn view_table(rows: &[Vec<Vec<StyledSpan>>], rich: &PageText, from: &str) -> Html {
     let Some((head, rows)) = rows.split_first() else {
         return Html::default();
     };
-    let head = head
-        .iter()
-        .map(|cell| html! { <th scope="col">{view_spans(cell, rich, from)}</th> });
-    let rows = rows.iter().map(|row| {
-        let cells = row
-            .iter()
-            .map(|cell| html! { <td>{view_spans(cell, rich, from)}</td> });
-        html! { <tr>{for cells}</tr> }
-    });
+    let th = |cell: &Vec<_>| html! { <th scope="col">{view_spans(cell, rich, from)}</th> };
+    let td = |cell: &Vec<_>| html! { <td>{view_spans(cell, rich, from)}</td> };
+    let tr = |row: &Vec<_>| html! { <tr>{for row.iter().map(td)}</tr> };
+    let (head, rows) = (head.iter().map(th), rows.iter().map(tr));
     html! { <table><thead><tr>{for head}</tr></thead><tbody>{for rows}</tbody></table> }
 }
 
-/// Renders the words of a line. `from` is the address of the lesson.
+/// Renders one line of styled text. `from` is the lesson's locator, used to resolve relative links.
 pub fn view_spans(line: &[StyledSpan], rich: &PageText, from: &str) -> Html {
     const PUNCTUATION: [char; 7] = ['.', ',', ':', ';', '?', '!', ')'];
     let (mut taken, mut terms) = (0, Vec::new());
@@ -62,15 +65,10 @@ pub fn view_spans(line: &[StyledSpan], rich: &PageText, from: &str) -> Html {
             return view_styled(span, text);
         }
         // A punctuation mark after a link or code stays on the same line.
-        let next = line
-            .get(index + 1)
-            .filter(|next| next.link.is_none() && !next.code);
-        let mark = next.and_then(|next| {
-            next.text
-                .chars()
-                .next()
-                .filter(|mark| PUNCTUATION.contains(mark))
-        });
+        let next = line.get(index + 1);
+        let next = next.filter(|next| next.link.is_none() && !next.code);
+        let mark = next.and_then(|next| next.text.chars().next());
+        let mark = mark.filter(|mark| PUNCTUATION.contains(mark));
         taken = mark.map_or(0, char::len_utf8);
         let linked = match &span.link {
             Some(link) => view_link(view_unlinked_span(span), link, rich, from),
@@ -90,9 +88,7 @@ fn view_link(text: Html, link: &Link, rich: &PageText, from: &str) -> Html {
             let lesson = EmbedContent::Lesson(resolve_link(from, name), 1);
             html! { <a href={lesson.url("", &[])}>{text}</a> }
         }
-        Link::Web(address) => {
-            html! { <a href={address.clone()} target="_blank" rel="noopener">{text}</a> }
-        }
+        Link::Web(url) => html! { <a href={url.clone()} target="_blank" rel="noopener">{text}</a> },
         Link::Mark(index) => {
             let Some(highlight) = rich.halos.get(*index).filter(|_| rich.lit) else {
                 return text;
@@ -157,38 +153,27 @@ pub fn parse_code_spans(text: &str) -> Vec<StyledSpan> {
 
 /// Renders plain text in which backticks mark code.
 pub fn view_with_code(text: &str) -> Html {
-    parse_code_spans(text)
-        .iter()
-        .map(view_unlinked_span)
-        .collect()
+    let spans = parse_code_spans(text);
+    spans.iter().map(view_unlinked_span).collect()
 }
 
-/// The text without its formatting.
+/// Returns lesson text without its formatting.
 pub fn plain_text(text: &Text) -> String {
     text.spans().map(|span| span.text.as_str()).collect()
 }
 
-/// The text for a screen reader at a new place of the lesson.
+/// Returns the text that screen readers announce when the lesson enters a new step or phase.
 pub fn announcement(page: &LessonPage) -> String {
-    let question = page
-        .question
-        .as_ref()
-        .map(|(rich, _)| plain_text(&rich.text));
     let reply = page.reply.as_ref().map(|(rich, _)| plain_text(&rich.text));
     match page.phase {
         StepPhase::Finished => page.end.0.replace('`', ""),
         StepPhase::Stopped => reply.unwrap_or_default(),
         StepPhase::Reading | StepPhase::Asking | StepPhase::Doing => {
-            let texts = [
-                Some(page.heading.clone()),
-                Some(plain_text(&page.text.text)),
-                question,
-            ];
-            let texts: Vec<String> = texts
-                .into_iter()
-                .flatten()
-                .filter(|text| !text.is_empty())
-                .collect();
+            let mut texts = vec![page.heading.clone(), plain_text(&page.text.text)];
+            if let Some((question, _)) = &page.question {
+                texts.push(plain_text(&question.text));
+            }
+            texts.retain(|text| !text.is_empty());
             texts.join(". ")
         }
         _ => String::new(),

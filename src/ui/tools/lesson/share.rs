@@ -1,4 +1,4 @@
-//! The open lesson, as the panels need it that share it.
+//! Provides the open lesson to the panels that share, embed or export it.
 
 use super::editor::DRAFT_NAME;
 use super::{OpenLesson, State};
@@ -11,7 +11,7 @@ impl State {
         let open = self.open.as_ref();
         let is_draft = open.map_or(self.is_editing, |open| open.name == DRAFT_NAME);
         if is_draft && self.error.is_some() {
-            // The text has errors, so the open lesson is an earlier version of it.
+            // The draft has errors, so the open lesson is an outdated version of it.
             return Some(ShareableLesson {
                 name: Err(tr!("lesson.unfinished").to_owned()),
                 title: tr!("lesson.own").to_owned(),
@@ -21,32 +21,27 @@ impl State {
         }
         let open = open?;
         let handout = self.handout_for(open);
+        let link = handout.as_ref().map(SharedLesson::to_link);
+        let handout = handout.unwrap_or_else(|| SharedLesson::new(&open.source));
+        let step = open.guide.step_index() + 1;
         Some(ShareableLesson {
-            name: Ok(handout
-                .as_ref()
-                .map_or_else(|| open.name.clone(), SharedLesson::to_link)),
+            name: Ok(link.unwrap_or_else(|| open.name.clone())),
             title: open.guide.lesson().title.clone(),
-            // Authors may be at any step, but their readers begin with the first.
-            step: if self.is_editing {
-                1
-            } else {
-                open.guide.step_index() + 1
-            },
-            files: { handout.unwrap_or_else(|| SharedLesson::new(&open.source)) }
-                .files()
-                .collect(),
+            // The author may be at any step, but readers should start at the first.
+            step: if self.is_editing { 1 } else { step },
+            files: handout.files().collect(),
         })
     }
 
-    /// The full text of a lesson that is on no server: one's own, or one that came in a link.
+    /// Returns the full source of a lesson that no server hosts: the user's draft, or a lesson encoded in a link.
     pub(super) fn handout_for(&self, open: &OpenLesson) -> Option<SharedLesson> {
         match &open.locator[..] {
             "" => Some(self.draft_handout()),
-            address => SharedLesson::from_link(address)?.ok(),
+            locator => SharedLesson::from_link(locator)?.ok(),
         }
     }
 
-    /// One's own lesson, in all its languages.
+    /// Returns the user's draft lesson with all its translations.
     fn draft_handout(&self) -> SharedLesson {
         let texts = self.translations.iter();
         match self.translations.len() {

@@ -1,26 +1,22 @@
+//! Runs a single script statement on behalf of the host page (`act`).
+
 use crate::script::{Progress, Runner, Script, StatementKind, Verdict};
 use crate::ui::player::Player;
 
-/// Carries out a statement of the script language in the present run.
+/// Executes a statement of the script language in the current simulation run.
 ///
 /// # Errors
-/// The statement cannot be read, is impossible now, or waits.
+/// Returns an error if the statement doesn't parse, is impossible in the current state, or would wait.
 pub fn run_statement(statement: &str, player: &mut Player) -> Result<(), String> {
-    // A script has to begin with a cluster, but the run already has one.
+    // A script must begin by starting a cluster, although the run already has one.
     let members = player.frame.member_ids.len().clamp(1, 9);
     let script = Script::parse(&format!("start {members} members\n{statement}"));
     let script = script.map_err(|errors| errors.render("act").replace("act:2:", "act:1:"))?;
-    let waits = |kind: &StatementKind| {
-        matches!(
-            kind,
-            StatementKind::Wait(_) | StatementKind::WaitUntil { .. } | StatementKind::Step(_)
-        )
-    };
-    if script
-        .statements
-        .iter()
-        .any(|statement| waits(&statement.kind))
-    {
+    let waits = script.statements.iter().any(|statement| {
+        use StatementKind::{Step, Wait, WaitUntil};
+        matches!(statement.kind, Wait(_) | WaitUntil { .. } | Step(_))
+    });
+    if waits {
         return Err("act does not wait; listen to the events instead".to_owned());
     }
     let branch = player.session.current_branch();

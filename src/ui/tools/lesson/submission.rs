@@ -1,8 +1,8 @@
-//! What a learner hands in: the runs that have done the tasks of a lesson, and the explanations, in one link. The browser
-//! stores them, so nothing is lost when a phone loads the page again.
+//! Homework submission: packs the student's solved runs and written explanations into one link. The homework is saved
+//! in local storage, so it survives a page reload.
 
 use super::editor::DRAFT_NAME;
-use super::rich_text::view_text;
+use super::rich_text::view_unhighlighted;
 use super::{Message, OpenLesson, State};
 use crate::lessons::{Homework, MAX_EXPLANATION_CHARS, StepPhase, Text};
 use crate::timeline::Saved;
@@ -12,47 +12,44 @@ use crate::ui::components::{
 };
 use crate::ui::player::{Effect, Player, dispatcher};
 use crate::view::Wording;
-use crate::view::lesson::PageText;
 use crate::view::proofs::{Assignment, Column};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
-/// What a learner can do with their proof.
+/// A message from the homework submission form.
 #[derive(Clone, PartialEq, Debug)]
 pub enum FormMessage {
-    /// Opens or closes the form.
     SetOpen(bool),
-    /// Changes the name.
+    /// Sets the student's name.
     SetName(String),
-    /// Changes the explanation of a step, or of the whole lesson.
+    /// Sets the student's explanation for a step, or for the whole lesson if the step is `None`.
     SetExplanation(Option<usize>, String),
-    /// Makes the link, and copies it.
+    /// Builds the submission link and copies it to the clipboard.
     CopyLink,
-    /// Whether the browser has copied the link.
+    /// Reports whether copying the link to the clipboard succeeded.
     Copied(bool),
-    /// Forgets all of it, for the next learner at this computer; or brings it back.
+    /// Clears the homework for the next student at this computer, or restores it if it was just cleared.
     ClearOrRestore,
 }
 
-/// The form that makes the proof.
+/// The state of the dialog that builds a homework submission link.
 #[derive(Default)]
 pub struct SubmissionForm {
     is_open: bool,
-    /// What follows the page's address in the link, or why there is none.
+    /// The submission link relative to the app's base URL, or an error message. `None` until the link is requested.
     pub link: Option<Result<String, String>>,
-    /// Whether the browser has copied the link, once that is known.
+    /// Whether copying the link to the clipboard succeeded, once that is known.
     copied: Option<bool>,
-    /// The homework that was forgotten last.
+    /// The most recently cleared homework, kept so that it can be restored.
     cleared_homework: Option<Homework>,
 }
 
-/// The storage key of the homework of a lesson.
+/// Returns the local storage key for a lesson's homework.
 fn storage_key(name: &str) -> String {
     format!("quorum.proof.{name}")
 }
 
-/// The homework that the browser has stored for a lesson. Runs that no longer do their tasks are left out: the lesson has
-/// changed.
+/// Loads a lesson's homework from local storage, dropping runs that don't solve the current version of their task.
 pub(super) fn load_homework(name: &str, assignment: &Assignment) -> Homework {
     let stored = load_local(&storage_key(name)).and_then(|text| Homework::from_link(&text).ok());
     let mut homework = stored.unwrap_or_default();
@@ -66,7 +63,7 @@ pub(super) fn load_homework(name: &str, assignment: &Assignment) -> Homework {
 }
 
 impl OpenLesson {
-    /// Keeps the run with which the learner has just done the task, if they have.
+    /// Adds the simulation run in which the student just solved the task, if any, to the saved homework.
     pub(super) fn save_completed_run(&mut self, player: &mut Player) {
         if let Some(done) = self.guide.solved_run() {
             let code = Saved::from(done.clone()).to_base64url();
@@ -75,13 +72,11 @@ impl OpenLesson {
         }
     }
 
-    /// An author's lesson changes with every letter, so its homework is not stored.
+    /// Saves the homework to local storage, except for a draft lesson, which changes with every keystroke.
     fn save_homework(&self, player: &mut Player) {
         if self.name != DRAFT_NAME {
-            player.emit(Effect::SaveLocal(
-                storage_key(&self.name),
-                self.homework.to_text(),
-            ));
+            let key = storage_key(&self.name);
+            player.emit(Effect::SaveLocal(key, self.homework.to_text()));
         }
     }
 
@@ -90,26 +85,22 @@ impl OpenLesson {
         self.assignment.missing_parts(&self.homework, is_done)
     }
 
-    /// How much of the homework is done, as a sentence.
+    /// Returns a sentence that says how many parts of the homework are done.
     fn progress_text(&self) -> String {
         let all = self.assignment.part_count();
-        tr!(
-            "proofs.so-far",
-            n = all - self.missing_parts().len(),
-            all = all
-        )
+        let done = all - self.missing_parts().len();
+        tr!("proofs.so-far", n = done, all = all)
     }
 }
 
 impl State {
-    pub(super) fn message(&mut self, edit: FormMessage, player: &mut Player) {
-        let link = (edit == FormMessage::CopyLink)
-            .then(|| self.build_submission_link())
-            .flatten();
+    pub(super) fn update_submission(&mut self, message: FormMessage, player: &mut Player) {
+        let wants_link = message == FormMessage::CopyLink;
+        let link = wants_link.then(|| self.build_submission_link()).flatten();
         let (Some(open), form) = (&mut self.open, &mut self.submission_form) else {
             return;
         };
-        match edit {
+        match message {
             FormMessage::Copied(copied) => return form.copied = Some(copied),
             FormMessage::CopyLink => {}
             FormMessage::SetOpen(is_open) => {
@@ -125,29 +116,27 @@ impl State {
                 _ = open.homework.explanations.insert(step, text)
             }
             FormMessage::ClearOrRestore => {
-                let nothing = Homework {
+                let empty = Homework {
                     lesson: open.name.clone(),
                     ..Homework::default()
                 };
-                let back = form
-                    .cleared_homework
-                    .take()
-                    .filter(|_| open.homework.is_empty());
-                let before = std::mem::replace(&mut open.homework, back.unwrap_or(nothing));
+                let cleared = form.cleared_homework.take();
+                let restored = cleared.filter(|_| open.homework.is_empty());
+                let before = std::mem::replace(&mut open.homework, restored.unwrap_or(empty));
                 form.cleared_homework = Some(before).filter(|before| !before.is_empty());
             }
         }
-        // A link that was made before lacks the change.
+        // Any earlier link is out of date.
         (form.link, form.copied) = (link, None);
         open.save_homework(player);
     }
 
-    /// The link opens the teacher's table, so a click on it shows what was handed in.
+    /// Builds the submission link. It opens the teacher's grading table, so clicking it shows what was submitted.
     fn build_submission_link(&self) -> Option<Result<String, String>> {
         let open = self.open.as_ref()?;
         let mut homework = open.homework.clone();
         let mut text = String::new();
-        // A lesson that is on no server is part of the link, so that the proof can be checked.
+        // A lesson that no server hosts is included in the link, so that the submission can be graded.
         if let Some(handout) = self.handout_for(open) {
             (homework.lesson, text) = (handout.name(), handout.to_link().replace('#', "&"));
         }
@@ -156,43 +145,30 @@ impl State {
     }
 }
 
-/// The question of this step with a field for the explanation, once the learner has seen what it is about.
+/// Renders the lesson step's free-text question and its answer field, once the student has seen what it asks about.
 pub fn view_step_explanation(open: &OpenLesson) -> Html {
+    use StepPhase::{Done, Reading, Stopped};
     let guide = &open.guide;
-    let is_due = matches!(
-        guide.phase(),
-        StepPhase::Reading | StepPhase::Stopped | StepPhase::Done { .. }
-    ) && guide.broken_rule().is_none();
+    let has_seen_step = matches!(guide.phase(), Reading | Stopped | Done { .. });
+    let is_due = has_seen_step && guide.broken_rule().is_none();
     let mut columns = open.assignment.columns.iter();
     let column = columns.find(|column| is_due && column.step == guide.step_index());
-    match column.and_then(|column| column.question.as_ref()) {
-        Some(question) => {
-            view_explanation_field("explain", Some((guide.step_index(), question)), open)
-        }
-        None => Html::default(),
-    }
+    let Some(question) = column.and_then(|column| column.question.as_ref()) else {
+        return Html::default();
+    };
+    view_explanation_field("explain", Some((guide.step_index(), question)), open)
 }
 
-/// The field for the explanation that a step asks for, or for one of the whole lesson.
+/// Renders the field for a written explanation. `asked` is a step's index and question, or `None` for the whole lesson.
 fn view_explanation_field(id: &str, asked: Option<(usize, &Text)>, open: &OpenLesson) -> Html {
     let step = asked.map(|(step, _)| step);
     let id = format!("{id}-{}", step.map_or(0, |step| step + 1));
     let question = match asked {
-        Some((_, text)) => view_text(
-            &PageText {
-                text: text.clone(),
-                ..PageText::default()
-            },
-            &open.locator,
-        ),
+        Some((_, text)) => view_unhighlighted(text.clone(), &open.locator),
         None => html! { <p>{tr!("proofs.explain")}</p> },
     };
-    let value = open
-        .homework
-        .explanations
-        .get(&step)
-        .cloned()
-        .unwrap_or_default();
+    let value = open.homework.explanations.get(&step);
+    let value = value.cloned().unwrap_or_default();
     let oninput =
         on_input(move |text| Message::Submission(FormMessage::SetExplanation(step, text)));
     html! {
@@ -204,8 +180,8 @@ fn view_explanation_field(id: &str, asked: Option<(usize, &Text)>, open: &OpenLe
     }
 }
 
-/// Leads to the form: from any step once the learner has something to hand in, and from the end of a lesson that asks for an
-/// explanation.
+/// Renders the homework progress, the button that opens the submission dialog, and the dialog. The button appears once
+/// there is something to submit, or at the end of a lesson that asks for an explanation.
 pub fn view_submission(open: &OpenLesson, state: &State) -> Html {
     let show = |is_open: bool| Message::Submission(FormMessage::SetOpen(is_open));
     let is_over = open.guide.phase() == StepPhase::Finished;
@@ -234,7 +210,8 @@ pub fn view_submission(open: &OpenLesson, state: &State) -> Html {
 }
 
 fn requires_explanation(open: &OpenLesson) -> bool {
-    { open.assignment.columns.iter() }.any(|column| column.question.is_some())
+    let mut columns = open.assignment.columns.iter();
+    columns.any(|column| column.question.is_some())
 }
 
 fn view_form(open: &OpenLesson, form: &SubmissionForm) -> Html {
@@ -258,7 +235,7 @@ fn view_form(open: &OpenLesson, form: &SubmissionForm) -> Html {
     };
     let clear_label = match (open.homework.is_empty(), &form.cleared_homework) {
         (false, _) => Some(tr!("proofs.forget")),
-        (true, forgotten) => forgotten.as_ref().map(|_| tr!("proofs.bring-back")),
+        (true, cleared) => cleared.as_ref().map(|_| tr!("proofs.bring-back")),
     };
     html! {
         <>
@@ -283,7 +260,8 @@ fn view_form(open: &OpenLesson, form: &SubmissionForm) -> Html {
     }
 }
 
-/// A step of the homework: whether its task is done, and the explanation. Halfway, later questions would give away too much.
+/// Renders one step in the submission checklist: whether it is done, and its explanation field. The questions of steps
+/// not yet reached are hidden, since they would give away too much.
 fn view_checklist_item(column: &Column, open: &OpenLesson) -> Html {
     let is_explained = open.homework.explanation(Some(column.step)).is_some();
     let is_done = if column.has_task {

@@ -1,5 +1,4 @@
-//! The timeline of a lesson, with a button for each step. It shows only what the learner has seen, since the rest would
-//! give answers away.
+//! A lesson's timeline, with a button for each step. It hides the future, which would give away answers.
 
 use super::{Message, State};
 use crate::lessons::StepPhase;
@@ -13,8 +12,8 @@ pub fn view_timeline(state: &State) -> Html {
     let Some(open) = &state.open else {
         return Html::default();
     };
-    let (line, current) = (&state.timeline, open.guide.step_index());
-    let bars = line.reigns.iter().map(|bar| {
+    let (timeline, current) = (&state.timeline, open.guide.step_index());
+    let bars = timeline.reigns.iter().map(|bar| {
         let style = format!("left:{};width:{};", format_percent(bar.from), format_percent(bar.to - bar.from));
         if let Some(term) = bar.term {
             return html! { <i class="led" style={style + term_style(term)}></i> };
@@ -23,11 +22,11 @@ pub fn view_timeline(state: &State) -> Html {
             Some(lasted) => leaderless_text(lasted),
             None => tr!("time.vacant").to_owned(),
         };
-        // If there is no room for the words, the style sheet shows only the time.
+        // If the label doesn't fit, the style sheet shows only the duration.
         let time = bar.vacant_us.map(duration);
         html! { <i class="open" style={style}><span>{text}</span><span class="brief" aria-hidden="true">{time}</span></i> }
     });
-    let steps = line.steps.iter().enumerate().map(|(step, at)| {
+    let steps = timeline.steps.iter().enumerate().map(|(step, at)| {
         let (number, title) = (step + 1, &open.guide.lesson().steps[step].title);
         let name = tr!("lesson.go-to", n = number, title = title);
         html! {
@@ -39,23 +38,23 @@ pub fn view_timeline(state: &State) -> Html {
     html! {
         <div class="lesson-line" role="group" aria-label={tr!("lesson.steps")}>
             {for bars}
-            // What comes of a broken rule is a dead end.
+            // A run with a disabled Raft rule is a dead end.
             if open.guide.broken_rule().is_some() && open.guide.phase() == StepPhase::Stopped {
-                <i class="dead-end" style={format!("left:{}", format_percent(line.steps.get(current).copied().unwrap_or(0)))}></i>
+                <i class="dead-end" style={format!("left:{}", format_percent(timeline.steps.get(current).copied().unwrap_or(0)))}></i>
             } else {
-                <i class="head" style={format!("left:{}", format_percent(line.here))}></i>
+                <i class="head" style={format!("left:{}", format_percent(timeline.here))}></i>
             }
             {for steps}
         </div>
     }
 }
 
-/// Replaces the sentence while a question is open.
+/// Renders the prompt that replaces the status line while a quiz question is unanswered.
 pub fn view_question_prompt() -> Html {
     html! { <div class="say asks"><p>{tr!("lesson.choose")}</p></div> }
 }
 
-/// A note beside the sentence while the lesson has stopped the run.
+/// Renders *Paused here* beside the status line while the lesson has paused the simulation.
 pub fn view_stopped_notice(state: &State) -> Html {
     if state.phase() != Some(StepPhase::Stopped) {
         return Html::default();

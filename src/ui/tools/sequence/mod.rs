@@ -1,5 +1,5 @@
-//! The sequence view of the stage: messages over time. [`crate::view::sequence`] makes the picture; this module says
-//! what it has to show, and handles clicks on it.
+//! The sequence diagram tool: messages between members over time. [`crate::view::sequence`] lays out the diagram; this
+//! module chooses what it shows and handles gestures on it.
 
 use crate::cluster::Address;
 use crate::sim::{FlightId, SimTime};
@@ -14,13 +14,13 @@ use crate::view::inspector::why::Topic;
 use crate::view::sequence::{Diagram, DiagramOptions, Selectable, TimeWindow, sequence, svg};
 use crate::view::stage::geometry::Point;
 use crate::view::{Names, names};
-use crate::words::{key, tr_with};
+use crate::words::{key, tr};
 use yew::prelude::*;
 
-/// The size of the picture that is saved as a file, in pixels.
+/// The width and height of the exported SVG image.
 const EXPORT_SIZE_PX: (f64, f64) = (1120.0, 520.0);
 
-const CHART_NAMES: &ChartConfig = &ChartConfig {
+const CHART_CONFIG: &ChartConfig = &ChartConfig {
     class: "stage sequence",
     test_id: "sequence",
     id_prefix: "sq",
@@ -29,22 +29,21 @@ const CHART_NAMES: &ChartConfig = &ChartConfig {
     can_export: true,
 };
 
-/// Of what is no run there is no file: its owner saves it.
-const INCIDENT_CHART_NAMES: &ChartConfig = &ChartConfig {
+/// The chart configuration for an incident (the logs of a real cluster), which has no simulation run to export.
+const INCIDENT_CHART_CONFIG: &ChartConfig = &ChartConfig {
     can_export: false,
-    ..*CHART_NAMES
+    ..*CHART_CONFIG
 };
 
-/// What a person does with the chart.
 pub type Message = Gesture;
 
 pub struct State {
-    /// The picture; `None` until its size is known.
+    /// The laid-out sequence diagram, or `None` until the chart has been measured.
     pub diagram: Option<Shared<Diagram>>,
     pub pane: ChartViewport,
-    /// What the picture was made from.
+    /// The branch, step, member names and options that `diagram` was computed for.
     cache_key: Option<(BranchId, u64, Names, DiagramOptions)>,
-    /// The playhead when the picture was made.
+    /// The playhead time when `diagram` was computed.
     drawn_at: SimTime,
 }
 
@@ -64,7 +63,7 @@ impl Tool for State {
     const PRIORITY: RefreshPriority = RefreshPriority::Stage;
 
     fn update(&mut self, message: Message, player: &mut Player) {
-        // The picture may have moved since it was made, so positions have to be updated first.
+        // The chart may have scrolled since it was computed, so update its coordinates first.
         self.refresh(player);
         let selected = match message {
             Gesture::SaveSvg => return player.emit(save_svg_effect(self, player)),
@@ -83,10 +82,8 @@ impl Tool for State {
             gesture => {
                 let scene = player.scene();
                 let (now, end) = (scene.position().time, scene.end().time);
-                match self
-                    .pane
-                    .handle_gesture(gesture, self.diagram.as_deref(), now, end)
-                {
+                let diagram = self.diagram.as_deref();
+                match self.pane.handle_gesture(gesture, diagram, now, end) {
                     GestureResult::Clicked(at) => self.handle_click(at, player),
                     GestureResult::Unchanged | GestureResult::WindowChanged => None,
                 }
@@ -111,12 +108,8 @@ impl Tool for State {
             message: selected_message(player),
             entry: player.explained_entry(),
         };
-        let cache_key = Some((
-            player.session.current_branch(),
-            step,
-            scene.names(),
-            options,
-        ));
+        let branch = player.session.current_branch();
+        let cache_key = Some((branch, step, scene.names(), options));
         if self.pane.is_measured() && self.cache_key != cache_key {
             self.cache_key = cache_key;
             self.drawn_at = now;
@@ -140,7 +133,7 @@ impl Tool for State {
 }
 
 impl State {
-    /// A click selects the message there; on the axis it goes to that moment.
+    /// Returns the clicked message as the target to select. A click on the time axis seeks to that time instead.
     fn handle_click(&mut self, at: Point, player: &mut Player) -> Option<CommandTarget> {
         let plot = self.pane.plot();
         if at.y < plot.vertical_extent().0 {
@@ -150,7 +143,7 @@ impl State {
         }
         let hit = self.diagram.as_ref()?.hit_test(at, HIT_RADIUS_PX)?;
         if player.incident.is_some() {
-            // Of these messages only their times are known.
+            // An incident's messages have no details to inspect, only times.
             self.pane.follows_playhead = false;
             player.seek_time(plot.time_at(hit.from.x));
             return None;
@@ -159,13 +152,13 @@ impl State {
     }
 }
 
-/// Saves the picture as a file.
+/// Returns the effect that downloads the sequence diagram as an SVG file.
 fn save_svg_effect(state: &State, player: &Player) -> Effect {
     let file = format!("quorum-{}.svg", names::seconds(player.session.now()));
     Effect::Download(file, export_svg(state, player))
 }
 
-/// What is in sight, as the text of an SVG file.
+/// Returns the visible time range of the sequence diagram as an SVG document.
 pub fn export_svg(state: &State, player: &Player) -> String {
     let (view, session) = (state.pane.window, &player.session);
     let options = DiagramOptions {
@@ -178,17 +171,17 @@ pub fn export_svg(state: &State, player: &Player) -> String {
     let diagram = sequence(session, &options);
     let members = diagram.lanes.iter();
     let members = members.filter(|lane| matches!(lane.of, Some(Address::Member(_))));
-    let args: [(&str, &dyn std::fmt::Display); 4] = [
-        ("members", &members.count()),
-        ("seed", &session.seed()),
-        ("from", &view.start()),
-        ("to", &view.to().min(session.now())),
-    ];
-    let name = tr_with(key!("sequence.paper.run"), &args);
+    let name = tr!(
+        "sequence.paper.run",
+        members = members.count(),
+        seed = session.seed(),
+        from = view.start(),
+        to = view.to().min(session.now())
+    );
     svg(&diagram, EXPORT_SIZE_PX, &name)
 }
 
-/// The message that is selected, or that the open question is about.
+/// Returns the network message that is selected, or else the one that the open *Why?* query is about.
 fn selected_message(player: &Player) -> Option<FlightId> {
     match (player.selection.target, player.why_topic) {
         (CommandTarget::Message(flight), _) | (_, Some(Topic::Message(flight))) => Some(flight),
@@ -196,9 +189,9 @@ fn selected_message(player: &Player) -> Option<FlightId> {
     }
 }
 
-/// What a click on something in the picture selects.
-fn selection_target(thing: Selectable) -> Option<CommandTarget> {
-    match thing {
+/// Returns the target that clicking an item in the sequence diagram selects, if any.
+fn selection_target(item: Selectable) -> Option<CommandTarget> {
+    match item {
         Selectable::Message(flight) => Some(CommandTarget::Message(flight)),
         Selectable::Operation(_) | Selectable::Deed(_) => None,
     }
@@ -207,9 +200,9 @@ fn selection_target(thing: Selectable) -> Option<CommandTarget> {
 pub fn view(state: &State, player: &Player) -> Html {
     let props = ChartProps {
         config: if player.incident.is_some() {
-            INCIDENT_CHART_NAMES
+            INCIDENT_CHART_CONFIG
         } else {
-            CHART_NAMES
+            CHART_CONFIG
         },
         diagram: state.diagram.clone(),
         pane: state.pane.clone(),

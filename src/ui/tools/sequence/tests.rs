@@ -1,9 +1,11 @@
+//! Tests of the sequence diagram tool: caching, gestures, selection and SVG export.
+
 use super::*;
 use crate::cluster::WorldOptions;
 use crate::raft::NodeId;
 use crate::timeline::Session;
 
-/// A run that is paused after its first second, and the view of it.
+/// A player paused after one simulated second, and its sequence diagram.
 struct Fixture {
     player: Player,
     state: State,
@@ -23,7 +25,7 @@ fn fixture() -> Fixture {
 }
 
 impl Fixture {
-    /// Sends a gesture, carries out its selections, and refreshes the view. Returns the other effects.
+    /// Sends a gesture, applies any resulting selection, and refreshes the diagram. Returns the remaining effects.
     fn send(&mut self, gesture: Gesture) -> Vec<Effect> {
         self.state.update(gesture, &mut self.player);
         let mut effects = std::mem::take(&mut self.player.effects);
@@ -45,10 +47,6 @@ impl Fixture {
     }
 }
 
-fn point(x: f64, y: f64) -> Point {
-    Point::new(x, y)
-}
-
 #[test]
 fn diagram_is_built_once_measured_and_rebuilt_only_on_change() {
     let mut state = State::default();
@@ -67,11 +65,11 @@ fn diagram_is_built_once_measured_and_rebuilt_only_on_change() {
 fn drag_pans_without_clicking() {
     let mut app = fixture();
     let (view, now) = (app.view(), app.player.session.position());
-    app.send(Gesture::PointerDown(1, point(300.0, 5.0)));
-    app.send(Gesture::PointerMove(1, point(302.0, 5.0)));
+    app.send(Gesture::PointerDown(1, Point::new(300.0, 5.0)));
+    app.send(Gesture::PointerMove(1, Point::new(302.0, 5.0)));
     assert_eq!(app.view(), view);
-    app.send(Gesture::PointerMove(1, point(500.0, 5.0)));
-    app.send(Gesture::PointerUp(1, point(500.0, 5.0)));
+    app.send(Gesture::PointerMove(1, Point::new(500.0, 5.0)));
+    app.send(Gesture::PointerUp(1, Point::new(500.0, 5.0)));
     assert!(app.view().from < view.from);
     assert_eq!(app.view().span_us, view.span_us);
     assert_eq!(app.player.session.position(), now);
@@ -83,12 +81,12 @@ fn drag_pans_without_clicking() {
 fn pinch_zooms() {
     let mut app = fixture();
     let span = app.view().span_us;
-    app.send(Gesture::PointerDown(1, point(300.0, 100.0)));
-    app.send(Gesture::PointerDown(2, point(500.0, 100.0)));
-    app.send(Gesture::PointerMove(2, point(700.0, 100.0)));
+    app.send(Gesture::PointerDown(1, Point::new(300.0, 100.0)));
+    app.send(Gesture::PointerDown(2, Point::new(500.0, 100.0)));
+    app.send(Gesture::PointerMove(2, Point::new(700.0, 100.0)));
     assert_eq!(app.view().span_us, span / 2);
     app.send(Gesture::PointerCancel(2));
-    app.send(Gesture::PointerUp(1, point(300.0, 100.0)));
+    app.send(Gesture::PointerUp(1, Point::new(300.0, 100.0)));
     assert_eq!(app.view().span_us, span / 2);
 }
 
@@ -96,14 +94,14 @@ fn pinch_zooms() {
 fn wheel_zooms_around_followed_playhead() {
     let mut app = fixture();
     let span = app.view().span_us;
-    app.send(Gesture::Wheel(point(200.0, 100.0), 0.0, -1.0));
+    app.send(Gesture::Wheel(Point::new(200.0, 100.0), 0.0, -1.0));
     assert_eq!(app.view().span_us, span * 8 / 10);
     assert!(app.state.pane.follows_playhead);
     let plot = app.state.pane.plot();
     let share = plot.fraction_at(plot.x(app.player.session.now()));
     assert!((share - 0.85).abs() < 0.01);
-    app.send(Gesture::Wheel(point(200.0, 100.0), 40.0, 0.0));
-    assert!(!app.state.pane.follows_playhead, "sideways it moves");
+    app.send(Gesture::Wheel(Point::new(200.0, 100.0), 40.0, 0.0));
+    assert!(!app.state.pane.follows_playhead, "a sideways wheel pans");
 }
 
 #[test]
@@ -127,11 +125,8 @@ fn click_selects_message_and_keyboard_moves_selection() {
     app.send(Gesture::PointerUp(1, middle));
     let selected = app.selected_message().expect("a message is selected");
     let spots = &app.state.diagram.as_ref().unwrap().spots;
-    assert!(
-        spots
-            .iter()
-            .any(|spot| spot.thing == Selectable::Message(selected))
-    );
+    let target = Selectable::Message(selected);
+    assert!(spots.iter().any(|spot| spot.thing == target));
     app.send(Gesture::MoveSelection(true));
     assert_ne!(app.selected_message(), Some(selected));
     app.send(Gesture::MoveSelection(false));
@@ -160,14 +155,11 @@ fn queried_message_is_highlighted_unless_another_is_selected() {
 fn click_on_axis_seeks() {
     let mut app = fixture();
     let plot = app.state.pane.plot();
-    app.send(Gesture::PointerDown(1, point(300.0, 6.0)));
-    app.send(Gesture::PointerUp(1, point(300.0, 6.0)));
+    app.send(Gesture::PointerDown(1, Point::new(300.0, 6.0)));
+    app.send(Gesture::PointerUp(1, Point::new(300.0, 6.0)));
     assert!(app.player.session.now() <= plot.time_at(300.0));
     assert!(app.player.session.now() < app.player.session.end().time);
-    assert!(
-        !app.state.pane.follows_playhead,
-        "the picture stays where it is"
-    );
+    assert!(!app.state.pane.follows_playhead, "the chart stays still");
 }
 
 #[test]
@@ -185,7 +177,7 @@ fn save_exports_svg_named_after_playhead_time() {
     let mut app = fixture();
     let effects = app.send(Gesture::SaveSvg);
     let [Effect::Download(name, text)] = &effects[..] else {
-        panic!("one file is saved")
+        panic!("expected exactly one download")
     };
     assert_eq!(name, "quorum-1.000.svg");
     assert!(text.starts_with("<svg") && text.contains("3 members, seed 1"));

@@ -1,4 +1,4 @@
-//! The key that is open: its value, what the other members have of it, its history.
+//! The details of the selected key: its metadata, its value, its state on the other members, and its history.
 
 use super::Message;
 use super::labels::{describe_key_state, describe_lag, lag_symbol, value_format_label};
@@ -63,7 +63,7 @@ fn view_value(value: &FormattedValue) -> Html {
     }
 }
 
-/// What the other members have of the key.
+/// Lists the members on which the key differs from the selected member's copy.
 fn view_other_members(page: &KeyPage, names: &Names) -> Html {
     if page.row.elsewhere.is_empty() {
         return html! { <p class="faint">{tr!("keys.as-here")}</p> };

@@ -1,10 +1,10 @@
-//! The state of a key at a member, in words and signs.
+//! Labels and symbols for the state of a key on a member.
 
 use crate::view::Names;
 use crate::view::inspector::keys::{DifferingReplica, KeyState, Lag, ValueFormat};
 use crate::words::{key, tr, tr_with};
 
-/// A sign for a member that is behind, ahead, or contradicts.
+/// Returns the symbol for a replica that is behind, ahead of, or in conflict with the selected member.
 pub fn lag_symbol(lag: Lag) -> &'static str {
     match lag {
         Lag::Behind => "↓",
@@ -13,7 +13,7 @@ pub fn lag_symbol(lag: Lag) -> &'static str {
     }
 }
 
-/// What a member has of a key.
+/// Describes a key on one member: its value and revision, or that it is deleted or absent.
 pub fn describe_key_state(state: &KeyState) -> String {
     match state {
         KeyState::There {
@@ -24,7 +24,7 @@ pub fn describe_key_state(state: &KeyState) -> String {
     }
 }
 
-/// What another member has instead.
+/// Describes how another member's copy of a key differs from the selected member's.
 pub fn describe_lag(other: &DifferingReplica, names: &Names) -> String {
     let key = match other.lag {
         Lag::Behind => key!("keys.lag.behind"),
@@ -35,7 +35,6 @@ pub fn describe_lag(other: &DifferingReplica, names: &Names) -> String {
     tr_with(key, &[("member", &member), ("there", &state)])
 }
 
-/// The name of a value's format.
 pub fn value_format_label(kind: ValueFormat) -> &'static str {
     tr(match kind {
         ValueFormat::Text => key!("keys.kind.text"),

@@ -1,4 +1,4 @@
-//! The list of keys. It is as high as all of them, but only the visible rows exist.
+//! The virtualized list of keys. It has the height of all rows, but only the rows near the viewport are in the DOM.
 
 use super::Message;
 use super::labels::{describe_lag, lag_symbol};
@@ -12,20 +12,19 @@ use crate::words::tr;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The height of a row, in CSS pixels; the style sheet agrees.
+/// The height of a row. Must match the style sheet.
 const ROW_HEIGHT_PX: i32 = 26;
 
-/// A row that the list has to scroll to.
+/// A request to scroll a row of the key list into view.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct ScrollRequest {
-    /// The index of the row.
     pub row: usize,
-    /// Counts the requests: the same row may have been scrolled away, and be wanted again.
+    /// A request counter, so that a repeated request for the same row still triggers the scroll effect.
     generation: u32,
 }
 
 impl ScrollRequest {
-    /// Scrolls to this row, also if it was the last one.
+    /// Requests a scroll to `row`, even if the previous request was for the same row.
     pub fn scroll_to(&mut self, row: usize) {
         self.row = row;
         self.generation = self.generation.wrapping_add(1);
@@ -41,20 +40,13 @@ pub struct KeyListProps {
 
 #[function_component]
 pub fn KeyList(props: &KeyListProps) -> Html {
-    let KeyListProps {
-        view,
-        names,
-        scroll: reveal,
-    } = props;
+    let (view, names) = (&props.view, &props.names);
     let node = use_node_ref();
     let list = node.clone();
-    use_effect_with(*reveal, move |reveal| {
+    use_effect_with(props.scroll, move |scroll| {
         if let Some(list) = list.cast::<Element>() {
-            browser::scroll_range_into_view(
-                &list,
-                reveal.row as i32 * ROW_HEIGHT_PX,
-                ROW_HEIGHT_PX,
-            );
+            let top = scroll.row as i32 * ROW_HEIGHT_PX;
+            browser::scroll_range_into_view(&list, top, ROW_HEIGHT_PX);
         }
     });
     let onscroll = dispatcher().reform(|event: Event| {
@@ -64,15 +56,12 @@ pub fn KeyList(props: &KeyListProps) -> Html {
     });
     let open = view.open.as_ref().and_then(|open| open.place);
     let indexes = view.first..;
-    let rows = indexes.zip(&view.rows).map(|(index, row)| {
-        let open = open == Some(index);
-        self::view_row((index, view.total), row, open, names)
-    });
+    let rows = indexes
+        .zip(&view.rows)
+        .map(|(index, row)| view_row(index, view.total, row, open == Some(index), names));
     let member = names.member(view.member);
-    let (height, above) = (
-        view.total as i32 * ROW_HEIGHT_PX,
-        view.first as i32 * ROW_HEIGHT_PX,
-    );
+    let height = view.total as i32 * ROW_HEIGHT_PX;
+    let above = view.first as i32 * ROW_HEIGHT_PX;
     html! {
         <div id="key-list" class="keys-list" role="listbox" tabindex="0" ref={node}
             aria-label={tr!("keys.list", member = member)}
@@ -82,7 +71,7 @@ pub fn KeyList(props: &KeyListProps) -> Html {
     }
 }
 
-/// The keys of the keyboard go through the list.
+/// Moves the selection in the key list with the arrow keys, Page Up, Page Down, Home and End.
 fn on_keydown(event: KeyboardEvent) {
     let rows = match &event.key()[..] {
         "ArrowDown" => 1,
@@ -98,8 +87,8 @@ fn on_keydown(event: KeyboardEvent) {
     dispatcher().emit(Message::MoveSelection(rows));
 }
 
-/// The row at index `index` of `total`. A click opens its key, or closes it.
-fn view_row((index, total): (usize, usize), row: &KeyRow, open: bool, names: &Names) -> Html {
+/// Renders row `index` of a list of `total` keys. Clicking the row opens or closes the key's details.
+fn view_row(index: usize, total: usize, row: &KeyRow, open: bool, names: &Names) -> Html {
     let key = (!open).then(|| row.key.clone());
     let (value, revision, class) = match &row.here {
         KeyState::There {
@@ -109,10 +98,7 @@ fn view_row((index, total): (usize, usize), row: &KeyRow, open: bool, names: &Na
             let value = tr!("keys.history-deleted").to_owned();
             (value, revision.to_string(), "kv gone")
         }
-        KeyState::Absent => {
-            let value = tr!("keys.absent").to_owned();
-            (value, "–".to_owned(), "kv gone")
-        }
+        KeyState::Absent => (tr!("keys.absent").to_owned(), "–".to_owned(), "kv gone"),
     };
     html! {
         <div id={format!("key-{index}")} key={index} role="option" {class} data-key={row.name.clone()}
@@ -125,17 +111,14 @@ fn view_row((index, total): (usize, usize), row: &KeyRow, open: bool, names: &Na
     }
 }
 
-/// A short mark that names the members whose value differs.
-fn view_lag_badge(elsewhere: &[DifferingReplica], names: &Names) -> Html {
-    let lags = elsewhere.iter().map(|other| other.lag);
+/// Renders a badge with the IDs of the members that have a different value for a key, or nothing if all agree.
+fn view_lag_badge(replicas: &[DifferingReplica], names: &Names) -> Html {
+    let lags = replicas.iter().map(|replica| replica.lag);
     let Some(worst) = lags.max_by_key(|lag| *lag as u8) else {
         return Html::default();
     };
-    let ids: Vec<String> = elsewhere.iter().map(|o| o.member.to_string()).collect();
-    let labels: Vec<String> = elsewhere
-        .iter()
-        .map(|other| describe_lag(other, names))
-        .collect();
+    let ids: Vec<String> = replicas.iter().map(|r| r.member.to_string()).collect();
+    let labels: Vec<String> = replicas.iter().map(|r| describe_lag(r, names)).collect();
     let class = match worst {
         Lag::Conflict => "mark error",
         Lag::Behind | Lag::Ahead => "mark warn",

@@ -1,5 +1,5 @@
-//! The keys of the selected member: a list that may be long, of which only the visible rows exist; the open key with
-//! its history; the revisions of the stores; the leases.
+//! The inspector's keys tab: a virtualized list of the selected member's keys, the selected key's details and history,
+//! each member's store revision, and the leases.
 
 mod details;
 mod labels;
@@ -17,33 +17,33 @@ use bytes::Bytes;
 use list::ScrollRequest;
 pub use panel::view_panel;
 
-/// How many rows exist beyond each edge of the list.
+/// The number of extra rows rendered above and below the visible part of the key list.
 const OVERSCAN_ROWS: usize = 8;
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
-    /// Shows the keys with this prefix.
+    /// Filters the list by key prefix.
     SetPrefix(String),
     SetFilter(Filter),
-    /// The list was scrolled: the first visible row, and the number of visible rows.
+    /// Reports a scroll of the list, with the index of the first visible row and the number of visible rows.
     Scrolled(usize, usize),
-    /// Opens a key, or none.
+    /// Opens the details of a key. `None` closes them.
     Select(Option<Bytes>),
-    /// Opens the key that is this many rows after the open one, or before it if the number is negative.
+    /// Moves the selection down by the given number of rows, or up if the number is negative.
     MoveSelection(isize),
 }
 
 pub struct State {
     query: KeyQuery,
-    /// The first row that exists, and the number of rows.
+    /// The index of the first rendered row, and the number of rendered rows.
     row_window: (usize, usize),
     selected_key: Option<Bytes>,
-    /// The last row that the list had to scroll to.
     scroll: ScrollRequest,
-    /// All keys of the list, and what it was made from.
+    /// All keys that match `query`, sorted.
     listed_keys: Vec<Bytes>,
+    /// The branch, step count and query that `listed_keys` was computed for.
     cache_key: Option<(BranchId, u64, KeyQuery)>,
-    /// What the page shows; `None` while it is hidden.
+    /// The view model of the keys tab, or `None` while the tab is hidden.
     pub(super) view: Option<Shared<KeysView>>,
 }
 
@@ -77,19 +77,17 @@ impl State {
                 self.scroll_to_top();
             }
             Message::Scrolled(first, count) => {
-                // Rounded, so that not every scrolled row renders the list again.
+                // Round to whole blocks of rows, so that the list doesn't re-render for every row scrolled.
                 let first = first.saturating_sub(OVERSCAN_ROWS) / OVERSCAN_ROWS * OVERSCAN_ROWS;
-                self.row_window = (
-                    first,
-                    (count + 3 * OVERSCAN_ROWS) / OVERSCAN_ROWS * OVERSCAN_ROWS,
-                );
+                let count = (count + 3 * OVERSCAN_ROWS) / OVERSCAN_ROWS * OVERSCAN_ROWS;
+                self.row_window = (first, count);
             }
             Message::Select(key) => self.selected_key = key,
             Message::MoveSelection(rows) => self.move_selection(rows),
         }
     }
 
-    /// Handles a message, and shows a key that it opens on the stage.
+    /// Handles a message. If it selects a key, also shows that key on the stage (cluster diagram).
     pub(super) fn update_and_highlight(&mut self, message: Message, player: &mut Player) {
         let selects = matches!(message, Message::Select(_) | Message::MoveSelection(_));
         self.update(message);
@@ -99,13 +97,12 @@ impl State {
         }
     }
 
-    /// Scrolls to the top, since this is another list.
     fn scroll_to_top(&mut self) {
         self.row_window.0 = 0;
         self.scroll.scroll_to(0);
     }
 
-    /// Opens another key of the list, and scrolls to it.
+    /// Moves the selection by `rows` and scrolls the newly selected key into view.
     fn move_selection(&mut self, rows: isize) {
         let open = self.selected_key.as_ref();
         let index = open.and_then(|key| self.listed_keys.binary_search(key).ok());
@@ -121,7 +118,7 @@ impl State {
         }
     }
 
-    /// Refreshes the list and the open key.
+    /// Recomputes the key list and the selected key's details for the selected member at the playhead.
     pub fn refresh(&mut self, player: &Player) {
         let session = &player.session;
         self.query.member = player.selected_member;
@@ -130,18 +127,13 @@ impl State {
         if self.cache_key.as_ref() != Some(&cache_key) {
             self.listed_keys = list_keys(session.world(), query);
         }
-        let view = keys_view(
-            session.world(),
-            query,
-            &self.listed_keys,
-            self.row_window,
-            open,
-        );
+        let keys = &self.listed_keys;
+        let view = keys_view(session.world(), query, keys, self.row_window, open);
         Shared::set_option(&mut self.view, Some(view));
         self.cache_key = Some(cache_key);
     }
 
-    /// Drops the keys while the page is hidden. When it opens again, the list is at its top.
+    /// Drops the view model while the keys tab is hidden. The list reopens scrolled to the top.
     pub fn hide(&mut self) {
         (self.view, self.cache_key) = (None, None);
         (self.row_window.0, self.scroll) = (0, ScrollRequest::default());

@@ -1,4 +1,4 @@
-//! Renders the page: the filter, the revisions of the stores, the list, the open key, the leases.
+//! Renders the inspector's keys tab: filters, store revisions, the key list, the selected key's details, and leases.
 
 use super::details::view_details;
 use super::list::KeyList;
@@ -10,7 +10,7 @@ use crate::view::inspector::keys::{Filter, KeysView, LeaseView, StoreView};
 use crate::words::{Key, key, tr, tr_with};
 use yew::prelude::*;
 
-/// The choices of the filter.
+/// The options of the filter dropdown, with their labels.
 const FILTERS: [(Filter, Key); 3] = [
     (Filter::Present, key!("keys.present")),
     (Filter::Deleted, key!("keys.deleted")),
@@ -68,7 +68,7 @@ fn view_list(view: &Shared<KeysView>, state: &State, names: &Shared<Names>) -> H
     }
 }
 
-/// The revision of each member's store.
+/// Renders each member's store revision, or a single line if all members are at the same revision.
 fn view_revisions(view: &KeysView, names: &Names) -> Html {
     let chip = |store: &StoreView| {
         let text = match store.revision {
@@ -100,7 +100,7 @@ fn view_revisions(view: &KeysView, names: &Names) -> Html {
     }
 }
 
-/// The leases, each with the time that is left.
+/// Renders the etcd leases, each with its remaining TTL and attached keys.
 fn view_leases(view: &KeysView) -> Html {
     let row = |lease: &LeaseView| {
         let keys = match lease.keys {

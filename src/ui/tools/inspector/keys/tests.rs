@@ -1,9 +1,11 @@
+//! Tests of the inspector's keys tab: list virtualization, filtering and keyboard selection.
+
 use super::super::test_support::{advance, player_with_keys};
 use super::*;
 use crate::sim::SimTime;
 use crate::view::commands::CommandTarget;
 
-/// Sends a message, and returns what the page shows then.
+/// Sends a message and returns the refreshed view model.
 fn send(state: &mut State, message: Message, player: &Player) -> Shared<KeysView> {
     state.update(message);
     state.refresh(player);
@@ -19,7 +21,7 @@ fn long_list_renders_only_visible_rows() {
     assert!(view.rows.len() < 40 && view.first <= 60);
     assert!(view.first + view.rows.len() >= 70);
     let next = send(&mut state, Message::Scrolled(61, 10), &player);
-    assert!(next == view, "a row more is no news");
+    assert!(next == view, "scrolling by one row must not re-render");
     let view = send(&mut state, Message::SetPrefix("key011".to_owned()), &player);
     assert_eq!((view.total, view.first), (10, 0));
 }
@@ -42,11 +44,8 @@ fn keyboard_moves_selection_through_list() {
         assert_eq!(open.row.name, name);
         assert_eq!(open.place, Some(state.scroll.row));
     }
-    assert!(
-        send(&mut state, Message::Select(None), &player)
-            .open
-            .is_none()
-    );
+    let view = send(&mut state, Message::Select(None), &player);
+    assert!(view.open.is_none());
     let view = send(&mut state, Message::MoveSelection(isize::MAX), &player);
     assert_eq!(view.open.as_ref().unwrap().row.name, "key0029");
 }

@@ -1,6 +1,6 @@
-//! The operations of the clients: a chart over time, and details of the selected operation.
+//! The inspector's operations tab: a time chart of client operations, and the details of the selected operation.
 //!
-//! The chart zooms so that all operations fit in, until somebody moves or zooms it.
+//! The chart zooms to fit all operations until the user pans or zooms it.
 
 mod panel;
 #[cfg(test)]
@@ -19,40 +19,38 @@ use crate::view::sequence::{Diagram, Selectable, TimeWindow};
 use crate::view::stage::geometry::Point;
 pub use panel::view_panel;
 
-/// The visible time while there are no operations.
+/// The chart's time window while there are no operations.
 const INITIAL_VIEW: TimeWindow = TimeWindow {
     from: 0,
     span_us: 1_000_000,
 };
-/// The longest time that can be visible at once, in microseconds: as long as the longest runs.
+/// The widest time window that the chart can show: one hour, the length of the longest simulation runs.
 const MAX_SPAN_US: u64 = 3_600_000_000;
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
-    /// Shows the operations on keys with this prefix.
+    /// Filters the operations by key prefix.
     SetPrefix(String),
-    /// A gesture on the chart.
     Chart(Gesture),
-    /// Closes the details of the operation.
     CloseDetails,
-    /// Goes to a moment, while the chart stays where it is.
+    /// Moves the playhead without scrolling the chart.
     Seek(SimTime),
 }
 
 pub struct State {
     prefix: String,
     pane: ChartViewport,
-    /// Whether the chart zooms so that all operations fit in.
+    /// Whether the chart zooms automatically to fit all operations.
     auto_fits: bool,
-    /// Whether it has done so since it became visible.
+    /// Whether the chart has zoomed to fit since it became visible or the prefix changed.
     has_fitted: bool,
     selected: Option<OperationId>,
     details: Option<OperationPage>,
-    /// The chart; `None` while it is hidden.
+    /// The chart's geometry, or `None` while the operations tab is hidden.
     pub(super) diagram: Option<Shared<Diagram>>,
-    /// Of what it was made: the branch, the playhead, the end, what was to be seen.
+    /// The branch, playhead, end of the branch and chart options that `diagram` was computed for.
     cache_key: Option<(BranchId, Position, Position, OperationChartOptions)>,
-    /// The playhead when it was made.
+    /// The playhead time when `diagram` was computed.
     drawn_at: SimTime,
 }
 
@@ -73,7 +71,7 @@ impl Default for State {
 }
 
 impl State {
-    /// The state for another run, in which the chart has the same size.
+    /// Returns the initial state for a new simulation run, keeping only the chart's size.
     pub fn for_new_run(&self) -> State {
         let mut pane = self.pane.for_new_run();
         pane.window = INITIAL_VIEW;
@@ -95,7 +93,6 @@ impl State {
         }
     }
 
-    /// Carries out a gesture on the chart.
     fn handle_gesture(&mut self, gesture: Gesture, player: &mut Player) {
         match gesture {
             Gesture::MoveSelection(forward) => self.select_next(forward, player),
@@ -107,10 +104,8 @@ impl State {
             Gesture::ZoomToFit => (self.auto_fits, self.has_fitted) = (true, false),
             gesture => {
                 let (now, end) = (player.session.now(), player.session.end().time);
-                match self
-                    .pane
-                    .handle_gesture(gesture, self.diagram.as_deref(), now, end)
-                {
+                let diagram = self.diagram.as_deref();
+                match self.pane.handle_gesture(gesture, diagram, now, end) {
                     GestureResult::Unchanged => {}
                     GestureResult::WindowChanged => self.auto_fits = false,
                     GestureResult::Clicked(at) => self.handle_click(at, player),
@@ -119,14 +114,14 @@ impl State {
         }
     }
 
-    /// Selects the operation after the selected one, or the one before.
+    /// Selects the next operation in the chart, or the previous one if `forward` is false.
     fn select_next(&mut self, forward: bool, player: &Player) {
         let Some(diagram) = self.diagram.clone() else {
             return;
         };
         let selected = self.selected.map(Selectable::Operation);
         let mut from = selected;
-        // Actions on the cluster are skipped, since only operations have details.
+        // Skip the markers of cluster actions, since only operations have details.
         while let Some(hit) = diagram.next_target(from, forward) {
             from = Some(hit.thing);
             if let (Selectable::Operation(id), true) = (hit.thing, from != selected) {
@@ -135,7 +130,7 @@ impl State {
         }
     }
 
-    /// A click selects an operation and goes to its end. Elsewhere it goes to the moment of an action, or of the axis.
+    /// Seeks to the clicked operation, action marker or point on the time axis. A clicked operation is also selected.
     fn handle_click(&mut self, at: Point, player: &mut Player) {
         let diagram = self.diagram.as_ref();
         let hit = diagram.and_then(|diagram| diagram.hit_test(at, HIT_RADIUS_PX));
@@ -154,7 +149,7 @@ impl State {
         self.details = operation_page(&player.session, id);
     }
 
-    /// Selects an operation, and goes to where it returned, or to its call if it is still pending.
+    /// Selects an operation and seeks to its response, or to its invocation if it is still pending.
     fn select_and_seek(&mut self, id: OperationId, player: &mut Player) {
         self.select(id, player);
         if let Some(page) = &self.details {
@@ -162,18 +157,18 @@ impl State {
         }
     }
 
-    /// Goes to a moment, while the chart stays where it is.
+    /// Moves the playhead without scrolling the chart.
     fn seek(&mut self, time: SimTime, player: &mut Player) {
         self.freeze_view();
         player.seek_time(time);
     }
 
-    /// Keeps the chart where it is.
+    /// Stops the chart from zooming to fit and from following the playhead.
     fn freeze_view(&mut self) {
         (self.auto_fits, self.pane.follows_playhead) = (false, false);
     }
 
-    /// Selects an operation. If it is not visible, moves the chart so that the operation is in the middle.
+    /// Selects an operation, clears the prefix filter, and centers the chart on the operation if it is out of view.
     pub fn select_and_reveal(&mut self, id: OperationId, player: &Player) {
         self.select(id, player);
         let Some(page) = &self.details else {
@@ -182,20 +177,20 @@ impl State {
         let called = page.called;
         self.freeze_view();
         self.prefix.clear();
-        let view = &mut self.pane.window;
-        if called < view.start() || view.to() < called {
+        let window = &mut self.pane.window;
+        if called < window.start() || window.to() < called {
             let middle = i64::try_from(called.0).unwrap_or(i64::MAX);
-            view.from = middle - i64::try_from(view.span_us / 2).unwrap_or(0);
+            window.from = middle - i64::try_from(window.span_us / 2).unwrap_or(0);
         }
     }
 
-    /// Whether the playhead is far from where it was when the chart was made.
+    /// Returns whether the playhead has moved by more than a quarter of the time window since the chart was computed.
     pub fn is_stale(&self, player: &Player) -> bool {
         let since = player.session.now().0.abs_diff(self.drawn_at.0);
         self.diagram.is_some() && since > self.pane.window.span_us / 4
     }
 
-    /// Refreshes the chart and the details.
+    /// Recomputes the chart and the selected operation's details if their inputs have changed.
     pub fn refresh(&mut self, player: &Player) {
         let session = &player.session;
         self.fit_to_operations(player);
@@ -222,8 +217,8 @@ impl State {
         }
     }
 
-    /// Zooms so that all operations fit in, unless they already do. So the chart stands still while the run plays, and
-    /// zooms out when the playhead comes to its edge.
+    /// Zooms to fit all operations unless they already fit. During playback the chart therefore stays still, and zooms
+    /// out only when the playhead reaches its edge.
     fn fit_to_operations(&mut self, player: &Player) {
         if !self.auto_fits {
             return;
@@ -231,8 +226,8 @@ impl State {
         let now = player.session.now();
         let span = active_range(&player.session, &self.prefix);
         let (from, to) = span.unwrap_or((now, now));
-        let view = self.pane.window;
-        if self.has_fitted && view.start() <= from && to <= view.to() {
+        let window = self.pane.window;
+        if self.has_fitted && window.start() <= from && to <= window.to() {
             return;
         }
         self.has_fitted = span.is_some();
@@ -244,13 +239,13 @@ impl State {
         };
     }
 
-    /// Drops the chart while the page is hidden.
+    /// Drops the chart's geometry while the operations tab is hidden.
     pub fn hide(&mut self) {
         (self.diagram, self.cache_key) = (None, None);
         self.has_fitted = false;
     }
 
-    /// Forgets all texts, since the page has another language.
+    /// Invalidates the cached chart and its tooltip, which contain translated text.
     pub fn language_changed(&mut self) {
         self.cache_key = None;
         self.pane.tooltip = None;

@@ -1,4 +1,4 @@
-//! Renders the page: the chart, its legend, and the details of the selected operation.
+//! Renders the inspector's operations tab: the chart, its legend, and the details of the selected operation.
 
 use super::{Message, State};
 use crate::sim::SimTime;
@@ -12,7 +12,7 @@ use crate::view::sequence::{Diagram, Selectable, ShapeStyle};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
-static CHART_NAMES: ChartConfig = ChartConfig {
+static CHART_CONFIG: ChartConfig = ChartConfig {
     class: "sequence clients",
     test_id: "clients",
     id_prefix: "cl",
@@ -26,7 +26,7 @@ pub fn view_panel(state: &State) -> Html {
     let diagram = state.diagram.as_deref();
     let empty = diagram.is_some_and(|diagram| diagram.lanes.iter().all(|lane| lane.of.is_some()));
     let chart = ChartProps {
-        config: &CHART_NAMES,
+        config: &CHART_CONFIG,
         diagram: state.diagram.clone(),
         pane: state.pane.clone(),
         rendered_at: state.drawn_at,
@@ -55,7 +55,7 @@ pub fn view_panel(state: &State) -> Html {
     }
 }
 
-/// Why there is nothing in the chart.
+/// Returns the message that explains why the operations chart is empty.
 fn empty_state_text(state: &State) -> &'static str {
     match (state.auto_fits, state.prefix.is_empty()) {
         (true, true) => tr!("clients.empty"),
@@ -64,7 +64,7 @@ fn empty_state_text(state: &State) -> &'static str {
     }
 }
 
-/// The legend of the shapes that are visible.
+/// Renders the chart's legend, limited to the shape styles that are currently drawn.
 fn view_legend(diagram: Option<&Diagram>) -> Html {
     let samples = [
         (ShapeStyle::Write, tr!("clients.legend.write")),
@@ -74,13 +74,13 @@ fn view_legend(diagram: Option<&Diagram>) -> Html {
         (ShapeStyle::Effect, tr!("clients.legend.effect")),
         (ShapeStyle::Contradiction, tr!("clients.legend.against")),
     ];
-    let is_visible = |look: ShapeStyle| {
-        diagram.is_some_and(|diagram| diagram.shapes.iter().any(|shape| shape.look == look))
+    let is_visible = |style: ShapeStyle| {
+        diagram.is_some_and(|diagram| diagram.shapes.iter().any(|shape| shape.look == style))
     };
-    let samples = samples.into_iter().filter(|(look, _)| is_visible(*look));
-    let samples = samples.map(|(look, name)| {
-        let class = look.class();
-        let shape = match look {
+    let samples = samples.into_iter().filter(|(style, _)| is_visible(*style));
+    let samples = samples.map(|(style, name)| {
+        let class = style.class();
+        let shape = match style {
             ShapeStyle::Effect => html! { <path {class} d="M8 1l3.5 4l-3.5 4l-3.5 -4z" /> },
             ShapeStyle::Open => html! { <path {class} d="M16 1H1V9H16" /> },
             _ => html! { <rect {class} x="1" y="1" width="14" height="8" /> },
@@ -90,13 +90,10 @@ fn view_legend(diagram: Option<&Diagram>) -> Html {
     html! { <ul class="clients-legend" aria-label={tr!("clients.legend")}>{for samples}</ul> }
 }
 
-/// The details of an operation.
 fn view_details(page: &OperationPage) -> Html {
-    let moment = |name: &'static str, time: SimTime| {
-        name_value_row(
-            name,
-            button("moment", names::seconds(time), Message::Seek(time)),
-        )
+    let time_row = |name: &'static str, time: SimTime| {
+        let link = button("moment", names::seconds(time), Message::Seek(time));
+        name_value_row(name, link)
     };
     let response = if page.unknown {
         let not_known = tr!("clients.not-known");
@@ -114,9 +111,9 @@ fn view_details(page: &OperationPage) -> Html {
             </div>
             <p class="dim">{format!("{} → {}", page.client, page.member)}</p>
             <dl>
-                {moment(tr!("clients.called"), page.called)}
-                if let Some(time) = page.effect { {moment(tr!("clients.took-effect"), time)} }
-                if let Some(time) = page.returned { {moment(tr!("clients.returned"), time)} }
+                {time_row(tr!("clients.called"), page.called)}
+                if let Some(time) = page.effect { {time_row(tr!("clients.took-effect"), time)} }
+                if let Some(time) = page.returned { {time_row(tr!("clients.returned"), time)} }
                 if !page.answer.is_empty() { {name_value_row(tr!("clients.answer"), response)} }
             </dl>
             <p class="row">

@@ -1,30 +1,34 @@
+//! Tests of the inspector's operations tab: selection, gestures and zoom to fit.
+
 use super::super::test_support::{advance, player_with_keys, put};
 use super::*;
 use crate::ui::components::chart::ChartScroll;
 
-/// Sends a message, and refreshes the page.
+/// Sends a message and refreshes the operations tab.
 fn send(state: &mut State, message: Message, player: &mut Player) {
     state.update(message, player);
     state.refresh(player);
 }
 
-/// A chart of two operations.
+fn send_gesture(state: &mut State, gesture: Gesture, player: &mut Player) {
+    send(state, Message::Chart(gesture), player);
+}
+
 fn chart_with_two_operations() -> (State, Player) {
     let mut player = player_with_keys(2);
     let mut state = State::default();
-    let size = Gesture::Resize(400.0, 300.0);
-    send(&mut state, Message::Chart(size), &mut player);
+    send_gesture(&mut state, Gesture::Resize(400.0, 300.0), &mut player);
     (state, player)
 }
 
-/// The left end of an operation in the chart.
+/// Returns the left end of an operation's bar in the chart. Panics if the operation is not drawn.
 fn operation_point(state: &State, id: u64) -> Point {
-    let thing = Selectable::Operation(OperationId(id));
+    let target = Selectable::Operation(OperationId(id));
     let mut spots = state.diagram.as_ref().unwrap().spots.iter();
-    spots.find(|spot| spot.thing == thing).unwrap().from
+    spots.find(|spot| spot.thing == target).unwrap().from
 }
 
-/// Whether an operation is within the visible time.
+/// Returns whether an operation lies entirely within the chart's time window.
 fn is_visible(state: &State, player: &Player, id: u64) -> bool {
     let page = operation_page(&player.session, OperationId(id)).unwrap();
     let view = state.pane.window;
@@ -45,7 +49,7 @@ fn gestures_work_on_unmeasured_or_tiny_chart() {
             Gesture::ZoomToFit,
             Gesture::Wheel(Point::new(5.0, 5.0), 0.0, 1.0),
         ]) {
-            send(&mut state, Message::Chart(gesture), &mut player);
+            send_gesture(&mut state, gesture, &mut player);
         }
     }
     assert!(is_visible(&state, &player, 1));
@@ -55,28 +59,16 @@ fn gestures_work_on_unmeasured_or_tiny_chart() {
 fn click_selects_operation_and_seeks_to_its_end() {
     let (mut state, mut player) = chart_with_two_operations();
     let at = operation_point(&state, 1);
-    send(
-        &mut state,
-        Message::Chart(Gesture::PointerMove(1, at)),
-        &mut player,
-    );
+    send_gesture(&mut state, Gesture::PointerMove(1, at), &mut player);
     let (_, text) = state.pane.tooltip.clone().unwrap();
     assert!(text.contains("put key0000 v"));
     let view = state.pane.window;
-    send(
-        &mut state,
-        Message::Chart(Gesture::PointerDown(1, at)),
-        &mut player,
-    );
-    send(
-        &mut state,
-        Message::Chart(Gesture::PointerUp(1, at)),
-        &mut player,
-    );
+    send_gesture(&mut state, Gesture::PointerDown(1, at), &mut player);
+    send_gesture(&mut state, Gesture::PointerUp(1, at), &mut player);
     let page = state.details.clone().unwrap();
     assert_eq!(Some(player.session.now()), page.returned);
     assert!(page.effect.is_some() && page.effect <= page.returned);
-    assert_eq!(state.pane.window, view, "the picture stays");
+    assert_eq!(state.pane.window, view, "the chart must not scroll");
     operation_point(&state, 2);
 }
 
@@ -84,21 +76,14 @@ fn click_selects_operation_and_seeks_to_its_end() {
 fn keyboard_selects_operations() {
     let (mut state, mut player) = chart_with_two_operations();
     for (forward, id) in [(true, 1), (true, 2), (true, 2), (false, 1)] {
-        let choose = Gesture::MoveSelection(forward);
-        send(&mut state, Message::Chart(choose), &mut player);
+        send_gesture(&mut state, Gesture::MoveSelection(forward), &mut player);
         assert_eq!(state.selected, Some(OperationId(id)));
     }
-    let (chosen, spots) = (
-        state.selected.map(Selectable::Operation),
-        &state.diagram.as_ref().unwrap().spots,
-    );
-    assert!(spots.iter().any(|spot| Some(spot.thing) == chosen));
+    let selected = state.selected.map(Selectable::Operation);
+    let spots = &state.diagram.as_ref().unwrap().spots;
+    assert!(spots.iter().any(|spot| Some(spot.thing) == selected));
     let now = player.session.now();
-    send(
-        &mut state,
-        Message::Chart(Gesture::SeekToSelected),
-        &mut player,
-    );
+    send_gesture(&mut state, Gesture::SeekToSelected, &mut player);
     assert!(player.session.now() < now);
 }
 
@@ -120,11 +105,7 @@ fn auto_fit_keeps_old_operations_visible() {
     let mut player = player_with_keys(2);
     advance(&mut player, 60_000_000);
     let mut state = State::default();
-    send(
-        &mut state,
-        Message::Chart(Gesture::Resize(400.0, 300.0)),
-        &mut player,
-    );
+    send_gesture(&mut state, Gesture::Resize(400.0, 300.0), &mut player);
     assert!(is_visible(&state, &player, 1) && is_visible(&state, &player, 2));
     let shapes = state.diagram.as_ref().unwrap().shapes.iter();
     let writes = shapes.filter(|shape| shape.look == crate::view::sequence::ShapeStyle::Write);
@@ -159,7 +140,7 @@ fn chart_is_stale_when_playhead_moves_far() {
     player.session.advance(state.pane.window.span_us);
     assert!(state.is_stale(&player));
     state.hide();
-    assert!(!state.is_stale(&player), "nobody sees it");
+    assert!(!state.is_stale(&player), "a hidden chart is never stale");
 }
 
 #[test]
@@ -171,12 +152,12 @@ fn manual_zoom_or_pan_persists_until_fit() {
     ] {
         let (mut state, mut player) = chart_with_two_operations();
         let fitted = state.pane.window;
-        send(&mut state, Message::Chart(gesture), &mut player);
+        send_gesture(&mut state, gesture, &mut player);
         let view = state.pane.window;
         assert_ne!(view, fitted, "{gesture:?}");
         state.refresh(&player);
         assert_eq!(state.pane.window, view, "{gesture:?}");
-        send(&mut state, Message::Chart(Gesture::ZoomToFit), &mut player);
+        send_gesture(&mut state, Gesture::ZoomToFit, &mut player);
         assert_eq!(state.pane.window, fitted, "{gesture:?}");
     }
 }
@@ -191,11 +172,7 @@ fn long_run_fits_in_chart() {
     let view = state.pane.window;
     assert!(view.span_us > 120_000_000);
     assert!(is_visible(&state, &player, 1) && is_visible(&state, &player, 3));
-    send(
-        &mut state,
-        Message::Chart(Gesture::Zoom(1_500)),
-        &mut player,
-    );
+    send_gesture(&mut state, Gesture::Zoom(1_500), &mut player);
     assert!(state.pane.window.span_us > view.span_us);
 }
 
@@ -205,11 +182,7 @@ fn prefix_filter_refits_chart_to_matching_operations() {
     advance(&mut player, 20_000_000);
     put(&mut player, "other");
     advance(&mut player, 200_000);
-    send(
-        &mut state,
-        Message::SetPrefix("oth".to_owned()),
-        &mut player,
-    );
+    send(&mut state, Message::SetPrefix("oth".into()), &mut player);
     assert!(is_visible(&state, &player, 3) && !is_visible(&state, &player, 1));
     send(&mut state, Message::SetPrefix(String::new()), &mut player);
     assert!(is_visible(&state, &player, 1));

@@ -1,4 +1,4 @@
-//! The line of certainty: in which futures a write is kept, and since when in all of them.
+//! The certainty chart: the failure scenarios that a write survives over time, and when it can no longer be lost.
 
 use super::Message;
 use crate::raft::NodeId;
@@ -14,23 +14,24 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The width of the picture, and where time begins in it, in units of its own.
+/// The width of the chart, in SVG user units like all lengths in this module.
 const CHART_WIDTH: f64 = 312.0;
+/// The x coordinate where the time axis starts.
 const PLOT_LEFT: f64 = 46.0;
-/// The distance between two rows, and the height of a bar.
 const ROW_HEIGHT: f64 = 16.0;
 const BAR_HEIGHT: f64 = 11.0;
-/// The room above the rows for the numbers of futures, and below them for the names of moments.
+/// The space above the rows, for the counts of failure scenarios.
 const TOP_MARGIN: f64 = 18.0;
+/// The space below the rows, for the labels of the time markers.
 const BOTTOM_MARGIN: f64 = 38.0;
-/// The height of the area that stands for many rows.
+/// The height of the area plot that replaces the rows when there are too many failure scenarios to list.
 const AREA_HEIGHT: f64 = 96.0;
-/// The least distance between the middles of two names below the picture.
+/// The minimum distance between the centers of two marker labels.
 const LABEL_SPACING: f64 = 48.0;
-/// The width of a letter.
 const CHAR_WIDTH: f64 = 6.1;
 
-/// `question`: what somebody has asked, if the line is the whole answer.
+/// Renders the certainty chart of a log entry with its verdict. `question` is the heading of the *Why?* query, given
+/// only if the chart is the entire explanation.
 pub fn view(certainty: &Certainty, question: Option<Html>) -> Html {
     let verdict = match certainty.verdict {
         CertaintyStatus::Certain => "certain",
@@ -38,10 +39,8 @@ pub fn view(certainty: &Certainty, question: Option<Html>) -> Html {
         CertaintyStatus::Gone => "gone",
     };
     let caption = if certainty.futures.is_empty() {
-        tr!(
-            "certain.futures-many",
-            all = certainty.shares.last().map_or(0, |share| share.all)
-        )
+        let all = certainty.shares.last().map_or(0, |share| share.all);
+        tr!("certain.futures-many", all = all)
     } else {
         tr!("certain.futures").to_owned()
     };
@@ -62,18 +61,17 @@ pub fn view(certainty: &Certainty, question: Option<Html>) -> Html {
     }
 }
 
-/// What happened to the write, with a link to each moment.
+/// Renders the events in the life of a write, each with a button that seeks to it.
 pub fn view_events(certainty: &Certainty, names: &Names) -> Html {
-    let event = certainty.told.iter().map(|event| {
-        let at = event.at;
+    let events = certainty.told.iter().map(|event| {
         html! {
-            <li>{button("moment", event.ms.clone(), Message::SeekTime(at))}<span>{view_spans(&event.sentence, names)}</span></li>
+            <li>{button("moment", event.ms.clone(), Message::SeekTime(event.at))}<span>{view_spans(&event.sentence, names)}</span></li>
         }
     });
     html! {
         <div class="sect">
             <h2>{tr!("certain.happened")}</h2>
-            <ol class="plain told">{for event}</ol>
+            <ol class="plain told">{for events}</ol>
         </div>
     }
 }
@@ -95,15 +93,8 @@ pub fn view_chart(certainty: &Certainty) -> Html {
     let certain_x = certain.map_or(CHART_WIDTH, |mark| x_at(axis, mark.at_us));
     let scenarios = certainty.futures.iter().enumerate();
     let scenarios = scenarios.map(|(index, scenario)| {
-        view_scenario(
-            scenario,
-            axis,
-            (
-                TOP_MARGIN + index as f64 * ROW_HEIGHT,
-                certain_x,
-                default_time,
-            ),
-        )
+        let y = TOP_MARGIN + index as f64 * ROW_HEIGHT;
+        view_scenario(scenario, axis, y, certain_x, default_time)
     });
     html! {
         <svg class="futures" viewBox={format!("0 0 {CHART_WIDTH} {height}")} role="group" aria-label={certainty.answer.clone()}>
@@ -119,47 +110,46 @@ pub fn view_chart(certainty: &Certainty) -> Html {
     }
 }
 
-/// In how many futures the write is kept, above the place since when that is so. The last number matters most.
+/// Renders a label for each change in the number of failure scenarios that the write survives. The labels are placed
+/// from right to left, because the last one matters most.
 fn view_scenario_counts(shares: &[SurvivalCount], axis: &LogTimeAxis) -> Vec<Html> {
-    let mut free = CHART_WIDTH;
-    let mut numbers = Vec::new();
-    // At first no disk has it.
+    let mut max_x = CHART_WIDTH;
+    let mut labels = Vec::new();
+    let width = |text: &str| text.chars().count() as f64 * CHAR_WIDTH;
+    // Skip the period before any member has persisted the entry.
     let first = shares.iter().take_while(|share| share.kept == 0).count();
     for share in shares[first..].iter().rev() {
         let long_text = tr!("certain.share", kept = share.kept, all = share.all);
-        let (anchor, width) = (x_at(axis, share.from_us), |text: &str| {
-            text.chars().count() as f64 * CHAR_WIDTH
-        });
-        let text = if numbers.is_empty() || anchor + width(&long_text) <= free {
+        let anchor = x_at(axis, share.from_us);
+        let text = if labels.is_empty() || anchor + width(&long_text) <= max_x {
             long_text
         } else {
             share.kept.to_string()
         };
-        let from = anchor.min(free - width(&text));
-        // Far from its place, a number would tell something else.
-        if !numbers.is_empty() && from < anchor - 3.0 * CHAR_WIDTH {
+        let from = anchor.min(max_x - width(&text));
+        // A label shifted too far from its time would be misleading.
+        if !labels.is_empty() && from < anchor - 3.0 * CHAR_WIDTH {
             continue;
         }
-        free = from - CHAR_WIDTH;
-        let class = if share.kept == share.all {
-            "all"
-        } else {
-            "some"
-        };
-        numbers.push(html! { <text {class} x={format!("{from:.1}")} y="11">{text}</text> });
+        max_x = from - CHAR_WIDTH;
+        let survives_all = share.kept == share.all;
+        let class = if survives_all { "all" } else { "some" };
+        labels.push(html! { <text {class} x={format!("{from:.1}")} y="11">{text}</text> });
     }
-    numbers
+    labels
 }
 
-/// A future: a line while the write would be lost, and a bar while it would be kept.
-/// `certain_x`: the place since when the write is certain. `default_time`: when the power fails for those who don't point at a moment.
+/// Renders the row of one failure scenario: a line while the write would be lost, and a bar while it would survive.
+/// `certain_x` is where the write becomes certain. Clicking the row simulates a power failure at the clicked time, or
+/// at `default_time` if the row is activated without pointing at a time.
 fn view_scenario(
     scenario: &FailureScenario,
     axis: &LogTimeAxis,
-    (y, certain_x, default_time): (f64, f64, SimTime),
+    y: f64,
+    certain_x: f64,
+    default_time: SimTime,
 ) -> Html {
-    let without = scenario.without.iter().map(NodeId::to_string);
-    let without: Vec<String> = without.collect();
+    let without: Vec<String> = scenario.without.iter().map(NodeId::to_string).collect();
     let label = if without.is_empty() {
         tr!("certain.nobody").to_owned()
     } else {
@@ -170,11 +160,9 @@ fn view_scenario(
         html! { <rect {class} {x} y={format!("{:.1}", y + 2.0)} {width} height={BAR_HEIGHT.to_string()} /> }
     };
     let bars = scenario.kept.iter().map(|(from, to)| {
-        let (from, to) = (
-            x_at(axis, *from),
-            to.map_or(CHART_WIDTH, |to| x_at(axis, to)),
-        );
-        // Before the write is certain, it may still be lost in another future.
+        let from = x_at(axis, *from);
+        let to = to.map_or(CHART_WIDTH, |to| x_at(axis, to));
+        // Until the write is certain, it can still be lost in another scenario.
         let certain_x = certain_x.clamp(from, to);
         html! {
             <>
@@ -205,7 +193,8 @@ fn view_scenario(
     }
 }
 
-/// The moment under the pointer; `None` on the name of a row, or if the click came from elsewhere, such as a screen reader.
+/// Returns the simulated time under the pointer, or `None` for a click on a row's label or one without a pointer (from
+/// a screen reader, for example).
 fn time_at_pointer(event: &MouseEvent, axis: &LogTimeAxis) -> Option<SimTime> {
     if event.detail() == 0 {
         return None;
@@ -216,7 +205,7 @@ fn time_at_pointer(event: &MouseEvent, axis: &LogTimeAxis) -> Option<SimTime> {
     (x >= PLOT_LEFT).then(|| axis.time_at((x - PLOT_LEFT) / (CHART_WIDTH - PLOT_LEFT)))
 }
 
-/// The share of the futures in which the write is kept, as an area.
+/// Returns the SVG path of an area plot of the fraction of failure scenarios that the write survives.
 fn area_path(shares: &[SurvivalCount], axis: &LogTimeAxis, end: f64) -> String {
     let mut path = format!("M{PLOT_LEFT} {end}");
     for share in shares {
@@ -226,10 +215,10 @@ fn area_path(shares: &[SurvivalCount], axis: &LogTimeAxis, end: f64) -> String {
     path + &format!("H{CHART_WIDTH}V{end}Z")
 }
 
-/// A line for each moment, with its name below the picture. Names that would cover each other move apart, and their lines bend.
+/// Renders a vertical line for each time marker, labeled below the chart. Overlapping labels are moved apart, and their
+/// lines bend to reach them.
 fn view_markers(Certainty { marks, axis, .. }: &Certainty, end: f64) -> Vec<Html> {
     let mut label_xs: Vec<f64> = marks.iter().map(|mark| x_at(axis, mark.at_us)).collect();
-    let last = CHART_WIDTH - LABEL_SPACING / 2.0;
     for i in 0..label_xs.len() {
         let min_x = match i {
             0 => PLOT_LEFT + LABEL_SPACING / 2.0,
@@ -237,20 +226,17 @@ fn view_markers(Certainty { marks, axis, .. }: &Certainty, end: f64) -> Vec<Html
         };
         label_xs[i] = label_xs[i].max(min_x);
     }
-    let mut max_x = last;
-    for i in label_xs.iter_mut().rev() {
-        *i = i.min(max_x);
-        max_x = *i - LABEL_SPACING;
+    let mut max_x = CHART_WIDTH - LABEL_SPACING / 2.0;
+    for x in label_xs.iter_mut().rev() {
+        *x = x.min(max_x);
+        max_x = *x - LABEL_SPACING;
     }
     let y = format!("{:.1}", end + 21.0);
-    let named = marks.iter().zip(label_xs).map(|(mark, middle)| {
+    let markers = marks.iter().zip(label_xs).map(|(mark, middle)| {
         let class = if mark.is_certain { "sure" } else { "learns" };
         let (from, top) = (x_at(axis, mark.at_us), TOP_MARGIN - 4.0);
-        let line = format!(
-            "M{from:.1} {top}V{:.1}L{middle:.1} {:.1}",
-            end + 1.0,
-            end + 10.0
-        );
+        let (bend, bottom) = (end + 1.0, end + 10.0);
+        let line = format!("M{from:.1} {top}V{bend:.1}L{middle:.1} {bottom:.1}");
         let x = format!("{middle:.1}");
         html! {
             <g {class} text-anchor="middle">
@@ -262,5 +248,5 @@ fn view_markers(Certainty { marks, axis, .. }: &Certainty, end: f64) -> Vec<Html
     });
     let zero =
         html! { <text x={PLOT_LEFT.to_string()} y={y.clone()} text-anchor="middle">{"0"}</text> };
-    named.chain([zero]).collect()
+    markers.chain([zero]).collect()
 }

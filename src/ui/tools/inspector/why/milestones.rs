@@ -1,4 +1,4 @@
-//! The milestones of a write, for a lesson: a list of what happened to it, divided at the moment when it became certain.
+//! The milestones of a write, shown in lessons: its events, split at the time when it could no longer be lost.
 
 use super::State;
 use crate::ui::components::view_spans;
@@ -7,7 +7,7 @@ use crate::view::certainty::{Certainty, CertaintyStatus, EntryEvent};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// Renders the milestones of the latest write.
+/// Renders the events of the latest write, grouped into before and after it became certain (impossible to lose).
 pub fn view_milestones(state: &State, names: &Names) -> Html {
     let content = match &state.latest_write.certainty {
         Some(certainty) => view_periods(certainty, names),
@@ -20,9 +20,8 @@ fn view_periods(certainty: &Certainty, names: &Names) -> Html {
     let certain = certainty.marks.iter().find(|mark| mark.is_certain);
     let since = certain.map(|mark| certainty.axis.begin.after(mark.at_us));
     let is_before = |event: &EntryEvent| since.is_none_or(|since| event.at < since);
-    let (before, after) = certainty
-        .told
-        .split_at(certainty.told.partition_point(is_before));
+    let events = &certainty.told;
+    let (before, after) = events.split_at(events.partition_point(is_before));
     let period = |class: &'static str, heading: &str, events: &[EntryEvent]| {
         let events = events.iter().map(|event| {
             html! { <li><span class="ms">{format!("{} ms", event.ms)}</span>{" "}<span>{view_spans(&event.sentence, names)}</span></li> }

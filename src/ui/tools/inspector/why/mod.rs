@@ -1,6 +1,6 @@
-//! Questions and answers: the questions that make sense now, or one of them with its answer.
+//! The inspector's *Why?* tab: a list of suggested queries, or the explanation for one query.
 //!
-//! The answers come from [`crate::view::inspector::why`].
+//! The explanations are computed by [`crate::view::inspector::why`].
 
 mod certainty_chart;
 mod milestones;
@@ -21,38 +21,35 @@ use crate::words::tr;
 pub use milestones::view_milestones;
 pub use panel::{view_panel, view_scenarios};
 
-/// What a person can ask of an answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
-    /// Goes to a moment of the answer, which stays as it is.
+    /// Seeks to a position that the *Why?* explanation links to, without recomputing the explanation.
     SeekPosition(Position),
-    /// Goes to a time of the life of an entry.
+    /// Seeks to the time of an event in a log entry's life, without recomputing the *Why?* explanation.
     SeekTime(SimTime),
-    /// Goes back to the moment in which the answer was given, also from a future.
+    /// Returns to the position where the *Why?* query was made, leaving the branch of a failure scenario if necessary.
     ReturnToQueryTime,
-    /// Plays a future: at this time the power fails everywhere, and these members never return.
+    /// Plays a failure scenario: all members lose power at the given time, and the listed members never restart.
     PlayScenario(SimTime, Vec<NodeId>),
 }
 
-/// The line of certainty of an entry.
+/// The cached analysis of which failure scenarios a log entry survives.
 #[derive(Default)]
 struct CachedCertainty {
     certainty: Option<Certainty>,
-    /// For what it was looked up: the entry, the branch, the playhead.
+    /// The log entry, branch and playhead that `certainty` was computed for.
     cache_key: Option<((Index, Term), BranchId, Position)>,
 }
 
 impl CachedCertainty {
-    /// To look at the disks takes long, so that is done only if there may be something new to tell.
+    /// Recomputes the analysis only if the result may have changed, because inspecting the members' disks is slow.
     fn refresh(&mut self, entry: Option<(Index, Term)>, session: &Session) {
         let (branch, now) = (session.current_branch(), session.position());
         let is_over = self.certainty.as_ref().is_some_and(|cached| cached.is_over);
-        let is_fresh = self
-            .cache_key
-            .is_some_and(|(cached_entry, cached_branch, then)| {
-                (Some(cached_entry), cached_branch) == (entry, branch)
-                    && (then == now || is_over && then < now)
-            });
+        let is_fresh = self.cache_key.is_some_and(|(old_entry, old_branch, then)| {
+            (Some(old_entry), old_branch) == (entry, branch)
+                && (then == now || is_over && then < now)
+        });
         if !is_fresh {
             self.certainty = entry.and_then(|(index, term)| certainty(session, index, term));
             self.cache_key = entry.map(|entry| (entry, branch, now));
@@ -62,29 +59,28 @@ impl CachedCertainty {
 
 #[derive(Default)]
 pub struct State {
-    /// All questions that make sense now, unless one was asked.
+    /// The queries suggested at the playhead. Empty while a query is open.
     suggestions: Vec<SuggestedQuestion>,
     explanation: Option<Explanation>,
-    /// Whether the question is about an entry, and not about a request.
+    /// Whether the open query is about a log entry (rather than a client request, for example).
     is_about_entry: bool,
-    /// What becomes of the entry that the question is about.
+    /// The failure scenario analysis of the log entry that the open query is about.
     queried_entry: CachedCertainty,
-    /// The same of the latest write, while a lesson shows its futures.
+    /// The failure scenario analysis of the latest write, refreshed only while a lesson displays it.
     latest_write: CachedCertainty,
-    /// The question and the branch, if the answer is final. To give it again would read the run back to its subject.
+    /// The open query and its branch, once the explanation is final. Saves rescanning the trace on every refresh.
     finalized_query: Option<(Topic, BranchId)>,
-    /// The moment for which the question was asked.
+    /// The position that the explanation was computed for.
     asked_at: Position,
-    /// The playhead.
     pub(super) playhead: Position,
-    /// The branch in whose past somebody follows the links of the answer. Meanwhile the answer stays as it is.
+    /// The branch on which the explanation is frozen because the user is following its links into the past.
     frozen_branch: Option<BranchId>,
-    /// Where somebody was before they watched a future.
+    /// The branch and position to return to after playing a failure scenario.
     return_position: Option<(BranchId, Position)>,
 }
 
 impl State {
-    /// Opens a question, or the list of questions.
+    /// Opens the *Why?* explanation for `topic`, or the list of suggested queries for `None`.
     pub fn open_query(&mut self, topic: Option<Topic>, player: &mut Player) {
         player.why_topic = topic;
         (self.frozen_branch, self.return_position) = (None, None);
@@ -102,90 +98,77 @@ impl State {
                 player.seek_time(time);
             }
             Message::PlayScenario(time, without) => {
-                self.return_position = self
-                    .return_position
-                    .or(Some((player.session.current_branch(), self.asked_at)));
+                let origin = (player.session.current_branch(), self.asked_at);
+                self.return_position.get_or_insert(origin);
                 play_scenario(time, &without, player);
             }
             Message::ReturnToQueryTime => {
                 self.frozen_branch = None;
-                // Somebody may have deleted that branch.
-                let origin = self
-                    .return_position
-                    .take()
-                    .filter(|(branch, _)| player.session.switch_branch(*branch).is_ok());
+                // The user may have deleted the original branch.
+                let origin = self.return_position.take();
+                let origin = origin.filter(|(id, _)| player.session.switch_branch(*id).is_ok());
                 player.seek(origin.map_or(self.asked_at, |(_, at)| at));
                 player.status = None;
             }
         }
     }
 
-    /// Refreshes the answer, unless somebody follows its links.
+    /// Recomputes the *Why?* explanation, unless it is final or the user is following its links into the past.
     pub fn refresh(&mut self, player: &Player) {
-        let session = &player.session;
+        let (session, topic) = (&player.session, player.why_topic);
+        let branch = session.current_branch();
         self.playhead = session.position();
-        self.return_position
-            .take_if(|(branch, _)| *branch == session.current_branch());
-        let is_frozen =
-            self.playhead < self.asked_at && self.frozen_branch == Some(session.current_branch());
+        self.return_position.take_if(|(home, _)| *home == branch);
+        let is_frozen = self.playhead < self.asked_at && self.frozen_branch == Some(branch);
         if is_frozen {
             return;
         }
-        let branch = session.current_branch();
-        let is_fresh = self.finalized_query == player.why_topic.map(|topic| (topic, branch))
-            && self.asked_at <= self.playhead;
+        let query = topic.map(|topic| (topic, branch));
+        let is_fresh = self.finalized_query == query && self.asked_at <= self.playhead;
         self.frozen_branch = None;
         self.asked_at = self.playhead;
-        if is_fresh && player.why_topic.is_some() {
+        if is_fresh && topic.is_some() {
             return;
         }
-        self.suggestions = match player.why_topic {
+        self.suggestions = match topic {
             None => suggest_questions(session),
             Some(_) => Vec::new(),
         };
-        self.explanation = player.why_topic.map(|topic| explain(session, topic));
-        self.is_about_entry = matches!(player.why_topic, Some(Topic::Entry(..)));
-        let entry = match player.why_topic {
+        self.explanation = topic.map(|topic| explain(session, topic));
+        self.is_about_entry = matches!(topic, Some(Topic::Entry(..)));
+        let entry = match topic {
             Some(Topic::Entry(index, term)) => Some((index, term)),
             Some(Topic::Operation(id)) => session.summary().entry_for_write(id),
             _ => None,
         };
         self.queried_entry.refresh(entry, session);
-        let topic = player
-            .why_topic
-            .filter(|topic| self.is_explanation_final(*topic, session));
-        self.finalized_query = topic.map(|topic| (topic, branch));
+        self.finalized_query = query.filter(|&(topic, _)| self.is_final(topic, session));
     }
 
-    /// Whether the answer stays as it is, however the run goes on.
-    fn is_explanation_final(&self, topic: Topic, session: &Session) -> bool {
-        let is_over = self
-            .queried_entry
-            .certainty
-            .as_ref()
-            .is_some_and(|certainty| certainty.is_over);
+    /// Returns whether the explanation for `topic` can no longer change as the simulation continues.
+    fn is_final(&self, topic: Topic, session: &Session) -> bool {
+        let certainty = self.queried_entry.certainty.as_ref();
+        let is_over = certainty.is_some_and(|certainty| certainty.is_over);
         let tone = self.explanation.as_ref().map(|why| why.tone);
         match topic {
             Topic::Entry(..) => is_over && tone == Some(OutcomeTone::Good),
             Topic::Operation(id) => session.summary().request(id).is_some_and(|request| {
                 let has_ended = request.returned.is_some_and(|at| at < session.now());
-                has_ended
-                    && !is_being_retried(id, session)
-                    && (request.end != RequestEnd::Unknown
-                        || is_over
-                        || tone == Some(OutcomeTone::Bad))
+                let has_failed = tone == Some(OutcomeTone::Bad);
+                let is_settled = request.end != RequestEnd::Unknown || is_over || has_failed;
+                has_ended && !is_being_retried(id, session) && is_settled
             }),
             _ => false,
         }
     }
 
-    /// Looks up the futures of the latest write.
+    /// Recomputes which failure scenarios the latest write survives.
     pub fn refresh_latest_write(&mut self, player: &Player) {
-        self.latest_write
-            .refresh(latest_write(&player.session), &player.session);
+        let session = &player.session;
+        self.latest_write.refresh(latest_write(session), session);
     }
 
-    /// Forgets all texts, since the page has another language.
+    /// Invalidates the cached results, which contain translated text.
     pub fn language_changed(&mut self) {
         (self.queried_entry, self.latest_write, self.finalized_query) = Default::default();
     }
@@ -193,38 +176,33 @@ impl State {
 
 /// Returns whether the client is still retrying a request at the playhead.
 fn is_being_retried(id: OperationId, session: &Session) -> bool {
-    let last = session
-        .summary()
-        .retries_of_request(id)
-        .last()
-        .unwrap_or(id);
+    let summary = session.summary();
+    let last = summary.retries_of_request(id).last().unwrap_or(id);
     let last = session.operations().get(last.0 as usize - 1);
     last.is_none_or(|last| last.returned.is_none() || session.world().awaits_retry(last))
 }
 
+/// Plays a failure scenario on a new branch: all members lose power at `time`, and those in `without` never restart.
 fn play_scenario(time: SimTime, without: &[NodeId], player: &mut Player) {
-    let all = scenario_actions(player.session.world(), without);
-    if let Some(refused) = all
-        .into_iter()
-        .find(|action| !player.permissions.permits_action(action))
-    {
-        // That says why not.
-        player.try_action(refused, ViewId::Stage);
+    let mut actions = scenario_actions(player.session.world(), without).into_iter();
+    if let Some(forbidden) = actions.find(|action| !player.permissions.permits_action(action)) {
+        // Trying the action shows the user why it is not allowed.
+        player.try_action(forbidden, ViewId::Stage);
         return;
     }
-    // In a future in which the entry is never made, its write can still be asked about.
+    // The entry may never be created in the scenario, so query the client's write instead.
     if let Some(Topic::Entry(index, term)) = player.why_topic
         && let Some(write) = player.session.summary().write_for_entry(index, term)
     {
         player.why_topic = Some(Topic::Operation(write));
     }
     player.seek_time(time);
-    // In the past, the first action opens a branch.
+    // When the playhead is in the past, the first action creates a branch by itself.
     if player.session.is_live() {
         player.session.fork();
     }
     for action in scenario_actions(player.session.world(), without) {
-        // What is not broken needs no repair.
+        // Ignore errors from actions that repair something that isn't broken.
         let _ = player.session.act(action);
     }
     player.status = Some(match without {
@@ -237,7 +215,8 @@ fn play_scenario(time: SimTime, without: &[NodeId], player: &mut Player) {
     player.playback.is_playing = true;
 }
 
-/// The entry that a person means by an index: that of the leader, or else one of the latest term.
+/// Returns the *Why?* topic for the log entry at `index`: the leader's entry, or else the one with the highest term.
+/// Returns `None` if no such entry exists yet.
 pub fn topic_for_index(index: Index, player: &Player) -> Option<Topic> {
     let world = player.session.world();
     let leader = world.leader().map(|member| member.id());
@@ -248,7 +227,7 @@ pub fn topic_for_index(index: Index, player: &Player) -> Option<Topic> {
         };
         Some((Some(member.id()) == leader, entry?.term))
     });
-    // An entry that nobody has any more is in all snapshots.
+    // An entry that is no longer in any member's log has been compacted into their snapshots.
     let in_snapshot = index < player.frame.log_range.1;
     match terms.max() {
         Some((_, term)) => Some(Topic::Entry(index, term)),

@@ -1,4 +1,4 @@
-//! Renders the questions that make sense now, or one with its answer.
+//! Renders the inspector's *Why?* tab: the suggested queries, or one query with its explanation.
 
 use super::{Message, State, certainty_chart};
 use crate::timeline::Position;
@@ -18,7 +18,7 @@ pub fn view_panel(state: &State, names: &Names) -> Html {
     html! { <div class="why" data-testid="why" tabindex="-1">{content}</div> }
 }
 
-/// The futures of the latest write, for a lesson.
+/// Renders the chart of the failure scenarios that the latest write survives, for use in a lesson.
 pub fn view_scenarios(state: &State) -> Html {
     let content = match &state.latest_write.certainty {
         Some(certainty) => html! {
@@ -52,18 +52,16 @@ fn view_explanation(state: &State, why: &Explanation, names: &Names) -> Html {
         OutcomeTone::Open => "open",
         OutcomeTone::Bad => "bad",
     };
-    let reasons = why
-        .chain
-        .iter()
-        .map(|it| view_reason(it, state.playhead, names));
+    let reasons = why.chain.iter();
+    let reasons = reasons.map(|reason| view_reason(reason, state.playhead, names));
     let certainty = state.queried_entry.certainty.as_ref();
     let question = html! {
         <h2 class="why-question" data-testid="why-question">{view_spans(&why.question, names)}</h2>
     };
-    // Once an entry is certain and committed, its line answers the question.
+    // Once an entry is committed and can no longer be lost, its certainty chart replaces the list of reasons.
     let is_answered = state.is_about_entry
         && why.tone == OutcomeTone::Good
-        && certainty.is_some_and(|it| it.verdict == CertaintyStatus::Certain);
+        && certainty.is_some_and(|entry| entry.verdict == CertaintyStatus::Certain);
     let reasons = html! {
         <div class="sect" data-tone={tone}>
             if !is_answered {
@@ -73,17 +71,13 @@ fn view_explanation(state: &State, why: &Explanation, names: &Names) -> Html {
             if let Some(rule) = &why.rule { {view_rule(rule)} }
         </div>
     };
-    let chart = certainty
-        .map(|it| certainty_chart::view(it, is_answered.then_some(question)))
-        .unwrap_or_default();
-    let events = certainty
-        .map(|it| certainty_chart::view_events(it, names))
-        .unwrap_or_default();
-    // Whoever asks why a request waits, or has failed, reads that first.
-    let parts = match (
-        why.tone,
-        state.is_about_entry || state.return_position.is_some(),
-    ) {
+    let question = is_answered.then_some(question);
+    let chart = certainty.map(|entry| certainty_chart::view(entry, question));
+    let events = certainty.map(|entry| certainty_chart::view_events(entry, names));
+    let (chart, events) = (chart.unwrap_or_default(), events.unwrap_or_default());
+    // For a pending or failed request, the reasons matter most and come first.
+    let chart_first = state.is_about_entry || state.return_position.is_some();
+    let parts = match (why.tone, chart_first) {
         (OutcomeTone::Good, _) => [chart, events, reasons],
         (_, true) => [chart, reasons, events],
         (_, false) => [reasons, chart, events],
@@ -126,7 +120,7 @@ fn view_reason(reason: &Reason, now: Position, names: &Names) -> Html {
     }
 }
 
-/// A link to a moment.
+/// Renders a timestamp button that seeks to `at`.
 fn view_time_link(at: Position) -> Html {
     html! {
         <button type="button" class="moment" onclick={on_click(Message::SeekPosition(at))}
@@ -136,7 +130,7 @@ fn view_time_link(at: Position) -> Html {
     }
 }
 
-/// The rule, where it comes from, and what it protects.
+/// Renders a Raft rule with its section in the paper and the safety property that it protects.
 fn view_rule(rule: &RuleView) -> Html {
     html! {
         <div class="why-rule" data-testid="why-rule">

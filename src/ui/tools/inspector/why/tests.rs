@@ -1,10 +1,12 @@
+//! Tests of the inspector's *Why?* tab: caching of explanations, and playing failure scenarios.
+
 use super::super::test_support::{advance, player_with_keys};
 use super::*;
 use crate::cluster::{Action, OperationId};
 use crate::raft::NodeId;
 use crate::ui::player::{Permission, Permissions};
 
-/// A run in which the latest entry has been written by a client.
+/// Writes one key and opens the *Why?* query for the resulting log entry.
 fn query_latest_entry() -> (State, Player, Topic) {
     let mut player = player_with_keys(1);
     let node = player.session.world().leader().unwrap().server().unwrap();
@@ -15,7 +17,7 @@ fn query_latest_entry() -> (State, Player, Topic) {
     (state, player, topic)
 }
 
-/// Sends a message, and refreshes the answer.
+/// Sends a message and refreshes the explanation.
 fn send(state: &mut State, message: Message, player: &mut Player) {
     state.update(message, player);
     state.refresh(player);
@@ -79,38 +81,24 @@ fn scenario_forks_branch_with_power_failure_and_lost_members() {
     // The leader alone has the entry on its disk, and never returns.
     let leader = player.session.world().leader().unwrap().id();
     let (main, at) = (player.session.current_branch(), certainty.told[1].at);
-    send(
-        &mut state,
-        Message::PlayScenario(at, vec![leader]),
-        &mut player,
-    );
+    let scenario = Message::PlayScenario(at, vec![leader]);
+    send(&mut state, scenario, &mut player);
     assert_ne!(player.session.current_branch(), main);
-    let running = player
-        .session
-        .world()
-        .members()
-        .filter(|member| member.server().is_some());
+    let members = player.session.world().members();
+    let running = members.filter(|member| member.server().is_some());
     let running: Vec<NodeId> = running.map(|member| member.id()).collect();
     assert!(running.len() == 2 && !running.contains(&leader));
     assert!(player.playback.is_playing);
-    assert!(
-        player
-            .status
-            .clone()
-            .unwrap()
-            .contains(&format!("and infra{leader} will never come back."))
-    );
+    let status = player.status.clone().unwrap();
+    assert!(status.contains(&format!("and infra{leader} will never come back.")));
     advance(&mut player, 2_000_000);
     state.refresh(&player);
     let lost = state.queried_entry.certainty.clone().unwrap();
     assert_eq!(lost.verdict, crate::view::certainty::CertaintyStatus::Gone);
     send(&mut state, Message::ReturnToQueryTime, &mut player);
     assert_eq!(player.session.current_branch(), main);
-    assert_eq!(
-        state.queried_entry.certainty,
-        Some(certainty),
-        "the next row can be tried"
-    );
+    let restored = state.queried_entry.certainty;
+    assert_eq!(restored, Some(certainty), "the original chart is back");
 }
 
 #[test]
@@ -118,15 +106,10 @@ fn scenario_is_rejected_when_faults_are_not_allowed() {
     let (mut state, mut player, _) = query_latest_entry();
     player.permissions = Permissions::only(vec![Permission::ControlPlayback]);
     let position = player.session.position();
-    send(
-        &mut state,
-        Message::PlayScenario(SimTime::ZERO, vec![NodeId(1)]),
-        &mut player,
-    );
-    assert_eq!(
-        (player.session.position(), &player.status),
-        (position, &None)
-    );
+    let scenario = Message::PlayScenario(SimTime::ZERO, vec![NodeId(1)]);
+    send(&mut state, scenario, &mut player);
+    assert_eq!(player.session.position(), position);
+    assert_eq!(player.status, None);
     assert!(player.error.is_some() && state.return_position.is_none());
 }
 
@@ -153,11 +136,8 @@ fn scenario_preserves_original_branch_and_queries_the_write() {
         let (main, end) = (player.session.current_branch(), player.session.end());
         let sent = state.queried_entry.certainty.as_ref().unwrap().axis.begin;
         let at = if is_early { sent } else { end.time };
-        send(
-            &mut state,
-            Message::PlayScenario(at, vec![NodeId(1)]),
-            &mut player,
-        );
+        let scenario = Message::PlayScenario(at, vec![NodeId(1)]);
+        send(&mut state, scenario, &mut player);
         assert_ne!(player.session.current_branch(), main);
         assert_eq!(player.why_topic, Some(Topic::Operation(OperationId(1))));
         send(&mut state, Message::ReturnToQueryTime, &mut player);
