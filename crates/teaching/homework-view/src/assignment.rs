@@ -1,29 +1,29 @@
-//! What a lesson asks students to hand in.
+//! Homework assignments: the tasks and written explanations that a lesson asks students to submit.
 
 use quorum_lessons::{Block, Homework, Lesson, StyledSpan, Text, explain_prompts};
 use quorum_words::tr;
 
-/// A lesson, as homework.
+/// A lesson set as homework, with one grade table column for each step that requires a submission.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Assignment {
     pub lesson: Lesson,
     pub columns: Vec<Column>,
 }
 
-/// A step that has a task, or asks for an explanation, or both.
+/// A column of the grade table: a lesson step that has a task, asks for a written explanation, or both.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Column {
-    /// From 0.
+    /// The zero-based index of the lesson step.
     pub step: usize,
-    /// The number and the heading of the step: `3. Two leaders`.
+    /// The step's number and heading, such as `3. Two leaders`.
     pub title: String,
     pub has_task: bool,
-    /// What students have to explain.
+    /// The prompt for a written explanation, if the step asks for one.
     pub question: Option<Text>,
 }
 
 impl Assignment {
-    /// `text`: the file of the lesson.
+    /// Creates the assignment for `lesson`. `text` is the Markdown source that it was parsed from.
     pub fn new(lesson: Lesson, text: &str) -> Assignment {
         let steps = lesson.steps.iter().zip(explain_prompts(text)).enumerate();
         let columns = steps.map(|(step, (content, question))| Column {
@@ -33,13 +33,12 @@ impl Assignment {
             question,
         });
         let columns = columns.filter(|column| column.has_task || column.question.is_some());
-        Assignment {
-            columns: columns.collect(),
-            lesson,
-        }
+        let columns = columns.collect();
+        Assignment { lesson, columns }
     }
 
-    /// What a student has not handed in, in words. `is_done`: whether they have done the task of a step.
+    /// Returns a label for each task and explanation that is missing. `is_done` tells whether a step's task is
+    /// complete.
     pub fn missing_parts(
         &self,
         homework: &Homework,
@@ -58,14 +57,14 @@ impl Assignment {
         missing
     }
 
-    /// How many tasks and explanations it asks for.
+    /// Returns the number of tasks and explanations that the assignment requires.
     pub fn part_count(&self) -> usize {
         self.missing_parts(&Homework::default(), |_| false).len()
     }
 }
 
 impl Column {
-    /// The question in one line, without its formatting.
+    /// Returns the explanation prompt as one line of plain text.
     pub fn question_text(&self) -> String {
         let line =
             |spans: &[StyledSpan]| spans.iter().map(|span| &span.text[..]).collect::<String>();
@@ -80,7 +79,7 @@ impl Column {
     }
 }
 
-/// Says that everything is handed in, or what is not.
+/// Returns a student's completion status as text: "Finished", or the list of `missing` parts.
 pub fn completion_text(missing: &[String]) -> String {
     match missing {
         [] => tr!("proofs.finished").to_owned(),

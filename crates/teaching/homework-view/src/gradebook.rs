@@ -1,4 +1,4 @@
-//! Judges what a class has sent, a few links at a time. The page loads the lessons that the proofs name.
+//! The grade book, which grades the submitted links in batches. The caller loads the lessons that they refer to.
 
 use super::assignment::Assignment;
 use super::responses::{FormResponse, parse_responses};
@@ -8,50 +8,52 @@ use quorum_sim::SimTime;
 use quorum_words::language;
 use std::collections::BTreeMap;
 
-/// A run is shown from this long before the first thing that the student has done, in microseconds.
+/// The time by which playback of a submitted run starts before the student's first action.
 const LEAD_IN_US: u64 = 30_000;
-/// A class is judged in so many rounds at most. Drawing the table after each link would take longer than judging it.
+/// The maximum number of grading batches. Rendering the table after each link would take longer than grading it.
 const MAX_BATCHES: usize = 20;
 
-/// The proofs of a class, and the lessons that judge them.
+/// The homework submissions of a class, their grades, and the lessons that they are graded against.
 #[derive(Default)]
 pub struct Gradebook {
     pub(super) responses: Vec<FormResponse>,
-    /// What is in each link that was sent, or why it cannot be read.
+    /// The homework in each submitted link, or the error from parsing the link.
     pub(super) links: BTreeMap<String, Result<GradedHomework, SubmissionError>>,
     pub(super) assignments: Vec<Assignment>,
-    /// The lessons that the proofs name.
+    /// The load status of each lesson that a submission refers to.
     lessons_by_name: BTreeMap<String, LessonStatus>,
-    /// The assignments that were opened from files, the last one first. They judge the proofs whose lesson is missing.
+    /// The indices of the assignments opened from local files, newest first. They are used if a lesson is missing.
     local_assignments: Vec<usize>,
 }
 
-/// A homework, as far as it is judged.
+/// One submitted homework and its grading state.
 pub(super) struct GradedHomework {
     pub homework: Homework,
-    /// Its place among the assignments, once that is known.
+    /// The index into `Gradebook::assignments`, or `None` until the homework is graded.
     pub assignment: Option<usize>,
-    /// By the step, from 0.
+    /// The grade of each task, by zero-based lesson step.
     pub grades: BTreeMap<usize, TaskGrade>,
-    /// Whether it waits for a lesson that only the teacher has.
+    /// Whether grading must wait for the teacher to open the lesson file, because the server doesn't have it.
     pub needs_lesson: bool,
 }
 
-/// What a run is worth.
+/// The result of grading the simulation run that a student submitted for one task.
 #[derive(Clone, PartialEq, Debug)]
 pub enum TaskGrade {
-    /// The run was played. The student began to act just after this moment.
+    /// The run was graded. The time, just before the student's first action, is where playback starts.
+    #[doc(alias = "Graded")]
     Judged(Grade, SimTime),
-    /// The run cannot be judged, for this reason.
+    /// The run cannot be graded.
+    #[doc(alias = "Ungradable")]
     Unclear(SubmissionError),
 }
 
 #[derive(Clone, Copy, PartialEq)]
 enum LessonStatus {
-    /// Its text is being loaded.
     Loading,
+    /// Holds the lesson's index in `Gradebook::assignments`.
     Loaded(usize),
-    /// It is not on the page's server, or cannot be read.
+    /// The lesson is not on the server, or cannot be parsed.
     Missing,
 }
 
@@ -63,58 +65,35 @@ impl TaskGrade {
     fn new(homework: &Homework, step: usize, lesson: &Lesson) -> TaskGrade {
         let grade = homework.submission(step).and_then(|submission| {
             let grade = submission.grade(lesson)?;
-            let actions = submission
-                .run
-                .branches
-                .iter()
-                .flat_map(|branch| &branch.actions);
+            let run = &submission.run;
+            let actions = run.branches.iter().flat_map(|branch| &branch.actions);
             let first = actions.rev().take(grade.actions).last();
-            let start = first.map_or(submission.run.playhead.time, |action| action.time);
-            Ok(TaskGrade::Judged(
-                grade,
-                SimTime(start.0.saturating_sub(LEAD_IN_US)),
-            ))
+            let acted = first.map_or(run.playhead.time, |action| action.time);
+            let start = SimTime(acted.0.saturating_sub(LEAD_IN_US));
+            Ok(TaskGrade::Judged(grade, start))
         });
         grade.unwrap_or_else(TaskGrade::Unclear)
     }
 }
 
-impl GradedHomework {
-    fn new(homework: Homework) -> GradedHomework {
-        GradedHomework {
-            homework,
-            assignment: None,
-            grades: BTreeMap::new(),
-            needs_lesson: false,
-        }
-    }
-}
-
 impl Gradebook {
-    /// Takes the text in the place of the last one. Returns the names of the lessons to load: see [`Gradebook::add_loaded_lesson`].
+    /// Replaces the pasted text that contains the submissions. Returns the names of the lessons that the caller must
+    /// load and pass to [`Gradebook::add_loaded_lesson`].
     pub fn set_input(&mut self, text: &str) -> Vec<String> {
         self.responses = parse_responses(text);
         let mut known = std::mem::take(&mut self.links);
-        let links = self
-            .responses
-            .iter()
-            .flat_map(|response| response.links.clone());
+        let links = self.responses.iter().flat_map(|row| row.links.clone());
         for link in links.collect::<Vec<_>>() {
             if self.links.contains_key(&link) {
                 continue;
             }
-            let graded = known
-                .remove(&link)
-                .unwrap_or_else(|| self.parse_link(&link));
+            let cached = known.remove(&link);
+            let graded = cached.unwrap_or_else(|| self.parse_link(&link));
             self.links.insert(link, graded);
         }
-        let names = self
-            .links
-            .values()
-            .flatten()
-            .map(|graded| &graded.homework.lesson);
         let mut wanted = Vec::new();
-        for name in names {
+        for graded in self.links.values().flatten() {
+            let name = &graded.homework.lesson;
             if !self.lessons_by_name.contains_key(name) {
                 self.lessons_by_name
                     .insert(name.clone(), LessonStatus::Loading);
@@ -124,27 +103,34 @@ impl Gradebook {
         wanted
     }
 
-    /// Reads a link, and the lesson in it if it has one. The name of that is added to its title: a student could write an easier
-    /// lesson with the same title.
+    /// Parses a submitted link and registers the lesson embedded in it, if any. That lesson's name is appended to its
+    /// title, because a student could write an easier lesson with the same title.
     fn parse_link(&mut self, link: &str) -> Result<GradedHomework, SubmissionError> {
         let homework = Homework::from_link(link)?;
         let name = &homework.lesson;
-        if !matches!(
-            self.lessons_by_name.get(name),
-            Some(LessonStatus::Loaded(_))
-        ) && let Some(Ok(handout)) = SharedLesson::from_link(link)
+        let status = self.lessons_by_name.get(name);
+        if !matches!(status, Some(LessonStatus::Loaded(_)))
+            && let Some(Ok(handout)) = SharedLesson::from_link(link)
             && handout.name() == *name
             && let Ok(index) = self.add_assignment(handout.in_language(language().code()))
         {
             self.assignments[index].lesson.title += &format!(" ({name})");
-            self.lessons_by_name
-                .insert(name.clone(), LessonStatus::Loaded(index));
+            self.set_status(name, LessonStatus::Loaded(index));
             self.retry_unmatched();
         }
-        Ok(GradedHomework::new(homework))
+        Ok(GradedHomework {
+            homework,
+            assignment: None,
+            grades: BTreeMap::new(),
+            needs_lesson: false,
+        })
     }
 
-    /// Adds the lesson in a text to the assignments, and returns its place.
+    fn set_status(&mut self, lesson: &str, status: LessonStatus) {
+        self.lessons_by_name.insert(lesson.to_owned(), status);
+    }
+
+    /// Parses a lesson, adds it to the assignments and returns its index.
     fn add_assignment(&mut self, text: &str) -> Result<usize, String> {
         let (text, lesson) = pasted::parse_with_cleanup(text, Lesson::parse);
         let lesson = lesson.map_err(|errors| errors.render("lesson"))?;
@@ -152,36 +138,32 @@ impl Gradebook {
         Ok(self.assignments.len() - 1)
     }
 
-    /// The names of the lessons that are being loaded.
+    /// Returns the names of the lessons that are still loading.
     pub fn pending_lessons(&self) -> impl Iterator<Item = &str> {
-        let pending = self
-            .lessons_by_name
-            .iter()
-            .filter(|(_, status)| **status == LessonStatus::Loading);
+        let lessons = self.lessons_by_name.iter();
+        let pending = lessons.filter(|(_, status)| **status == LessonStatus::Loading);
         pending.map(|(name, _)| &name[..])
     }
 
-    /// Takes the text that was loaded for a lesson. Returns `false`, and goes on waiting, if it is none.
+    /// Adds a lesson that the caller has loaded. Returns `false`, and leaves the lesson pending, if `text` is invalid.
     pub fn add_loaded_lesson(&mut self, name: &str, text: &str) -> bool {
-        let index = self.add_assignment(text);
-        index
-            .map(|index| {
-                self.lessons_by_name
-                    .insert(name.to_owned(), LessonStatus::Loaded(index))
-            })
-            .is_ok()
+        let Ok(index) = self.add_assignment(text) else {
+            return false;
+        };
+        self.set_status(name, LessonStatus::Loaded(index));
+        true
     }
 
-    /// Stops waiting for a lesson: the server does not have it.
+    /// Stops waiting for a lesson that the server does not have.
     pub fn mark_lesson_missing(&mut self, name: &str) {
-        self.lessons_by_name
-            .insert(name.to_owned(), LessonStatus::Missing);
+        self.set_status(name, LessonStatus::Missing);
     }
 
-    /// Takes the file of a lesson that only the teacher has.
+    /// Adds a lesson from a file that the teacher has opened, for grading submissions whose lesson is not on the
+    /// server.
     ///
     /// # Errors
-    /// The mistakes in it.
+    /// Returns the formatted parse errors if `text` is not a valid lesson.
     pub fn add_local_lesson(&mut self, text: &str) -> Result<(), String> {
         let index = self.add_assignment(text)?;
         self.local_assignments.insert(0, index);
@@ -190,26 +172,23 @@ impl Gradebook {
     }
 
     fn retry_unmatched(&mut self) {
-        self.links
-            .values_mut()
-            .flatten()
-            .for_each(|graded| graded.needs_lesson = false);
+        for graded in self.links.values_mut().flatten() {
+            graded.needs_lesson = false;
+        }
     }
 
-    /// Whether there are proofs that wait for the file of their lesson.
+    /// Returns whether any submission is waiting for the teacher to open its lesson file.
     pub fn needs_lesson(&self) -> bool {
-        self.links
-            .values()
-            .flatten()
-            .any(|graded| graded.needs_lesson)
+        let mut submissions = self.links.values().flatten();
+        submissions.any(|graded| graded.needs_lesson)
     }
 
-    /// Whether [`Gradebook::grade_batch`] has something to do.
+    /// Returns whether any submission is ready for [`Gradebook::grade_batch`].
     pub fn has_work(&self) -> bool {
         self.next_ungraded().is_some()
     }
 
-    /// The next link to judge.
+    /// Returns the first ungraded link that isn't waiting for its lesson.
     fn next_ungraded(&self) -> Option<&String> {
         let is_due = |graded: &GradedHomework| {
             let is_loading =
@@ -220,7 +199,7 @@ impl Gradebook {
         links.find(|link| matches!(self.links.get(*link), Some(Ok(graded)) if is_due(graded)))
     }
 
-    /// Plays the runs of the next few links.
+    /// Grades the next few submissions by replaying their simulation runs.
     pub fn grade_batch(&mut self) {
         (0..self.links.len().div_ceil(MAX_BATCHES)).for_each(|_| self.grade_next());
     }
@@ -238,19 +217,15 @@ impl Gradebook {
             let grades = done.map(|step| (step, TaskGrade::new(homework, step, lesson)));
             (index, grades.collect_by_insert::<BTreeMap<_, _>>())
         };
+        let is_graded = |grade: &TaskGrade| matches!(grade, TaskGrade::Judged(..));
         let found = match self.lessons_by_name.get(&homework.lesson) {
             Some(LessonStatus::Loaded(index)) => Some(grade_with(*index)),
-            // Of the teacher's files, it is the first one whose runs begin in the same way.
+            // Use the first local lesson file that one of the submitted runs can be graded against.
             _ => self
                 .local_assignments
                 .iter()
                 .map(|index| grade_with(*index))
-                .find(|(_, grades)| {
-                    homework.runs.is_empty()
-                        || grades
-                            .values()
-                            .any(|grade| matches!(grade, TaskGrade::Judged(..)))
-                }),
+                .find(|(_, grades)| homework.runs.is_empty() || grades.values().any(is_graded)),
         };
         match found {
             Some((index, grades)) => (graded.assignment, graded.grades) = (Some(index), grades),

@@ -1,5 +1,9 @@
-//! Proofs that a teacher has collected. `sent` finds the students and their links in a pasted text, `class` judges the
-//! links, and `table` puts the results in a row for each student and a column for each task.
+//! The teacher's grade book for homework submissions. `quorum::view` re-exports this crate as `submissions`.
+//!
+//! `responses` and `links` find the students and their links in pasted text, `gradebook` grades the links against an
+//! `assignment`, `table` arranges the results by student and task, and `tsv` exports them to a spreadsheet.
+//!
+//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
 
 mod assignment;
 mod deprecated;

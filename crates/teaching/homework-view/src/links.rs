@@ -1,15 +1,15 @@
-//! Finds the links to proofs in a text, also after mail programs have changed them.
+//! Finds submission links in text, even after an email client has wrapped, escaped or rewritten them.
 
 use percent_encoding::percent_decode_str;
 use quorum_lessons::{Homework, SharedLesson};
 use quorum_timeline::MAX_LINK;
 
-/// Whether there is a link to a proof in a text.
+/// Returns whether `text` contains a homework submission link.
 pub fn has_submissions(text: &str) -> bool {
     !find_links(text).is_empty()
 }
 
-/// The fragments of the links in a text, each with its `#`.
+/// Returns the URL fragment of each submission link in `text`, including the `#`.
 pub(super) fn find_links(text: &str) -> Vec<String> {
     let lines: Vec<&str> = text.lines().collect();
     let mut links = Vec::new();
@@ -22,12 +22,12 @@ pub(super) fn find_links(text: &str) -> Vec<String> {
             }
         }
     }
-    // A link in a web page or in Markdown is there twice: as its address, and as its text.
+    // In HTML and Markdown a link appears twice: as the target and as the link text.
     links.dedup();
     links
 }
 
-/// Undoes what HTML does to a link, and scanners that put it into a link of their own: `…?url=https%3A…%23by%3DAna&data=…`.
+/// Undoes HTML escaping, and unwraps links that an email scanner has rewritten as `…?url=https%3A…%23by%3DAna&data=…`.
 fn unescape_links(line: &str) -> String {
     let words = line.split(' ').map(|word| {
         let word = word.replace("&amp;", "&");
@@ -40,7 +40,7 @@ fn unescape_links(line: &str) -> String {
     words.collect::<Vec<_>>().join(" ")
 }
 
-/// The text up to the first sign that no link has. A full stop at its end is that of a sentence.
+/// Returns `text` up to the first character that can't occur in a link, without the full stop that may end a sentence.
 fn link_prefix(text: &str) -> &str {
     let is_foreign = |c: char| !c.is_alphanumeric() && !"-_.%&=".contains(c);
     let end = text.find(is_foreign).unwrap_or(text.len());
@@ -52,7 +52,8 @@ fn is_submission(link: &str) -> bool {
     starts.iter().any(|start| link.starts_with(start)) || link.contains("&r=")
 }
 
-/// The link together with the next lines, if a mail program has broken it there. The checksums tell where it ends.
+/// Rejoins a link that an email client has wrapped onto the following `lines`, appending them until the link's
+/// checksums are valid. Returns `None` if they never are.
 fn join_wrapped_link(link: &str, lines: &[&str]) -> Option<String> {
     let is_complete = |link: &str| {
         let has_lesson = SharedLesson::from_link(link).is_some_and(|lesson| lesson.is_ok());

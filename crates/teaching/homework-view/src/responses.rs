@@ -1,23 +1,23 @@
-//! Finds out who has sent what. A teacher has the rows of a spreadsheet, the export of a form, or whole messages.
+//! Parses the teacher's pasted text (spreadsheet rows, a form's CSV export or emails) into students and their links.
 
 use super::links::find_links;
 use csv_core::{ReadFieldResult, ReaderBuilder};
 use quorum_lessons::Homework;
 
-/// The heading of a column with names, or with a part of them, has one of the first words, and no others but the second.
-/// "Course name" and "Name the member that leads" have others.
+/// Words that mark a column heading as one for student names. The heading must contain one of them, and otherwise only
+/// `HEADING_FILLER_WORDS`, so "Course name" and "Name the member that leads" don't match.
 const NAME_HEADING_WORDS: &str = "name names surname student nome sobrenome aluno aluna estudante";
 const HEADING_FILLER_WORDS: &str = "your full first last given family and s what is please seu completo primeiro e do da de o a qual é";
 
-/// A row of a spreadsheet, or a link in a message.
+/// One student's response: a spreadsheet row, or a link in an email.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub(super) struct FormResponse {
-    /// The name in the row, or else in the link. A link that was copied from another student has the wrong one.
+    /// The student's name. The row takes precedence over the link, which may have been copied from another student.
     pub name: String,
-    /// Tells students apart who have the same name.
+    /// The student's email address, which distinguishes students with the same name.
     pub email: String,
     pub timestamp: String,
-    /// The other cells, each with the heading of its column if there is one.
+    /// The row's remaining cells, each prefixed with its column heading if there is one.
     pub other_cells: Vec<String>,
     pub links: Vec<String>,
 }
@@ -25,36 +25,31 @@ pub(super) struct FormResponse {
 pub(super) fn parse_responses(text: &str) -> Vec<FormResponse> {
     let text = text.trim_start_matches('\u{feff}');
     let Some(records) = parse_table(text) else {
-        return find_links(text)
-            .into_iter()
-            .map(response_from_link)
-            .collect();
+        return responses_from_links(text);
     };
-    // A title may stand above the headings.
+    // There may be a title above the header row.
     let rows = &records[find_header_row(&records).unwrap_or(0)..];
     let rows: Vec<&[String]> = rows.iter().map(Vec::as_slice).collect();
     let cells: Vec<&[String]> = rows.iter().copied().filter(|row| row.len() > 1).collect();
     let headings = cells.first().copied().filter(|_| has_header_row(&cells));
     let names = name_columns(headings, &cells);
     let rows = rows.into_iter().filter(|row| Some(*row) != headings);
-    let response = rows.flat_map(|row| match row {
-        [line] => find_links(line)
-            .into_iter()
-            .map(response_from_link)
-            .collect(),
+    let responses = rows.flat_map(|row| match row {
+        [line] => responses_from_links(line),
         _ => vec![response_from_row(row, headings.unwrap_or_default(), &names)],
     });
-    response
+    responses
         .filter(|response| !response.name.is_empty() || !response.links.is_empty())
         .collect()
 }
 
-fn response_from_link(link: String) -> FormResponse {
-    FormResponse {
+fn responses_from_links(text: &str) -> Vec<FormResponse> {
+    let response = |link: String| FormResponse {
         name: Homework::parse_student_name(&link),
         links: vec![link],
         ..FormResponse::default()
-    }
+    };
+    find_links(text).into_iter().map(response).collect()
 }
 
 fn response_from_row(row: &[String], headings: &[String], names: &[usize]) -> FormResponse {
@@ -64,7 +59,7 @@ fn response_from_row(row: &[String], headings: &[String], names: &[usize]) -> Fo
         let found = find_links(cell);
         match headings.get(column).filter(|heading| !heading.is_empty()) {
             _ if !found.is_empty() => response.links.extend(found),
-            // A form may ask for the name that it knows already.
+            // A form may record the student's name and also ask for it.
             _ if names.contains(&column) && names_overlap(cell, &name.join(" ")) => {}
             _ if names.contains(&column) && !is_email(cell) => name.push(&cell[..]),
             _ if is_email(cell) && response.email.is_empty() => response.email.clone_from(cell),
@@ -78,27 +73,17 @@ fn response_from_row(row: &[String], headings: &[String], names: &[usize]) -> Fo
             None => response.other_cells.push(cell.clone()),
         }
     }
-    let in_link = response
-        .links
-        .first()
-        .map(|link| Homework::parse_student_name(link));
-    let all = [
-        name.join(" "),
-        in_link.unwrap_or_default(),
-        response.email.clone(),
-    ];
-    response.name = all
-        .into_iter()
-        .find(|name| !name.is_empty())
-        .unwrap_or_default();
+    let link = response.links.first();
+    let in_link = link.map_or_else(String::new, |link| Homework::parse_student_name(link));
+    let mut candidates = [name.join(" "), in_link, response.email.clone()].into_iter();
+    response.name = candidates.find(|name| !name.is_empty()).unwrap_or_default();
     response
 }
 
-/// The records of a text that is a table. A spreadsheet copies its cells with tabs between them. Forms write commas, or
-/// semicolons.
+/// Parses `text` as TSV (copied from a spreadsheet) or as CSV with commas or semicolons. `None` if it is not a table.
 fn parse_table(text: &str) -> Option<Vec<Vec<String>>> {
     let has_link = |record: &Vec<String>| record.iter().any(|cell| !find_links(cell).is_empty());
-    // Messages have commas, too, but not as many in each line, and words in front of their links.
+    // Emails contain commas too, but not the same number on each line, and their links have words in front.
     let is_export = |records: &Vec<Vec<String>>| {
         let width = records.first().map_or(0, Vec::len);
         let is_link = |cell: &String| !cell.contains(' ') && !find_links(cell).is_empty();
@@ -115,7 +100,7 @@ fn parse_table(text: &str) -> Option<Vec<Vec<String>>> {
     let exports = b",;"
         .iter()
         .map(|&delimiter| parse_csv(text, delimiter, true));
-    // Not all spreadsheets protect a cell that begins with a quote. It would swallow the rows below it.
+    // Not all spreadsheets escape a cell that starts with a quote. Parsed as quoted, it would swallow the rows below.
     let swallows = |cell: &String| cell.contains('\t') && !find_links(cell).is_empty();
     let copied = Some(parse_csv(text, b'\t', true))
         .filter(|records| !records.iter().flatten().any(swallows));
@@ -142,13 +127,13 @@ fn parse_csv(text: &str, delimiter: u8, has_quotes: bool) -> Vec<Vec<String>> {
                     records.push(std::mem::take(&mut record));
                 }
             }
-            // No cell is longer than the text.
+            // The output is never full, because no cell is longer than the text.
             ReadFieldResult::End | ReadFieldResult::OutputFull => return records,
         }
     }
 }
 
-/// The place of a row that has a heading for names, and is as wide as the first row with a link below it.
+/// Returns the index of the header row: above the first row with a link, equally wide, and with a heading for names.
 fn find_header_row(records: &[Vec<String>]) -> Option<usize> {
     let first =
         { records.iter() }.position(|row| row.iter().any(|cell| !find_links(cell).is_empty()))?;
@@ -158,7 +143,7 @@ fn find_header_row(records: &[Vec<String>]) -> Option<usize> {
     })
 }
 
-/// Whether the first row names the columns, and is no student without a link.
+/// Returns whether the first row holds column headings, rather than a student who sent no link.
 fn has_header_row(rows: &[&[String]]) -> bool {
     let [first, second, ..] = rows else {
         return false;
@@ -174,22 +159,20 @@ fn has_header_row(rows: &[&[String]]) -> bool {
 
 fn is_name_heading(heading: &str) -> bool {
     let is_in = |list: &str, word: &str| list.split(' ').any(|entry| entry == word);
-    // "Name (as in the register)"
+    // Ignore a note in parentheses, as in "Name (as in the register)".
     let words = lowercase_words(heading.split('(').next().unwrap_or_default());
-    words.iter().any(|word| is_in(NAME_HEADING_WORDS, word))
-        && words
-            .iter()
-            .all(|word| is_in(NAME_HEADING_WORDS, word) || is_in(HEADING_FILLER_WORDS, word))
+    let is_name = |word: &String| is_in(NAME_HEADING_WORDS, word);
+    let is_allowed = |word: &String| is_name(word) || is_in(HEADING_FILLER_WORDS, word);
+    words.iter().any(is_name) && words.iter().all(is_allowed)
 }
 
-/// The columns with the names. If no heading tells them, it is the one that agrees most often with the names in the links, or
-/// else the first one with words.
+/// Returns the indices of the columns that hold student names. If no heading identifies them, picks the column that
+/// most often matches the name in the row's link, or else the first column with words.
 fn name_columns(headings: Option<&[String]>, rows: &[&[String]]) -> Vec<usize> {
     let width = rows.iter().map(|row| row.len()).max().unwrap_or(0);
     let is_named = |column: &usize| {
-        headings
-            .and_then(|all| all.get(*column))
-            .is_some_and(|heading| is_name_heading(heading))
+        let heading = headings.and_then(|all| all.get(*column));
+        heading.is_some_and(|heading| is_name_heading(heading))
     };
     let named: Vec<usize> = (0..width).filter(is_named).collect();
     if !named.is_empty() {
@@ -209,36 +192,29 @@ fn name_columns(headings: Option<&[String]>, rows: &[&[String]]) -> Vec<usize> {
         }
     }
     let best = scores.iter().max().filter(|(_, has_words)| *has_words);
-    { scores.iter().position(|score| Some(score) == best) }
-        .into_iter()
-        .collect()
+    let column = scores.iter().position(|score| Some(score) == best);
+    column.into_iter().collect()
 }
 
-/// Whether two names have a word in common: `Ana` and `Souza, Ana`.
+/// Returns whether two names have a word in common, as `Ana` and `Souza, Ana` do.
 pub(super) fn names_overlap(name: &str, other: &str) -> bool {
-    let others = lowercase_words(other);
-    lowercase_words(name)
-        .iter()
-        .any(|word| others.contains(word))
+    let (words, others) = (lowercase_words(name), lowercase_words(other));
+    words.iter().any(|word| others.contains(word))
 }
 
-/// The words of a text, in small letters.
 pub(super) fn lowercase_words(text: &str) -> Vec<String> {
     let words = text.split(|c: char| !c.is_alphanumeric());
-    words
-        .filter(|word| !word.is_empty())
-        .map(str::to_lowercase)
-        .collect()
+    let words = words.filter(|word| !word.is_empty());
+    words.map(str::to_lowercase).collect()
 }
 
 fn is_email(cell: &str) -> bool {
-    !cell.contains(' ')
-        && cell
-            .split_once('@')
-            .is_some_and(|(_, host)| host.contains('.'))
+    let parts = cell.split_once('@');
+    !cell.contains(' ') && parts.is_some_and(|(_, host)| host.contains('.'))
 }
 
-/// Whether a cell is a date or a time, in whatever form: `2026/12/22 10:01:07 AM GMT-3`, `Tuesday, 22 December 2026, 10:01`.
+/// Returns whether a cell looks like a date or time in any format, such as `2026/12/22 10:01:07 AM GMT-3` or
+/// `Tuesday, 22 December 2026, 10:01`.
 fn is_timestamp(cell: &str) -> bool {
     let digits = cell.bytes().filter(u8::is_ascii_digit).count();
     let joins = |three: &[u8]| {

@@ -1,4 +1,4 @@
-//! The teacher's table: a row for each student, and a column for each task.
+//! The teacher's grade table, with a row for each student and a column for each task.
 
 use super::assignment::{Assignment, Column, completion_text};
 use super::gradebook::{Gradebook, GradedHomework, TaskGrade};
@@ -8,79 +8,70 @@ use quorum_view::wording::Wording;
 use quorum_words::tr;
 use std::collections::BTreeMap;
 
-/// Shorter explanations are often the same by chance. In words.
+/// The shortest explanation, in words, that is flagged as a duplicate. Shorter ones often match by chance.
 const MIN_DUPLICATE_WORDS: usize = 6;
-/// How many students a remark names.
+/// The maximum number of other students that a duplicate warning lists by name.
 const MAX_LISTED_NAMES: usize = 3;
 
-/// The results of one lesson.
+/// The grades of all students for one lesson.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct GradeTable {
-    /// Empty while no lesson is known.
+    /// The lesson's title, or empty if no submission has been graded yet.
     pub title: String,
     pub columns: Vec<Column>,
     pub rows: Vec<StudentRow>,
-    /// The students without a row, who have sent nothing for this lesson. Only the first table has a row for everybody.
+    /// The names of the students who submitted nothing for this lesson. Empty in the first table, which has a row for
+    /// every student.
     pub absent: Vec<String>,
 }
 
-/// What one student has handed in.
+/// One student's row in the grade table.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct StudentRow {
     pub name: String,
-    /// The address and the time in the student's row of a form.
+    /// The email address and timestamp from the student's form response.
     pub details: Vec<String>,
     pub is_finished: bool,
-    /// That the student has finished, or what is missing.
+    /// The student's completion status as text: "Finished", the missing parts, or the reason why there is no grade.
+    #[doc(alias = "status")]
     pub standing: String,
-    /// What the teacher should know about the links.
+    /// Warnings about the student's links, such as a corrupt link or one submitted under another name.
     pub remarks: Vec<String>,
-    /// One for each column.
+    /// One cell for each of the table's columns.
     pub cells: Vec<Cell>,
-    /// The explanation that no step has asked for, and the other cells of the student's row of a form.
+    /// Text that fits no column: explanations that no step asks for, replaced explanations, and extra form fields.
     pub other: Vec<String>,
 }
 
-/// What one student has handed in for one step.
+/// One student's submission for one lesson step.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Cell {
-    /// Whether there is a proof that tells what the student has done.
+    /// Whether the student has a graded submission for the lesson. If so, a missing `run` means "not done".
     pub is_known: bool,
-    /// The code of the run, and what it is worth.
+    /// The submitted simulation run, encoded as base64url, and its grade.
     pub run: Option<(String, TaskGrade)>,
     pub explanation: String,
-    /// Who has the same run, or the same words.
+    /// Warnings that name other students who submitted the same run or the same explanation.
     pub remarks: Vec<String>,
 }
 
-/// The tables of a class, one for each lesson. That with the most students comes first.
+/// Builds one grade table for each lesson. The table with the most students comes first.
 pub fn tables(book: &Gradebook) -> Vec<GradeTable> {
     let students = group_by_student(&book.responses);
     let has = |student: &[&FormResponse], index: usize| {
         student_homework(book, student).any(|work| work.assignment == Some(index))
     };
-    let count = |index: usize| {
-        students
-            .iter()
-            .filter(|student| has(student, index))
-            .count()
-    };
-    let mut indices: Vec<usize> = (0..book.assignments.len())
-        .filter(|index| count(*index) > 0)
-        .collect();
-    if let Some(most) = (0..indices.len())
-        .rev()
-        .max_by_key(|at| count(indices[*at]))
-    {
+    let count = |index: usize| students.iter().filter(|rows| has(rows, index)).count();
+    let assignments = 0..book.assignments.len();
+    let mut indices: Vec<usize> = assignments.filter(|index| count(*index) > 0).collect();
+    let positions = (0..indices.len()).rev();
+    if let Some(most) = positions.max_by_key(|at| count(indices[*at])) {
         indices[..=most].rotate_right(1);
     }
     if indices.is_empty() && !students.is_empty() {
-        let rows = students
-            .iter()
-            .map(|student| student_row(book, student, None))
-            .collect();
+        let row = |student: &Vec<&FormResponse>| student_row(book, student, None);
         return vec![GradeTable {
-            rows,
+            rows: students.iter().map(row).collect(),
             ..GradeTable::default()
         }];
     }
@@ -89,29 +80,24 @@ pub fn tables(book: &Gradebook) -> Vec<GradeTable> {
         let (present, absent): (Vec<_>, Vec<_>) = students
             .iter()
             .partition(|student| number == 0 || has(student, *index));
-        let mut rows: Vec<StudentRow> = present
-            .iter()
-            .map(|student| student_row(book, student, Some(*index)))
-            .collect();
+        let row = |student: &&Vec<&FormResponse>| student_row(book, student, Some(*index));
+        let mut rows: Vec<StudentRow> = present.iter().map(row).collect();
         (0..columns.len()).for_each(|column| flag_duplicates(&mut rows, column));
         GradeTable {
             title: lesson.title.clone(),
             columns: columns.clone(),
             rows,
-            absent: absent
-                .iter()
-                .map(|student| display_name(student[0]))
-                .collect(),
+            absent: absent.iter().map(|rows| display_name(rows[0])).collect(),
         }
     };
     indices.iter().enumerate().map(table).collect()
 }
 
-/// What each student has sent, in the order in which they first did. Nothing tells who a sender without a name is.
-fn group_by_student(sent: &[FormResponse]) -> Vec<Vec<&FormResponse>> {
+/// Groups responses by student, in order of first appearance. Each response without a name is a group of its own.
+fn group_by_student(responses: &[FormResponse]) -> Vec<Vec<&FormResponse>> {
     let mut students: Vec<Vec<&FormResponse>> = Vec::new();
     let mut indices = BTreeMap::new();
-    for response in sent {
+    for response in responses {
         let key = match lowercase_words(&response.name).join(" ") {
             name if name.is_empty() => format!("#{}", students.len()),
             name => format!("{name} {}", response.email.to_lowercase()),
@@ -123,8 +109,8 @@ fn group_by_student(sent: &[FormResponse]) -> Vec<Vec<&FormResponse>> {
     students
 }
 
-fn display_name(sent: &FormResponse) -> String {
-    match &sent.name[..] {
+fn display_name(response: &FormResponse) -> String {
+    match &response.name[..] {
         "" => tr!("proofs.nobody").to_owned(),
         name => name.to_owned(),
     }
@@ -134,7 +120,7 @@ fn student_links<'a>(
     book: &'a Gradebook,
     student: &'a [&FormResponse],
 ) -> impl Iterator<Item = &'a Result<GradedHomework, SubmissionError>> {
-    let links = student.iter().flat_map(|sent| &sent.links);
+    let links = student.iter().flat_map(|response| &response.links);
     links.filter_map(|link| book.links.get(link))
 }
 
@@ -145,99 +131,78 @@ fn student_homework<'a>(
     student_links(book, student).flatten()
 }
 
-/// The row of a student in the table of an assignment. Of several links, the best run and the last explanation count.
+/// Builds a student's row for the assignment at `index`. Among several submissions, the best run and the last
+/// explanation count.
 fn student_row(book: &Gradebook, student: &[&FormResponse], index: Option<usize>) -> StudentRow {
     let graded: Vec<&GradedHomework> = student_homework(book, student)
         .filter(|work| index.is_some() && work.assignment == index)
         .collect();
     let (mut all, mut earlier) = (Homework::default(), Vec::new());
     let mut runs: BTreeMap<usize, (String, TaskGrade)> = BTreeMap::new();
-    for GradedHomework {
-        homework, grades, ..
-    } in &graded
-    {
-        for (step, text) in &homework.explanations {
-            // It may be that of another student with the same name.
+    for work in &graded {
+        for (step, text) in &work.homework.explanations {
+            // Keep a replaced explanation: it may be from another student with the same name.
             let before = all.explanations.insert(*step, text.clone());
-            earlier.extend(
-                before
-                    .filter(|before| !text.contains(before))
-                    .map(|before| tr!("proofs.earlier", text = before)),
-            );
+            let lost = before.filter(|before| !text.contains(before));
+            earlier.extend(lost.map(|lost| tr!("proofs.earlier", text = lost)));
         }
-        for (step, grade) in grades {
-            if grade.is_goal_met()
-                || !runs
-                    .get(step)
-                    .is_some_and(|(_, before)| before.is_goal_met())
-            {
-                runs.insert(*step, (homework.runs[step].clone(), grade.clone()));
+        for (step, grade) in &work.grades {
+            if grade.is_goal_met() || !meets_goal(runs.get(step)) {
+                runs.insert(*step, (work.homework.runs[step].clone(), grade.clone()));
             }
         }
     }
     let assignment = index.map(|index| &book.assignments[index]);
-    let is_done = |step: usize| {
-        runs.get(&step)
-            .is_some_and(|(_, grade)| grade.is_goal_met())
-    };
+    let is_done = |step: usize| meets_goal(runs.get(&step));
     let missing = assignment
         .filter(|_| !graded.is_empty())
-        .map(|work| work.missing_parts(&all, is_done));
+        .map(|assignment| assignment.missing_parts(&all, is_done));
+    let explanation = |step: usize| all.explanation(Some(step)).unwrap_or_default();
     let cell = |column: &Column| Cell {
         is_known: !graded.is_empty(),
         run: runs.get(&column.step).cloned(),
-        explanation: all
-            .explanation(Some(column.step))
-            .unwrap_or_default()
-            .to_owned(),
+        explanation: explanation(column.step).to_owned(),
         remarks: Vec::new(),
     };
-    let columns = assignment.map_or(&[][..], |work| &work.columns);
-    // The lesson may have changed since: no explanation is lost for that.
+    let columns = assignment.map_or(&[][..], |assignment| &assignment.columns);
+    // The lesson may have changed since the submission, so also show explanations that have no column.
     let has_column = |step: &Option<usize>| columns.iter().any(|column| Some(column.step) == *step);
-    let unasked = all
-        .explanations
-        .iter()
-        .filter(|(step, _)| !has_column(step));
+    let explanations = all.explanations.iter();
+    let unasked = explanations.filter_map(|(step, text)| (!has_column(step)).then_some(text));
     let last = student[student.len() - 1];
     let details = [&last.email, &last.timestamp].into_iter();
+    let details = details.filter(|detail| !detail.is_empty() && **detail != last.name);
+    let other = unasked.chain(&earlier).chain(&last.other_cells);
     StudentRow {
         name: display_name(last),
-        details: details
-            .filter(|work| !work.is_empty() && **work != last.name)
-            .cloned()
-            .collect(),
+        details: details.cloned().collect(),
         is_finished: missing.as_ref().is_some_and(Vec::is_empty),
         standing: missing.map_or_else(
             || no_result_reason(book, student).to_owned(),
-            |work| completion_text(&work),
+            |missing| completion_text(&missing),
         ),
         remarks: link_remarks(book, student, &graded),
         cells: columns.iter().map(cell).collect(),
-        other: unasked
-            .map(|(_, text)| text)
-            .chain(&earlier)
-            .chain(&last.other_cells)
-            .cloned()
-            .collect(),
+        other: other.cloned().collect(),
     }
 }
 
-/// Why a student has no result in a table.
+fn meets_goal(run: Option<&(String, TaskGrade)>) -> bool {
+    run.is_some_and(|(_, grade)| grade.is_goal_met())
+}
+
+/// Returns the text that explains why a student has no grade in a table.
 fn no_result_reason(book: &Gradebook, student: &[&FormResponse]) -> &'static str {
     let is_open = |work: &GradedHomework| work.assignment.is_none() && !work.needs_lesson;
     match student_links(book, student).last() {
         _ if student_homework(book, student).any(is_open) => tr!("proofs.plays"),
         None => tr!("proofs.no-proof"),
-        Some(Ok(GradedHomework {
-            needs_lesson: false,
-            ..
-        })) => tr!("proofs.other-lesson"),
+        Some(Ok(work)) if !work.needs_lesson => tr!("proofs.other-lesson"),
         Some(_) => tr!("proofs.not-judged"),
     }
 }
 
-/// `graded`: the student's links that belong in this table.
+/// Returns the warnings about a student's links. `graded` holds the student's submissions for the table's lesson.
 fn link_remarks(
     book: &Gradebook,
     student: &[&FormResponse],
@@ -261,31 +226,28 @@ fn link_remarks(
     remarks
 }
 
-/// Remarks on the cells of a column that have the same run, or the same words. Nothing tells who has copied from whom, so all of
-/// them get one.
+/// Adds a warning to each cell in `column` that has the same run or explanation as another. All such cells get one,
+/// because there is no telling who copied from whom.
 fn flag_duplicates(rows: &mut [StudentRow], column: usize) {
     let run = |cell: &Cell| match &cell.run {
         Some((_, TaskGrade::Judged(grade, _))) => Some(grade.fingerprint.to_string()),
         _ => None,
     };
     let text = |cell: &Cell| {
-        Some(lowercase_words(&cell.explanation))
-            .filter(|words| words.len() >= MIN_DUPLICATE_WORDS)
-            .map(|words| words.join(" "))
+        let words = lowercase_words(&cell.explanation);
+        (words.len() >= MIN_DUPLICATE_WORDS).then(|| words.join(" "))
     };
     for (index, names) in find_duplicates(rows, column, run) {
-        rows[index].cells[column]
-            .remarks
-            .push(tr!("proofs.same", who = names));
+        let remark = tr!("proofs.same", who = names);
+        rows[index].cells[column].remarks.push(remark);
     }
     for (index, names) in find_duplicates(rows, column, text) {
-        rows[index].cells[column]
-            .remarks
-            .push(tr!("proofs.same-words", who = names));
+        let remark = tr!("proofs.same-words", who = names);
+        rows[index].cells[column].remarks.push(remark);
     }
 }
 
-/// The rows that have the same in a column as others, each with the names of those.
+/// Returns the index of each row whose cell in `column` has the same `key` as other rows, with those students' names.
 fn find_duplicates(
     rows: &[StudentRow],
     column: usize,
@@ -298,14 +260,9 @@ fn find_duplicates(
         }
     }
     let others = |group: &[usize], index: usize| {
-        let others = group
-            .iter()
-            .filter(|other| **other != index)
-            .take(MAX_LISTED_NAMES);
-        let names = others
-            .map(|other| &rows[*other].name[..])
-            .collect::<Vec<_>>()
-            .join(", ");
+        let others = group.iter().filter(|other| **other != index);
+        let names = others.map(|other| &rows[*other].name[..]);
+        let names = names.take(MAX_LISTED_NAMES).collect::<Vec<_>>().join(", ");
         match (group.len() - 1).saturating_sub(MAX_LISTED_NAMES) {
             0 => names,
             n => tr!("proofs.and-more", who = names, n = n),
@@ -318,32 +275,27 @@ fn find_duplicates(
 }
 
 impl GradeTable {
-    /// How many students have handed in everything.
+    /// Returns the number of students who have completed the entire assignment.
     pub fn finished_count(&self) -> usize {
         self.rows.iter().filter(|row| row.is_finished).count()
     }
 
-    /// How many students have done the task of a column; or have explained, if it has no task.
+    /// Returns the number of students who met the column's goal or, if it has no task, wrote an explanation.
     pub fn done_count(&self, column: usize) -> usize {
         let is_done = |cell: &&Cell| {
             if self.columns[column].has_task {
-                cell.run
-                    .as_ref()
-                    .is_some_and(|(_, grade)| grade.is_goal_met())
+                meets_goal(cell.run.as_ref())
             } else {
                 !cell.explanation.is_empty()
             }
         };
-        self.rows
-            .iter()
-            .map(|row| &row.cells[column])
-            .filter(is_done)
-            .count()
+        let cells = self.rows.iter().map(|row| &row.cells[column]);
+        cells.filter(is_done).count()
     }
 }
 
 impl Cell {
-    /// What the run is worth, in a word.
+    /// Returns a short label for the grade, such as "goal met". It is empty if the student has no graded submission.
     pub fn grade_label(&self) -> &'static str {
         match &self.run {
             None if !self.is_known => "",

@@ -1,3 +1,5 @@
+//! Tests of the grade book, from pasted text to grade table and TSV.
+
 use super::*;
 use quorum_cluster::Action;
 use quorum_lessons::{Guide, Homework, Lesson, SharedLesson, Submission, play};
@@ -9,7 +11,7 @@ const LESSON: &str = "---\ntitle: Crashes\nminutes: 1\nlearn: L.\n---\n```quorum
     ## Three\n```do\ngoal 3 are crashed\n```\n```quorum\ncrash infra2 infra3\n```\n```explain\nWhy does it **stop**?\n```\n";
 const EXPLANATION: &str = "Two of five, \"the rest\", are no majority.\nSo nothing commits.";
 
-/// The run of somebody who waits so long in a step, and then crashes these members.
+/// Records the run of a student who waits `wait_us` in lesson step `step` and then crashes the members in `crashes`.
 fn record_run(step: usize, wait_us: u64, crashes: &[u64]) -> Recording {
     let lesson = Lesson::parse(LESSON).unwrap();
     let (mut session, played) = play(&lesson).unwrap();
@@ -22,14 +24,13 @@ fn record_run(step: usize, wait_us: u64, crashes: &[u64]) -> Recording {
     session.recording()
 }
 
-/// Everything that the lesson asks for. Another time to wait makes other runs.
+fn encode_run(step: usize, wait_us: u64, crashes: &[u64]) -> String {
+    Saved::from(record_run(step, wait_us, crashes)).to_base64url()
+}
+
+/// Returns a complete homework for `LESSON`. Different values of `wait_us` give different runs.
 fn homework(by: &str, wait_us: u64, why: &str) -> Homework {
-    let code = |step, crashes| {
-        (
-            step,
-            Saved::from(record_run(step, wait_us, crashes)).to_base64url(),
-        )
-    };
+    let code = |step, crashes| (step, encode_run(step, wait_us, crashes));
     Homework {
         lesson: "crashes".to_owned(),
         by: by.to_owned(),
@@ -39,13 +40,11 @@ fn homework(by: &str, wait_us: u64, why: &str) -> Homework {
 }
 
 fn link(homework: &Homework) -> String {
-    format!(
-        "https://quorum.example/?proofs{}",
-        homework.to_link().unwrap()
-    )
+    let fragment = homework.to_link().unwrap();
+    format!("https://quorum.example/?proofs{fragment}")
 }
 
-/// A class whose server has only the lesson `crashes`.
+/// Grades the submissions in `text`, with a server that has only the lesson `crashes`.
 fn gradebook(text: &str) -> Gradebook {
     let mut book = Gradebook::default();
     for name in book.set_input(text) {
@@ -86,42 +85,24 @@ fn table_lists_missing_parts_per_student() {
     let mut halfway = homework("Eva", 2_000, " \n");
     halfway.runs.remove(&2);
     let mut short = homework("Leo", 3_000, "No idea.");
-    short
-        .runs
-        .insert(2, Saved::from(record_run(2, 0, &[4])).to_base64url());
+    short.runs.insert(2, encode_run(2, 0, &[4]));
     let all = [homework("Ana", 1_000, EXPLANATION), halfway, short];
-    let table = table(
-        &all.map(|it| format!("Hello, here it is: {}.\n", link(&it)))
-            .concat(),
-    );
+    let emails = all.map(|work| format!("Hello, here it is: {}.\n", link(&work)));
+    let table = table(&emails.concat());
     let expected = [
         "Ana: Finished.",
         "Eva: Missing: the task in step 3, the explanation in step 3.",
         "Leo: Missing: the task in step 3.",
     ];
     assert_eq!(results(&table), expected);
-    assert_eq!(
-        (
-            table.finished_count(),
-            table.done_count(0),
-            table.done_count(1)
-        ),
-        (1, 3, 1)
-    );
-    let verdicts: Vec<&str> = table
-        .rows
-        .iter()
-        .map(|row| row.cells[1].grade_label())
-        .collect();
-    assert_eq!(verdicts, ["goal met", "not done", "goal not met"]);
+    assert_eq!(table.finished_count(), 1);
+    assert_eq!((table.done_count(0), table.done_count(1)), (3, 1));
+    let rows = table.rows.iter();
+    let labels: Vec<&str> = rows.map(|row| row.cells[1].grade_label()).collect();
+    assert_eq!(labels, ["goal met", "not done", "goal not met"]);
     assert_eq!(table.rows[0].cells[1].explanation, EXPLANATION);
-    assert!(
-        table
-            .rows
-            .iter()
-            .flat_map(|row| &row.cells)
-            .all(|cell| cell.remarks.is_empty())
-    );
+    let mut cells = table.rows.iter().flat_map(|row| &row.cells);
+    assert!(cells.all(|cell| cell.remarks.is_empty()));
 }
 
 #[test]
@@ -131,10 +112,8 @@ fn a_run_is_shown_from_just_before_the_first_action() {
         panic!("{table:?}");
     };
     let acted = record_run(2, 5_000_000, &[4]).end.time;
-    assert!(
-        (1..100_000).contains(&(acted.0 - start.0)),
-        "{start:?} {acted:?}"
-    );
+    let lead_in_us = acted.0 - start.0;
+    assert!((1..100_000).contains(&lead_in_us), "{start:?} {acted:?}");
 }
 
 #[test]
@@ -153,23 +132,16 @@ fn copied_link_is_flagged_for_both_students() {
         cai.cells[1].remarks,
         ["Same run as Ana Souza.", "Same explanation as Ana Souza."]
     );
-    assert_eq!(
-        (&ana.cells[0].remarks[..], ana.remarks.len()),
-        (&["Same run as Cai Lin.".to_owned()][..], 0)
-    );
-    assert!(
-        eva.cells[1].remarks.is_empty(),
-        "two words are the same by chance"
-    );
+    assert_eq!(ana.cells[0].remarks, ["Same run as Cai Lin."]);
+    assert!(ana.remarks.is_empty());
+    assert!(eva.cells[1].remarks.is_empty(), "too short to be flagged");
 }
 
 #[test]
 fn duplicate_remark_lists_three_names_and_counts_the_rest() {
     let links = ["A", "B", "C", "D", "E", "F"].map(|by| link(&homework(by, 0, "")));
-    assert_eq!(
-        table(&links.join("\n")).rows[1].cells[0].remarks,
-        ["Same run as A, C, D and 2 more."]
-    );
+    let row = &table(&links.join("\n")).rows[1];
+    assert_eq!(row.cells[0].remarks, ["Same run as A, C, D and 2 more."]);
 }
 
 #[test]
@@ -183,23 +155,17 @@ fn link_without_lesson_is_graded_once_another_link_supplies_it() {
     });
     let mut book = gradebook(&ana);
     assert!(book.needs_lesson());
-    book.set_input(&format!(
-        "{ana} {eva}{}",
-        handout.to_link().replace('#', "&")
-    ));
+    let embedded = handout.to_link().replace('#', "&");
+    book.set_input(&format!("{ana} {eva}{embedded}"));
     grade_all(&mut book);
-    assert_eq!(
-        results(&tables(&book)[0]),
-        ["Ana: Finished.", "Eva: Finished."]
-    );
+    let table = &tables(&book)[0];
+    assert_eq!(results(table), ["Ana: Finished.", "Eva: Finished."]);
 }
 
 #[test]
 fn parses_csv_and_tsv_form_exports() {
-    let (ana, eva) = (
-        link(&homework("ana", 1_000, EXPLANATION)),
-        link(&homework("", 2_000, EXPLANATION)),
-    );
+    let ana = link(&homework("ana", 1_000, EXPLANATION));
+    let eva = link(&homework("", 2_000, EXPLANATION));
     let exports = [
         format!(
             "\u{feff}\"Timestamp\",\"Username\",\"Name the member that leads\",\"Your name\",\"Proof\"\r\n\
@@ -263,11 +229,8 @@ fn links_are_found_after_mail_programs_have_changed_them() {
     let mut work = homework("Ana Souza", 1_000, EXPLANATION);
     work.lesson = handout.name();
     let link = link(&work) + &handout.to_link().replace('#', "&");
-    let lines: Vec<&str> = link
-        .as_bytes()
-        .chunks(72)
-        .map(|line| str::from_utf8(line).unwrap())
-        .collect();
+    let lines = link.as_bytes().chunks(72);
+    let lines: Vec<&str> = lines.map(|line| str::from_utf8(line).unwrap()).collect();
     let inside = percent_encoding::utf8_percent_encode(&link, percent_encoding::NON_ALPHANUMERIC);
     for text in [
         format!("({link})"),
@@ -294,21 +257,15 @@ fn truncated_link_keeps_student_name() {
 #[test]
 fn legacy_links_and_resubmissions_merge_into_one_row() {
     let single = |step, crashes| {
-        Submission::new("crashes", step, "Ana", &record_run(step, 0, crashes))
+        let run = record_run(step, 0, crashes);
+        Submission::new("crashes", step, "Ana", &run)
             .to_link()
             .unwrap()
     };
     let mut text_only = homework("ana", 0, EXPLANATION);
     text_only.runs.clear();
-    let table = table(
-        &[
-            single(0, &[1][..]),
-            single(2, &[4, 5]),
-            single(2, &[4]),
-            link(&text_only),
-        ]
-        .join("\n"),
-    );
+    let [first, best, worse] = [single(0, &[1][..]), single(2, &[4, 5]), single(2, &[4])];
+    let table = table(&[first, best, worse, link(&text_only)].join("\n"));
     assert_eq!(results(&table), ["ana: Finished."]);
     assert_eq!(
         table.rows[0].remarks,
@@ -339,15 +296,13 @@ fn modified_lesson_cannot_impersonate_the_original() {
     let easier = SharedLesson::new(&LESSON.replace("goal 3 are", "goal 2 are"));
     let with = |by: &str, name: &str| {
         let mut work = homework(by, 0, EXPLANATION);
-        work.runs
-            .insert(2, Saved::from(record_run(2, 0, &[4])).to_base64url());
+        work.runs.insert(2, encode_run(2, 0, &[4]));
         name.clone_into(&mut work.lesson);
         link(&work) + &easier.to_link().replace('#', "&")
     };
     let honest = link(&homework("Ana", 1_000, EXPLANATION));
-    let tables = tables(&gradebook(
-        &[with("Cai", &easier.name()), with("Leo", "crashes"), honest].join("\n"),
-    ));
+    let links = [with("Cai", &easier.name()), with("Leo", "crashes"), honest];
+    let tables = tables(&gradebook(&links.join("\n")));
     let expected = [
         "Cai: This submission is for another lesson.",
         "Leo: Missing: the task in step 3.",
@@ -355,11 +310,8 @@ fn modified_lesson_cannot_impersonate_the_original() {
     ];
     assert_eq!(results(&tables[0]), expected);
     assert_eq!(results(&tables[1]), ["Cai: Finished."]);
-    assert_eq!(
-        tables[0].rows[0].cells[0].grade_label(),
-        "",
-        "nothing tells whether Cai has done it"
-    );
+    let label = tables[0].rows[0].cells[0].grade_label();
+    assert_eq!(label, "", "Cai has no submission for this lesson");
     assert_eq!(tables[1].absent, ["Leo", "Ana"]);
 }
 
@@ -372,13 +324,11 @@ fn unpublished_lesson_is_graded_from_local_file() {
     book.add_local_lesson(&LESSON.replace("seed 7", "seed 8"))
         .unwrap();
     grade_all(&mut book);
-    assert!(book.needs_lesson(), "that is another lesson");
+    assert!(book.needs_lesson(), "the file is a different lesson");
     book.add_local_lesson(LESSON).unwrap();
     grade_all(&mut book);
-    assert_eq!(
-        (results(&tables(&book)[0]), book.needs_lesson()),
-        (vec!["Ana: Finished.".to_owned()], false)
-    );
+    assert_eq!(results(&tables(&book)[0]), ["Ana: Finished."]);
+    assert!(!book.needs_lesson());
 }
 
 #[test]
@@ -386,11 +336,8 @@ fn tsv_keeps_full_explanations_and_escapes_formulas() {
     let long = "word ".repeat(100);
     let mut eva = homework("Eva", 2_000, "\"No\" majority");
     eva.explanations.insert(None, "It was fun.".to_owned());
-    let text = [
-        link(&homework("=1+1", 1_000, &format!("-{long}\n\tend"))),
-        link(&eva),
-    ]
-    .join(" ");
+    let formula = homework("=1+1", 1_000, &format!("-{long}\n\tend"));
+    let text = [link(&formula), link(&eva)].join(" ");
     let long = long.trim_end();
     let expected = format!(
         "Name\tResult\t1. One\tActions\t3. Three\tActions\tWhy does it stop?\tNotes\tOther text\n\

@@ -1,16 +1,14 @@
-//! A table of results as a text that a spreadsheet takes: tabs between the cells, and a line for each student.
+//! Exports a grade table as tab-separated values (TSV), for pasting into a spreadsheet.
 
 use super::gradebook::TaskGrade;
 use super::table::{GradeTable, StudentRow};
 use quorum_view::wording::Wording;
 use quorum_words::tr;
 
-/// The table with its headings. The students who have sent nothing for its lesson come last.
+/// Formats the grade table as TSV with a header row. Students who submitted nothing for the lesson come last.
 pub fn to_tsv(table: &GradeTable) -> String {
-    let mut headings = vec![
-        tr!("proofs.name").to_owned(),
-        tr!("proofs.result").to_owned(),
-    ];
+    let mut headings = vec![tr!("proofs.name").to_owned()];
+    headings.push(tr!("proofs.result").to_owned());
     for column in &table.columns {
         if column.has_task {
             headings.extend([column.title.clone(), tr!("proofs.actions").to_owned()]);
@@ -27,21 +25,15 @@ pub fn to_tsv(table: &GradeTable) -> String {
     let lines = [headings].into_iter().chain(rows).chain(absent);
     let line = |mut cells: Vec<String>| {
         cells.resize(columns, String::new());
-        cells
-            .iter()
-            .map(|text| escape_cell(text))
-            .collect::<Vec<_>>()
-            .join("\t")
-            + "\n"
+        let cells: Vec<String> = cells.iter().map(|text| escape_cell(text)).collect();
+        cells.join("\t") + "\n"
     };
     lines.map(line).collect()
 }
 
 fn row_cells(table: &GradeTable, row: &StudentRow) -> Vec<String> {
-    let (mut cells, mut remarks) = (
-        vec![row.name.clone(), row.standing.clone()],
-        row.remarks.clone(),
-    );
+    let mut cells = vec![row.name.clone(), row.standing.clone()];
+    let mut remarks = row.remarks.clone();
     let mut other = [&row.details[..], &row.other[..]].concat();
     for (column, cell) in table.columns.iter().zip(&row.cells) {
         let (actions, error) = match &cell.run {
@@ -63,8 +55,8 @@ fn row_cells(table: &GradeTable, row: &StudentRow) -> Vec<String> {
     cells
 }
 
-/// Escapes untrusted text as one cell. It never becomes a formula, and its quotes do not swallow the cells behind it. Line
-/// breaks are kept by quoting the cell, as spreadsheets do on the clipboard.
+/// Escapes untrusted text as one spreadsheet cell, so that it can't become a formula or swallow the following cells
+/// with a quote. A cell with line breaks is quoted, as spreadsheets do on the clipboard.
 fn escape_cell(text: &str) -> String {
     let lines = text.lines().map(|line| {
         let words = line.split(|c: char| c.is_whitespace() || c.is_control());
