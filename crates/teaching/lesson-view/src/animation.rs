@@ -1,64 +1,61 @@
-//! The run of a lesson as the static pages play it: rows with a time in milliseconds, what happens, and to whom.
+//! Converts a lesson's simulation run into the animation on its static FAQ page. The output is text rows, each a time
+//! in milliseconds and an event, which the prerenderer turns into keyframes.
 //!
-//! Each step with a story is a scene. Its time begins at 0, and is not that of the run: while a message that is shown is on
-//! its way, time passes slowly, and otherwise fast. The prerenderer turns these rows into keyframes.
+//! Each scripted step is a scene with its own clock, which starts at 0. Simulated time is slowed down while a visible
+//! message is in flight, and sped up otherwise.
 //!
 //! | row | meaning |
 //! |---|---|
-//! | `0 scene` | the next scene begins |
-//! | `500 member 2 follower 1 =joe -ann` | from now on a member looks so: its role, its term, the latest writes in its log, committed (`=`) or only stored (`-`) |
-//! | `500 member 2 candidate:011!disk 2` | the same; the second and the third voter have voted for it, and its disk is slow |
-//! | `500 member 2 gone 0` | it is no member any more |
-//! | `500 sides 1,2 3,4,5` | who reaches whom |
-//! | `500 asks A 1 put name joe` | a client asks a member |
-//! | `900 gets A ok OK` | it gets an answer (`ok`) or an error, after which a write is undone (`failed`) or perhaps done (`unknown`). `nothing`: it waits |
-//! | `500 sends 1 2 request 1 650 append 4` | a message goes from one to the other, in a term, and takes so long. An answer is `granted` or `refused`, and what doesn't arrive is `lost` |
-//! | `0 link #r=…` | a link to the run as it is at the end of the scene |
+//! | `0 scene` | the next scene starts |
+//! | `500 member 2 follower 1 =joe -ann` | a member's new state: role, term and latest writes, committed (`=`) or only persisted (`-`) |
+//! | `500 member 2 candidate:011!disk 2` | a candidate that has the votes of the second and third voter, and a slow disk |
+//! | `500 member 2 gone 0` | the member was removed |
+//! | `500 sides 1,2 3,4,5` | the sides of a network partition |
+//! | `500 asks A 1 put name joe` | a client sends a request to a member |
+//! | `900 gets A ok OK` | the client's outcome: `ok`, `failed` (no effect), `unknown` (indeterminate) or `nothing` (pending) |
+//! | `500 sends 1 2 request 1 650 append 4` | a message: sender, receiver, shape (`request`, `granted`, `refused` or `lost`), term, duration and label |
+//! | `0 link #r=…` | a link that opens the run at the end of the scene |
 
 use quorum_cluster::{Address, Packet, TraceEventKind};
 use quorum_lessons::{Lesson, play};
 use quorum_script::Failure;
 use quorum_sim::{FlightId, SimTime};
 use quorum_timeline::{Position, Saved, Session};
-use quorum_view::Names;
-use quorum_view::frame;
-use quorum_view::internal::client_letter;
-use quorum_view::internal::flight_view;
+use quorum_view::internal::{client_letter, flight_view};
 use quorum_view::{
-    BallotView, CellState, FlightView, Frame, LogRow, MemberView, MessageShape, OutcomeView,
-    RoleView,
+    BallotView, CellState, FlightView, Frame, LogRow, MemberView, MessageShape, Names, OutcomeView,
+    RoleView, frame,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
-/// How long a message is on its way, and how long nothing may happen, in milliseconds of the page.
+/// The animation time that a message with the median latency spends in flight.
 const MESSAGE_FLIGHT_MS: u64 = 650;
+/// The longest pause between two events in the animation while no message is in flight.
 const MAX_IDLE_MS: u64 = 350;
-/// When the first thing happens in a scene, so that its sentence is seen first.
+/// The delay before a scene's first event, so that the viewer sees the caption first.
 const LEAD_IN_MS: u64 = 500;
-/// The longest scene.
+/// The maximum duration of a scene after its lead-in. Longer scenes are sped up.
 const MAX_SCENE_MS: u64 = 6_000;
-/// The beginning of each story.
+/// The row that starts each scene in the output of [`animation_rows`].
 pub const SCENE_HEADER: &str = "0 scene\n";
-/// How many writes of a log are shown.
 const MAX_WRITES_SHOWN: usize = 2;
-/// How many letters of a value are shown.
 const MAX_VALUE_CHARS: usize = 9;
 
-/// Everything that a scene shows, with its time in the run.
+/// The events of one scene (one scripted lesson step) of an FAQ animation, in simulated time.
 #[derive(Default)]
 struct Scene {
-    /// What has changed before it begins: at first everything.
+    /// The rows at time 0: the complete state in the first scene, and only the changes in later ones.
     initial_rows: Vec<String>,
     changes: Vec<(SimTime, String)>,
     flights: Vec<FlightView>,
     lost_flights: BTreeSet<FlightId>,
 }
 
-/// Plays a lesson, and returns the rows of its scenes.
+/// Runs a lesson's script and returns the text rows that describe its FAQ page animation, one scene per scripted step.
 ///
 /// # Errors
-/// The statement that fails.
+/// Returns the failure if a statement of the script fails.
 pub fn animation_rows(lesson: &Lesson) -> Result<String, Failure> {
     let (mut session, played) = play(lesson)?;
     let (mut rows, mut last_rows) = (String::new(), BTreeMap::new());
@@ -66,13 +63,13 @@ pub fn animation_rows(lesson: &Lesson) -> Result<String, Failure> {
         session.seek_position(span.from);
         let is_first = rows.is_empty();
         let mut scene = record_scene(&mut session, span.end, &mut last_rows);
-        // Nobody has seen what clients asked before.
+        // Omit client requests from the setup script, which the viewer has not seen.
         let is_client = |row: &String| row.starts_with("asks") || row.starts_with("gets");
-        scene
-            .initial_rows
-            .retain(|row| !is_first || !is_client(row));
+        if is_first {
+            scene.initial_rows.retain(|row| !is_client(row));
+        }
         scene.write_rows(&mut rows);
-        // A run that is too long for a link has none.
+        // Omit the link if the run is too long to fit in a URL.
         if let Ok(link) = Saved::from(session.recording().truncated_to(span.end)).to_link() {
             rows += &format!("0 link {link}\n");
         }
@@ -80,7 +77,8 @@ pub fn animation_rows(lesson: &Lesson) -> Result<String, Failure> {
     Ok(rows)
 }
 
-/// Plays the run up to a position. `last_rows` has the latest row about each thing, so that only changes are told.
+/// Plays the session up to `end` and records a scene. `last_rows` holds the last row emitted for each prefix, so that
+/// only changes are recorded.
 fn record_scene(
     session: &mut Session,
     end: Position,
@@ -103,7 +101,7 @@ fn record_scene(
     scene
 }
 
-/// What has changed since the last time.
+/// Returns the state rows that differ from those in `last_rows`, and updates `last_rows`.
 fn changed_rows(session: &Session, last_rows: &mut BTreeMap<String, String>) -> Vec<String> {
     let mut rows = Vec::new();
     for (prefix, row) in state_rows(&frame(session), last_rows) {
@@ -115,7 +113,7 @@ fn changed_rows(session: &Session, last_rows: &mut BTreeMap<String, String>) -> 
     rows
 }
 
-/// What is to be seen at a moment: the beginning of each row, which says what it is about, and the rest.
+/// Returns the rows that describe `frame`, each split into a prefix that names its subject (`member 2 `) and the rest.
 fn state_rows(frame: &Frame, last_rows: &BTreeMap<String, String>) -> Vec<(String, String)> {
     let mut rows: Vec<(String, String)> = Vec::new();
     for (member, log) in frame.members.iter().zip(&frame.log.rows) {
@@ -127,14 +125,11 @@ fn state_rows(frame: &Frame, last_rows: &BTreeMap<String, String>) -> Vec<(Strin
     for (id, _) in &frame.unstarted {
         rows.push((format!("member {id} "), "new 0".to_owned()));
     }
-    let left = last_rows
-        .keys()
-        .filter(|prefix| prefix.starts_with("member "));
-    let left = left.filter(|prefix| !rows.iter().any(|(known, _)| known == *prefix));
-    let left: Vec<_> = left
-        .map(|prefix| (prefix.clone(), "gone 0".to_owned()))
-        .collect();
-    rows.extend(left);
+    for prefix in last_rows.keys() {
+        if prefix.starts_with("member ") && !rows.iter().any(|(known, _)| known == prefix) {
+            rows.push((prefix.clone(), "gone 0".to_owned()));
+        }
+    }
     let sides = frame.groups.iter().map(|side| {
         let ids: Vec<String> = side.iter().map(ToString::to_string).collect();
         format!(" {}", ids.join(","))
@@ -152,11 +147,9 @@ fn state_rows(frame: &Frame, last_rows: &BTreeMap<String, String>) -> Vec<(Strin
             OutcomeView::Done(lines) => {
                 format!("ok {}", lines.last().map_or("", |line| truncate(line)))
             }
-            OutcomeView::Failed(message) => {
-                format!("failed {}", message.trim_start_matches("Error: "))
-            }
-            OutcomeView::Unknown(message) => {
-                format!("unknown {}", message.trim_start_matches("Error: "))
+            OutcomeView::Failed(error) => format!("failed {}", error.trim_start_matches("Error: ")),
+            OutcomeView::Unknown(error) => {
+                format!("unknown {}", error.trim_start_matches("Error: "))
             }
         };
         rows.push((format!("gets {name} "), gets));
@@ -164,14 +157,14 @@ fn state_rows(frame: &Frame, last_rows: &BTreeMap<String, String>) -> Vec<(Strin
     rows
 }
 
-/// The beginning of a command or an answer.
 fn truncate(text: &str) -> &str {
     const MAX_CHARS: usize = 60;
     let end = text.char_indices().nth(MAX_CHARS);
     end.map_or(text, |(end, _)| &text[..end])
 }
 
-/// How a member looks: its role, or why it has none.
+/// Returns the role keyword of a `member` row. `believes` is a stale leader, and `refuses` a member that failed to
+/// start.
 fn role_name(member: &MemberView, frame: &Frame) -> &'static str {
     match member.role {
         RoleView::Crashed if member.machine.failure.is_some() => "refuses",
@@ -184,7 +177,7 @@ fn role_name(member: &MemberView, frame: &Frame) -> &'static str {
     }
 }
 
-/// What is wrong with the machine of a running member: `!disk`.
+/// Returns the suffix that marks a running member's fault, such as `!disk`, or "" if there is none.
 fn fault_suffix(member: &MemberView) -> &'static str {
     let machine = &member.machine;
     match member.role {
@@ -196,7 +189,7 @@ fn fault_suffix(member: &MemberView) -> &'static str {
     }
 }
 
-/// For a candidate, which voters have voted for it, in the order of their ids: `:101`.
+/// Returns a candidate's votes as one digit per voter in ID order, such as `:101`, or "" for any other role.
 fn votes_suffix(member: &MemberView) -> String {
     if !matches!(member.role, RoleView::Candidate | RoleView::PreCandidate) {
         return String::new();
@@ -208,7 +201,8 @@ fn votes_suffix(member: &MemberView) -> String {
     [':'].into_iter().chain(ballots).collect()
 }
 
-/// The latest values that a member has: those in its log, or, after a restore, those in its store.
+/// Formats a member's latest written values, taken from its Raft log or, if that has none (as after a restore), its
+/// store.
 fn recent_writes(member: &MemberView, log: &LogRow) -> String {
     let mut written: Vec<(&str, char, &str)> = Vec::new();
     for cell in &log.cells {
@@ -237,7 +231,7 @@ fn recent_writes(member: &MemberView, log: &LogRow) -> String {
 }
 
 impl Scene {
-    /// Takes a message, or learns that it was lost.
+    /// Records a sent message, or the loss of one. Other trace events are ignored.
     fn record_event(&mut self, event: &TraceEventKind, now: SimTime) {
         match event {
             TraceEventKind::Sent {
@@ -247,11 +241,8 @@ impl Scene {
                 arrives,
                 packet,
             } => {
-                let is_shown = matches!(
-                    **packet,
-                    Packet::Raft(_) | Packet::Request { .. } | Packet::Response { .. }
-                );
-                if is_shown {
+                if let Packet::Raft(_) | Packet::Request { .. } | Packet::Response { .. } = **packet
+                {
                     let label = Names::default().packet_label(packet);
                     let (ends, times) = ((*from, *to), (now, *arrives));
                     self.flights.push(flight_view(*flight, ends, times, label));
@@ -262,7 +253,7 @@ impl Scene {
         }
     }
 
-    /// Learns what becomes of the messages that are still on their way at the end.
+    /// Looks ahead in the trace for losses of the messages that are still in flight when the scene ends.
     fn record_later_losses(&mut self, session: &Session, cursor: usize) {
         let latest = self.flights.iter().map(|flight| flight.arrives).max();
         let later = session.branch_trace().iter_from(cursor);
@@ -273,13 +264,11 @@ impl Scene {
         }
     }
 
-    /// Keeps the first of several messages that say the same on the same way. Heartbeats are shown only where no entries are
-    /// sent, and their answers only with them.
+    /// Keeps only the first message with a given sender, receiver and label. Drops heartbeats if the scene sends
+    /// entries, and every `✓` response that doesn't follow a visible heartbeat.
     fn drop_redundant_flights(&mut self) {
-        let sends_entries = self
-            .flights
-            .iter()
-            .any(|flight| flight.label.starts_with("append"));
+        let is_append = |flight: &FlightView| flight.label.starts_with("append");
+        let sends_entries = self.flights.iter().any(is_append);
         let heartbeats: BTreeSet<(Address, Address, SimTime)> = { self.flights.iter() }
             .filter(|flight| flight.label == "heartbeat")
             .map(|flight| (flight.to, flight.from, flight.arrives))
@@ -298,7 +287,7 @@ impl Scene {
         });
     }
 
-    /// Writes the rows in the order of their times on the page.
+    /// Appends the scene's rows to `rows`, sorted by animation time.
     fn write_rows(self, rows: &mut String) {
         let clock = TimeMap::new(&self);
         let mut timed: Vec<(u64, String)> = Vec::new();
@@ -307,10 +296,7 @@ impl Scene {
             timed.push((clock.animation_ms(*time), row.clone()));
         }
         for flight in &self.flights {
-            let (from, to) = (
-                clock.animation_ms(flight.sent),
-                clock.animation_ms(flight.arrives),
-            );
+            let [from, to] = [flight.sent, flight.arrives].map(|time| clock.animation_ms(time));
             let [sender, receiver] = [flight.from, flight.to].map(address_label);
             let shape = match flight.shape {
                 _ if self.lost_flights.contains(&flight.id) => "lost",
@@ -319,10 +305,8 @@ impl Scene {
                 MessageShape::Refused => "refused",
             };
             let (term, duration) = (flight.term.unwrap_or_default(), (to - from).max(1));
-            let row = format!(
-                "sends {sender} {receiver} {shape} {term} {duration} {}",
-                flight.label
-            );
+            let label = &flight.label;
+            let row = format!("sends {sender} {receiver} {shape} {term} {duration} {label}");
             timed.push((from, row));
         }
         timed.sort_by_key(|(ms, _)| *ms);
@@ -334,7 +318,7 @@ impl Scene {
     }
 }
 
-/// `1` for a member, `A` for a client.
+/// Returns an address as the animation rows write it: `1` for a member, `A` for a client.
 fn address_label(address: Address) -> String {
     match address {
         Address::Member(id) => id.to_string(),
@@ -342,22 +326,17 @@ fn address_label(address: Address) -> String {
     }
 }
 
-/// When something is shown: moments of the run with their milliseconds on the page.
+/// A sorted map from the simulated time of each event in a scene to its animation time in milliseconds.
 struct TimeMap(Vec<(SimTime, u64)>);
 
 impl TimeMap {
     fn new(scene: &Scene) -> TimeMap {
+        let flights = || scene.flights.iter();
         let changes = scene.changes.iter().map(|(time, _)| *time);
-        let flights = scene
-            .flights
-            .iter()
-            .flat_map(|flight| [flight.sent, flight.arrives]);
-        let times: BTreeSet<SimTime> = changes.chain(flights).collect();
+        let ends = flights().flat_map(|flight| [flight.sent, flight.arrives]);
+        let times: BTreeSet<SimTime> = changes.chain(ends).collect();
         let times: Vec<SimTime> = times.into_iter().collect();
-        let lengths = scene
-            .flights
-            .iter()
-            .map(|flight| flight.arrives.since(flight.sent));
+        let lengths = flights().map(|flight| flight.arrives.since(flight.sent));
         let mut lengths: Vec<u64> = lengths.collect();
         lengths.sort_unstable();
         let median = lengths.get(lengths.len() / 2).copied().unwrap_or(1).max(1);

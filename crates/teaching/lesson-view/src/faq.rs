@@ -1,8 +1,8 @@
-//! The constraints on a question: a lesson that its FAQ page plays without the app.
+//! Lints for FAQ entries, which are lessons that a static page plays as an animation, without the app.
 
 use quorum_lessons::{Block, Lesson, Lint, Step};
 
-/// The number of thumbnails that fit on the page.
+/// The number of thumbnails, one per scripted step, that fit on an FAQ page.
 const MAX_THUMBNAILS: usize = 5;
 
 /// Returns the reasons why a lesson cannot be an FAQ page.
@@ -22,11 +22,8 @@ pub fn lint_faq(lesson: &Lesson) -> Vec<Lint> {
         let message = "an FAQ page has room for five steps with a script";
         report(&steps[MAX_THUMBNAILS], message);
     }
-    for (index, step) in steps
-        .iter()
-        .enumerate()
-        .filter(|(_, step)| has_script(step))
-    {
+    let numbered = steps.iter().enumerate();
+    for (index, step) in numbered.filter(|(_, step)| has_script(step)) {
         if index >= scripted {
             let message = "on an FAQ page, steps without a script must come last: they appear beside the animation";
             report(step, message);

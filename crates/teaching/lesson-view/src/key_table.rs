@@ -1,4 +1,4 @@
-//! What the members have stored, side by side.
+//! The key table shown in lessons, which compares the key-value stores of all members side by side.
 
 use super::{LessonPage, PageText};
 use quorum_cluster::World;
@@ -10,19 +10,18 @@ use quorum_view::internal::term_of;
 use quorum_words::tr;
 use std::collections::BTreeMap;
 
-/// How many keys are shown.
 const MAX_KEYS: usize = 12;
-/// How many characters of a key or a value are shown.
+/// The length at which a key or value is truncated in the key table.
 const MAX_CELL_CHARS: usize = 60;
 
-/// The keys of all members.
+/// The view model of the key table, with a column for each member and a row for each key.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct StoredKeys {
-    /// The members with their terms, and the revisions of their stores; `None` for one that does not run.
+    /// Each member's ID, term and store revision. The revision is `None` if the member is not running.
     pub members: Vec<(NodeId, Term, Option<u64>)>,
-    /// Each key, and its value at each member.
+    /// Each key with its value on each member, in the order of `members`.
     pub keys: Vec<(String, Vec<Option<String>>)>,
-    /// How many keys there are beside those.
+    /// The number of keys that were left out because the table is full.
     pub more: usize,
 }
 
@@ -34,9 +33,11 @@ pub fn stored_keys(world: &World) -> StoredKeys {
         let stores = member.server().into_iter().map(|server| server.store());
         for pair in stores.flat_map(|store| store.iter()) {
             let values = keys.entry(&pair.key).or_insert_with(|| vec![None; count]);
-            values[index] = Some(clipped(&escape_bytes(&pair.value), MAX_CELL_CHARS));
+            values[index] = Some(cell_text(&pair.value));
         }
     }
+    let more = keys.len().saturating_sub(MAX_KEYS);
+    let rows = keys.into_iter().take(MAX_KEYS);
     StoredKeys {
         members: members()
             .map(|member| {
@@ -44,74 +45,63 @@ pub fn stored_keys(world: &World) -> StoredKeys {
                 (member.id(), term_of(world, member.id()), revision)
             })
             .collect(),
-        more: keys.len().saturating_sub(MAX_KEYS),
-        keys: keys
-            .into_iter()
-            .take(MAX_KEYS)
-            .map(|(key, values)| (clipped(&escape_bytes(key), MAX_CELL_CHARS), values))
-            .collect(),
+        more,
+        keys: rows.map(|(key, values)| (cell_text(key), values)).collect(),
     }
 }
 
-/// The newest revision that any member has.
+fn cell_text(bytes: &[u8]) -> String {
+    clipped(&escape_bytes(bytes), MAX_CELL_CHARS)
+}
+
+/// Returns the highest store revision of any running member.
 pub fn newest_revision(world: &World) -> Revision {
     let servers = world.members().filter_map(|member| member.server());
     let revisions = servers.map(|server| server.store().revision());
     revisions.max().unwrap_or_default()
 }
 
-/// The rows of the table that the words of a lesson speak of.
+/// The rows of the key table that a lesson's text refers to, and that are therefore highlighted.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct MentionedRows {
-    /// Keys, as the table shows them.
+    /// The keys of the mentioned rows, escaped and truncated as in the key table.
     pub keys: Vec<String>,
-    /// Whether they speak of the revision.
+    /// Whether the lesson text mentions the revision row.
     pub revision: bool,
 }
 
-/// Finds the rows that the words of a lesson speak of: those that they name, or else the keys that were written after the
-/// revision `since`, or else all keys.
+/// Returns the rows of the key table that the step's `#keys` links refer to: the rows that the link texts name, or else
+/// the keys written after revision `since`, or else all keys.
 pub fn mentioned_rows(page: &LessonPage, world: &World, since: Revision) -> MentionedRows {
-    let question = page.question.iter().map(|(words, _)| words);
-    let reply = page.reply.iter().map(|(words, _)| words);
+    let question = page.question.iter().map(|(text, _)| text);
+    let reply = page.reply.iter().map(|(text, _)| text);
     let texts = [&page.text].into_iter().chain(question).chain(reply);
-    let lit = texts.chain(&page.hints).filter(|words| words.lit);
-    let words: Vec<String> = lit.flat_map(key_link_texts).collect();
-    if words.is_empty() {
+    let lit = texts.chain(&page.hints).filter(|text| text.lit);
+    let links: Vec<String> = lit.flat_map(key_link_texts).collect();
+    if links.is_empty() {
         return MentionedRows::default();
     }
     let table = stored_keys(world).keys.into_iter().map(|(key, _)| key);
-    let all: Vec<String> = table.collect();
+    let mut keys: Vec<String> = table.collect();
     // ASCII case only: the Unicode case tables would add 4 kB to every lesson.
-    let is_named = |row: &str| words.iter().any(|words| words.contains(row));
+    let is_named = |row: &str| links.iter().any(|link| link.contains(row));
     let revision = is_named(&tr!("lesson.revision").to_ascii_lowercase());
-    let named: Vec<String> = { all.iter() }
-        .filter(|key| is_named(&key.to_ascii_lowercase()))
-        .cloned()
-        .collect();
-    if revision || !named.is_empty() {
-        return MentionedRows {
-            keys: named,
-            revision,
-        };
+    let is_key_named = |key: &String| is_named(&key.to_ascii_lowercase());
+    if revision || keys.iter().any(is_key_named) {
+        keys.retain(is_key_named);
+        return MentionedRows { keys, revision };
     }
     let servers = world.visible_members().filter_map(|member| member.server());
     let pairs = servers.flat_map(|server| server.store().iter());
     let written = pairs.filter(|pair| pair.mod_revision > since);
-    let written: Vec<String> = written
-        .map(|pair| clipped(&escape_bytes(&pair.key), MAX_CELL_CHARS))
-        .collect();
-    let keys = if all.iter().any(|key| written.contains(key)) {
-        all.into_iter()
-            .filter(|key| written.contains(key))
-            .collect()
-    } else {
-        all
-    };
+    let written: Vec<String> = written.map(|pair| cell_text(&pair.key)).collect();
+    if keys.iter().any(|key| written.contains(key)) {
+        keys.retain(|key| written.contains(key));
+    }
     MentionedRows { keys, revision }
 }
 
-/// The linked words of a text that refer to the keys.
+/// Returns the lowercased text of each link in `prose` that highlights the key table.
 fn key_link_texts(prose: &PageText) -> Vec<String> {
     let links = prose.text.spans().filter(|span| match span.link {
         Some(Link::Mark(index)) => prose.halos.get(index) == Some(&Highlight::Part(UiPart::Keys)),
@@ -129,7 +119,17 @@ mod tests {
     use quorum_lessons::{Guide, Lesson, play};
     use quorum_timeline::Session;
 
-    /// The rows that these words speak of, after a story that writes two keys before the step and one of them in it.
+    fn put(session: &mut Session, member: NodeId, key: &str, value: &str) {
+        let action = Action::Request {
+            client: ClientId(0),
+            member,
+            request: Request::put(key.to_owned(), value.to_owned()),
+        };
+        session.act(action).unwrap();
+        session.advance(500_000);
+    }
+
+    /// Returns the rows that `prose` mentions, if `name` and `colour` are set before the step and `colour` again in it.
     fn mentioned_by(prose: &str) -> (Vec<String>, bool) {
         let text = format!(
             "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 1 member seed 7\nwait until leader\n\
@@ -139,16 +139,7 @@ mod tests {
         let since = newest_revision(session.world());
         let guide = Guide::new(Lesson::parse(&text).unwrap(), played, &mut session);
         let page = page(&guide, &session);
-        let request = Request::put("colour".to_owned(), "blue".to_owned());
-        let (client, member) = (ClientId(0), NodeId(1));
-        session
-            .act(Action::Request {
-                client,
-                member,
-                request,
-            })
-            .unwrap();
-        session.advance(500_000);
+        put(&mut session, NodeId(1), "colour", "blue");
         let found = mentioned_rows(&page, session.world(), since);
         (found.keys, found.revision)
     }
@@ -159,18 +150,12 @@ mod tests {
             let keys: Vec<String> = keys.iter().map(|key| (*key).to_owned()).collect();
             (keys, revision)
         };
-        assert_eq!(
-            mentioned_by("Look at [the keys](#keys)."),
-            rows(&["colour"], false)
-        );
-        assert_eq!(
-            mentioned_by("Look at [`name`](#keys)."),
-            rows(&["name"], false)
-        );
-        assert_eq!(
-            mentioned_by("Look at [the revision](#keys)."),
-            rows(&[], true)
-        );
+        let changed = mentioned_by("Look at [the keys](#keys).");
+        assert_eq!(changed, rows(&["colour"], false));
+        let named = mentioned_by("Look at [`name`](#keys).");
+        assert_eq!(named, rows(&["name"], false));
+        let revision = mentioned_by("Look at [the revision](#keys).");
+        assert_eq!(revision, rows(&[], true));
         assert_eq!(mentioned_by("Nobody speaks of the keys."), rows(&[], false));
     }
 
@@ -178,43 +163,23 @@ mod tests {
     fn isolated_member_has_stale_value() {
         let mut session = Session::new(WorldOptions::with_members(3), 7).unwrap();
         session.advance(1_000_000);
-        let put = |value: &str, session: &mut Session| {
-            let request = Request::put("name".to_owned(), value.to_owned());
-            let member = session.world().leader().unwrap().id();
-            session
-                .act(Action::Request {
-                    client: ClientId(0),
-                    member,
-                    request,
-                })
-                .unwrap();
-            session.advance(500_000);
-            member
+        let put_name = |value: &str, session: &mut Session| {
+            let leader = session.world().leader().unwrap().id();
+            put(session, leader, "name", value);
+            leader
         };
-        let leader = put("joe", &mut session);
+        let leader = put_name("joe", &mut session);
         let away = NodeId(1 + leader.0 % 3);
-        session
-            .act(Action::Partition {
-                groups: vec![vec![away]],
-            })
-            .unwrap();
-        put("ann", &mut session);
+        let groups = vec![vec![away]];
+        session.act(Action::Partition { groups }).unwrap();
+        put_name("ann", &mut session);
         let stored = stored_keys(session.world());
         let (key, values) = &stored.keys[0];
-        assert_eq!(
-            (key.as_str(), stored.keys.len(), stored.more),
-            ("name", 1, 0)
-        );
+        assert_eq!((&key[..], stored.keys.len(), stored.more), ("name", 1, 0));
         for ((member, _, revision), value) in stored.members.iter().zip(values) {
-            let expected = if *member == away {
-                ("joe", 2)
-            } else {
-                ("ann", 3)
-            };
-            assert_eq!(
-                (value.as_deref(), *revision),
-                (Some(expected.0), Some(expected.1))
-            );
+            let is_stale = *member == away;
+            let (name, number) = if is_stale { ("joe", 2) } else { ("ann", 3) };
+            assert_eq!((value.as_deref(), *revision), (Some(name), Some(number)));
         }
     }
 }

@@ -1,4 +1,7 @@
-//! A lesson as it is drawn: its texts, its timeline, and what the members have stored.
+//! View models for lessons and FAQ pages: the text of a step, the lesson timeline, the key table, the FAQ animations,
+//! and lints for FAQ entries and glossary terms. `quorum::view` re-exports this crate as `lesson`.
+//!
+//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
 
 mod animation;
 mod deprecated;

@@ -1,4 +1,4 @@
-//! The page of a lesson that the learner reads now.
+//! The view model of the current lesson step: its text, quiz question, goals, hints and script.
 
 use quorum_lessons::{
     ForwardLabel, Guide, Highlight, HighlightedText, Lesson, StepPhase, StyledSpan, Text,
@@ -7,49 +7,52 @@ use quorum_timeline::Session;
 use quorum_words::tr;
 use std::ops::Range;
 
-/// A text, and what it refers to.
+/// A passage of lesson text, and the UI elements that its links highlight.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct PageText {
     pub text: Text,
-    /// What has a halo for each mark of the text.
+    /// The highlight for each `Link::Mark` in the text, by index.
+    #[doc(alias = "highlights")]
     pub halos: Vec<Highlight>,
-    /// Whether the halos are shown now.
+    /// Whether the passage's highlights are currently shown.
+    #[doc(alias = "is_highlighted")]
     pub lit: bool,
 }
 
-/// A step of a lesson as somebody reads it, or its end.
+/// The view model of the current lesson step, or of the lesson's closing summary.
 #[derive(Clone, PartialEq, Debug)]
 pub struct LessonPage {
-    /// The title of the lesson.
+    /// The title of the entire lesson.
     pub title: String,
-    /// The number of the step, from 1, and how many there are.
+    /// The one-based number of the current step, and the total number of steps.
     pub step: (usize, usize),
-    /// The heading of the step.
+    /// The heading of the current step.
     pub heading: String,
-    /// What is read first.
+    /// The step's main text, which precedes any quiz question.
     pub text: PageText,
-    /// The question, and its answers.
+    /// The step's quiz question and its answer choices.
     pub question: Option<(PageText, Vec<Vec<StyledSpan>>)>,
-    /// The chosen answer, as a place among the answers.
+    /// The index of the answer that the student chose.
     pub answer: Option<usize>,
-    /// The reply to the chosen answer, and whether that answer is right.
+    /// The feedback on the chosen quiz answer, and whether that answer is correct.
+    #[doc(alias = "feedback")]
     pub reply: Option<(PageText, bool)>,
-    /// The right answer, once the run has shown it.
+    /// The index of the correct quiz answer, or `None` until the feedback is shown.
+    #[doc(alias = "correct_answer")]
     pub right: Option<usize>,
-    /// The goals of the task, and how many of them are reached.
+    /// The goals of the step's task, and the number that the student has reached.
     pub goals: (Vec<Vec<StyledSpan>>, usize),
-    /// The hints that were given.
+    /// The hints revealed so far.
     pub hints: Vec<PageText>,
     pub phase: StepPhase,
-    /// The label of the button that goes forward.
+    /// The label of the button that advances the lesson.
     pub forward: ForwardLabel,
-    /// Whether there is something to go back to.
     pub can_go_back: bool,
-    /// Whether the learner has gone their own way.
+    /// Whether the student has left the lesson's scripted run to experiment.
     pub is_exploring: bool,
-    /// Whether the lesson shows its own run again, although the learner did the previous task in another one.
+    /// Whether the lesson has returned to its scripted run after the student solved the previous task in their own.
     pub has_own_run: bool,
-    /// What learners know at the end of the lesson, and what they may try then.
+    /// The closing text: the lesson's takeaway (`learn`) and an optional suggestion of what to try next (`more`).
     pub end: (String, Option<String>),
 }
 
@@ -61,7 +64,7 @@ fn page_text(source: HighlightedText<'_>, lit: bool) -> PageText {
     }
 }
 
-/// The page of a lesson at this moment.
+/// Builds the view model of the guide's current lesson step.
 pub fn page(guide: &Guide, session: &Session) -> LessonPage {
     let (phase, lesson) = (guide.phase(), guide.lesson());
     let hints = guide.revealed_hints();
@@ -81,9 +84,8 @@ pub fn page(guide: &Guide, session: &Session) -> LessonPage {
         (page_text(source, lit), choices.collect())
     });
     let reply = guide.feedback().map(|reply| {
-        let chosen = guide
-            .chosen_answer()
-            .and_then(|at| guide.question()?.choices.get(at));
+        let answer = guide.chosen_answer();
+        let chosen = answer.and_then(|index| guide.question()?.choices.get(index));
         let is_right = chosen.is_some_and(|choice| choice.is_right);
         (page_text(reply, !is_exploring), is_right)
     });
@@ -92,7 +94,9 @@ pub fn page(guide: &Guide, session: &Session) -> LessonPage {
         choices.position(|choice| choice.is_right)
     });
     let goals = guide.task().map_or(&[][..], |task| &task.goals);
-    let last = hints.len();
+    let goals = goals.iter().map(|goal| goal.text.clone());
+    let (last, is_doing) = (hints.len(), phase == StepPhase::Doing && !is_exploring);
+    let hint_text = |(index, hint)| page_text(hint, is_doing && index + 1 == last);
     LessonPage {
         title: lesson.title.clone(),
         step: (guide.step_index() + 1, lesson.steps.len()),
@@ -102,20 +106,8 @@ pub fn page(guide: &Guide, session: &Session) -> LessonPage {
         answer: guide.chosen_answer(),
         reply,
         right,
-        goals: (
-            goals.iter().map(|goal| goal.text.clone()).collect(),
-            guide.goals_reached(),
-        ),
-        hints: hints
-            .into_iter()
-            .enumerate()
-            .map(|(index, hint)| {
-                page_text(
-                    hint,
-                    index + 1 == last && phase == StepPhase::Doing && !is_exploring,
-                )
-            })
-            .collect(),
+        goals: (goals.collect(), guide.goals_reached()),
+        hints: hints.into_iter().enumerate().map(hint_text).collect(),
         phase,
         forward: guide.forward_label(),
         can_go_back: guide.can_go_back(),
@@ -125,22 +117,20 @@ pub fn page(guide: &Guide, session: &Session) -> LessonPage {
     }
 }
 
-/// The story of a step as it is written in the lesson's file; empty if it has none.
+/// Returns the script of lesson step `step` as written in the lesson's source `text`, or "" if the step has none.
 pub fn step_script(text: &str, lesson: &Lesson, step: usize) -> String {
     let Some(first) = lesson.steps.get(step).map(|step| step.line) else {
         return String::new();
     };
-    let next = lesson
-        .steps
-        .get(step + 1)
-        .map_or(usize::MAX, |next| next.line);
-    // What comes before the first step is its story, too: it says which cluster this is.
+    let next_step = lesson.steps.get(step + 1);
+    let next = next_step.map_or(usize::MAX, |next| next.line);
+    // The first step also includes the setup script before it, which starts the cluster.
     let from = if step == 0 { 1 } else { first };
     extract_script(text, from..next)
 }
 
-/// Returns the script that the student may see in the guide's step. Until a task is done or a question is answered, a comment
-/// replaces the statements that would give it away.
+/// Returns the current step's script as the student may see it. Until the task is done or the quiz question is
+/// answered, a comment replaces the statements that would give away the solution.
 pub fn visible_script(text: &str, guide: &Guide) -> String {
     let comment = match guide.phase() {
         StepPhase::Doing | StepPhase::Showing => tr!("lesson.script-after-task"),
@@ -154,7 +144,7 @@ pub fn visible_script(text: &str, guide: &Guide) -> String {
     format!("{setup}# {comment}\n")
 }
 
-/// Returns the contents of the `quorum` blocks in these lines, which are numbered from 1.
+/// Returns the contents of the `quorum` code blocks within `lines`, a range of one-based line numbers.
 fn extract_script(text: &str, lines: Range<usize>) -> String {
     let lines = text.lines().skip(lines.start - 1).take(lines.len());
     let mut inside = false;
@@ -162,9 +152,7 @@ fn extract_script(text: &str, lines: Range<usize>) -> String {
     for line in lines {
         if line.trim_start().starts_with("```") {
             inside = !inside && line.trim() == "```quorum";
-            continue;
-        }
-        if inside {
+        } else if inside {
             script += line;
             script.push('\n');
         }
@@ -227,10 +215,8 @@ Words.
         let (mut session, played) = play(&lesson).unwrap();
         let mut guide = Guide::new(lesson, played, &mut session);
         let asked = visible_script(LESSON, &guide);
-        assert!(
-            asked.starts_with("start 2") && !asked.contains("crash old"),
-            "{asked}"
-        );
+        assert!(asked.starts_with("start 2"), "{asked}");
+        assert!(!asked.contains("crash old"), "{asked}");
         guide.answer(0, &mut session);
         assert!(visible_script(LESSON, &guide).contains("crash old"));
     }
@@ -239,10 +225,8 @@ Words.
     fn step_script_matches_lesson_source() {
         let lesson = Lesson::parse(LESSON).unwrap();
         let first = step_script(LESSON, &lesson, 0);
-        assert!(
-            first.starts_with("start 2 members seed 7\n")
-                && first.ends_with("crash old\nwait 100ms\n")
-        );
+        assert!(first.starts_with("start 2 members seed 7\n"));
+        assert!(first.ends_with("crash old\nwait 100ms\n"));
         assert_eq!(step_script(LESSON, &lesson, 1), "");
     }
 }

@@ -1,59 +1,60 @@
-//! What comes of a rule that a learner has broken: a broken promise or none, and the clients who suffer.
+//! The consequences of a quiz answer that breaks a Raft rule: a safety violation, or requests that get no response.
 
 use quorum_cluster::{Operation, Outcome};
 use quorum_lessons::Guide;
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
-use quorum_view::OutcomeView;
-use quorum_view::client_name;
 use quorum_view::inspector::checks::{ViolatedProperty, last_write_before, violated_properties};
 use quorum_view::inspector::operations::share_keys;
-use quorum_view::operation_view;
+use quorum_view::{OutcomeView, client_name, operation_view};
 use quorum_words::tr;
 
-/// How long a client may wait for an answer that is not in vain, in microseconds.
+/// The additional simulated time within which a request must get a response, or else count as unanswered.
 const RESPONSE_TIMEOUT_US: u64 = 10_000_000;
-/// How many requests are shown.
+/// The maximum number of requests in a `RuleImpact`. The most recent ones are kept.
 const MAX_REQUESTS: usize = 4;
 
+/// The consequences of breaking a Raft rule in a lesson step, and the client requests that demonstrate them.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RuleImpact {
-    /// The first property that is violated. Without one, the harm is that clients wait in vain.
+    /// The first violated safety property, or `None` if the only consequence is that requests get no response.
+    #[doc(alias = "violation")]
     pub broken: Option<ViolatedProperty>,
-    /// The requests that show it, in the order in which they were sent.
+    /// The client requests that demonstrate the problem, in the order in which they were sent.
     pub clients: Vec<ClientExchange>,
 }
 
-/// A request and its answer.
+/// A client request and its response, as display text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ClientExchange {
     pub client: String,
     pub command: String,
+    /// The last line of the response, or a note that there was none.
+    #[doc(alias = "response")]
     pub answer: String,
-    /// Whether the client suffers by this one. The others say what it could expect.
+    /// Whether the response is incorrect or missing. The other exchanges show what the client should have seen.
     pub is_bad: bool,
 }
 
-/// The harm where a step stops, wherever the playhead is. `None` if nothing is violated, and no client waits in vain.
+/// Returns the consequences of the broken Raft rule at the point where the current lesson step stops, regardless of the
+/// playhead. Returns `None` if no safety property is violated and every request gets a response.
 pub fn rule_impact(guide: &Guide, session: &Session) -> Option<RuleImpact> {
     let session = &mut session.clone();
     session.switch_branch(guide.played().branch).ok()?;
     session.seek_position(guide.played_step().stop);
-    // The player may have gone further, by as much as a frame takes.
+    // Discard later history: playback may have overshot the stop by up to one animation frame.
     session.fork();
-    let violation = violated_properties(session).first().copied();
-    let mut clients = match violation {
+    let broken = violated_properties(session).first().copied();
+    let mut clients = match broken {
         Some(_) => violating_exchanges(session).unwrap_or_default(),
         None => unanswered_requests(session, guide.played_step().from.time),
     };
     clients.drain(..clients.len().saturating_sub(MAX_REQUESTS));
-    (violation.is_some() || !clients.is_empty()).then_some(RuleImpact {
-        broken: violation,
-        clients,
-    })
+    (broken.is_some() || !clients.is_empty()).then_some(RuleImpact { broken, clients })
 }
 
-/// The first answer that violates a property, with the other answers about its keys since the last confirmed write.
+/// Returns the first operation whose response violates a safety property, together with the other completed operations
+/// on its keys since the last acknowledged write.
 fn violating_exchanges(session: &Session) -> Option<Vec<ClientExchange>> {
     let mut violations = session.branch_violations().iter();
     let culprit = violations.find_map(|violation| {
@@ -67,7 +68,7 @@ fn violating_exchanges(session: &Session) -> Option<Vec<ClientExchange>> {
         has_response(other) && Some(other.id) >= since && share_keys(&other.call, &culprit.call)
     };
     let related: Vec<&Operation> = session.operations().iter().filter(matters).collect();
-    // Who reads finds out. An OK shows nothing, unless nobody reads after it.
+    // Flag the reads that expose the violation. An acknowledged write is flagged only if no read follows it.
     let is_later_read = |other: &Operation| other.id >= id && !other.call.is_write();
     let is_read = related.iter().any(|other| is_later_read(other));
     let to_exchange =
@@ -75,7 +76,7 @@ fn violating_exchanges(session: &Session) -> Option<Vec<ClientExchange>> {
     Some(related.iter().map(to_exchange).collect())
 }
 
-/// The requests that have waited since the decision, and will never be answered.
+/// Returns the requests that were pending at or after `decided`, the start of the step, and never get a response.
 fn unanswered_requests(session: &Session, decided: SimTime) -> Vec<ClientExchange> {
     let mut later = session.clone();
     later.advance(RESPONSE_TIMEOUT_US);
@@ -83,9 +84,8 @@ fn unanswered_requests(session: &Session, decided: SimTime) -> Vec<ClientExchang
         !has_response(op) && op.returned.as_ref().is_none_or(|(at, _)| *at > decided)
     };
     let sent = later.operations().iter().take(session.operations().len());
-    sent.filter(is_unanswered)
-        .map(|op| exchange(op, true))
-        .collect()
+    let unanswered = sent.filter(is_unanswered);
+    unanswered.map(|op| exchange(op, true)).collect()
 }
 
 fn has_response(operation: &Operation) -> bool {
@@ -98,7 +98,7 @@ fn exchange(operation: &Operation, is_bad: bool) -> ClientExchange {
         client: client_name(operation.client),
         command: view.command,
         answer: match view.outcome {
-            // A read prints the key, and then the value.
+            // A read prints the key and then the value, so take the last line.
             OutcomeView::Done(mut lines) => lines
                 .pop()
                 .unwrap_or_else(|| tr!("write.no-key").to_owned()),
@@ -113,7 +113,7 @@ mod tests {
     use super::*;
     use quorum_lessons::{Lesson, play};
 
-    /// The harm of the wrong answer with this story, when the player has gone on for so long.
+    /// Returns the impact of the quiz answer that disables `rule`, after playing the step's `script` for `played_us`.
     fn impact_of(cluster: &str, rule: &str, script: &str, played_us: u64) -> Option<RuleImpact> {
         let text = format!(
             "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n## S\n```quorum\n{cluster}\n```\n\
@@ -134,10 +134,8 @@ mod tests {
                        cut infra1 infra2 <-> infra4 infra5\ntime-out infra1\nwait 3ms\ntime-out infra5";
         let impact = |script: &str| impact_of(cluster, "one-vote-per-term", script, 1_000_000);
         assert_eq!(impact("wait 15ms"), None, "the vote is not on the disk yet");
-        assert!(
-            impact("wait 30ms")
-                .is_some_and(|impact| impact.broken.is_some() && impact.clients.is_empty())
-        );
+        let impact = impact("wait 30ms").unwrap();
+        assert!(impact.broken.is_some() && impact.clients.is_empty());
     }
 
     #[test]
@@ -149,7 +147,7 @@ mod tests {
             let impact = impact_of(cluster, "check-quorum", &script, 0).unwrap();
             assert_eq!((impact.broken, impact.clients.len()), (None, 1), "{wait}");
         }
-        // This one gets its answer, though only after the stop.
+        // This request gets its response, though only after the step has stopped.
         let script = "wait 4s\nput a 1 via infra2\nheal\nwait 1ms";
         assert_eq!(impact_of(cluster, "check-quorum", script, 0), None);
     }

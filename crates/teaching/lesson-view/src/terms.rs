@@ -3,7 +3,7 @@
 use quorum_lessons::{Link, Lint, StepProse, StyledSpan, extract_prose};
 use quorum_words::glossary::{Term, find_mentions, lookup};
 
-/// The step at which a course first introduces a term.
+/// The lesson step at which a course first introduces a glossary term.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct TermIntroduction {
@@ -14,13 +14,13 @@ pub struct TermIntroduction {
     pub step: usize,
 }
 
-/// Returns the terms that a lesson's file introduces, in order of appearance.
+/// Returns the glossary terms that a lesson's Markdown source introduces, in order of appearance.
 pub fn key_terms(source: &str) -> Vec<&'static Term> {
     let introductions = introductions(&[source]).into_iter();
     introductions.map(|intro| intro.term).collect()
 }
 
-/// Finds the first introduction of each term in a course, given the files of its lessons in order.
+/// Finds the first introduction of each glossary term in a course, given the Markdown sources of its lessons in order.
 pub fn introductions(course: &[&str]) -> Vec<TermIntroduction> {
     let mut found: Vec<TermIntroduction> = Vec::new();
     for (lesson, source) in course.iter().enumerate() {
@@ -36,9 +36,8 @@ pub fn introductions(course: &[&str]) -> Vec<TermIntroduction> {
     found
 }
 
-/// Finds terms that a course uses in an earlier step than the one that introduces them, or never introduces.
-///
-/// `course` has the name and the file of each lesson, in order. The result has the index of the lesson with each flaw.
+/// Returns a lint, with the lesson's index, for each glossary term that a step uses before the course introduces it, or
+/// that is never introduced. `course` holds the name and Markdown source of each lesson, in order.
 pub fn premature_terms(course: &[(&str, &str)]) -> Vec<(usize, Lint)> {
     let sources: Vec<&str> = course.iter().map(|(_, source)| *source).collect();
     let introductions = introductions(&sources);
@@ -46,16 +45,13 @@ pub fn premature_terms(course: &[(&str, &str)]) -> Vec<(usize, Lint)> {
     for (lesson, source) in sources.iter().enumerate() {
         for (step, prose) in extract_prose(source).iter().enumerate() {
             for term in used_terms(prose) {
-                let introduction = introductions
-                    .iter()
-                    .find(|intro| intro.term.key == term.key);
-                let problem = match introduction {
+                let mut known = introductions.iter();
+                let problem = match known.find(|intro| intro.term.key == term.key) {
                     Some(intro) if (intro.lesson, intro.step) <= (lesson, step) => continue,
-                    Some(intro) => format!(
-                        "before `{}` introduces it in step {}",
-                        course[intro.lesson].0,
-                        intro.step + 1
-                    ),
+                    Some(intro) => {
+                        let (name, step) = (course[intro.lesson].0, intro.step + 1);
+                        format!("before `{name}` introduces it in step {step}")
+                    }
                     None => "but no lesson introduces it".to_owned(),
                 };
                 let message = format!(
@@ -70,15 +66,14 @@ pub fn premature_terms(course: &[(&str, &str)]) -> Vec<(usize, Lint)> {
     lints
 }
 
-/// Returns the terms that a step uses, each once. Commands and the titles of linked lessons don't count.
+/// Returns the glossary terms that a lesson step uses, each once. Commands and the titles of linked lessons don't
+/// count.
 fn used_terms(prose: &StepProse) -> Vec<&'static Term> {
     let is_prose = |span: &&StyledSpan| !span.code && !matches!(span.link, Some(Link::Lesson(_)));
     let spans = prose.essential.iter().chain(&prose.incidental);
+    let spans = spans.filter(is_prose);
     let mut terms = Vec::new();
-    for (_, term) in spans
-        .filter(is_prose)
-        .flat_map(|span| find_mentions(&span.text))
-    {
+    for (_, term) in spans.flat_map(|span| find_mentions(&span.text)) {
         if !terms.contains(&term) {
             terms.push(term);
         }
@@ -93,15 +88,10 @@ mod tests {
     const SCRIPT: &str = "```quorum\nwait 1ms\n```\n";
 
     fn lesson(steps: &[&str]) -> String {
-        let steps: Vec<String> = steps
-            .iter()
-            .map(|text| format!("## Step\n{text}\n"))
-            .collect();
+        let steps = steps.iter().map(|text| format!("## Step\n{text}\n"));
+        let steps: String = steps.collect();
         let start = "```quorum\nstart 3 members\n```\n";
-        let source = format!(
-            "---\ntitle: Quotas\nminutes: 1\nlearn: L.\n---\n{start}{}",
-            steps.concat()
-        );
+        let source = format!("---\ntitle: Quotas\nminutes: 1\nlearn: L.\n---\n{start}{steps}");
         assert!(!extract_prose(&source).is_empty(), "{source}");
         source
     }

@@ -1,39 +1,42 @@
-//! The timeline of a lesson: its steps at equal distances, and who led between them.
+//! The lesson timeline: a progress bar with evenly spaced steps, which also shows when the cluster had a leader.
 
 use quorum_base::SharedSort;
-use quorum_lessons::PlayedLesson;
+use quorum_lessons::{PlayedLesson, PlayedStep};
 use quorum_raft::Term;
 use quorum_timeline::{MemberStatus, Position, Session};
 
-/// The length of the line.
+/// The length of the lesson timeline. Offsets on it are in thousandths.
 const LENGTH_PERMILLE: u64 = 1_000;
 
-/// From this position on a member leads in this term, or nobody leads.
+/// A change of leadership: its position in the simulation run, and the new leader's term (`None` for no leader).
 pub type LeaderChange = (Position, Option<Term>);
 
-/// The timeline of a lesson. Places are thousandths of its length.
+/// The view model of a lesson's progress bar. All offsets are in thousandths of its length.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct LessonTimeline {
-    /// Where the steps begin.
+    /// The offset at which each lesson step starts.
     pub steps: Vec<u64>,
-    /// Who led, as far as the learner has seen it, from left to right.
+    /// The periods with and without a leader, from left to right, as far as the student has played the lesson.
+    #[doc(alias = "leader_bars")]
     pub reigns: Vec<LeaderBar>,
-    /// Where the learner is.
+    /// The offset of the playhead.
+    #[doc(alias = "playhead")]
     pub here: u64,
 }
 
-/// A part of the line in which the same member led, or nobody.
+/// A segment of the lesson timeline during which the cluster had the same leader, or no leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct LeaderBar {
     pub from: u64,
     pub to: u64,
-    /// The leader's term; `None` if nobody led.
+    /// The leader's term, or `None` if the cluster had no leader.
     pub term: Option<Term>,
-    /// How long nobody led, in microseconds. Known once the learner has seen the next leader.
+    /// The duration of a period without a leader. It is `None` until the student has seen the next leader elected.
+    #[doc(alias = "leaderless_us")]
     pub vacant_us: Option<u64>,
 }
 
-/// Who led when, in a run that has been played to its end.
+/// Returns the changes of leadership, in order, in a simulation run that has been played to its end.
 pub fn leader_changes(session: &Session) -> Vec<LeaderChange> {
     let lanes = session.summary().member_timelines();
     let intervals = lanes.iter().flat_map(|lane| &lane.stretches);
@@ -42,13 +45,12 @@ pub fn leader_changes(session: &Session) -> Vec<LeaderChange> {
     let mut changes: Vec<LeaderChange> = Vec::new();
     for at in positions {
         let terms = lanes.iter().filter_map(|lane| {
-            let after = lane
-                .stretches
-                .partition_point(|interval| interval.from <= at);
-            let now = lane.stretches.get(after.checked_sub(1)?)?;
+            let intervals = &lane.stretches;
+            let after = intervals.partition_point(|interval| interval.from <= at);
+            let now = intervals.get(after.checked_sub(1)?)?;
             (now.standing == MemberStatus::Leader).then_some(now.term)
         });
-        // An old leader may not know yet that it has been replaced.
+        // A stale leader may not know yet that it has been replaced, so the highest term wins.
         let term = terms.max();
         match changes.last_mut() {
             Some(last) if last.0 == at => last.1 = term,
@@ -59,52 +61,50 @@ pub fn leader_changes(session: &Session) -> Vec<LeaderChange> {
     changes
 }
 
-/// The timeline of a lesson that the learner has seen up to `seen`. They are at this position of a step now.
+/// Lays out the lesson timeline as far as the student has `seen` it, with the playhead at `current` in lesson step
+/// `step`.
 pub fn timeline(
     played: &PlayedLesson,
     changes: &[LeaderChange],
     seen: Position,
     (step, current): (usize, Position),
 ) -> LessonTimeline {
-    let count = played.steps.len() as u64;
+    let steps = &played.steps;
+    let count = steps.len() as u64;
     let step_start = |step: usize| step as u64 * LENGTH_PERMILLE / count;
     let offset_in = |number: usize, position: Position| {
-        let place = &played.steps[number];
-        let all = place.end.time.since(place.from.time);
-        let passed = position.time.min(place.end.time).since(place.from.time);
+        let span = &steps[number];
+        let total = span.end.time.since(span.from.time);
+        let passed = position.time.min(span.end.time).since(span.from.time);
         let length = step_start(number + 1) - step_start(number);
-        step_start(number) + (passed * length).checked_div(all).unwrap_or(0)
+        step_start(number) + (passed * length).checked_div(total).unwrap_or(0)
     };
     let mut bars: Vec<LeaderBar> = Vec::new();
-    for (number, place) in played.steps.iter().enumerate() {
+    for (number, span) in steps.iter().enumerate() {
         let offset_of = |position: Position| offset_in(number, position);
         // A step in which no time passes counts as seen when the next one has begun.
-        let is_seen = seen > place.end
-            || played
-                .steps
-                .get(number + 1)
-                .is_some_and(|next| step > number && next.from <= seen);
-        let until = match is_seen {
-            true => step_start(number + 1),
-            false if seen > place.from => offset_of(seen),
-            false => break,
+        let has_started = |next: &PlayedStep| step > number && next.from <= seen;
+        let until = if seen > span.end || steps.get(number + 1).is_some_and(has_started) {
+            step_start(number + 1)
+        } else if seen > span.from {
+            offset_of(seen)
+        } else {
+            break;
         };
-        let first = changes.partition_point(|change| change.0 <= place.from);
+        let first = changes.partition_point(|change| change.0 <= span.from);
         let mut from = step_start(number);
-        for (place, (since, term)) in changes.iter().enumerate().skip(first.saturating_sub(1)) {
-            let next = changes.get(place + 1).map(|next| next.0);
-            let ends = next.filter(|next| *next < played.steps[number].end);
+        for (index, (since, term)) in changes.iter().enumerate().skip(first.saturating_sub(1)) {
+            let next = changes.get(index + 1).map(|next| next.0);
+            let ends = next.filter(|next| *next < span.end);
             let to = ends.map_or(until, |next| offset_of(next).min(until));
             let over = next.filter(|next| term.is_none() && *next <= seen);
-            push_merged(
-                &mut bars,
-                LeaderBar {
-                    from,
-                    to,
-                    term: *term,
-                    vacant_us: over.map(|next| next.time.since(since.time)),
-                },
-            );
+            let bar = LeaderBar {
+                from,
+                to,
+                term: *term,
+                vacant_us: over.map(|next| next.time.since(since.time)),
+            };
+            push_merged(&mut bars, bar);
             from = to;
             if ends.is_none() || to >= until {
                 break;
@@ -112,16 +112,13 @@ pub fn timeline(
         }
     }
     LessonTimeline {
-        steps: (0..played.steps.len()).map(step_start).collect(),
+        steps: (0..steps.len()).map(step_start).collect(),
         reigns: bars,
-        here: played
-            .steps
-            .get(step)
-            .map_or(0, |_| offset_in(step, current)),
+        here: steps.get(step).map_or(0, |_| offset_in(step, current)),
     }
 }
 
-/// Adds a bar. Bars that touch and have the same leader become one.
+/// Appends `bar`, or extends the last bar if the two are adjacent and have the same term. Empty bars are dropped.
 fn push_merged(bars: &mut Vec<LeaderBar>, bar: LeaderBar) {
     match bars.last_mut() {
         Some(last) if last.to == bar.from && last.term == bar.term => {
@@ -168,10 +165,8 @@ Words.
         let (played, changes) = play_lesson();
         let starts: Vec<Position> = played.steps.iter().map(|step| step.from).collect();
         let partial = timeline(&played, &changes, starts[0], (0, starts[0]));
-        assert_eq!(
-            (partial.steps, partial.reigns, partial.here),
-            (vec![0, 333, 666], vec![], 0)
-        );
+        assert_eq!(partial.steps, [0, 333, 666]);
+        assert_eq!((partial.reigns, partial.here), (vec![], 0));
         // The first step takes no time.
         let asked = timeline(&played, &changes, starts[1], (1, starts[1]));
         let first = LeaderBar {
@@ -190,15 +185,13 @@ Words.
         let all = timeline(&played, &changes, last, (2, last));
         let terms: Vec<Option<Term>> = all.reigns.iter().map(|bar| bar.term).collect();
         assert_eq!(terms, [Some(Term(1)), None, Some(Term(2))]);
-        assert!(
-            all.reigns.windows(2).all(|two| two[0].to == two[1].from),
-            "without gaps"
-        );
+        let mut pairs = all.reigns.windows(2);
+        assert!(pairs.all(|pair| pair[0].to == pair[1].from), "no gaps");
         assert_eq!((all.here, all.reigns[2].to), (666, 666));
         let crash = changes.iter().rposition(|bar| bar.1.is_none()).unwrap();
         let vacant = changes[crash + 1].0.time.since(changes[crash].0.time);
         assert_eq!(all.reigns[1].vacant_us, Some(vacant));
-        // While nobody leads, nobody knows how long that will last.
+        // The duration of a leaderless period is not revealed while it lasts.
         let meanwhile = Position {
             time: changes[crash].0.time.after(vacant / 2),
             ..changes[crash].0

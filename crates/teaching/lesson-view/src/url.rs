@@ -1,15 +1,14 @@
-//! Where lessons are: their texts, and the pages about them.
+//! URLs of lessons and FAQ entries: their Markdown sources and their static pages.
 
 use quorum_words::{Language, language};
 
-/// How the name of a question begins. All others without a dot are lessons of the course.
+/// The prefix of an FAQ entry's name. Any other name without a dot refers to a course lesson.
 const FAQ_PREFIX: &str = "questions/";
 
-/// The addresses of a lesson's text: in the language of the page, and the one to try if there is none. The story is the
-/// same in both.
+/// Returns the URL of a lesson's Markdown source in the current language, followed by the fallback URL.
 ///
-/// A name with a dot is a file. If it is named by the code of a language, the other languages are beside it:
-/// `mine/first/en.md`. `questions/two-leaders` is a question, and `keys` a lesson of the course.
+/// `keys` names a course lesson, `questions/two-leaders` an FAQ entry, and a name with a dot a file. A file named after
+/// a language code, such as `mine/first/en.md`, has its translations in the same folder. Translations share one script.
 pub fn source_urls(name: &str) -> [String; 2] {
     let code = language().code();
     let Some((file, extension)) = name.rsplit_once('.') else {
@@ -23,7 +22,7 @@ pub fn source_urls(name: &str) -> [String; 2] {
     [translated, name.to_owned()]
 }
 
-/// The folder of a question, or of a lesson of the course.
+/// Returns the folder of an FAQ entry or a course lesson.
 fn folder(name: &str) -> String {
     if name.starts_with(FAQ_PREFIX) {
         name.to_owned()
@@ -36,8 +35,8 @@ fn is_language_code(name: &str) -> bool {
     Language::ALL.map(Language::code).contains(&name)
 }
 
-/// The name of the lesson that a link `../OTHER/en.md` in the lesson `current` leads to. A question links to another question, and
-/// all others to a lesson of the course.
+/// Returns the name of the lesson that the link `../OTHER/en.md` in the lesson `current` points to. Links in an FAQ
+/// entry point to FAQ entries, and all others to course lessons.
 pub fn resolve_link(current: &str, other: &str) -> String {
     match current.split_once(FAQ_PREFIX) {
         Some(("", _)) => format!("{FAQ_PREFIX}{other}"),
@@ -45,14 +44,14 @@ pub fn resolve_link(current: &str, other: &str) -> String {
     }
 }
 
-/// The address of the page that a lesson of the course or a question has of its own, in the language of the page and below
-/// the folder of the site. `None` for all other lessons.
+/// Returns the URL of the static page of a course lesson or FAQ entry in the current language, relative to the site's
+/// root. Returns `None` for any other lesson.
 pub fn page_url(name: &str) -> Option<String> {
     let has_page = !name.is_empty() && !name.contains(['.', '#']);
     has_page.then(|| localized_url(&folder(name)))
 }
 
-/// The address of the list of all questions, in the language of the page and below the folder of the site.
+/// Returns the URL of the FAQ index in the current language, relative to the site's root.
 pub fn faq_url() -> String {
     localized_url("questions")
 }
@@ -77,10 +76,8 @@ mod tests {
     #[test]
     fn faq_source_urls_follow_the_language() {
         let file = |code: &str| format!("questions/two-leaders/{code}.md");
-        assert_eq!(
-            source_urls("questions/two-leaders"),
-            [file("en"), file("en")]
-        );
+        let english = source_urls("questions/two-leaders");
+        assert_eq!(english, [file("en"), file("en")]);
         set_language(Language::Portuguese);
         let translated = source_urls("questions/two-leaders");
         set_language(Language::English);
@@ -89,10 +86,8 @@ mod tests {
 
     #[test]
     fn links_resolve_within_faq_or_course() {
-        assert_eq!(
-            resolve_link("questions/two-leaders", "other"),
-            "questions/other"
-        );
+        let from_faq = resolve_link("questions/two-leaders", "other");
+        assert_eq!(from_faq, "questions/other");
         for current in ["keys", "", "#l=a.b/c", "../mine/first/en.md", "first.md"] {
             assert_eq!(resolve_link(current, "other"), "other", "{current}");
         }

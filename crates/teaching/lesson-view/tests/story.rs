@@ -1,11 +1,12 @@
-//! What the pages of questions play of a run.
+//! Tests of the animation rows that FAQ pages play.
 
 use quorum_lesson_view::animation_rows;
 use quorum_lessons::Lesson;
 use quorum_timeline::Saved;
 use quorum_view::{RoleView, frame};
 
-/// The scenes of a lesson with these steps, each as its rows.
+/// Returns the animation rows of each scene of a lesson with the setup script `start` and one step per script in
+/// `steps`.
 fn scenes(start: &str, steps: &[&str]) -> Vec<Vec<String>> {
     let mut text = format!("---\ntitle: T\nminutes: 1\nlearn: L\n---\n```quorum\n{start}\n```\n");
     for step in steps {
@@ -18,7 +19,7 @@ fn scenes(start: &str, steps: &[&str]) -> Vec<Vec<String>> {
     scenes.map(rows).collect()
 }
 
-/// Whether rows that end so come in this order.
+/// Returns whether `rows` contains rows with the suffixes `ends`, in that order.
 fn appear_in_order(rows: &[String], ends: &[&str]) -> bool {
     let mut rows = rows.iter();
     ends.iter().all(|end| rows.any(|row| row.ends_with(end)))
@@ -29,10 +30,8 @@ const THREE_MEMBERS: &str =
 
 #[test]
 fn client_gets_response_after_write_commits() {
-    let scenes = scenes(
-        THREE_MEMBERS,
-        &["put name joe via infra1\nwait until answer is OK"],
-    );
+    let step = "put name joe via infra1\nwait until answer is OK";
+    let scenes = scenes(THREE_MEMBERS, &[step]);
     let expected = [
         "0 member 1 leader 1",
         "500 asks A 1 put name joe",
@@ -46,13 +45,8 @@ fn client_gets_response_after_write_commits() {
 
 #[test]
 fn message_to_crashed_member_is_lost_even_after_scene_end() {
-    let scenes = scenes(
-        THREE_MEMBERS,
-        &[
-            "crash infra3\nput name joe via infra1\nwait 6ms",
-            "wait until answer is OK",
-        ],
-    );
+    let first = "crash infra3\nput name joe via infra1\nwait 6ms";
+    let scenes = scenes(THREE_MEMBERS, &[first, "wait until answer is OK"]);
     let sent = |to: u32| {
         let mut rows = scenes[0].iter();
         let way = format!("sends 1 {to} ");
@@ -68,44 +62,25 @@ fn scene_lists_only_changes_of_its_step() {
     let scenes = scenes(THREE_MEMBERS, &steps);
     let crashes = |scene: &Vec<String>| scene.iter().filter(|row| row.contains("crashed")).count();
     assert_eq!(scenes.iter().map(crashes).collect::<Vec<_>>(), [1, 1]);
-    assert!(
-        !scenes[1].iter().any(|row| row.contains("member 1 leader")),
-        "that was told before"
-    );
+    let repeats_leader = scenes[1].iter().any(|row| row.contains("member 1 leader"));
+    assert!(!repeats_leader, "unchanged since the first scene");
 }
 
 #[test]
 fn a_member_that_was_removed_is_gone() {
-    let scenes = scenes(
-        THREE_MEMBERS,
-        &["crash infra3\nremove infra3 via infra1\nwait until answer is OK"],
-    );
-    assert!(
-        appear_in_order(&scenes[0], &["member 3 crashed 1", "member 3 gone 0"]),
-        "{:#?}",
-        scenes[0]
-    );
+    let step = "crash infra3\nremove infra3 via infra1\nwait until answer is OK";
+    let rows = &scenes(THREE_MEMBERS, &[step])[0];
+    let expected = ["member 3 crashed 1", "member 3 gone 0"];
+    assert!(appear_in_order(rows, &expected), "{rows:#?}");
 }
 
 #[test]
 fn scene_link_opens_run_at_scene_end_without_later_actions() {
-    let scenes = scenes(
-        THREE_MEMBERS,
-        &[
-            "crash infra2\nwait 1ms",
-            "restart infra2\nwait until infra2 is follower",
-        ],
-    );
-    let link = scenes[0]
-        .last()
-        .and_then(|row| row.strip_prefix("0 link "))
-        .unwrap();
+    let restart = "restart infra2\nwait until infra2 is follower";
+    let scenes = scenes(THREE_MEMBERS, &["crash infra2\nwait 1ms", restart]);
+    let link = scenes[0].last().unwrap().strip_prefix("0 link ").unwrap();
     let mut session = Saved::from_text(link).unwrap().replay().unwrap();
     session.advance(3_000_000);
-    let shown = frame(&session);
-    assert_eq!(
-        shown.members[1].role,
-        RoleView::Crashed,
-        "nobody has restarted it"
-    );
+    let role = frame(&session).members[1].role;
+    assert_eq!(role, RoleView::Crashed, "the link omits the restart");
 }
