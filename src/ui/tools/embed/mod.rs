@@ -1,4 +1,5 @@
-//! The dialog with the HTML that embeds the run or the lesson in another page, and with a preview.
+//! The *Embed* dialog, which generates and previews the snippet that embeds a simulation run or a lesson in a host
+//! page.
 
 mod panel;
 mod scorm;
@@ -17,61 +18,61 @@ pub use panel::view_dialog;
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
-    /// Show the lesson, or the run as it is.
+    /// Embeds the open lesson (`true`) or the current simulation run (`false`).
     SetEmbedLesson(bool),
-    /// Show the run on this page.
+    /// Selects the app page that shows the embedded simulation run.
     SetPage(EmbedPage),
-    /// Show the part at this place of [`ViewId::EMBEDDABLE`], or leave it out.
+    /// Shows or hides the panel at this index of [`ViewId::EMBEDDABLE`].
     TogglePanel(usize),
-    /// Allow what is at this place of [`Permission::ALL`], or forbid it.
+    /// Grants or revokes the permission at this index of [`Permission::ALL`].
     TogglePermission(usize),
-    /// The step of the lesson to begin with, as typed; empty for the first.
+    /// Sets the text of the field for the lesson step to start at. Empty means the first step.
     SetStep(String),
-    /// The width as typed; empty for all the room there is.
+    /// Sets the text of the width field, in pixels. Empty means the full available width.
     SetWidth(String),
-    /// The height as typed.
+    /// Sets the text of the height field, in pixels.
     SetHeight(String),
-    /// The language; empty for that of the reader.
+    /// Sets the language code. Empty means the visitor's language.
     SetLanguage(String),
-    /// The theme; empty for that of the reader.
+    /// Sets the colour theme. Empty means the visitor's theme.
     SetTheme(String),
-    /// Show a picture until somebody presses it.
+    /// Sets whether the embed shows a static poster image until the visitor clicks it.
     SetPoster(bool),
-    /// Write the code for a page of this kind.
+    /// Selects the snippet's format: iframe, custom element or Markdown.
     SetFormat(EmbedFormat),
-    /// Whether the browser has copied the code.
+    /// Reports whether the snippet was copied to the clipboard.
     Copied(bool),
-    /// Save the picture.
+    /// Downloads the poster image as an SVG file.
     SaveImage,
-    /// The package for a learning platform is saved, or could not be made.
+    /// Reports that the SCORM package was downloaded, or why it could not be built.
     PackageSaved(Result<(), String>),
 }
 
-/// The page that shows an embedded run.
+/// The page of the app that displays an embedded simulation run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub enum EmbedPage {
     #[default]
     Playground,
-    /// The stage with the chosen parts.
+    /// The stage (cluster diagram) with the panels that the user has selected.
     CustomPanels,
     Workbench,
 }
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct State {
-    /// The run when the dialog was opened, as the fragment of a link, or why there is none.
+    /// The URL fragment that encodes the simulation run as of when the dialog opened, or the error from encoding it.
     link: Option<Result<String, String>>,
-    /// A letter for each member's state, as in the parameter `poster`; and the picture as a file.
+    /// The value of the `poster` query parameter: one letter for each member's role.
     poster_code: String,
     poster_svg: String,
-    /// The lesson that is open, if one is.
+    /// The open lesson, if any.
     lesson: Option<ShareableLesson>,
     embeds_run: bool,
     page: EmbedPage,
-    /// Whether the playground can continue the run.
+    /// Whether the playground page supports the simulation run's cluster.
     fits_playground: bool,
-    /// Which parts differ from [`DEFAULT_PANELS`].
+    /// For each embeddable panel, whether the user has changed its visibility from [`DEFAULT_PANELS`].
     toggled_panels: [bool; ViewId::EMBEDDABLE.len()],
     forbidden: [bool; Permission::ALL.len()],
     start_step: String,
@@ -85,10 +86,10 @@ pub struct State {
     package_result: Option<Result<(), String>>,
 }
 
-/// The parts that are chosen at first. A frame of the usual height has no room for more.
+/// Whether each embeddable panel is shown by default. An iframe of the default height has no space for more.
 const DEFAULT_PANELS: [bool; ViewId::EMBEDDABLE.len()] = [true, true, false, false];
-/// The least and the usual height, in pixels.
-const MIN_AND_DEFAULT_HEIGHT_PX: [u32; 2] = [320, 500];
+const MIN_HEIGHT_PX: u32 = 320;
+const DEFAULT_HEIGHT_PX: u32 = 500;
 
 impl Tool for State {
     type Message = Message;
@@ -109,16 +110,16 @@ impl Tool for State {
             Message::SetFormat(format) => self.format = format,
             Message::Copied(copied) => self.copied = Some(copied),
             Message::PackageSaved(result) => self.package_result = Some(result),
-            Message::SaveImage => player.emit(Effect::Download(
-                POSTER_FILE_NAME.to_owned(),
-                self.poster_svg.clone(),
-            )),
+            Message::SaveImage => {
+                let svg = self.poster_svg.clone();
+                player.emit(Effect::Download(POSTER_FILE_NAME.to_owned(), svg));
+            }
         }
     }
 }
 
 impl State {
-    /// Takes the present run and the open lesson. `embeds_run`: whether to embed the run, and not the lesson.
+    /// Captures the current simulation run and the open lesson when the dialog opens. `embeds_run` preselects the run.
     pub fn on_open(&mut self, player: &Player, lesson: Option<ShareableLesson>, embeds_run: bool) {
         self.link = Some(player.share_fragment());
         self.embeds_run = embeds_run;
@@ -129,7 +130,7 @@ impl State {
         (self.copied, self.package_result) = (None, None);
     }
 
-    /// Returns the chosen page, or the nearest one that can show the run.
+    /// Returns the selected embed page, or `CustomPanels` if the playground is selected but can't show the run.
     fn effective_page(&self) -> EmbedPage {
         match self.page {
             EmbedPage::Playground if !self.fits_playground => EmbedPage::CustomPanels,
@@ -137,17 +138,17 @@ impl State {
         }
     }
 
-    /// Which parts are left out.
+    /// Returns, for each entry of [`ViewId::EMBEDDABLE`], whether the embed hides that panel.
     fn hidden_panels(&self) -> [bool; DEFAULT_PANELS.len()] {
         std::array::from_fn(|index| DEFAULT_PANELS[index] == self.toggled_panels[index])
     }
 
-    /// The lesson, if that is what the code embeds.
+    /// Returns the open lesson, unless the user has chosen to embed the simulation run instead.
     fn embedded_lesson(&self) -> Option<&ShareableLesson> {
         self.lesson.as_ref().filter(|_| !self.embeds_run)
     }
 
-    /// What the code embeds, or why that is impossible.
+    /// Builds the `Embedding` from the dialog's options, or returns the message that says why embedding is impossible.
     fn embedding(&self) -> Result<Embedding, String> {
         let (subject, title) = match (self.embedded_lesson(), &self.link) {
             (Some(lesson), _) => {
@@ -161,8 +162,8 @@ impl State {
             (None, None) => return Err(String::new()),
         };
         let mut parameters = Vec::new();
-        let list = |names: &[&str], left_out: &[bool], none: &str| {
-            let names = names.iter().zip(left_out).filter(|(_, out)| !**out);
+        let list = |names: &[&str], excluded: &[bool], none: &str| {
+            let names = names.iter().zip(excluded).filter(|(_, out)| !**out);
             let names: Vec<&str> = names.map(|(name, _)| *name).collect();
             if names.is_empty() {
                 none.to_owned()
@@ -179,7 +180,7 @@ impl State {
                 }
                 EmbedPage::Workbench => {}
             }
-            // The playground plays by itself, and so does a run once its poster is pressed.
+            // No `play` is needed for the playground, which autoplays, or with a poster, which plays when clicked.
             if self.skips_poster && self.effective_page() != EmbedPage::Playground {
                 parameters.push(("play", "yes".to_owned()));
             }
@@ -194,14 +195,13 @@ impl State {
         if !self.skips_poster {
             parameters.push(("poster", self.poster_code.clone()));
         }
-        let [min, default] = MIN_AND_DEFAULT_HEIGHT_PX;
         let height = self.height.trim().parse();
         Ok(Embedding {
             subject,
             title,
             parameters,
             width: self.width.trim().parse().unwrap_or(0),
-            height: height.unwrap_or(default).max(min),
+            height: height.unwrap_or(DEFAULT_HEIGHT_PX).max(MIN_HEIGHT_PX),
         })
     }
 }

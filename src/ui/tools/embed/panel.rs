@@ -1,4 +1,6 @@
-use super::{EmbedPage, MIN_AND_DEFAULT_HEIGHT_PX, Message, State, scorm};
+//! Renders the *Embed* dialog: the options, the live preview and the snippet to copy.
+
+use super::{DEFAULT_HEIGHT_PX, EmbedPage, Message, State, scorm};
 use crate::lessons::PackagedLesson;
 use crate::ui::browser::{base_url, copy_field, is_local, window_size};
 use crate::ui::components::{
@@ -9,15 +11,14 @@ use crate::view::embed::{EmbedFormat, Embedding, ShareableLesson};
 use crate::words::{Language, key, tr};
 use yew::prelude::*;
 
-/// The room for the preview, in pixels.
+/// The maximum width and height of the embed preview.
 const MAX_PREVIEW_SIZE_PX: (u32, u32) = (480, 330);
 
-/// The width of the window that the dialog's margins and padding take, in pixels.
+/// The horizontal space that the dialog's margins and padding take up.
 const DIALOG_MARGINS_PX: u32 = 82;
 
 const CLOSE: Navigation = Navigation::Close(ViewId::Embed);
 
-/// Renders the dialog.
 pub fn view_dialog(state: &State) -> Html {
     let title = tr!("embed.title");
     let home = base_url();
@@ -33,7 +34,7 @@ pub fn view_dialog(state: &State) -> Html {
                 Err(error) => html! {
                     <div>
                         <p class="error" role="alert">{error}</p>
-                        // A lesson that cannot be embedded still fits into a package.
+                        // A lesson that cannot be embedded can still be exported as a SCORM package.
                         {state.view_package_button()}
                         {state.view_package_status()}
                     </div>
@@ -49,19 +50,16 @@ impl State {
             let onchange = dispatcher().reform(move |_: Event| message.clone());
             html! { <label><input type="checkbox" {checked} {onchange} />{name.to_owned()}</label> }
         };
-        let parts = ViewId::EMBEDDABLE.into_iter().enumerate();
-        let parts = parts.map(|(index, (_, part))| {
-            let name = match part {
+        let panels = ViewId::EMBEDDABLE.into_iter().enumerate();
+        let panels = panels.map(|(index, (_, panel))| {
+            let name = match panel {
                 ViewId::Log => tr!("log.title"),
                 ViewId::Write => tr!("write.title"),
                 ViewId::Console => tr!("console.title"),
                 _ => tr!("embed.timeline"),
             };
-            checkbox(
-                name,
-                !self.hidden_panels()[index],
-                Message::TogglePanel(index),
-            )
+            let is_shown = !self.hidden_panels()[index];
+            checkbox(name, is_shown, Message::TogglePanel(index))
         });
         let pages = [
             (EmbedPage::Playground, tr!("embed.playground")),
@@ -74,10 +72,10 @@ impl State {
         });
         let is_playground =
             self.embedded_lesson().is_none() && self.effective_page() == EmbedPage::Playground;
-        let rights = Permission::ALL.into_iter().enumerate();
-        let rights =
-            rights.filter(|(_, (_, right))| !is_playground || *right != Permission::OtherFaults);
-        let rights = rights.map(|(index, (_, permission))| {
+        let permissions = Permission::ALL.into_iter().enumerate();
+        let permissions =
+            permissions.filter(|(_, (_, kind))| !is_playground || *kind != Permission::OtherFaults);
+        let permissions = permissions.map(|(index, (_, permission))| {
             let name = tr(match permission {
                 Permission::ControlPlayback => key!("embed.time"),
                 Permission::Write => key!("embed.write"),
@@ -85,11 +83,8 @@ impl State {
                 Permission::Partition => key!("embed.cut"),
                 Permission::OtherFaults => key!("embed.faults"),
             });
-            checkbox(
-                name,
-                !self.forbidden[index],
-                Message::TogglePermission(index),
-            )
+            let is_allowed = !self.forbidden[index];
+            checkbox(name, is_allowed, Message::TogglePermission(index))
         });
         html! {
             <>
@@ -104,10 +99,10 @@ impl State {
                         <legend>{tr!("embed.shown")}</legend>
                         <div class="segments">{for pages}</div>
                         if !self.fits_playground { <p class="dim">{tr!("embed.no-playground")}</p> }
-                        if self.effective_page() == EmbedPage::CustomPanels { {for parts} }
+                        if self.effective_page() == EmbedPage::CustomPanels { {for panels} }
                     </fieldset>
                 }
-                <fieldset><legend>{tr!("embed.allowed")}</legend>{for rights}</fieldset>
+                <fieldset><legend>{tr!("embed.allowed")}</legend>{for permissions}</fieldset>
                 <fieldset>
                     <legend>{tr!("embed.looks")}</legend>
                     if self.embedded_lesson().is_some() {
@@ -115,7 +110,7 @@ impl State {
                     }
                     {view_number_input("embed-width", tr!("embed.width"), &self.width, "100%", Message::SetWidth)}
                     {view_number_input("embed-height", tr!("embed.height"), &self.height,
-                        &MIN_AND_DEFAULT_HEIGHT_PX[1].to_string(), Message::SetHeight)}
+                        &DEFAULT_HEIGHT_PX.to_string(), Message::SetHeight)}
                     {view_select("embed-language", tr!("embed.language"), &self.language,
                         &Language::ALL.map(|language| (language.code(), language.name())), Message::SetLanguage)}
                     {view_select("embed-theme", tr!("embed.theme"), &self.theme,
@@ -132,8 +127,7 @@ impl State {
             (EmbedFormat::Element, "<quorum-cluster>"),
             (EmbedFormat::Markdown, "Markdown"),
         ];
-        let formats = formats.into_iter();
-        let formats = formats.map(|(format, name)| {
+        let formats = formats.into_iter().map(|(format, name)| {
             segment_button(name, format == self.format, Message::SetFormat(format))
         });
         let onclick =
@@ -157,7 +151,7 @@ impl State {
         }
     }
 
-    /// The button that saves the lesson as a package, if there is one.
+    /// Renders the button that exports the embedded lesson as a SCORM package, or nothing if no lesson is embedded.
     fn view_package_button(&self) -> Html {
         let Some(ShareableLesson {
             name: Ok(name),
@@ -175,7 +169,7 @@ impl State {
         html! { <button type="button" class="btn" {onclick}>{tr!("embed.package")}</button> }
     }
 
-    /// Says whether the package was saved.
+    /// Renders the result of the last SCORM export, if any.
     fn view_package_status(&self) -> Html {
         match &self.package_result {
             Some(Ok(())) => html! { <p role="status">{tr!("embed.packed")}</p> },
@@ -185,7 +179,7 @@ impl State {
     }
 }
 
-/// The embedded page, scaled down to the room in the dialog.
+/// Renders a live preview of the embed in an iframe, scaled down to fit the dialog.
 fn view_preview(embedding: &Embedding, home: &str) -> Html {
     let width = if embedding.width == 0 {
         800
@@ -193,26 +187,18 @@ fn view_preview(embedding: &Embedding, home: &str) -> Html {
         embedding.width
     };
     let height = embedding.height;
-    let available = window_size()
-        .0
-        .unsigned_abs()
-        .saturating_sub(DIALOG_MARGINS_PX);
-    let scale = [
-        (MAX_PREVIEW_SIZE_PX.0.min(available), width),
-        (MAX_PREVIEW_SIZE_PX.1, height),
-    ]
-    .map(|(style, size)| style * 100 / size.max(1));
-    let percent = scale[0].min(scale[1]).min(100);
+    let window_width = window_size().0.unsigned_abs();
+    let available = window_width.saturating_sub(DIALOG_MARGINS_PX);
+    let (max_width, max_height) = MAX_PREVIEW_SIZE_PX;
+    let fit = |max: u32, size: u32| (max * 100 / size.max(1)).min(100);
+    let percent = fit(max_width.min(available), width).min(fit(max_height, height));
     let url = embedding.url(home);
     let frame = format!("width:{width}px;height:{height}px;transform:scale({percent}%)");
-    let style = format!(
-        "width:{}px;height:{}px",
-        width * percent / 100,
-        height * percent / 100
-    );
+    let [scaled_width, scaled_height] = [width, height].map(|size| size * percent / 100);
+    let style = format!("width:{scaled_width}px;height:{scaled_height}px");
     html! {
         <div class="embed-view" style={style}>
-            // Without a new key, the frame would only go to another place of the same page.
+            // The key recreates the iframe when the URL changes. A change to the fragment alone would not reload it.
             <iframe key={url.clone()} src={url} title={tr!("embed.preview")} style={frame}></iframe>
         </div>
     }
@@ -233,7 +219,7 @@ fn view_number_input(
     }
 }
 
-/// A list of choices. The first one leaves it to the reader.
+/// Renders a labelled `<select>` of `(value, label)` choices, preceded by an option that uses the visitor's setting.
 fn view_select(
     id: &'static str,
     name: &str,

@@ -1,4 +1,4 @@
-//! The package for a learning platform, made from files of the page's own site.
+//! Exports a lesson as a SCORM package for a learning management system (LMS), using files from the app's own site.
 
 use super::Message;
 use crate::lessons::{PackagedLesson, SCORM_ASSETS, build_scorm_package};
@@ -9,16 +9,13 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::Callback;
 
-/// Makes the package with this lesson, and saves it.
+/// Fetches the files for the lesson's SCORM package, downloads it as a ZIP file and dispatches `Message::PackageSaved`.
 pub fn save_package(lesson: &PackagedLesson) {
-    // A name without a dot is a lesson of the course, or holds the full text of a lesson.
+    // A name without a dot is a course lesson or contains the lesson's text, so there is no lesson file to fetch.
     let is_file = lesson.name.contains('.');
     let lesson_file = is_file.then(|| lesson.name.clone());
-    let names: Vec<String> = SCORM_ASSETS
-        .map(str::to_owned)
-        .into_iter()
-        .chain(lesson_file)
-        .collect();
+    let assets = SCORM_ASSETS.map(str::to_owned);
+    let names: Vec<String> = assets.into_iter().chain(lesson_file).collect();
     let loaded: Rc<RefCell<Vec<(String, String)>>> = Rc::default();
     for name in names.clone() {
         let lesson = lesson.clone();
@@ -27,13 +24,11 @@ pub fn save_package(lesson: &PackagedLesson) {
             Ok(text) => {
                 loaded.borrow_mut().push((name.clone(), text));
                 if loaded.borrow().len() == total {
-                    dispatcher().emit(Message::PackageSaved(zip_and_save(
-                        &lesson,
-                        &loaded.borrow(),
-                    )));
+                    let result = zip_and_save(&lesson, &loaded.borrow());
+                    dispatcher().emit(Message::PackageSaved(result));
                 }
             }
-            // A page that was opened as a file has no site to load from.
+            // An app opened from a local file has no site to fetch from.
             Err(_) => {
                 dispatcher().emit(Message::PackageSaved(Err(tr!("embed.no-site").to_owned())))
             }

@@ -1,3 +1,5 @@
+//! Tests of the URL and size that the *Embed* dialog's options produce.
+
 use super::*;
 use crate::cluster::WorldOptions;
 use crate::timeline::Session;
@@ -7,6 +9,10 @@ fn open_dialog(lesson: Option<ShareableLesson>) -> State {
     let mut state = State::default();
     state.on_open(&player, lesson, false);
     state
+}
+
+fn send(state: &mut State, message: Message) {
+    state.update(message, &mut Player::for_test());
 }
 
 fn query_params(state: &State) -> Vec<(&'static str, String)> {
@@ -23,10 +29,7 @@ fn owned_pairs(names: &[(&'static str, &str)]) -> Vec<(&'static str, String)> {
 #[test]
 fn embed_url_reflects_chosen_panels_and_permissions() {
     let mut state = open_dialog(None);
-    state.update(
-        Message::SetPage(EmbedPage::CustomPanels),
-        &mut Player::for_test(),
-    );
+    send(&mut state, Message::SetPage(EmbedPage::CustomPanels));
     assert_eq!(
         query_params(&state),
         owned_pairs(&[("show", "log,write"), ("poster", "fff")])
@@ -40,7 +43,7 @@ fn embed_url_reflects_chosen_panels_and_permissions() {
         Message::SetWidth("640".to_owned()),
         Message::SetHeight("10".to_owned()),
     ] {
-        state.update(message, &mut Player::for_test());
+        send(&mut state, message);
     }
     let embedding = state.embedding().unwrap();
     assert_eq!(
@@ -54,13 +57,10 @@ fn embed_url_reflects_chosen_panels_and_permissions() {
     );
     assert_eq!((embedding.width, embedding.height), (640, 320));
     for index in [1, 3] {
-        state.update(Message::TogglePanel(index), &mut Player::for_test());
+        send(&mut state, Message::TogglePanel(index));
     }
     assert_eq!(query_params(&state)[0].1, "stage");
-    state.update(
-        Message::SetPage(EmbedPage::Workbench),
-        &mut Player::for_test(),
-    );
+    send(&mut state, Message::SetPage(EmbedPage::Workbench));
     assert_eq!(query_params(&state)[0].0, "play");
 }
 
@@ -74,18 +74,12 @@ fn open_lesson_is_embedded_unless_run_is_chosen() {
     };
     let mut state = open_dialog(Some(lesson));
     let from = |step| EmbedContent::Lesson("keys".to_owned(), step);
-    assert_eq!(
-        state.embedding().unwrap().subject,
-        from(1),
-        "wherever its author is"
-    );
-    state.update(Message::SetStep("2".to_owned()), &mut Player::for_test());
-    assert_eq!(state.embedding().unwrap().subject, from(2));
-    state.update(Message::SetEmbedLesson(false), &mut Player::for_test());
-    assert!(matches!(
-        state.embedding().unwrap().subject,
-        EmbedContent::Run(_)
-    ));
+    let content = |state: &State| state.embedding().unwrap().subject;
+    assert_eq!(content(&state), from(1), "the author's step is ignored");
+    send(&mut state, Message::SetStep("2".to_owned()));
+    assert_eq!(content(&state), from(2));
+    send(&mut state, Message::SetEmbedLesson(false));
+    assert!(matches!(content(&state), EmbedContent::Run(_)));
 }
 
 #[test]
@@ -95,13 +89,8 @@ fn playground_is_the_default_unless_it_cannot_continue_the_run() {
         query_params(&state),
         owned_pairs(&[("playground", ""), ("poster", "fff")])
     );
-    assert!(
-        state
-            .embedding()
-            .unwrap()
-            .url("q/")
-            .starts_with("q/?playground&poster=fff#r=")
-    );
+    let url = state.embedding().unwrap().url("q/");
+    assert!(url.starts_with("q/?playground&poster=fff#r="));
     let large = Player::new(Session::new(WorldOptions::with_members(11), 7).unwrap());
     let mut state = State::default();
     state.on_open(&large, None, true);

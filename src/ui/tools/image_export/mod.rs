@@ -1,6 +1,5 @@
-//! Pictures for slides, handouts and chats: what the stage shows now, or a strip of four moments.
-//!
-//! Nothing is drawn for a file. The stage draws, and [`capture_svgs`] copies that.
+//! Image export for slides, handouts and chats: a screenshot of the stage (cluster diagram), or a storyboard of four
+//! moments of a simulation run. There is no separate renderer: [`capture_svgs`] copies the stage's SVG from the DOM.
 
 mod storyboard;
 
@@ -20,24 +19,24 @@ use crate::view::timeline::Window;
 use crate::words::tr;
 use yew::prelude::*;
 
-/// What is on the stage, but says nothing about the cluster: controls and their hints, and the marks of the selection and of the focus.
+/// The CSS selector for the elements left out of exported images: controls, their hints, and selection and focus marks.
 const EXCLUDED_SELECTOR: &str =
     "button, .brackets, .focus-ring, .stroke, .wall-text, .flight.selected .frame";
 
-/// What a person can do with the strip.
+/// A user action in the storyboard editor.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
-    /// Moves the beginning of the stretch, or its end (`true`).
+    /// Moves the start (`false`) or the end (`true`) of the storyboard's time range.
     MoveHandle(bool, SimTime),
-    /// Changes the sentence of a picture.
+    /// Sets the caption of the storyboard panel at this index.
     SetCaption(usize, String),
 }
 
-/// A picture of the strip.
+/// One of the four images of a storyboard.
 struct StoryboardPanel {
-    /// A copy of the run that stands at this moment.
+    /// A copy of the simulation run, paused at the panel's time.
     player: Player,
-    /// What the page says at this moment, and what somebody has made of it.
+    /// The generated caption, before any edits by the user.
     default_caption: String,
     caption: String,
 }
@@ -46,7 +45,7 @@ struct StoryboardPanel {
 pub struct State {
     range: TimeRange,
     panels: Vec<StoryboardPanel>,
-    /// What the moments were made from: the stretch, the branch, and how often the run was edited.
+    /// The inputs that `panels` was built from: the time range, the branch and the session's edit count.
     cache_key: Option<(TimeRange, BranchId, u64)>,
 }
 
@@ -71,7 +70,7 @@ impl Tool for State {
             return;
         }
         let session = &player.session;
-        // Another branch may be shorter.
+        // The user may have switched to a shorter branch.
         self.range.to = self.range.to.min(session.end().time);
         self.range.from = self.range.from.min(self.range.to);
         let key = Some((self.range, session.current_branch(), session.edits()));
@@ -83,7 +82,7 @@ impl Tool for State {
             let mut copy = session.clone();
             copy.seek(at);
             let caption = caption(&copy);
-            // What somebody has written stays as long as its picture.
+            // Keep an edited caption as long as the panel shows the same moment.
             let same = before
                 .iter()
                 .find(|old| old.player.frame.time == at && old.default_caption == caption);
@@ -106,30 +105,29 @@ impl Tool for State {
 }
 
 impl State {
-    /// Must be called when the strip is opened. `window`: what is in sight on the timeline.
+    /// Pauses playback and picks the initial time range from the timeline's visible `window`. Call it when the
+    /// storyboard opens.
     pub fn on_open(&mut self, player: &mut Player, window: Window) {
         player.playback.is_playing = false;
         self.range = default_time_range(&player.session, window);
     }
 }
 
-/// What a person sees in the middle of the page.
+/// The content of the app's main view, as the source of an exported image.
 #[derive(Clone, PartialEq)]
 pub enum ImageSource {
     Stage,
-    /// Something that comes with an SVG file of its own.
+    /// A view that supplies its own SVG document.
     Svg(String),
-    /// Nothing that can be saved.
+    /// A view that cannot be exported as an image.
     Unavailable,
 }
 
-/// The buttons for the panel that shares.
+/// Renders the share panel's buttons for saving an image, opening the storyboard and printing.
 pub fn view_export_buttons(player: &Player, source: ImageSource) -> Html {
     let has_image = source != ImageSource::Unavailable;
-    let (name, title) = (
-        format!("quorum-{}", names::seconds(player.session.now())),
-        player.status_line_text(),
-    );
+    let name = format!("quorum-{}", names::seconds(player.session.now()));
+    let title = player.status_line_text();
     let save = move |extension: &str| {
         let svg = match &source {
             ImageSource::Svg(svg) => Some(svg.clone()),
@@ -152,7 +150,7 @@ pub fn view_export_buttons(player: &Player, source: ImageSource) -> Html {
     }
 }
 
-/// One button for each kind of file. `save` gets the end of its name.
+/// Renders a save button each for PNG and SVG. `save` is called with the file extension.
 fn view_save_buttons(label: &'static str, save: impl Fn(&str) + Clone + 'static) -> Html {
     let kind = |extension: &'static str, is_short: bool| {
         let (save, kind) = (save.clone(), extension.to_uppercase());

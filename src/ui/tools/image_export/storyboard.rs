@@ -1,4 +1,4 @@
-//! The strip in the place of the stage, and the handles on the timeline that mark its stretch.
+//! Renders the storyboard editor, which replaces the stage, and the timeline handles that set its time range.
 
 use super::{EXCLUDED_SELECTOR, Message, State, view_save_buttons};
 use crate::sim::SimTime;
@@ -12,24 +12,20 @@ use crate::view::timeline::Window;
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The size of each picture, in pixels. `styles/picture.css` shows it smaller where there is less room.
+/// The width and height of each storyboard panel. `styles/picture.css` scales it down if space is short.
 pub const PANEL_SIZE_PX: (f64, f64) = (440.0, 340.0);
-/// How many places a handle has on the timeline.
+/// The number of positions that a time range handle can take on the timeline.
 const SLIDER_STEPS: u32 = 500;
 
-/// `view_stage` draws the stage of a run.
+/// Renders the storyboard editor. `view_stage` renders the stage (cluster diagram) of one panel.
 pub fn view(state: &State, view_stage: impl Fn(&Player) -> Html) -> Html {
     let captions: Vec<(String, String)> = { state.panels.iter() }
         .map(|panel| (panel.player.frame.time.to_string(), panel.caption.clone()))
         .collect();
-    let (from, to) = (
-        names::seconds(state.range.from),
-        names::seconds(state.range.to),
-    );
+    let [from, to] = [state.range.from, state.range.to].map(names::seconds);
     let save = move |extension: &str| {
-        let pairs = capture_svgs(".page .strip .still", EXCLUDED_SELECTOR)
-            .into_iter()
-            .zip(captions.clone());
+        let drawings = capture_svgs(".page .strip .still", EXCLUDED_SELECTOR);
+        let pairs = drawings.into_iter().zip(captions.clone());
         let panels = pairs.map(|(drawing, (time, caption))| StoryboardPanel {
             drawing,
             time,
@@ -56,7 +52,7 @@ pub fn view(state: &State, view_stage: impl Fn(&Player) -> Html) -> Html {
     }
 }
 
-/// The four pictures. `caption` gets the place of each, and its sentence.
+/// Renders the four storyboard panels. `caption` renders a panel's caption, given its index and text.
 pub fn view_figures(
     state: &State,
     view_stage: impl Fn(&Player) -> Html,
@@ -76,18 +72,16 @@ pub fn view_figures(
     html! { <div class="figures">{for figures}</div> }
 }
 
-/// The stretch on a timeline that shows this window: a frame over the lanes with a tick for each picture, and below them a
-/// handle at each end.
+/// Renders the storyboard's time range on a timeline that shows `window`. Returns the outline over the lanes, with a
+/// tick for each panel, and the two drag handles that go below the lanes.
 pub fn view_range_handles(state: &State, window: Window) -> [Html; 2] {
     let percent = |at: SimTime| f64::from(window.x_at(at, 10_000)) / 100.0;
     let handle = |id: &'static str, name: &'static str, is_end: bool, at: SimTime| {
         let oninput = on_input(move |value| {
-            Message::MoveHandle(
-                is_end,
-                window.time_at(value.parse().unwrap_or(0), SLIDER_STEPS),
-            )
+            let time = window.time_at(value.parse().unwrap_or(0), SLIDER_STEPS);
+            Message::MoveHandle(is_end, time)
         });
-        // To the nearest place: otherwise a key would not move it on.
+        // Round to the nearest position. Rounding down would undo a step made with the arrow key.
         let value = window.x_at(at, 2 * SLIDER_STEPS).div_ceil(2);
         html! {
             <input type="range" {id} min="0" max={SLIDER_STEPS.to_string()} value={value.to_string()} aria-label={name}

@@ -1,25 +1,25 @@
-//! A part of a log, around a line that a finding is based on.
+//! A scrollable excerpt of an etcd log file, around a line that a finding cites.
 
 use crate::incident::{Incident, LineRef, Reader};
 
-/// How many lines are shown at once, and how many of them come before the chosen one.
+/// The number of log lines that an excerpt shows at once.
 const MAX_LINES: u32 = 40;
 const CONTEXT_LINES_BEFORE: u32 = 8;
-/// Longer lines are cut off, in bytes.
+/// The length at which a log line in an excerpt is truncated.
 const MAX_LINE_BYTES: usize = 2_000;
 
-/// Some lines of a log.
+/// A range of consecutive lines from one etcd log file.
 #[derive(Clone, PartialEq, Debug)]
 pub struct LogExcerpt {
     pub file_name: String,
-    /// The line that somebody has chosen.
+    /// The log line that the user clicked, which is highlighted.
     pub selected_line: LineRef,
-    /// The lines with their numbers.
+    /// The one-based number and the text of each line.
     pub lines: Vec<(u32, String)>,
 }
 
 impl LogExcerpt {
-    /// The lines around `line`. An incident that was saved without its logs has only that line.
+    /// Returns the log excerpt around `line`. For an incident that was saved without its logs, it has only that line.
     pub fn around(reader: &Reader, incident: &Incident, line: LineRef) -> Option<LogExcerpt> {
         let excerpt = LogExcerpt {
             file_name: incident.file(line).to_owned(),
@@ -37,7 +37,7 @@ impl LogExcerpt {
         })
     }
 
-    /// The next lines, or the previous ones. `None` if there are none.
+    /// Returns the excerpt scrolled down or up by half its length, or `None` if there are no lines there.
     pub fn scrolled(&self, reader: &Reader, down: bool) -> Option<LogExcerpt> {
         let first = self.lines.first()?.0;
         let from = if down {
@@ -50,18 +50,15 @@ impl LogExcerpt {
 
     fn starting_at(&self, reader: &Reader, first: u32) -> Option<LogExcerpt> {
         let file = reader.files.get(usize::from(self.selected_line.file))?;
-        let lines = file
-            .archive
-            .read(first, MAX_LINES)
-            .into_iter()
-            .map(|mut line| {
-                let mut end = line.len().min(MAX_LINE_BYTES);
-                while !line.is_char_boundary(end) {
-                    end -= 1;
-                }
-                line.truncate(end);
-                line
-            });
+        let lines = file.archive.read(first, MAX_LINES).into_iter();
+        let lines = lines.map(|mut line| {
+            let mut end = line.len().min(MAX_LINE_BYTES);
+            while !line.is_char_boundary(end) {
+                end -= 1;
+            }
+            line.truncate(end);
+            line
+        });
         let lines: Vec<(u32, String)> = (first..).zip(lines).collect();
         (!lines.is_empty()).then(|| LogExcerpt {
             lines,

@@ -1,4 +1,4 @@
-//! The form that takes logs: files that are chosen or dropped, or text that is pasted.
+//! The form for opening etcd logs, by choosing or dropping files or by pasting text.
 
 use super::{Message, State};
 use crate::ui::browser::{AbortHandle, stream_files, take_selected_files};
@@ -20,7 +20,7 @@ pub fn read_files(files: Vec<File>) {
     stream_files(files, handle, send);
 }
 
-/// The form that is shown as long as there is no incident.
+/// Renders the form for opening etcd logs, which is shown until an incident is loaded.
 pub fn view_form(state: &State) -> Html {
     let onchange = |event: Event| read_files(take_selected_files(&event));
     html! {
@@ -34,7 +34,7 @@ pub fn view_form(state: &State) -> Html {
                 </label>
                 <p>{tr!("incident.drop")}</p>
             </div>
-            <div role="status">if let Some((_, read, total)) = &state.active_read { {view_progress(*read, *total)} }</div>
+            <div role="status">if let Some(read) = &state.active_read { {view_progress(read.bytes_read, read.total_bytes)} }</div>
             <p class="error" role="alert">{state.error.clone()}</p>
             <label for="incident-text">{tr!("incident.paste")}</label>
             <textarea id="incident-text" wrap="off" spellcheck="false" placeholder={tr!("incident.example")}
@@ -44,7 +44,7 @@ pub fn view_form(state: &State) -> Html {
     }
 }
 
-/// The button for more logs.
+/// Renders the file picker that adds more logs to the open incident.
 pub fn view_add_button() -> Html {
     let onchange = |event: Event| read_files(take_selected_files(&event));
     html! {
@@ -55,7 +55,7 @@ pub fn view_add_button() -> Html {
     }
 }
 
-/// How much was read, in bytes.
+/// Renders the progress bar and cancel button of a file read. `read` and `total` are in bytes.
 pub fn view_progress(read: u64, total: u64) -> Html {
     let mb = |bytes: u64| format!("{}.{}", bytes >> 20, ((bytes % (1 << 20)) * 10) >> 20);
     let text = tr!("incident.reads", read = mb(read), all = mb(total));
@@ -68,7 +68,7 @@ pub fn view_progress(read: u64, total: u64) -> Html {
     }
 }
 
-/// Whether a file that is dropped on a run is a log, by its name. Runs and lessons have other endings.
+/// Returns whether a dropped file's name marks it as an etcd log or a saved incident, rather than a run or a lesson.
 pub fn is_log_file(name: &str) -> bool {
     let extensions = [".log", ".gz", ".json", ".jsonl", ".csv", ".quorum-incident"];
     name.contains(".log.") || extensions.iter().any(|end| name.ends_with(end))

@@ -1,47 +1,46 @@
-//! What a person can ask of an incident.
+//! The messages of the incident (etcd log analysis) tool.
 
 use crate::incident::LineRef;
 use crate::ui::browser::{AbortHandle, FileEvent};
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
-    /// Files were chosen or dropped, and are being read. The number is their size in bytes.
+    /// Reports that reading of the chosen or dropped files has started, with their total size in bytes.
     ReadStarted(AbortHandle, u64),
-    /// The next piece of these files was read.
+    /// Delivers the next event from the file read that the handle identifies.
     FileRead(AbortHandle, FileEvent),
-    /// This text was pasted.
+    /// Reads pasted text as an etcd log or a saved incident.
     Paste(String),
-    /// The address of the page contains an incident.
+    /// Opens the incident that is encoded in the URL fragment.
     OpenLink(String),
-    /// Stop reading.
     CancelRead,
-    /// Close the incident, to open other logs.
+    /// Closes the incident and returns to the form for opening logs.
     CloseIncident,
-    /// Show why and when this finding happened. If it is open already, close it.
+    /// Expands the finding at this index, showing its log lines and seeking to its time, or collapses it.
     ToggleFinding(usize),
-    /// Go to the time of this finding.
+    /// Moves the playhead to the start of the finding at this index.
     SeekToFinding(usize),
-    /// Read the log around this line.
+    /// Opens the log excerpt around this line.
     OpenLogAt(LineRef),
-    /// Show the next lines of the log (true) or the previous ones.
+    /// Scrolls the log excerpt down (`true`) or up.
     ScrollLog(bool),
     CloseLog,
-    /// Give the member at this index another name.
+    /// Sets the display name of the member at this index.
     RenameMember(usize, String),
-    /// Whether to replace names, addresses and keys in what is shared.
+    /// Sets whether names, addresses and keys are anonymized in shared reports, files and links.
     SetMasked(bool),
-    /// Copy a report for a ticket.
+    /// Generates a Markdown report for a ticket and copies it to the clipboard.
     CopyReport,
-    /// Whether it could be copied to the clipboard.
+    /// Reports whether the Markdown report was copied to the clipboard.
     ReportCopied(bool),
-    /// Save the report as a page.
+    /// Downloads the incident report as an HTML file.
     SaveReport,
-    /// Save the incident as a file.
+    /// Downloads the incident as a `.quorum-incident` file.
     SaveIncident,
-    /// Make a link to the incident.
+    /// Creates a shareable URL that contains the incident.
     CreateLink,
-    /// Whether the link could be copied to the clipboard.
+    /// Reports whether the incident link was copied to the clipboard.
     LinkCopied(bool),
-    /// Simulate a cluster to which the same happens.
+    /// Replays the incident's faults in a simulated cluster and opens it in the workbench.
     Simulate,
 }

@@ -1,6 +1,6 @@
-//! Reads the logs of somebody's own cluster, and tells, plays and draws what happened. Nothing leaves the page.
+//! The incident tool, which analyses the logs of the user's own etcd cluster in the browser. Nothing is uploaded.
 //!
-//! The text is from here. The ring, the timeline and the messages over time are those of all scenes.
+//! This module renders the findings. The stage, the timeline and the sequence diagram are shared by all scenes.
 
 mod excerpt;
 mod file_input;
@@ -13,7 +13,8 @@ pub use file_input::{is_log_file, read_files};
 pub use message::Message;
 pub use view::view;
 
-use crate::incident::{Incident, IncidentMember, MAX_LINK_CHARS, ReadError, Reader, mask, ticket};
+use crate::incident::{Incident, IncidentMember, ReadError, Reader, mask, stamp, ticket};
+use crate::incident::{MAX_FILES, MAX_LINK_CHARS, MAX_TOTAL_BYTES};
 use crate::ui::browser::{AbortHandle, FileEvent, base_url, unix_time_us};
 use crate::ui::player::{Chunk, Effect, Player, Tool};
 use crate::ui::scheduler::Shared;
@@ -22,44 +23,49 @@ use crate::words::tr;
 use excerpt::LogExcerpt;
 use std::mem;
 
-/// How often the client of a simulated cluster writes in a second, if no line tells how often the real ones did, and the
-/// most that shows anything.
+/// The simulated client's write rate in a replay, if the logs don't show the real one.
 const DEFAULT_WRITES_PER_SEC: u64 = 4;
+/// The cap on the simulated client's write rate. A higher rate would show nothing more.
 const MAX_WRITES_PER_SEC: u64 = 50;
-/// The file name of text that was pasted.
 const PASTED_FILE_NAME: &str = "pasted.log";
+
+/// A read of log files that is in progress.
+struct ActiveRead {
+    handle: AbortHandle,
+    bytes_read: u64,
+    total_bytes: u64,
+}
 
 #[derive(Default)]
 pub struct State {
-    /// What is being read, how many bytes were read, and how many there are.
-    active_read: Option<(AbortHandle, u64, u64)>,
-    /// The logs, as long as the page is open.
+    active_read: Option<ActiveRead>,
+    /// The etcd logs read so far. They are kept only in memory.
     log_reader: Box<Reader>,
-    /// How many files there were before those that are being read. More can be added.
+    /// The number of log files loaded before the active read. Cancelling the read rolls back to it.
     prior_file_count: usize,
-    /// What was read so far of an incident that this page has saved.
+    /// The bytes read so far, if the file being read is a saved incident rather than a log.
     incident_file_bytes: Vec<u8>,
-    /// What went wrong last.
+    /// The most recent error message.
     error: Option<String>,
-    /// The link that the incident came with, if it did.
+    /// The encoded incident from the URL fragment, if the incident was opened from a link.
     source_link: Option<String>,
-    /// The incident with its real names.
+    /// The incident with the member names from the logs, before any renaming.
     incident: Incident,
-    /// The names that the user has given to the members.
+    /// The display name of each member, which the user can edit.
     member_names: Vec<String>,
-    /// Whether what is shared has the real names, addresses and keys.
+    /// Whether shared reports, files and links contain the real names, addresses and keys.
     is_unmasked: bool,
-    /// The index of the finding that is open.
+    /// The index of the expanded finding.
     open_finding: Option<usize>,
-    /// The part of a log that is shown.
+    /// The log excerpt that is shown instead of the findings, if any.
     excerpt: Option<LogExcerpt>,
-    /// A link to the incident, or why there is none.
+    /// The shareable URL or an error message, once the user has requested a link.
     link: Option<Result<String, String>>,
-    /// Whether the link was copied to the clipboard, once that is known.
+    /// Whether copying the link to the clipboard succeeded, or `None` before the attempt.
     link_copied: Option<bool>,
-    /// A report for a ticket, and whether it was copied, once that is known.
+    /// The Markdown report for a ticket, and whether copying it succeeded (`None` before the attempt).
     report: Option<(String, Option<bool>)>,
-    /// The incident with the names that the user has given, prepared for drawing.
+    /// The incident with the user's member names, prepared for drawing.
     drawn: Shared<DrawnIncident>,
 }
 
@@ -99,9 +105,7 @@ impl Tool for State {
                 self.clear(player);
                 player.emit(Effect::Focus("#incident-files"));
             }
-            Message::SeekToFinding(index) => {
-                self.seek_to_finding(index, player);
-            }
+            Message::SeekToFinding(index) => self.seek_to_finding(index, player),
             Message::ToggleFinding(index) => {
                 self.open_finding = (self.open_finding != Some(index)).then_some(index);
                 if let Some(index) = self.open_finding {
@@ -119,9 +123,8 @@ impl Tool for State {
             }
             Message::CloseLog => {
                 self.excerpt = None;
-                player.emit(Effect::Focus(
-                    ".finding[aria-expanded=true], .unknown .to-line",
-                ));
+                let selector = ".finding[aria-expanded=true], .unknown .to-line";
+                player.emit(Effect::Focus(selector));
             }
             Message::RenameMember(index, name) => {
                 if let Some(alias) = self.member_names.get_mut(index) {
@@ -145,11 +148,8 @@ impl Tool for State {
                 }
             }
             Message::SaveReport => {
-                let name = self.file_name("html");
-                player.emit(Effect::Download(
-                    name,
-                    ticket::html(&self.incident_to_share()),
-                ));
+                let html = ticket::html(&self.incident_to_share());
+                player.emit(Effect::Download(self.file_name("html"), html));
             }
             Message::CreateLink => {
                 let code = self.incident_to_share().to_link();
@@ -170,29 +170,29 @@ impl Tool for State {
 }
 
 impl State {
-    /// Whether there is an incident to show.
     pub fn has_incident(&self) -> bool {
         !self.incident.is_empty()
     }
 
-    /// The link that the incident came with, if it did.
+    /// Returns the encoded incident from the URL fragment, if the incident was opened from a link.
     pub fn source_link(&self) -> Option<&str> {
         self.source_link.as_deref()
     }
 
-    /// Forgets the incident and its logs.
+    /// Cancels any file read, and discards the incident and its logs.
     pub fn clear(&mut self, player: &mut Player) {
         self.cancel_read();
         *self = State::default();
         player.emit(Effect::ShowIncident(None));
     }
 
-    /// Whether more logs can be added. Of a link or a saved incident the logs are not there.
+    /// Returns whether the raw logs are loaded, so that more can be added. Links and saved incidents don't include
+    /// them.
     fn has_logs(&self) -> bool {
         !self.log_reader.files.is_empty()
     }
 
-    /// Moves the playhead to the time of a finding.
+    /// Moves the playhead to the start of the finding at `index`.
     fn seek_to_finding(&self, index: usize, player: &mut Player) {
         if let Some(finding) = self.incident.findings.get(index) {
             player.scene_mut().seek(self.drawn.sim_time(finding.from));
@@ -200,45 +200,47 @@ impl State {
         }
     }
 
-    /// Stops reading, and forgets what was read of these files.
+    /// Aborts the active file read, if any, and discards the files that it has added.
     fn cancel_read(&mut self) {
-        if let Some((handle, ..)) = self.active_read.take() {
-            handle.abort();
+        if let Some(read) = self.active_read.take() {
+            read.handle.abort();
             self.log_reader.truncate_files(self.prior_file_count);
         }
     }
 
-    /// Begins to read this many bytes. They are added to the logs that are there.
-    fn start_read(&mut self, handle: AbortHandle, bytes: u64) {
+    /// Starts a new file read, replacing any active one. The files are added to the logs of the open incident, if any.
+    fn start_read(&mut self, handle: AbortHandle, total_bytes: u64) {
         self.cancel_read();
         if !self.has_incident() {
             *self.log_reader = Reader::default();
         }
         self.prior_file_count = self.log_reader.files.len();
         (self.incident_file_bytes, self.error) = (Vec::new(), None);
-        self.active_read = Some((handle, 0, bytes));
+        self.active_read = Some(ActiveRead {
+            handle,
+            bytes_read: 0,
+            total_bytes,
+        });
     }
 
     fn file_name(&self, extension: &str) -> String {
-        let day = crate::incident::stamp::format_date(self.incident.span.0);
+        let day = stamp::format_date(self.incident.span.0);
         format!("incident-{day}.{extension}")
     }
 
-    /// Takes the next piece of the files, unless others are read now or reading was stopped.
+    /// Handles the next event of a file read. Events from a read that was cancelled or replaced are ignored.
     fn handle_file_event(&mut self, from: &AbortHandle, event: FileEvent, player: &mut Player) {
-        if self
+        let Some(read) = self
             .active_read
-            .as_ref()
-            .is_none_or(|(active, ..)| active != from)
-        {
+            .as_mut()
+            .filter(|read| read.handle == *from)
+        else {
             return;
-        }
+        };
         let result = match event {
             FileEvent::FileStart(name) => self.log_reader.begin_file(&name),
             FileEvent::Bytes(bytes) => {
-                if let Some((_, read, _)) = &mut self.active_read {
-                    *read += bytes.len() as u64;
-                }
+                read.bytes_read += bytes.len() as u64;
                 if !self.incident_file_bytes.is_empty() || Incident::has_file_header(&bytes) {
                     self.incident_file_bytes.extend(bytes);
                     return;
@@ -262,7 +264,7 @@ impl State {
         }
     }
 
-    /// Opens an incident that this page has saved.
+    /// Opens the saved `.quorum-incident` file that has been read into `incident_file_bytes`.
     fn open_incident_file(&mut self, player: &mut Player) {
         let text = String::from_utf8(mem::take(&mut self.incident_file_bytes)).unwrap_or_default();
         self.cancel_read();
@@ -275,7 +277,7 @@ impl State {
         }
     }
 
-    /// Draws the conclusions, after everything was read.
+    /// Analyses the logs once all files have been read, and shows the incident or an error.
     fn finish_read(&mut self, player: &mut Player) {
         self.active_read = None;
         self.log_reader.now = unix_time_us();
@@ -292,9 +294,9 @@ impl State {
         let name_of = |member: &IncidentMember| {
             let is_same = |known: &IncidentMember| !known.id.is_empty() && known.id == member.id;
             let mut same = before.clone().filter(|(known, _)| is_same(known));
-            // What nobody has changed may be known better now.
-            let given = same.find(|(known, name_of)| known.name != **name_of);
-            given.map_or(&member.name, |(_, name_of)| name_of).clone()
+            // Keep only names that the user has edited. The added logs may supply better defaults.
+            let given = same.find(|(known, alias)| known.name != **alias);
+            given.map_or(&member.name, |(_, alias)| alias).clone()
         };
         self.member_names = incident.members.iter().map(name_of).collect();
         (self.incident, self.open_finding, self.excerpt, self.error) = (incident, None, None, None);
@@ -304,7 +306,7 @@ impl State {
         player.emit(Effect::ShowIncident(Some(Box::new(scene))));
     }
 
-    /// The incident as others may see it.
+    /// Returns the incident for export: anonymized, unless the user has turned masking off.
     fn incident_to_share(&self) -> Incident {
         if self.is_unmasked {
             self.renamed_incident()
@@ -313,7 +315,7 @@ impl State {
         }
     }
 
-    /// The incident as it is shown: with the names that the user has given.
+    /// Returns the incident with the member names that the user has entered.
     fn renamed_incident(&self) -> Incident {
         let mut incident = self.incident.clone();
         for (member, alias) in incident.members.iter_mut().zip(&self.member_names) {
@@ -324,7 +326,7 @@ impl State {
         incident
     }
 
-    /// Draws the incident again, with other names.
+    /// Rebuilds the drawn incident with the current member names, and discards the outdated link and report.
     fn refresh_drawn(&mut self, player: &mut Player) {
         self.drawn = Shared::new(DrawnIncident::new(self.renamed_incident()));
         (self.link, self.report) = (None, None);
@@ -333,12 +335,10 @@ impl State {
         }
     }
 
-    /// Opens a simulated cluster to which the same happens.
+    /// Replays the incident's faults in a simulated cluster and switches to the workbench.
     fn simulate(&mut self, player: &mut Player) {
-        let writes = self
-            .log_reader
-            .writes_per_second()
-            .unwrap_or(DEFAULT_WRITES_PER_SEC);
+        let logged = self.log_reader.writes_per_second();
+        let writes = logged.unwrap_or(DEFAULT_WRITES_PER_SEC);
         match replay(&self.drawn, writes.clamp(1, MAX_WRITES_PER_SEC)) {
             Some((session, differences)) => {
                 player.emit(Effect::ReplaceSession(Box::new(session), false));
@@ -353,12 +353,8 @@ impl State {
 fn read_error_text(error: &ReadError) -> String {
     match error {
         ReadError::TooMuch => {
-            let most = crate::incident::MAX_TOTAL_BYTES >> 20;
-            tr!(
-                "incident.too-much",
-                most = most,
-                files = crate::incident::MAX_FILES
-            )
+            let most = MAX_TOTAL_BYTES >> 20;
+            tr!("incident.too-much", most = most, files = MAX_FILES)
         }
         ReadError::Damaged(name) => tr!("incident.damaged", file = name),
     }

@@ -1,4 +1,4 @@
-//! The text about an incident, beside the stage.
+//! Renders the incident panel beside the stage: the summary, findings, log excerpt and sharing options.
 
 use super::excerpt::LogExcerpt;
 use super::file_input::{view_add_button, view_form, view_progress};
@@ -14,21 +14,19 @@ use crate::words::tr;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// How many findings are shown at first: the logs of a week can have hundreds.
+/// The number of findings shown before the rest are collapsed. A week of logs can have hundreds.
 const INITIAL_FINDINGS: usize = 12;
 
-/// Draws the form that takes logs, or the text about the incident.
+/// Renders the incident panel: the form for opening logs, a log excerpt, or the findings.
 pub fn view(state: &State) -> Html {
-    // On a small screen the log would be out of sight below the text, so it replaces the text.
+    // The excerpt replaces the findings, because on a small screen it would be out of sight below them.
+    let read = state.active_read.as_ref();
     match &state.excerpt {
         _ if !state.has_incident() => view_form(state),
         Some(excerpt) => view_excerpt(excerpt),
         None => memo(IncidentProps {
             drawn: state.drawn.clone(),
-            read_progress: state
-                .active_read
-                .as_ref()
-                .map(|(_, read, all)| (*read, *all)),
+            read_progress: read.map(|read| (read.bytes_read, read.total_bytes)),
             has_logs: state.has_logs(),
             open_finding: state.open_finding,
             is_masked: !state.is_unmasked,
@@ -43,9 +41,9 @@ pub fn view(state: &State) -> Html {
 #[derive(PartialEq)]
 struct IncidentProps {
     drawn: Shared<DrawnIncident>,
-    /// How much was read of more files, and how much there is.
+    /// The bytes read and the total bytes, while more log files are being added.
     read_progress: Option<(u64, u64)>,
-    /// Whether more logs can be added.
+    /// Whether the raw logs are loaded, so that more can be added.
     has_logs: bool,
     open_finding: Option<usize>,
     is_masked: bool,
@@ -59,13 +57,12 @@ impl Memo for IncidentProps {
     fn view(&self) -> Html {
         let incident = &self.drawn.incident;
         let summary = sentences::summarize(incident);
-        let first = summary.writes.find(". ").map(|stop| stop + 1);
-        let (writes, rest) = summary
-            .writes
-            .split_at(first.unwrap_or(summary.writes.len()));
+        let first_stop = summary.writes.find(". ");
+        let split = first_stop.map_or(summary.writes.len(), |stop| stop + 1);
+        let (writes, rest) = summary.writes.split_at(split);
         let groups = sentences::group_findings(incident);
         let more = groups.len().saturating_sub(INITIAL_FINDINGS);
-        // Where to look is part of the answer, for the worst finding that can say it.
+        // The most severe finding that has advice shows it even while collapsed.
         let advised = groups.iter().position(|group| !group.told.next.is_empty());
         let findings = groups.iter().enumerate();
         let mut findings = findings.map(|(n, group)| self.view_finding(group, advised == Some(n)));
@@ -100,36 +97,30 @@ impl Memo for IncidentProps {
 }
 
 impl IncidentProps {
-    /// A finding, or several that are alike. A click on it goes to its time, and shows the lines that it is based on.
+    /// Renders a finding, or a group of similar ones. Clicking it seeks to its time and shows the supporting log lines.
     fn view_finding(&self, group: &Group, is_advised: bool) -> Html {
-        /// How many lines are quoted.
         const MAX_QUOTED_LINES: usize = 6;
         let incident = &self.drawn.incident;
         let index = group.findings[0];
         let finding = &incident.findings[index];
         let is_open = self.open_finding == Some(index);
         let text = &group.told;
-        // Either a line says it directly, or it is concluded.
-        let kind = if finding.what.is_logged() {
+        let (class, evidence) = if finding.what.is_logged() {
             ("logged", tr!("incident.logged"))
         } else {
             ("concluded", tr!("incident.concluded"))
         };
-        let all = group
-            .findings
-            .iter()
-            .map(|index| &incident.findings[*index]);
-        let lines = all
-            .flat_map(|finding| &finding.lines)
-            .take(MAX_QUOTED_LINES);
+        let indices = group.findings.iter();
+        let lines = indices.flat_map(|index| &incident.findings[*index].lines);
+        let lines = lines.take(MAX_QUOTED_LINES);
         let lines = lines.map(|line| self.view_log_line(*line, 1));
         html! {
-            <li class={kind.0} data-finding={index.to_string()}>
+            <li class={class} data-finding={index.to_string()}>
                 <button type="button" class="finding" aria-expanded={is_open.to_string()}
                     onclick={on_click(Message::ToggleFinding(index))}>
                     <b>{text.what.clone()}</b>
                     if !text.then.is_empty() { <span>{text.then.clone()}</span> }
-                    <small>{kind.1}</small>
+                    <small>{evidence}</small>
                 </button>
                 if !text.next.is_empty() && (is_open || is_advised) { <p class="next">{render_inline_code(&text.next)}</p> }
                 if is_open {
@@ -143,15 +134,13 @@ impl IncidentProps {
         }
     }
 
-    /// The warnings and errors that are not understood: the first line of each kind.
+    /// Renders the logged warnings and errors that the analysis doesn't recognize, with the first line of each kind.
     fn view_unrecognized(&self, heading: String) -> Html {
-        /// How many kinds are shown at first.
         const INITIAL_LINE_KINDS: usize = 3;
         let all = self.drawn.incident.unrecognized_lines();
         let more = all.len().saturating_sub(INITIAL_LINE_KINDS);
-        let mut lines = all
-            .into_iter()
-            .map(|(line, count)| self.view_log_line(line, count));
+        let kinds = all.into_iter();
+        let mut lines = kinds.map(|(line, count)| self.view_log_line(line, count));
         let first: Html = lines.by_ref().take(INITIAL_LINE_KINDS).collect();
         html! {
             <div class="why unknown" data-testid="incident-unknown">
@@ -167,9 +156,8 @@ impl IncidentProps {
         }
     }
 
-    /// The times of findings that are told as one, to go there.
+    /// Renders a button for each occurrence in a group of similar findings, which seeks to its time.
     fn view_occurrences(&self, group: &Group) -> Html {
-        /// Nobody goes through more of them.
         const MAX_OCCURRENCES: usize = 50;
         if group.findings.len() < 2 {
             return Html::default();
@@ -183,7 +171,8 @@ impl IncidentProps {
         html! { <p class="row times">{tr!("incident.times")}{for times}</p> }
     }
 
-    /// A line: when it was written and what it says. The rest is folded. `count`: how many lines are like it.
+    /// Renders an etcd log line as its time and message, expandable to the raw line. `count` is the number of similar
+    /// lines, including this one.
     fn view_log_line(&self, line: LineRef, count: u32) -> Html {
         let incident = &self.drawn.incident;
         let location = format!("{}:{}", incident.file(line), line.number);
@@ -212,9 +201,7 @@ impl IncidentProps {
         if remarks.is_empty() {
             return Html::default();
         }
-        let remarks = remarks
-            .into_iter()
-            .map(|remark| html! { <li>{remark}</li> });
+        let remarks = remarks.into_iter().map(|text| html! { <li>{text}</li> });
         html! {
             <details class="remarks">
                 <summary>{tr!("incident.of-logs")}</summary>
@@ -223,7 +210,7 @@ impl IncidentProps {
         }
     }
 
-    /// The names of the members, which can be changed.
+    /// Renders the text fields for renaming the members.
     fn view_member_names(&self) -> Html {
         let fields = self.drawn.incident.members.iter().enumerate().map(|(index, member)| {
             let id = format!("incident-member-{index}");
@@ -283,7 +270,7 @@ impl IncidentProps {
     }
 }
 
-/// A text with commands in backticks.
+/// Renders `text`, with the parts between backticks as `<code>`.
 fn render_inline_code(text: &str) -> Html {
     let parts = text.split('`').zip([false, true].into_iter().cycle());
     let parts = parts.map(|(part, is_code)| {
@@ -296,7 +283,7 @@ fn render_inline_code(text: &str) -> Html {
     parts.collect()
 }
 
-/// Some lines of a log, with the one that was chosen.
+/// Renders an excerpt of an etcd log, with the selected line highlighted.
 fn view_excerpt(excerpt: &LogExcerpt) -> Html {
     let lines = excerpt.lines.iter().map(|(number, text)| {
         let is_selected = *number == excerpt.selected_line.number;

@@ -1,4 +1,4 @@
-//! The dialogs about a run that is being opened, or cannot be.
+//! The progress and error dialogs for opening a saved simulation run.
 
 use super::{Message, State};
 use crate::timeline::ReplayProgress;
@@ -7,15 +7,15 @@ use crate::ui::player::dispatcher;
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The dialogs that are needed now, usually none.
+/// Renders the progress dialog while a run is opening, and the error dialog if opening failed.
 pub fn view_dialogs(state: &State) -> Html {
     let opening = state.open_progress().map(view_progress_dialog);
     let error = state.error().map(|text| view_error_dialog(text, state));
-    // Both always have a place in the list of elements, so that Yew does not confuse them.
+    // Both slots are always rendered, so that Yew doesn't reuse one dialog for the other.
     html! { <>{opening.unwrap_or_default()}{error.unwrap_or_default()}</> }
 }
 
-/// Shown while a long run is being opened.
+/// Renders the progress bar shown while a long simulation run is replayed.
 fn view_progress_dialog(ReplayProgress { done, total }: ReplayProgress) -> Html {
     let title = tr!("recording.opening");
     let progress = tr!("recording.progress", done = done, total = total);
@@ -29,7 +29,7 @@ fn view_progress_dialog(ReplayProgress { done, total }: ReplayProgress) -> Html 
     }
 }
 
-/// Says why something could not be opened.
+/// Renders the dialog that explains why a link, file or stored run could not be opened.
 fn view_error_dialog(text: &str, state: &State) -> Html {
     let title = tr!("recording.trouble");
     html! {

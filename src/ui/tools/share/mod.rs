@@ -1,8 +1,8 @@
-//! Shares and opens runs, as links and as files. Also shares the open lesson.
+//! The share tool, which shares and opens simulation runs as links and files, and shares the open lesson.
 //!
-//! A long run is opened in slices, so that the page stays responsive. The present run stays until the new one is there,
-//! and can be restored afterwards. Nothing is lost by a cancel: the run of the last visit stays where the browser has stored
-//! it until there is another one to be stored, and then it is the one before that.
+//! A long run is replayed in slices to keep the UI responsive. The current run stays until the new one is ready, and
+//! can be restored afterwards. Cancelling loses nothing: the run from the user's last visit stays in browser storage
+//! until another run is stored, and then becomes the previous run.
 
 mod dialogs;
 mod panel;
@@ -22,67 +22,65 @@ pub use panel::{view_button, view_panel};
 use std::rc::Rc;
 use web_sys::File;
 
-/// How many steps are replayed at once when a run is opened. Most runs are shorter than this.
+/// The number of simulation steps replayed immediately when a run is opened. Most runs are shorter.
 const INITIAL_REPLAY_STEPS: u64 = 3_000;
 
-/// What a person can ask about sharing and opening.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
-    /// Make a link and copy it.
+    /// Creates a new link and copies it to the clipboard.
     CopyLink,
-    /// Share the run as it is now (`true`), or the lesson.
+    /// Shares the current simulation run (`true`) or the open lesson (`false`).
     SetShareRun(bool),
-    /// Whether the browser has copied the link.
+    /// Reports whether the link was copied to the clipboard.
     LinkCopied(bool),
-    /// Save the run, or the lesson, as a file.
+    /// Downloads the shared run or lesson as a file.
     SaveFile,
-    /// Open the run that a text holds.
+    /// Opens the simulation run encoded in this text, which is a link or the contents of a file.
     OpenRun(String),
-    /// The text of a file that was chosen, or dropped on the page; or why there is none.
+    /// Delivers the text of a chosen or dropped file, or the read error.
     FileRead(Result<String, String>),
-    /// Continue to open a run, for about this many steps.
+    /// Replays about this many more steps of the run that is being opened.
     ContinueOpening(u64),
-    /// Stop opening; the present run stays.
+    /// Stops opening a run and keeps the current one.
     CancelOpening,
-    /// Close the message that something could not be opened.
+    /// Closes the error dialog.
     DismissError,
-    /// Save what could not be opened as a file.
+    /// Downloads the stored run that could not be opened, so that it isn't lost.
     SaveFailedRun,
-    /// Restore the run that was there before this one was opened.
+    /// Reopens the run from the last visit, or else the run that the current one replaced.
     RestorePrevious,
 }
 
-/// Where a run that is being opened comes from.
+/// The origin of a simulation run that is being opened.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum RunSource {
-    /// A link or a file.
     LinkOrFile,
-    /// The last visit: [`State::last_visit_run`].
+    /// The run stored at the user's last visit, [`State::last_visit_run`].
     LastVisit,
-    /// [`State::previous_run`].
+    /// The run that the current one replaced, [`State::previous_run`].
     PreviousRun,
 }
 
 #[derive(Default)]
 pub struct State {
-    /// What the link leads to, or why there is none.
+    /// The target of the share link, or the error from creating it.
     link: Option<Result<EmbedContent, String>>,
-    /// Whether the browser has copied the link, once that is known.
+    /// Whether copying the link to the clipboard succeeded, or `None` before the attempt.
     link_copied: Option<bool>,
-    /// The open lesson, if there is one.
+    /// The open lesson, if any.
     lesson: Option<ShareableLesson>,
-    /// Whether the run is shared, although a lesson is open.
+    /// Whether to share the simulation run even if a lesson is open.
     shares_run: bool,
-    /// Why something could not be opened.
+    /// The message in the error dialog, if it is open.
     error: Option<String>,
-    /// The text that could not be opened, if the browser has stored it.
+    /// The text of a run from browser storage that could not be opened.
     failed_run: Option<Rc<str>>,
-    /// The run that was there before the present one was opened, as a text.
+    /// The encoded simulation run that the current one replaced.
     previous_run: Option<Rc<str>>,
-    /// The run of the last visit, as a text, until it or another one is open. Meanwhile the page has a run in which nobody has
-    /// done anything.
+    /// The encoded simulation run from the user's last visit, until it is resumed or replaced. In the meantime the app
+    /// shows an untouched new run.
     last_visit_run: Option<Rc<str>>,
-    /// Whether the run that comes is that of the last visit.
+    /// Whether the session that is about to replace the current one is the run from the last visit.
     is_resuming: bool,
     pending_replay: Option<(Box<Replayer>, RunSource)>,
 }
@@ -130,7 +128,7 @@ impl Tool for State {
             Message::DismissError => {
                 self.error = None;
                 if self.failed_run.take().is_some() {
-                    // It need not be tried at each visit.
+                    // Don't retry the broken run on every visit.
                     self.demote_last_visit_run();
                 }
             }
@@ -152,7 +150,7 @@ impl Tool for State {
         }
     }
 
-    /// Somebody works with the first run instead of that of the last visit.
+    /// Makes the last visit's run the previous run as soon as the user acts in the new one.
     fn refresh(&mut self, player: &Player) {
         if !player.is_untouched() {
             self.demote_last_visit_run();
@@ -170,36 +168,36 @@ impl Tool for State {
 }
 
 impl State {
-    /// Whether there is a run to reopen.
     fn can_restore_previous(&self) -> bool {
         self.previous_run.is_some() || self.last_visit_run.is_some()
     }
 
-    /// How far opening is; `None` if nothing is being opened. Otherwise the next frame has to send [`Message::GoOn`].
+    /// Returns the replay progress of the run that is being opened, if any. While it is `Some`, the caller must send
+    /// [`Message::ContinueOpening`] on each animation frame.
     pub fn open_progress(&self) -> Option<ReplayProgress> {
         let (replayer, _) = self.pending_replay.as_ref()?;
         Some(replayer.progress())
     }
 
-    /// Whether the text that could not be opened is one that the browser has stored.
+    /// Returns whether a run from browser storage failed to open and can be saved as a file.
     pub fn has_failed_run(&self) -> bool {
         self.failed_run.is_some()
     }
 
-    /// Whether the run of the last visit is not open, and no other one has taken its place. Until then it must not be
-    /// overwritten.
+    /// Returns whether the run from the last visit is still waiting to be resumed, and so must not be overwritten in
+    /// storage.
     pub fn has_last_visit_run(&self) -> bool {
         self.last_visit_run.is_some()
     }
 
-    /// Keeps the run of the last visit while something else is shown. `text`: as the browser has stored it. `saved`: what could
-    /// be read of it.
+    /// Keeps the run from the last visit without opening it. `text` is the stored text, and `saved` the result of
+    /// parsing it.
     pub fn set_last_visit_run(&mut self, text: String, saved: &Result<Saved, OpenError>) {
         let text = saved.as_ref().map_or(text, Saved::to_base64url);
         self.last_visit_run = Some(text.into());
     }
 
-    /// Opens the run that the browser has stored as this text.
+    /// Opens the run from the last visit. `text` is the stored text, and `saved` the result of parsing it.
     pub fn restore_last_visit(
         &mut self,
         text: String,
@@ -210,33 +208,33 @@ impl State {
         self.open_run(saved, RunSource::LastVisit, player);
     }
 
-    /// The run that can be reopened, as a text for the browser to store.
+    /// Returns the encoded run that the current one replaced, for saving to browser storage.
     pub fn previous_run(&self) -> Option<&Rc<str>> {
         self.previous_run.as_ref()
     }
 
-    /// Takes the run that could be reopened at the last visit.
+    /// Sets the previous run, which the user can restore, from its text in browser storage.
     pub fn set_previous_run(&mut self, text: String) {
         self.previous_run = Some(text.into());
     }
 
-    /// The run of the last visit becomes the one before the present one.
+    /// Turns the run from the last visit, if it is still pending, into the previous run.
     fn demote_last_visit_run(&mut self) {
         self.previous_run = self.last_visit_run.take().or(self.previous_run.take());
     }
 
-    /// Why something could not be opened, until somebody has read it.
+    /// Returns the message in the error dialog, until the user dismisses it.
     pub fn error(&self) -> Option<&str> {
         self.error.as_deref()
     }
 
-    /// Shows why something could not be opened.
+    /// Opens the error dialog with this message.
     pub fn set_error(&mut self, error: String) {
         self.error = Some(error);
     }
 
-    /// Must be called when the panel opens. `lesson`: the open one. `is_exploring`: whether its learner has left it to
-    /// explore.
+    /// Creates the link when the share panel opens. It points to the open `lesson`, or to the simulation run if there
+    /// is no lesson or the student `is_exploring` on their own.
     pub fn on_open(
         &mut self,
         player: &Player,
@@ -247,12 +245,12 @@ impl State {
         self.make_link(player);
     }
 
-    /// Whether the run is shared, although a lesson is open.
+    /// Returns whether the simulation run is shared even if a lesson is open.
     pub fn shares_run(&self) -> bool {
         self.shares_run
     }
 
-    /// The lesson, if that is what is shared.
+    /// Returns the open lesson, unless the user has chosen to share the simulation run instead.
     fn shared_lesson(&self) -> Option<&ShareableLesson> {
         self.lesson.as_ref().filter(|_| !self.shares_run)
     }
@@ -265,8 +263,8 @@ impl State {
         });
     }
 
-    /// Keeps the run that is left, or that of the last visit, so that somebody can go back. `is_untouched`: whether nobody has
-    /// done anything in the run that is left.
+    /// Saves the run that is being replaced as the previous run, so that the user can restore it. A run in which the
+    /// user has done nothing (`is_untouched`) never overwrites an older one.
     pub fn store_outgoing_run(&mut self, outgoing: &Session, is_untouched: bool) {
         self.demote_last_visit_run();
         let is_resuming = std::mem::take(&mut self.is_resuming);
@@ -275,7 +273,7 @@ impl State {
         }
     }
 
-    /// Begins to open a run, if it could be read.
+    /// Starts replaying a saved run, or shows the error if it could not be parsed.
     fn open_run(
         &mut self,
         saved: Result<Saved, OpenError>,
@@ -292,7 +290,8 @@ impl State {
         }
     }
 
-    /// Continues to open a run.
+    /// Replays about `steps` more steps of the run that is being opened, and switches to it when the replay is
+    /// complete.
     fn continue_opening(&mut self, steps: u64, player: &mut Player) {
         let Some((replayer, source)) = self.pending_replay.take() else {
             return;
@@ -311,7 +310,7 @@ impl State {
                 (self.last_visit_run, self.is_resuming) = (None, true);
                 return player.emit(Effect::ResumeSession(session));
             }
-            // The two change places.
+            // The current run and the previous run swap places.
             RunSource::PreviousRun => self.previous_run = None,
         }
         let time = session.end().time;
@@ -329,11 +328,9 @@ impl State {
             RunSource::LastVisit => self.last_visit_run.clone(),
             RunSource::PreviousRun => self.previous_run.clone(),
         };
-        // A link could not be opened, so the run of the last visit goes on.
-        if let Some(text) = self
-            .last_visit_run
-            .clone()
-            .filter(|_| source == RunSource::LinkOrFile)
+        // If a link or file fails to open, fall back to the run from the last visit.
+        if source == RunSource::LinkOrFile
+            && let Some(text) = self.last_visit_run.clone()
         {
             self.open_run(Saved::from_text(&text), RunSource::LastVisit, player);
         }
@@ -344,15 +341,10 @@ fn save_effect(name: &str, text: String) -> Effect {
     Effect::Download(format!("{name}{FILE_ENDING}"), text)
 }
 
-/// Reads the first file that somebody has chosen, or dropped on the page.
+/// Reads the first of the chosen or dropped files and dispatches `Message::FileRead`.
 pub fn read_first_file(files: &[File]) {
     if let Some(file) = files.first() {
-        let too_long = OpenError::TooLong.wording();
-        read_file(
-            file,
-            MAX_TEXT,
-            &too_long,
-            dispatcher().reform(Message::FileRead),
-        );
+        let on_load = dispatcher().reform(Message::FileRead);
+        read_file(file, MAX_TEXT, &OpenError::TooLong.wording(), on_load);
     }
 }

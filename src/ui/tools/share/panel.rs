@@ -1,4 +1,4 @@
-//! The panel with the link and the files, and the button that opens it.
+//! Renders the share panel, with the link and the save and open buttons, and the *Share* button that toggles it.
 
 use super::{Message, State, read_first_file};
 use crate::base::escape_markup;
@@ -12,7 +12,7 @@ use crate::view::lesson::page_url;
 use crate::words::{key, tr};
 use yew::prelude::*;
 
-/// The button that opens the panel with a link, or closes it.
+/// Renders the *Share* button, which toggles the share panel.
 pub fn view_button(is_open: bool) -> Html {
     let name = tr!("recording.share");
     html! {
@@ -26,7 +26,7 @@ pub fn view_button(is_open: bool) -> Html {
     }
 }
 
-/// `image_buttons`: the buttons that save and print them.
+/// Renders the share panel. `image_buttons` holds the buttons for image export and printing.
 pub fn view_panel(state: &State, image_buttons: Html) -> Html {
     html! {
         <section class="panel share" aria-label={tr!("recording.share")}>
@@ -60,7 +60,7 @@ pub fn view_panel(state: &State, image_buttons: Html) -> Html {
     }
 }
 
-/// The button that saves the lesson as a page of its own, for a class without a server.
+/// Renders the button that saves the shared lesson as a standalone HTML file, for a class without a web server.
 fn view_save_page_button(state: &State) -> Html {
     let Some(ShareableLesson {
         name: Ok(name),
@@ -76,13 +76,11 @@ fn view_save_page_button(state: &State) -> Html {
     html! { <button type="button" class="btn" {onclick}>{tr!("share.page")}</button> }
 }
 
-/// Saves the page that is one file, told to open this address of its own.
+/// Downloads the single-file build of the app, with a `<meta>` tag that makes it open the relative `url` on startup.
 fn save_standalone_page(title: &str, url: &str) {
     const HEAD: &str = "<meta charset=\"utf-8\" />";
-    let opens = format!(
-        "{HEAD}<meta name=\"opens\" content=\"{}\" />",
-        escape_markup(url)
-    );
+    let url = escape_markup(url);
+    let opens = format!("{HEAD}<meta name=\"opens\" content=\"{url}\" />");
     let name = format!("{}.html", title.replace(['/', '\\', ':'], " "));
     let save = move |page: Result<String, String>| match page {
         Ok(page) => download_text(&name, &page.replacen(HEAD, &opens, 1)),
@@ -91,13 +89,13 @@ fn save_standalone_page(title: &str, url: &str) {
     fetch_text("quorum.html", Callback::from(save));
 }
 
-/// The address of the page that a lesson has of its own. Unlike the program, it has a preview wherever the link is pasted.
+/// Returns the URL of a lesson's static page, if it has one. Unlike a link to the app, it gets a link preview in chats.
 fn lesson_page_url(subject: &EmbedContent) -> Option<String> {
     let EmbedContent::Lesson(name, 1) = subject else {
         return None;
     };
     let mut link = site_root()? + &page_url(name)?;
-    // The host may have no page for a folder.
+    // The web server may not serve a directory index.
     if link.ends_with('/') && base_url().ends_with("/index.html") {
         link += "index.html";
     }

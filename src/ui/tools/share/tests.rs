@@ -10,9 +10,9 @@ use crate::timeline::MAX_TIME;
 struct Harness {
     state: State,
     player: Player,
-    /// The file that is to be saved.
+    /// The name and contents of the last download.
     saved_file: Option<(String, String)>,
-    /// Whether the present run is that of the last visit, as it was left.
+    /// Whether the run from the last visit has been resumed.
     resumed: bool,
 }
 
@@ -27,17 +27,18 @@ impl Harness {
         }
     }
 
-    /// A page whose run has an action and has gone on for some seconds.
+    /// Returns a harness whose run has one crash and has lasted four seconds.
     fn with_crash() -> Harness {
         let mut page = Harness::new(5);
         page.player.session.advance(1_000_000);
-        let member = NodeId(2);
-        assert!(
-            page.player
-                .try_action(Action::Crash { member }, ViewId::Stage)
-        );
+        page.crash(NodeId(2));
         page.player.session.advance(3_000_000);
         page
+    }
+
+    fn crash(&mut self, member: NodeId) {
+        let action = Action::Crash { member };
+        assert!(self.player.try_action(action, ViewId::Stage));
     }
 
     fn send(&mut self, message: Message) {
@@ -67,7 +68,7 @@ impl Harness {
         self.state.reset();
     }
 
-    /// Opens a text, and waits until that is done.
+    /// Opens the run encoded in `text` and replays it to completion.
     fn open(&mut self, text: &str) {
         self.send(Message::OpenRun(text.to_owned()));
         self.finish_opening();
@@ -79,7 +80,7 @@ impl Harness {
         }
     }
 
-    /// Opens what the browser has stored.
+    /// Opens `text` as the run stored at the last visit.
     fn restore(&mut self, text: &str) {
         let saved = Saved::from_text(text);
         self.state
@@ -88,7 +89,7 @@ impl Harness {
         self.finish_opening();
     }
 
-    /// Keeps the run of another page as that of the last visit.
+    /// Stores the run of `other` as the run from the last visit, without opening it.
     fn set_last_visit(&mut self, other: &Harness) {
         let code = other.player.session.save().to_base64url();
         let saved = Saved::from_text(&code);
@@ -99,7 +100,7 @@ impl Harness {
         self.state.on_open(&self.player, None, false);
         match self.state.link.clone().unwrap().unwrap() {
             EmbedContent::Run(link) => link,
-            other => panic!("{other:?} is no run"),
+            other => panic!("expected a run link, got {other:?}"),
         }
     }
 
@@ -121,7 +122,7 @@ fn a_link_opens_the_same_run_paused() {
     assert_eq!(other.trace_hash(), page.trace_hash());
     assert!(!other.player.playback.is_playing);
     assert!(other.player.status.is_some());
-    assert_eq!(other.player.generation, 1, "it is kept as another run");
+    assert_eq!(other.player.generation, 1, "it counts as a new run");
 }
 
 #[test]
@@ -140,11 +141,7 @@ fn new_link_resets_copied_status() {
 fn a_file_holds_all_branches() {
     let mut page = Harness::with_crash();
     page.player.seek_time(SimTime(2_000_000));
-    let member = NodeId(3);
-    assert!(
-        page.player
-            .try_action(Action::Crash { member }, ViewId::Stage)
-    );
+    page.crash(NodeId(3));
     page.send(Message::SaveFile);
     let (name, text) = page.saved_file.clone().unwrap();
     assert_eq!(name, "run.quorum.txt");
@@ -189,7 +186,7 @@ fn run_with_invalid_action_fails_to_open() {
     let crash = &mut saved.branches[0].actions[0];
     let member = NodeId(2);
     assert_eq!(crash.action, Action::Crash { member });
-    // A member that runs cannot be restarted.
+    // A running member cannot be restarted.
     crash.action = Action::Restart { member };
     let before = page.trace_hash();
     page.open(&saved.to_file());
@@ -204,7 +201,7 @@ fn opening_can_be_cancelled() {
     long.player.session.advance(30_000_000);
     let mut page = Harness::new(3);
     page.send(Message::OpenRun(long.player.session.save().to_base64url()));
-    let progress = page.state.open_progress().expect("it takes a while");
+    let progress = page.state.open_progress().expect("the run is long");
     assert!(progress.done > 0 && progress.done < progress.total);
     page.send(Message::CancelOpening);
     assert_eq!(page.state.open_progress(), None);
@@ -233,7 +230,7 @@ fn cancelled_link_preserves_last_visit_run() {
     long.player.session.advance(30_000_000);
     let long = long.player.session.save();
     let stored = Harness::with_crash();
-    // The link is opened, or it is damaged and the run of the last visit opened instead.
+    // Cancel while opening a valid link, and while opening the last visit's run after a corrupt link.
     for (link, last_visit) in [
         (long.to_base64url(), stored.player.session.save()),
         ("#r=AAAA".to_owned(), long),
@@ -254,11 +251,7 @@ fn cancelled_link_preserves_last_visit_run() {
 fn restoring_previous_run_can_be_cancelled_and_retried() {
     let mut long = Harness::new(5);
     long.player.session.advance(30_000_000);
-    let member = NodeId(2);
-    assert!(
-        long.player
-            .try_action(Action::Crash { member }, ViewId::Stage)
-    );
+    long.crash(NodeId(2));
     let before = long.trace_hash();
     long.open(&Harness::new(3).player.session.save().to_base64url());
     for _ in 0..2 {
@@ -279,11 +272,7 @@ fn last_visit_run_becomes_previous_run_on_first_action() {
     page.set_last_visit(&stored);
     page.send(Message::SetShareRun(true));
     assert!(page.state.has_last_visit_run() && page.state.previous_run().is_none());
-    let member = NodeId(1);
-    assert!(
-        page.player
-            .try_action(Action::Crash { member }, ViewId::Stage)
-    );
+    page.crash(NodeId(1));
     page.send(Message::SetShareRun(true));
     assert!(!page.state.has_last_visit_run() && page.state.previous_run().is_some());
     page.send(Message::RestorePrevious);
@@ -329,7 +318,7 @@ fn corrupt_stored_run_can_be_saved_as_file() {
 fn run_too_large_for_link_suggests_file() {
     let mut page = Harness::new(1);
     page.player.session.advance(1_000_000);
-    // A value that no compression makes short.
+    // An incompressible value.
     let mut number: u64 = 7;
     let digits = (0..5_000).map(|_| {
         number = number
@@ -352,12 +341,8 @@ fn run_too_large_for_link_suggests_file() {
 #[test]
 fn run_over_time_limit_shows_error_when_shared() {
     let mut page = Harness::new(1);
-    // After this, nothing happens for a hundred days.
-    let member = NodeId(1);
-    assert!(
-        page.player
-            .try_action(Action::Crash { member }, ViewId::Stage)
-    );
+    // With its only member down, the cluster is idle, so advancing past the time limit is fast.
+    page.crash(NodeId(1));
     page.player.session.advance(MAX_TIME.0 + 1);
     page.state.on_open(&page.player, None, false);
     let link = page.state.link.clone().unwrap();
@@ -373,7 +358,7 @@ fn corrupt_link_falls_back_to_last_visit_run() {
     page.set_last_visit(&stored);
     page.open("#r=AAAA");
     assert_eq!(page.trace_hash(), stored.trace_hash());
-    assert!(page.state.error.is_some(), "and it says why");
+    assert!(page.state.error.is_some(), "the link's error is shown");
 }
 
 #[test]

@@ -1,5 +1,5 @@
-//! The page on which a teacher checks proofs: it turns many links into a table. Each run is replayed in the browser;
-//! nothing is sent anywhere.
+//! The grading page, which turns the submission links that a teacher pastes into a grade table. Each simulation run is
+//! replayed in the browser; nothing is uploaded.
 
 mod page;
 mod playback_dialog;
@@ -17,21 +17,21 @@ use web_sys::File;
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
-    /// This text was pasted or typed.
+    /// Sets the pasted or typed text that contains the submission links.
     Paste(String),
-    /// Replays the runs of the next links, and judges them.
+    /// Grades the next few submissions by replaying their simulation runs.
     GradeBatch,
-    /// The text at this address has been loaded, or could not be.
+    /// Delivers the URL of a requested lesson, and its source text or the fetch error.
     LessonLoaded(String, Result<String, String>),
-    /// The text of a file with proofs, or with a lesson of the teacher's own; or why there is none.
+    /// Delivers the text of an opened file (submissions or the teacher's own lesson), or the read error.
     FileRead(Result<String, String>),
-    /// Whether the browser has copied the table with this number.
+    /// Reports whether the grade table at this index was copied to the clipboard.
     TableCopied(usize, bool),
-    /// Plays the run in a cell, or closes it.
+    /// Opens the playback dialog for the simulation run in a table cell, or closes it (`None`).
     PlayRun(Option<CellPosition>),
 }
 
-/// Where a cell is.
+/// The indices that identify a cell in the grade tables.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct CellPosition {
     table: usize,
@@ -44,22 +44,18 @@ pub struct State {
     input: String,
     gradebook: Gradebook,
     tables: Vec<GradeTable>,
-    /// What is wrong with the last file.
+    /// The error message for the most recently opened file.
     file_error: Option<String>,
     table_copied: Option<(usize, bool)>,
-    /// The cell whose run was played last, and whether that is still open.
+    /// The cell whose simulation run was played last. Its button regains focus when the playback dialog closes.
     last_played: Option<CellPosition>,
     is_playback_open: bool,
 }
 
 pub fn read_files(files: &[File]) {
     for file in files {
-        read_file(
-            file,
-            MAX_TEXT,
-            tr!("proofs.too-long"),
-            dispatcher().reform(Message::FileRead),
-        );
+        let on_load = dispatcher().reform(Message::FileRead);
+        read_file(file, MAX_TEXT, tr!("proofs.too-long"), on_load);
     }
 }
 
@@ -90,9 +86,8 @@ impl Tool for State {
     }
 
     fn background_work(&self) -> Option<(Message, u32)> {
-        self.gradebook
-            .has_work()
-            .then_some((Message::GradeBatch, 0))
+        let has_work = self.gradebook.has_work();
+        has_work.then_some((Message::GradeBatch, 0))
     }
 }
 
@@ -102,34 +97,30 @@ impl State {
             let [url, _] = source_urls(&name);
             player.emit(Effect::fetch(url, Message::LessonLoaded));
         }
-        (
-            self.input,
-            self.table_copied,
-            self.file_error,
-            self.last_played,
-        ) = (text, None, None, None);
+        self.input = text;
+        (self.table_copied, self.file_error, self.last_played) = (None, None, None);
     }
 
-    /// Takes the text of a lesson that was loaded. If there is none in the page's language, the English one is tried.
+    /// Adds a fetched lesson to the grade book. If there is no valid translation, requests the English version instead.
     fn on_lesson_loaded(&mut self, url: &str, text: Option<String>, player: &mut Player) {
         let is_requested = |name: &&str| source_urls(name).iter().any(|known| known == url);
-        let Some(name) = self
-            .gradebook
-            .pending_lessons()
-            .find(is_requested)
-            .map(str::to_owned)
-        else {
+        let name = self.gradebook.pending_lessons().find(is_requested);
+        let Some(name) = name.map(str::to_owned) else {
             return;
         };
+        if text.is_some_and(|text| self.gradebook.add_loaded_lesson(&name, &text)) {
+            return;
+        }
         let [_, english] = source_urls(&name);
-        match text.is_some_and(|text| self.gradebook.add_loaded_lesson(&name, &text)) {
-            true => {}
-            false if url == english => self.gradebook.mark_lesson_missing(&name),
-            false => player.emit(Effect::fetch(english, Message::LessonLoaded)),
+        if url == english {
+            self.gradebook.mark_lesson_missing(&name);
+        } else {
+            player.emit(Effect::fetch(english, Message::LessonLoaded));
         }
     }
 
-    /// Takes a file: the export of a form replaces the text, and anything else has to be a lesson.
+    /// Handles an opened file: a lesson is added to the grade book, and a file with submissions replaces the input
+    /// text.
     fn open_file(&mut self, text: &str, player: &mut Player) {
         self.file_error = match self.gradebook.add_local_lesson(text) {
             Ok(()) => None,

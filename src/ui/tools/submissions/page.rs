@@ -1,4 +1,4 @@
-//! The field for the proofs, and the results below it.
+//! Renders the grading page: the text area for submission links, and the grade tables below it.
 
 use super::playback_dialog::view_playback;
 use super::table::view_table;
@@ -11,12 +11,8 @@ pub fn view(state: &State) -> Html {
     let is_empty = state.tables.is_empty();
     let tables = state.tables.iter().enumerate().map(|(index, table)| {
         let copied = state.table_copied.filter(|(which, _)| *which == index);
-        view_table(
-            index,
-            table,
-            copied.map(|(_, copied)| copied),
-            state.last_played,
-        )
+        let copied = copied.map(|(_, copied)| copied);
+        view_table(index, table, copied, state.last_played)
     });
     html! {
         <main class="proofs" data-empty={is_empty.to_string()}>

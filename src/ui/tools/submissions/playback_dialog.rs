@@ -1,4 +1,4 @@
-//! Plays the run of a student beside their explanation. The run has a frame of its own, so the table stays as it is.
+//! The dialog that plays a student's run beside their explanation. It uses an iframe, so the grade table is unaffected.
 
 use super::table::{view_cell_explanation, view_grade, view_remarks};
 use super::{CellPosition, Message};
@@ -11,20 +11,16 @@ use yew::prelude::*;
 
 pub fn view_playback(tables: &[GradeTable], position: CellPosition) -> Option<Html> {
     let table = tables.get(position.table)?;
-    let (row, column) = (
-        table.rows.get(position.row)?,
-        table.columns.get(position.column)?,
-    );
+    let row = table.rows.get(position.row)?;
+    let column = table.columns.get(position.column)?;
     let cell = row.cells.get(position.column)?;
     let Some((code, TaskGrade::Judged(_, start))) = &cell.run else {
         return None;
     };
     let at = format!("{}.{:06}", start.0 / 1_000_000, start.0 % 1_000_000);
-    let lang = language().code();
-    let src = format!(
-        "{}?show=log&allow=time&speed=1/10&play=yes&at={at}&lang={lang}#r={code}",
-        base_url()
-    );
+    let (home, lang) = (base_url(), language().code());
+    let src =
+        format!("{home}?show=log&allow=time&speed=1/10&play=yes&at={at}&lang={lang}#r={code}");
     let title = tr!("proofs.play-of", who = row.name, task = column.title);
     Some(html! {
         <Dialog label={tr!("proofs.run")} class="proof-run" on_close={dispatcher().reform(|()| Message::PlayRun(None))}>

@@ -1,4 +1,4 @@
-//! The results of one lesson: a row for each student, and a column for each task.
+//! Renders the grade table of one lesson, with a row for each student and a column for each task.
 
 use super::{CellPosition, Message};
 use crate::ui::browser::copy_field;
@@ -9,7 +9,7 @@ use crate::view::proofs::{Cell, Column, GradeTable, StudentRow, TaskGrade, to_ts
 use crate::words::tr;
 use yew::prelude::*;
 
-/// `played`: the cell whose button gets the focus back after its run.
+/// Renders the grade table at index `number`. `played` is the cell whose button regains focus after playback.
 pub fn view_table(
     number: usize,
     table: &GradeTable,
@@ -104,7 +104,7 @@ fn view_cell(
     }
 }
 
-/// What the run is worth, and how many actions it took.
+/// Renders a cell's grade and the number of actions that the student took.
 pub(super) fn view_grade(cell: &Cell) -> Html {
     match &cell.run {
         Some((_, TaskGrade::Judged(grade, _))) => html! {
@@ -118,7 +118,7 @@ pub(super) fn view_grade(cell: &Cell) -> Html {
     }
 }
 
-/// The explanation, or that the one is missing which the step asks for.
+/// Renders the student's written explanation, or a note if the lesson step requires one and it is missing.
 pub(super) fn view_cell_explanation(column: &Column, cell: &Cell) -> Html {
     match &cell.explanation[..] {
         "" if column.question.is_some() && cell.is_known => {
