@@ -1,46 +1,42 @@
-//! A command of the console while it runs.
+//! `ConsoleCommand`: the state of a console command while it runs in the simulated cluster.
 
 use crate::cluster::kubernetes::Kubectl;
 use crate::cluster::{Action, ClientId, ProcessId, Program, ProgramEvent, Signal};
 use crate::etcdctl::{JobSignal, JobState, Process, Reaction, job_line};
 use crate::sim::SimTime;
 
-/// The client that has to run a program, if not any will do.
+/// Returns the client that must run `program` (`kubectl` has a dedicated one), or `None` if any client can run it.
 pub fn required_client(program: &Program) -> Option<ClientId> {
     Kubectl::is_kubectl_program(program).then_some(ClientId::KUBECTL)
 }
 
 pub struct ConsoleCommand {
     pub process: Box<Process>,
-    /// The line as it was typed, with the input that the command read before it began to talk to the cluster.
+    /// The command line as typed, followed by any input lines that the command read before its first cluster request.
     command_line: String,
-    /// The client as which it talks to the cluster.
+    /// The simulated client that sends the command's requests.
     pub client: ClientId,
-    /// The programs that it has started in the cluster.
+    /// The client programs that the command has started in the simulated cluster.
     pub programs: Vec<ProcessId>,
+    /// The simulation step at which the command started.
     pub start_step: u64,
-    /// The step of the last event that it got.
+    /// The simulation step of the last event or signal that the command received.
     pub last_event_step: u64,
-    /// Its job number, if it runs in the background.
+    /// The shell job number, or `None` for the foreground command.
     pub job_number: Option<usize>,
-    /// The signal by which `kill` has asked it to end.
+    /// The signal that the `kill` builtin sent to ask the command to terminate, if any.
     pub kill_signal: Option<JobSignal>,
-    /// When it ends, if it only sleeps.
+    /// The simulated time at which a `sleep` command ends; `None` for other commands.
     pub sleep_until: Option<SimTime>,
-    /// Its exit code, once it has ended.
+    /// The exit code, or `None` while the command is running.
     pub exit_code: Option<u8>,
 }
 
 impl ConsoleCommand {
-    pub fn new(
-        process: Box<Process>,
-        typed: String,
-        client: ClientId,
-        step: u64,
-    ) -> ConsoleCommand {
+    pub fn new(process: Box<Process>, command_line: String, client: ClientId, step: u64) -> Self {
         ConsoleCommand {
             process,
-            command_line: typed,
+            command_line,
             client,
             programs: Vec::new(),
             start_step: step,
@@ -52,38 +48,34 @@ impl ConsoleCommand {
         }
     }
 
-    /// The action that starts one of its programs.
+    /// Returns the simulation action that starts `program` on behalf of this command.
     pub fn run_action(&self, program: Program) -> Action {
         Action::Run {
-            // Another command may have started kubectl.
+            // `kubectl` needs its own client even when another command, such as `etcdctl lock`, starts it.
             client: required_client(&program).unwrap_or(self.client),
             program: Box::new(program),
             typed: self.command_line.clone(),
         }
     }
 
-    /// The action that sends it a signal.
+    /// Returns the simulation action that sends `signal` to the command's client.
     pub fn signal_action(&self, signal: Signal) -> Action {
         let client = self.client;
         Action::Signal { client, signal }
     }
 
-    /// The first line of what was typed.
     pub fn first_line(&self) -> &str {
         self.command_line.lines().next().unwrap_or_default()
     }
 
-    /// What `jobs` prints of it. `latest`: the highest job number.
+    /// Formats the command's line in the output of `jobs`. `latest` is the highest job number, which is marked with
+    /// `+`.
     pub fn job_line(&self, latest: Option<usize>, state: JobState) -> String {
-        job_line(
-            self.job_number.unwrap_or(0),
-            self.job_number == latest,
-            state,
-            self.first_line(),
-        )
+        let number = self.job_number.unwrap_or(0);
+        job_line(number, self.job_number == latest, state, self.first_line())
     }
 
-    /// Passes a line of input to the command.
+    /// Writes a line to the command's standard input.
     pub fn send_input(&mut self, line: &str) -> Reaction {
         if self.programs.is_empty() {
             self.command_line.push('\n');
@@ -92,7 +84,7 @@ impl ConsoleCommand {
         self.process.input(&format!("{line}\n"))
     }
 
-    /// Passes an event of a program to the command. `None` if another command has started the program.
+    /// Passes an event from `program` to the command. Returns `None` if this command did not start `program`.
     pub fn handle_event(&mut self, program: ProcessId, event: &ProgramEvent) -> Option<Reaction> {
         let index = self.programs.iter().position(|known| *known == program)?;
         Some(self.process.event(index, event))

@@ -1,17 +1,17 @@
-//! Looking for a line of the history (Ctrl-R), as in bash.
+//! Reverse search of the console's command history (Ctrl-R), as in Bash.
 
 use super::State;
 
-/// A search that goes on.
+/// The state of an active Ctrl-R search of the command history.
 pub struct HistorySearch {
-    /// The input line before it.
+    /// The input line from before the search, which is restored on cancel.
     saved_input: String,
-    /// The line that was found.
+    /// The history line that matches the search text, if any.
     pub matched_line: Option<String>,
 }
 
 impl State {
-    /// Begins to look for what is typed, or goes on with older lines.
+    /// Starts a history search for the current input, or moves an active search to the next older match.
     pub(super) fn search_history(&mut self) {
         if self.search.is_none() {
             self.history_offset = 0;
@@ -23,19 +23,20 @@ impl State {
         self.find_in_history(self.history_offset);
     }
 
-    /// The input line has changed.
+    /// Sets the input line and updates the match of an active history search.
     pub(super) fn set_input(&mut self, line: String) {
         let narrows = line.starts_with(&self.input);
         self.input = line;
         if let Some(search) = &mut self.search {
             search.matched_line = None;
-            // With more letters the line that was found may still be the right one.
+            // If the search text was only extended, the current match may still fit.
             let newer = if narrows { self.history_offset } else { 0 };
             self.find_in_history(newer.saturating_sub(1));
         }
     }
 
-    /// Finds the latest line that contains what is typed, apart from the last `newer` ones.
+    /// Selects the latest history line that contains the input, skipping the `newer` most recent lines. Changes nothing
+    /// if there is no match or the input is empty.
     fn find_in_history(&mut self, newer: usize) {
         let older = self.shell.history().iter().rev().enumerate().skip(newer);
         let mut older = older.filter(|(_, line)| line.contains(&self.input));
@@ -46,26 +47,19 @@ impl State {
         }
     }
 
-    /// Ends the search. The line that was found becomes the input line; without one it is what it was before. Returns
-    /// whether there was one.
+    /// Ends the history search and puts the match in the input line, or restores the previous input if nothing matched.
+    /// Returns whether there was a match.
     pub(super) fn accept_search(&mut self) -> bool {
-        let found = self
-            .search
-            .as_mut()
-            .and_then(|search| search.matched_line.take());
-        match found {
-            Some(line) => {
-                (self.input, self.search) = (line, None);
-                true
-            }
-            None => {
-                self.cancel_search();
-                false
-            }
-        }
+        let search = self.search.as_mut();
+        let Some(line) = search.and_then(|search| search.matched_line.take()) else {
+            self.cancel_search();
+            return false;
+        };
+        (self.input, self.search) = (line, None);
+        true
     }
 
-    /// Ends the search, and restores the input line. Returns whether there was a search.
+    /// Ends the history search and restores the previous input. Returns whether a search was active.
     pub(super) fn cancel_search(&mut self) -> bool {
         let search = self.search.take();
         let was_active = search.is_some();

@@ -1,4 +1,5 @@
-//! Job control: commands in the background can be stopped, brought back and killed. Each is a client of its own.
+//! Shell job control for the console: Ctrl-Z, `jobs`, `fg`, `bg` and `kill`. Each job runs as a separate simulated
+//! client.
 
 use super::console_command::ConsoleCommand;
 use super::{OutputStyle, State};
@@ -8,7 +9,7 @@ use crate::ui::player::Player;
 use crate::view::client_name;
 
 impl State {
-    /// Gives a command the next job number, and prints it.
+    /// Gives `running` the next job number, and prints that number with the name of the command's client.
     pub(super) fn assign_job_number(&mut self, running: &mut ConsoleCommand) {
         let number = self.latest_job_number().unwrap_or(0) + 1;
         running.job_number = Some(number);
@@ -18,14 +19,11 @@ impl State {
     }
 
     fn latest_job_number(&self) -> Option<usize> {
-        let jobs = self
-            .background
-            .iter()
-            .filter_map(|running| running.job_number);
-        jobs.max()
+        let numbers = self.background.iter().filter_map(|job| job.job_number);
+        numbers.max()
     }
 
-    /// Prints which commands in the background have ended, and forgets them.
+    /// Removes the background jobs that have ended, and prints a status line for each.
     pub(super) fn report_ended_jobs(&mut self) {
         let latest = self.latest_job_number();
         self.background.retain(|running| {
@@ -42,7 +40,7 @@ impl State {
         });
     }
 
-    /// Ctrl-Z: stops the command in the foreground, which becomes a job.
+    /// Handles Ctrl-Z: stops the foreground command and turns it into a background job.
     pub(super) fn suspend(&mut self, player: &mut Player) {
         let Some(mut running) = self.foreground.take() else {
             return;
@@ -50,9 +48,8 @@ impl State {
         self.shell.abandon();
         self.typeahead.clear();
         if let Err(error) = player.session.act(running.signal_action(Signal::Stop)) {
-            let step = player.session.steps();
-            self.screen
-                .print_line(step, OutputStyle::Stderr, &error.to_string());
+            let (step, text) = (player.session.steps(), error.to_string());
+            self.screen.print_line(step, OutputStyle::Stderr, &text);
             self.foreground = Some(running);
             return;
         }
@@ -62,7 +59,7 @@ impl State {
         self.background.push(running);
     }
 
-    /// Carries out `jobs`, `fg`, `bg` or `kill`.
+    /// Runs one of the shell builtins `jobs`, `fg`, `bg` and `kill`. Job number 0 means the latest job.
     pub(super) fn run_job_builtin(&mut self, job: JobCommand, player: &mut Player) {
         let step = player.session.steps();
         let latest = self.latest_job_number();
@@ -85,9 +82,7 @@ impl State {
             | JobCommand::Signal(number, _) => Some(number),
         };
         let mut jobs = self.background.iter();
-        let Some(index) =
-            wanted.and_then(|_| jobs.position(|running| running.job_number == wanted))
-        else {
+        let Some(index) = wanted.and_then(|_| jobs.position(|job| job.job_number == wanted)) else {
             let text = "no such job; `jobs` lists them";
             self.screen.print_line(step, OutputStyle::Stderr, text);
             return self.shell.set_status(1);
@@ -99,7 +94,7 @@ impl State {
             JobCommand::Signal(_, JobSignal::Kill) => Some(Signal::Kill),
             _ => stopped.then_some(Signal::Continue),
         };
-        // If the signal is refused, the process has ended, and the signal would change nothing.
+        // The simulation rejects a signal only if the process has already ended, so the error can be ignored.
         let done =
             signal.is_some_and(|signal| player.session.act(running.signal_action(signal)).is_ok());
         running.last_event_step = player.session.steps();

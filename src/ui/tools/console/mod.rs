@@ -1,9 +1,9 @@
-//! The etcdctl console: a shell whose commands run in the cluster, in its time.
+//! The etcdctl console: a shell whose commands run against the simulated cluster, in simulated time.
 //!
-//! [`Shell`] and [`Process`](crate::etcdctl::Process) know what a line does and prints; this module connects them with
-//! the run. All output carries the step of the run at which it was printed, so that the console of a moment in the past
-//! shows what it showed then. A command that belongs to another branch is forgotten together with what it printed after
-//! the fork.
+//! [`Shell`] and [`Process`](crate::etcdctl::Process) interpret command lines and produce their output; this module
+//! connects them to the simulation run. All output is tagged with the simulation step at which it was printed, so
+//! seeking back shows the console as it was then. Switching to another timeline branch discards the commands and the
+//! output from after the fork.
 
 mod console_command;
 mod history_search;
@@ -27,31 +27,30 @@ use console_command::{ConsoleCommand, required_client};
 use history_search::HistorySearch;
 use std::collections::VecDeque;
 
-/// What a person does at the console.
+/// User input to the console.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
-    /// The input line has changed.
     SetInput(String),
     Submit,
-    /// Several lines are pasted. All but the last one are entered.
+    /// Pastes multi-line text. Each complete line is submitted, and the rest stays in the input field.
     Paste(String),
-    /// Tab: complete the last word.
+    /// Tab: completes the last word of the input line.
     TabComplete,
-    /// The line before (`true`) or after in the history.
+    /// Up or Down arrow: recalls the previous (`true`) or next (`false`) line from the command history.
     RecallHistory(bool),
-    /// Ctrl-R: look for a line of the history that holds what is typed; again: for an older one.
+    /// Ctrl-R: starts a reverse search of the command history, or moves to the next older match.
     SearchHistory,
-    /// Escape or an arrow: the line that was found becomes the input line.
+    /// Escape or a cursor key: ends the history search and puts the match in the input field.
     AcceptSearch,
-    /// Ctrl-G: look no further; the input line is what it was before.
+    /// Ctrl-G: ends the history search and restores the previous input.
     CancelSearch,
-    /// Ctrl-C.
+    /// Ctrl-C: cancels the history search, or else interrupts the foreground command or the last background job.
     Interrupt,
-    /// Ctrl-Z: the command stops, and the shell accepts lines again.
+    /// Ctrl-Z: stops the foreground command and returns to the prompt.
     Suspend,
-    /// Ctrl-D.
+    /// Ctrl-D: closes the foreground command's standard input.
     CloseStdin,
-    /// Ctrl-L.
+    /// Ctrl-L: clears the screen.
     Clear,
 }
 
@@ -60,18 +59,19 @@ pub struct State {
     pub input: String,
     pub screen: Screen,
     shell: Shell,
-    /// Which line of the history is recalled, counted from the end.
+    /// The position of the recalled line in the command history: 1 for the latest line, 0 if no line is recalled.
     history_offset: usize,
-    /// While a line of the history is looked for, the input line is what it has to contain.
+    /// The active Ctrl-R history search, if any. During a search, `input` holds the search text.
     search: Option<HistorySearch>,
     foreground: Option<ConsoleCommand>,
     background: Vec<ConsoleCommand>,
-    /// Lines that were typed while a command ran that reads no input. The shell runs them next.
+    /// Lines submitted while the foreground command was not reading input. They run after it ends.
     typeahead: VecDeque<String>,
-    /// The step and the exit code of the last command, until the whole line is done.
+    /// The simulation step and exit code of the last finished command, held until the whole command line has run.
     pending_exit: Option<(u64, u8)>,
-    /// The branch, and how many of its facts have been looked at.
+    /// The timeline branch that the console last synced with.
     branch: Option<BranchId>,
+    /// The number of trace events that the console has already processed.
     trace_cursor: usize,
 }
 
@@ -103,11 +103,11 @@ impl Tool for State {
             Message::CloseStdin => self.close_input(player),
             Message::Clear => self.screen.clear(),
         }
-        // The output is visible at once, also while the run is paused.
+        // Show the output immediately, even while playback is paused.
         self.sync(player);
     }
 
-    /// Opens another terminal.
+    /// Starts a new terminal, keeping only the shell's history and files.
     fn reset(&mut self) {
         *self = State {
             shell: std::mem::take(&mut self.shell).reopened(),
@@ -117,20 +117,20 @@ impl Tool for State {
 }
 
 impl State {
-    /// The prompt before the input line; empty while a command runs that reads no input.
+    /// Returns the prompt shown before the input field. It is empty while a foreground command runs without reading
+    /// input.
     pub fn prompt(&self, player: &Player) -> String {
         match &self.foreground {
             Some(running) if running.process.awaits_input() => "> ".to_owned(),
             Some(_) => String::new(),
-            None => format!(
-                "{} {}",
-                player.scene().names().member(player.endpoint),
-                self.shell.prompt()
-            ),
+            None => {
+                let endpoint = player.scene().names().member(player.endpoint);
+                format!("{endpoint} {}", self.shell.prompt())
+            }
         }
     }
 
-    /// Whether a command runs in the foreground.
+    /// Returns whether a command is running in the foreground.
     pub fn is_busy(&self) -> bool {
         self.foreground.is_some()
     }
@@ -147,13 +147,10 @@ impl State {
         let Some(mut running) = self.foreground.take() else {
             return self.run_line(line, player);
         };
-        let prompt = if running.process.awaits_input() {
-            "> "
-        } else {
-            ""
-        };
+        let awaits_input = running.process.awaits_input();
+        let prompt = if awaits_input { "> " } else { "" };
         self.echo_input(&format!("{prompt}{line}"), player);
-        if running.process.awaits_input() {
+        if awaits_input {
             let reaction = running.send_input(&line);
             self.apply_reaction(&mut running, reaction, player);
         } else {
@@ -176,19 +173,25 @@ impl State {
             }
         };
         self.echo_input(&format!("{}{line}", self.prompt(player)), player);
-        // The default endpoint is the member that the person talks to.
+        // The default endpoint is the member that the user has selected for requests.
         let member = player.frame.member(player.endpoint);
         let endpoint = member.map(|member| member.address.clone());
         self.shell.env.set_endpoint(endpoint);
         self.shell.env.sync_with(player.session.world());
         let entered = self.shell.enter(&line);
-        self.result(entered, Some(player.session.steps()), player);
+        self.handle_line_result(entered, Some(player.session.steps()), player);
     }
 
-    /// Carries out the next part of a line. `typed_at`: the step at which the line was typed, if this is its first part.
-    fn result(&mut self, entered: LineResult, typed_at: Option<u64>, player: &mut Player) {
+    /// Handles the shell's result for one command of a command line. `typed_at` is the simulation step at which the
+    /// line was submitted, or `None` for every command after the first.
+    fn handle_line_result(
+        &mut self,
+        result: LineResult,
+        typed_at: Option<u64>,
+        player: &mut Player,
+    ) {
         let step = player.session.steps();
-        match entered {
+        match result {
             LineResult::Done(output, code) => {
                 self.screen.print_output(step, &output);
                 self.pending_exit = Some((step, code));
@@ -197,19 +200,17 @@ impl State {
             LineResult::More => {}
             LineResult::Job(job) => self.run_job_builtin(job, player),
             LineResult::Begun(process, reaction) => {
-                // The present clients: the frame may be older than the last command.
+                // Read the clients from the session, because the displayed frame may predate the last command.
                 let any = || choose_client(&client_views(&player.session), player.endpoint);
-                let client = reaction
-                    .start
-                    .first()
-                    .and_then(required_client)
-                    .unwrap_or_else(any);
+                let required = reaction.start.first().and_then(required_client);
+                let client = required.unwrap_or_else(any);
                 let acts = will_act(&reaction, player.session.world());
                 if acts && !player.session.is_live() {
                     player.session.fork();
                     self.sync_branch(player);
                 }
-                // The action is the next step. Before that step, the line must not be visible.
+                // The command's action becomes the next simulation step. The echoed line must not be visible before
+                // that step.
                 let start_step = step + u64::from(acts);
                 if typed_at.is_some() {
                     self.screen.postpone_last(step, start_step);
@@ -289,17 +290,18 @@ impl State {
     }
 
     fn print_info(&mut self, text: &str, player: &Player) {
-        self.screen
-            .print_line(player.session.steps(), OutputStyle::Info, text);
+        let step = player.session.steps();
+        self.screen.print_line(step, OutputStyle::Info, text);
     }
 
     fn echo_input(&mut self, text: &str, player: &Player) {
-        self.screen
-            .print(player.session.steps(), OutputStyle::Input, text);
+        let step = player.session.steps();
+        self.screen.print(step, OutputStyle::Input, text);
     }
 }
 
-/// Whether a command begins with an action in the cluster. An action that would be refused does not count.
+/// Returns whether a command's first `reaction` performs an action in the simulation. Actions that the simulation would
+/// reject don't count.
 fn will_act(reaction: &Reaction, world: &World) -> bool {
     let change = reaction.changes.first().map(|change| Action::Data {
         change: Box::new(change.clone()),

@@ -1,3 +1,5 @@
+//! The console's view: the output, the input field, and its keyboard and paste handling.
+
 use super::screen::join_partial_lines;
 use super::{Message, OutputBlock, OutputStyle, State};
 use crate::raft::NodeId;
@@ -13,8 +15,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{ClipboardEvent, HtmlInputElement};
 use yew::prelude::*;
 
-/// Renders the console. After the input line is the choice of the member to talk to, and above it what a search in the
-/// history has found.
+/// Renders the console: its output, the match of an active history search, the input field and the endpoint selector.
 pub fn view(state: &State, player: &Player) -> Html {
     let search = state.search.as_ref();
     let search_text = search.map(|search| match &search.matched_line {
@@ -38,7 +39,7 @@ pub fn view(state: &State, player: &Player) -> Html {
         endpoint: player.endpoint,
         has_kubernetes: player.kubernetes.is_some(),
     });
-    // The dock shows its errors here, whether the form or the console is open.
+    // The request form and the console share the dock (the bottom panel), so both show the same error.
     html! { <>{console}{error_alert("write-error", player.error_for(ViewId::Write))}</> }
 }
 
@@ -47,18 +48,19 @@ struct ConsoleProps {
     output: Shared<Vec<OutputBlock>>,
     has_kubernetes: bool,
     prompt: String,
-    /// What a search in the history has found, or how it works.
+    /// The matching line or a hint during a history search; `None` if no search is active.
     search_text: Option<String>,
     input: String,
     is_busy: bool,
-    /// Whether a command waits although the run is paused.
+    /// Whether a foreground command is blocked because playback is paused.
     is_waiting_for_play: bool,
     member_ids: Shared<Vec<NodeId>>,
     names: Shared<Names>,
     endpoint: NodeId,
 }
 
-/// What a key does in the line; `None` leaves it to the browser. `searching`: a line of the history is looked for.
+/// Maps a key press in the input field to a console message, or returns `None` to leave the key to the browser.
+/// `control` is whether Ctrl is held, and `searching` whether a history search is active.
 pub(super) fn message_for_key(
     key: &str,
     control: bool,
@@ -72,7 +74,7 @@ pub(super) fn message_for_key(
         }
         "a" | "e" if control && searching => Message::AcceptSearch,
         "g" if control && searching => Message::CancelSearch,
-        // On an empty line Tab goes to the next control, as everywhere.
+        // On an empty line, Tab moves the focus to the next control as usual.
         "Tab" if !line.is_empty() => Message::TabComplete,
         "ArrowUp" => Message::RecallHistory(true),
         "ArrowDown" => Message::RecallHistory(false),
@@ -85,7 +87,8 @@ pub(super) fn message_for_key(
     })
 }
 
-/// What the line becomes and where the cursor stands in it, both by the keys of a terminal. `cursor`: where it stands, in characters.
+/// Applies a Readline editing shortcut (Ctrl plus A, E, U, K or W) to `line`. Returns the new line and cursor position,
+/// or `None` for any other key. Cursor positions count characters.
 pub(super) fn apply_edit_key(key: &str, line: &str, cursor: usize) -> Option<(String, usize)> {
     let chars: Vec<char> = line.chars().collect();
     let cursor = cursor.min(chars.len());
@@ -97,10 +100,8 @@ pub(super) fn apply_edit_key(key: &str, line: &str, cursor: usize) -> Option<(St
         "u" => without(0),
         "k" => (before.iter().collect(), cursor),
         "w" => {
-            let end = before
-                .iter()
-                .rposition(|c| *c != ' ')
-                .map_or(0, |last| last + 1);
+            let last = before.iter().rposition(|c| *c != ' ');
+            let end = last.map_or(0, |last| last + 1);
             let word = before[..end].iter().rposition(|c| *c == ' ');
             without(word.map_or(0, |blank| blank + 1))
         }
@@ -136,7 +137,7 @@ impl Memo for ConsoleProps {
         };
         let output = html! {
             <>
-                // On a phone the line may be below the edge, and people tap what they see of the console.
+                // On a phone the input field may be off screen, so tapping the placeholder focuses it.
                 if self.output.is_empty() { <p class="faint" onclick={|_| { focus("#console-line"); }}>{examples}</p> }
                 {for texts}
                 if self.is_waiting_for_play {
@@ -153,7 +154,7 @@ impl Memo for ConsoleProps {
         html! {
             <div class="console">
                 {autoscroll_list("screen", tr!("console.output"), output)}
-                // It is always there, so that screen readers say what changes in it.
+                // Always rendered, so that screen readers announce changes to it.
                 <output for="console-line" class={if self.search_text.is_some() { "sought" } else { "visually-hidden" }}>
                     {self.search_text.clone()}
                 </output>
@@ -174,7 +175,7 @@ impl Memo for ConsoleProps {
     }
 }
 
-/// An input field has only one line, so the browser would join the lines that are pasted.
+/// Intercepts a multi-line paste, whose lines the browser would otherwise join in the single-line input field.
 fn on_paste(event: Event) {
     let pasted = event.dyn_ref::<ClipboardEvent>();
     let data = pasted.and_then(ClipboardEvent::clipboard_data);
@@ -192,7 +193,7 @@ fn on_keydown(event: &KeyboardEvent, line: &str, searching: bool) {
     let field: HtmlInputElement = event.target_unchecked_into();
     if let Some(message) = message_for_key(&event.key(), event.ctrl_key(), line, searching) {
         event.prevent_default();
-        // A busy page clears the field later, but what is typed until then belongs to the next line.
+        // Clear the field now: a busy page re-renders late, and keys typed until then belong to the next line.
         if message == Message::Submit {
             field.set_value("");
             scroll_to_end(".screen");
@@ -200,7 +201,7 @@ fn on_keydown(event: &KeyboardEvent, line: &str, searching: bool) {
         return dispatcher().emit(message);
     }
     let at = field.selection_start().ok().flatten().unwrap_or(0) as usize;
-    // A browser counts characters beyond the first 65,536 twice.
+    // The DOM counts the cursor position in UTF-16 code units; convert it to characters.
     let value = field.value();
     let before: Vec<u16> = value.encode_utf16().take(at).collect();
     let at = String::from_utf16_lossy(&before).chars().count();
@@ -209,7 +210,7 @@ fn on_keydown(event: &KeyboardEvent, line: &str, searching: bool) {
         event.prevent_default();
         let at: usize = line.chars().take(at).map(char::len_utf16).sum();
         field.set_value(&line);
-        // It fails only for fields that hold no text.
+        // This fails only for input types that don't support text selection.
         let _ = field.set_selection_range(at as u32, at as u32);
         dispatcher().emit(Message::SetInput(line));
     }

@@ -1,33 +1,32 @@
-//! The output of the console, with the steps of the run at which it was printed.
+//! The console's scrollback buffer, in which all output is tagged with the simulation step that printed it.
 
 use crate::etcdctl::{Output, Stream, was_interrupted};
 use crate::ui::scheduler::Shared;
 use crate::words::tr;
 
-/// How many texts are kept.
 const MAX_SCROLLBACK_BLOCKS: usize = 2_000;
 
-/// How a printed text looks.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum OutputStyle {
-    /// The prompt and what was typed after it.
+    /// The echoed prompt and command line.
     Input,
     Stdout,
     Stderr,
-    /// A remark of the console's own: an exit code, what could be completed.
+    /// A message from the console itself, such as an exit code or tab completion candidates.
     Info,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct OutputBlock {
-    /// The step of the run after which it was printed.
+    /// The simulation step after which the text was printed.
     step: u64,
     pub style: OutputStyle,
     /// One or more lines. The last one may be incomplete.
     pub text: String,
 }
 
-/// Joins texts that stand in one line, since the first of them has no end of line, as after `echo -n`.
+/// Merges each stdout or stderr block that lacks a final newline, as after `echo -n`, with the next block if that has
+/// the same style.
 pub fn join_partial_lines(blocks: &[OutputBlock]) -> Vec<OutputBlock> {
     let mut lines: Vec<OutputBlock> = Vec::with_capacity(blocks.len());
     for block in blocks {
@@ -45,16 +44,16 @@ pub fn join_partial_lines(blocks: &[OutputBlock]) -> Vec<OutputBlock> {
     lines
 }
 
-/// Everything that was printed in this branch, in the order of the steps.
+/// The console's output on the current timeline branch, ordered by simulation step.
 #[derive(Default)]
 pub struct Screen {
     scrollback: Vec<OutputBlock>,
-    /// What was printed up to the present moment.
+    /// The output printed up to the playhead.
     pub visible: Shared<Vec<OutputBlock>>,
 }
 
 impl Screen {
-    /// Inserts a text after everything that was printed up to this step, which may be in the past.
+    /// Inserts `text` after all output printed up to simulation step `step`, which may be in the past.
     pub fn print(&mut self, step: u64, style: OutputStyle, text: &str) {
         let at = self.count_up_to(step);
         match self.scrollback[..at].last_mut() {
@@ -66,15 +65,14 @@ impl Screen {
             }
             _ => {
                 let text = text.to_owned();
-                self.scrollback
-                    .insert(at, OutputBlock { step, style, text });
+                let block = OutputBlock { step, style, text };
+                self.scrollback.insert(at, block);
             }
         }
         let excess = self.scrollback.len().saturating_sub(MAX_SCROLLBACK_BLOCKS);
         self.scrollback.drain(..excess);
     }
 
-    /// Prints a text that ends its line.
     pub fn print_line(&mut self, step: u64, style: OutputStyle, text: &str) {
         self.print(step, style, &format!("{text}\n"));
     }
@@ -89,7 +87,7 @@ impl Screen {
         }
     }
 
-    /// Prints the exit code, if a command has failed.
+    /// Prints a command's exit code, unless the command succeeded or was interrupted.
     pub fn print_exit_code(&mut self, step: u64, code: u8) {
         if code != 0 && !was_interrupted(code) {
             let remark = tr!("console.exit", code = code);
@@ -97,7 +95,7 @@ impl Screen {
         }
     }
 
-    /// Moves the last text that was printed up to `step` to a later step.
+    /// Moves the last output block printed up to simulation step `step` to the step `later`.
     pub fn postpone_last(&mut self, step: u64, later: u64) {
         let until = self.count_up_to(step);
         if let Some(last) = self.scrollback[..until].last_mut() {
@@ -105,7 +103,7 @@ impl Screen {
         }
     }
 
-    /// Shows what was printed up to this step.
+    /// Updates `visible` to the output printed up to and including simulation step `step`.
     pub fn show_up_to(&mut self, step: u64) {
         let until = self.count_up_to(step);
         if self.visible.as_slice() != &self.scrollback[..until] {
@@ -117,14 +115,13 @@ impl Screen {
         self.scrollback.clear();
     }
 
-    /// Forgets what was printed after this step.
+    /// Discards the output printed after simulation step `step`.
     pub fn truncate_after(&mut self, step: u64) {
         self.scrollback.truncate(self.count_up_to(step));
     }
 
-    /// How many texts were printed up to this step.
+    /// Returns the number of output blocks printed up to and including simulation step `step`.
     fn count_up_to(&self, step: u64) -> usize {
-        self.scrollback
-            .partition_point(|printed| printed.step <= step)
+        self.scrollback.partition_point(|block| block.step <= step)
     }
 }

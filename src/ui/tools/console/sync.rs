@@ -1,4 +1,5 @@
-//! Connects the commands of the console with the run: passes them events, and carries out what they want done.
+//! Keeps the console in sync with the simulation run: delivers trace events to running commands, applies their
+//! reactions, and handles branch switches.
 
 use super::console_command::ConsoleCommand;
 use super::{OutputStyle, State};
@@ -10,14 +11,13 @@ use crate::words::tr;
 use std::mem::take;
 
 impl State {
-    /// Passes the events of programs to the commands that have started them, carries out what these want done, and
-    /// shows the output up to this moment.
+    /// Delivers new trace events to the running commands, applies their reactions, and shows the output up to the
+    /// playhead.
     pub fn sync(&mut self, player: &mut Player) {
         self.sync_branch(player);
         for (step, program, event) in self.take_new_events(&player.session) {
             let commands = self.foreground.take().into_iter();
-            let mut commands: Vec<ConsoleCommand> =
-                commands.chain(self.background.drain(..)).collect();
+            let mut commands: Vec<_> = commands.chain(self.background.drain(..)).collect();
             let mut reactions = commands.iter_mut().filter_map(|running| {
                 let reaction = running.handle_event(program, &event)?;
                 Some((running, reaction))
@@ -34,7 +34,7 @@ impl State {
         self.screen.show_up_to(player.session.steps());
     }
 
-    /// The events of programs since the last call, with their steps.
+    /// Returns the client program events traced since the last call, as `(simulation step, program, event)`.
     fn take_new_events(&mut self, session: &Session) -> Vec<(u64, ProcessId, Box<ProgramEvent>)> {
         let trace = session.trace();
         let unread = trace.iter_from(self.trace_cursor.min(trace.len()));
@@ -46,7 +46,7 @@ impl State {
         unread.filter_map(program_event).collect()
     }
 
-    /// After a change of the branch, forgets everything that happened after the fork.
+    /// If the timeline has switched to another branch, discards the output and the commands from after the fork.
     pub(super) fn sync_branch(&mut self, player: &Player) {
         let session = &player.session;
         let branch = session.current_branch();
@@ -57,14 +57,12 @@ impl State {
         let shared = last_common_step(session, before, branch).min(session.steps());
         self.typeahead.clear();
         self.screen.truncate_after(shared);
-        let dropped = self
-            .foreground
-            .take_if(|running| running.start_step > shared);
-        if dropped.is_some() {
+        let is_after_fork = |command: &ConsoleCommand| command.start_step > shared;
+        if self.foreground.take_if(|job| is_after_fork(job)).is_some() {
             self.shell.abandon();
         }
-        self.background
-            .retain(|running| running.start_step <= shared);
+        self.background.retain(|job| !is_after_fork(job));
+        // Binary search for the first trace event after the fork.
         let trace = session.trace();
         let (mut low, mut high) = (0, trace.len());
         while low < high {
@@ -77,7 +75,8 @@ impl State {
         self.trace_cursor = low;
     }
 
-    /// Carries out what a command wants done. If something is refused, prints the reason, as a shell does.
+    /// Applies a command's `reaction`: prints its output and performs its actions in the simulation. If the simulation
+    /// rejects an action, prints the error and sets a nonzero exit code.
     pub(super) fn apply_reaction(
         &mut self,
         running: &mut ConsoleCommand,
@@ -91,10 +90,8 @@ impl State {
         }
         self.screen.print_output(step, &reaction.output);
         let now = player.session.now();
-        running.sleep_until = reaction
-            .sleeps
-            .map(|us| now.after(us))
-            .or(running.sleep_until);
+        let wake_time = reaction.sleeps.map(|us| now.after(us));
+        running.sleep_until = wake_time.or(running.sleep_until);
         let next = player.session.world().next_process_id();
         let mut programs = take(&mut running.programs);
         let start = |program| running.run_action(program);
@@ -103,11 +100,8 @@ impl State {
         let refused = reaction.apply(&mut programs, next, start, act);
         running.programs = programs;
         for error in refused {
-            self.screen.print_line(
-                step,
-                OutputStyle::Stderr,
-                &player.scene().names().localize(&error),
-            );
+            let text = player.scene().names().localize(&error);
+            self.screen.print_line(step, OutputStyle::Stderr, &text);
             running.exit_code = Some(1);
         }
         if let Some((machine, launch)) = reaction.launch {
@@ -129,12 +123,13 @@ impl State {
             running.exit_code = Some(code);
         }
         if changes_files {
-            // The next command of the line finds them.
+            // Later commands on the same line must see the changed files.
             self.shell.env.sync_with(player.session.world());
         }
         running.exit_code = running.exit_code.or(reaction.exit);
     }
 
+    /// Stores `running` as a background job if it has a job number, and as the foreground command otherwise.
     pub(super) fn store_command(&mut self, running: ConsoleCommand) {
         match running.job_number {
             Some(_) => self.background.push(running),
@@ -142,7 +137,8 @@ impl State {
         }
     }
 
-    /// Removes the commands that have ended, and runs the lines that were typed meanwhile.
+    /// Removes finished commands. Once the foreground is free, runs the rest of the command line and any typed-ahead
+    /// lines.
     pub(super) fn reap_finished(&mut self, player: &mut Player) {
         let now = player.session.now();
         if let Some(running) = &mut self.foreground
@@ -150,20 +146,17 @@ impl State {
         {
             running.exit_code = Some(0);
         }
-        if let Some(running) = self
-            .foreground
-            .take_if(|running| running.exit_code.is_some())
-        {
+        if let Some(running) = self.foreground.take_if(|job| job.exit_code.is_some()) {
             let code = running.exit_code.unwrap_or_default();
             self.shell.set_status(code);
-            // The next command of the line finds the time and the members as they are now.
+            // Later commands on the same line must see the current time and members.
             self.shell.env.sync_with(player.session.world());
             self.pending_exit = Some((running.last_event_step, code));
         }
         self.report_ended_jobs();
         while self.foreground.is_none() && player.session.is_live() {
             if let Some(next) = self.shell.advance() {
-                self.result(next, None, player);
+                self.handle_line_result(next, None, player);
                 continue;
             }
             if let Some((step, code)) = self.pending_exit.take() {
@@ -177,10 +170,10 @@ impl State {
     }
 }
 
-/// The step up to which two branches are the same.
+/// Returns the last simulation step that two timeline branches share.
 fn last_common_step(session: &Session, first: BranchId, other: BranchId) -> u64 {
     let branches: Vec<BranchInfo> = session.branches().collect();
-    // A branch and all that it comes from, each with the step up to which the branch is the same.
+    // Yields a branch and its ancestors, each with the last step that it shares with the branch.
     let ancestors = |id: BranchId| {
         std::iter::successors(Some((id, u64::MAX)), |(id, same)| {
             let branch = branches.iter().find(|branch| branch.id == *id)?;

@@ -10,7 +10,7 @@ use crate::ui::player::{Permission, Permissions, Player, Tool};
 use crate::view::inspector::checks::checks;
 use crate::view::settings::set_up_by_kubeadm;
 
-/// A run with its console.
+/// A simulation run with its console.
 struct Harness {
     player: Player,
     console: State,
@@ -37,7 +37,7 @@ impl Harness {
         self.refresh();
     }
 
-    /// Plays some seconds of the run, frame by frame.
+    /// Advances the simulation by `seconds`, in frames of 20 ms.
     fn play_secs(&mut self, seconds: u64) {
         (0..seconds * 50).for_each(|_| self.advance(20_000));
     }
@@ -53,25 +53,40 @@ impl Harness {
     }
 
     fn output(&self) -> String {
-        let texts = join_partial_lines(&self.console.screen.visible).into_iter();
-        texts
-            .map(|printed| printed.text.trim_end().to_owned() + "\n")
-            .collect()
+        let blocks = join_partial_lines(&self.console.screen.visible).into_iter();
+        let lines = blocks.map(|block| block.text.trim_end().to_owned() + "\n");
+        lines.collect()
+    }
+
+    #[track_caller]
+    fn assert_output_contains(&self, part: &str) {
+        let output = self.output();
+        assert!(output.contains(part), "{output}");
+    }
+
+    #[track_caller]
+    fn assert_output_ends_with(&self, end: &str) {
+        let output = self.output();
+        assert!(output.ends_with(end), "{output}");
+    }
+
+    /// Crashes every member and returns their IDs.
+    fn crash_all(&mut self) -> Vec<NodeId> {
+        let session = &mut self.player.session;
+        let members: Vec<NodeId> = session.world().members().map(|m| m.id()).collect();
+        for &member in &members {
+            session.act(Action::Crash { member }).unwrap();
+        }
+        members
     }
 }
 
 #[test]
 fn several_lines_are_pasted_at_once() {
     let mut page = Harness::new();
-    page.send(Message::Paste(
-        "echo one \\\n  two\r\necho three\necho fo".to_owned(),
-    ));
-    assert!(
-        page.output()
-            .ends_with("one two\ninfra1 $ echo three\nthree\n"),
-        "{}",
-        page.output()
-    );
+    let text = "echo one \\\n  two\r\necho three\necho fo";
+    page.send(Message::Paste(text.to_owned()));
+    page.assert_output_ends_with("one two\ninfra1 $ echo three\nthree\n");
     assert_eq!(page.console.input, "echo fo");
 }
 
@@ -88,30 +103,20 @@ fn kubeadm_renews_the_certificates_of_the_current_endpoint() {
     let mut page = Harness::new();
     page.player = Player::new(session);
     page.run_line("kubeadm certs check-expiration | grep -c invalid");
-    assert!(
-        page.output().ends_with("\n0\n[exit 1]\n"),
-        "{}",
-        page.output()
-    );
+    page.assert_output_ends_with("\n0\n[exit 1]\n");
     page.player.pin_endpoint(NodeId(2));
     page.run_line("kubeadm certs check-expiration | grep -c invalid");
-    assert!(page.output().ends_with("\n4\n"), "{}", page.output());
+    page.assert_output_ends_with("\n4\n");
     let pki = "/etc/kubernetes/pki/etcd";
     let get = format!(
         "etcdctl --cacert={pki}/ca.crt --cert={pki}/server.crt --key={pki}/server.key get a"
     );
     page.run_line(&get);
     page.advance(6_000_000);
-    let expired = "x509: certificate has expired";
-    assert!(page.output().contains(expired), "{}", page.output());
+    page.assert_output_contains("x509: certificate has expired");
     page.run_line("kubeadm certs renew all");
-    assert!(
-        !page
-            .player
-            .session
-            .world()
-            .has_expired_certificates(NodeId(2))
-    );
+    let world = page.player.session.world();
+    assert!(!world.has_expired_certificates(NodeId(2)));
 }
 
 #[test]
@@ -124,10 +129,10 @@ fn error_refers_to_a_member_by_its_name() {
     page.advance(1_000_000);
     page.run_line("rm -rf spare.etcd");
     let error = "spare is running; crash it before replacing its disk\n[exit 1]\n";
-    assert!(page.output().ends_with(error), "{}", page.output());
+    page.assert_output_ends_with(error);
 }
 
-/// Loses a member and restores it, as courses teach it, all at the console.
+/// Follows the restore procedure that etcd courses teach, using only console commands.
 #[test]
 fn a_member_is_restored_from_a_snapshot_at_the_console() {
     let mut page = Harness::new();
@@ -135,54 +140,31 @@ fn a_member_is_restored_from_a_snapshot_at_the_console() {
     page.advance(1_000_000);
     page.run_line("etcdctl snapshot save backup.db");
     page.advance(1_000_000);
-    for member in page
-        .player
-        .session
-        .world()
-        .members()
-        .map(|m| m.id())
-        .collect::<Vec<_>>()
-    {
-        page.player.session.act(Action::Crash { member }).unwrap();
-    }
+    page.crash_all();
     page.run_line("rm -rf infra1.etcd");
     let urls = "--initial-cluster infra1=http://127.0.0.1:2380 --initial-advertise-peer-urls http://127.0.0.1:2380";
     page.run_line(&format!(
         "etcdutl snapshot restore backup.db --data-dir infra1.etcd --name infra1 {urls}"
     ));
     page.run_line("ls infra1.etcd/member");
-    assert!(page.output().ends_with("snap\nwal\n"), "{}", page.output());
+    page.assert_output_ends_with("snap\nwal\n");
     page.run_line(&format!("etcd --name infra1 {urls}"));
     page.advance(2_000_000);
     page.run_line("etcdctl get name | tail -1");
     page.advance(1_000_000);
-    assert!(page.output().ends_with("joe\n"), "{}", page.output());
+    page.assert_output_ends_with("joe\n");
     page.run_line("etcd --name infra9 --initial-cluster-state existing");
-    // infra9 would have the addresses of infra1.
-    assert!(
-        page.output().contains("infra1 is running"),
-        "{}",
-        page.output()
-    );
+    // infra9 would use the same URLs as infra1.
+    page.assert_output_contains("infra1 is running");
 }
 
-/// With the members and the token that the cluster had before, it has the same id again.
+/// Restoring with the original members and cluster token gives the cluster its original ID.
 #[test]
 fn restored_members_advertise_their_client_urls() {
     let mut page = Harness::new();
     page.run_line("etcdctl snapshot save backup.db");
     page.advance(1_000_000);
-    let members: Vec<NodeId> = page
-        .player
-        .session
-        .world()
-        .members()
-        .map(|m| m.id())
-        .collect();
-    for member in &members {
-        let member = *member;
-        page.player.session.act(Action::Crash { member }).unwrap();
-    }
+    let members = page.crash_all();
     let address = |member: &NodeId| default_peer_url(*member);
     let all = members
         .iter()
@@ -206,14 +188,10 @@ fn restored_members_advertise_their_client_urls() {
     page.advance(5_000_000);
     page.run_line("etcdctl endpoint health --cluster 2>&1 | grep -c 'is healthy'");
     page.advance(1_000_000);
-    assert!(
-        page.output().ends_with("'is healthy'\n3\n"),
-        "{}",
-        page.output()
-    );
+    page.assert_output_ends_with("'is healthy'\n3\n");
 }
 
-/// The lines of etcd's manual (Operations guide, Disaster recovery), with the addresses of the machines here.
+/// Runs the commands from etcd's manual (Operations guide, Disaster recovery), with the simulated machines' addresses.
 #[test]
 fn a_cluster_is_restored_as_the_manual_says() {
     let mut page = Harness::new();
@@ -221,17 +199,7 @@ fn a_cluster_is_restored_as_the_manual_says() {
     page.advance(1_000_000);
     page.run_line("etcdctl snapshot save snapshot.db");
     page.advance(1_000_000);
-    let members: Vec<NodeId> = page
-        .player
-        .session
-        .world()
-        .members()
-        .map(|m| m.id())
-        .collect();
-    for member in &members {
-        let member = *member;
-        page.player.session.act(Action::Crash { member }).unwrap();
-    }
+    let members = page.crash_all();
     page.advance(1_000_000);
     let hosts = ["127.0.0.1:2", "127.0.0.1:22", "127.0.0.1:32"];
     let all = "m1=http://127.0.0.1:2380,m2=http://127.0.0.1:22380,m3=http://127.0.0.1:32380";
@@ -252,11 +220,8 @@ fn a_cluster_is_restored_as_the_manual_says() {
     page.play_secs(1);
     page.run_line("etcdctl get name | tail -1");
     page.play_secs(1);
-    let text = page.output();
-    assert!(
-        text.contains("'is healthy'\n3\n") && text.ends_with("\njoe\n"),
-        "{text}"
-    );
+    page.assert_output_contains("'is healthy'\n3\n");
+    page.assert_output_ends_with("\njoe\n");
     let world = page.player.session.world();
     let machines = world.members().filter(|member| member.server().is_some());
     let mut machines: Vec<NodeId> = machines.map(|member| member.machine()).collect();
@@ -284,14 +249,10 @@ fn commands_complete_in_simulated_time() {
 fn a_failure_shows_its_exit_code() {
     let mut page = Harness::new();
     page.run_line("etcdctl gte name");
-    let mut shown = page.console.screen.visible.iter();
-    assert!(shown.any(|printed| printed.style == OutputStyle::Stderr));
-    let last = page
-        .console
-        .screen
-        .visible
-        .last()
-        .expect("something was printed");
+    let blocks = &page.console.screen.visible;
+    let mut styles = blocks.iter().map(|block| block.style);
+    assert!(styles.any(|style| style == OutputStyle::Stderr));
+    let last = blocks.last().expect("something was printed");
     assert_eq!(last.style, OutputStyle::Info);
 }
 
@@ -303,20 +264,14 @@ fn a_watch_runs_in_the_background_and_prints_as_events_come() {
     assert!(!page.console.is_busy());
     page.run_line("etcdctl put name ann");
     page.advance(500_000);
-    assert!(
-        page.output().contains("PUT\nname\nann"),
-        "{}",
-        page.output()
-    );
+    page.assert_output_contains("PUT\nname\nann");
     page.send(Message::Interrupt);
     page.advance(300_000);
     let before = page.output();
     page.run_line("etcdctl put name bob");
     page.advance(500_000);
-    assert_eq!(
-        page.output(),
-        before + "infra1 $ etcdctl put name bob\nOK\n"
-    );
+    let expected = before + "infra1 $ etcdctl put name bob\nOK\n";
+    assert_eq!(page.output(), expected);
 }
 
 #[test]
@@ -328,15 +283,14 @@ fn typeahead_runs_after_the_current_command() {
     assert!(page.console.is_busy());
     page.advance(500_000);
     page.advance(500_000);
-    let printed = page.output();
     let ends = "OK\ninfra1 $ etcdctl get name\nname\njoe\ninfra1 $ echo done\ndone\n";
-    assert!(printed.ends_with(ends), "{printed}");
+    page.assert_output_ends_with(ends);
 
     page.run_line("etcdctl watch name");
     page.run_line("echo never");
     page.send(Message::Interrupt);
     page.advance(300_000);
-    assert!(!page.output().contains("$ echo never"), "Ctrl-C forgets it");
+    assert!(!page.output().contains("$ echo never"), "Ctrl-C drops it");
 }
 
 #[test]
@@ -347,9 +301,8 @@ fn v2_api_uses_the_same_endpoint() {
     page.run_line("export ETCDCTL_API=2");
     page.run_line("etcdctl cluster-health");
     page.advance(500_000);
-    let printed = page.output();
-    assert!(printed.contains("set /a 1\n1\n"), "{printed}");
-    assert!(printed.contains("cluster is healthy"), "{printed}");
+    page.assert_output_contains("set /a 1\n1\n");
+    page.assert_output_contains("cluster is healthy");
 }
 
 #[test]
@@ -358,13 +311,13 @@ fn seeking_back_hides_later_output() {
     page.run_line("etcdctl put name joe");
     let step = page.player.session.steps();
     page.advance(500_000);
-    assert!(page.output().ends_with("OK\n"));
+    page.assert_output_ends_with("OK\n");
     page.player.session.seek_step(step);
     page.refresh();
     assert_eq!(page.output(), "infra1 $ etcdctl put name joe\n");
     page.player.session.go_live();
     page.refresh();
-    assert!(page.output().ends_with("OK\n"));
+    page.assert_output_ends_with("OK\n");
 }
 
 #[test]
@@ -432,7 +385,7 @@ fn transactions_read_the_lines_that_follow() {
         page.run_line(line);
     }
     page.advance(500_000);
-    assert!(page.output().contains("SUCCESS"), "{}", page.output());
+    page.assert_output_contains("SUCCESS");
     for line in ["etcdctl txn <<EOF", "", "put name ann", "", "", "EOF"] {
         page.run_line(line);
     }
@@ -456,28 +409,21 @@ fn transactions_read_the_lines_that_follow() {
 
 #[test]
 fn keys_map_to_console_messages() {
-    assert_eq!(message_for_key("Tab", false, "", false), None);
-    assert_eq!(
-        message_for_key("Tab", false, "e", false),
-        Some(Message::TabComplete)
-    );
-    assert_eq!(
-        message_for_key("c", true, "x", false),
-        Some(Message::Interrupt)
-    );
-    assert_eq!(message_for_key("c", false, "x", false), None);
-    for key in ["Escape", "ArrowRight"] {
-        assert_eq!(message_for_key(key, false, "x", false), None);
-        assert_eq!(
-            message_for_key(key, false, "x", true),
-            Some(Message::AcceptSearch)
-        );
+    for (key, control, line, searching, expected) in [
+        ("Tab", false, "", false, None),
+        ("Tab", false, "e", false, Some(Message::TabComplete)),
+        ("c", true, "x", false, Some(Message::Interrupt)),
+        ("c", false, "x", false, None),
+        ("Escape", false, "x", false, None),
+        ("Escape", false, "x", true, Some(Message::AcceptSearch)),
+        ("ArrowRight", false, "x", false, None),
+        ("ArrowRight", false, "x", true, Some(Message::AcceptSearch)),
+        ("g", true, "x", false, None),
+        ("g", true, "x", true, Some(Message::CancelSearch)),
+    ] {
+        let message = message_for_key(key, control, line, searching);
+        assert_eq!(message, expected, "{key}");
     }
-    assert_eq!(message_for_key("g", true, "x", false), None);
-    assert_eq!(
-        message_for_key("g", true, "x", true),
-        Some(Message::CancelSearch)
-    );
 }
 
 #[test]
@@ -502,22 +448,14 @@ fn history_expansion_repeats_lines_and_arguments() {
     for line in ["echo one", "echo two", "seq 1", "echo !! '!'"] {
         page.run_line(line);
     }
-    assert!(
-        page.output().contains("$ echo seq 1 '!'\nseq 1 !"),
-        "{}",
-        page.output()
-    );
+    page.assert_output_contains("$ echo seq 1 '!'\nseq 1 !");
     page.run_line("echo !$:h");
-    assert!(page.output().contains("!$: event not found"));
+    page.assert_output_contains("!$: event not found");
     page.run_line("echo !$");
-    assert!(
-        page.output().ends_with("$ echo '!'\n!\n"),
-        "{}",
-        page.output()
-    );
+    page.assert_output_ends_with("$ echo '!'\n!\n");
 }
 
-/// Ctrl-R looks for what is typed after it, or was typed before it.
+/// Ctrl-R searches for the input line, whether it is typed before or after pressing Ctrl-R.
 #[test]
 fn the_history_is_searched_as_in_bash() {
     let mut page = Harness::new();
@@ -543,24 +481,18 @@ fn the_history_is_searched_as_in_bash() {
     assert_eq!(found(&page).unwrap(), "seq 2");
     page.send(Message::SetInput("echo t".to_owned()));
     page.send(Message::Submit);
-    assert!(
-        page.output().ends_with("$ echo three\nthree\n"),
-        "{}",
-        page.output()
-    );
+    page.assert_output_ends_with("$ echo three\nthree\n");
     assert_eq!(page.console.input, "");
 
-    // What was typed before stays, and nothing runs that was not shown.
+    // Leaving a search that has no match restores the input and runs nothing.
     let shown = page.output();
     for cancel in [Message::CancelSearch, Message::Interrupt, Message::Submit] {
         page.send(Message::SetInput("draft".to_owned()));
         search(&mut page, "nothing");
         assert_eq!(found(&page), None);
         page.send(cancel);
-        assert_eq!(
-            (&page.console.input[..], page.output()),
-            ("draft", shown.clone())
-        );
+        assert_eq!(page.console.input, "draft");
+        assert_eq!(page.output(), shown);
     }
     page.send(Message::SetInput("seq".to_owned()));
     page.send(Message::SearchHistory);
@@ -585,27 +517,18 @@ fn console_requires_the_write_permission() {
     page.player.permissions = Permissions::only(vec![Permission::Crash]);
     page.run_line("etcdctl put name joe");
     page.advance(1_000_000);
-    assert!(
-        page.output().contains("has disabled this action"),
-        "{}",
-        page.output()
-    );
+    page.assert_output_contains("has disabled this action");
     assert!(page.player.session.operations().is_empty());
 }
 
-/// In a cluster that kubeadm has set up, etcd answers only clients with a certificate of its own authority.
+/// In a kubeadm cluster, etcd serves only clients with a certificate signed by its own CA.
 #[test]
 fn kubeadm_cluster_requires_client_certificates() {
     let mut page = Harness::new();
-    for member in [1, 2, 3].map(crate::raft::NodeId) {
-        page.player.session.act(Action::Crash { member }).unwrap();
-    }
+    page.crash_all();
     let launch = Box::new(crate::cluster::Launch::kubeadm());
-    let machine = crate::raft::NodeId(1);
-    page.player
-        .session
-        .act(Action::Launch { machine, launch })
-        .unwrap();
+    let (session, machine) = (&mut page.player.session, NodeId(1));
+    session.act(Action::Launch { machine, launch }).unwrap();
     page.advance(2_000_000);
     let pki = "/etc/kubernetes/pki/etcd";
     let secured = format!(
@@ -613,14 +536,10 @@ fn kubeadm_cluster_requires_client_certificates() {
     );
     page.run_line(&format!("{secured} put a 1"));
     page.advance(1_000_000);
-    assert!(page.output().ends_with("OK\n"), "{}", page.output());
+    page.assert_output_ends_with("OK\n");
     page.run_line("etcdctl --endpoints=https://127.0.0.1:2379 get a");
     page.advance(6_000_000);
-    assert!(
-        page.output().contains("context deadline exceeded"),
-        "{}",
-        page.output()
-    );
+    page.assert_output_contains("context deadline exceeded");
 }
 
 #[test]
@@ -628,18 +547,18 @@ fn substitutions_loops_and_sleep_wait_for_cluster_commands() {
     let mut page = Harness::new();
     page.run_line("etcdctl put a 1 && etcdctl put b $(etcdctl get a --print-value-only)2; etcdctl get b | tail -1");
     page.play_secs(2);
-    assert!(page.output().ends_with("OK\nOK\n12\n"), "{}", page.output());
+    page.assert_output_ends_with("OK\nOK\n12\n");
     page.run_line("for i in 1 2 3; do etcdctl put k$i v; done | cat");
     page.play_secs(1);
-    assert!(page.output().ends_with("OK\nOK\nOK\n"), "{}", page.output());
+    page.assert_output_ends_with("OK\nOK\nOK\n");
     page.run_line("for i in {1..20}; do etcdctl put k$i v > /dev/null; done; etcdctl get k --prefix --keys-only | grep -c k");
     page.play_secs(5);
-    assert!(page.output().ends_with("\n20\n"), "{}", page.output());
+    page.assert_output_ends_with("\n20\n");
     page.run_line("sleep 2; etcdctl get a");
     page.play_secs(1);
     assert!(page.console.is_busy() && !page.output().ends_with("a\n1\n"));
     page.play_secs(2);
-    assert!(page.output().ends_with("a\n1\n"), "{}", page.output());
+    page.assert_output_ends_with("a\n1\n");
 }
 
 #[test]
@@ -647,8 +566,7 @@ fn command_sees_file_changes_from_earlier_in_the_line() {
     let mut page = Harness::new();
     page.run_line("cp -r infra1.etcd x.etcd && mv x.etcd y.etcd; ls");
     page.play_secs(1);
-    let text = page.output();
-    assert!(text.ends_with("infra3.etcd\ny.etcd\n"), "{text}");
+    page.assert_output_ends_with("infra3.etcd\ny.etcd\n");
 }
 
 #[test]
@@ -662,15 +580,11 @@ fn output_without_a_newline_joins_the_next_commands_output() {
     ] {
         page.run_line(line);
         page.play_secs(2);
-        assert!(
-            page.output().ends_with(&format!("{line}\nx1\n")),
-            "{}",
-            page.output()
-        );
+        page.assert_output_ends_with(&format!("{line}\nx1\n"));
     }
 }
 
-/// Whoever has repaired a cluster reads that the restore is the cause, and not a mistake of Raft.
+/// A user who has restored a cluster must be told that the restore caused the violations, not a bug in Raft.
 #[test]
 fn violations_after_a_restore_name_the_restore_as_the_cause() {
     let mut page = Harness::new();
@@ -693,7 +607,7 @@ fn violations_after_a_restore_name_the_restore_as_the_cause() {
     page.play_secs(2);
     page.run_line("etcdctl get a");
     page.play_secs(1);
-    assert!(page.output().ends_with("a\n1\n"), "{}", page.output());
+    page.assert_output_ends_with("a\n1\n");
     let checks = checks(&page.player.session);
     assert!(checks.violated > 0);
     for found in checks.rows.iter().flat_map(|row| &row.violations) {
@@ -705,14 +619,13 @@ fn violations_after_a_restore_name_the_restore_as_the_cause() {
     }
 }
 
-/// Each command in the background is a client of its own, which can be stopped, brought back and killed.
 #[test]
 fn background_jobs_are_clients_that_can_be_stopped_and_killed() {
     let mut page = Harness::new();
     page.run_line("etcdctl lock l");
     page.advance(500_000);
     page.send(Message::Suspend);
-    assert!(page.output().contains("[1]+  Stopped"), "{}", page.output());
+    page.assert_output_contains("[1]+  Stopped");
     page.run_line("etcdctl watch a &");
     page.run_line("etcdctl watch b &");
     page.advance(500_000);
@@ -720,20 +633,11 @@ fn background_jobs_are_clients_that_can_be_stopped_and_killed() {
     assert_eq!(clients.iter().filter(|client| client.busy).count(), 3);
     assert_eq!(clients.iter().filter(|client| client.paused).count(), 1);
     page.run_line("jobs");
-    assert!(
-        page.output()
-            .contains("[1]   Stopped                 etcdctl lock l\n[2]   Running"),
-        "{}",
-        page.output()
-    );
+    page.assert_output_contains("[1]   Stopped                 etcdctl lock l\n[2]   Running");
     page.run_line("kill -9 %2; kill %3");
     page.advance(500_000);
-    assert!(page.output().contains("[2]   Killed"), "{}", page.output());
-    assert!(
-        page.output().contains("[3]+  Terminated"),
-        "{}",
-        page.output()
-    );
+    page.assert_output_contains("[2]   Killed");
+    page.assert_output_contains("[3]+  Terminated");
     page.run_line("fg");
     page.advance(500_000);
     assert!(page.console.is_busy());
@@ -749,6 +653,5 @@ fn date_advances_within_a_line() {
     let mut page = Harness::new();
     page.run_line("date +%T; sleep 3; date +%T");
     page.play_secs(4);
-    let text = page.output();
-    assert!(text.contains("20:00:01\n20:00:04\n"), "{text}");
+    page.assert_output_contains("20:00:01\n20:00:04\n");
 }
