@@ -1,4 +1,4 @@
-//! Pages while the other chunks of the program are still loading.
+//! Tests of lazy loading: how the app behaves while some of its Wasm chunks are not loaded yet.
 
 use super::incident::load_logs;
 use super::lesson::lesson_page;
@@ -9,14 +9,14 @@ use crate::ui::player::Chunk;
 use crate::ui::tools::{lesson, share};
 use crate::words::language;
 
-/// A lesson as it begins in a browser: with the first chunk and the lesson chunk.
+/// Opens a lesson with only the core and lesson chunks loaded, as on a first visit.
 fn cold_lesson(name: &str) -> Page {
     Chunk::unload_all();
     futures::executor::block_on(Chunk::Lesson.load());
     lesson_page(name)
 }
 
-/// An embedded cluster with a leader, and with only the first chunk.
+/// Returns an embedded cluster that has elected a leader, with only the core chunk loaded.
 fn core_only_embed() -> Page {
     Chunk::unload_all();
     let mut page = new_page(3);
@@ -40,7 +40,7 @@ impl Page {
         });
     }
 
-    /// Answers the calls that can be answered, and returns the error of each, if any.
+    /// Processes the host page's pending API calls. Returns one item per response: its error, or `None` on success.
     fn take_call_errors(&mut self) -> Vec<Option<String>> {
         self.process_host_calls();
         self.take_effects(|effect| match effect {
@@ -68,11 +68,8 @@ fn lesson_plays_the_same_without_other_chunks() {
         page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(1)));
         page.send(toggle(ViewId::Cut));
         assert!(page.dom().has(".cut-panel") && page.dom().has(".write form"));
-        (
-            page.player.session.trace_hash(),
-            page.text(".page"),
-            page.loading_note(),
-        )
+        let hash = page.player.session.trace_hash();
+        (hash, page.text(".page"), page.loading_note())
     };
     let expected = play(lesson_page("leader-crashes"));
     assert_eq!(play(cold_lesson("leader-crashes")), expected);
@@ -83,7 +80,7 @@ fn only_workbench_and_console_chunks_are_prefetched() {
     let mut page = cold_lesson("leader-crashes");
     for chunk in [Chunk::Workbench, Chunk::Console] {
         assert_eq!(page.chunks_to_load(), [chunk], "one after the other");
-        assert!(page.loading_note().is_empty(), "nobody waits");
+        assert!(page.loading_note().is_empty(), "prefetching is silent");
         page.load_chunk(chunk);
     }
     assert_eq!(page.chunks_to_load(), []);
@@ -123,14 +120,10 @@ fn latest_early_click_is_applied_once_when_its_chunk_loads() {
     assert_eq!(page.loading_note(), LOADING_NOTE);
     assert!(!page.layout.is_open(ViewId::Share));
     page.send(lesson::Message::Next);
-    assert_eq!(
-        page.tools.lesson.phase(),
-        Some(StepPhase::Asking),
-        "it goes on"
-    );
+    assert_eq!(page.phase(), Some(StepPhase::Asking), "Next still works");
     page.load_chunk(Chunk::Workbench);
     assert!(page.dom().has("#share-link"));
-    assert!(!page.layout.is_open(ViewId::Why), "the latest wish counts");
+    assert!(!page.layout.is_open(ViewId::Why), "the latest click wins");
     assert!(page.loading_note().is_empty());
 }
 
@@ -176,19 +169,15 @@ fn failed_chunk_is_retried_only_on_user_request() {
     let mut page = cold_lesson("leader-crashes");
     page.on_chunk_settled(Chunk::Workbench);
     page.on_chunk_settled(Chunk::Console);
-    assert_eq!(
-        (page.chunks_to_load(), page.loading_note()),
-        (vec![], vec![])
-    );
+    assert_eq!(page.chunks_to_load(), []);
+    assert!(page.loading_note().is_empty());
     page.send(toggle(ViewId::Share));
     assert_eq!(page.chunks_to_load(), [Chunk::Workbench]);
     page.on_chunk_settled(Chunk::Workbench);
     let note = page.loading_note();
-    assert!(note[0].contains("Could not load"), "{note:?}");
-    assert_eq!(
-        note[1..],
-        ["Try again", "Reload and keep this run", "Cancel"]
-    );
+    assert_contains(&note[0], "Could not load");
+    let buttons = ["Try again", "Reload and keep this run", "Cancel"];
+    assert_eq!(note[1..], buttons);
     assert!(!page.chunks_to_load().contains(&Chunk::Workbench));
     page.send(layout::Message::RetryChunks);
     assert_eq!(page.chunks_to_load(), [Chunk::Workbench]);
@@ -226,14 +215,11 @@ fn logs_dropped_before_their_chunks_load_are_read_completely() {
 
     let mut page = cold_lesson("leader-crashes");
     load_logs(&mut page, &members);
-    assert_eq!(
-        (page.route.name(), page.loading_note().len()),
-        ("lesson", 2)
-    );
-    Chunk::FOR_INCIDENT
-        .iter()
-        .rev()
-        .for_each(|chunk| page.load_chunk(*chunk));
+    assert_eq!(page.route.name(), "lesson");
+    assert_eq!(page.loading_note().len(), 2);
+    for chunk in Chunk::FOR_INCIDENT.iter().rev() {
+        page.load_chunk(*chunk);
+    }
     assert_eq!(page.text(".page"), expected);
 }
 
@@ -252,11 +238,8 @@ fn run_opened_early_is_shown_once_the_workbench_loads() {
     let link = new_page(3).player.share_fragment().unwrap();
     let mut page = cold_lesson("leader-crashes");
     page.send(share::Message::OpenRun(link));
-    assert_eq!(
-        page.loading_note(),
-        LOADING_NOTE[..1],
-        "nothing is there to go back to"
-    );
+    let note = page.loading_note();
+    assert_eq!(note, LOADING_NOTE[..1], "there is nothing to cancel");
     Chunk::FOR_WORKBENCH
         .iter()
         .for_each(|chunk| page.load_chunk(*chunk));
@@ -272,15 +255,13 @@ fn a_cluster_plays_prints_and_changes_language_without_the_lesson_chunk() {
     page.frame_after(100_000);
     page.set_printing(true);
     assert!(page.dom().has(".member[data-role=crashed]") && page.dom().has(".logrow"));
-    assert!(!page.dom().has(".printed"), "it is printed as it is");
+    assert!(!page.dom().has(".printed"), "no special print layout");
     page.send(layout::Message::SetLanguage(Language::Portuguese));
     page.load_chunk(Chunk::Translations);
     assert_eq!(language(), Language::Portuguese);
     assert!(page.document_title().is_some());
-    assert_eq!(
-        (page.chunks_to_load(), page.loading_note()),
-        (vec![], vec![])
-    );
+    assert_eq!(page.chunks_to_load(), []);
+    assert!(page.loading_note().is_empty());
 }
 
 #[test]

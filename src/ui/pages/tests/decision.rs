@@ -1,10 +1,10 @@
-//! The lesson "You are infra3": what a learner sees before a decision, and after it.
+//! Tests of the lesson "You are infra3", in which the student makes one member's Raft decisions.
 
 use super::lesson::lesson_page;
 use super::*;
 use crate::lessons::StepPhase;
 use crate::ui::pages::{HostSnapshot, UrlParameters};
-use crate::ui::tools::lesson::Message as Learner;
+use crate::ui::tools::lesson;
 use crate::words::set_language;
 use std::fs;
 
@@ -12,29 +12,28 @@ const LESSON: &str = "you-are-infra3";
 
 fn at_decision(number: usize) -> Page {
     let mut page = lesson_page(LESSON);
-    page.send(Learner::GoToStep(number - 1));
+    page.send(lesson::Message::GoToStep(number - 1));
     page
 }
 
 impl Page {
-    /// Decides, and watches to where the run stops.
+    /// Picks a correct or a wrong answer to the current decision, then plays the simulation until the lesson stops it.
     fn decide(&mut self, is_correct: bool) {
         let question = self.tools.lesson.guide().unwrap().question().unwrap();
-        let index = question
-            .choices
-            .iter()
-            .position(|choice| choice.is_right == is_correct);
-        self.send(Learner::Answer(index.unwrap()));
+        let mut choices = question.choices.iter();
+        let index = choices.position(|choice| choice.is_right == is_correct);
+        self.send(lesson::Message::Answer(index.unwrap()));
         self.play_to_phase(StepPhase::Stopped);
     }
 
-    /// All of the page, also what only a screen reader finds.
+    /// Returns the HTML of the whole page, including content that only screen readers present.
     pub(super) fn html(&self) -> String {
         self.dom().find(".page").html()
     }
 }
 
-/// For each decision: the message, and what comes of the wrong answer.
+/// The expected texts of each decision: the message that infra3 receives, the safety property that the wrong answer
+/// violates (empty if none), and the client responses that follow.
 #[rustfmt::skip]
 const DECISIONS: [(&str, &str, &[&str]); 8] = [
     ("infra5 vote?Vote for me in term 1.My log is empty.", "Election Safety: each term has at most one leader.",
@@ -66,13 +65,8 @@ fn wrong_decision_shows_its_consequence_and_correct_one_continues() {
             "" => "No safety violation, but a client gets no response",
             _ => "Safety violation",
         };
-        assert_eq!(
-            (
-                &dom.text(".consequence h2")[..],
-                &dom.texts(".consequence p").concat()[..]
-            ),
-            (heading, property)
-        );
+        assert_eq!(dom.text(".consequence h2"), heading);
+        assert_eq!(dom.texts(".consequence p").concat(), property);
         let marks = dom.attributes(".consequence li", "data-bad").into_iter();
         let marks = marks.map(|is_bad| if is_bad == "true" { "✕ " } else { "" });
         let rows: Vec<String> = marks
@@ -80,38 +74,26 @@ fn wrong_decision_shows_its_consequence_and_correct_one_continues() {
             .map(|(mark, text)| format!("{mark}{text}"))
             .collect();
         assert_eq!(rows, clients);
-        assert!(
-            page.tools.lesson.announcement.contains(heading),
-            "a screen reader says it"
-        );
-        assert_eq!(
-            (
-                dom.find_all(".stage .member").len(),
-                dom.find_all(".logrow[data-member]").len()
-            ),
-            (5, 5)
-        );
+        assert_contains(&page.tools.lesson.announcement, heading);
+        assert_eq!(dom.count(".stage .member"), 5);
+        assert_eq!(dom.count(".logrow[data-member]"), 5);
         assert_eq!(dom.text(".member-text[data-of='3'] .name"), "you");
         assert!(!dom.has("[data-right=true]"), "the answer is not marked");
-        assert!(
-            dom.text("[data-testid=sentence]")
-                .starts_with("Rule disabled in this run: ")
-        );
+        let status = dom.text("[data-testid=sentence]");
+        assert!(status.starts_with("Rule disabled in this run: "));
         assert_eq!(dom.text("#lesson-next"), "Back to your decision");
 
-        page.send(Learner::Next);
-        assert_eq!(page.html(), before, "time has gone back");
+        page.send(lesson::Message::Next);
+        assert_eq!(page.html(), before, "the run is rewound");
         page.decide(true);
         assert_eq!(page.text(".consequence h2"), "Rule to remember");
         assert!(page.player.session.branch_violations().is_empty());
-        page.send(Learner::Next);
+        page.send(lesson::Message::Next);
     }
     let end = page.dom();
-    assert_eq!(end.find_all(".morals tbody tr small").len(), 8);
-    assert!(
-        end.text(".morals tbody tr")
-            .ends_with("Election Safety: each term has at most one leader.")
-    );
+    assert_eq!(end.count(".morals tbody tr small"), 8);
+    let first_rule = end.text(".morals tbody tr");
+    assert!(first_rule.ends_with("Election Safety: each term has at most one leader."));
 }
 
 #[test]
@@ -132,8 +114,8 @@ fn election_timer_of_a_decision_is_as_short_as_in_other_lessons() {
 fn consequence_plays_at_constant_speed_and_is_revealed_at_its_end() {
     let mut page = at_decision(2);
     let speed = page.player.playback.speed;
-    page.send(Learner::Answer(0));
-    while page.tools.lesson.phase() == Some(StepPhase::Playing) {
+    page.send(lesson::Message::Answer(0));
+    while page.phase() == Some(StepPhase::Playing) {
         assert_eq!(page.player.playback.speed, speed);
         assert!(!page.dom().has(".dead-end, .consequence"));
         page.frame_after(300_000);
@@ -157,34 +139,24 @@ fn jumping_to_a_decision_moves_the_playhead_to_it() {
 fn summary_flags_only_the_rules_that_the_student_violated() {
     let mut page = at_decision(2);
     page.decide(false);
-    page.send(Learner::GoToStep(8));
+    page.send(lesson::Message::GoToStep(8));
     let tried = page.dom().texts(".morals tr:has(small) .nth");
     assert_eq!(tried, ["2"]);
 }
 
-/// In these runs the others do something else. No message tells infra3.
+/// Each variant of the script changes what happens to the other members, without infra3 receiving any message about it.
 #[test]
 fn page_is_independent_of_what_infra3_cannot_know() {
     let text = fs::read_to_string(format!("lessons/{LESSON}/en.md")).unwrap();
     let snapshot = |text: &str, step: usize| {
         let mut page = new_page(5);
-        page.send(Learner::FileLoaded(Ok(text.to_owned())));
-        page.send(Learner::ToggleScript);
-        page.send(Learner::GoToStep(step));
-        assert!(
-            page.dom().has(".knows .me"),
-            "{:?}",
-            page.tools.lesson.error()
-        );
-        (
-            page.html(),
-            page.player
-                .frame
-                .members
-                .iter()
-                .map(|member| member.role)
-                .collect::<Vec<_>>(),
-        )
+        page.send(lesson::Message::FileLoaded(Ok(text.to_owned())));
+        page.send(lesson::Message::ToggleScript);
+        page.send(lesson::Message::GoToStep(step));
+        let error = page.tools.lesson.error();
+        assert!(page.dom().has(".knows .me"), "{error:?}");
+        let roles = page.player.frame.members.iter().map(|member| member.role);
+        (page.html(), roles.collect::<Vec<_>>())
     };
     let claims = [
         "expect infra5 leads\n",
@@ -210,12 +182,10 @@ fn page_is_independent_of_what_infra3_cannot_know() {
             "crash infra1 infra4 infra5\nwait 1.05s\n",
         ),
     ] {
-        let (base, other) = (
-            snapshot(&text, step),
-            snapshot(&text.replace(from, to), step),
-        );
-        assert_ne!(base.1, other.1, "the others differ");
-        assert_eq!(base.0, other.0, "step {step}");
+        let (html, roles) = snapshot(&text, step);
+        let (variant_html, variant_roles) = snapshot(&text.replace(from, to), step);
+        assert_ne!(roles, variant_roles, "the other members differ");
+        assert_eq!(html, variant_html, "step {step}");
     }
 }
 
@@ -223,27 +193,9 @@ fn page_is_independent_of_what_infra3_cannot_know() {
 fn page_ignores_time_and_keys_during_a_decision() {
     let mut page = at_decision(5);
     let before = page.html();
-    let keys = [
-        " ",
-        "ArrowRight",
-        "ArrowLeft",
-        "End",
-        "Home",
-        "e",
-        "m",
-        "y",
-        "s",
-        "b",
-        "c",
-        "i",
-        "5",
-        "n",
-        "x",
-        "w",
-        "/",
-        "l",
-    ];
-    for key in keys {
+    let time_keys = [" ", "ArrowRight", "ArrowLeft", "End", "Home", "e", "m"];
+    let other_keys = ["y", "s", "b", "c", "i", "5", "n", "x", "w", "/", "l"];
+    for key in time_keys.into_iter().chain(other_keys) {
         page.press_keys(&[key]);
         page.frame_after(3_000_000);
         assert_eq!(page.html(), before, "{key}");
@@ -266,12 +218,10 @@ fn workbench_keeps_the_member_view_and_next_returns_to_the_lesson() {
     assert_eq!(page.text("#know-who [selected]"), "You are infra3");
     assert_eq!(page.text(".mail"), DECISIONS[4].0);
     page.send(Navigation::ToggleMemberView);
-    assert_eq!(page.dom().find_all(".stage .member").len(), 5);
-    page.send(Learner::Next);
-    assert_eq!(
-        (page.route.name(), &page.text(".mail")[..]),
-        ("lesson", DECISIONS[5].0)
-    );
+    assert_eq!(page.dom().count(".stage .member"), 5);
+    page.send(lesson::Message::Next);
+    assert_eq!(page.route.name(), "lesson");
+    assert_eq!(page.text(".mail"), DECISIONS[5].0);
 }
 
 #[test]
@@ -279,10 +229,10 @@ fn changing_the_step_resets_the_tools() {
     let mut page = at_decision(1);
     page.decide(false);
     page.send(Navigation::Select(CommandTarget::Member(NodeId(2)), false));
-    let number = page.player.generation;
+    let generation = page.player.generation;
     assert!(page.tools.stage.is_bar_open && page.dom().has(".dead-end"));
-    page.send(Learner::GoToStep(1));
-    assert!(page.player.generation > number && !page.tools.stage.is_bar_open);
+    page.send(lesson::Message::GoToStep(1));
+    assert!(page.player.generation > generation && !page.tools.stage.is_bar_open);
     assert!(!page.dom().has(".dead-end"));
 }
 
@@ -291,20 +241,14 @@ fn run_changed_by_the_student_can_be_restored() {
     let mut page = at_decision(4);
     let before = page.tools.share.previous_run().cloned();
     page.decide(false);
-    page.send(Learner::Next);
-    assert_eq!(
-        page.tools.share.previous_run(),
-        before.as_ref(),
-        "nobody has acted"
-    );
+    page.send(lesson::Message::Next);
+    let after = page.tools.share.previous_run();
+    assert_eq!(after, before.as_ref(), "the student has not acted");
     page.decide(false);
     page.press_keys(&["1", "c"]);
     let explored = page.player.session.save().to_base64url();
-    page.send(Learner::GoToStep(5));
-    assert_eq!(
-        page.tools.share.previous_run().map(|code| &code[..]),
-        Some(&explored[..])
-    );
+    page.send(lesson::Message::GoToStep(5));
+    assert_eq!(page.tools.share.previous_run().unwrap()[..], explored);
 }
 
 #[test]
@@ -315,10 +259,8 @@ fn language_change_keeps_the_consequence() {
     page.fetch_files();
     let outcome = page.text(".consequence");
     set_language(Language::English);
-    assert!(
-        outcome.contains("logs com uma entrada em comum") && outcome.contains("cliente A"),
-        "{outcome}"
-    );
+    assert_contains(&outcome, "logs com uma entrada em comum");
+    assert_contains(&outcome, "cliente A");
 }
 
 #[test]
@@ -328,15 +270,10 @@ fn host_page_receives_events_for_wrong_and_correct_answers() {
     for is_correct in [false, true] {
         let before = HostSnapshot::capture(&page);
         page.decide(is_correct);
-        let events = before
-            .diff_events(&HostSnapshot::capture(&page))
-            .into_iter();
-        answers.extend(
-            events
-                .filter(|(name, _)| *name == "answer")
-                .map(|(_, data)| data["right"] == true),
-        );
-        page.send(Learner::Next);
+        let events = before.diff_events(&HostSnapshot::capture(&page));
+        let answer_events = events.iter().filter(|(name, _)| *name == "answer");
+        answers.extend(answer_events.map(|(_, data)| data["right"] == true));
+        page.send(lesson::Message::Next);
     }
     assert_eq!(answers, [false, true]);
 }
@@ -348,8 +285,8 @@ fn two_leaders_in_one_term_are_both_labelled_and_their_logs_diverge() {
     let notes = page.dom().texts(".member-text[data-role=leader] .note");
     let roles: Vec<_> = notes.iter().map(|note| note.split(" · ").next()).collect();
     assert_eq!(roles, [Some("leader"); 2]);
-    let sentence = page.player.status_line_text();
-    assert!(sentence.ends_with("It is ahead of 2 members"), "{sentence}");
+    let status = page.player.status_line_text();
+    assert!(status.ends_with("It is ahead of 2 members"), "{status}");
 }
 
 #[test]
@@ -359,13 +296,13 @@ fn late_skip_does_not_skip_a_consequence_or_a_decision() {
         let guide = page.tools.lesson.guide().unwrap();
         (guide.step_index() + 1, guide.phase())
     };
-    page.send(Learner::Answer(1));
+    page.send(lesson::Message::Answer(1));
     for _ in 0..2 {
-        page.send(Learner::Skip);
+        page.send(lesson::Message::Skip);
         assert_eq!(progress(&page), (2, StepPhase::Stopped));
     }
-    page.send(Learner::Next);
+    page.send(lesson::Message::Next);
     page.play_to_phase(StepPhase::Asking);
-    page.send(Learner::Skip);
+    page.send(lesson::Message::Skip);
     assert_eq!(progress(&page), (3, StepPhase::Asking));
 }

@@ -1,10 +1,10 @@
-//! Draws the page without a browser, and reads what it shows.
+//! Renders the page to HTML without a browser, and queries the result with CSS selectors.
 
 use super::Page;
 use scraper::{ElementRef, Selector};
 use yew::prelude::*;
 
-/// The page as HTML, at the moment when it was drawn. Charts need a size first: [`Gesture::Resize`](super::Gesture::Resize).
+/// A snapshot of the rendered page. Charts appear only after a `Gesture::Resize` has given them a size.
 pub struct Dom(scraper::Html);
 
 pub fn render(html: Html) -> String {
@@ -12,33 +12,41 @@ pub fn render(html: Html) -> String {
 }
 
 impl Page {
-    /// Draws the whole page, as a browser would show it now.
     pub fn dom(&self) -> Dom {
         Dom(scraper::Html::parse_fragment(&render(self.view())))
     }
 
-    /// The text of the first element that the selector finds.
+    /// Renders the page and returns the text of the first element that matches `selector`.
     pub fn text(&self, selector: &str) -> String {
         self.dom().text(selector)
     }
 }
 
 impl Dom {
-    /// All elements that the selector finds, in the order of the page.
+    /// Returns all elements that match `selector`, in document order.
     pub fn find_all(&self, selector: &str) -> Vec<ElementRef<'_>> {
-        let selector = Selector::parse(selector).expect("a test has a valid selector");
+        let selector = Selector::parse(selector).expect("invalid CSS selector");
         self.0.select(&selector).collect()
     }
 
-    /// The first element that the selector finds.
+    /// Returns the first element that matches `selector`. Panics if there is none.
     #[track_caller]
     pub fn find(&self, selector: &str) -> ElementRef<'_> {
         let first = self.find_all(selector).into_iter().next();
         first.unwrap_or_else(|| panic!("the page shows no {selector}"))
     }
 
+    pub fn count(&self, selector: &str) -> usize {
+        self.find_all(selector).len()
+    }
+
     pub fn has(&self, selector: &str) -> bool {
-        !self.find_all(selector).is_empty()
+        self.count(selector) > 0
+    }
+
+    /// Returns whether the text of any element that matches `selector` contains `part`.
+    pub fn has_text(&self, selector: &str, part: &str) -> bool {
+        self.texts(selector).iter().any(|text| text.contains(part))
     }
 
     #[track_caller]
@@ -47,18 +55,14 @@ impl Dom {
     }
 
     pub fn texts(&self, selector: &str) -> Vec<String> {
-        self.find_all(selector)
-            .into_iter()
-            .map(text_content)
-            .collect()
+        let elements = self.find_all(selector);
+        elements.into_iter().map(text_content).collect()
     }
 
-    /// The attribute of each element that the selector finds and that has one.
+    /// Returns the attribute `name` of each element that matches `selector`, skipping elements that lack it.
     pub fn attributes(&self, selector: &str, name: &str) -> Vec<&str> {
         let elements = self.find_all(selector).into_iter();
-        elements
-            .filter_map(|element| element.value().attr(name))
-            .collect()
+        elements.filter_map(|element| element.attr(name)).collect()
     }
 
     #[track_caller]
@@ -67,32 +71,31 @@ impl Dom {
         value.unwrap_or_else(|| panic!("{selector} has no attribute {name}"))
     }
 
-    /// The buttons with this accessible name.
+    /// Returns the buttons whose accessible name (`aria-label`, or else text) is `name`.
     pub fn buttons_named(&self, name: &str) -> Vec<ElementRef<'_>> {
         let mut buttons = self.find_all("button, [role=button]");
-        buttons.retain(|button| self::accessible_name(*button) == name);
+        buttons.retain(|button| accessible_name(*button) == name);
         buttons
     }
 
-    /// One of the vitals: `writes`, `can-lose`, `term`, `revision`.
+    /// Returns the text of a cluster statistic in the page header, such as `writes`, `can-lose`, `term` or `revision`.
     #[track_caller]
     pub fn header_stat(&self, name: &str) -> String {
         self.text(&format!("[data-vital={name}]"))
     }
 
-    /// The roles of all members on the stage, in the order of their ids.
+    /// Returns the role of each member in the cluster diagram, ordered by member ID.
     pub fn member_roles(&self) -> Vec<&str> {
         self.attributes(".member", "data-role")
     }
 }
 
-/// The text of an element, with single spaces.
+/// Returns the text of an element, trimmed and with each run of whitespace collapsed to one space.
 pub fn text_content(element: ElementRef) -> String {
     let text: String = element.text().collect();
     text.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// The name that a screen reader reads.
 fn accessible_name(element: ElementRef) -> String {
     match element.value().attr("aria-label") {
         Some(label) => label.to_owned(),

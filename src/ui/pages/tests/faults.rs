@@ -1,4 +1,4 @@
-//! Faults by hand, as a person asks for them at the stage and in the inspector.
+//! Tests of manual fault injection and membership changes, from the stage (cluster diagram) and the inspector.
 
 use super::rendering::page_after_put;
 use super::*;
@@ -11,17 +11,16 @@ fn link_target(from: u64, to: u64) -> CommandTarget {
     CommandTarget::Link(Address::Member(NodeId(from)), Address::Member(NodeId(to)))
 }
 
-/// Selects something on the stage.
 fn select(target: CommandTarget) -> Navigation {
     Navigation::Select(target, false)
 }
 
-/// Carries out a command on the selected thing, in the inspector.
+/// Returns the message that runs `command` on the selected target from the inspector.
 fn inspector_command(command: Command) -> PlayerMessage {
     PlayerMessage::RunCommand(command, ViewId::Selected)
 }
 
-/// Three members with a leader, to which another one is being added.
+/// Returns a page with three members and a leader, on which `etcdctl member add` has just been entered.
 fn adding_member() -> Page {
     let mut page = new_page(3);
     page.advance(1_000_000);
@@ -34,10 +33,8 @@ fn added_member_can_be_started_once() {
     let mut page = adding_member();
     assert!(page.player.frame.unstarted.is_empty());
     page.advance(1_000_000);
-    assert_eq!(
-        *page.player.frame.unstarted,
-        [(NodeId(4), "newcomer".to_owned())]
-    );
+    let unstarted = &page.player.frame.unstarted;
+    assert_eq!(**unstarted, [(NodeId(4), "newcomer".to_owned())]);
     assert_eq!(page.player.frame.member_ids.len(), 3);
     page.send(stage::Message::StartMember(NodeId(4)));
     assert!(page.player.frame.unstarted.is_empty());
@@ -45,7 +42,7 @@ fn added_member_can_be_started_once() {
     assert_eq!(page.player.frame.members[3].name, "newcomer");
     let rows = page.player.frame.log_rows.iter();
     let logs: Vec<usize> = rows.map(|row| row.cells.len()).collect();
-    assert_eq!(logs, [logs[0]; 4], "it has caught up");
+    assert_eq!(logs, [logs[0]; 4], "the new member has caught up");
     page.send(stage::Message::StartMember(NodeId(4)));
     assert!(page.player.error_for(ViewId::Stage).is_some(), "only once");
 }
@@ -56,10 +53,8 @@ fn member_name_matches_member_list_everywhere() {
     page.advance(1_000_000);
     let log_labels = |page: &Page| {
         let cells = page.player.frame.log_rows[0].cells.iter();
-        let added = cells.map(|cell| cell.label.clone());
-        added
-            .filter(|label| label.starts_with('+'))
-            .collect::<Vec<_>>()
+        let added = cells.filter(|cell| cell.label.starts_with('+'));
+        added.map(|cell| cell.label.clone()).collect::<Vec<_>>()
     };
     assert_eq!(log_labels(&page), ["+ unstarted"]);
     let others = (1..=3).map(|id| format!("infra{id}={}", default_peer_url(NodeId(id))));
@@ -82,10 +77,8 @@ fn member_name_matches_member_list_everywhere() {
     let text: String = recent
         .map(|event| page.player.frame.names.plain_text(&event.sentence))
         .collect();
-    assert!(
-        text.contains("newcomer crash") && !text.contains("infra4"),
-        "{text}"
-    );
+    assert_contains(&text, "newcomer crash");
+    assert!(!text.contains("infra4"), "{text}");
 }
 
 #[test]
@@ -115,16 +108,11 @@ fn partition_panel_closes_on_apply_and_reopens_with_current_groups() {
     assert_eq!(page.focus_selector(), Some("#cut"));
     page.send(Navigation::Toggle(ViewId::Cut));
     assert_eq!(page.player.frame.groups.len(), 3);
-    assert_eq!(
-        page.tools.stage.draft.sides(),
-        sides,
-        "with the same letters"
-    );
+    let reopened = page.tools.stage.draft.sides();
+    assert_eq!(reopened, sides, "the groups keep their letters");
     page.send(stage::Message::Heal(ViewId::Cut));
-    assert_eq!(
-        (page.layout.overlay, page.player.frame.groups.len()),
-        (None, 1)
-    );
+    assert_eq!(page.layout.overlay, None);
+    assert_eq!(page.player.frame.groups.len(), 1);
 }
 
 #[test]
@@ -150,10 +138,7 @@ fn scheduled_fault_starts_on_time_and_ends_after_its_duration() {
     assert!(!page.dom().buttons_named("Pause for 0.5 s").is_empty());
     page.send(inspector_command(Command::Pause));
     assert_eq!(page.player.error, None);
-    let paused = |page: &Page| {
-        let member = page.player.frame.member(NodeId(3)).unwrap();
-        member.machine.paused
-    };
+    let paused = |page: &Page| page.player.frame.member(NodeId(3)).unwrap().machine.paused;
     assert!(!paused(&page) && page.player.frame.faults[0].planned);
     page.advance(200_000);
     assert!(paused(&page) && !page.player.frame.faults[0].planned);
@@ -167,10 +152,8 @@ fn link_latency_is_validated_applied_and_reset() {
     page.send(inspector::Message::SetLinkEnds(NodeId(2), NodeId(3)));
     assert_eq!(page.player.selection.link_ends, (NodeId(2), NodeId(3)));
     page.send(Navigation::Select(link_target(2, 3), true));
-    assert_eq!(
-        page.focus_selector(),
-        Some(".action-bar .btn, .inspector-body .btn")
-    );
+    let buttons = ".action-bar .btn, .inspector-body .btn";
+    assert_eq!(page.focus_selector(), Some(buttons));
     assert!(page.tools.stage.is_bar_open);
 
     let steps = page.player.session.steps();
@@ -190,7 +173,7 @@ fn link_latency_is_validated_applied_and_reset() {
     page.send(latency("30"));
     page.send(inspector_command(Command::Delay));
     assert_eq!(page.player.error, None);
-    assert_eq!(page.player.frame.links.len(), 2, "there and back");
+    assert_eq!(page.player.frame.links.len(), 2, "both directions");
     page.send(inspector::Message::RestoreDefault(Command::Delay));
     assert!(page.player.frame.links.is_empty());
 }
@@ -200,10 +183,8 @@ fn selecting_a_link_from_a_member_to_itself_is_rejected() {
     let mut page = new_page(3);
     page.send(Navigation::Select(link_target(2, 2), true));
     assert!(page.player.error_for(ViewId::Selected).is_some());
-    assert_eq!(
-        page.player.selection.target,
-        CommandTarget::Member(NodeId(1))
-    );
+    let target = page.player.selection.target;
+    assert_eq!(target, CommandTarget::Member(NodeId(1)));
 }
 
 #[test]
@@ -231,39 +212,31 @@ fn message_in_flight_can_be_selected_held_and_delivered() {
     page.send(stage::Message::SelectNextMessage);
     assert!(page.tools.stage.is_bar_open && page.player.selected_message.is_some());
     assert!(!page.dom().has(".flight.held"));
-    page.send(PlayerMessage::RunCommand(
-        Command::HoldMessage,
-        ViewId::Stage,
-    ));
-    assert_eq!(page.dom().find_all(".flight.held").len(), 1);
+    let hold = PlayerMessage::RunCommand(Command::HoldMessage, ViewId::Stage);
+    page.send(hold);
+    assert_eq!(page.dom().count(".flight.held"), 1);
     page.send(PlayerMessage::RunCommand(Command::Deliver, ViewId::Stage));
     let message = page.player.selected_message.as_ref().unwrap();
     assert!(matches!(message.state, MessageState::Arrived(_)));
     let commands = &page.player.selection.commands;
-    assert!(commands.is_empty(), "nothing is left to be done");
+    assert!(commands.is_empty(), "the message has been delivered");
 }
 
 #[test]
 fn new_client_sends_load_until_it_is_stopped() {
     let mut page = new_page(3);
+    let [first, second] = [0, 1].map(|id| CommandTarget::Client(ClientId(id)));
     page.send(inspector::Message::NewClient);
-    assert_eq!(
-        page.player.selection.target,
-        CommandTarget::Client(ClientId(0))
-    );
+    assert_eq!(page.player.selection.target, first);
     page.send(inspector_command(Command::StartLoad));
     assert_eq!(page.player.error, None);
     page.send(inspector::Message::NewClient);
     let target = page.player.selection.target;
-    assert_eq!(
-        target,
-        CommandTarget::Client(ClientId(1)),
-        "before it has sent"
-    );
+    assert_eq!(target, second, "even before the first sends a request");
     page.advance(2_000_000);
     let client = &page.player.frame.clients[0];
     assert_eq!((client.load, client.last.is_some()), (Some(20), true));
-    page.send(select(CommandTarget::Client(ClientId(0))));
+    page.send(select(first));
     page.send(PlayerMessage::RunCommand(Command::StopLoad, ViewId::Stage));
     assert_eq!(page.player.frame.clients[0].load, None);
 }
@@ -280,9 +253,8 @@ fn a_member_with_a_damaged_or_empty_disk_refuses_to_start() {
     }
     assert!(is_crashed(&page));
     let badge = format!(".member-text[data-of='{leader}'] .badge.refused");
-    assert_eq!(page.dom().find_all(&badge).len(), 1);
-    let machine = page.text("[data-fact=machine]");
-    assert!(machine.contains("refuses to start"), "{machine}");
+    assert_eq!(page.dom().count(&badge), 1);
+    assert_contains(&page.text("[data-fact=machine]"), "refuses to start");
 
     page.send(inspector_command(Command::Wipe));
     page.send(inspector_command(Command::Restart));
@@ -291,13 +263,9 @@ fn a_member_with_a_damaged_or_empty_disk_refuses_to_start() {
     let question = format!("Why does infra{leader} refuse to start?");
     assert_eq!(page.dom().buttons_named(&question).len(), 1);
     page.send(Navigation::Explain(Some(Topic::Start(id))));
-    let answer = page.text("[data-testid=why]");
-    for part in [
-        "already been bootstrapped",
-        "Remove it from the cluster and add it again",
-    ] {
-        assert!(answer.contains(part), "{answer}");
-    }
+    let explanation = page.text("[data-testid=why]");
+    assert_contains(&explanation, "already been bootstrapped");
+    assert_contains(&explanation, "Remove it from the cluster and add it again");
 }
 
 #[test]
@@ -306,12 +274,8 @@ fn leadership_is_transferred_to_the_selected_member() {
     let other = leader % 3 + 1;
     page.send(select(CommandTarget::Member(NodeId(other))));
     page.send(Navigation::Open(ViewId::Selected));
-    assert_eq!(
-        page.dom()
-            .buttons_named("Transfer leadership to this member")
-            .len(),
-        1
-    );
+    let label = "Transfer leadership to this member";
+    assert_eq!(page.dom().buttons_named(label).len(), 1);
     page.send(inspector_command(Command::Transfer));
     page.advance(200_000);
     assert_eq!(page.dom().member_roles()[other as usize - 1], "leader");
@@ -334,7 +298,7 @@ fn a_removed_member_leaves_the_stage_the_form_and_the_partition_panel() {
     assert!(!page.dom().has(&format!(".member[data-member='{removed}']")));
     assert!(!endpoints(&page).contains(&format!("infra{removed}")));
     page.send(toggle(ViewId::Cut));
-    assert_eq!(page.dom().find_all(".cut-panel .chip").len(), 4);
+    assert_eq!(page.dom().count(".cut-panel .chip"), 4);
     assert_eq!(page.text(".cut-panel .primary"), "Partition 3 | 1");
 }
 
@@ -352,8 +316,8 @@ fn the_client_chart_shows_a_pending_write_beside_a_partition_and_a_crash() {
     let labels = dom.texts("[data-testid=clients] .sq-label");
     assert!(labels.iter().any(|text| text.ends_with('…')), "{labels:?}");
     for mark in ["open", "cut", "crash"] {
-        let marks = dom.find_all(&format!("[data-testid=clients] .sq-{mark}"));
-        assert_eq!(marks.len(), 1, "{mark}");
+        let count = dom.count(&format!("[data-testid=clients] .sq-{mark}"));
+        assert_eq!(count, 1, "{mark}");
     }
     assert!(dom.has("[data-testid=answer][data-outcome=pending]"));
 }

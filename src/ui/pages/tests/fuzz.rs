@@ -1,5 +1,7 @@
-//! Random actions of a person, in any order: the page keeps working, and nothing makes Raft unsafe.
+//! Fuzz tests that send random UI messages in any order. The app must not panic, violate a safety property, or call
+//! into a Wasm chunk that is not loaded.
 
+use super::lesson::lesson_page;
 use super::reload::reloaded;
 use super::*;
 use crate::cluster::{Action, Address, ClientId};
@@ -7,20 +9,20 @@ use crate::raft::rules::Rule;
 use crate::raft::{Index, ReadMode, Term};
 use crate::script::SCENARIOS;
 use crate::sim::FlightId;
-use crate::timeline::{BranchId, Position};
+use crate::timeline::BranchId;
+use crate::ui::layout::PageArea;
 use crate::ui::player::Chunk;
 use crate::ui::tools::inspector::{keys, operations, topology, why};
-use crate::ui::tools::{branches, log, scenarios, search, share, what_if};
+use crate::ui::tools::{branches, lesson, log, scenarios, search, share, what_if};
 use crate::view::commands::{Direction, Parameter};
 use crate::view::inspector::keys::Filter;
-use crate::view::inspector::why::Topic;
 use crate::view::settings::{Field, FieldInput, Preset, Section};
 use crate::view::stage::geometry::Point;
 use crate::view::topology::{Arrangement, PlacementChange, Region, Zone};
 use crate::words::set_language;
 use proptest::prelude::*;
 
-/// What may be typed anywhere.
+/// Texts to type into any input field, both valid and invalid.
 const SAMPLE_INPUTS: [&str; 26] = [
     "",
     "3",
@@ -49,8 +51,8 @@ const SAMPLE_INPUTS: [&str; 26] = [
     "kubectl scale deployment shop --replicas=12",
     "kill infra1 'open",
 ];
-/// All commands but those that wipe or damage a disk: these break the promise that synced data stays, and may lose
-/// committed entries.
+/// All fault commands except those that wipe or corrupt a disk. Those violate Raft's assumption that synced data is
+/// durable, so they may lose committed entries.
 const SAFE_COMMANDS: [Command; 34] = [
     Command::Crash,
     Command::Restart,
@@ -87,17 +89,16 @@ const SAFE_COMMANDS: [Command; 34] = [
     Command::StartLoad,
     Command::StopLoad,
 ];
+const DIRECTIONS: [Direction; 3] = [Direction::Both, Direction::There, Direction::Back];
 
-/// Random decisions of a person. The same seed leads to the same decisions.
+/// A deterministic generator of random UI messages. The field is the state of a linear congruential generator.
 struct Fuzzer(u64);
 
 impl Fuzzer {
-    /// A number below this one.
+    /// Returns a random number in `0..end`.
     fn below(&mut self, end: u64) -> u64 {
-        self.0 = self
-            .0
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1_442_695_040_888_963_407);
+        let product = self.0.wrapping_mul(6_364_136_223_846_793_005);
+        self.0 = product.wrapping_add(1_442_695_040_888_963_407);
         (self.0 >> 33) % end
     }
 
@@ -105,7 +106,7 @@ impl Fuzzer {
         self.below(end as u64) as usize
     }
 
-    /// A number between two others.
+    /// Returns a random number in `min..max`.
     fn between(&mut self, min: i32, max: i32) -> i32 {
         min + self.below(max.abs_diff(min).into()) as i32
     }
@@ -122,7 +123,7 @@ impl Fuzzer {
         self.pick(&SAMPLE_INPUTS).to_owned()
     }
 
-    /// A member, which may not exist.
+    /// Returns a random member ID, which may not exist in the cluster.
     fn member(&mut self) -> NodeId {
         NodeId(self.below(7))
     }
@@ -136,7 +137,7 @@ impl Fuzzer {
     }
 
     fn client(&mut self) -> ClientId {
-        // Those of a shop come after a gap.
+        // The range is wide because the Kubernetes demo's client IDs start after a gap.
         ClientId(self.below(40) as u8)
     }
 
@@ -147,7 +148,7 @@ impl Fuzzer {
         }
     }
 
-    /// A message that is on its way, or any id if there is none.
+    /// Returns the ID of a random message in flight, or an arbitrary ID if there is none.
     fn flight(&mut self, page: &Page) -> FlightId {
         match &page.player.frame.flights[..] {
             [] => FlightId(self.below(500)),
@@ -155,7 +156,7 @@ impl Fuzzer {
         }
     }
 
-    /// A moment that the page offers.
+    /// Returns a random position that the UI can seek to: a timeline marker, or the start or end of the run.
     fn position(&mut self, page: &Page) -> Position {
         let session = &page.player.session;
         let marks = session.summary().markers().iter().map(|mark| mark.at);
@@ -175,11 +176,7 @@ impl Fuzzer {
 
     fn control_message(&mut self) -> PlayerMessage {
         match self.below(12) {
-            0 => PlayerMessage::SetLinkDirection(self.pick(&[
-                Direction::Both,
-                Direction::There,
-                Direction::Back,
-            ])),
+            0 => PlayerMessage::SetLinkDirection(self.pick(&DIRECTIONS)),
             1 => PlayerMessage::ToggleFault(self.pick(&SAFE_COMMANDS), self.member()),
             2 => PlayerMessage::SetEndpoint(self.member()),
             3 => PlayerMessage::Play,
@@ -235,11 +232,7 @@ impl Fuzzer {
         match self.below(4) {
             0 => layout::Message::ToggleSidebar,
             1 => {
-                let sheets = [
-                    layout::PageArea::Log,
-                    layout::PageArea::Dock,
-                    layout::PageArea::Inspector,
-                ];
+                let sheets = [PageArea::Log, PageArea::Dock, PageArea::Inspector];
                 layout::Message::ToggleSheet(self.pick(&sheets))
             }
             _ if self.flip() => layout::Message::ToggleTheme,
@@ -275,11 +268,7 @@ impl Fuzzer {
             12 => stage::Message::CycleGroup(self.member()),
             13 => stage::Message::SetGroupCount(self.index(9)),
             14 if self.flip() => stage::Message::ApplyPartition,
-            14 if self.flip() => stage::Message::SetDirection(self.pick(&[
-                Direction::Both,
-                Direction::There,
-                Direction::Back,
-            ])),
+            14 if self.flip() => stage::Message::SetDirection(self.pick(&DIRECTIONS)),
             14 => stage::Message::ApplyLinkFault(self.pick(&[
                 stage::GroupLinkFault::Cut,
                 stage::GroupLinkFault::Slow,
@@ -506,15 +495,10 @@ impl Fuzzer {
             2 => share::Message::SetShareRun(self.flip()),
             3 => share::Message::SaveFile,
             4 => {
-                // A whole link, or only its beginning.
-                let link = page
-                    .player
-                    .session
-                    .save_branch()
-                    .to_link()
-                    .unwrap_or_default();
-                let is_complete = self.flip();
-                let end = if is_complete {
+                // A complete or a truncated link.
+                let recording = page.player.session.save_branch();
+                let link = recording.to_link().unwrap_or_default();
+                let end = if self.flip() {
                     link.len()
                 } else {
                     self.index(link.len() + 1)
@@ -535,7 +519,6 @@ impl Fuzzer {
         }
     }
 
-    /// Something that a person can ask of the page.
     fn any_message(&mut self, page: &Page) -> Message {
         match self.below(48) {
             0..4 => self.stage_message().into(),
@@ -556,14 +539,14 @@ impl Fuzzer {
             43 => self.export_message().into(),
             44 => self.settings_message().into(),
             45 => self.share_message(page).into(),
-            46 => crate::ui::tools::timeline::Message::SetAutoSpeed.into(),
+            46 => Time::SetAutoSpeed.into(),
             _ => layout::Message::Escape.into(),
         }
     }
 }
 
-/// Whether the run has to be safe: no rule of Raft is switched off, no read relies on clocks, and no old data were
-/// restored (as in a scenario).
+/// Returns whether the simulation run must be free of safety violations: all Raft rules are enabled, reads don't rely
+/// on clocks, and no action has changed a member's data directly (as a scenario's snapshot restore does).
 fn must_be_safe(page: &Page) -> bool {
     let options = &page.player.session.options().raft;
     let saved = page.player.session.save();
@@ -578,11 +561,11 @@ proptest! {
     #[test]
     fn random_actions_never_panic_or_violate_safety(
         members in 1_usize..=5,
-        has_shop in prop::bool::weighted(0.2),
+        has_kubernetes in prop::bool::weighted(0.2),
         choices in prop::collection::vec(any::<u64>(), 1..150),
     ) {
         let mut page = new_page(members);
-        if has_shop {
+        if has_kubernetes {
             crate::view::kubernetes::start_demo(&mut page.player.session).unwrap();
         }
         page.schedule = FrameSchedule::interactive(false);
@@ -610,22 +593,22 @@ proptest! {
     fn decisions_always_hide_the_stage_and_keep_the_rules_enabled(
         choices in prop::collection::vec(any::<u64>(), 1..60),
     ) {
-        use crate::ui::tools::lesson::Message as Learner;
-        let mut page = super::lesson::lesson_page("you-are-infra3");
+        use lesson::Message::{Answer, Back, GoToStep, Next, ReturnToLesson, Skip};
+        let mut page = lesson_page("you-are-infra3");
         for choice in choices {
             let mut fuzzer = Fuzzer(choice);
             match fuzzer.below(12) {
                 0 | 1 => page.frame_after(fuzzer.below(6_000_000)),
                 2 => page.send(layout::Message::SetLessonOnly(fuzzer.flip())),
-                3 => page.send(Learner::GoToStep(fuzzer.index(9))),
-                4 => page.send(fuzzer.pick(&[Learner::Next, Learner::Skip, Learner::Back, Learner::ReturnToLesson])),
-                5 | 6 => page.send(Learner::Answer(fuzzer.index(2))),
+                3 => page.send(GoToStep(fuzzer.index(9))),
+                4 => page.send(fuzzer.pick(&[Next, Skip, Back, ReturnToLesson])),
+                5 | 6 => page.send(Answer(fuzzer.index(2))),
                 _ => page.update(fuzzer.any_message(&page)),
             }
             if page.route.is_lesson() && page.tools.lesson.pending_decision(&page.player).is_some() {
                 let dom = page.dom();
                 prop_assert!(dom.has(".knows .me") && !dom.has(".stage, .logs, .lesson-why, .cut-panel"));
-                // Two of the stories need a leader that writes no empty entry.
+                // Two of the lesson's scripts need a leader that appends no no-op entry.
                 let mut off = page.player.session.options().raft.rules.switched_off();
                 prop_assert!(off.all(|rule| rule.info().name == "noop-at-start"));
             }
@@ -649,8 +632,8 @@ proptest! {
             }
             1 => {
                 load(Chunk::Lesson);
-                let mut page = super::lesson::lesson_page(fuzzer.pick(&["you-are-infra3", "when-certain", "talk-to-etcd"]));
-                page.send(crate::ui::tools::lesson::Message::GoToStep(fuzzer.index(4)));
+                let mut page = lesson_page(fuzzer.pick(&["you-are-infra3", "when-certain", "talk-to-etcd"]));
+                page.send(lesson::Message::GoToStep(fuzzer.index(4)));
                 page
             }
             2 => new_page(3),
@@ -669,7 +652,7 @@ proptest! {
                     page.on_chunk_settled(chunk);
                 },
                 1 => page.frame_after(fuzzer.below(6_000_000)),
-                // With the workbench, a printout needs a browser.
+                // Once the workbench chunk is loaded, rendering a printout needs a browser.
                 2 => page.set_printing(!Chunk::Workbench.is_loaded()),
                 12..15 => {
                     let names = ["next", "answer:0", "answer:1", "show-lesson:true", "write-a", "crash", "more", "share", "workbench"];

@@ -1,16 +1,15 @@
-//! Glossary terms in a lesson.
+//! Tests of glossary terms in lessons: tooltips and the list of key terms.
 
 use super::lesson::lesson_page;
 use super::*;
 use crate::ui::tools::lesson;
 
-/// Opens a lesson that has one step with this text.
+/// Opens a lesson whose only step contains `text`.
 fn lesson_with(text: &str) -> Page {
     let start = "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 3 members\n```\n";
     let mut page = new_page(5);
     page.send(lesson::Message::Open("mine.md".to_owned()));
-    let source = format!("{start}## Step\n{text}\n");
-    page.send(lesson::Message::Loaded("mine.md".to_owned(), Ok(source)));
+    page.respond_to_fetch("mine.md", Ok(&format!("{start}## Step\n{text}\n")));
     page
 }
 
@@ -18,10 +17,8 @@ fn lesson_with(text: &str) -> Page {
 fn term_has_one_tooltip_per_paragraph_and_the_text_is_unchanged() {
     let text = "A quorum, <b>a quorum</b> and `heartbeat`, [quorum](#infra1). Heartbeats!";
     let dom = lesson_with(&format!("{text}\n\nQuorum loss.")).dom();
-    assert_eq!(
-        dom.texts(".lesson-text .inline-term"),
-        ["quorum", "Heartbeats", "Quorum loss"]
-    );
+    let terms = dom.texts(".lesson-text .inline-term");
+    assert_eq!(terms, ["quorum", "Heartbeats", "Quorum loss"]);
     assert_eq!(
         dom.texts(".lesson-text > p")[0],
         "A quorum, <b>a quorum</b> and heartbeat, quorum. Heartbeats!"
@@ -42,10 +39,8 @@ fn lesson_ends_with_its_key_terms_and_links_to_the_glossary() {
     let dom = page.dom();
     assert_eq!(dom.texts(".key-terms dt"), ["learner"]);
     assert!(dom.text(".key-terms dd").contains("doesn't vote"));
-    assert_eq!(
-        dom.attribute(".key-terms a", "href"),
-        "https://example.org/quorum/glossary/"
-    );
+    let link = dom.attribute(".key-terms a", "href");
+    assert_eq!(link, "https://example.org/quorum/glossary/");
 }
 
 #[test]

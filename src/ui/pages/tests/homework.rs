@@ -1,33 +1,27 @@
-//! What a learner hands in, and what the teacher sees of it.
+//! Tests of homework: the student's submission, the teacher's grading page, and the printed handout.
 
 use super::*;
-use crate::lessons::{Homework, Lesson as Parsed, check_file};
+use crate::lessons::{Homework, Lesson, check_file};
 use crate::ui::tools::lesson::{self, FormMessage};
 use crate::ui::tools::submissions;
 use crate::words::set_language;
 
-/// The homework of the manual.
+/// Returns the example homework lesson from `docs/homework.md`.
 fn homework_text() -> &'static str {
     let manual = include_str!("../../../../docs/homework.md");
-    manual
-        .split("````")
-        .nth(1)
-        .unwrap()
-        .trim_start_matches("markdown\n")
+    let example = manual.split("````").nth(1).unwrap();
+    example.trim_start_matches("markdown\n")
 }
 
-/// The page of a student who has opened it from the server.
+/// Returns a page that has fetched and opened the example homework.
 fn student_page() -> Page {
     let mut page = new_page(5);
     page.send(lesson::Message::Open("mine.md".to_owned()));
-    page.send(lesson::Message::Loaded(
-        "mine.md".to_owned(),
-        Ok(homework_text().to_owned()),
-    ));
+    page.respond_to_fetch("mine.md", Ok(homework_text()));
     page
 }
 
-/// Lets the lesson play until it shows this.
+/// Plays the lesson until an element matches `selector`. Panics after 40 s of wall-clock time.
 fn play_until(page: &mut Page, selector: &str) {
     let is_shown = (0..200).any(|_| {
         page.frame_after(200_000);
@@ -38,22 +32,19 @@ fn play_until(page: &mut Page, selector: &str) {
 
 fn isolate_the_leader(page: &mut Page) {
     page.send(lesson::Message::GoToStep(1));
-    let leader = page.player.session.world().leader().unwrap().id();
-    page.send(stage::Message::Isolate(vec![leader]));
+    page.send(stage::Message::Isolate(vec![page.leader_id()]));
     play_until(page, ".goal[data-reached=true]");
 }
 
 fn submission_link(page: &mut Page) -> String {
-    page.send(lesson::Message::Submission(FormMessage::CopyLink));
+    page.send_to_form(FormMessage::CopyLink);
     page.tools.lesson.submission_link().unwrap()
 }
 
 #[test]
 fn example_homework_passes_lint() {
-    assert_eq!(
-        check_file(&Parsed::parse(homework_text()).unwrap(), homework_text()),
-        []
-    );
+    let text = homework_text();
+    assert_eq!(check_file(&Lesson::parse(text).unwrap(), text), []);
 }
 
 #[test]
@@ -61,10 +52,8 @@ fn script_hides_the_solution_until_the_task_is_done() {
     let mut page = student_page();
     page.send(lesson::Message::ToggleScript);
     let script = page.text(".lesson-script");
-    assert!(
-        script.contains("start 5 members") && !script.contains("put name"),
-        "{script}"
-    );
+    assert_contains(&script, "start 5 members");
+    assert!(!script.contains("put name"), "{script}");
     // The script stays open from step to step.
     page.send(lesson::Message::GoToStep(1));
     assert_eq!(
@@ -83,17 +72,11 @@ fn isolating_the_leader_at_any_time_yields_two_leaders() {
         let mut page = student_page();
         page.send(lesson::Message::GoToStep(1));
         page.player.session.advance(delay_ms * 1_000);
-        let leader = page.player.session.world().leader().unwrap().id();
-        page.send(stage::Message::Isolate(vec![leader]));
+        page.send(stage::Message::Isolate(vec![page.leader_id()]));
         page.player.session.advance(20_000_000);
         page.refresh();
-        assert_eq!(
-            page.dom()
-                .find_all(".stage .member[data-role=leader]")
-                .len(),
-            2,
-            "{delay_ms}"
-        );
+        let leaders = page.dom().count(".stage .member[data-role=leader]");
+        assert_eq!(leaders, 2, "{delay_ms}");
     }
 }
 
@@ -104,48 +87,34 @@ fn task_solved_by_show_me_submits_only_the_explanation() {
     page.send(lesson::Message::ShowSolution);
     play_until(&mut page, ".explain");
     assert!(!page.dom().has("#my-proof"));
-    page.send(lesson::Message::Submission(FormMessage::SetExplanation(
-        Some(1),
-        "Because.".to_owned(),
-    )));
+    page.send_to_form(FormMessage::SetExplanation(Some(1), "Because.".to_owned()));
     let homework = Homework::from_link(&submission_link(&mut page)).unwrap();
-    assert_eq!(
-        (homework.runs.len(), homework.explanation(Some(1))),
-        (0, Some("Because."))
-    );
+    assert_eq!(homework.runs.len(), 0);
+    assert_eq!(homework.explanation(Some(1)), Some("Because."));
 }
 
 #[test]
 fn next_lesson_keeps_only_the_students_name() {
     let mut page = student_page();
-    page.send(lesson::Message::Submission(FormMessage::SetName(
-        "Ana".to_owned(),
-    )));
+    page.send_to_form(FormMessage::SetName("Ana".to_owned()));
     isolate_the_leader(&mut page);
     page.send(lesson::Message::Open("next.md".to_owned()));
-    page.send(lesson::Message::Loaded(
-        "next.md".to_owned(),
-        Ok(homework_text().to_owned()),
-    ));
+    page.respond_to_fetch("next.md", Ok(homework_text()));
     let homework = Homework::from_link(&submission_link(&mut page)).unwrap();
-    assert_eq!(
-        (&homework.by[..], &homework.lesson[..], homework.is_empty()),
-        ("Ana", "next.md", true)
-    );
+    assert_eq!((&homework.by[..], &homework.lesson[..]), ("Ana", "next.md"));
+    assert!(homework.is_empty());
 }
 
 #[test]
 fn submission_form_omits_questions_of_later_steps() {
     let mut page = student_page();
-    page.send(lesson::Message::Submission(FormMessage::SetOpen(true)));
+    page.send_to_form(FormMessage::SetOpen(true));
     assert!(page.dom().has("dialog.proof") && !page.dom().has("dialog .explain"));
     isolate_the_leader(&mut page);
-    page.send(lesson::Message::Submission(FormMessage::SetOpen(true)));
+    page.send_to_form(FormMessage::SetOpen(true));
     assert!(page.dom().has("dialog .explain"));
-    assert!(
-        page.dom().text("dialog").contains("lost when you close"),
-        "no browser stores it here"
-    );
+    // Tests have no browser storage, so the form warns that its content is not saved.
+    assert_contains(&page.text("dialog"), "lost when you close");
 }
 
 #[test]
@@ -153,30 +122,19 @@ fn grader_detects_files_by_content_and_falls_back_to_english() {
     let mut page = student_page();
     isolate_the_leader(&mut page);
     let link = submission_link(&mut page).replace("mine.md", "mine");
-    let mut teacher = super::new_page(5);
+    let mut teacher = new_page(5);
     teacher.set_route(&SubmissionsRoute);
     teacher.send(submissions::Message::FileRead(Ok("Name\nAna\n".to_owned())));
-    assert!(
-        teacher
-            .dom()
-            .text(".mistakes")
-            .starts_with("No submission link")
-    );
+    assert!(teacher.text(".mistakes").starts_with("No submission link"));
     teacher.send(submissions::Message::FileRead(Err("No text.".to_owned())));
-    assert!(teacher.dom().text(".mistakes").contains("CSV UTF-8"));
+    assert!(teacher.text(".mistakes").contains("CSV UTF-8"));
     set_language(Language::Portuguese);
-    teacher.send(submissions::Message::FileRead(Ok(format!(
-        "Name,Link\nAna,{link}\n"
-    ))));
+    let csv = format!("Name,Link\nAna,{link}\n");
+    teacher.send(submissions::Message::FileRead(Ok(csv)));
     for response in [Ok("<html>Not found</html>"), Ok(homework_text())] {
-        let urls = teacher.take_effects(|effect| match effect {
-            Effect::Fetch(url, _) => Some(url.clone()),
-            _ => None,
-        });
-        teacher.send(submissions::Message::LessonLoaded(
-            urls[0].clone(),
-            response.map(str::to_owned),
-        ));
+        let url = teacher.take_fetch_urls().remove(0);
+        let response = response.map(str::to_owned);
+        teacher.send(submissions::Message::LessonLoaded(url, response));
     }
     teacher.send(submissions::Message::GradeBatch);
     teacher.send(layout::Message::SetLanguage(Language::English));
@@ -200,24 +158,14 @@ fn printout_survives_a_resize_and_closes_on_navigation() {
 fn handout_has_space_for_the_explanation_and_printing_keeps_the_step() {
     let mut page = student_page();
     isolate_the_leader(&mut page);
-    let (position, phase) = (page.player.session.position(), page.tools.lesson.phase());
+    let before = (page.position(), page.phase());
     page.set_printing(true);
     let dom = page.dom();
-    assert_eq!(
-        dom.texts(".printout .step h2"),
-        ["1. Write", "2. Two leaders", "3. One leader again"]
-    );
-    assert!(
-        dom.text(".printout .to-explain")
-            .starts_with("Only one of the two")
-    );
-    assert_eq!(
-        dom.find_all(".printout .member[data-role=leader]").len(),
-        4,
-        "two in the last step"
-    );
-    assert_eq!(
-        (page.player.session.position(), page.tools.lesson.phase()),
-        (position, phase)
-    );
+    let headings = ["1. Write", "2. Two leaders", "3. One leader again"];
+    assert_eq!(dom.texts(".printout .step h2"), headings);
+    let prompt = dom.text(".printout .to-explain");
+    assert!(prompt.starts_with("Only one of the two"));
+    let leaders = dom.count(".printout .member[data-role=leader]");
+    assert_eq!(leaders, 4, "two in the last step");
+    assert_eq!((page.position(), page.phase()), before);
 }

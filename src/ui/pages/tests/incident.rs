@@ -1,7 +1,7 @@
-//! The incident of a real cluster, in the parts that show runs.
+//! Tests of viewing an incident (the logs of a real etcd cluster) in the cluster diagram, the timeline and the sequence
+//! diagram, and of switching between the incident and the simulation run.
 
 use super::*;
-use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::ui::browser::{AbortHandle, FileEvent};
 use crate::ui::pages::WorkbenchRoute;
@@ -15,7 +15,7 @@ const LOGS_DIR: &str = concat!(
     "/crates/operations/incident/tests/incidents/leader-killed"
 );
 
-/// A page with the logs of three members, above a run in which something was done.
+/// Returns a page that shows the logs of three members, opened on top of a simulation run with a crashed member.
 fn page_with_incident() -> Page {
     let mut page = new_page(5);
     page.advance(2_000_000);
@@ -24,11 +24,11 @@ fn page_with_incident() -> Page {
     page
 }
 
-/// Reads the logs of these members.
+/// Loads the given members' log files from the `leader-killed` fixture, as if the user had dropped them on the page.
 pub(super) fn load_logs(page: &mut Page, members: &[&str]) {
-    let reading = AbortHandle::default();
-    page.send(incident::Message::ReadStarted(reading.clone(), 1));
-    let mut send = |piece| page.send(incident::Message::FileRead(reading.clone(), piece));
+    let handle = AbortHandle::default();
+    page.send(incident::Message::ReadStarted(handle.clone(), 1));
+    let mut send = |event| page.send(incident::Message::FileRead(handle.clone(), event));
     for member in members {
         let name = format!("{member}.log.gz");
         let bytes = std::fs::read(format!("{LOGS_DIR}/{name}")).unwrap();
@@ -43,40 +43,28 @@ fn playhead(page: &Page) -> SimTime {
     page.player.scene().position().time
 }
 
-fn clock_text(page: &Page) -> String {
-    page.player.scene().clock(playhead(page))
-}
-
 #[test]
 fn incident_opens_at_the_worst_moment_and_leaves_the_run_untouched() {
     let mut page = page_with_incident();
-    let run = page.player.session.position();
-    assert!(
-        clock_text(&page).ends_with("20:13:20.502"),
-        "{}",
-        clock_text(&page)
-    );
+    let position = page.position();
+    let clock = page.player.scene().clock(playhead(&page));
+    assert!(clock.ends_with("20:13:20.502"), "{clock}");
     assert_eq!(page.player.frame.members.len(), 3);
     assert_eq!(page.tools.timeline.timeline.lanes.len(), 3);
     let label = member_label(&page.player.frame.members[0], None);
-    assert_eq!(label, "infra1, follower in term 2", "nobody knows its data");
-    let sentence = page.player.status_line_text();
-    assert!(sentence.contains("infra3"), "{sentence}");
-    // Nothing can be done to it, and what is done is not done to the run either.
+    assert_eq!(label, "infra1, follower in term 2", "its data is unknown");
+    assert_contains(&page.player.status_line_text(), "infra3");
+    // An incident is read-only, and actions on it must not reach the hidden simulation run.
     let edits = page.player.session.edits();
     page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(1)));
     page.send(Time::Undo);
     page.send(Navigation::Open(ViewId::Write));
     page.send(Navigation::Select(CommandTarget::Member(NodeId(3)), false));
     assert!(page.player.selection.commands.is_empty());
-    assert_eq!(
-        (page.player.selected_member, page.player.error.clone()),
-        (NodeId(3), None)
-    );
-    assert_eq!(
-        (page.player.session.position(), page.player.session.edits()),
-        (run, edits)
-    );
+    assert_eq!(page.player.selected_member, NodeId(3));
+    assert_eq!(page.player.error, None);
+    assert_eq!(page.position(), position);
+    assert_eq!(page.player.session.edits(), edits);
 }
 
 #[test]
@@ -87,20 +75,16 @@ fn an_incident_plays_to_its_end_and_is_dragged_stepped_and_zoomed() {
     for _ in 0..200 {
         page.frame_after(500_000);
     }
-    assert_eq!(
-        (playhead(&page), page.player.playback.is_playing),
-        (end, false)
-    );
+    assert_eq!(playhead(&page), end);
+    assert!(!page.player.playback.is_playing);
     page.send(Time::TogglePlay);
-    assert!(
-        page.player.playback.is_playing && playhead(&page) < end,
-        "once more"
-    );
+    assert!(page.player.playback.is_playing);
+    assert!(playhead(&page) < end, "playback restarts");
     page.send(Time::Gesture(Gesture::Resize(1_000.0, 80.0)));
     page.send(Time::Gesture(Gesture::PointerDown(1, Point::default())));
     let dragged = playhead(&page);
     page.frame_after(500_000);
-    assert_eq!(playhead(&page), dragged, "a finger holds the playhead");
+    assert_eq!(playhead(&page), dragged, "dragging holds the playhead");
     page.send(Time::Gesture(Gesture::PointerCancel(1)));
     page.send(Time::Zoom(8));
     let window = page.tools.timeline.timeline.window;
@@ -117,8 +101,8 @@ fn sequence_diagram_shows_the_finding_and_seeks_on_click() {
     page.send(Navigation::Open(ViewId::Sequence));
     page.send(Gesture::Resize(1_000.0, 400.0));
     page.send(Time::SeekToEnd);
-    let picture = page.tools.sequence.diagram.clone().unwrap();
-    let spot = picture.spots.first().expect("votes are in sight").clone();
+    let diagram = page.tools.sequence.diagram.clone().unwrap();
+    let spot = diagram.spots.first().expect("votes are visible").clone();
     page.send(Gesture::PointerDown(1, spot.from));
     page.send(Gesture::PointerUp(1, spot.from));
     let sent = page.tools.sequence.pane.plot().time_at(spot.from.x);
@@ -136,20 +120,16 @@ fn renaming_a_member_affects_the_incident_but_not_the_run() {
     assert_eq!(playhead(&page), before);
     page.send(Time::TogglePlay);
     page.set_route(&WorkbenchRoute);
-    assert_eq!(
-        (names(&page), page.player.playback.is_playing),
-        ("infra1, infra2".to_owned(), false)
-    );
+    assert_eq!(names(&page), "infra1, infra2");
+    assert!(!page.player.playback.is_playing);
     page.set_route(&IncidentRoute);
     assert_eq!(names(&page), "blue, infra2");
     page.send(incident::Message::Simulate);
     assert!(page.player.incident.is_none());
     assert_eq!(names(&page), "infra1, infra2");
     page.set_route(&IncidentRoute);
-    assert_eq!(
-        (names(&page), playhead(&page)),
-        ("blue, infra2".to_owned(), before)
-    );
+    assert_eq!(names(&page), "blue, infra2");
+    assert_eq!(playhead(&page), before);
 }
 
 #[test]
@@ -174,14 +154,14 @@ fn viewing_an_incident_does_not_change_the_run() {
     let (speed, status, _, chosen) = ui_state(&page);
     assert_eq!((speed, status), (Speed::default(), None));
     assert_eq!(chosen, (CommandTarget::Member(NodeId(1)), ViewId::Stage));
-    assert_eq!(page.layout.overlay, None, "nobody can cut it");
-    assert_eq!(page.run_playback().speed, before.0, "that is stored");
+    assert_eq!(page.layout.overlay, None, "the partition panel closes");
+    assert_eq!(page.run_playback().speed, before.0, "the run's speed");
     page.send(Time::Slower);
     page.send(Time::Zoom(4));
     let zoom = ui_state(&page).2;
     page.send(Time::SeekToEnd);
     page.send(Time::StepWithCurrentFilter(true));
-    assert!(page.player.status.is_some(), "there is no next one");
+    assert!(page.player.status.is_some(), "there is no next event");
     page.send(Time::TogglePlay);
     assert_eq!(page.player.status, None);
     page.send(Navigation::Select(CommandTarget::Member(NodeId(3)), false));
@@ -215,10 +195,7 @@ fn leaving_an_incident_restores_the_route_in_the_current_language() {
     assert_eq!(page.player.stops_at, stop);
     let status = page.player.status.clone();
     page.send(Time::Gesture(Gesture::PointerMove(1, Point::default())));
-    assert!(
-        !page.player.playback.is_scrubbing,
-        "the finger has gone up elsewhere"
-    );
+    assert!(!page.player.playback.is_scrubbing, "the drag has ended");
     page.send(layout::Message::SetLanguage(Language::English));
     assert_eq!((page.route.name(), status), ("embedded", None));
 }
@@ -233,8 +210,8 @@ fn sequence_diagram_shows_the_finding_after_logs_are_added() {
     let shown = page.tools.sequence.pane.window;
     assert_eq!(Some(shown), page.player.scene().first_view());
     page.send(incident::Message::RenameMember(0, "blue".to_owned()));
-    let picture = page.tools.sequence.diagram.as_ref().unwrap();
-    assert_eq!(picture.lanes[0].name, "blue");
+    let diagram = page.tools.sequence.diagram.as_ref().unwrap();
+    assert_eq!(diagram.lanes[0].name, "blue");
 }
 
 #[test]
@@ -242,11 +219,7 @@ fn incident_help_lists_only_applicable_shortcuts() {
     let mut page = page_with_incident();
     page.send(Navigation::Select(CommandTarget::Member(NodeId(2)), false));
     page.send(layout::Message::Escape);
-    assert_eq!(
-        page.focus_selector(),
-        None,
-        "there is no action bar to close"
-    );
+    assert_eq!(page.focus_selector(), None, "no action bar to close");
     page.send(Navigation::Open(ViewId::Help));
     let help = page.dom().text(".help dl");
     assert!(help.contains("select a member"), "{help}");
@@ -275,10 +248,8 @@ fn logs_dropped_on_a_run_start_a_new_incident() {
     let remarks = |page: &Page| page.dom().text(".remarks");
     assert!(remarks(&page).contains("No log was provided for infra2 and infra3"));
     load_logs(&mut page, &["infra2"]);
-    assert!(
-        remarks(&page).contains("No log was provided for infra3"),
-        "here they are"
-    );
+    // Logs dropped on an open incident are added to it.
+    assert_contains(&remarks(&page), "No log was provided for infra3");
 }
 
 #[test]
@@ -304,9 +275,5 @@ fn long_member_names_are_shortened_by_their_common_suffix() {
     let members = page.player.frame.members.iter();
     let names: Vec<&str> = members.map(|member| &member.name[..]).collect();
     assert_eq!(names, ["ip-10-0-1-10", "ip-10-0-1-11", "ip-10-0-1-12"]);
-    assert!(
-        page.player
-            .status_line_text()
-            .contains("ip-10-0-1-12.eu-west-1")
-    );
+    assert_contains(&page.player.status_line_text(), "ip-10-0-1-12.eu-west-1");
 }

@@ -1,4 +1,4 @@
-//! The Keys tab: leases, and the store of a crashed member.
+//! Tests of the inspector's Keys tab: leases, and the store of a crashed member.
 
 use super::rendering::page_after_put;
 use super::*;
@@ -8,15 +8,8 @@ fn a_lease_shows_its_remaining_time_and_its_keys() {
     let (mut page, leader) = page_after_put(3);
     page.run_command("etcdctl lease grant 100");
     page.advance(200_000);
-    let granted = page
-        .tools
-        .console
-        .screen
-        .visible
-        .last()
-        .unwrap()
-        .text
-        .clone();
+    let output = &page.tools.console.screen.visible;
+    let granted = output.last().unwrap().text.clone();
     let id = granted.split(' ').nth(1).unwrap();
     page.run_command(&format!("etcdctl put lock joe --lease={id}"));
     page.advance(10_000_000);
@@ -40,10 +33,8 @@ fn a_crashed_member_shows_its_disk_instead_of_its_store() {
 
     page.send(Navigation::Open(ViewId::Selected));
     let dom = page.dom();
-    assert!(
-        dom.text(".inspector")
-            .contains("It will restart from this persisted state")
-    );
+    let tab = dom.text(".inspector");
+    assert_contains(&tab, "It will restart from this persisted state");
     assert_eq!(dom.text("[data-fact=revision]"), "2");
     assert_eq!(dom.text(".keys [data-key=name] td"), "joe");
 }

@@ -1,4 +1,4 @@
-//! A shop as a person has it: in the workbench with its console, and in its lesson.
+//! Tests of the Kubernetes demo: `kubectl` in the workbench's console, and the lessons that use the demo.
 
 use super::lesson::lesson_page;
 use super::*;
@@ -10,7 +10,7 @@ use crate::view::settings::Preset;
 
 const WORKER3: CommandTarget = CommandTarget::Client(ClientId::worker(3));
 
-/// The workbench after *New cluster*, *With a shop*.
+/// Returns the workbench after starting a new cluster with the Kubernetes demo enabled.
 fn demo_page() -> Page {
     let mut page = new_page(3);
     page.send(toggle(ViewId::Settings));
@@ -20,15 +20,14 @@ fn demo_page() -> Page {
     page
 }
 
-/// What a line prints within some seconds, without the line itself.
+/// Runs `line` in the console and returns what it prints within `seconds` of simulated time, without the echoed input.
 fn output_of(page: &mut Page, line: &str, seconds: u64) -> String {
     page.send(console::Message::Clear);
     page.run_command(line);
     (0..10 * seconds).for_each(|_| page.advance(100_000));
-    let shown = page.tools.console.screen.visible.iter().skip(1);
-    shown
-        .map(|chunk| chunk.text.trim_end().to_owned() + "\n")
-        .collect()
+    let blocks = page.tools.console.screen.visible.iter().skip(1);
+    let lines = blocks.map(|block| block.text.trim_end().to_owned() + "\n");
+    lines.collect()
 }
 
 #[test]
@@ -82,10 +81,8 @@ fn kubectl_lists_scales_and_deletes() {
 #[test]
 fn kubectl_reports_unsupported_usage() {
     let output = output_of(&mut new_page(3), "kubectl get pods", 0);
-    assert!(
-        output.contains("demo is not running. Select it under \"New cluster\""),
-        "{output}"
-    );
+    let error = "demo is not running. Select it under \"New cluster\"";
+    assert_contains(&output, error);
     let page = &mut demo_page();
     let steps = page.player.session.steps();
     for (line, expected) in [
@@ -119,7 +116,7 @@ fn kubectl_reports_unsupported_usage() {
         let output = output_of(page, line, 0);
         assert!(output.contains(expected), "{line}: {output}");
     }
-    assert_eq!(page.player.session.steps(), steps, "nothing was asked");
+    assert_eq!(page.player.session.steps(), steps, "no request was sent");
 }
 
 #[test]
@@ -127,10 +124,8 @@ fn kubectl_shows_only_the_state_stored_in_etcd() {
     let page = &mut demo_page();
     page.send(Navigation::Select(WORKER3, false));
     page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(1)));
-    assert!(
-        page.dom().has("[data-worker=worker3][data-runs=false]"),
-        "the key crashes what is selected"
-    );
+    // The shortcut crashes the selected worker node, not the member.
+    assert!(page.dom().has("[data-worker=worker3][data-runs=false]"));
     let line = "kubectl scale deployment shop --replicas=9; sleep 0.5; kubectl get pods -o wide | grep worker3";
     let output = output_of(page, line, 1);
     let rows = "shop-3   1/1     Running   worker3\nshop-6   1/1     Running   worker3\nshop-9   0/1     Pending   worker3\n";
@@ -145,11 +140,9 @@ fn kubectl_shows_only_the_state_stored_in_etcd() {
         ),
         (3, "Unable to connect to the server: EOF\n[exit 1]\n"),
     ] {
-        page.send(Navigation::Select(
-            CommandTarget::Member(NodeId(member)),
-            false,
-        ));
-        page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(member)));
+        let member = NodeId(member);
+        page.send(Navigation::Select(CommandTarget::Member(member), false));
+        page.send(PlayerMessage::ToggleFault(Command::Crash, member));
         page.advance(1_000_000);
         assert_eq!(output_of(page, "kubectl get pods > /dev/null", 4), error);
     }
@@ -169,24 +162,19 @@ fn crash_permission_also_covers_worker_nodes() {
     for (permission, offered) in [(Permission::Crash, 1), (Permission::OtherFaults, 0)] {
         page.player.permissions = Permissions::only(vec![permission]);
         page.send(Navigation::Select(WORKER3, false));
-        assert_eq!(
-            page.player.selection.commands.len(),
-            offered,
-            "{permission:?}"
-        );
+        let commands = &page.player.selection.commands;
+        assert_eq!(commands.len(), offered, "{permission:?}");
     }
 }
 
 #[test]
 fn demo_and_kubeadm_options_are_mutually_exclusive() {
     let mut page = demo_page();
-    assert!(
-        page.text(".shop").contains("6/6 Pods ready"),
-        "nobody waits for it to open"
-    );
+    // The demo is ready as soon as the cluster opens.
+    assert_contains(&page.text(".shop"), "6/6 Pods ready");
     page.send(toggle(ViewId::Settings));
     page.send(settings::Message::Start);
-    assert!(page.dom().has(".shop"), "the next cluster has one, too");
+    assert!(page.dom().has(".shop"), "the next cluster has it too");
     page.send(toggle(ViewId::Settings));
     page.send(settings::Message::ToggleKubeadm);
     page.send(settings::Message::Start);
@@ -199,11 +187,8 @@ fn lesson_highlights_the_demo_and_lists_its_limits() {
     assert!(page.dom().has(".api-server[data-spoken=true] .tag"));
     assert!(page.text("[data-worker=worker1]").starts_with("Pod"));
     assert!(page.text(".marks").contains("It doesn't simulate"));
-    assert!(
-        !lesson_page("keys")
-            .text(".marks")
-            .contains("It doesn't simulate")
-    );
+    let legend = lesson_page("keys").text(".marks");
+    assert!(!legend.contains("It doesn't simulate"));
 }
 
 #[test]
@@ -211,17 +196,15 @@ fn controller_status_messages_stay_long_enough_to_read() {
     let mut page = lesson_page("pods");
     page.send(lesson::Message::GoToStep(4));
     page.send(PlayerMessage::ToggleFault(Command::Restart, NodeId(2)));
-    let mut sentences: Vec<String> = Vec::new();
-    while page.tools.lesson.phase() != Some(StepPhase::Done { by_learner: true }) {
+    let mut statuses: Vec<String> = Vec::new();
+    while page.phase() != Some(StepPhase::Done { by_learner: true }) {
         page.frame_after(100_000);
-        sentences.push(page.player.status_line_text());
-        assert!(sentences.len() < 300, "half a minute has passed");
+        statuses.push(page.player.status_line_text());
+        assert!(statuses.len() < 300, "the task takes over 30 s");
     }
     for prefix in ["worker3 is down", "worker3 no longer gets traffic"] {
-        let tenths = sentences
-            .iter()
-            .filter(|text| text.starts_with(prefix))
-            .count();
+        let matching = statuses.iter().filter(|text| text.starts_with(prefix));
+        let tenths = matching.count();
         assert!(tenths >= 35, "{prefix}: {tenths} tenths of a second");
     }
 }

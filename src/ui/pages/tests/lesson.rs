@@ -1,8 +1,8 @@
-//! A lesson as a learner takes it.
+//! Tests of taking a lesson (steps, quiz questions, tasks and playback), and helpers for other lesson tests.
 
 use super::*;
-use crate::lessons::StepPhase;
-use crate::ui::pages::HostSnapshot;
+use crate::lessons::{StepPhase, UiPart};
+use crate::ui::pages::{HostSnapshot, decode_saved_run};
 use crate::ui::tools::inspector::{self, why};
 use crate::ui::tools::lesson;
 use serde_json::json;
@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::fs;
 
 impl Page {
-    /// Loads the texts that the page has asked for, as the browser would.
+    /// Answers the page's pending fetches with the lesson files on disk.
     pub(super) fn fetch_files(&mut self) {
         for url in self.take_fetch_urls() {
             let text = fs::read_to_string(&url).map_err(|error| error.to_string());
@@ -18,26 +18,33 @@ impl Page {
         }
     }
 
-    /// Makes frames until the lesson is in this phase.
+    /// Delivers the text of a lesson file, or an error, as the response to a fetch of `url`.
+    pub(super) fn respond_to_fetch(&mut self, url: &str, response: Result<&str, &str>) {
+        let response = response.map(str::to_owned).map_err(str::to_owned);
+        self.send(lesson::Message::Loaded(url.to_owned(), response));
+    }
+
+    /// Sends a message to the homework submission form.
+    pub(super) fn send_to_form(&mut self, message: lesson::FormMessage) {
+        self.send(lesson::Message::Submission(message));
+    }
+
+    pub(super) fn phase(&self) -> Option<StepPhase> {
+        self.tools.lesson.phase()
+    }
+
+    /// Plays frames until the lesson step is in `phase`. Panics after 200 s of wall-clock time.
     pub(super) fn play_to_phase(&mut self, phase: StepPhase) {
         for _ in 0..2_000 {
-            if self.tools.lesson.phase() == Some(phase) {
+            if self.phase() == Some(phase) {
                 return;
             }
             self.elapse(100_000);
             let is_drawn = self.refresh_frame();
-            assert!(
-                is_drawn || self.tools.lesson.phase() != Some(phase),
-                "and nobody sees it"
-            );
+            assert!(is_drawn || self.phase() != Some(phase), "stale frame");
         }
-        panic!(
-            "{:?} never comes in {:?}: {:?} at {:?}",
-            phase,
-            self.tools.lesson.name(),
-            self.tools.lesson.phase(),
-            self.player.session.position()
-        );
+        let (name, current, position) = (self.tools.lesson.name(), self.phase(), self.position());
+        panic!("{name:?} never reaches {phase:?}: {current:?} at {position:?}");
     }
 }
 
@@ -48,31 +55,36 @@ pub(super) fn lesson_page(name: &str) -> Page {
     page
 }
 
+/// Simulates a browser reload of `previous`, on which the lesson `name` is open.
+pub(super) fn reloaded_lesson(previous: &Page, name: &str) -> Page {
+    let (code, position) = reload::saved_state(previous);
+    let mut page = new_page(5);
+    let state = &mut page.tools.lesson;
+    state.progress = previous.tools.lesson.progress.clone();
+    state.set_saved_run(decode_saved_run(&code, position.as_ref()));
+    page.send(lesson::Message::Open(name.to_owned()));
+    page.fetch_files();
+    page
+}
+
 #[test]
 fn a_lesson_plays_answers_and_stops_by_itself() {
     let mut page = lesson_page("leader-crashes");
     assert_eq!(page.route.name(), "lesson");
-    assert_eq!(page.tools.lesson.phase(), Some(StepPhase::Reading));
-    assert!(
-        page.player.highlights.dims_others
-            && page
-                .player
-                .highlights
-                .has_member(page.player.session.world().leader().unwrap().id())
-    );
+    assert_eq!(page.phase(), Some(StepPhase::Reading));
+    let highlights = &page.player.highlights;
+    assert!(highlights.dims_others && highlights.has_member(page.leader_id()));
     page.send(lesson::Message::Next);
     page.send(lesson::Message::Answer(1));
     assert!(page.player.playback.is_playing);
     let fast = page.player.playback.speed;
     page.play_to_phase(StepPhase::Stopped);
     assert!(!page.player.playback.is_playing);
-    assert!(
-        page.player.playback.speed.step() < fast.step(),
-        "slowly where it matters"
-    );
+    let slow = page.player.playback.speed;
+    assert!(slow.step() < fast.step(), "key moments play slower");
     page.send(Time::TogglePlay);
     page.play_to_phase(StepPhase::Doing);
-    assert!(page.tools.lesson.shows_part(crate::lessons::UiPart::Write));
+    assert!(page.tools.lesson.shows_part(UiPart::Write));
 }
 
 #[test]
@@ -123,19 +135,13 @@ fn stuck_student_gets_hints_and_the_solution() {
     assert!(!page.tools.lesson.announcement.is_empty());
     page.send(lesson::Message::ShowSolution);
     page.refresh_frame();
-    assert!(
-        page.player
-            .highlights
-            .has_part(crate::lessons::UiPart::Write),
-        "first where it is done"
-    );
+    // The solution starts by highlighting the control that it uses.
+    assert!(page.player.highlights.has_part(UiPart::Write));
     page.play_to_phase(StepPhase::Done { by_learner: false });
     page.send(lesson::Message::Next);
-    assert_eq!(page.tools.lesson.phase(), Some(StepPhase::Finished));
-    assert_eq!(
-        page.tools.lesson.progress.to_string(),
-        "leader-crashes:done"
-    );
+    assert_eq!(page.phase(), Some(StepPhase::Finished));
+    let progress = page.tools.lesson.progress.to_string();
+    assert_eq!(progress, "leader-crashes:done");
 }
 
 #[test]
@@ -147,18 +153,16 @@ fn student_returns_to_the_lesson_after_exploring() {
     assert!(page.player.highlights.items.is_empty());
     page.send(lesson::Message::ReturnToLesson);
     assert!(!page.tools.lesson.is_exploring(&page.player));
-    assert!(
-        page.player.session.branches().count() > branches,
-        "what was done is kept"
-    );
+    let after = page.player.session.branches().count();
+    assert!(after > branches, "the student's branch is kept");
 }
 
 #[test]
 fn workbench_keeps_the_run_and_shows_the_lesson_in_the_sidebar() {
     let mut page = lesson_page("leader-crashes");
-    let before = page.player.session.position();
+    let before = page.position();
     page.send(layout::Message::SetLessonOnly(false));
-    assert_eq!(page.player.session.position(), before);
+    assert_eq!(page.position(), before);
     assert_eq!(page.layout.sidebar, ViewId::Lesson);
     page.send(layout::Message::SetLessonOnly(true));
     assert_eq!(page.route.name(), "lesson");
@@ -168,18 +172,17 @@ fn workbench_keeps_the_run_and_shows_the_lesson_in_the_sidebar() {
 fn steps_show_failure_scenarios_then_underline_certain_entries() {
     let text = fs::read_to_string("lessons/when-certain/en.md").unwrap();
     let mut page = new_page(5);
-    page.send(lesson::Message::FileLoaded(Ok(
-        text.replace("#milestones", "#futures")
-    )));
+    let text = text.replace("#milestones", "#futures");
+    page.send(lesson::Message::FileLoaded(Ok(text)));
     page.send(lesson::Message::GoToStep(3));
     assert!(page.dom().has(".logs") && !page.dom().has("[data-certain=true]"));
     page.send(lesson::Message::GoToStep(4));
     let dom = page.dom();
-    assert_eq!(dom.find_all(".with-futures .future").len(), 10);
+    assert_eq!(dom.count(".with-futures .future"), 10);
     assert_eq!(dom.text(".futures .all"), "10 of 10");
     let watch = why::Message::PlayScenario(page.player.session.now(), vec![NodeId(1), NodeId(2)]);
     page.send(inspector::Message::Why(watch));
-    assert!(!page.dom().has(".with-futures"), "the ring is back");
+    assert!(!page.dom().has(".with-futures"), "the stage is back");
     page.send(lesson::Message::GoToStep(6));
     let dom = page.dom();
     assert!(!dom.has(".future"));
@@ -200,10 +203,8 @@ fn milestones_separate_the_time_at_risk_from_certain_committed_and_acknowledged(
         ]
     );
     let at_risk = dom.texts(".at-risk li");
-    let disks = at_risk
-        .iter()
-        .filter(|text| text.ends_with("persists the entry"));
-    assert_eq!(disks.count(), 2, "{at_risk:?}");
+    let is_persist = |text: &&String| text.ends_with("persists the entry");
+    assert_eq!(at_risk.iter().filter(is_persist).count(), 2, "{at_risk:?}");
     let safe = dom.texts(".safe li");
     let ends = [
         "persists the entry, making it durable",
@@ -211,10 +212,9 @@ fn milestones_separate_the_time_at_risk_from_certain_committed_and_acknowledged(
         "receives OK",
     ];
     assert_eq!(safe.len(), ends.len());
-    assert!(
-        safe.iter().zip(ends).all(|(text, end)| text.ends_with(end)),
-        "{safe:?}"
-    );
+    for (text, end) in safe.iter().zip(ends) {
+        assert!(text.ends_with(end), "{safe:?}");
+    }
     page.send(lesson::Message::GoToStep(6));
     let dom = page.dom();
     assert!(!dom.has(".milestones"));
@@ -226,9 +226,8 @@ fn summary_of_a_lesson_renders_backticks_as_code() {
     let mut page = lesson_page("talk-to-etcd");
     page.send(lesson::Message::GoToStep(5));
     assert_eq!(page.text(".known code"), "etcdctl");
-    assert!(
-        !page.text(".lesson-text").contains('`') && !page.tools.lesson.announcement.contains('`')
-    );
+    assert!(!page.text(".lesson-text").contains('`'));
+    assert!(!page.tools.lesson.announcement.contains('`'));
 }
 
 #[test]
@@ -257,10 +256,7 @@ fn step_after_a_task_notes_the_return_to_the_scripted_run() {
     page.send(PlayerMessage::ToggleFault(Command::Restart, NodeId(3)));
     page.play_to_phase(StepPhase::Done { by_learner: true });
     page.send(lesson::Message::Next);
-    assert!(
-        page.text(".lesson-text h1 + p")
-            .contains("its scripted run")
-    );
+    assert_contains(&page.text(".lesson-text h1 + p"), "its scripted run");
 }
 
 #[test]
@@ -268,49 +264,40 @@ fn why_panel_opens_beside_the_lesson_and_pauses_playback() {
     const WHY: Navigation = Navigation::Explain(None);
     let mut page = lesson_page("leader-crashes");
     page.send(WHY);
-    assert_eq!(
-        (page.route.name(), page.layout.is_open(ViewId::Why)),
-        ("lesson", true)
-    );
-    assert!(page.player.why_topic.is_some(), "one question, answered");
-    let before = page.player.session.position();
+    assert_eq!(page.route.name(), "lesson");
+    assert!(page.layout.is_open(ViewId::Why));
+    assert!(page.player.why_topic.is_some(), "one query is explained");
+    let before = page.position();
     page.elapse(500_000);
-    assert_eq!(page.player.session.position(), before);
+    assert_eq!(page.position(), before);
     page.send(WHY);
-    assert!(page.player.why_topic.is_none(), "all questions");
+    assert!(page.player.why_topic.is_none(), "all queries are listed");
     page.send(Navigation::Toggle(ViewId::Why));
     page.elapse(500_000);
-    assert_ne!(page.player.session.position(), before);
+    assert_ne!(page.position(), before);
     page.send(WHY);
     page.send(lesson::Message::Next);
     assert!(!page.layout.is_open(ViewId::Why));
     page.send(WHY);
     page.send(lesson::Message::SelectLesson("keys".to_owned()));
-    let url = page.take_fetch_urls().pop().expect("its text is needed");
-    let keys = std::fs::read_to_string("lessons/keys/en.md").unwrap();
-    page.send(lesson::Message::Loaded(url, Ok(keys)));
-    assert!(
-        !page.layout.is_open(ViewId::Why),
-        "it was about another run"
-    );
-    let before = page.player.session.position();
+    let url = page.take_fetch_urls().pop().expect("the lesson is fetched");
+    let keys = fs::read_to_string("lessons/keys/en.md").unwrap();
+    page.respond_to_fetch(&url, Ok(&keys));
+    assert!(!page.layout.is_open(ViewId::Why), "the run has changed");
+    let before = page.position();
     page.elapse(500_000);
-    assert_ne!(page.player.session.position(), before);
+    assert_ne!(page.position(), before);
 }
 
 #[test]
 fn playback_holds_after_a_scripted_action() {
     let mut page = lesson_page("leader-crashes");
-    let leader = page.player.session.world().leader().unwrap().id();
+    let leader = page.leader_id();
     page.send(lesson::Message::Next);
     page.send(lesson::Message::Answer(0));
-    let before = page.player.session.position();
+    let before = page.position();
     page.elapse(300_000);
-    assert_eq!(
-        page.player.session.position(),
-        before,
-        "whoever answers looks up"
-    );
+    assert_eq!(page.position(), before, "playback holds after an answer");
     while !page.player.highlights.has_member(leader) {
         page.frame_after(100_000);
     }
@@ -319,18 +306,15 @@ fn playback_holds_after_a_scripted_action() {
         member.unwrap().server().is_some()
     };
     assert!(!is_running(&page) && page.player.playback.is_waiting());
-    let crashed = page.player.session.position();
+    let crashed = page.position();
     page.frame_after(1_000_000);
-    assert_eq!(page.player.session.position(), crashed);
+    assert_eq!(page.position(), crashed);
     let mut frames = 0;
-    while page.tools.lesson.phase() != Some(StepPhase::Stopped) {
+    while page.phase() != Some(StepPhase::Stopped) {
         page.frame_after(100_000);
         frames += 1;
     }
-    assert!(
-        frames > 20,
-        "the timers run out in {frames} tenths of a second"
-    );
+    assert!(frames > 20, "the timers expire after {frames} frames");
 }
 
 #[test]
@@ -338,34 +322,22 @@ fn two_writes_are_concurrent_however_slow_the_student_is() {
     let mut page = lesson_page("two-writers");
     page.send(lesson::Message::GoToStep(2));
     let before = page.player.session.now();
-    let write = |page: &mut Page, value: &str, member: u64| {
-        page.send(request_form::Message::SetKey("shape".to_owned()));
-        page.send(request_form::Message::SetValue(value.to_owned()));
-        page.send(PlayerMessage::SetEndpoint(NodeId(member)));
-        page.send(request_form::Message::Send(Verb::Put));
-    };
-    write(&mut page, "round", 3);
+    page.send_request(Verb::Put, "shape", "round", 3);
     for _ in 0..100 {
         page.frame_after(100_000);
     }
     assert_eq!(page.player.session.now(), before);
-    write(&mut page, "square", 2);
+    page.send_request(Verb::Put, "shape", "square", 2);
     page.play_to_phase(StepPhase::Done { by_learner: true });
     let value = |page: &Page| {
-        let server = page
-            .player
-            .session
-            .world()
-            .leader()
-            .unwrap()
-            .server()
-            .unwrap();
+        let leader = page.player.session.world().leader().unwrap();
+        let server = leader.server().unwrap();
         server.store().get(b"shape").map(|pair| pair.value.clone())
     };
-    let mine = value(&page);
+    let written = value(&page);
     page.send(lesson::Message::Next);
-    assert_eq!(page.tools.lesson.phase(), Some(StepPhase::Finished));
-    assert_eq!(value(&page), mine, "what the learner did stays");
+    assert_eq!(page.phase(), Some(StepPhase::Finished));
+    assert_eq!(value(&page), written, "the student's write is kept");
 }
 
 #[test]
@@ -393,7 +365,7 @@ fn write_form_is_prefilled_from_the_task() {
     page.fetch_files();
     assert_eq!(form(&page), expected("joe"));
     page.send(request_form::Message::SetValue("ev".to_owned()));
-    assert_eq!(form(&page), expected("ev"), "what is typed stays");
+    assert_eq!(form(&page), expected("ev"), "typed text is kept");
 }
 
 #[test]
@@ -402,33 +374,22 @@ fn lesson_resumes_after_a_reload() {
     previous.send(lesson::Message::GoToStep(2));
     previous.send(request_form::Message::Send(Verb::Put));
     previous.advance(300_000);
-    let (code, at) = reload::saved_state(&previous);
-    let mut page = new_page(5);
-    page.tools.lesson.progress = previous.tools.lesson.progress.clone();
-    page.tools
-        .lesson
-        .set_saved_run(crate::ui::pages::decode_saved_run(&code, at.as_ref()));
-    page.send(lesson::Message::Open("leader-crashes".to_owned()));
-    page.fetch_files();
-    assert_eq!(page.tools.lesson.phase(), Some(StepPhase::Doing));
-    assert_eq!(
-        page.player.session.position(),
-        previous.player.session.position()
-    );
-    assert_eq!(
-        page.player.session.operations().iter().count(),
-        previous.player.session.operations().iter().count()
-    );
+    let page = reloaded_lesson(&previous, "leader-crashes");
+    assert_eq!(page.phase(), Some(StepPhase::Doing));
+    assert_eq!(page.position(), previous.position());
+    let operations = |page: &Page| page.player.session.operations().iter().count();
+    assert_eq!(operations(&page), operations(&previous));
 }
 
-/// Watches the film that plays now, and returns how many seconds it takes.
+/// Plays until the lesson step's phase changes, and returns the wall-clock seconds that this took.
 fn time_playback(page: &mut Page) -> f64 {
-    let phase = page.tools.lesson.phase();
+    let phase = page.phase();
     for tenths in 0..600 {
-        if page.tools.lesson.phase() != phase {
+        if page.phase() != phase {
             return f64::from(tenths) / 10.0;
         }
-        // Time passes faster between two messages, and the page sees that only with each frame.
+        // Frames must be short: playback speeds up between messages, and the page adjusts the speed only once per
+        // frame.
         (0..5).for_each(|_| page.frame_after(20_000));
     }
     panic!("{phase:?} does not end");
@@ -448,14 +409,9 @@ fn every_lesson_plays_to_its_end_without_long_animations() {
         let mut page = lesson_page(name);
         // A wrong decision leads back to its question, where the next answer is tried.
         let mut tries = BTreeMap::<usize, usize>::new();
-        while let Some(phase) = page
-            .tools
-            .lesson
-            .phase()
-            .filter(|phase| *phase != StepPhase::Finished)
-        {
+        while let Some(phase) = page.phase().filter(|phase| *phase != StepPhase::Finished) {
             let step = page.tools.lesson.guide().unwrap().step_index();
-            // Learners are bored by a film of 16 seconds. They have more patience with one that they have asked for.
+            // A 16-second animation bores students. They are more patient with a solution that they asked to see.
             let watch = |page: &mut Page, max_secs: f64| {
                 let seconds = time_playback(page);
                 assert!(
@@ -466,12 +422,10 @@ fn every_lesson_plays_to_its_end_without_long_animations() {
             };
             match phase {
                 StepPhase::Asking => {
-                    let choice = *tries
-                        .entry(step)
-                        .and_modify(|count| *count += 1)
-                        .or_default();
-                    page.send(lesson::Message::Answer(choice));
-                    if page.tools.lesson.phase() == Some(StepPhase::Playing) {
+                    let tried = tries.entry(step).or_default();
+                    page.send(lesson::Message::Answer(*tried));
+                    *tried += 1;
+                    if page.phase() == Some(StepPhase::Playing) {
                         watch(&mut page, 13.0);
                     }
                     page.play_to_phase(StepPhase::Stopped);
@@ -479,13 +433,9 @@ fn every_lesson_plays_to_its_end_without_long_animations() {
                 StepPhase::Doing => {
                     page.send(lesson::Message::ShowSolution);
                     time_playback(&mut page);
-                    if page.tools.lesson.phase() == Some(StepPhase::Showing) {
-                        let max_secs = if page.player.kubernetes.is_some() {
-                            21.0
-                        } else {
-                            15.0
-                        };
-                        watch(&mut page, max_secs);
+                    if page.phase() == Some(StepPhase::Showing) {
+                        let has_kubernetes = page.player.kubernetes.is_some();
+                        watch(&mut page, if has_kubernetes { 21.0 } else { 15.0 });
                     }
                     page.play_to_phase(StepPhase::Done { by_learner: false });
                 }
@@ -502,7 +452,7 @@ fn playback_holds_while_the_transition_text_is_read() {
     page.send(lesson::Message::Answer(1));
     page.play_to_phase(StepPhase::Stopped);
     page.send(lesson::Message::Next);
-    assert_eq!(page.tools.lesson.phase(), Some(StepPhase::GoingOn));
+    assert_eq!(page.phase(), Some(StepPhase::GoingOn));
     let before = page.player.session.now();
     (0..10).for_each(|_| page.frame_after(100_000));
     assert_eq!(page.player.session.now(), before);
@@ -510,14 +460,11 @@ fn playback_holds_while_the_transition_text_is_read() {
 
 #[test]
 fn early_answer_applies_to_the_previewed_step_and_is_reported_after_it() {
-    use crate::ui::pages::HostSnapshot;
     let mut page = lesson_page("leader-crashes");
     page.press_static_button("answer:2", Some(1));
     assert_eq!(page.tools.lesson.is_answer_correct(), Some(false));
     let events = HostSnapshot::default().diff_events(&HostSnapshot::capture(&page));
-    let names = events.iter().map(|(name, _)| *name);
-    let names: Vec<_> = names
-        .filter(|name| ["step", "answer"].contains(name))
-        .collect();
+    let mut names: Vec<_> = events.iter().map(|(name, _)| *name).collect();
+    names.retain(|name| ["step", "answer"].contains(name));
     assert_eq!(names, ["step", "answer"]);
 }

@@ -1,16 +1,17 @@
-//! Writing a lesson, sharing it, and opening it.
+//! Tests of custom lessons: writing one in the editor, sharing it as a link, and opening that link.
 
 use super::*;
 use crate::lessons::{Homework, SharedLesson, StepPhase};
 use crate::ui::pages::UrlParameters;
-use crate::ui::tools::{lesson, share};
+use crate::ui::tools::lesson::{self, FormMessage};
+use crate::ui::tools::share;
 use crate::view::embed::ShareableLesson;
 use crate::words::set_language;
 
 const SOURCE: &str = "---\ntitle: Who leads?\nminutes: 1\nlearn: One leads.\n---\n```quorum\nstart 3 members\n\
     wait until leader\n```\n## First\nWords.\n## Second\nMore words.\n";
 
-/// The page of a teacher who has written this lesson.
+/// Returns a page whose lesson editor contains `text`.
 fn teacher_page(text: &str) -> Page {
     let mut page = new_page(5);
     page.send(lesson::Message::Open(String::new()));
@@ -22,7 +23,11 @@ fn shared_lesson(page: &Page) -> ShareableLesson {
     page.tools.lesson.shareable_lesson().unwrap()
 }
 
-/// The page of a student who opens this link.
+/// Returns the share link of a lesson whose source is `text`.
+fn link_to(text: &str) -> String {
+    shared_lesson(&teacher_page(text)).name.unwrap()
+}
+
 fn student_page(link: &str) -> Page {
     let mut page = new_page(5);
     page.send(lesson::Message::Open(link.to_owned()));
@@ -31,52 +36,35 @@ fn student_page(link: &str) -> Page {
 
 #[test]
 fn custom_lesson_opens_from_its_link_alone() {
-    let teacher = teacher_page(SOURCE);
-    let link = shared_lesson(&teacher).name.unwrap();
+    let link = link_to(SOURCE);
     let mut student = student_page(&link);
-    assert_eq!(
-        student.take_fetch_urls(),
-        [] as [String; 0],
-        "nothing else is needed"
-    );
+    assert_eq!(student.take_fetch_urls(), [""; 0], "nothing is fetched");
     assert_eq!(student.route.name(), "lesson");
     assert_eq!(student.player.frame.member_ids.len(), 3);
-    assert_eq!(student.tools.lesson.draft, None, "it is not theirs");
-    assert_eq!(
-        student.tools.lesson.locator(),
-        Some(&link[..]),
-        "a reload finds it again"
-    );
+    assert_eq!(student.tools.lesson.draft, None, "it is not a draft");
+    let locator = student.tools.lesson.locator();
+    assert_eq!(locator, Some(&link[..]), "a reload finds it again");
 
     student.send(lesson::Message::Next);
     let progress = student.tools.lesson.progress.to_string();
-    assert!(
-        progress.starts_with("own-") && progress.ends_with(":2"),
-        "{progress}"
-    );
-    let other = shared_lesson(&teacher_page(&SOURCE.replace("First", "Another")))
-        .name
-        .unwrap();
+    assert!(progress.starts_with("own-"), "{progress}");
+    assert!(progress.ends_with(":2"), "{progress}");
+    let other = link_to(&SOURCE.replace("First", "Another"));
     student.send(lesson::Message::SelectLesson(other.clone()));
-    let address = student.take_effects(|effect| match effect {
+    let queries = student.take_effects(|effect| match effect {
         Effect::PushQuery(query) => Some(query.clone()),
         _ => None,
     });
-    assert_eq!(address, [format!("?lesson{other}")]);
-    assert_eq!(
-        student.tools.lesson.step_position().unwrap().1,
-        0,
-        "each has a progress of its own"
-    );
+    assert_eq!(queries, [format!("?lesson{other}")]);
+    let step = student.tools.lesson.step_position().unwrap().1;
+    assert_eq!(step, 0, "each lesson has its own progress");
     student.send(lesson::Message::Open(link));
     assert_eq!(student.tools.lesson.step_position().unwrap().1, 1);
 }
 
 #[test]
 fn opening_a_lesson_link_keeps_the_users_draft() {
-    let link = shared_lesson(&teacher_page(&SOURCE.replace("First", "Another")))
-        .name
-        .unwrap();
+    let link = link_to(&SOURCE.replace("First", "Another"));
     let mut teacher = teacher_page(SOURCE);
     teacher.send(lesson::Message::Open(link));
     assert_eq!(teacher.tools.lesson.draft.as_deref(), Some(SOURCE));
@@ -89,11 +77,8 @@ fn multilingual_lesson_is_shared_in_all_its_languages() {
     let mut teacher = new_page(5);
     teacher.send(lesson::Message::ClearTranslations);
     for (code, first) in [("en", "First"), ("pt", "Primeiro")] {
-        let text = SOURCE.replace("First", first);
-        teacher.send(lesson::Message::TranslationLoaded(
-            code.to_owned(),
-            Ok(text),
-        ));
+        let text = Ok(SOURCE.replace("First", first));
+        teacher.send(lesson::Message::TranslationLoaded(code.to_owned(), text));
     }
     let lesson = shared_lesson(&teacher);
     let names: Vec<&str> = lesson.files.iter().map(|(name, _)| &name[..]).collect();
@@ -112,16 +97,13 @@ fn multilingual_lesson_is_shared_in_all_its_languages() {
 #[test]
 fn lesson_with_an_error_gets_no_link() {
     let mut teacher = teacher_page(SOURCE);
-    teacher.send(lesson::Message::SetDraft(
-        SOURCE.replace("wait until", "wait unti"),
-    ));
+    let invalid = SOURCE.replace("wait until", "wait unti");
+    teacher.send(lesson::Message::SetDraft(invalid));
     teacher.send(Navigation::Open(ViewId::Share));
     let lesson = shared_lesson(&teacher);
     assert!(lesson.name.unwrap_err().contains("Fix the error"));
-    assert!(
-        lesson.files[0].1.contains("wait unti"),
-        "but it can be saved"
-    );
+    // The invalid source can still be saved as a file.
+    assert_contains(&lesson.files[0].1, "wait unti");
     teacher.send(lesson::Message::SetDraft(SOURCE.to_owned()));
     assert!(shared_lesson(&teacher).name.is_ok());
 }
@@ -133,13 +115,9 @@ fn out_of_range_step_parameter_shows_a_note() {
         page.url_parameters = Some(UrlParameters::parse([("step".to_owned(), step.to_owned())]));
         page.send(lesson::Message::Open(SharedLesson::new(SOURCE).to_link()));
         let texts = page.dom().texts(".address-note p");
-        assert!(
-            texts.len() == notes
-                && texts
-                    .iter()
-                    .all(|text| text.contains("step=9") && text.contains("step=2")),
-            "{texts:?}"
-        );
+        assert_eq!(texts.len(), notes, "{texts:?}");
+        let names_both_steps = |text: &String| text.contains("step=9") && text.contains("step=2");
+        assert!(texts.iter().all(names_both_steps), "{texts:?}");
     }
 }
 
@@ -152,26 +130,21 @@ fn submission_link_includes_the_custom_lesson() {
     teacher.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(1)));
     let is_offered = |teacher: &mut Page| {
         teacher.send(lesson::Message::Next);
-        assert_eq!(teacher.tools.lesson.phase(), Some(StepPhase::Finished));
+        assert_eq!(teacher.phase(), Some(StepPhase::Finished));
         teacher.dom().has("#my-proof")
     };
     teacher.frame_after(1_000);
     assert!(is_offered(&mut teacher));
-    teacher.send(lesson::Message::Submission(lesson::FormMessage::CopyLink));
+    teacher.send_to_form(FormMessage::CopyLink);
     let link = teacher.tools.lesson.submission_link().unwrap();
     let submission = Homework::from_link(&link).unwrap().submission(1).unwrap();
     let handout = SharedLesson::from_link(&link).unwrap().unwrap();
     assert_eq!(submission.lesson, handout.name());
     let lesson = crate::lessons::Lesson::parse(handout.in_language("en")).unwrap();
     assert!(submission.grade(&lesson).unwrap().is_reached);
-    teacher.send(lesson::Message::Submission(lesson::FormMessage::SetName(
-        "Ada".to_owned(),
-    )));
-    assert_eq!(
-        teacher.tools.lesson.submission_link(),
-        None,
-        "it had another name"
-    );
+    teacher.send_to_form(FormMessage::SetName("Ada".to_owned()));
+    let link = teacher.tools.lesson.submission_link();
+    assert_eq!(link, None, "changing the name invalidates the link");
 }
 
 #[test]
@@ -188,7 +161,7 @@ fn editor_stays_open_while_the_lesson_has_an_error() {
 
 #[test]
 fn truncated_link_shows_an_error_and_keeps_the_run() {
-    let link = shared_lesson(&teacher_page(SOURCE)).name.unwrap();
+    let link = link_to(SOURCE);
     let mut student = new_page(5);
     student.advance(1_000_000);
     let before = student.player.session.trace_hash();
@@ -200,21 +173,17 @@ fn truncated_link_shows_an_error_and_keeps_the_run() {
 
 #[test]
 fn share_panel_offers_the_lesson_until_the_student_changes_the_run() {
-    let mut student = student_page(&shared_lesson(&teacher_page(SOURCE)).name.unwrap());
+    let mut student = student_page(&link_to(SOURCE));
     student.send(Navigation::Open(ViewId::Share));
-    assert_eq!(
-        (student.route.name(), student.layout.overlay),
-        ("lesson", Some(ViewId::Share))
-    );
+    assert_eq!(student.route.name(), "lesson");
+    assert_eq!(student.layout.overlay, Some(ViewId::Share));
     assert!(!student.tools.share.shares_run());
     student.send(share::Message::SaveFile);
-    assert_eq!(
-        student.take_downloads(),
-        [("lesson.md".to_owned(), SOURCE.to_owned())]
-    );
+    let file = ("lesson.md".to_owned(), SOURCE.to_owned());
+    assert_eq!(student.take_downloads(), [file]);
     student.send(Navigation::Close(ViewId::Share));
     student.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(1)));
     student.send(Navigation::Open(ViewId::Share));
     assert!(student.tools.share.shares_run());
-    assert_eq!(student.tools.lesson.phase(), Some(StepPhase::Reading));
+    assert_eq!(student.phase(), Some(StepPhase::Reading));
 }

@@ -1,4 +1,5 @@
-//! The majority in the workbench, in lessons and in embeds: values, meters, sides, and automatic speed.
+//! Tests of how the workbench, lessons and embeds show a majority: each member's applied value, the quorum meter, the
+//! sides of a partition, and automatic playback speed.
 
 use super::super::{SavedPosition, UrlParameters};
 use super::rendering::page_after_put;
@@ -11,19 +12,13 @@ const METER_CAPTION: &str = ".meter[data-shown=true] .meter-caption";
 const WRITE_STATE: &str = ".write-state b";
 
 impl Page {
-    /// Plays until an element contains a text. Returns the wall-clock time that this took, in seconds.
+    /// Plays until an element that matches `selector` contains `text`. Returns the wall-clock seconds that this took.
     #[track_caller]
     fn play_until(&mut self, selector: &str, text: &str) -> f64 {
         const FRAME_US: u64 = 50_000;
         for frame in 0..600 {
             let is_new = self.refresh_frame() || frame == 0;
-            if is_new
-                && self
-                    .dom()
-                    .texts(selector)
-                    .iter()
-                    .any(|shown| shown.contains(text))
-            {
+            if is_new && self.dom().has_text(selector, text) {
                 return (frame * FRAME_US) as f64 / 1e6;
             }
             self.elapse(FRAME_US);
@@ -40,6 +35,7 @@ impl Page {
         self.dom().texts(".stage .applied")
     }
 
+    /// Opens the recording in `link` as if the page's URL had the query string `query`.
     fn open_url(&mut self, query: &str, link: String) {
         let pairs = query
             .split('&')
@@ -47,6 +43,11 @@ impl Page {
         let pairs = pairs.map(|(name, value)| (name.to_owned(), value.to_owned()));
         self.url_parameters = Some(UrlParameters::parse(pairs));
         self.send(share::Message::OpenRun(link));
+    }
+
+    fn lesson_stage_html(&self, has_question: bool) -> String {
+        let html = stage::render_for_lesson(&self.tools.stage, &self.player, has_question);
+        dom::render(html)
     }
 }
 
@@ -60,9 +61,8 @@ fn workbench() -> Page {
 
 fn partition(minority: [u64; 2]) -> Action {
     let (minority, majority) = (1..=5).map(NodeId).partition(|id| minority.contains(&id.0));
-    Action::Partition {
-        groups: vec![majority, minority],
-    }
+    let groups = vec![majority, minority];
+    Action::Partition { groups }
 }
 
 fn set_load(per_second: u64) -> Action {
@@ -90,32 +90,26 @@ fn write_and_failover_are_counted_within_the_playgrounds_waiting_times() {
     page.advance(500_000);
     page.apply_action(Action::Crash { member: NodeId(3) });
     let seconds = page.play_until(METER_CAPTION, "3 of 5 · Elected");
-    // This seed's first vote splits, and each round takes as long as the playground's only one.
+    // With this seed the first election is a split vote. Each of the two rounds takes as long as the playground's
+    // single election.
     assert_eq!(page.dom().header_stat("term"), "3");
     assert!((3.0..6.1).contains(&(seconds / 2.0)), "{seconds}");
-    assert_eq!(
-        page.applied_values(),
-        ["joe"; 5],
-        "the crashed member shows its last value"
-    );
+    // The crashed member shows its last value.
+    assert_eq!(page.applied_values(), ["joe"; 5]);
 }
 
 #[test]
 fn writes_on_both_sides_of_a_partition_are_explained() {
     let mut page = workbench();
     page.apply_action(partition([2, 3]));
-    assert_eq!(
-        page.dom().texts(".side-title"),
-        ["Majority: 3 of 5", "Minority: 2 of 5"]
-    );
+    let titles = page.dom().texts(".side-title");
+    assert_eq!(titles, ["Majority: 3 of 5", "Minority: 2 of 5"]);
     page.send_request(Verb::Put, "name", "ann", 3);
     page.send_request(Verb::Put, "name", "bob", 5);
     assert!(page.play_until(METER_CAPTION, "2 of 5 · needs 3") < 3.0);
     assert!(page.play_until(".write-state", "is now the leader. Send the request again.") < 13.0);
-    assert_eq!(
-        page.dom().texts(WRITE_STATE),
-        ["No majority", "Lost: forwarded to the old leader"]
-    );
+    let states = page.dom().texts(WRITE_STATE);
+    assert_eq!(states, ["No majority", "Lost: forwarded to the old leader"]);
     page.send_request(Verb::Put, "name", "eve", 5);
     page.play_until(".stale", "stale");
     assert!(!page.text(".answers").contains("Send the request again"));
@@ -135,19 +129,13 @@ fn cluster_without_a_quorum_says_so_and_fails_a_write_within_seconds() {
     assert!(page.play_until(".answers .outcome", "deadline exceeded") < 12.0);
     for _ in 0..100 {
         page.advance(13_000);
-        let sentence = page.player.status_line_text();
-        assert!(!sentence.contains("vote"), "{sentence}");
+        let status = page.player.status_line_text();
+        assert!(!status.contains("vote"), "{status}");
     }
-    assert!(
-        page.player
-            .status_line_text()
-            .starts_with("No quorum: fewer than 3 of 5")
-    );
-    assert!(
-        page.dom()
-            .header_stat("writes")
-            .starts_with("unavailable for")
-    );
+    let status = page.player.status_line_text();
+    assert!(status.starts_with("No quorum: fewer than 3 of 5"));
+    let writes = page.dom().header_stat("writes");
+    assert!(writes.starts_with("unavailable for"));
     assert!(!page.text(".vitals").contains("safe"));
 }
 
@@ -158,35 +146,26 @@ fn members_show_the_key_that_was_last_written_or_selected() {
     page.advance(200_000);
     assert_eq!(page.applied_values(), ["oslo"; 3]);
     page.send(Navigation::Open(ViewId::Keys));
-    page.send(inspector::Message::Keys(keys::Message::Select(Some(
-        "name".into(),
-    ))));
+    let select = keys::Message::Select(Some("name".into()));
+    page.send(inspector::Message::Keys(select));
     assert_eq!(page.applied_values(), ["joe"; 3]);
     page.apply_action(set_load(100));
     page.advance(5_000_000);
-    assert_eq!(
-        page.applied_values(),
-        ["joe"; 3],
-        "a workload does not replace the user's choice"
-    );
+    // A workload does not replace the user's choice.
+    assert_eq!(page.applied_values(), ["joe"; 3]);
     page.send_request(Verb::Delete, "city", "", leader);
     page.advance(200_000);
     page.apply_action(Action::Crash { member: NodeId(1) });
     assert_eq!(page.player.replication.key, "city");
-    assert_eq!(
-        page.applied_values(),
-        ["–"; 3],
-        "a crashed member has the delete too"
-    );
+    // The crashed member has applied the delete too.
+    assert_eq!(page.applied_values(), ["–"; 3]);
 }
 
 #[test]
 fn members_follow_a_workload_until_the_user_writes() {
     let mut page = workbench();
-    assert_eq!(
-        page.dom().texts(".stage .number"),
-        ["1", "2", "3", "4", "5"]
-    );
+    let numbers = page.dom().texts(".stage .number");
+    assert_eq!(numbers, ["1", "2", "3", "4", "5"]);
     page.apply_action(set_load(100));
     page.advance(500_000);
     assert!(page.player.replication.key.starts_with("load/"));
@@ -219,17 +198,12 @@ fn outage_under_load_and_slow_links_do_not_play_in_slow_motion() {
 #[test]
 fn automatic_playback_stops_at_the_position_that_it_plays_to() {
     let mut page = workbench();
-    let end = page.player.session.position();
+    let end = page.position();
     page.player.seek_time(crate::sim::SimTime(1_900_000));
     page.player.play_to(end);
     (0..5).for_each(|_| page.frame_after(500_000));
-    assert_eq!(
-        (
-            page.player.session.position(),
-            page.player.playback.is_playing
-        ),
-        (end, false)
-    );
+    assert_eq!(page.position(), end);
+    assert!(!page.player.playback.is_playing);
 }
 
 #[test]
@@ -241,10 +215,8 @@ fn speed_is_automatic_unless_a_url_or_a_stored_position_names_one() {
         let stored = SavedPosition::capture(&page, &link).to_text();
         assert_eq!(SavedPosition::from_text(&stored).unwrap().speed_step, speed);
         let mut next_visit = Page::default_workbench();
-        next_visit.restore_saved_run(
-            page.player.session.save().to_base64url(),
-            SavedPosition::from_text(&stored),
-        );
+        let code = page.player.session.save().to_base64url();
+        next_visit.restore_saved_run(code, SavedPosition::from_text(&stored));
         assert_eq!(next_visit.player.playback.is_auto_speed(), speed.is_none());
     }
 }
@@ -258,17 +230,10 @@ fn lesson_shows_a_finished_meter_only_with_several_members_and_no_open_question(
         page.advance(3_000_000);
         page.send_request(Verb::Put, "name", "ann", 1);
         page.advance(80_000);
-        let html = dom::render(stage::render_for_lesson(
-            &page.tools.stage,
-            &page.player,
-            has_question,
-        ));
+        let html = page.lesson_stage_html(has_question);
         assert!(html.contains(">ann<"));
-        assert_eq!(
-            html.contains("Committed"),
-            is_shown,
-            "{members} {has_question}"
-        );
+        let has_meter = html.contains("Committed");
+        assert_eq!(has_meter, is_shown, "{members} {has_question}");
     }
 }
 
@@ -279,11 +244,7 @@ fn open_question_hides_counts_and_the_verdicts_on_the_sides() {
     page.send_request(Verb::Put, "name", "ann", 3);
     page.advance(200_000);
     for has_question in [false, true] {
-        let html = dom::render(stage::render_for_lesson(
-            &page.tools.stage,
-            &page.player,
-            has_question,
-        ));
+        let html = page.lesson_stage_html(has_question);
         for verdict in ["needs 3", "side-tint", "Minority"] {
             assert_eq!(html.contains(verdict), !has_question, "{verdict}");
         }
@@ -309,21 +270,18 @@ fn pressed_poster_plays_a_recording_unless_the_url_forbids_it() {
 fn embedded_playground_continues_a_recording_and_resets_to_it() {
     let mut teacher = workbench();
     teacher.apply_action(partition([2, 3]));
-    let (link, moment) = (
-        teacher.player.share_fragment().unwrap(),
-        teacher.player.session.position(),
-    );
+    let (link, moment) = (teacher.player.share_fragment().unwrap(), teacher.position());
     let mut page = Page::new_playground(true, false);
     page.open_url("playground", link);
     assert!(page.is_playground() && page.player.playback.is_playing);
-    assert_eq!(page.player.session.position(), moment);
+    assert_eq!(page.position(), moment);
     page.send(Play::PartitionOrHeal);
     page.play_until("[data-testid=status]", "Write a value");
     page.send(Play::Write(ClientId(0)));
     page.play_until(".pg-response", "OK");
     page.send(Play::Reset);
-    assert_eq!(page.player.session.position(), moment);
-    assert_eq!(page.dom().find_all(".side-tint").len(), 2);
+    assert_eq!(page.position(), moment);
+    assert_eq!(page.dom().count(".side-tint"), 2);
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Tests of what a person can ask of the whole page, without a browser.
+//! Tests of the whole app without a browser, and their shared helpers. Each test sends UI messages to a `Page` and
+//! checks its state or its rendered HTML.
 
 mod chunks;
 mod compare;
@@ -28,7 +29,7 @@ mod why;
 use super::{EmbedRoute, IncidentRoute, LessonRoute, Page, SubmissionsRoute};
 use crate::cluster::{OperationId, WorldOptions};
 use crate::raft::NodeId;
-use crate::timeline::{Session, StepFilter};
+use crate::timeline::{Position, Session, StepFilter};
 use crate::ui::components::chart::Gesture;
 use crate::ui::layout;
 use crate::ui::player::{Effect, Navigation, PlayerMessage, Speed, ViewId, dispatcher};
@@ -47,7 +48,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::Callback;
 
-/// A page with a fresh cluster that plays.
+/// Returns a page that is playing a new simulation run with a fixed seed.
 fn new_page(members: usize) -> Page {
     Page::new(Session::new(WorldOptions::with_members(members), 7).unwrap())
 }
@@ -57,24 +58,32 @@ impl Page {
         self.update(message.into());
     }
 
-    /// Advances the run by this much wall-clock time, however long that takes.
+    /// Plays the simulation for `wall_us` microseconds of wall-clock time, with no limit on CPU time.
     fn elapse(&mut self, wall_us: u64) {
         self.advance_time_slice(wall_us, &|| false);
     }
 
-    /// Makes the next frame, after this much wall-clock time.
+    /// Plays the simulation for `wall_us` microseconds of wall-clock time, then computes the next frame.
     fn frame_after(&mut self, wall_us: u64) {
         self.elapse(wall_us);
         self.refresh_frame();
     }
 
-    /// Advances the run by `us` microseconds, and refreshes the whole page.
+    /// Advances the simulation by `us` microseconds of simulated time and refreshes the whole page.
     fn advance(&mut self, us: u64) {
         self.player.session.advance(us);
         self.refresh();
     }
 
-    /// Where the focus goes next.
+    fn position(&self) -> Position {
+        self.player.session.position()
+    }
+
+    fn leader_id(&self) -> NodeId {
+        self.player.session.world().leader().unwrap().id()
+    }
+
+    /// Returns the CSS selector of the latest pending request to move the keyboard focus.
     fn focus_selector(&self) -> Option<&'static str> {
         let mut latest = self.effects.iter().rev();
         latest.find_map(|effect| match effect {
@@ -83,7 +92,7 @@ impl Page {
         })
     }
 
-    /// Takes the addresses of the texts that the browser has to load.
+    /// Removes the pending fetch effects and returns their URLs.
     fn take_fetch_urls(&mut self) -> Vec<String> {
         self.take_effects(|effect| match effect {
             Effect::Fetch(url, _) => Some(url.clone()),
@@ -91,7 +100,7 @@ impl Page {
         })
     }
 
-    /// Takes the names and texts of the files that the browser has to save.
+    /// Removes the pending download effects and returns the name and content of each file.
     fn take_downloads(&mut self) -> Vec<(String, String)> {
         self.take_effects(|effect| match effect {
             Effect::Download(name, text) => Some((name.clone(), text.clone())),
@@ -99,6 +108,7 @@ impl Page {
         })
     }
 
+    /// Types `line` into the console and presses Enter.
     fn run_command(&mut self, line: &str) {
         self.send(console::Message::SetInput(line.to_owned()));
         self.send(console::Message::Submit);
@@ -107,6 +117,11 @@ impl Page {
 
 fn toggle(view: ViewId) -> Navigation {
     Navigation::Toggle(view)
+}
+
+#[track_caller]
+fn assert_contains(text: &str, part: &str) {
+    assert!(text.contains(part), "no {part:?} in {text}");
 }
 
 #[test]
@@ -141,7 +156,7 @@ fn a_step_back_undoes_a_step_and_an_action() {
     assert_eq!(page.player.session.steps(), before);
     assert_eq!((page.player.frame.step, answers(&page)), (shown, 0));
     page.send(Time::Step(StepFilter::Step, true));
-    assert_eq!(answers(&page), 1, "what happened is kept");
+    assert_eq!(answers(&page), 1, "stepping forward replays the put");
 }
 
 #[test]
@@ -163,10 +178,8 @@ fn new_cluster_keeps_preferences_and_resets_other_state() {
     assert_eq!(page.player.frame.members.len(), 3);
     assert_eq!(page.tools.timeline.timeline.lanes.len(), 3);
     assert!(page.player.playback.is_playing);
-    assert_eq!(
-        (page.player.selected_member, page.player.endpoint),
-        (NodeId(1), NodeId(1))
-    );
+    assert_eq!(page.player.selected_member, NodeId(1));
+    assert_eq!(page.player.endpoint, NodeId(1));
     assert!(!page.tools.stage.is_bar_open);
 
     assert_eq!(page.player.playback.speed, Speed::from_step(12));
@@ -198,7 +211,7 @@ fn sidebar_opens_at_the_requested_tab_and_closes() {
     assert!(!page.layout.sidebar_open);
     assert_eq!(page.focus_selector(), Some("#open-left, #open-left-sheet"));
     page.send(layout::Message::ToggleSidebar);
-    assert!(page.layout.is_open(ViewId::Planner), "as it was");
+    assert!(page.layout.is_open(ViewId::Planner), "the tab is kept");
 }
 
 #[test]
@@ -227,9 +240,8 @@ fn exported_commands_reflect_the_runs_actions() {
     let mut page = new_page(3);
     page.send(toggle(ViewId::ClusterExport));
     page.send(cluster_export::Message::SetTarget(ExportTarget::Compose));
-    page.send(cluster_export::Message::SelectFile(
-        "commands.sh".to_owned(),
-    ));
+    let file = "commands.sh".to_owned();
+    page.send(cluster_export::Message::SelectFile(file));
     let crashes = |page: &mut Page| {
         page.send(cluster_export::Message::Download);
         let (_, text) = page.take_downloads().pop().unwrap();
@@ -283,11 +295,8 @@ fn keys_tab_stays_open_when_another_member_is_selected() {
     assert!(page.layout.is_open(ViewId::Keys));
     page.send(Navigation::Select(CommandTarget::Network, false));
     assert!(page.layout.is_open(ViewId::Selected));
-    assert_eq!(
-        page.tools.inspector.key_count(),
-        0,
-        "they cost nothing any more"
-    );
+    let keys = page.tools.inspector.key_count();
+    assert_eq!(keys, 0, "a hidden tab releases its keys");
 }
 
 #[test]
@@ -343,13 +352,8 @@ fn page_renders_without_a_browser() {
     let dom = page.dom();
     let leader = page.player.frame.vitals.leader;
     assert!(leader.is_some());
-    assert_eq!(
-        dom.member_roles()
-            .iter()
-            .filter(|role| **role == "leader")
-            .count(),
-        1
-    );
-    assert_eq!(dom.find_all(".logrow[data-member]").len(), 5);
+    let roles = dom.member_roles();
+    assert_eq!(roles.iter().filter(|role| **role == "leader").count(), 1);
+    assert_eq!(dom.count(".logrow[data-member]"), 5);
     assert_eq!(dom.buttons_named("Put").len(), 1);
 }

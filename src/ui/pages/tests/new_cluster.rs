@@ -1,4 +1,4 @@
-//! Clusters that are started from a preset or from the planner.
+//! Tests of starting a new cluster from a settings preset or from the planner.
 
 use super::*;
 use crate::view::settings::Preset;
@@ -30,17 +30,12 @@ fn a_partition_from_the_planner_accepts_writes_only_with_a_majority() {
         page.send(toggle(ViewId::Planner));
         page.send(planner::Message::SimulateSplit(sides.clone()));
         page.advance(10_000_000);
-        let drawn = page.dom();
-        assert!(drawn.has("[data-testid=wall]") && drawn.has("[data-testid=planner]"));
-        assert_eq!(drawn.member_roles().len(), sides.iter().sum::<usize>());
-        assert_eq!(
-            drawn.member_roles().contains(&"leader"),
-            has_majority,
-            "{sides:?}"
-        );
-        assert_eq!(
-            drawn.header_stat("writes").starts_with("unavailable"),
-            !has_majority
-        );
+        let dom = page.dom();
+        assert!(dom.has("[data-testid=wall]") && dom.has("[data-testid=planner]"));
+        let roles = dom.member_roles();
+        assert_eq!(roles.len(), sides.iter().sum::<usize>());
+        assert_eq!(roles.contains(&"leader"), has_majority, "{sides:?}");
+        let writes = dom.header_stat("writes");
+        assert_eq!(writes.starts_with("unavailable"), !has_majority);
     }
 }

@@ -1,4 +1,4 @@
-//! The playground as a visitor uses it, with wall-clock time simulated in frames.
+//! Tests of the playground and its guided tour, with wall-clock time simulated frame by frame.
 
 use super::super::{UrlParameters, button_message};
 use super::*;
@@ -12,13 +12,13 @@ const FRAME_US: u64 = 20_000;
 const STATUS_LINE: &str = "[data-testid=status]";
 const TOUR_TEXT: &str = ".pg-tour p";
 
-/// A playground with a stopwatch.
+/// A playground page with a simulated wall clock.
 struct Harness {
     page: Page,
     wall_us: u64,
-    /// Each sentence of the status line, and when it appeared.
+    /// Each text that the status line has shown, with the wall-clock microsecond at which it appeared.
     status_history: Vec<(String, u64)>,
-    /// The page as it was drawn last.
+    /// The most recent rendering of the page.
     dom: dom::Dom,
 }
 
@@ -37,9 +37,9 @@ impl Harness {
 
     fn render(&mut self) {
         self.dom = self.page.dom();
-        let sentence = self.dom.text(STATUS_LINE);
-        if self.status_history.last().map(|(last, _)| last) != Some(&sentence) {
-            self.status_history.push((sentence, self.wall_us));
+        let status = self.dom.text(STATUS_LINE);
+        if self.status_history.last().map(|(last, _)| last) != Some(&status) {
+            self.status_history.push((status, self.wall_us));
         }
     }
 
@@ -64,16 +64,11 @@ impl Harness {
         (0..(seconds * 1e6) as u64 / FRAME_US).for_each(|_| self.next_frame());
     }
 
-    /// Plays until an element contains a text. Returns the seconds that this took.
+    /// Plays until an element that matches `selector` contains `text`. Returns the wall-clock seconds that this took.
     #[track_caller]
     fn wait_for(&mut self, selector: &str, text: &str) -> f64 {
         let start_us = self.wall_us;
-        while !self
-            .dom
-            .texts(selector)
-            .iter()
-            .any(|shown| shown.contains(text))
-        {
+        while !self.dom.has_text(selector, text) {
             assert!(
                 self.wall_us - start_us < 30_000_000,
                 "no {text} in {:?}",
@@ -92,7 +87,7 @@ impl Harness {
         self.dom.text("[data-testid=speed]")
     }
 
-    /// Presses each highlighted button after `think_secs` seconds, until the tour ends.
+    /// Presses each highlighted button after `think_secs` seconds, until the tour ends. Returns the buttons' names.
     fn follow_tour(&mut self, think_secs: f64) -> Vec<String> {
         let mut presses = Vec::new();
         while !self.dom.text(TOUR_TEXT).starts_with("That's Raft") {
@@ -122,21 +117,15 @@ fn write_through_a_follower_takes_three_to_five_seconds_with_a_hold_at_the_commi
         visit.click("write-a");
         assert_eq!(visit.speed_label(), "70× slower");
         let to_commit = visit.wait_for(".meter", "3 of 5 · Committed");
-        let committed = visit.page.player.session.position();
+        let committed = visit.page.position();
         visit.wait(0.7);
-        assert_eq!(visit.page.player.session.position(), committed);
-        let sent = visit
-            .page
-            .player
-            .frame
-            .flights
+        assert_eq!(visit.page.position(), committed);
+        // Messages sent at the moment of the commit are hidden, because they would cover the leader.
+        let flights = &visit.page.player.frame.flights;
+        let hidden = flights
             .iter()
             .filter(|flight| flight.sent == committed.time);
-        assert_eq!(
-            visit.dom.find_all(".flight").len() + sent.count(),
-            visit.page.player.frame.flights.len(),
-            "those that have not left would cover the leader"
-        );
+        assert_eq!(visit.dom.count(".flight") + hidden.count(), flights.len());
         let seconds = to_commit + 0.7 + visit.wait_for(".pg-response", "OK");
         assert!((3.0..=5.0).contains(&seconds), "{seconds}");
         visit.wait(3.0);
@@ -157,13 +146,8 @@ fn new_leader_is_elected_within_eight_seconds_and_heartbeats_glow_in_real_time()
     visit.send(Play::SetSpeed(Some(Speed::from_step(9))));
     for _ in 0..10 {
         visit.next_frame();
-        assert_eq!(
-            (
-                visit.dom.find_all(".link.glow").len(),
-                visit.dom.find_all(".flight").len()
-            ),
-            (4, 0)
-        );
+        assert_eq!(visit.dom.count(".link.glow"), 4);
+        assert_eq!(visit.dom.count(".flight"), 0);
     }
 }
 
@@ -173,7 +157,7 @@ fn frame_length_does_not_change_what_automatic_speed_plays() {
         let mut page = Page::new_playground(false, true);
         page.send(Play::CrashOrRestart);
         (0..6_000_000 / frame_us).for_each(|_| page.elapse(frame_us));
-        page.player.session.position()
+        page.position()
     };
     assert_eq!(position_after(1_000), position_after(500_000));
 }
@@ -188,10 +172,8 @@ fn tour_takes_seven_clicks_and_every_status_stays_long_enough_to_read() {
         ];
         assert_eq!(presses, expected);
         visit.wait_for(STATUS_LINE, "eve was never committed");
-        assert_eq!(
-            visit.dom.texts(".pg-state"),
-            ["Committed", "Discarded", "Committed", "Committed"]
-        );
+        let states = visit.dom.texts(".pg-state");
+        assert_eq!(states, ["Committed", "Discarded", "Committed", "Committed"]);
         assert_eq!(visit.dom.texts(".applied"), ["bob"; 5]);
         for pair in visit.status_history[1..].windows(2) {
             assert!(pair[1].1 - pair[0].1 >= 1_500_000, "{pair:?}");
@@ -236,29 +218,18 @@ fn writing_on_both_sides_at_once_leads_to_a_commit_within_twenty_seconds() {
         visit.click("write-a");
         visit.wait_for(".pg-state", "Lost: forwarded to the old leader");
         visit.wait_for(STATUS_LINE, "forwarded ann to the old leader");
-        visit.wait_for(
-            STATUS_LINE,
-            "infra5 is now the leader on the majority side. Write again.",
-        );
+        let status = "infra5 is now the leader on the majority side. Write again.";
+        visit.wait_for(STATUS_LINE, status);
         assert_eq!(visit.suggested_buttons(), ["write-a"]);
-        assert_eq!(
-            visit.dom.find_all(".pg-write").len(),
-            3,
-            "nothing is resent"
-        );
+        assert_eq!(visit.dom.count(".pg-write"), 3, "nothing is resent");
         visit.wait(1.0);
         visit.click("write-a");
         visit.wait_for(".pg-state", "Replicating");
         visit.wait_for(".meter", "3 of 5 · Committed");
-        assert!(
-            visit.wall_us - start_us < 20_000_000,
-            "{}",
-            visit.wall_us - start_us
-        );
-        assert_eq!(
-            visit.dom.texts(".side-title"),
-            ["Majority: 3 of 5", "Minority: 2 of 5"]
-        );
+        let elapsed_us = visit.wall_us - start_us;
+        assert!(elapsed_us < 20_000_000, "{elapsed_us}");
+        let titles = visit.dom.texts(".side-title");
+        assert_eq!(titles, ["Majority: 3 of 5", "Minority: 2 of 5"]);
     }
 }
 
@@ -270,15 +241,11 @@ fn tour_is_hidden_at_another_size_or_once_finished_and_restarts_with_five_member
     assert_eq!(visit.dom.text(".pg-size p"), "Quorum 4fault tolerance 2");
     assert!(visit.page.player.playback.is_auto_speed());
     visit.send(Play::RestartTour);
-    assert_eq!(
-        (visit.dom.member_roles().len(), visit.suggested_buttons()),
-        (5, vec!["write-a"])
-    );
+    assert_eq!(visit.dom.member_roles().len(), 5);
+    assert_eq!(visit.suggested_buttons(), ["write-a"]);
     (0..9).for_each(|_| visit.click("fewer"));
-    assert_eq!(
-        visit.dom.text(".pg-error"),
-        "The playground supports 1 to 9 members."
-    );
+    let error = visit.dom.text(".pg-error");
+    assert_eq!(error, "The playground supports 1 to 9 members.");
     visit.click("network");
     assert!(visit.dom.text(".pg-error").starts_with("A single member"));
     visit.wait(5.1);
@@ -286,11 +253,8 @@ fn tour_is_hidden_at_another_size_or_once_finished_and_restarts_with_five_member
 
     let returning = Page::new_playground(false, true).dom();
     assert!(!returning.has(".pg-tour") && returning.buttons_named("Start the tour").len() == 1);
-    assert!(
-        !Page::new_playground(true, false)
-            .dom()
-            .has(".pg-tour, .pg-tour-again")
-    );
+    let embedded = Page::new_playground(true, false).dom();
+    assert!(!embedded.has(".pg-tour, .pg-tour-again"));
 }
 
 #[test]
@@ -326,12 +290,8 @@ fn every_action_works_or_explains_itself_with_all_members_down() {
     visit.wait_for(STATUS_LINE, "All members are down");
     assert_eq!(visit.dom.texts(".applied"), ["joe"; 5]);
     visit.click("write-b");
-    assert!(
-        visit
-            .dom
-            .text(".pg-error")
-            .ends_with("Restart a member first.")
-    );
+    let error = visit.dom.text(".pg-error");
+    assert!(error.ends_with("Restart a member first."));
     visit.click("network");
     assert_eq!(visit.dom.texts(".side-verdict"), ["cannot commit"; 2]);
     visit.click("network");
@@ -368,17 +328,14 @@ fn workbench_continues_the_run_and_keeps_the_saved_one() {
         visit.send(Play::Reset);
         visit.click("write-a");
         visit.wait(1.0);
-        let position = visit.page.player.session.position();
+        let position = visit.page.position();
         let is_same_run = matches!(leave, Message::Navigate(_));
         let mut page = visit.page;
         page.send(leave);
         assert_eq!(page.route.name(), "workbench");
-        assert_eq!(page.player.session.position() == position, is_same_run);
+        assert_eq!(page.position() == position, is_same_run);
         assert!(page.player.playback.is_auto_speed() && page.player.playground_key.is_none());
-        assert_eq!(
-            page.tools.share.previous_run().map(|saved| &saved[..]),
-            Some(&code[..])
-        );
+        assert_eq!(page.tools.share.previous_run().unwrap()[..], code);
     }
 }
 
@@ -398,11 +355,9 @@ fn playground_needs_no_other_chunk_and_respects_url_parameters() {
     page.player.permissions = parameters.permissions.clone();
     page.url_parameters = Some(parameters);
     page.apply_url_parameters();
-    assert_eq!(page.dom().attribute(".pg-play", "data-speed"), "1/20×");
-    assert_eq!(
-        page.dom().attributes(".pg-actions button", "data-press"),
-        ["play"]
-    );
+    let dom = page.dom();
+    assert_eq!(dom.attribute(".pg-play", "data-speed"), "1/20×");
+    assert_eq!(dom.attributes(".pg-actions button", "data-press"), ["play"]);
 }
 
 #[test]
@@ -429,10 +384,8 @@ fn tour_follows_a_visitor_who_partitions_first() {
 fn first_action_replaces_the_initial_status_immediately() {
     let mut page = Page::new_playground(false, false);
     page.send(Play::CrashOrRestart);
-    assert!(
-        page.text(STATUS_LINE)
-            .starts_with("The leader, infra3, has crashed")
-    );
+    let status = page.text(STATUS_LINE);
+    assert!(status.starts_with("The leader, infra3, has crashed"));
 }
 
 #[test]
@@ -440,23 +393,15 @@ fn messages_of_a_new_leader_are_not_drawn_ahead_of_the_hold() {
     let mut page = Page::new_playground(false, true);
     page.schedule = FrameSchedule::interactive(false);
     page.send(Play::CrashOrRestart);
+    let shows_no_op = |page: &Page| {
+        let mut flights = page.player.frame.flights.iter();
+        flights.any(|flight| flight.label == "no-op")
+    };
     while page.player.frame.vitals.leader.is_none() {
-        assert!(
-            page.player
-                .frame
-                .flights
-                .iter()
-                .all(|flight| flight.label != "no-op")
-        );
+        assert!(!shows_no_op(&page));
         page.frame_after(FRAME_US);
     }
-    assert!(
-        page.player
-            .frame
-            .flights
-            .iter()
-            .any(|flight| flight.label == "no-op")
-    );
+    assert!(shows_no_op(&page));
 }
 
 #[test]

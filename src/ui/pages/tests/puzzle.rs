@@ -1,23 +1,19 @@
-//! A puzzle as a learner solves it.
+//! Tests of solving a puzzle: the move count, hints, near misses and restarting.
 
-use super::lesson::lesson_page;
+use super::lesson::{lesson_page, reloaded_lesson};
 use super::*;
 use crate::lessons::StepPhase;
 use crate::ui::tools::lesson;
 use std::collections::BTreeSet;
 
+const MOVES: &str = "[data-testid=moves]";
+
 #[test]
 fn puzzle_counts_moves_and_undo_decrements_the_count() {
-    const MOVES: &str = "[data-testid=moves]";
     let mut page = lesson_page("two-leaders");
-    let leader = page.player.session.world().leader().unwrap().id();
-    let other = page
-        .player
-        .frame
-        .member_ids
-        .iter()
-        .copied()
-        .find(|id| *id != leader);
+    let leader = page.leader_id();
+    let mut members = page.player.frame.member_ids.iter().copied();
+    let other = members.find(|id| *id != leader);
     assert_eq!(page.text(MOVES), "Your moves: 0");
     page.send(PlayerMessage::ToggleFault(Command::Crash, other.unwrap()));
     assert_eq!(page.text(MOVES), "Your moves: 1");
@@ -26,45 +22,30 @@ fn puzzle_counts_moves_and_undo_decrements_the_count() {
     page.send(PlayerMessage::ToggleFault(Command::Isolate, leader));
     page.player.playback.is_playing = true;
     page.play_to_phase(StepPhase::Done { by_learner: true });
-    assert_eq!(
-        page.text(MOVES),
-        "Your moves: 1. You found the shortest solution."
-    );
+    let moves = page.text(MOVES);
+    assert_eq!(moves, "Your moves: 1. You found the shortest solution.");
     assert!(page.text(".seen").contains("different terms"));
 }
 
 #[test]
 fn a_puzzle_can_always_be_started_again() {
-    const MOVES: &str = "[data-testid=moves]";
     let mut page = lesson_page("stop-four");
     page.send(PlayerMessage::ToggleFault(Command::Crash, NodeId(1)));
     page.frame_after(100_000);
     assert_eq!(page.text(MOVES), "Your moves: 1");
-    let (code, at) = reload::saved_state(&page);
-    let progress = page.tools.lesson.progress.clone();
-    let mut page = super::new_page(5);
-    page.tools.lesson.progress = progress;
-    page.tools
-        .lesson
-        .set_saved_run(crate::ui::pages::decode_saved_run(&code, at.as_ref()));
-    page.send(lesson::Message::Open("stop-four".to_owned()));
-    page.fetch_files();
-    assert_eq!(
-        page.text(MOVES),
-        "Your moves: 1",
-        "a reload takes nothing back"
-    );
+    let mut page = reloaded_lesson(&page, "stop-four");
+    assert_eq!(page.text(MOVES), "Your moves: 1", "a reload keeps moves");
     let can_restart = |page: &Page| page.text(".moves").contains("Start again");
     assert!(can_restart(&page));
     page.send(lesson::Message::RestartPuzzle);
     assert_eq!(page.text(MOVES), "Your moves: 0");
     assert!(!page.dom().has(".exploring"));
 
-    // Whoever goes back before the beginning is told so, and has the same button.
+    // Seeking to before the puzzle's start shows a hint about it, and the same restart button.
     page.player.seek_time(crate::sim::SimTime(1_000));
     page.refresh();
     assert!(can_restart(&page) && page.text("[data-testid=hint]").contains("exploring"));
-    assert!(!page.dom().has(".exploring"), "there is no second one");
+    assert!(!page.dom().has(".exploring"), "there is no second notice");
     page.send(lesson::Message::RestartPuzzle);
     page.send(lesson::Message::ShowSolution);
     page.play_to_phase(StepPhase::Done { by_learner: false });
@@ -74,14 +55,10 @@ fn a_puzzle_can_always_be_started_again() {
 #[test]
 fn solved_puzzle_holds_the_goal_state_until_play() {
     let mut page = lesson_page("two-leaders");
-    let leader = page.player.session.world().leader().unwrap().id();
+    let leader = page.leader_id();
     let before = page.player.session.now();
     page.frame_after(1_000_000);
-    assert_eq!(
-        page.player.session.now(),
-        before,
-        "time waits for the first move"
-    );
+    assert_eq!(page.player.session.now(), before, "time waits for a move");
     page.send(PlayerMessage::ToggleFault(Command::Isolate, leader));
     page.play_to_phase(StepPhase::Done { by_learner: true });
     for _ in 0..100 {
@@ -90,11 +67,7 @@ fn solved_puzzle_holds_the_goal_state_until_play() {
     let done = page.player.session.now();
     let dom = page.dom();
     let leaders = dom.attributes(".member[data-role=leader]", "data-member");
-    assert_eq!(
-        leaders.iter().collect::<BTreeSet<_>>().len(),
-        2,
-        "{leaders:?}"
-    );
+    assert_eq!(BTreeSet::from_iter(&leaders).len(), 2, "{leaders:?}");
     page.send(Time::TogglePlay);
     page.frame_after(100_000);
     assert!(page.player.session.now() > done);
@@ -116,19 +89,16 @@ fn puzzle_hints_appear_only_on_request() {
     }
     assert_eq!(button(&page), "Show me");
     page.send(lesson::Message::RestartPuzzle);
-    let leader = page.player.session.world().leader().unwrap().id();
+    let leader = page.leader_id();
     page.send(PlayerMessage::ToggleFault(Command::Isolate, leader));
     page.send(lesson::Message::Hint);
-    assert!(
-        page.text("[data-testid=hint]")
-            .contains("Let the simulation run")
-    );
+    assert_contains(&page.text("[data-testid=hint]"), "Let the simulation run");
 }
 
 #[test]
 fn near_miss_explains_why_it_does_not_count() {
     let mut page = lesson_page("two-leaders");
-    let leader = page.player.session.world().leader().unwrap().id();
+    let leader = page.leader_id();
     page.send(PlayerMessage::ToggleFault(Command::Crash, leader));
     let why = "A crashed member can't act as leader. Keep the old leader running.";
     assert_eq!(page.text("[data-testid=almost]"), why);

@@ -1,12 +1,11 @@
-//! A page that is left and loaded again.
+//! Tests of restoring the saved simulation run after a browser reload.
 
 use super::*;
 use crate::script::SCENARIOS;
-use crate::ui::pages::SavedPosition;
-use crate::ui::pages::UrlParameters;
+use crate::ui::pages::{SavedPosition, UrlParameters};
 use crate::ui::tools::{scenarios, share};
 
-/// What the browser stores of a page.
+/// Returns the state that the app keeps in browser storage: the run's recording in Base64, and the playback position.
 pub(super) fn saved_state(page: &Page) -> (String, Option<SavedPosition>) {
     let code = page.player.session.save().to_base64url();
     let at = SavedPosition::capture(page, &code).to_text();
@@ -21,7 +20,7 @@ impl Page {
     }
 }
 
-/// The page after it was left and loaded again.
+/// Simulates a browser reload: returns a new page restored from the saved state of `previous`.
 pub(super) fn reloaded(previous: &Page) -> Page {
     let (code, at) = saved_state(previous);
     let mut fresh = new_page(5);
@@ -30,7 +29,7 @@ pub(super) fn reloaded(previous: &Page) -> Page {
     fresh
 }
 
-/// A page on which a scenario is watched, at its fourth statement.
+/// Returns a page that has opened the `leader-crash` scenario and advanced partway through it.
 fn scenario_page() -> Page {
     let mut page = new_page(3);
     page.send(toggle(ViewId::Scenarios));
@@ -52,16 +51,11 @@ fn reload_restores_the_run_and_its_playback_state() {
     page.send(Time::SetSpeed(9));
     for playing in [true, false] {
         let restored = reloaded(&page);
-        assert_eq!(
-            restored.player.session.position(),
-            page.player.session.position()
-        );
+        assert_eq!(restored.position(), page.position());
         assert_eq!(restored.player.playback.speed, Speed::from_step(9));
         assert_eq!(restored.player.playback.is_playing, playing);
-        assert_eq!(
-            restored.player.session.trace_hash(),
-            page.player.session.trace_hash()
-        );
+        let hash = page.player.session.trace_hash();
+        assert_eq!(restored.player.session.trace_hash(), hash);
         page.send(Time::TogglePlay);
     }
 }
@@ -107,10 +101,7 @@ fn invalid_link_falls_back_to_the_saved_run() {
     page.offer_last_run(&code, at.as_ref());
     page.send(share::Message::OpenRun("#r=AAAA".to_owned()));
     page.finish_opening();
-    assert_eq!(
-        page.player.session.position(),
-        previous.player.session.position()
-    );
+    assert_eq!(page.position(), previous.position());
     assert_eq!(page.player.session.end(), previous.player.session.end());
 }
 
@@ -124,13 +115,10 @@ fn url_parameters_apply_to_a_fresh_run_if_the_saved_one_is_corrupt() {
         fresh
     };
     let damaged = open("damaged");
-    let error = damaged.tools.share.error();
-    assert!(
-        error.is_some_and(|why| why.contains("Could not restore")),
-        "{error:?}"
-    );
+    let error = damaged.tools.share.error().expect("restoring fails");
+    assert_contains(error, "Could not restore");
     assert_eq!(damaged.url_parameters, None, "they are applied");
-    // While a run is being opened, they wait for it.
+    // While a saved run is still being opened, the URL parameters stay pending.
     let mut long = new_page(5);
     long.advance(30_000_000);
     let opening = open(&saved_state(&long).0);

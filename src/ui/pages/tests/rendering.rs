@@ -1,15 +1,14 @@
-//! What a person reads on the page, drawn without a browser. They act with the keys of the page where there are some.
+//! Tests of the workbench's rendered HTML, driven by keyboard shortcuts where possible, and helpers for other tests.
 
 use super::dom::{Dom, text_content};
 use super::*;
 use crate::raft::rules::{Rule, Rules};
-use crate::ui::components::chart::Gesture;
 use crate::ui::pages::{FocusKind, shortcut_message};
 use crate::ui::tools::inspector::operations;
 use crate::view::commands::Direction;
 
 impl Page {
-    /// Presses keys of the page, one after the other.
+    /// Presses the given keyboard shortcuts in order. Panics if a key is not bound.
     pub(super) fn press_keys(&mut self, keys: &[&str]) {
         for key in keys {
             let action = shortcut_message(key, FocusKind::Page, self.player.selected_member);
@@ -17,12 +16,12 @@ impl Page {
         }
     }
 
-    /// Lets the run go on until this holds of what is drawn.
+    /// Advances the simulation until the rendered page satisfies `holds`. Panics after 10 s of simulated time.
     #[track_caller]
     pub(super) fn run_until(&mut self, mut holds: impl FnMut(&Dom) -> bool) {
         let mut drawn_at = None;
         for _ in 0..2_000 {
-            // Drawing is slow, so it waits for the next event.
+            // Rendering is slow, so render only after a new simulation step.
             let steps = Some(self.player.session.steps());
             if drawn_at != steps && holds(&self.dom()) {
                 return;
@@ -30,10 +29,10 @@ impl Page {
             drawn_at = steps;
             self.advance(5_000);
         }
-        panic!("it does not happen within ten seconds");
+        panic!("the condition does not hold within ten seconds");
     }
 
-    /// Lets the run go on until a member leads, and returns its number.
+    /// Advances the simulation until there is a leader, and returns the leader's ID.
     pub(super) fn await_leader(&mut self) -> u64 {
         while self.player.frame.vitals.leader.is_none() {
             self.advance(10_000);
@@ -41,7 +40,7 @@ impl Page {
         self.player.frame.vitals.leader.unwrap().0
     }
 
-    /// Sends a request with the form.
+    /// Fills in and submits the request form. `endpoint` is the ID of the member that receives the request.
     pub(super) fn send_request(&mut self, verb: Verb, key: &str, value: &str, endpoint: u64) {
         self.send(request_form::Message::SetKey(key.to_owned()));
         self.send(request_form::Message::SetValue(value.to_owned()));
@@ -53,13 +52,18 @@ impl Page {
         self.run_until(|page| !page.has("[data-testid=answer][data-outcome=pending]"));
     }
 
-    /// The facts of the answer that is open.
+    /// Opens the *Why?* explanation of `topic`.
+    pub(super) fn explain(&mut self, topic: Topic) {
+        self.send(Navigation::Explain(Some(topic)));
+    }
+
+    /// Returns the chain of causes in the open *Why?* explanation, one per line.
     pub(super) fn why_chain_text(&self) -> String {
         self.dom().texts(".why-chain li").join("\n")
     }
 }
 
-/// A cluster with a leader and `name=joe`, and the number of the leader.
+/// Returns a page whose cluster has committed `name=joe`, and the leader's ID.
 pub(super) fn page_after_put(members: usize) -> (Page, u64) {
     let mut page = new_page(members);
     let leader = page.await_leader();
@@ -72,12 +76,12 @@ pub(super) fn page_after_put(members: usize) -> (Page, u64) {
 #[test]
 fn election_shows_the_candidate_the_vote_meter_and_the_leader() {
     let mut page = new_page(5);
-    assert_eq!(page.dom().find_all(".timer .arc").len(), 5);
+    assert_eq!(page.dom().count(".timer .arc"), 5);
     assert_eq!(page.dom().header_stat("writes"), "starting");
     let candidate = ".member[data-role=candidate]";
     page.run_until(|page| page.has(candidate));
     let dom = page.dom();
-    assert_eq!(dom.find_all(".meter[data-shown=true] .slot").len(), 5);
+    assert_eq!(dom.count(".meter[data-shown=true] .slot"), 5);
     assert!(dom.text(".meter-title").starts_with("Votes for infra"));
     let name = dom.attribute(candidate, "aria-label");
     assert!(name.contains(", candidate for term 1, "), "{name}");
@@ -108,7 +112,7 @@ fn entry_is_persisted_member_by_member_and_committed_by_a_majority() {
     assert!(seen.iter().any(|(_, committed)| *committed == 1));
 }
 
-/// A run in which a leader that was cut off has answered with an old value, since the rule against that is off.
+/// Returns a page on which an isolated leader has served a stale read, because `Rule::ReadFreshRound` is disabled.
 fn stale_read_page() -> Page {
     let mut options = WorldOptions::with_members(3);
     options.raft.rules = Rules::all().without(Rule::ReadFreshRound);
@@ -119,12 +123,9 @@ fn stale_read_page() -> Page {
     page.await_response();
     page.send(stage::Message::Isolate(vec![NodeId(old)]));
     page.press_keys(&[&(old % 3 + 1).to_string(), "t"]);
-    page.run_until(|page| {
-        page.member_roles()
-            .iter()
-            .filter(|role| **role == "leader")
-            .count()
-            == 2
+    page.run_until(|dom| {
+        let roles = dom.member_roles();
+        roles.iter().filter(|role| **role == "leader").count() == 2
     });
     let new = page.await_leader();
     page.send_request(Verb::Put, "name", "ann", new);
@@ -144,40 +145,26 @@ fn violation_shows_its_evidence_and_the_disabled_rule() {
     assert_eq!(dom.attribute(row, "data-verdict"), "error");
     assert!(dom.text(row).contains("not linearizable"));
     let open = dom.attributes("details[data-property][open]", "data-verdict");
-    let is_violated = |verdict: &&str| *verdict == "error";
-    assert!(
-        !open.is_empty() && open.iter().all(is_violated),
-        "only what is violated is open: {open:?}"
-    );
+    assert!(!open.is_empty(), "violated properties are expanded");
+    assert!(open.iter().all(|verdict| *verdict == "error"), "{open:?}");
     let evidence = dom.text(&format!("{row} [data-testid=evidence]"));
-    let parts = [
-        "put name ann → OK",
-        "Conflicting event",
-        "get name → name joe",
-    ];
-    assert!(
-        parts.iter().all(|part| evidence.contains(part)),
-        "{evidence}"
-    );
+    assert_contains(&evidence, "put name ann → OK");
+    assert_contains(&evidence, "Conflicting event");
+    assert_contains(&evidence, "get name → name joe");
     let rule = dom.text(".rule-off");
     assert!(rule.contains("A leader that does not know it has been replaced"));
 
     page.press_keys(&["Home"]);
     let dom = page.dom();
     assert!(!dom.has("[data-vital=violated]"));
-    assert!(
-        dom.text(row)
-            .contains("holds for now, but will be violated at")
-    );
+    assert_contains(&dom.text(row), "holds for now, but will be violated at");
 }
 
 #[test]
 fn a_key_shows_its_value_its_numbers_and_its_revisions() {
     let (mut page, leader) = page_after_put(3);
-    page.send(Navigation::Select(
-        CommandTarget::Member(NodeId(leader)),
-        false,
-    ));
+    let target = CommandTarget::Member(NodeId(leader));
+    page.send(Navigation::Select(target, false));
     for line in [
         r#"etcdctl put name '{"first":"joe","tags":[1,2]}'"#,
         "etcdctl put gone x",
@@ -191,15 +178,13 @@ fn a_key_shows_its_value_its_numbers_and_its_revisions() {
     let open = keys::Message::Select(Some("name".into()));
     page.send(inspector::Message::Keys(open));
     let dom = page.dom();
-    let value: String = dom
-        .find("[data-testid=key-page] .key-value")
-        .text()
-        .collect();
+    let element = dom.find("[data-testid=key-page] .key-value");
+    let value: String = element.text().collect();
     let formatted = "{\n  \"first\": \"joe\",\n  \"tags\": [\n    1,\n    2\n  ]\n}";
     assert_eq!(value, formatted);
     let numbers = dom.texts("[data-testid=key-page] .key-numbers dd");
     assert_eq!(numbers, ["2", "3", "2"]);
-    assert_eq!(dom.find_all("[data-testid=key-history] tbody tr").len(), 2);
+    assert_eq!(dom.count("[data-testid=key-history] tbody tr"), 2);
     assert_eq!(dom.attributes("#key-list [data-key]", "data-key"), ["name"]);
 }
 
@@ -214,10 +199,7 @@ fn a_member_that_lags_is_named_beside_the_key() {
     page.send(Navigation::Open(ViewId::Keys));
     let dom = page.dom();
     let stores = dom.text("[data-testid=stores]");
-    assert!(
-        stores.contains(&format!("infra{lagging} behind by 1")),
-        "{stores}"
-    );
+    assert_contains(&stores, &format!("infra{lagging} behind by 1"));
     let key = dom.text("#key-list [data-key=name]");
     let lags =
         format!("infra{lagging} has not applied this change yet (its copy: joe at revision 2)");
@@ -290,8 +272,8 @@ fn the_lanes_of_both_charts_are_members_clients_and_keys() {
     let dom = page.dom();
     let lanes = dom.texts("[data-testid=clients] .sq-name");
     assert_eq!(lanes, ["infra1", "infra2", "infra3", "name"]);
-    assert_eq!(dom.find_all("[data-testid=clients] .sq-write").len(), 2);
-    assert_eq!(dom.find_all("[data-testid=clients] .sq-operation").len(), 1);
+    assert_eq!(dom.count("[data-testid=clients] .sq-write"), 2);
+    assert_eq!(dom.count("[data-testid=clients] .sq-operation"), 1);
 }
 
 #[test]
@@ -312,23 +294,20 @@ fn member_faults_are_shown_as_badges() {
         assert!(name.contains(expected), "{name}");
         assert!(dom.text(remarks).contains(expected));
     }
-    assert_eq!(page.dom().find_all(".badge").len(), 2, "and on no other");
+    assert_eq!(page.dom().count(".badge"), 2, "no other member has one");
 }
 
 #[test]
 fn a_link_that_is_cut_one_way_is_drawn_one_way() {
     let mut page = new_page(3);
-    let ends = [2, 3].map(|id| crate::cluster::Address::Member(NodeId(id)));
-    page.send(Navigation::Select(
-        CommandTarget::Link(ends[0], ends[1]),
-        false,
-    ));
+    let [from, to] = [2, 3].map(|id| crate::cluster::Address::Member(NodeId(id)));
+    page.send(Navigation::Select(CommandTarget::Link(from, to), false));
     page.send(PlayerMessage::SetLinkDirection(Direction::There));
     page.send(PlayerMessage::RunCommand(Command::Cut, ViewId::Selected));
     let dom = page.dom();
-    assert_eq!(dom.find_all("[data-link=infra2-infra3] .cross").len(), 1);
+    assert_eq!(dom.count("[data-link=infra2-infra3] .cross"), 1);
     assert!(!dom.has("[data-link=infra3-infra2]"));
-    assert!(!dom.has("[data-testid=wall]"), "one way is no wall");
+    assert!(!dom.has("[data-testid=wall]"), "this is not a partition");
     // The arrow points at the cross.
     let numbers = |text: &str| -> Vec<f64> {
         let parts = text.split(|letter: char| !letter.is_ascii_digit() && letter != '.');
@@ -342,21 +321,16 @@ fn a_link_that_is_cut_one_way_is_drawn_one_way() {
 #[test]
 fn link_cut_both_ways_is_one_line_unless_its_directions_differ() {
     let mut page = new_page(3);
-    let ends = [2, 3].map(|id| crate::cluster::Address::Member(NodeId(id)));
-    page.send(Navigation::Select(
-        CommandTarget::Link(ends[0], ends[1]),
-        false,
-    ));
+    let [from, to] = [2, 3].map(|id| crate::cluster::Address::Member(NodeId(id)));
+    page.send(Navigation::Select(CommandTarget::Link(from, to), false));
     page.send(PlayerMessage::RunCommand(Command::Cut, ViewId::Selected));
     let dom = page.dom();
-    assert_eq!(
-        dom.attributes(".trouble", "aria-label"),
-        ["infra2 ↔ infra3: cut"]
-    );
+    let labels = dom.attributes(".trouble", "aria-label");
+    assert_eq!(labels, ["infra2 ↔ infra3: cut"]);
     assert!(dom.has(".trouble .cross") && !dom.has(".arrowhead"));
     page.send(PlayerMessage::SetLinkDirection(Direction::Back));
     page.send(PlayerMessage::RunCommand(Command::Hold, ViewId::Selected));
-    assert_eq!(page.dom().find_all(".trouble .arrowhead").len(), 2);
+    assert_eq!(page.dom().count(".trouble .arrowhead"), 2);
 }
 
 #[test]
@@ -375,21 +349,15 @@ fn planner_shows_quorum_fault_tolerance_and_availability() {
         assert_eq!(adds_nothing, is_even, "{members}");
         for shape in dom.find_all("[data-shape]") {
             let value = |name| shape.value().attr(name).unwrap();
-            let sides = value("data-shape")
-                .split('-')
-                .map(|side| side.parse::<usize>().unwrap());
-            let sides: Vec<usize> = sides.collect();
+            let sizes = value("data-shape").split('-');
+            let sides: Vec<usize> = sizes.map(|size| size.parse().unwrap()).collect();
             assert_eq!(sides.iter().sum::<usize>(), members);
             let has_quorum = sides.iter().any(|side| *side >= quorum);
             assert_eq!(value("data-stands"), has_quorum.to_string());
         }
     }
-    let available =
-        |page: &Page, members: usize| page.text(&format!("[data-available='{members}']"));
-    assert_eq!(
-        [1, 2, 3].map(|members| available(&page, members)),
-        ["99 %", "98.01 %", "99.97 %"]
-    );
+    let available = [1, 2, 3].map(|members| page.text(&format!("[data-available='{members}']")));
+    assert_eq!(available, ["99 %", "98.01 %", "99.97 %"]);
 }
 
 #[test]
@@ -398,21 +366,17 @@ fn cluster_exports_as_procfile_compose_and_flags() {
     page.press_keys(&["r"]);
     let files = |page: &Page| page.dom().texts("[data-testid=real] option");
     assert_eq!(files(&page), ["Procfile", "commands.sh"]);
-    let differs = page.dom().texts("[data-testid=real] li").join("\n");
-    assert!(
-        differs.contains("To reproduce partitions and slow links, choose Compose"),
-        "{differs}"
-    );
+    let notes = page.dom().texts("[data-testid=real] li").join("\n");
+    let advice = "To reproduce partitions and slow links, choose Compose";
+    assert_contains(&notes, advice);
     let shown = page.text("#real-text");
     assert_eq!(shown.matches("etcd --name infra").count(), 3, "{shown}");
     page.send(cluster_export::Message::SetTarget(ExportTarget::Compose));
     assert!(page.text("#real-text").contains("services: infra1:"));
     page.press_keys(&["2", "c"]);
-    page.send(cluster_export::Message::SelectFile(
-        "commands.sh".to_owned(),
-    ));
-    let script = page.text("#real-text");
-    assert!(script.contains("docker compose kill infra2"), "{script}");
+    let file = "commands.sh".to_owned();
+    page.send(cluster_export::Message::SelectFile(file));
+    assert_contains(&page.text("#real-text"), "docker compose kill infra2");
     page.send(inspector::Message::ToggleStartCommand);
     let flags = page.text("[data-testid=flags]");
     assert!(flags.starts_with("etcd \\ --name infra2"), "{flags}");
@@ -420,9 +384,8 @@ fn cluster_exports_as_procfile_compose_and_flags() {
 
 #[test]
 fn a_run_with_a_modified_rule_says_so_in_every_view() {
-    let page = stale_read_page();
+    let mut page = stale_read_page();
     assert_eq!(page.dom().header_stat("modified"), "1");
-    let mut page = page;
     for _ in 0..2 {
         let text = page.text("[data-testid=modified]");
         assert!(text.contains("modified rules: read-fresh-round"), "{text}");
@@ -439,11 +402,7 @@ fn errors_have_the_alert_role() {
     let dom = page.dom();
     assert!(dom.text("#members-error").contains("between 1 and 25"));
     for error in dom.find_all(".error") {
-        assert_eq!(
-            error.value().attr("role"),
-            Some("alert"),
-            "{}",
-            text_content(error)
-        );
+        let role = error.value().attr("role");
+        assert_eq!(role, Some("alert"), "{}", text_content(error));
     }
 }

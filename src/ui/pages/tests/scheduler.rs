@@ -1,22 +1,19 @@
-//! Which parts of the page are refreshed when, while the run plays.
+//! Tests of frame scheduling during playback: speed, throttling of side panels, and time slicing.
 
 use super::*;
 use crate::cluster::{Action, ClientId, Workload};
 use crate::raft::Role;
-use crate::view::FlightView;
-use crate::view::WriteAvailability;
+use crate::view::{FlightView, WriteAvailability};
 
-/// Makes the next frame when the page wants it. Returns the wall-clock time until then, in milliseconds.
+/// Plays until the next scheduled frame. Returns the delay in wall-clock milliseconds.
 fn next_frame(page: &mut Page) -> u32 {
-    let rate = page.player.playback.rate();
-    let ms = page
-        .schedule
-        .next_delay_ms(rate, page.player.next_changes());
+    let (rate, changes) = (page.player.playback.rate(), page.player.next_changes());
+    let ms = page.schedule.next_delay_ms(rate, changes);
     page.frame_after(u64::from(ms) * 1_000);
     ms
 }
 
-/// The longest time that the page waits for the next frame.
+/// The longest delay between two frames during playback.
 const MAX_FRAME_DELAY_MS: u32 = 295;
 
 #[test]
@@ -66,10 +63,7 @@ fn side_panels_are_throttled_under_steady_load() {
         page.frame_after(20_000);
     }
     page.send(Time::TogglePlay);
-    assert_eq!(
-        page.player.panel_frame, page.player.frame,
-        "what is shown is true"
-    );
+    assert_eq!(page.player.panel_frame, page.player.frame, "after pausing");
     page.send(Time::Step(StepFilter::Step, true));
     assert_eq!(page.player.panel_frame, page.player.frame);
 }
@@ -82,8 +76,7 @@ fn side_panels_catch_up_once_the_run_is_idle() {
     while page.player.panel_frame.step == page.player.frame.step {
         page.frame_after(20_000);
     }
-    // So slow that nothing happens any more. The speed is set directly, since a person's request would refresh
-    // everything.
+    // So slow that no more events happen. The speed is set directly, because a UI message would refresh everything.
     page.player.playback.set_speed(Speed::from_step(0));
     let steps = page.player.session.steps();
     for _ in 0..13 {
@@ -102,12 +95,8 @@ fn inspector_is_throttled_while_playing_and_current_when_paused() {
         page.send(Time::SetSpeed(9));
         page.send(Navigation::Open(view));
         let refreshed = |page: &Page| page.tools.inspector.computed_at(view);
-        let playhead = |page: &Page| Some(page.player.session.position());
-        assert_eq!(
-            refreshed(&page),
-            playhead(&page),
-            "at once when it is opened"
-        );
+        let playhead = |page: &Page| Some(page.position());
+        assert_eq!(refreshed(&page), playhead(&page), "on opening");
         let mut times = 0;
         // Two seconds.
         for _ in 0..40 {
@@ -141,10 +130,8 @@ fn outage_duration_keeps_counting_while_the_run_is_idle() {
     let WriteAvailability::NoneFor(shown) = page.player.panel_frame.vitals.writes else {
         panic!("all members are down");
     };
-    assert!(
-        lasted >= 2_000_000 && lasted - shown < 400_000,
-        "{shown} of {lasted}"
-    );
+    assert!(lasted >= 2_000_000, "{lasted}");
+    assert!(lasted - shown < 400_000, "{shown} of {lasted}");
 }
 
 #[test]
@@ -163,10 +150,8 @@ fn upcoming_messages_are_prerendered_only_while_playing() {
     while page.player.session.now() < first.sent {
         page.frame_after(2_000);
     }
-    assert!(
-        page.player.frame.flights.contains(&first),
-        "it stays the element that it is"
-    );
+    // The message is unchanged once it is sent, so its DOM element is reused.
+    assert!(page.player.frame.flights.contains(&first));
     while upcoming(&page).is_none() {
         page.frame_after(2_000);
     }
@@ -178,7 +163,7 @@ fn upcoming_messages_are_prerendered_only_while_playing() {
     page.frame_after(20_000);
     let left: Option<_> = upcoming(&page);
     let id = |flight: &FlightView| flight.id;
-    assert_eq!(left.as_deref().map(id), None, "nobody could follow it");
+    assert_eq!(left.as_deref().map(id), None, "too fast to follow");
 }
 
 #[test]
@@ -186,7 +171,7 @@ fn notable_events_trigger_an_early_frame_unless_under_load() {
     let mut page = new_page(3);
     page.schedule = FrameSchedule::interactive(false);
     page.advance(1_000_000);
-    let leader = page.player.session.world().leader().unwrap().id();
+    let leader = page.leader_id();
     let last = |page: &Page| {
         let leader = page.player.session.world().member(leader).unwrap();
         leader.server().unwrap().node().last_index().0
@@ -194,11 +179,8 @@ fn notable_events_trigger_an_early_frame_unless_under_load() {
     page.send(PlayerMessage::SetEndpoint(leader));
     for _ in 0..3 {
         for _ in 0..60 {
-            assert_eq!(
-                page.player.next_changes().log_change_ms,
-                None,
-                "heartbeats are no news"
-            );
+            let change = page.player.next_changes().log_change_ms;
+            assert_eq!(change, None, "heartbeats are not notable");
             next_frame(&mut page);
         }
         let before = last(&page);
@@ -214,10 +196,7 @@ fn notable_events_trigger_an_early_frame_unless_under_load() {
     page.schedule = FrameSchedule::with_empty_budget(false);
     page.send(request_form::Message::Send(Verb::Put));
     let delay_ms = next_frame(&mut page);
-    assert_eq!(
-        delay_ms, MAX_FRAME_DELAY_MS,
-        "under a load it waits for its turn"
-    );
+    assert_eq!(delay_ms, MAX_FRAME_DELAY_MS, "no early frame under load");
 }
 
 #[test]
@@ -242,12 +221,8 @@ fn idle_periods_are_fast_forwarded_until_the_next_message() {
     page.schedule = FrameSchedule::interactive(false);
     page.advance(1_000_000);
     let in_flight = |page: &Page| {
-        page.player
-            .session
-            .world()
-            .messages_in_flight()
-            .next()
-            .is_some()
+        let mut messages = page.player.session.world().messages_in_flight();
+        messages.next().is_some()
     };
     while in_flight(&page) {
         next_frame(&mut page);
@@ -258,13 +233,11 @@ fn idle_periods_are_fast_forwarded_until_the_next_message() {
         wall_ms += next_frame(&mut page);
     }
     assert!(!page.player.playback.is_sped_up());
-    assert!(
-        wall_ms < 1_000,
-        "{wall_ms} ms for the time between two heartbeats"
-    );
+    assert!(wall_ms < 1_000, "{wall_ms} ms between two heartbeats");
 }
 
-/// A page with a run that has more to do than any machine can: ten times as fast as real time.
+/// Returns a page whose simulation no CPU can keep up with: 25 members and 1,000 requests per second, played at the
+/// maximum speed.
 fn overloaded_page() -> Page {
     let mut page = new_page(25);
     page.advance(1_000_000);
@@ -288,22 +261,19 @@ fn time_slice_ends_at_its_budget_and_pausing_drops_the_rest() {
     let left_us = page.advance_time_slice(1_000_000, &|| true);
     let steps = page.player.session.steps() - before;
     assert!((50..100).contains(&steps), "{steps}");
-    assert!(
-        (900_000..1_000_000).contains(&left_us),
-        "it is told what is left: {left_us}"
-    );
-    let paused_at = page.player.session.position();
+    assert!((900_000..1_000_000).contains(&left_us), "{left_us} µs left");
+    let paused_at = page.position();
     page.send(Time::TogglePlay);
     page.frame_after(1_000_000);
-    assert_eq!(page.player.session.position(), paused_at);
-    assert_eq!(page.player.frame.step, paused_at.step, "and sees all of it");
+    assert_eq!(page.position(), paused_at);
+    assert_eq!(page.player.frame.step, paused_at.step, "nothing lags");
 }
 
 #[test]
 fn time_slicing_does_not_change_the_run() {
     let mut unsliced = overloaded_page();
     unsliced.frame_after(300_000);
-    let end = unsliced.player.session.position();
+    let end = unsliced.position();
     let mut sliced = overloaded_page();
     let mut left_us = 300_000;
     let mut slices = 0;
@@ -312,37 +282,32 @@ fn time_slicing_does_not_change_the_run() {
         slices += 1;
     }
     assert!(slices > 10, "{slices}");
-    // The time that is left is rounded.
-    sliced
-        .player
-        .session
-        .advance(end.time.since(sliced.player.session.now()));
-    assert_eq!(sliced.player.session.position(), end);
-    assert_eq!(
-        sliced.player.session.trace_hash(),
-        unsliced.player.session.trace_hash()
-    );
-    // The same when it is played again.
+    // The remaining time is rounded, so the sliced run may end slightly early.
+    let session = &mut sliced.player.session;
+    session.advance(end.time.since(session.now()));
+    assert_eq!(session.position(), end);
+    assert_eq!(session.trace_hash(), unsliced.player.session.trace_hash());
+    // Slicing does not change a replay either.
     for page in [&mut unsliced, &mut sliced] {
-        page.player.seek(crate::timeline::Position::START);
+        page.player.seek(Position::START);
         page.player.playback.is_playing = true;
     }
     unsliced.frame_after(200_000);
-    let target = unsliced.player.session.position();
+    let target = unsliced.position();
     while sliced.player.session.now() < target.time {
         let left_us = target.time.since(sliced.player.session.now()) / 10 + 1;
         sliced.advance_time_slice(left_us, &|| true);
     }
     sliced.player.session.seek(target.time);
-    assert_eq!(sliced.player.session.position(), target);
+    assert_eq!(sliced.position(), target);
 }
 
 #[test]
 fn time_sliced_playback_ends_at_its_stop_position() {
     let mut page = overloaded_page();
     page.frame_after(200_000);
-    let stop = page.player.session.position();
-    page.player.seek(crate::timeline::Position::START);
+    let stop = page.position();
+    page.player.seek(Position::START);
     page.player.play_to(stop);
     let mut slices = 0;
     while page.player.playback.is_playing {
@@ -350,5 +315,5 @@ fn time_sliced_playback_ends_at_its_stop_position() {
         slices += 1;
     }
     assert!(slices > 10, "{slices}");
-    assert_eq!(page.player.session.position(), stop);
+    assert_eq!(page.position(), stop);
 }

@@ -1,4 +1,4 @@
-//! The page as one of a site: its title, and where its links lead.
+//! Tests of the document title and of link targets.
 
 use super::*;
 use crate::script::SCENARIOS;
@@ -7,12 +7,12 @@ use crate::ui::tools::{lesson, scenarios};
 const SOURCE: &str = "---\ntitle: Who leads?\nminutes: 1\nlearn: One leads.\n---\n```quorum\nstart 3 members\n\
     wait until leader\n```\n## First\nSee [another](../other/en.md).\n## Second\nMore words.\n";
 
-/// A page on which a lesson with this name and this text is open.
+/// Returns a page that has opened the lesson `name` and received `text` as its source.
 fn open_lesson(name: &str, text: &str) -> Page {
     let mut page = new_page(5);
     page.send(lesson::Message::Open(name.to_owned()));
-    let url = page.take_fetch_urls().pop().expect("its text is needed");
-    page.send(lesson::Message::Loaded(url, Ok(text.to_owned())));
+    let url = page.take_fetch_urls().pop().expect("the lesson is fetched");
+    page.respond_to_fetch(&url, Ok(text));
     page
 }
 
@@ -24,11 +24,8 @@ fn title(page: &Page) -> String {
 fn title_starts_with_the_open_route_or_scenario() {
     let mut page = new_page(5);
     assert_eq!(title(&page), "Workbench · Quorum");
-    let scenario = SCENARIOS
-        .iter()
-        .find(|item| item.name == "kubeadm")
-        .unwrap();
-    page.send(scenarios::Message::Open(scenario));
+    let scenario = SCENARIOS.iter().find(|item| item.name == "kubeadm");
+    page.send(scenarios::Message::Open(scenario.unwrap()));
     assert_eq!(title(&page), "etcd in a kubeadm cluster · Quorum");
     page.set_route(&SubmissionsRoute);
     assert_eq!(title(&page), "Check submissions · Quorum");
@@ -40,13 +37,13 @@ fn title_starts_with_the_open_route_or_scenario() {
 fn lesson_title_shows_the_step_in_the_ui_language() {
     let mut loading = new_page(5);
     loading.send(lesson::Message::Open("keys".to_owned()));
-    assert_eq!(loading.document_title(), None, "the page has given it one");
+    assert_eq!(loading.document_title(), None, "the static title stays");
     let mut page = open_lesson("keys", &SOURCE.replace("Who leads?", "One leads"));
     assert_eq!(title(&page), "One leads, 1 of 2");
     page.send(lesson::Message::GoToStep(1));
     assert_eq!(title(&page), "One leads, 2 of 2");
     page.send(layout::Message::SetLessonOnly(false));
-    assert_eq!(title(&page), "One leads, 2 of 2", "it is still open");
+    assert_eq!(title(&page), "One leads, 2 of 2", "the lesson stays open");
     page.send(layout::Message::SetLanguage(Language::Portuguese));
     let translated = title(&page);
     page.send(layout::Message::SetLanguage(Language::English));
@@ -90,7 +87,7 @@ fn scenario_list_is_short_and_links_to_the_faq() {
     let mut page = new_page(5);
     page.send(Navigation::Open(ViewId::Scenarios));
     let dom = page.dom();
-    assert_eq!(dom.find_all(".scenario").len(), 9);
+    assert_eq!(dom.count(".scenario"), 9);
     let more = dom.find("#left .sect > p a");
     let url = "https://example.org/quorum/questions/";
     assert_eq!(more.attr("href"), Some(url));
