@@ -1,6 +1,6 @@
 //! Names of the first release that have been replaced. Programs that use them compile and work as before, and each name
 //! says what its successor is. The project itself uses none of them.
-#![deprecated(note = "each name in here says what it is called now")]
+#![deprecated(note = "each item in this module names its replacement")]
 
 /// Now [`cluster::Address`](quorum_cluster::Address).
 pub use quorum_cluster::Address as ActorView;
@@ -266,17 +266,17 @@ pub mod deeds {
 }
 
 quorum_base::deprecated_aliases! {
-    "EventDescription" => pub type Described = crate::EventDescription;
-    "TextSpan" => pub use crate::TextSpan as Span;
-    "WriteAvailability" => pub use crate::WriteAvailability as WritesView;
+    "EventDescription" => pub type Described = crate::wording::describe::EventDescription;
+    "TextSpan" => pub use crate::frame::TextSpan as Span;
+    "WriteAvailability" => pub use crate::frame::WriteAvailability as WritesView;
     "cluster_export" => pub mod real { pub use crate::cluster_export::*; }
     "image_export" => pub mod picture { pub use crate::image_export::*; }
     "kubernetes" => pub mod shop { pub use crate::kubernetes::*; }
-    "lossy_text" => pub fn text(bytes: &[u8]) -> String { crate::lossy_text(bytes) }
+    "lossy_text" => pub fn text(bytes: &[u8]) -> String { crate::wording::labels::lossy_text(bytes) }
     "request_form" => pub mod write { pub use crate::request_form::*; }
-    "text_span" => pub fn word(value: impl std::fmt::Display) -> crate::TextSpan { crate::text_span(value) }
+    "text_span" => pub fn word(value: impl std::fmt::Display) -> crate::frame::TextSpan { crate::wording::spans::text_span(value) }
     "topology" => pub mod places { pub use crate::topology::*; }
-    "tr_spans" => pub fn phrase(key: quorum_words::Key, args: &[(&str, crate::TextSpan)]) -> Vec<crate::TextSpan> { crate::tr_spans(key, args) }
+    "tr_spans" => pub fn phrase(key: quorum_words::Key, args: &[(&str, crate::frame::TextSpan)]) -> Vec<crate::frame::TextSpan> { crate::wording::spans::tr_spans(key, args) }
     "worker_tasks" => pub mod aside { pub use crate::worker_tasks::*; }
 }
 
@@ -286,17 +286,17 @@ impl crate::settings::Field {
     }
 }
 
-impl crate::Names {
+impl crate::member_names::Names {
     quorum_base::deprecated_aliases! {
         "Names::describe_comparison" => pub fn comparison_words(&self, comparison: &quorum_timeline::Comparison, first: &str, second: &str, at: quorum_sim::SimTime) -> Vec<String> { self.describe_comparison(comparison, first, second, at) }
         "Names::describe_marker" => pub fn happening_words(&self, kind: quorum_timeline::MarkerKind) -> String { self.describe_marker(kind) }
-        "Names::from_world" => pub fn of(world: &quorum_cluster::World) -> crate::Names { Self::from_world(world) }
+        "Names::from_world" => pub fn of(world: &quorum_cluster::World) -> crate::member_names::Names { Self::from_world(world) }
         "Names::localize" => pub fn wording(&self, value: &(impl quorum_base::Localize + ?Sized)) -> String { self.localize(value) }
-        "Names::plain_text" => pub fn plain(&self, sentence: &[crate::TextSpan]) -> String { self.plain_text(sentence) }
+        "Names::plain_text" => pub fn plain(&self, sentence: &[crate::frame::TextSpan]) -> String { self.plain_text(sentence) }
     }
 }
 
-impl crate::Vitals {
+impl crate::frame::Vitals {
     quorum_base::deprecated_aliases! {
         "Vitals::fault_tolerance" => pub fn can_lose(&self) -> Option<usize> { self.fault_tolerance() }
     }

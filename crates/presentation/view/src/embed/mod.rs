@@ -191,8 +191,8 @@ quorum_base::deprecated_aliases! {
     "EmbedFormat" => pub use self::EmbedFormat as Form;
     "POSTER_FILE_NAME" => pub const PICTURE: &str = POSTER_FILE_NAME;
     "ShareableLesson" => pub type Lesson = ShareableLesson;
-    "poster_svg" => pub fn picture(frame: &crate::Frame) -> String { poster_svg(frame) }
-    "role_letters" => pub fn letters(members: &[crate::MemberView]) -> String { role_letters(members) }
+    "poster_svg" => pub fn picture(frame: &crate::frame::Frame) -> String { poster_svg(frame) }
+    "role_letters" => pub fn letters(members: &[crate::frame::MemberView]) -> String { role_letters(members) }
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ use quorum_words::tr;
 
 /// The scenarios of each theme that say all these words, or longer ones that begin with them. A theme without any is left
 /// out.
-#[deprecated(note = "the page lists so few that nobody searches them: `listed`")]
+#[deprecated(note = "use `listed_by_theme`")]
 pub fn found(words: &str) -> Vec<(Theme, Vec<&'static Scenario>)> {
     let wanted = lowercase_words(words);
     let is_found = |scenario: &&Scenario| {

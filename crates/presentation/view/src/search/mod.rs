@@ -49,7 +49,7 @@ pub const PRESET_CONDITIONS: [(Key, &str); 5] = [
 ];
 
 /// The conditions of an earlier release.
-#[deprecated(note = "now `SOUGHT`")]
+#[deprecated(note = "now `PRESET_CONDITIONS`")]
 pub const OFTEN: [(Key, &str); 4] = [
     PRESET_CONDITIONS[4],
     PRESET_CONDITIONS[2],

@@ -421,8 +421,8 @@ quorum_base::deprecated_aliases! {
     "cuts_avoiding" => pub fn cuts_beside(layout: &crate::stage::geometry::StageLayout, groups: &[Vec<quorum_raft::NodeId>], cards: &[crate::stage::geometry::Point]) -> Vec<crate::stage::cut::Cut> { cuts_avoiding(layout, groups, cards) }
     "drag_line" => pub fn dragged(points: &[crate::stage::geometry::Point], grabbed: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> Vec<crate::stage::geometry::Point> { drag_line(points, grabbed, to) }
     "first_crossing" => pub fn meets_cut(cuts: &[crate::stage::cut::Cut], from: crate::stage::geometry::Point, to: crate::stage::geometry::Point) -> Option<f64> { first_crossing(cuts, from, to) }
-    "has_partial_cuts" => pub fn has_single_links(groups: &[Vec<quorum_raft::NodeId>], links: &[crate::LinkView]) -> bool { has_partial_cuts(groups, links) }
-    "isolated_groups" => pub fn cut_off(groups: &[Vec<quorum_raft::NodeId>], links: &[crate::LinkView]) -> Vec<Vec<quorum_raft::NodeId>> { isolated_groups(groups, links) }
+    "has_partial_cuts" => pub fn has_single_links(groups: &[Vec<quorum_raft::NodeId>], links: &[crate::frame::LinkView]) -> bool { has_partial_cuts(groups, links) }
+    "isolated_groups" => pub fn cut_off(groups: &[Vec<quorum_raft::NodeId>], links: &[crate::frame::LinkView]) -> Vec<Vec<quorum_raft::NodeId>> { isolated_groups(groups, links) }
     "split_by_stroke" => pub fn sides(layout: &crate::stage::geometry::StageLayout, stroke: &[crate::stage::geometry::Point]) -> Option<(Vec<quorum_raft::NodeId>, Vec<quorum_raft::NodeId>)> { split_by_stroke(layout, stroke) }
     "split_groups" => pub fn refined(groups: &[Vec<quorum_raft::NodeId>], far: &[quorum_raft::NodeId]) -> Vec<Vec<quorum_raft::NodeId>> { split_groups(groups, far) }
 }

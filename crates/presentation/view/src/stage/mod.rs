@@ -14,5 +14,5 @@ pub use draft::CutDraft;
 pub use look_ahead::{LookAhead, look_ahead};
 
 quorum_base::deprecated_aliases! {
-    "aria_labels" => pub mod wording { pub use super::aria_labels::*; }
+    "aria_labels" => pub mod wording { pub use crate::stage::aria_labels::*; }
 }

@@ -115,7 +115,7 @@ quorum_base::deprecated_aliases! {
     "format_progress" => pub fn progress(progress: (quorum_raft::Index, quorum_raft::Index)) -> String { format_progress(progress) }
     "monogram" => pub fn sign(name: &str) -> String { monogram(name) }
     "monograms" => pub fn signs(names: &[&str]) -> Vec<String> { monograms(names) }
-    "outcome_class" => pub fn outcome(outcome: &crate::OutcomeView) -> &'static str { outcome_class(outcome) }
+    "outcome_class" => pub fn outcome(outcome: &crate::frame::OutcomeView) -> &'static str { outcome_class(outcome) }
 }
 
 #[cfg(test)]
