@@ -75,8 +75,8 @@ fn every_line_of_a_catalogue_is_a_key_with_a_text() {
 #[test]
 fn every_key_used_in_code_exists_in_english() {
     let english = catalogue(Language::English);
-    let source = all_source_code();
-    for call in ["tr!(\"", "tr!(\"", "key!(\"", "say=\""] {
+    let source = all_source_code().replace("include_str!", "");
+    for call in ["tr!(\"", "key!(\"", "say=\""] {
         for after in source.split(call).skip(1) {
             let key = after.split(['"', '\'']).next().unwrap();
             assert!(english.contains_key(key), "en.txt lacks {key}");
