@@ -1,6 +1,6 @@
 // Compares the public API of the library crates with that of the last release, using cargo-semver-checks.
 
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
 /** @import { Result, Stage } from '../stages.mjs' */
@@ -8,6 +8,8 @@ import path from 'node:path';
 const RELEASE = '2fb644d9';
 /** The sentence by which an enum's documentation allows new variants. */
 const MAY_GROW = 'Later versions may add variants';
+/** The released modules of `quorum_view` that are separate crates now. `quorum::view` re-exports them. */
+const MOVED_VIEWS = { incident: 'quorum_incident_view', lesson: 'quorum_lesson_view', proofs: 'quorum_homework_view' };
 const folder = path.resolve('target/public-api');
 
 /**
@@ -36,6 +38,26 @@ export function breakingChanges({ ok, output }, growing) {
   return changes
     .filter(({ lint, item }) => lint !== 'enum_variant_added' || !growing.some((name) => item.startsWith(`variant ${name}:`)))
     .map(({ lint, item }) => `${lint}: ${item}`);
+}
+
+/**
+ * Splits modules off a crate's rustdoc JSON, so that each can be compared with the crate that it has become.
+ * @param {{ root: number, index: Record<string, any> }} rustdoc
+ * @param {Record<string, string>} moved The new crate of each module.
+ * @returns {Record<string, any>} The JSON of each crate, including the remainder of the original one.
+ */
+export function splitCrate(rustdoc, moved) {
+  const { root, index } = rustdoc;
+  /** @type {(id: number, name: string, items: number[]) => [string, object]} */
+  const asCrate = (id, name, items) => {
+    const module = { ...index[id].inner.module, is_crate: true, items };
+    return [name, { ...rustdoc, root: id, index: { ...index, [id]: { ...index[id], name, inner: { module } } } }];
+  };
+  /** @type {number[]} */
+  const items = index[root].inner.module.items;
+  const modules = items.filter((id) => index[id].inner.module && index[id].name in moved);
+  const parts = modules.map((id) => asCrate(id, moved[index[id].name], index[id].inner.module.items));
+  return Object.fromEntries([asCrate(root, index[root].name, items.filter((id) => !modules.includes(id))), ...parts]);
 }
 
 /**
@@ -73,9 +95,13 @@ export async function checkPublicApi(stage) {
 
   const files = readdirSync(`${released}/doc`).filter((name) => name.endsWith('.json'));
   const changes = files.length === 0 ? ['rustdoc wrote no JSON.'] : [];
-  for (const file of files) {
-    const [before, after] = [released, current].map((target) => `${target}/doc/${file}`);
-    const crate = path.basename(file, '.json');
+  const baselines = files.flatMap((file) => {
+    const rustdoc = JSON.parse(readFileSync(`${released}/doc/${file}`, 'utf8'));
+    return Object.entries(splitCrate(rustdoc, file === 'quorum_view.json' ? MOVED_VIEWS : {}));
+  });
+  for (const [crate, baseline] of baselines) {
+    const [before, after] = [`${released}/baseline.json`, `${current}/doc/${crate}.json`];
+    writeFileSync(before, JSON.stringify(baseline));
     stage.progress = crate;
     if (!existsSync(after)) {
       changes.push(`${crate}: the crate was removed`);
@@ -83,7 +109,7 @@ export async function checkPublicApi(stage) {
     }
     const report = await stage.run(['cargo-semver-checks', 'semver-checks', '--release-type=minor', `--baseline-rustdoc=${before}`, `--current-rustdoc=${after}`]);
     // The documentation of the release counts: programs were written against that.
-    const growing = growingEnums(JSON.parse(readFileSync(before, 'utf8')));
+    const growing = growingEnums(baseline);
     changes.push(...breakingChanges(report, growing).map((change) => `${crate}: ${change}`));
   }
   return { ok: changes.length === 0, output: `These changes can break a program written for ${RELEASE}:\n${changes.join('\n')}` };
