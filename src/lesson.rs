@@ -1,5 +1,4 @@
-//! The module [`script`](crate::script) as it was called in the first release, for programs that were written for it.
-//! Nothing in the project uses this name.
+//! Deprecated name of the [`script`](crate::script) module, kept for code written against the first release.
 #![deprecated(note = "now `script`")]
 
 pub use crate::script::*;

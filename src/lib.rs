@@ -1,13 +1,12 @@
 //! Quorum: an etcd cluster that runs inside a web page, made to be broken and understood.
 //!
-//! `ARCHITECTURE.md` has a map of the code. This package holds the page. Everything else is in crates of their own,
+//! `ARCHITECTURE.md` has a map of the code. This package holds the web app. Everything else is in separate crates,
 //! which are re-exported here in reading order.
 //!
 //! **The stable API**, which changes only with a major version, is [`raft`], [`kv`], [`cluster`], [`timeline`], [`script`] and
 //! [`check`]. Each begins with an introduction and an example. `examples/partition.rs` is a complete program.
 //!
-//! The other crates are internal. What they offered when Quorum was released keeps working, but whatever is new in them may change
-//! at any time.
+//! The other crates are internal. Their released items keep working, but newer ones may change at any time.
 //!
 //! Some enums grow, such as [`cluster::Action`], [`cluster::TraceEventKind`] and [`raft::Message`]: their documentation says so, and your
 //! `match` needs a `_` arm for them.
@@ -40,7 +39,7 @@ pub use quorum_script as script;
 
 pub use quorum_lessons as lessons;
 
-// Modules under the names that they had in the first release.
+// Deprecated module names from the first release.
 pub mod lesson;
 pub mod load;
 
@@ -48,7 +47,7 @@ pub use quorum_words as words;
 
 pub use quorum_incident as incident;
 
-/// View models: everything that the app draws, as plain data. The three feature modules are crates of their own.
+/// View models: everything that the app renders, as plain data. `proofs`, `incident` and `lesson` are separate crates.
 pub mod view {
     pub use quorum_homework_view as proofs;
     pub use quorum_incident_view as incident;
@@ -56,7 +55,7 @@ pub mod view {
     pub use quorum_view::*;
 }
 
-// It runs only in a browser. Without one its tests need it, but none of the other programs.
+// The UI runs only in a browser, so native builds compile it only for tests and docs.
 #[cfg(all(feature = "page", any(target_arch = "wasm32", test, doc)))]
 pub mod ui;
 

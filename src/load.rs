@@ -1,5 +1,4 @@
-//! The module [`benchmark`](crate::benchmark) as it was called in the first release, for programs that were written for
-//! it. Nothing in the project uses this name.
+//! Deprecated name of the [`benchmark`](crate::benchmark) module, kept for code written against the first release.
 #![deprecated(note = "now `benchmark`")]
 
 pub use crate::benchmark::*;

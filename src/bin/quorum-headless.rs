@@ -1,7 +1,7 @@
-//! Quorum without a browser: see [`quorum::headless`].
+//! The `quorum-headless` CLI: see [`quorum::headless`].
 
-/// A world makes some small things for each message and drops them soon after. The allocator of glibc takes a fifth of a
-/// run for that, this one half as much, so that chaos runs too get through more seeds.
+/// The simulation makes many small, short-lived allocations. glibc's allocator spends a fifth of the run time on them
+/// and mimalloc half as much, so chaos tests get through more seeds.
 #[cfg(not(target_arch = "wasm32"))]
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
@@ -11,6 +11,6 @@ fn main() -> std::process::ExitCode {
     quorum::headless::main()
 }
 
-/// There is no command line in a browser; `cargo test` for it builds this program all the same.
+/// A stub: there is no CLI in a browser, but `cargo test` builds this binary for Wasm too.
 #[cfg(target_arch = "wasm32")]
 fn main() {}

@@ -1,6 +1,6 @@
-//! The page: starts the interface when `start/program.js` says so.
+//! The entry points of the Wasm module. `start/program.js` calls `begin` to start the web app.
 
-/// Starts the interface with these chunks of the program. Returns `false` if one of them could not be loaded.
+/// Loads the named Wasm chunks and mounts the Yew app. Returns `false` if a chunk failed to load.
 #[cfg(target_arch = "wasm32")]
 #[wasm_bindgen::prelude::wasm_bindgen]
 pub async fn begin(chunks: Vec<String>) -> bool {

@@ -1,7 +1,7 @@
 //! The interface: shows the data of [`crate::view`], and handles what a person does.
 //!
 //! Floors, lowest first; each imports only from those before it, and `tests/architecture.rs` checks that:
-//! `browser`, `pace`, `run`, `elements`, `layout`, `tools`, `pages`, `prerender`, `app`. `ARCHITECTURE.md` says what each owns.
+//! `browser`, `scheduler`, `player`, `components`, `layout`, `tools`, `pages`, `prerender`, `app`. `ARCHITECTURE.md` says what each owns.
 //!
 //! # Hooks for end-to-end tests
 //! Accessible names and roles come first: buttons (Play, Pause, Step, Cut, Heal, Put, Get, Delete,
@@ -29,7 +29,7 @@
 //! | `[data-testid=why]`, `why-question`, `why-rule`; `.why-chain li` with `.moment` | an answer: the question, the rule, the facts with their moments |
 //! | `[data-testid=certainty][data-verdict=certain]`, `open`, `gone`; `.future` | the line of certainty, with a row for each future |
 //! | `[data-testid=life-card]`, `life` | the life of an entry: the card, the table |
-//! | `[data-testid=sequence]`, `sequence-tip`, `sequence-chosen`; `.sq-plot`, `.sq-name[data-lane]`; a class per look, see `view::sequence::Look` | the sequence view |
+//! | `[data-testid=sequence]`, `sequence-tip`, `sequence-chosen`; `.sq-plot`, `.sq-name[data-lane]`; a class per look, see `view::sequence::ShapeStyle` | the sequence view |
 //! | `.tl-area`, `.tl-playhead`, `.tl-elected`, `.tl-crash`, `.tl-cut`, `.tl-branch` | the timeline: one path per look, one button per branch |
 //! | `[data-testid=outage]`, `outages`; `.tl-write`, `.tl-unknown`, `.tl-selected` | in the timeline: how long nobody could write, and the sum; the marks of requests |
 //! | `main[data-inspector]`, `#open-left`, `#open-log`, `#open-inspector` | the parts that can be opened, and their buttons |
@@ -59,7 +59,7 @@ pub mod prerender;
 pub mod scheduler;
 pub mod tools;
 
-/// Starts the interface in the element with the id `app`. Where there is no page this is a worker, and does its work.
+/// Mounts the Yew app on the element `#app`. In a Web Worker, which has no `window`, runs the worker's task instead.
 pub fn run() {
     let Some(window) = web_sys::window() else {
         return browser::run_worker(pages::chunks::workbench::run_worker_task);
@@ -70,12 +70,11 @@ pub fn run() {
     }
 }
 
-/// Loads the chunks of the program with these names, before [`run()`]. Returns whether all of them are there.
+/// Loads the named Wasm chunks; call it before [`run()`]. Ignores unknown names. Returns `false` if a chunk fails to
+/// load.
 pub async fn load(names: &[String]) -> bool {
-    for chunk in names
-        .iter()
-        .filter_map(|name| player::Chunk::from_name(name))
-    {
+    let names = names.iter();
+    for chunk in names.filter_map(|name| player::Chunk::from_name(name)) {
         chunk.load().await;
         if !chunk.is_loaded() {
             return false;

@@ -1,32 +1,44 @@
-//! Stores the run in the browser, so that the page continues where it was after a reload or a crash.
+//! Autosaves the simulation run to browser storage, so that the app resumes after a reload or a crash.
 //!
-//! There are three texts: the run's code, written after somebody has done something; the position in the run, written
-//! again and again while it plays; and the code of the run before, which can be reopened. All are stored twice: for this tab,
-//! so that two tabs do not overwrite each other, and for the next visit.
+//! Each value goes to session storage, so that tabs don't overwrite each other, and to local storage for later visits.
 
 use crate::ui::browser::{load_session_or_local, now_ms, save_session_and_local};
 use crate::ui::pages::{Page, SavedPosition, checksum};
 use crate::words::tr;
 use std::rc::Rc;
 
-/// The storage keys of the run's code, of its position, and of the code of the run before.
-const WORKBENCH_KEYS: [&str; 3] = ["quorum.run", "quorum.at", "quorum.before"];
-/// The same for the run of a lesson, which must not overwrite one's own run.
-const LESSON_KEYS: [&str; 3] = [
-    "quorum.lesson.run",
-    "quorum.lesson.at",
-    "quorum.lesson.before",
-];
-/// The shortest time between two writes of the position, in milliseconds.
+/// The browser storage keys for one autosaved run.
+#[derive(Default)]
+struct StorageKeys {
+    /// The key of the encoded run, which is written after each user action.
+    run: &'static str,
+    /// The key of the playhead position, which is written repeatedly during playback.
+    position: &'static str,
+    /// The key of the encoded previous run, which the user can reopen.
+    previous_run: &'static str,
+}
+
+const WORKBENCH_KEYS: StorageKeys = StorageKeys {
+    run: "quorum.run",
+    position: "quorum.at",
+    previous_run: "quorum.before",
+};
+/// Separate keys for lessons, whose runs must not overwrite the user's workbench run.
+const LESSON_KEYS: StorageKeys = StorageKeys {
+    run: "quorum.lesson.run",
+    position: "quorum.lesson.at",
+    previous_run: "quorum.lesson.before",
+};
+/// The minimum time between two writes of the playhead position.
 const POSITION_INTERVAL_MS: f64 = 500.0;
-/// The pause between two writes of the run's code, as a multiple of the time that writing takes.
+/// The minimum time between two writes of the encoded run, as a multiple of the last write's duration.
 const WRITE_BACKOFF_FACTOR: f64 = 20.0;
 
-/// Writes to the browser's storage whatever has changed.
+/// Throttled writer of the simulation run and the playhead position to browser storage.
 #[derive(Default)]
 pub struct Autosave {
-    storage_keys: [&'static str; 3],
-    /// The number of the run that was written last, and how often it had been edited.
+    keys: StorageKeys,
+    /// The `Player::generation` and the edit count of the last saved run.
     saved_version: Option<(u64, u64)>,
     previous_run: Option<Rc<str>>,
     run_checksum: String,
@@ -37,10 +49,10 @@ pub struct Autosave {
 }
 
 impl Autosave {
-    /// `is_lesson`: whether to store the run of a lesson, and not one's own run.
+    /// Creates an autosaver for a lesson's run or, if `is_lesson` is false, for the workbench's.
     pub fn new(is_lesson: bool) -> Autosave {
         Autosave {
-            storage_keys: if is_lesson {
+            keys: if is_lesson {
                 LESSON_KEYS
             } else {
                 WORKBENCH_KEYS
@@ -49,26 +61,25 @@ impl Autosave {
         }
     }
 
-    /// Reads the stored run: its code, and its position.
+    /// Loads the encoded run and its playhead position from browser storage.
     pub fn load(&self) -> Option<(String, Option<SavedPosition>)> {
-        let run = load_session_or_local(self.storage_keys[0])?;
-        let position = load_session_or_local(self.storage_keys[1])
-            .and_then(|text| SavedPosition::from_text(&text));
-        Some((run, position))
+        let run = load_session_or_local(self.keys.run)?;
+        let text = load_session_or_local(self.keys.position);
+        Some((run, text.and_then(|text| SavedPosition::from_text(&text))))
     }
 
-    /// Reads the code of the run that could be reopened.
+    /// Loads the encoded previous run, which the user can reopen.
     pub fn load_previous(&self) -> Option<String> {
-        load_session_or_local(self.storage_keys[2])
+        load_session_or_local(self.keys.previous_run)
     }
 
-    /// Whether somebody has done something that is not stored yet.
+    /// Returns whether the run was edited or replaced since it was last saved.
     pub fn is_dirty(&self, page: &Page) -> bool {
         self.saved_version != Some((page.player.generation, page.player.session.edits()))
     }
 
-    /// Stores what has changed since the last time, unless that was too recent. `force`: stores it in any case. Returns
-    /// after how many milliseconds to call it again, if there is more to store.
+    /// Saves the changes since the last call. Writes are throttled unless `force` is set: if one was postponed, returns
+    /// the milliseconds after which to call again.
     pub fn save(&mut self, page: &mut Page, force: bool) -> Option<u32> {
         let time = now_ms();
         if self.is_dirty(page) {
@@ -85,18 +96,18 @@ impl Autosave {
             return Some((self.position_due_ms - time) as u32 + 1);
         }
         self.position_due_ms = time + POSITION_INTERVAL_MS;
-        save_session_and_local(self.storage_keys[1], &position.to_text());
+        save_session_and_local(self.keys.position, &position.to_text());
         self.position = Some(position);
         None
     }
 
-    /// Stores the run before, if it is another one than the last time. Returns `false` if it does not fit.
+    /// Saves the previous (reopenable) run if it has changed. Returns `false` if storage is full.
     fn write_previous(&mut self, page: &Page) -> bool {
         let previous = page.tools.share.previous_run();
         if self.previous_run.as_ref() == previous {
             return true;
         }
-        let fits = previous.is_none_or(|code| save_session_and_local(self.storage_keys[2], code));
+        let fits = previous.is_none_or(|code| save_session_and_local(self.keys.previous_run, code));
         if fits {
             self.previous_run = previous.cloned();
         }
@@ -106,14 +117,14 @@ impl Autosave {
     fn write_run(&mut self, page: &mut Page, time: f64) {
         self.saved_version = Some((page.player.generation, page.player.session.edits()));
         let code = page.player.session.save().to_base64url();
-        // It takes the place of the run before, which has to be stored by then.
-        let fits = self.write_previous(page) && save_session_and_local(self.storage_keys[0], &code);
+        // This overwrites the previous run, so that must be saved under its own key first.
+        let fits = self.write_previous(page) && save_session_and_local(self.keys.run, &code);
         if !fits && !self.is_storage_full {
             page.player.status = Some(tr!("recording.full").to_owned());
         }
         self.is_storage_full = !fits;
         self.run_checksum = checksum(&code).to_owned();
-        // The position has to be written again, with the checksum of the new code.
+        // The position must be written again, with the new run's checksum.
         self.position = None;
         self.position_due_ms = 0.0;
         let done = now_ms();

@@ -1,4 +1,5 @@
-//! What only a browser can do: the rest of the effects, background work, and what the embedding page is told.
+//! The root component's side effects: `Effect`s that need browser APIs, timers for background work, chunk loading, and
+//! events for the host page (around an iframe).
 
 use super::{App, AppMessage, send_after};
 use crate::ui::browser::{self, HostPage, download_text, fetch_text, focus};
@@ -8,11 +9,11 @@ use crate::ui::tools::lesson;
 use gloo_timers::callback::Timeout;
 use yew::Context;
 
-/// An embedded page measures its height at most this often, in milliseconds.
+/// The minimum time between two height reports to the host page.
 const HEIGHT_THROTTLE_MS: u32 = 300;
 
 impl App {
-    /// Carries out what the page has asked of the browser. What is about elements waits until they are drawn.
+    /// Runs the queued effects that need browser APIs. Effects that need the updated DOM stay queued until `rendered`.
     pub(super) fn run_effects(&mut self) {
         for effect in std::mem::take(&mut self.page.effects) {
             match (effect, &self.host) {
@@ -29,7 +30,7 @@ impl App {
         }
     }
 
-    /// Moves the focus, and scrolls, once the page is drawn.
+    /// Runs the effects that need the updated DOM: focusing, scrolling and printing.
     pub(super) fn run_post_render_effects(&mut self) {
         let mut selectors = None;
         self.page.effects.retain(|effect| match effect {
@@ -38,7 +39,7 @@ impl App {
                 false
             }
             Effect::Print => {
-                // The browser stands still while its dialog is open, so Yew finishes first.
+                // The print dialog blocks the main thread, so let Yew finish first.
                 Timeout::new(0, browser::print).forget();
                 false
             }
@@ -50,19 +51,15 @@ impl App {
         }
     }
 
-    /// Schedules [`AppMessage::ReportHeight`], which tells the embedding page how high this one has to be.
+    /// Schedules [`AppMessage::ReportHeight`] if a host page is connected and no report is pending.
     pub(super) fn schedule_height_report(&mut self, ctx: &Context<Self>) {
         if self.host.as_ref().is_some_and(HostPage::is_connected) && self.height_timer.is_none() {
-            self.height_timer = Some(send_after(
-                ctx,
-                HEIGHT_THROTTLE_MS,
-                AppMessage::ReportHeight,
-            ));
+            let timer = send_after(ctx, HEIGHT_THROTTLE_MS, AppMessage::ReportHeight);
+            self.height_timer = Some(timer);
         }
     }
 
-    /// Schedules the next slice of background work: searches, comparisons, proofs. The page can react to a person in
-    /// between.
+    /// Schedules the next slice of background work (searches, comparisons, grading). Input is handled between slices.
     pub(super) fn schedule_background(&mut self, ctx: &Context<Self>) {
         let work = self.page.background_work();
         if let Some((_, delay_ms)) = work.filter(|_| self.background_timer.is_none()) {
@@ -70,7 +67,7 @@ impl App {
         }
     }
 
-    /// Begins to load the chunks of the program that the page wants.
+    /// Starts loading the Wasm chunks that the page needs. Each sends [`AppMessage::ChunkLoaded`] when it settles.
     pub(super) fn load_chunks(&mut self, ctx: &Context<Self>) {
         for chunk in self.page.chunks_to_load() {
             if !self.loading_chunks.contains(&chunk) {
@@ -86,7 +83,7 @@ impl App {
         }
     }
 
-    /// Tells the embedding page what has happened.
+    /// Sends the host page (around the iframe) an event for each change since the last call.
     pub(super) fn notify_host(&mut self) {
         let Some(host) = self.host.as_ref().filter(|host| host.is_connected()) else {
             return;

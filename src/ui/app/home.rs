@@ -3,7 +3,7 @@
 
 use super::{App, AppMessage, preferences};
 use crate::ui::browser::{self, PlaygroundUrl};
-use crate::ui::layout;
+use crate::ui::layout::Message;
 use crate::ui::pages::{Page, chunks};
 use crate::ui::player::Chunk;
 use yew::Context;
@@ -11,10 +11,8 @@ use yew::Context;
 /// Creates the playground if the URL asks for it, and otherwise the workbench.
 pub(super) fn initial_page() -> Page {
     let create = |url| {
-        chunks::playground::create(
-            url == PlaygroundUrl::Standalone,
-            preferences::has_finished_tour(),
-        )
+        let is_standalone = url == PlaygroundUrl::Standalone;
+        chunks::playground::create(is_standalone, preferences::has_finished_tour())
     };
     // The URL may have changed since the chunks were chosen.
     let url = browser::playground_url().filter(|_| Chunk::Playground.is_loaded());
@@ -22,7 +20,8 @@ pub(super) fn initial_page() -> Page {
 }
 
 impl App {
-    /// Handles the latest press of a static button, unless it is for a lesson that is still loading. Returns whether it did.
+    /// Handles the latest click on a static button of `index.html`. Returns `false` if there is none, or if it has to
+    /// wait for a lesson that is still loading.
     pub(super) fn handle_static_click(&mut self) -> bool {
         if self.page.tools.lesson.is_initial_load() {
             return false;
@@ -30,19 +29,16 @@ impl App {
         let Some(name) = browser::take_static_click() else {
             return false;
         };
+        let page = &mut *self.page;
         match (&name[..], preferences::document_language()) {
-            ("language", Some(language)) => self
-                .page
-                .update(layout::Message::SetLanguage(language).into()),
+            ("language", Some(language)) => page.update(Message::SetLanguage(language).into()),
             ("reload", _) => self.reload(),
-            _ => self
-                .page
-                .press_static_button(&name, browser::previewed_step()),
+            _ => page.press_static_button(&name, browser::previewed_step()),
         }
         true
     }
 
-    /// Takes over from the preview, once the page that the URL asks for is drawn.
+    /// Replaces the static preview with the app, once the route that the URL names has rendered.
     pub(super) fn replace_preview(&mut self, ctx: &Context<Self>) {
         if !self.page.tools.lesson.is_initial_load()
             && !std::mem::replace(&mut self.has_replaced_preview, true)
@@ -55,7 +51,7 @@ impl App {
     /// Reloads the page to get the current release, and keeps the run.
     fn reload(&mut self) {
         let page = &*self.page;
-        // A frame may have no storage, and a lesson's URL restores only the lesson's run.
+        // An iframe may have no storage, and a lesson's URL restores only the lesson's run.
         let is_restored = !(page.is_playground()
             || page.is_embedded
             || browser::is_in_iframe()

@@ -1,4 +1,7 @@
-//! The root component: composes the tools, and owns the clock, the keys, the address and what is stored between visits.
+//! The root Yew component, [`App`]. It owns the app state ([`Page`]) and receives every message. `update` applies a
+//! message to the state and runs the resulting effects; `view` renders the state.
+//!
+//! `App` also connects the state to the browser: frame clock, keyboard shortcuts, URL, autosave and preferences.
 
 mod autosave;
 mod effects;
@@ -22,73 +25,70 @@ use super::tools::{self, Message, incident, lesson, share, submissions};
 use gloo_timers::callback::Timeout;
 use serde_json::json;
 use wasm_bindgen::JsCast;
-use web_sys::KeyboardEvent;
+use web_sys::{File, KeyboardEvent};
 use yew::prelude::*;
 
-/// How long after a key press the page looks after a lost focus, in milliseconds.
+/// The time after a key press during which the app restores the focus if a re-render removes the focused element.
 const REFOCUS_WINDOW_MS: f64 = 500.0;
-/// How long after a change a screen reader reads the sentence, in milliseconds: while the run is paused, and while it
-/// plays. Otherwise it would never stop reading.
+/// The delay before a screen reader announces a changed status line: `[paused, playing]`. Without the longer delay it
+/// would never stop talking during playback.
 const ANNOUNCE_DELAY_MS: [u32; 2] = [200, 4_000];
 
-/// The messages of the root component.
 pub enum AppMessage {
-    /// A person asks for something.
+    /// A message from a tool (UI panel) or the layout, forwarded to [`Page::update`].
     Page(Message),
-    /// The run has to be advanced or drawn.
+    /// A tick of the [`FrameClock`]: advance the simulation, or re-render.
     Tick(Tick),
     KeyDown(KeyboardEvent),
-    /// The embedding page asks for something.
+    /// A `postMessage` request from the host page (around the iframe).
     HostCall(HostCall),
-    /// Loading a chunk of the program has ended, well or not.
+    /// A Wasm chunk has finished loading, or failed to.
     ChunkLoaded(Chunk),
-    /// The background work has to be continued.
+    /// Runs the next slice of background work, such as a search.
     RunBackgroundWork,
-    /// A screen reader has to read the sentence.
+    /// Copies the status line into the ARIA live region for screen readers.
     Announce,
-    /// The embedding page has to be told how high this one has to be.
+    /// Sends the host page the height that the iframe needs.
     ReportHeight,
     UrlChanged,
-    /// A static button may have been pressed.
+    /// A static button of `index.html` may have been clicked.
     StaticClick,
-    /// The browser begins to print, or has finished.
+    /// Printing has started (`true`) or ended.
     SetPrinting(bool),
-    /// The page has become visible or hidden.
+    /// The app has become visible (`true`) or hidden.
     SetVisible(bool),
-    /// The run has to be stored in the browser. `true`: at once, since the page may be closing.
-    Autosave(bool),
+    /// Saves the run to browser storage. `force` skips the throttle, because the tab may be closing.
+    Autosave {
+        force: bool,
+    },
 }
 
-/// The root component.
+/// The root component, which owns all app state.
 pub struct App {
-    /// It lives as long as the tab. The code that would drop it reaches into every chunk of the program.
+    /// The app state. It is leaked: it lives as long as the tab, and its drop code would reference every Wasm chunk.
     page: &'static mut Page,
-    /// The chunks that are on their way.
     loading_chunks: Vec<Chunk>,
-    /// Whether those that come unasked have arrived, or failed.
+    /// Whether the Wasm chunks that load in the background have all loaded or failed.
     has_loaded_chunks: bool,
-    /// Whether the static parts of the home page were removed.
     has_removed_home: bool,
-    /// Whether the app has replaced the preview.
     has_replaced_preview: bool,
-    /// The title of the tab.
+    /// The last value set as `document.title`.
     title: Option<String>,
     clock: FrameClock,
     is_hidden: bool,
-    /// The embedding page, and what it was told last.
+    /// The host page, if the app runs in an iframe.
     host: Option<HostPage>,
     reported_to_host: HostSnapshot,
     height_timer: Option<Timeout>,
-    /// The pause before the next slice of background work.
     background_timer: Option<Timeout>,
-    /// The pause before the next sentence, and whether the run played when it began.
+    /// The timer for [`AppMessage::Announce`], and whether the run was playing when it was set.
     announce_timer: Option<(Timeout, bool)>,
-    /// Whether the address has a link to a run.
+    /// Whether the URL has a run link that `clear_stale_link` has yet to remove.
     has_run_link: bool,
     preferences: preferences::PreferenceStore,
     autosave: Autosave,
     autosave_timer: Option<Timeout>,
-    /// When a key was last pressed while an element had the focus.
+    /// The time of the last key press while an element had the focus.
     last_keydown_ms: f64,
     _visibility: VisibilityObserver,
     _listeners: [Listener; 7],
@@ -107,14 +107,13 @@ impl Component for App {
         preferences::restore(&mut page);
         let link = browser::linked_run();
         let lesson = browser::linked_lesson().filter(|_| link.is_none());
-        // A lesson that is shown alone is in no course.
+        // A standalone lesson belongs to no course.
         let standalone = browser::query_param("alone");
         page.tools.lesson.is_lms_graded = standalone.as_deref() == Some("marked");
         if standalone.is_none() {
             page.tools.lesson.course = Shared::new(listed_lessons());
         }
         layout::restore_pane_sizes();
-        let scope = ctx.link().clone();
         let on_visible = ctx.link().callback(AppMessage::SetVisible);
         let on_call = ctx.link().callback(AppMessage::HostCall);
         tools::set_dispatcher(ctx.link().callback(AppMessage::Page));
@@ -138,43 +137,30 @@ impl Component for App {
             autosave_timer: None,
             last_keydown_ms: f64::NEG_INFINITY,
             _visibility: VisibilityObserver::new(move |visible| on_visible.emit(visible)),
-            _listeners: add_window_listeners(&scope),
-            _drop_target: DropTarget::new(move |files| {
-                if browser::query_param("proofs").is_some() {
-                    return submissions::read_files(&files);
-                }
-                let are_logs = files.iter().any(|file| incident::is_log_file(&file.name()));
-                if are_logs || browser::query_param("incident").is_some() {
-                    return incident::read_files(files);
-                }
-                if files.iter().any(|file| file.name().ends_with(".md")) {
-                    lesson::read_lesson_files(&files)
-                } else {
-                    share::read_first_file(&files)
-                }
-            }),
+            _listeners: add_window_listeners(ctx.link()),
+            _drop_target: DropTarget::new(open_dropped_files),
         };
         app.read_url_parameters();
         let saved = app.autosave.load().filter(|_| !app.page.is_embedded);
         if let Some(previous) = app.autosave.load_previous() {
             app.page.tools.share.set_previous_run(previous);
         }
-        // These pages do not show the workbench's run.
+        // These routes don't show the workbench's run.
         let mut others = ["proofs", "incident"].into_iter();
         let shows_run =
             !app.page.is_playground() && !others.any(|name| browser::query_param(name).is_some());
         if link.is_none() && lesson.is_none() && saved.is_none() {
             app.page.apply_url_parameters();
         }
-        if let Some((code, at)) = saved {
-            match (shows_run && link.is_none(), &lesson) {
-                (false, _) => app.page.offer_last_run(&code, at.as_ref()),
-                (true, Some(_)) => app
-                    .page
-                    .tools
-                    .lesson
-                    .set_saved_run(decode_saved_run(&code, at.as_ref())),
-                (true, None) => app.page.restore_saved_run(code, at),
+        if let Some((code, position)) = saved {
+            let page = &mut *app.page;
+            if !shows_run || link.is_some() {
+                page.offer_last_run(&code, position.as_ref());
+            } else if lesson.is_some() {
+                let run = decode_saved_run(&code, position.as_ref());
+                page.tools.lesson.set_saved_run(run);
+            } else {
+                page.restore_saved_run(code, position);
             }
         }
         if let Some(link) = link {
@@ -200,11 +186,11 @@ impl Component for App {
         app
     }
 
-    fn update(&mut self, ctx: &Context<Self>, event: AppMessage) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, msg: AppMessage) -> bool {
         let status = self.page.player.panel_frame.sentence.clone();
-        // Somebody who acts between two frames acts at the moment that they see.
+        // Catch up first, so that input between two frames applies at the moment that the user sees.
         if matches!(
-            event,
+            msg,
             AppMessage::Page(_)
                 | AppMessage::KeyDown(_)
                 | AppMessage::ChunkLoaded(_)
@@ -212,10 +198,10 @@ impl Component for App {
         ) {
             self.advance_playback();
         }
-        if !matches!(event, AppMessage::Tick(_)) {
+        if !matches!(msg, AppMessage::Tick(_)) {
             self.page.render_slots.invalidate_all();
         }
-        let redraw = match event {
+        let should_render = match msg {
             AppMessage::Page(message) => {
                 self.page.layout.is_phone = preferences::is_phone();
                 self.page.layout.sidebar_fits = preferences::is_desktop();
@@ -223,7 +209,7 @@ impl Component for App {
                 true
             }
             AppMessage::Tick(Tick::Advance) => self.on_frame_tick(),
-            AppMessage::Tick(Tick::Render(changed)) => {
+            AppMessage::Tick(Tick::Render { changed }) => {
                 let (schedule, rate) = (&self.page.schedule, self.page.player.rate());
                 let busy = schedule.is_busy(rate) && !schedule.is_slow_machine();
                 self.clock.before_render();
@@ -249,7 +235,7 @@ impl Component for App {
                 self.is_hidden = !is_visible;
                 false
             }
-            AppMessage::Autosave(force) => {
+            AppMessage::Autosave { force } => {
                 self.autosave_timer = None;
                 if force {
                     self.maybe_autosave(ctx, true);
@@ -289,17 +275,17 @@ impl Component for App {
         self.notify_host();
         self.schedule_background(ctx);
         self.maybe_autosave(ctx, false);
-        if redraw {
+        if should_render {
             self.clock.before_render();
         }
         if !self.clock.is_render_pending() {
-            self.sync_clock(redraw);
+            self.sync_clock(should_render);
         }
-        redraw
+        should_render
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
-        self.clock.after_render(&mut self.page.schedule, first);
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        self.clock.after_render(&mut self.page.schedule, is_first);
         self.page.render_slots.mark_rendered();
         self.schedule_height_report(ctx);
         self.load_chunks(ctx);
@@ -312,14 +298,13 @@ impl Component for App {
         }
         self.run_post_render_effects();
         self.replace_preview(ctx);
-        // If a key press has removed the focused element, the selected member gets the focus, or the switch of the
-        // stage.
+        // If a key press removed the focused element, focus the selected member, or else the stage's view switch.
         if browser::now_ms() - self.last_keydown_ms < REFOCUS_WINDOW_MS && !has_focused_element() {
             let selectors = [".member[aria-pressed=true]", ".switch [aria-pressed=true]"];
-            let target = selectors
-                .into_iter()
-                .find(|selector| query_selector(selector).is_some());
-            target.into_iter().for_each(focus);
+            let exists = |selector: &&str| query_selector(selector).is_some();
+            if let Some(selector) = selectors.into_iter().find(exists) {
+                focus(selector);
+            }
         }
     }
 
@@ -329,7 +314,7 @@ impl Component for App {
 }
 
 impl App {
-    /// Advances the run by the wall-clock time since the last turn, but works no longer than a frame on the screen lasts.
+    /// Advances the simulation by the wall-clock time since the last call, but blocks for at most one display frame.
     fn advance_playback(&mut self) {
         const TIME_SLICE_MS: f64 = 16.0;
         if let Some(us) = self.clock.take_elapsed_us() {
@@ -337,15 +322,12 @@ impl App {
             let should_yield = || browser::now_ms() - start_ms >= TIME_SLICE_MS;
             let left_us = self.page.advance_time_slice(us, &should_yield);
             let lost_us = self.clock.carry_over(left_us, browser::now_ms() - start_ms);
-            let passed_us = us.saturating_sub(left_us);
-            self.page
-                .player
-                .playback
-                .record_speed_sample(passed_us, lost_us);
+            let playback = &mut self.page.player.playback;
+            playback.record_speed_sample(us.saturating_sub(left_us), lost_us);
         }
     }
 
-    /// Handles [`Tick::Advance`]. What is new is drawn after a break.
+    /// Handles [`Tick::Advance`]. Returns whether to re-render now; usually it schedules a [`Tick::Render`] instead.
     fn on_frame_tick(&mut self) -> bool {
         self.clock.clear_frame_timer();
         if self.page.tools.share.open_progress().is_some() {
@@ -357,7 +339,7 @@ impl App {
             return false;
         }
         let changed = self.page.refresh_frame();
-        // During a break the browser would move the messages on at the old speed, and they would then jump back.
+        // Render a speed change now, or messages would keep moving at the old speed and then jump back.
         if self.page.player.playback.is_auto_speed() && self.page.player.rate() != rate {
             return true;
         }
@@ -365,22 +347,22 @@ impl App {
         false
     }
 
-    /// Replays more of the run that is being opened, not so long that the page cannot react in between.
+    /// Replays the next part of a saved run that is being opened, for one short time slice. Always re-renders.
     fn continue_loading_run(&mut self) -> bool {
         const LOAD_SLICE_MS: f64 = 20.0;
         const BATCH_STEPS: u64 = 200;
         self.page.render_slots.invalidate_all();
         let start_ms = browser::now_ms();
-        while self.page.tools.share.open_progress().is_some()
+        let page = &mut *self.page;
+        while page.tools.share.open_progress().is_some()
             && browser::now_ms() - start_ms < LOAD_SLICE_MS
         {
-            self.page
-                .update(share::Message::ContinueOpening(BATCH_STEPS).into());
+            page.update(share::Message::ContinueOpening(BATCH_STEPS).into());
         }
         true
     }
 
-    /// Tells the clock how the run continues. While the page is hidden, the run is paused.
+    /// Passes the playback state to the frame clock, which schedules the next tick. A hidden app counts as paused.
     fn sync_clock(&mut self, rendered: bool) {
         let (player, schedule) = (&self.page.player, &mut self.page.schedule);
         let (rate, delay_ms) = match self.page.tools.share.open_progress() {
@@ -390,13 +372,11 @@ impl App {
                 let rate = player.rate();
                 let delay_ms = || {
                     if self.clock.is_catching_up() {
-                        0
-                    } else {
-                        let change_ms = player.next_speed_change_ms().map(|ms| ms.ceil() as u32);
-                        schedule
-                            .next_delay_ms(rate, player.next_changes())
-                            .min(change_ms.unwrap_or(u32::MAX))
+                        return 0;
                     }
+                    let change_ms = player.next_speed_change_ms().map(|ms| ms.ceil() as u32);
+                    let frame_ms = schedule.next_delay_ms(rate, player.next_changes());
+                    frame_ms.min(change_ms.unwrap_or(u32::MAX))
                 };
                 (rate, player.playback.is_playing.then(delay_ms))
             }
@@ -411,11 +391,10 @@ impl App {
         self.clock.sync(state, rendered);
     }
 
-    /// Schedules the sentence for a screen reader.
+    /// Schedules [`AppMessage::Announce`], which makes screen readers read the status line.
     fn schedule_announcement(&mut self, ctx: &Context<Self>) {
         let playing = self.page.player.playback.is_playing;
-        // A screen reader reads the text of the lesson then.
-        // The playground has a live region of its own.
+        // While a lesson plays, screen readers read its text instead. The playground has its own live region.
         if playing && self.page.route.is_lesson() || self.page.is_playground() {
             return;
         }
@@ -426,24 +405,25 @@ impl App {
         }
     }
 
-    /// Stores the run in the browser, if it is time.
+    /// Autosaves the run, or schedules a retry if the write is throttled. `force` skips the throttle.
     fn maybe_autosave(&mut self, ctx: &Context<Self>, force: bool) {
-        let waits = self.autosave_timer.is_some() && !self.autosave.is_dirty(self.page);
-        // The first run is not worth the one of the last visit, if that is not open.
+        let is_scheduled = self.autosave_timer.is_some() && !self.autosave.is_dirty(self.page);
+        // The initial run must not overwrite the last visit's run while the user can still reopen it.
         if self.page.is_embedded
             || self.page.is_playground()
             || self.page.tools.share.open_progress().is_some()
             || self.page.tools.share.has_last_visit_run()
             || self.page.tools.lesson.is_initial_load()
-            || (waits && !force)
+            || (is_scheduled && !force)
         {
             return;
         }
         if let Some(ms) = self.autosave.save(self.page, force) {
-            self.autosave_timer = Some(send_after(ctx, ms, AppMessage::Autosave(false)));
+            self.autosave_timer = Some(send_after(ctx, ms, AppMessage::Autosave { force: false }));
         }
     }
 
+    /// Handles a keyboard shortcut, or forwards the key to the host page. Returns whether to re-render.
     fn on_keydown(&mut self, event: &KeyboardEvent) -> bool {
         if has_focused_element() && event.key() != "Tab" {
             self.last_keydown_ms = browser::now_ms();
@@ -458,7 +438,7 @@ impl App {
         let focus = FocusKind::from_event(event);
         let message = pages::shortcut_message(&key, focus, self.page.player.selected_member);
         let message = message.filter(|_| self.page.route.has_shortcuts() || key == "Escape");
-        // Slides around a frame turn with these.
+        // A slide deck that embeds the app uses these keys to navigate.
         let is_slide_key = ["PageUp", "PageDown", "Escape"].contains(&&key[..]);
         if let Some(host) = &self.host
             && focus != FocusKind::TextField
@@ -478,7 +458,21 @@ impl App {
     }
 }
 
-/// Sends a message after a pause, as long as the result is kept.
+/// Passes dropped files to the tool that reads them, depending on the route and the file names.
+fn open_dropped_files(files: Vec<File>) {
+    let has_logs = || files.iter().any(|file| incident::is_log_file(&file.name()));
+    if browser::query_param("proofs").is_some() {
+        submissions::read_files(&files);
+    } else if has_logs() || browser::query_param("incident").is_some() {
+        incident::read_files(files);
+    } else if files.iter().any(|file| file.name().ends_with(".md")) {
+        lesson::read_lesson_files(&files);
+    } else {
+        share::read_first_file(&files);
+    }
+}
+
+/// Sends `message` to the root component after a delay. Dropping the returned `Timeout` cancels it.
 fn send_after(ctx: &Context<App>, delay_ms: u32, message: AppMessage) -> Timeout {
     let link = ctx.link().clone();
     Timeout::new(delay_ms, move || link.send_message(message))
@@ -487,20 +481,16 @@ fn send_after(ctx: &Context<App>, delay_ms: u32, message: AppMessage) -> Timeout
 fn add_window_listeners(link: &yew::html::Scope<App>) -> [Listener; 7] {
     let window = browser::window();
     let on = |kind, to_message: fn(web_sys::Event) -> AppMessage| {
-        let link = link.clone();
-        Listener::new(&window, kind, move |event| {
-            link.send_message(to_message(event))
-        })
+        let callback = link.callback(to_message);
+        Listener::new(&window, kind, move |event| callback.emit(event))
     };
     [
-        on("keydown", |to_message| {
-            AppMessage::KeyDown(to_message.unchecked_into())
-        }),
+        on("keydown", |key| AppMessage::KeyDown(key.unchecked_into())),
         on("hashchange", |_| AppMessage::UrlChanged),
         on("popstate", |_| AppMessage::UrlChanged),
         on("beforeprint", |_| AppMessage::SetPrinting(true)),
         on("afterprint", |_| AppMessage::SetPrinting(false)),
-        on("pagehide", |_| AppMessage::Autosave(true)),
+        on("pagehide", |_| AppMessage::Autosave { force: true }),
         on(browser::STATIC_CLICK_EVENT, |_| AppMessage::StaticClick),
     ]
 }

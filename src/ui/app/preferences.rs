@@ -1,4 +1,4 @@
-//! Preferences that the browser stores: theme, language, open parts, progress in the lessons.
+//! User preferences in local storage: theme, language, open panels and lesson progress.
 
 use crate::ui::browser::{
     Listener, is_in_iframe, load_local, media_matches, query_selector, save_local,
@@ -15,7 +15,6 @@ use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::Event;
 
-/// The storage keys.
 const THEME_KEY: &str = "quorum.theme";
 const LANGUAGE_KEY: &str = "quorum.language";
 const SIDEBAR_KEY: &str = "quorum.left";
@@ -25,13 +24,13 @@ const PROGRESS_KEY: &str = "quorum.lessons";
 const SEEN_SYMBOLS_KEY: &str = "quorum.marks";
 const CUSTOM_LESSON_KEY: &str = "quorum.own-lesson";
 const TOUR_KEY: &str = "quorum.tour";
-/// Windows with room for more tools beside the stage.
+/// Media query for windows with space for panels beside the stage (cluster diagram).
 const DESKTOP_QUERY: &str = "(min-width: 75em) and (min-height: 38.75em)";
-/// Windows in which closing the logs is a preference, and not a matter of room.
+/// Media query for windows large enough that closing the log panel is a preference rather than a need for space.
 const TABLET_QUERY: &str = "(min-width: 55em) and (min-height: 38.75em)";
-/// Windows with room for only one panel at a time: phones, upright or sideways.
+/// Media query for phones in either orientation, which fit only one panel at a time.
 const PHONE_QUERY: &str = "(width < 37.5em), (height < 30em)";
-/// The texts of the crash message. They are written in advance, since a crashed program cannot write them.
+/// The selectors and texts of the crash dialog. They are filled in at startup, because a panicked app can't translate.
 const CRASH_TEXTS: [(&str, Key); 5] = [
     ("#broken h2", key!("broken.title")),
     ("#broken p", key!("broken.text")),
@@ -40,22 +39,21 @@ const CRASH_TEXTS: [(&str, Key); 5] = [
     ("#broken-anew", key!("broken.anew")),
 ];
 
-/// Whether there is room for more tools beside the stage.
+/// Returns whether the window has space for panels beside the stage (cluster diagram). Always `false` in an iframe.
 pub fn is_desktop() -> bool {
     media_matches(DESKTOP_QUERY) && !is_in_iframe()
 }
 
-/// Whether there is room for only one panel at a time.
+/// Returns whether the window fits only one panel at a time.
 pub fn is_phone() -> bool {
     media_matches(PHONE_QUERY)
 }
 
-/// An attribute of `<html>`, which `index.html` sets from the address and from the stored preferences.
+/// Returns an attribute of `<html>`. `index.html` sets these from the URL and the stored preferences.
 fn root_attribute(name: &str) -> Option<String> {
     query_selector("html")?.get_attribute(name)
 }
 
-/// Whether the dark theme is shown.
 fn is_dark_theme() -> bool {
     match root_attribute("data-theme") {
         Some(theme) => theme == "dark",
@@ -63,7 +61,7 @@ fn is_dark_theme() -> bool {
     }
 }
 
-/// Restores what was chosen at earlier visits. Parts open again if they have room beside the stage.
+/// Restores the stored preferences. Panels reopen only if they fit beside the stage (cluster diagram).
 pub fn restore(page: &mut Page) {
     page.is_dark = is_dark_theme();
     let was_open =
@@ -78,8 +76,8 @@ pub fn restore(page: &mut Page) {
     lesson.draft = load_local(CUSTOM_LESSON_KEY).map(Into::into);
 }
 
-/// Whether a preference is stored in this window. A tool without room of its own, as a drawer or a sheet, is open only
-/// for a moment.
+/// Returns whether a preference is persisted at the current window size. In small windows, panels open as temporary
+/// drawers or sheets, so their state is not.
 fn should_persist(name: &str) -> bool {
     match name {
         LOG_OPEN_KEY => media_matches(TABLET_QUERY) && !is_in_iframe(),
@@ -92,14 +90,14 @@ pub fn has_finished_tour() -> bool {
     load_local(TOUR_KEY).is_some()
 }
 
-/// Returns the language that `<html>` names. The home page's language button changes it.
+/// Returns the language in `<html lang>`, which the home page's language button changes.
 pub fn document_language() -> Option<Language> {
     Language::of_tag(&root_attribute("lang")?)
 }
 
-/// Sets the language that was chosen, or else that of the browser.
+/// Sets the UI language from `<html lang>`: the user's stored choice, or else the browser's language.
 pub fn init_language() {
-    // The translations are missing only if the language was switched during the start. `set_document_language` switches it back.
+    // The translations are missing only if the language was switched during startup. The last line switches it back.
     if let Some(language) = document_language().filter(|_| Chunk::Translations.is_loaded()) {
         chunks::translations::set_language(language);
     }
@@ -108,50 +106,39 @@ pub fn init_language() {
 
 fn set_document_language() {
     set_root_attribute("lang", language().tag());
-    CRASH_TEXTS
-        .iter()
-        .for_each(|(selector, text)| set_text_content(selector, tr(*text)));
+    for (selector, text) in CRASH_TEXTS {
+        set_text_content(selector, tr(text));
+    }
 }
 
-/// The preferences as the browser stores them: the key of each, and its text.
+/// The preferences as local storage key-value pairs.
 type StorageEntries = [(&'static str, Cow<'static, str>); 9];
 
 fn storage_entries(page: &Page) -> StorageEntries {
     let (layout, lesson) = (&page.layout, &page.tools.lesson);
     let open = |is_open| if is_open { "open" } else { "closed" }.into();
     let shows_lesson = layout.sidebar == ViewId::Lesson;
+    let theme = if page.is_dark { "dark" } else { "light" };
+    let has_finished_tour = page.tools.playground.has_finished_tour;
+    let draft = lesson.draft.as_deref().unwrap_or_default();
     [
-        (
-            THEME_KEY,
-            if page.is_dark { "dark" } else { "light" }.into(),
-        ),
+        (THEME_KEY, theme.into()),
         (LANGUAGE_KEY, language().tag().into()),
         (SIDEBAR_KEY, open(layout.sidebar_open && !shows_lesson)),
         (LOG_OPEN_KEY, open(layout.log_open)),
         (INSPECTOR_KEY, open(layout.inspector_open)),
         (PROGRESS_KEY, lesson.progress.to_string().into()),
-        (
-            TOUR_KEY,
-            if page.tools.playground.has_finished_tour {
-                "done"
-            } else {
-                ""
-            }
-            .into(),
-        ),
+        (TOUR_KEY, if has_finished_tour { "done" } else { "" }.into()),
         (SEEN_SYMBOLS_KEY, lesson.symbols.to_text().into()),
-        (
-            CUSTOM_LESSON_KEY,
-            String::from(lesson.draft.as_deref().unwrap_or_default()).into(),
-        ),
+        (CUSTOM_LESSON_KEY, String::from(draft).into()),
     ]
 }
 
-/// Stores the preferences that somebody changes.
+/// Writer of changed preferences to local storage. It also follows theme changes made outside the app.
 #[derive(Default)]
 pub struct PreferenceStore {
     entries: StorageEntries,
-    /// Whether the page takes its theme for the dark one.
+    /// A copy of `Page::is_dark` for the theme listener.
     is_dark: Rc<Cell<bool>>,
     _theme_listener: Option<Listener>,
 }
@@ -160,7 +147,7 @@ impl PreferenceStore {
     pub fn new(page: &Page) -> PreferenceStore {
         let dark = Rc::new(Cell::new(page.is_dark));
         let is_dark = dark.clone();
-        // `start/follow.js` sends this when the system or the page around a frame has changed the theme.
+        // `start/follow.js` fires this event when the operating system or the host page changes the theme.
         let theme = Listener::new(&window(), "quorum-theme", move |_: Event| {
             if is_dark.get() != is_dark_theme() {
                 Message::callback().emit(layout::Message::ToggleTheme.into());
@@ -173,7 +160,7 @@ impl PreferenceStore {
         }
     }
 
-    /// Stores what has changed since the last call. Returns whether the language has.
+    /// Saves the preferences that changed since the last call. Returns whether the language changed.
     pub fn save_changes(&mut self, page: &Page) -> bool {
         self.is_dark.set(page.is_dark);
         let before = std::mem::replace(&mut self.entries, storage_entries(page));
@@ -181,7 +168,7 @@ impl PreferenceStore {
         let changes = changes.filter(|(now, before)| *now != before && should_persist(now.0));
         let mut is_new_language = false;
         for ((name, text), _) in changes {
-            // A theme that is shown already is nobody's choice: the page has only learnt of it.
+            // If the document already has this theme, the app only followed it. Don't save that as the user's choice.
             if *name == THEME_KEY && page.is_dark == is_dark_theme() {
                 continue;
             }

@@ -1,4 +1,4 @@
-//! What the address of the page asks for: parameters, a lesson, or a link to a run.
+//! Routing: applies the URL's query parameters, and opens the lesson, run, incident or submission that it links to.
 
 use super::App;
 use crate::ui::browser::{self, clear_linked_incident, linked_incident};
@@ -7,7 +7,7 @@ use crate::ui::player::ViewId;
 use crate::ui::tools::{incident, lesson, share, submissions};
 
 impl App {
-    /// Reads the parameters of the address. Some apply at once, the others when the run or the lesson is there.
+    /// Parses the query parameters. Some apply immediately; the rest are stored until the run or lesson has loaded.
     pub(super) fn read_url_parameters(&mut self) {
         let mut parameters = UrlParameters::parse(browser::query_params());
         let page = &mut *self.page;
@@ -22,7 +22,7 @@ impl App {
         page.url_parameters = Some(parameters);
     }
 
-    /// Opens the link in the address, if there is one, or the lesson that it names.
+    /// Opens the incident, submission, run or lesson that the URL names. Returns whether to re-render.
     pub(super) fn open_url(&mut self) -> bool {
         if self.sync_incident_route() || self.open_submission() {
             return true;
@@ -40,8 +40,8 @@ impl App {
         opens
     }
 
-    /// Goes between an incident and the run that was made of it, or opens another incident, if the address says so: somebody has
-    /// gone back or forward in the browser, or has typed another link. Returns whether it did.
+    /// Switches between the incident route and the simulation derived from it, or opens another incident, after the
+    /// user navigates back or forward or edits the URL. Returns whether the URL change has been handled.
     fn sync_incident_route(&mut self) -> bool {
         let page = &mut *self.page;
         let wants_incident = browser::query_param("incident").is_some();
@@ -51,14 +51,14 @@ impl App {
         match (shows_incident, wants_incident) {
             (_, true) if wanted.as_deref() != current => self.open_incident(),
             (false, true) => page.set_route(&IncidentRoute),
-            // Another run may have taken the place of that in the address.
+            // The URL may now link to a different run, which the caller then opens.
             (true, false) => return page.return_to_run() || !browser::has_run_or_lesson(),
             _ => return false,
         }
         true
     }
 
-    /// Opens the page for logs, with the incident in the address if there is one.
+    /// Switches to the incident (log analysis) route, and opens the incident that the URL links to, if any.
     pub(super) fn open_incident(&mut self) {
         self.page.set_route(&IncidentRoute);
         if let Some(code) = linked_incident() {
@@ -68,21 +68,21 @@ impl App {
         }
     }
 
-    /// Shows the proof that the address holds. Returns whether it has one.
+    /// Opens the homework submission that the URL links to. Returns `false` if there is none.
     pub(super) fn open_submission(&mut self) -> bool {
         let link = browser::linked_submission().map(submissions::Message::Paste);
         link.map(|link| self.page.update(link.into())).is_some()
     }
 
-    /// Opens the run that the address holds.
+    /// Opens a shared run from its URL fragment.
     pub(super) fn open_run_link(&mut self, link: String) {
         // An embedded page does not store the run, so a reload has to find the link again.
         self.has_run_link = !self.page.is_embedded && !browser::is_in_iframe();
         self.page.update(share::Message::OpenRun(link).into());
     }
 
-    /// Takes the link out of the address when there is a run that a reload has to continue. Until then, as after a cancel, a
-    /// reload opens the link. That to an incident stays as long as the incident is shown.
+    /// Removes a run link from the URL once a reload should resume the autosaved run instead. Until then (after a
+    /// cancelled load, say), a reload opens the link again. An incident link stays while that incident is shown.
     pub(super) fn clear_stale_link(&mut self) {
         let shown = self.page.tools.incident.source_link();
         if linked_incident().is_some_and(|code| shown != Some(&code)) {

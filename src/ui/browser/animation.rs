@@ -1,4 +1,4 @@
-//! Animations that the browser runs without calling the program.
+//! The Web Animations and View Transitions APIs: animations that the browser runs without calling into Wasm.
 
 use super::{document, media_matches, window};
 use wasm_bindgen::JsCast;
@@ -10,30 +10,30 @@ use yew::platform::spawn_local;
 
 /// A movement in a straight line at constant speed.
 pub struct LinearMotion {
-    /// The start, as arguments of the CSS function `translate`.
+    /// The start position, as arguments of the CSS function `translate`.
     pub from: String,
-    /// The end, in the same form.
+    /// The end position, as arguments of the CSS function `translate`.
     pub to: String,
-    /// When the element leaves and when it arrives, in milliseconds of `performance.now()`.
+    /// The start and end times of the movement, on the `performance.now()` clock.
     pub interval_ms: (f64, f64),
-    /// The present time of the same clock.
+    /// The current `performance.now()` time.
     pub now_ms: f64,
-    /// Whether the element is invisible before it leaves and after it arrives.
+    /// Whether the element is invisible before and after the movement.
     pub hides_at_rest: bool,
 }
 
-/// How long an element stays at its end, in milliseconds.
+/// The time for which an animation keeps running, at its end position, after the movement is over.
 const END_HOLD_MS: f64 = 3_600_000.0;
 /// The keyframe offsets between which the element moves.
 const START_OFFSET: &str = "0.001";
 const END_OFFSET: &str = "0.999";
 
-/// Starts the animation of an element.
+/// Starts a Web Animation that moves `element` in a straight line.
 pub fn animate(element: &Element, movement: &LinearMotion) -> Animation {
     let (starts, ends) = movement.interval_ms;
     let begins = starts.min(movement.now_ms);
-    // The animation does not end on arrival: when an animation ends, the browser notifies the program and repaints
-    // everything, even if the element is gone by then. For the same reason it has a start time and no delay.
+    // The animation outlasts the movement, because a finishing animation makes the browser notify the app and repaint
+    // everything, even if the element is gone. For the same reason it has a start time instead of a delay.
     let total = ends - begins + END_HOLD_MS;
     let percent = |at: f64| format!("{:.9}", 100.0 * (at - begins) / total);
     let (leaves, lands) = (percent(starts), percent(ends));
@@ -43,9 +43,8 @@ pub fn animate(element: &Element, movement: &LinearMotion) -> Animation {
     } else {
         ""
     };
-    let animate: Function = Reflect::get(element, &"animate".into())
-        .unwrap_or_default()
-        .unchecked_into();
+    let animate = Reflect::get(element, &"animate".into()).unwrap_or_default();
+    let animate: Function = animate.unchecked_into();
     let start = |offsets: &str, easing: &str| {
         let frames = format!(
             r#"{{"transform":["translate({from})","translate({from})","translate({from})","translate({to})","translate({to})","translate({to})"],{opacity}"offset":[{offsets}]}}"#
@@ -55,33 +54,27 @@ pub fn animate(element: &Element, movement: &LinearMotion) -> Animation {
             [frames, options].map(|text| JSON::parse(&text).unwrap_or_default());
         animate.call2(element, &frames, &options)
     };
-    // The easing stops the progress while the element rests: a value that does not change costs the browser nothing.
+    // The easing holds the progress while the element rests, because a constant value costs the browser nothing.
     let easing = format!(
         "linear(0 0%,0 {leaves}%,{START_OFFSET} {leaves}%,{END_OFFSET} {lands}%,1 {lands}%,1 100%)"
     );
-    let animation = start(
-        &format!("0,{START_OFFSET},{START_OFFSET},{END_OFFSET},{END_OFFSET},1"),
-        &easing,
-    )
-    .or_else(|_| {
+    let offsets = format!("0,{START_OFFSET},{START_OFFSET},{END_OFFSET},{END_OFFSET},1");
+    let animation = start(&offsets, &easing).or_else(|_| {
         // A browser without `linear()`: Safari before 17.2, Firefox before 112, Chromium before 113.
         let [leaves, lands] = [starts, ends].map(|at| ((at - begins) / total).clamp(0.0, 1.0));
-        start(
-            &format!("0,{leaves:.9},{leaves:.9},{lands:.9},{lands:.9},1"),
-            "linear",
-        )
-    })
-    .unwrap_or_default();
-    let animation: Animation = animation.unchecked_into();
+        let offsets = format!("0,{leaves:.9},{leaves:.9},{lands:.9},{lands:.9},1");
+        start(&offsets, "linear")
+    });
+    let animation: Animation = animation.unwrap_or_default().unchecked_into();
     animation.set_start_time(Some(begins));
     animation
 }
 
-/// How long the program takes at most to render a change, in milliseconds.
+/// The time that a view transition gives Yew to re-render before the browser captures the new state.
 const RENDER_WAIT_MS: i32 = 40;
 
-/// Animates the elements that `change` moves from their old to their new places, if the browser has view transitions.
-/// `styles/layout.css` says which elements.
+/// Runs `change` in a view transition, which animates the elements named in `styles/layout.css` to their new positions.
+/// Runs it directly if the browser has no view transitions or the user prefers reduced motion.
 pub fn with_view_transition(change: impl FnOnce() + 'static) {
     let start = Reflect::get(&document(), &"startViewTransition".into()).unwrap_or_default();
     let reduced = media_matches("(prefers-reduced-motion: reduce)");

@@ -1,8 +1,10 @@
+//! Copies text to the clipboard.
+
 use super::{document, query_selector, window};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlDocument, HtmlInputElement};
 
-/// Selects the text of a field and copies it. Returns `false` if the browser does not allow it.
+/// Selects the text of an `<input>` or `<textarea>` and copies it. Returns `false` if that fails.
 pub fn copy_field(selector: &str) -> bool {
     let Some(field) = query_selector(selector) else {
         return false;
@@ -12,7 +14,7 @@ pub fn copy_field(selector: &str) -> bool {
     copy_selected()
 }
 
-/// The same for the text of an element that is not a field.
+/// Selects the text content of an element and copies it. Returns `false` if that fails.
 pub fn copy_text(element: &Element) -> bool {
     let selection = window().get_selection().ok().flatten();
     let selected = selection.is_some_and(|all| all.select_all_children(element).is_ok());
@@ -21,6 +23,6 @@ pub fn copy_text(element: &Element) -> bool {
 
 fn copy_selected() -> bool {
     let document: HtmlDocument = document().unchecked_into();
-    // Deprecated, but it works everywhere, also where there is no clipboard interface.
+    // `execCommand` is deprecated, but also works where the Clipboard API is unavailable.
     document.exec_command("copy").unwrap_or(false)
 }

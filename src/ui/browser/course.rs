@@ -1,17 +1,17 @@
-//! The course, as the home page lists it.
+//! Reads the course's list of lessons from the static HTML of the home page.
 
 use super::document;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
-/// A lesson of the course.
+/// A lesson in the home page's course list.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ListedLesson {
-    /// The name of its folder.
+    /// The name of the lesson's folder.
     pub slug: String,
-    /// Its number, from 1.
+    /// The lesson's position in the course, from 1.
     pub number: usize,
-    /// Its title in each language, in the order of `SetLanguage`.
+    /// The lesson's title in each language, in the order of `Language::ALL`.
     pub titles: Vec<String>,
 }
 

@@ -1,47 +1,38 @@
-//! Loading texts from the page's own site.
+//! Fetches text files, such as lessons, from the app's own origin.
 
 use super::url::release_id;
 use super::{query_selector, window};
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
-use web_sys::{Url, XmlHttpRequest};
+use web_sys::{Url, XmlHttpRequest, js_sys::Error};
 use yew::Callback;
 
-/// Loads a text and calls `on_load` with it, or with an HTTP status or error message, which is empty if nobody answered.
-/// `url` is relative to the page; other origins are refused.
+/// Fetches a same-origin `url`, relative to the page, and emits its text. The error is an HTTP status, an exception
+/// message, or empty if there was no response.
 pub fn fetch_text(url: &str, on_load: Callback<Result<String, String>>) {
-    let failed = |error: JsValue| {
-        let message = error
-            .dyn_ref::<web_sys::js_sys::Error>()
-            .map(|error| error.message());
-        message.map(String::from).unwrap_or_default()
-    };
-    if let Err(error) = send_request(url, on_load.clone()).map_err(failed) {
-        on_load.emit(Err(error));
+    if let Err(error) = send_request(url, on_load.clone()) {
+        let message = error.dyn_ref::<Error>().map(Error::message);
+        on_load.emit(Err(message.map(String::from).unwrap_or_default()));
     }
 }
 
 fn send_request(url: &str, on_load: Callback<Result<String, String>>) -> Result<(), JsValue> {
-    // In a page that is a single file, the texts are in `<script>` elements.
+    // The single-file build inlines the files in `<script>` elements.
     let block = query_selector(&format!("script[data-src='{url}']"));
-    if let Some(text) = block
-        .and_then(|block| block.text_content())
-        .filter(|text| !text.is_empty())
-    {
+    let inline = block.and_then(|block| block.text_content());
+    if let Some(text) = inline.filter(|text| !text.is_empty()) {
         on_load.emit(Ok(text));
         return Ok(());
     }
-    // Lessons of the course and questions have another extension on the server: `published` in scripts/ says why.
+    // Lessons and FAQ entries are served as `.txt`: `scripts/publish.mjs` says why.
     let is_published = |file: &&str| file.starts_with("lessons/") || file.starts_with("questions/");
     let lesson = url.strip_suffix(".md").filter(is_published);
-    // With the release in the URL, no cache can pair this module with the text of an earlier one.
-    let query = release_id()
-        .map(|id| format!("?release={id}"))
-        .unwrap_or_default();
+    // The release ID in the URL keeps caches from pairing this Wasm module with the text of an earlier release.
+    let query = release_id().map_or_else(String::new, |id| format!("?release={id}"));
     let url = lesson.map_or(url.to_owned(), |file| format!("{file}.txt{query}"));
     let page = Url::new(&window().location().href()?)?;
     let url = Url::new_with_base(&url, &page.href())?;
     if url.origin() != page.origin() {
-        return Err(web_sys::js_sys::Error::new(&url.origin()).into());
+        return Err(Error::new(&url.origin()).into());
     }
     let request = XmlHttpRequest::new()?;
     request.open("GET", &url.href())?;

@@ -1,4 +1,4 @@
-//! Files that are too large to be held at once, read piece by piece.
+//! Streams files in blocks, for files that are too large to hold in memory.
 
 use super::files::read_bytes;
 use std::cell::Cell;
@@ -7,24 +7,24 @@ use web_sys::File;
 use yew::Callback;
 use yew::platform::spawn_local;
 
-/// So much is read at once, in bytes: the page answers in between.
+/// The number of bytes read at a time. The UI stays responsive between blocks.
 const BLOCK_BYTES: f64 = 1_048_576.0;
 
-/// What comes of the files, in order.
+/// An event emitted by [`stream_files`].
 #[derive(Clone, PartialEq, Debug)]
 pub enum FileEvent {
-    /// A file of this name begins.
+    /// The start of the file with the given name.
     FileStart(String),
-    /// The next of its bytes.
+    /// The next block of the current file.
     Bytes(Vec<u8>),
     FileEnd,
     /// All files were read.
     Finished,
-    /// The browser could not read this file.
+    /// The file with the given name couldn't be read. No more events follow.
     Unreadable(String),
 }
 
-/// Files that are being read, as long as nobody stops it.
+/// A handle that cancels a [`stream_files`] call.
 #[derive(Clone, Debug, Default)]
 pub struct AbortHandle(Rc<Cell<bool>>);
 
@@ -35,13 +35,12 @@ impl PartialEq for AbortHandle {
 }
 
 impl AbortHandle {
-    /// Reads no more.
     pub fn abort(&self) {
         self.0.set(true);
     }
 }
 
-/// Reads files, and tells what comes.
+/// Reads `files` asynchronously, in order, and emits their content as [`FileEvent`]s.
 pub fn stream_files(files: Vec<File>, handle: AbortHandle, on_event: Callback<FileEvent>) {
     spawn_local(async move {
         for file in files {

@@ -1,4 +1,4 @@
-//! Saving files, and reading files that somebody chooses or drops on the page.
+//! File downloads, and reading files that the user selects or drops on the page.
 
 use super::{Listener, document, window};
 use crate::base::decode_text;
@@ -14,13 +14,12 @@ use web_sys::{
 use yew::platform::spawn_local;
 use yew::{Callback, TargetCast};
 
-/// Downloads a text as a file, if the browser allows it.
 pub fn download_text(name: &str, text: &str) {
     download_bytes(name, text.as_bytes());
 }
 
 pub fn download_bytes(name: &str, bytes: &[u8]) {
-    // If the browser cannot save a file, it says so itself.
+    // The browser reports a failed download to the user itself.
     let _ = try_download(name, bytes);
 }
 
@@ -41,15 +40,13 @@ pub(super) fn download_blob(name: &str, blob: &Blob) -> Result<(), JsValue> {
     Url::revoke_object_url(&url)
 }
 
-/// The files in a list of the browser's.
 fn file_list_to_vec(list: Option<FileList>) -> Vec<File> {
     let files = list.iter();
     let files = files.flat_map(|list| (0..list.length()).filter_map(|at| list.get(at)));
     files.collect()
 }
 
-/// The files that somebody has chosen in a field. It forgets them: otherwise the browser would send no event when the
-/// same file is chosen again.
+/// Returns the files selected in an `<input type=file>` and clears it, so that selecting them again fires an event.
 pub fn take_selected_files(event: &Event) -> Vec<File> {
     let field: HtmlInputElement = event.target_unchecked_into();
     let files = file_list_to_vec(field.files());
@@ -57,8 +54,7 @@ pub fn take_selected_files(event: &Event) -> Vec<File> {
     files
 }
 
-/// Reads a file of at most `limit` bytes, and calls `on_load` with its text, or with a sentence that says why there is none:
-/// `too_long` for a longer file.
+/// Reads a text file and emits its content or an error message: `too_long` if it has more than `limit` bytes.
 pub fn read_file(
     file: &File,
     limit: usize,
@@ -70,36 +66,33 @@ pub fn read_file(
     }
     let file = file.clone();
     spawn_local(async move {
-        let text = read_bytes(&file)
-            .await
-            .and_then(|bytes| decode_text(bytes).ok());
+        let bytes = read_bytes(&file).await;
+        let text = bytes.and_then(|bytes| decode_text(bytes).ok());
         on_load.emit(text.ok_or_else(|| tr!("recording.unreadable").to_owned()));
     });
 }
 
-/// The content of a file, or of a piece of it. `None` if the browser cannot read it.
+/// Reads a file or a slice of one. Returns `None` if the browser can't read it.
 pub(super) async fn read_bytes(blob: &Blob) -> Option<Vec<u8>> {
     let bytes = JsFuture::from(blob.array_buffer()).await.ok()?;
     Some(Uint8Array::new(&bytes).to_vec())
 }
 
-/// Accepts files that are dropped on the page, until this value is dropped itself. A folder stands for the files in it.
+/// Window listeners that accept drag-and-drop of files and folders. Dropping this value removes them.
 pub struct DropTarget {
     _on_dragover: Listener,
     _on_drop: Listener,
 }
 
 impl DropTarget {
-    /// Calls `on_drop` with the files of each drop, anywhere on the page.
+    /// Calls `on_drop` with the files dropped anywhere on the page. A folder is replaced by the files directly in it.
     pub fn new(on_drop: impl Fn(Vec<File>) + 'static) -> DropTarget {
         let window = window();
         let on_drop = Rc::new(on_drop);
         DropTarget {
             _on_dragover: Listener::new(&window, "dragover", |event: DragEvent| {
-                if event
-                    .data_transfer()
-                    .is_some_and(|data| data.types().includes(&JsValue::from_str("Files"), 0))
-                {
+                let types = event.data_transfer().map(|data| data.types());
+                if types.is_some_and(|types| types.includes(&JsValue::from_str("Files"), 0)) {
                     event.prevent_default();
                 }
             }),
@@ -125,7 +118,7 @@ impl DropTarget {
     }
 }
 
-/// The files among these entries, and directly in the folders among them.
+/// Returns the files among `entries`, plus those directly inside the folders among them (not recursively).
 async fn collect_files(entries: Vec<FileSystemEntry>) -> Vec<File> {
     let mut all = Vec::new();
     for entry in entries {
@@ -133,9 +126,8 @@ async fn collect_files(entries: Vec<FileSystemEntry>) -> Vec<File> {
             all.push(entry);
             continue;
         }
-        let reader = entry
-            .unchecked_into::<FileSystemDirectoryEntry>()
-            .create_reader();
+        let folder: FileSystemDirectoryEntry = entry.unchecked_into();
+        let reader = folder.create_reader();
         let found = Promise::new(&mut |done, failed| {
             let _ = reader.read_entries_with_callback_and_callback(&done, &failed);
         });
@@ -149,12 +141,8 @@ async fn collect_files(entries: Vec<FileSystemEntry>) -> Vec<File> {
         let file = Promise::new(&mut |done, failed| {
             entry.file_with_callback_and_callback(&done, &failed);
         });
-        files.extend(
-            JsFuture::from(file)
-                .await
-                .ok()
-                .map(JsCast::unchecked_into::<File>),
-        );
+        let file = JsFuture::from(file).await.ok();
+        files.extend(file.map(JsCast::unchecked_into::<File>));
     }
     files
 }

@@ -1,12 +1,12 @@
-//! Keyboard focus, and dialogs, which take it.
+//! Keyboard focus, menus and modal dialogs.
 
 use super::{document, is_in_iframe, query_selector};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlDialogElement, HtmlElement, HtmlInputElement};
 
-/// Focuses the first element that can have the focus; hidden elements cannot. `selectors` has commas between them.
+/// Tries each of the comma-separated `selectors` in order, and focuses the first element that accepts the focus.
 pub fn focus(selectors: &str) {
-    // A frame does not take the focus from the page that embeds it.
+    // An iframe must not steal the focus from its host page.
     if is_in_iframe() && !document().has_focus().unwrap_or(true) {
         return;
     }
@@ -17,8 +17,7 @@ pub fn focus(selectors: &str) {
         // SVG elements have the method `focus` too, though they are not HTML elements.
         let _ = element.unchecked_ref::<HtmlElement>().focus();
         if document().active_element().as_ref() == Some(&element) {
-            // Select the text of a field, as Tab does, so that typing replaces it. In the console, a line is continued
-            // instead.
+            // Select a field's text, as Tab does, so that typing replaces it. In the console, typing appends instead.
             match element.dyn_ref::<HtmlInputElement>() {
                 Some(field) if field.id() != "console-line" => field.select(),
                 _ => {}
@@ -28,12 +27,12 @@ pub fn focus(selectors: &str) {
     }
 }
 
-/// Closes the menu of a button, which gets the focus back. Returns whether the menu was open.
+/// Closes the menu of the button that matches the selector, and focuses the button. Returns whether it was open.
 pub fn close_menu(button: &str) -> bool {
     let Some(open) = query_selector(&format!("{button}[aria-expanded=true]")) else {
         return false;
     };
-    // Fails only for a name that no attribute can have.
+    // Fails only for an invalid name.
     let _ = open.set_attribute("aria-expanded", "false");
     focus(button);
     true
@@ -44,11 +43,10 @@ pub fn has_focused_element() -> bool {
     active.is_some_and(|element| element.tag_name() != "BODY")
 }
 
-/// Opens a dialog as a modal one, unless it is open.
+/// Calls `showModal` on the `<dialog>` that matches the selector, unless it is already open.
 pub fn open_dialog(selector: &str) {
-    let dialog =
-        query_selector(selector).and_then(|found| found.dyn_into::<HtmlDialogElement>().ok());
-    if let Some(dialog) = dialog.filter(|dialog| !dialog.open()) {
+    let dialog = query_selector(selector).and_then(|found| found.dyn_into().ok());
+    if let Some(dialog) = dialog.filter(|dialog: &HtmlDialogElement| !dialog.open()) {
         // Fails only for a dialog that is open.
         let _ = dialog.show_modal();
     }

@@ -4,16 +4,16 @@
 use super::url::{linked_lesson, push_query, query_param};
 use super::{is_in_iframe, query_selector, set_root_attribute, window};
 
-/// The event that the window gets after a press of a static button: see [`take_static_click`].
+/// The window event that fires after a click on a static button of `index.html`: see [`take_static_click`].
 pub const STATIC_CLICK_EVENT: &str = "quorum-press";
 
-/// The way in which a URL asks for the playground. The first script of `index.html` decides the same.
+/// The kind of URL that opens the playground. The first script in `index.html` makes the same decision.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum PlaygroundUrl {
-    /// With the top bar and the course around it.
+    /// The home page: the playground with the top bar and the course list around it.
     Home,
-    /// `?playground`.
+    /// `?playground`: the playground alone.
     Standalone,
 }
 
@@ -29,7 +29,7 @@ pub fn playground_url() -> Option<PlaygroundUrl> {
     (query_param("playground").is_some() && !asks_for_other).then_some(PlaygroundUrl::Standalone)
 }
 
-/// Takes the name of the static button that was pressed last.
+/// Returns and clears the name of the static `index.html` button that was clicked last.
 pub fn take_static_click() -> Option<String> {
     let root = query_selector("html")?;
     let name = root.get_attribute("data-pressed")?;
@@ -38,21 +38,19 @@ pub fn take_static_click() -> Option<String> {
     Some(name)
 }
 
-/// Has the app handle the button with this name, like a static one.
+/// Simulates a click on the static `index.html` button with the given name.
 pub(crate) fn emit_static_click(name: &str) {
     set_root_attribute("data-pressed", name);
     dispatch_event(STATIC_CLICK_EVENT);
 }
 
-/// Returns the step of the lesson that the preview shows, from 0, as long as there is a preview.
+/// Returns the zero-based lesson step in the static preview, or `None` if there is no preview.
 pub(crate) fn previewed_step() -> Option<usize> {
-    query_selector("#preview")?
-        .get_attribute("data-step")?
-        .parse()
-        .ok()
+    let preview = query_selector("#preview")?;
+    preview.get_attribute("data-step")?.parse().ok()
 }
 
-/// Tells `start/start.js` that the app has drawn what the URL asks for.
+/// Notifies `start/start.js` that the app has rendered the route that the URL names.
 pub(crate) fn announce_ready() {
     dispatch_event("quorum-ready");
 }
@@ -64,7 +62,7 @@ fn dispatch_event(kind: &str) {
     }
 }
 
-/// Removes the static parts, if they are still there, since another page has taken the playground's place.
+/// Removes the home page's static HTML, if it is still there, after the user navigates away from the playground.
 pub fn remove_static_home() {
     let Some(root) = query_selector("html[data-playground]") else {
         return;
@@ -72,9 +70,9 @@ pub fn remove_static_home() {
     let _ = root.remove_attribute("data-playground");
     set_root_attribute("data-opens", "");
     let parts = ["#welcome-bar", "#welcome-page"].into_iter();
-    parts
-        .filter_map(query_selector)
-        .for_each(|part| part.remove());
+    for part in parts.filter_map(query_selector) {
+        part.remove();
+    }
     if playground_url() == Some(PlaygroundUrl::Home) {
         push_query("?workbench");
     }

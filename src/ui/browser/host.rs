@@ -1,4 +1,4 @@
-//! Messages between a framed page and the page that embeds it. `docs/embedding.md` describes them.
+//! The `postMessage` protocol between the app in an iframe and its host page. See `docs/embedding.md`.
 
 use super::{Listener, is_in_iframe, query_selector, window, window_size};
 use serde_json::{Value, json};
@@ -8,43 +8,37 @@ use wasm_bindgen::JsValue;
 use web_sys::js_sys::{JSON, Reflect};
 use web_sys::{MessageEvent, Window};
 
-/// The version of the messages.
 const PROTOCOL_VERSION: f64 = 1.0;
 
-/// A request of the embedding page.
+/// A `postMessage` request from the host page to the app in its iframe.
 #[derive(Clone, PartialEq, Debug)]
 pub struct HostCall {
-    /// The number that the answer has to repeat.
+    /// The request ID, which the response repeats.
     pub id: f64,
     pub method: String,
-    /// A string, or other values as JSON; empty if there is no argument.
+    /// The argument: a string as is, any other value as JSON, or empty if there is none.
     pub argument: String,
 }
 
-/// The connection to the embedding page.
+/// The `postMessage` connection to the page that embeds the app in an iframe.
 pub struct HostPage {
     parent: Window,
-    /// The origin of the embedding page, known since its first request.
+    /// The host page's origin; `None` until its first request.
     origin: Rc<RefCell<Option<String>>>,
-    /// The height in CSS pixels that was sent last.
+    /// The last height sent, in CSS pixels.
     sent_height: i32,
     _listener: Listener,
 }
 
 impl HostPage {
-    /// Listens to the embedding page; `None` if there is none. `allowed`: the one origin whose requests are answered.
+    /// Starts listening to the host page; `None` outside an iframe. If `allowed` is set, other origins get an error.
     pub fn new(allowed: Option<String>, on_call: impl Fn(HostCall) + 'static) -> Option<HostPage> {
-        let parent = window()
-            .parent()
-            .ok()
-            .flatten()
-            .filter(|_| is_in_iframe())?;
+        let parent = window().parent().ok()?.filter(|_| is_in_iframe())?;
         let origin = Rc::new(RefCell::new(None::<String>));
         let (known, host) = (origin.clone(), parent.clone());
         let listener = Listener::new(&window(), "message", move |event: MessageEvent| {
-            let from_host = event
-                .source()
-                .is_some_and(|source| JsValue::from(source) == JsValue::from(host.clone()));
+            let source = event.source().map(JsValue::from);
+            let from_host = source.is_some_and(|source| source == JsValue::from(host.clone()));
             let data = event.data();
             let Some(version) = get_number(&data, "quorum").filter(|_| from_host) else {
                 return;
@@ -71,7 +65,7 @@ impl HostPage {
                 argument: get_string(&data, "argument"),
             });
         });
-        // Any origin may receive this message, since it says only that the program is ready.
+        // Any origin may receive this message, since it says only that the app is ready.
         post_message(&parent, "*", json!({ "event": "ready" }));
         Some(HostPage {
             parent,
@@ -81,7 +75,7 @@ impl HostPage {
         })
     }
 
-    /// Whether the embedding page has ever sent a request.
+    /// Returns whether the host page has sent at least one accepted request.
     pub fn is_connected(&self) -> bool {
         self.origin.borrow().is_some()
     }
@@ -93,13 +87,13 @@ impl HostPage {
         });
     }
 
-    /// Sends an event, if the embedding page has ever sent a request. `details`: an object, or nothing.
+    /// Sends an event to the host page, if it is connected. `details` must be a JSON object or null.
     pub fn send_event(&self, event: &str, mut details: Value) {
         details["event"] = event.into();
         self.post(details);
     }
 
-    /// Sends the height that the frame needs to show everything without scrolling, if that has changed.
+    /// Sends the height that the iframe needs to show everything without scrolling, if it has changed.
     pub fn send_height(&mut self) {
         const SCROLL_CONTAINERS: [&str; 4] = [
             ".lesson-text",
@@ -125,18 +119,19 @@ impl HostPage {
 
 fn post_message(to: &Window, origin: &str, mut message: Value) {
     message["quorum"] = PROTOCOL_VERSION.into();
-    // What was written as JSON can be read.
+    // Can't fail: the input is serialized JSON.
     let message = JSON::parse(&message.to_string()).unwrap_or_default();
-    // Files and frames in a sandbox have no origin that a message could be sent to.
+    // `file:` pages and sandboxed iframes have an opaque origin, which can't be a target origin.
     let origin = if origin == "null" { "*" } else { origin };
     // Fails only for a window that is gone.
     let _ = to.post_message(&message, origin);
 }
 
 fn get_property(data: &JsValue, name: &str) -> Option<JsValue> {
-    let value = data
-        .is_object()
-        .then(|| Reflect::get(data, &name.into()).ok())?;
+    if !data.is_object() {
+        return None;
+    }
+    let value = Reflect::get(data, &name.into()).ok();
     value.filter(|value| !value.is_undefined())
 }
 
@@ -148,6 +143,6 @@ fn get_string(data: &JsValue, name: &str) -> String {
     let Some(value) = get_property(data, name) else {
         return String::new();
     };
-    let written = || JSON::stringify(&value).ok().map(String::from);
-    value.as_string().or_else(written).unwrap_or_default()
+    let to_json = || JSON::stringify(&value).ok().map(String::from);
+    value.as_string().or_else(to_json).unwrap_or_default()
 }

@@ -1,3 +1,5 @@
+//! An RAII wrapper for DOM event listeners.
+
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Event, EventTarget};
@@ -10,7 +12,7 @@ pub struct Listener {
 }
 
 impl Listener {
-    /// Calls `callback` for every event of this kind that reaches the target.
+    /// Adds `callback` to `target` as a listener for the event type `kind`. Events are cast to `E` unchecked.
     pub fn new<E: JsCast>(
         target: &EventTarget,
         kind: &'static str,
@@ -31,9 +33,7 @@ impl Listener {
 
 impl Drop for Listener {
     fn drop(&mut self) {
-        let callback = self.callback.as_ref().unchecked_ref();
-        let _ = self
-            .target
-            .remove_event_listener_with_callback(self.event_type, callback);
+        let (target, callback) = (&self.target, self.callback.as_ref().unchecked_ref());
+        let _ = target.remove_event_listener_with_callback(self.event_type, callback);
     }
 }

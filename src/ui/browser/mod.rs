@@ -1,4 +1,4 @@
-//! Wraps each browser API that the interface needs once. The rest of the interface does not call `web_sys` for them.
+//! Thin wrappers around the browser APIs that the UI needs. The rest of the UI calls these instead of `web_sys`.
 
 mod animation;
 mod clipboard;
@@ -49,21 +49,18 @@ pub use worker_pool::{WorkerPool, run_worker};
 use web_sys::js_sys::Date;
 use web_sys::{Document, Element, Window};
 
-/// Returns whether there is a window. Tests and the prerenderer draw the page without one, as a new visitor gets it.
+/// Returns whether there is a `window`. Tests and the prerenderer render without one, as for a first-time visitor.
 fn has_window() -> bool {
     cfg!(target_arch = "wasm32") && web_sys::window().is_some()
 }
 
-/// The window.
-///
-/// # Panics
-/// Outside of a page.
+/// Returns the global `window`. Panics if there is none, as in a Web Worker or a native test.
 pub fn window() -> Window {
-    web_sys::window().expect("the interface runs in a page")
+    web_sys::window().expect("no global `window`")
 }
 
 fn document() -> Document {
-    window().document().expect("the interface runs in a page")
+    window().document().expect("`window` has no document")
 }
 
 pub fn media_matches(query: &str) -> bool {
@@ -74,51 +71,48 @@ pub fn media_matches(query: &str) -> bool {
     list.is_some_and(|list| list.matches())
 }
 
-/// The time of `performance.now()` in milliseconds, for measuring.
+/// Returns `performance.now()`.
 pub fn now_ms() -> f64 {
     window().performance().map_or(0.0, |clock| clock.now())
 }
 
-/// The date and time in microseconds since 1970. `None` outside a browser.
+/// Returns the microseconds since the Unix epoch, or `None` outside a browser.
 pub fn unix_time_us() -> Option<i64> {
     has_window().then(|| (Date::now() * 1_000.0) as i64)
 }
 
-/// Writes a text into the element that the selector finds.
+/// Sets the text of the first element that matches `selector`, if any.
 pub fn set_text_content(selector: &str, text: &str) {
     if let Some(element) = query_selector(selector) {
         element.set_text_content(Some(text));
     }
 }
 
-/// Sets an attribute of the root element, for styles that depend on it.
+/// Sets an attribute of `<html>`, for use in CSS selectors.
 pub fn set_root_attribute(name: &str, value: &str) {
     if let Some(root) = document().document_element() {
         let _ = root.set_attribute(name, value);
     }
 }
 
-/// Opens the browser's dialog for printing.
+/// Opens the browser's print dialog.
 pub fn print() {
-    // A sandboxed frame may not be allowed to.
+    // A sandboxed iframe may not be allowed to print.
     let _ = window().print();
 }
 
-/// Gives the tab of the page a title.
 pub fn set_title(title: &str) {
     document().set_title(title);
 }
 
-/// The first element that the selector finds.
 pub fn query_selector(selector: &str) -> Option<Element> {
     document().query_selector(selector).ok().flatten()
 }
 
-/// A random seed.
+/// Returns a random simulation seed of at most nine digits, short enough to read out and retype.
 ///
 /// # Errors
-/// The browser has no source of randomness.
+/// Fails if the browser has no source of randomness.
 pub fn random_seed() -> Result<u64, getrandom::Error> {
-    // Short enough to read out and to type again.
     Ok(getrandom::u64()? % 1_000_000_000)
 }

@@ -1,23 +1,21 @@
+//! Scrolls elements into view, and observes whether they are visible in a scroll container.
+
 use super::{query_selector, window};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::js_sys::Array;
 use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry, IntersectionObserverInit};
 
-/// Watches whether an element is in sight inside one that scrolls, until this value is dropped.
+/// An `IntersectionObserver` for an element in a scroll container. It disconnects when dropped.
 pub struct InViewObserver {
     observer: Option<IntersectionObserver>,
     _callback: Closure<dyn FnMut(Array)>,
 }
 
 impl InViewObserver {
-    /// Calls `callback` now, and whenever the element comes into sight or leaves it.
-    pub fn new(
-        element: &Element,
-        within: &Element,
-        callback: impl Fn(bool) + 'static,
-    ) -> InViewObserver {
-        /// The part of the element that has to be in sight. All of it is not always counted as such, because of rounding.
+    /// Calls `callback` with whether `element` is fully visible in `within`: initially, and whenever that changes.
+    pub fn new(element: &Element, within: &Element, callback: impl Fn(bool) + 'static) -> Self {
+        /// The visible fraction that counts as fully visible. It is below 1 because of rounding.
         const MIN_VISIBLE_RATIO: f64 = 0.95;
         let report = Closure::<dyn FnMut(Array)>::new(move |entries: Array| {
             let last: IntersectionObserverEntry = entries.pop().unchecked_into();
@@ -46,22 +44,20 @@ impl Drop for InViewObserver {
     }
 }
 
-/// Scrolls the element `within` until the element `selector` in it is visible.
+/// Scrolls the container that matches `within` until the element that matches `selector` is visible.
 pub fn scroll_to(selector: &str, within: &str) {
-    /// The space that is left above and below the element, in pixels.
+    /// The space to leave above and below the element.
     const PADDING_PX: f64 = 40.0;
     if let (Some(element), Some(within)) = (query_selector(selector), query_selector(within)) {
-        let (inner, outer) = (
-            element.get_bounding_client_rect(),
-            within.get_bounding_client_rect(),
-        );
+        let inner = element.get_bounding_client_rect();
+        let outer = within.get_bounding_client_rect();
         let above = (inner.top() - PADDING_PX - outer.top()).min(0.0);
         let below = (inner.bottom() + PADDING_PX - outer.bottom()).max(0.0);
         within.set_scroll_top(within.scroll_top() + (above + below) as i32);
     }
 }
 
-/// Scrolls an element as little as needed to show `height` pixels of its content from `top` on.
+/// Scrolls `element` as little as needed to show its content from `top` to `top + height`, in pixels.
 pub fn scroll_range_into_view(element: &Element, top: i32, height: i32) {
     let (from, visible) = (element.scroll_top(), element.client_height());
     if top < from {
@@ -71,30 +67,27 @@ pub fn scroll_range_into_view(element: &Element, top: i32, height: i32) {
     }
 }
 
-/// Scrolls the nearest scrollable ancestor as little as needed to show an element, or its top if it is too high. Unlike the
-/// browser's `scrollIntoView`, this never scrolls a host page.
+/// Scrolls the nearest scrollable ancestor as little as needed to show an element, or its top if it is too tall. Unlike
+/// the browser's `scrollIntoView`, this never scrolls a host page.
 pub fn scroll_into_view(element: &Element) {
-    /// The space that is left above and below the element, in pixels.
+    /// The space to leave above and below the element.
     const MARGIN_PX: f64 = 8.0;
     let scrolls = |ancestor: &Element| {
         let style = window().get_computed_style(ancestor).ok().flatten();
         let overflow = style.and_then(|style| style.get_property_value("overflow-y").ok());
         matches!(overflow.as_deref(), Some("auto" | "scroll"))
     };
-    let mut ancestors =
-        std::iter::successors(element.parent_element(), |node| node.parent_element());
+    let mut ancestors = std::iter::successors(element.parent_element(), |at| at.parent_element());
     if let Some(within) = ancestors.find(scrolls) {
-        let (inner, outer) = (
-            element.get_bounding_client_rect(),
-            within.get_bounding_client_rect(),
-        );
+        let inner = element.get_bounding_client_rect();
+        let outer = within.get_bounding_client_rect();
         let below = (inner.bottom() + MARGIN_PX - outer.bottom()).max(0.0);
         let by = below.min(inner.top() - MARGIN_PX - outer.top());
         within.set_scroll_top(within.scroll_top() + by as i32);
     }
 }
 
-/// Shows the end of a list that grows there (`sticky` in the style sheets): it is where such a list begins to scroll.
+/// Scrolls a bottom-anchored list (CSS class `sticky`) to its newest item, which is at `scrollTop` 0.
 pub fn scroll_to_end(selector: &str) {
     if let Some(list) = query_selector(selector) {
         list.set_scroll_top(0);

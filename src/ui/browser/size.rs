@@ -1,11 +1,11 @@
-//! The sizes of elements and of the window.
+//! Element and window sizes.
 
 use super::{has_window, window};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
 
-/// Watches the size of an element until it is dropped.
+/// A `ResizeObserver` for one element. It disconnects when dropped.
 pub struct SizeObserver {
     observer: Option<ResizeObserver>,
     _callback: Closure<dyn FnMut()>,
@@ -27,7 +27,7 @@ impl SizeObserver {
                 callback(size.0, size.1);
             }
         };
-        // The observer reports the first size too, but only after the browser has drawn another frame.
+        // The observer also reports the initial size, but only after the browser's next frame.
         report();
         let report = Closure::<dyn FnMut()>::new(report);
         let observer = ResizeObserver::new(report.as_ref().unchecked_ref()).ok();
@@ -49,7 +49,8 @@ impl Drop for SizeObserver {
     }
 }
 
-/// The size of an element that is not drawn yet: unknown in a browser, which reports it to a [`SizeObserver`].
+/// Returns the size to assume for an element before it is mounted: zero in a browser, where a [`SizeObserver`] reports
+/// the real size, and a fixed size in native tests.
 pub fn initial_size() -> (f64, f64) {
     if cfg!(target_arch = "wasm32") {
         (0.0, 0.0)
@@ -58,7 +59,7 @@ pub fn initial_size() -> (f64, f64) {
     }
 }
 
-/// The width and the height of the window in CSS pixels.
+/// Returns the window's inner width and height in CSS pixels, or a desktop size outside a browser.
 pub fn window_size() -> (i32, i32) {
     if !has_window() {
         return (1440, 900);

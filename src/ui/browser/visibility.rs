@@ -1,4 +1,4 @@
-//! Page visibility.
+//! Page visibility, iframe detection and fullscreen.
 
 use super::{Listener, document, has_window, query_selector, window};
 use std::cell::Cell;
@@ -8,7 +8,7 @@ use wasm_bindgen::closure::Closure;
 use web_sys::js_sys::Array;
 use web_sys::{Event, IntersectionObserver, IntersectionObserverEntry};
 
-/// Watches whether the page is visible, until this value is dropped.
+/// An observer of whether the app is visible. It disconnects when dropped.
 pub struct VisibilityObserver {
     _listener: Listener,
     observer: Option<IntersectionObserver>,
@@ -16,8 +16,8 @@ pub struct VisibilityObserver {
 }
 
 impl VisibilityObserver {
-    /// Calls `callback` when the page becomes visible or hidden: its tab is in the background, or it is a frame or the
-    /// playground, and scrolled out of view. Browsers do not draw hidden tabs, but they do draw some frames that nobody sees.
+    /// Calls `callback` when the app becomes visible or hidden. It is hidden in a background tab, and when its iframe
+    /// or the playground is scrolled out of view: browsers keep rendering some off-screen iframes.
     pub fn new(callback: impl Fn(bool) + 'static) -> VisibilityObserver {
         let callback = Rc::new(callback);
         let scrolled = Rc::new(Cell::new(false));
@@ -30,19 +30,19 @@ impl VisibilityObserver {
             scrolled.set(!last.is_intersecting());
             callback(!document().hidden() && last.is_intersecting());
         });
-        let watched = query_selector(if is_in_iframe() {
+        let selector = if is_in_iframe() {
             "html"
         } else {
             "[data-playground] #app"
-        });
-        let observer = watched.map(|watched| {
+        };
+        let observer = query_selector(selector).and_then(|watched| {
             let observer = IntersectionObserver::new(report.as_ref().unchecked_ref()).ok()?;
             observer.observe(&watched);
             Some(observer)
         });
         VisibilityObserver {
             _listener: hidden,
-            observer: observer.flatten(),
+            observer,
             _callback: report,
         }
     }
@@ -56,21 +56,19 @@ impl Drop for VisibilityObserver {
     }
 }
 
-/// Whether the page is a frame of another one.
 pub fn is_in_iframe() -> bool {
-    // The window of a page from another origin cannot be read, but it can be compared.
+    // A cross-origin parent window can't be read, but it can be compared.
     !matches!(window().parent(), Ok(Some(parent)) if parent == window())
 }
 
-/// Whether the page may fill the screen. A frame may if the page around it says so.
+/// Returns whether the app is in an iframe that its host page allows to go fullscreen.
 pub fn can_fullscreen() -> bool {
     has_window() && is_in_iframe() && document().fullscreen_enabled()
 }
 
-/// Fills the screen. The browser says how to get back.
 pub fn request_fullscreen() {
     if let Some(root) = document().document_element() {
-        // It is refused only if nobody has pressed anything.
+        // Refused only without a preceding user gesture.
         let _ = root.request_fullscreen();
     }
 }

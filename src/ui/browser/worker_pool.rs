@@ -1,5 +1,4 @@
-//! Web workers: threads that run the same program without a page. Each gets its work as a string, and answers with
-//! strings.
+//! A pool of Web Workers that run the app's Wasm module. Each gets its task as a string and posts strings back.
 
 use super::{Listener, now_ms, query_selector, window};
 use std::cell::{Cell, RefCell};
@@ -8,12 +7,12 @@ use wasm_bindgen::JsCast;
 use web_sys::js_sys::{Array, Reflect, global};
 use web_sys::{DedicatedWorkerGlobalScope, Event, MessageEvent, Worker};
 
-/// The global variable of a worker that holds its work. `start/worker.js` sets it.
+/// The name of the worker's global variable that holds its task. `start/worker.js` sets it.
 const TASK_GLOBAL: &str = "work";
-/// The property of the link to the worker's script that holds the compiled program. `start/program.js` sets it.
+/// The property of `<link rel=worker>` that holds the compiled Wasm modules. `start/program.js` sets it.
 const MODULES_PROPERTY: &str = "modules";
 
-/// Running workers. Dropping this terminates them.
+/// A set of running Web Workers. Dropping the pool terminates them.
 pub struct WorkerPool {
     workers: Vec<(Worker, [Listener; 2])>,
     inbox: Rc<RefCell<Vec<(usize, String)>>>,
@@ -22,20 +21,17 @@ pub struct WorkerPool {
 }
 
 impl WorkerPool {
-    /// How often to read the answers of workers, in milliseconds.
+    /// The interval at which callers should poll [`WorkerPool::take_messages`].
     pub const POLL_INTERVAL_MS: u32 = 200;
 
-    /// How many workers to start: one per processor, except one for the page.
+    /// Returns the number of workers to start: one per CPU core, minus one for the main thread, but at least one.
     pub fn default_size() -> usize {
-        let is_page = cfg!(target_arch = "wasm32");
-        let processors = is_page.then(|| window().navigator().hardware_concurrency());
-        (processors.unwrap_or(1.0) as usize)
-            .saturating_sub(1)
-            .max(1)
+        let is_browser = cfg!(target_arch = "wasm32");
+        let cores = is_browser.then(|| window().navigator().hardware_concurrency());
+        (cores.unwrap_or(1.0) as usize).saturating_sub(1).max(1)
     }
 
-    /// Starts a worker for each text. `None` if the browser allows this page no workers: in a file, in a sandboxed
-    /// frame.
+    /// Starts one worker per task. Returns `None` where workers are unavailable (`file:` pages, sandboxed iframes).
     pub fn new(tasks: Vec<String>) -> Option<WorkerPool> {
         if !cfg!(target_arch = "wasm32") {
             return None;
@@ -66,22 +62,21 @@ impl WorkerPool {
         Some(pool)
     }
 
-    /// The answers since the last call, each with the index of its worker.
+    /// Returns the messages received since the last call, each with the index of the worker that sent it.
     pub fn take_messages(&self) -> Vec<(usize, String)> {
         self.inbox.take()
     }
 
-    /// Whether a worker has stopped with an error.
+    /// Returns whether any worker has fired an `error` event.
     pub fn has_failed(&self) -> bool {
         self.has_failed.get()
     }
 
-    /// How long the workers have been running, in milliseconds.
+    /// Returns the time since the workers were started.
     pub fn elapsed_ms(&self) -> f64 {
         now_ms() - self.started_ms
     }
 
-    /// Terminates all workers except the one at this index.
     pub fn terminate_others(&self, index: usize) {
         let others = self.workers.iter().enumerate();
         let others = others.filter(|(other, _)| *other != index);
@@ -91,13 +86,13 @@ impl WorkerPool {
 
 impl Drop for WorkerPool {
     fn drop(&mut self) {
-        self.workers
-            .iter()
-            .for_each(|(worker, _)| worker.terminate());
+        for (worker, _) in &self.workers {
+            worker.terminate();
+        }
     }
 }
 
-/// The main function of a worker. `work` gets the worker's text, and a callback for its answers.
+/// The entry point inside a Web Worker. Calls `work` with the task and a callback that posts to the main thread.
 pub fn run_worker(work: fn(&str, &mut dyn FnMut(String))) {
     let scope: DedicatedWorkerGlobalScope = global().unchecked_into();
     let text = Reflect::get(&scope, &TASK_GLOBAL.into()).ok();

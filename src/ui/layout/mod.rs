@@ -1,7 +1,6 @@
-//! What is open on the page, the edges that a person moves, and what the top bars of all pages share.
+//! The page layout: the state of its panels (open or closed), the splitters, and the shared parts of the top bar.
 //!
-//! The layout knows the tools of the page only by the [`ViewId`](super::player::ViewId)s of their views. `pages` draws them
-//! where they stand.
+//! The layout refers to panels only by [`ViewId`](super::player::ViewId). The `pages` module renders them.
 
 mod splitter;
 mod state;
@@ -17,27 +16,25 @@ pub(crate) use topbar::{view_logo, view_theme_icon};
 pub use super::player::PageArea;
 use crate::words::Language;
 
-/// What a person asks of the layout.
+/// A message for the page as a whole (layout, theme, language) rather than for one tool.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Message {
-    /// Opens or closes the sidebar, with the page that it had.
+    /// Opens or closes the sidebar, keeping its selected tab.
     ToggleSidebar,
-    /// Opens an area as a sheet, or closes it.
+    /// Opens or closes an area as a sheet, which covers the stage (cluster diagram) in small windows.
     ToggleSheet(PageArea),
-    /// Shows the lesson alone (true), or in the workbench.
+    /// Shows the lesson on its own (`true`) or in the workbench's sidebar.
     SetLessonOnly(bool),
-    /// Switches between the dark and the light theme.
     ToggleTheme,
-    /// Opens the run of an embedded page in a new tab.
+    /// Opens the embedded app's current run in a new tab.
     OpenInNewTab,
-    /// Closes the note about the address.
+    /// Closes the notice about invalid URL parameters.
     DismissUrlErrors,
     /// Prints the lesson or the run.
     Print,
-    /// Tries again to load the chunks of the program that have failed.
+    /// Retries the Wasm chunks that failed to load.
     RetryChunks,
-    /// Changes the language of the page.
     SetLanguage(Language),
-    /// Closes what was opened last.
+    /// Handles the Escape key: closes the topmost dialog, panel or error message.
     Escape,
 }

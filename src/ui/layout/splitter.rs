@@ -1,25 +1,25 @@
-//! The edges that a person can drag: the height of the console, the width of the inspector.
+//! Splitters: drag handles that resize the dock (write form and console) and the inspector.
 //!
-//! The chosen size is a CSS variable of the root element, so nothing is drawn again. The browser stores it.
+//! Each size is a CSS variable on `<html>`, so dragging causes no re-render. Sizes are saved in local storage.
 
 use crate::ui::browser::{self, load_local, query_selector, save_local, window_size};
 use crate::words::tr;
 use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
-/// How far an arrow key moves an edge, in pixels.
+/// The distance that one arrow key press moves a splitter.
 const KEY_STEP_PX: i32 = 16;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Splitter {
-    /// The upper edge of the dock.
+    /// The top edge of the dock, the panel with the write form and the console.
     Dock,
-    /// The inner edge of the inspector.
+    /// The edge of the inspector that faces the stage (cluster diagram).
     Inspector,
 }
 
 impl Splitter {
-    /// The storage key and the CSS variable.
+    /// Returns the local storage key and the CSS variable that hold the pane's size.
     fn key_and_css_var(self) -> (&'static str, &'static str) {
         match self {
             Splitter::Dock => ("quorum.dock", "--dock"),
@@ -27,7 +27,7 @@ impl Splitter {
         }
     }
 
-    /// The smallest and the largest size, in pixels.
+    /// Returns the pane's minimum and maximum size, in pixels.
     fn size_range(self) -> (i32, i32) {
         let (width, height) = window_size();
         match self {
@@ -40,7 +40,7 @@ impl Splitter {
         load_local(self.key_and_css_var().0)?.parse().ok()
     }
 
-    /// The present size of the part that the edge belongs to, in pixels.
+    /// Measures the pane that contains `handle` along the splitter's axis, in pixels.
     fn pane_size(self, handle: &Element) -> i32 {
         let Some(pane) = handle.parent_element() else {
             return 0;
@@ -53,23 +53,18 @@ impl Splitter {
     }
 }
 
-/// Applies the sizes that were chosen at the last visit.
+/// Sets the CSS variables for the pane sizes from local storage.
 pub fn restore_pane_sizes() {
     let style = |splitter: Splitter| {
-        Some(format!(
-            "{}:{}px;",
-            splitter.key_and_css_var().1,
-            splitter.saved_size()?
-        ))
+        let (_, css_var) = splitter.key_and_css_var();
+        Some(format!("{css_var}:{}px;", splitter.saved_size()?))
     };
-    let both = [Splitter::Dock, Splitter::Inspector]
-        .into_iter()
-        .filter_map(style);
-    let style: String = both.collect();
+    let splitters = [Splitter::Dock, Splitter::Inspector];
+    let style: String = splitters.into_iter().filter_map(style).collect();
     browser::set_root_attribute("style", &style);
 }
 
-/// Changes the size of an edge's part; `None` for the default.
+/// Sets and saves a pane's size in pixels. `None` restores the default.
 fn resize_pane(splitter: Splitter, size: Option<i32>, handle: &Element) {
     let (min, max) = splitter.size_range();
     let size = size.map(|size| size.clamp(min, max));
@@ -80,7 +75,7 @@ fn resize_pane(splitter: Splitter, size: Option<i32>, handle: &Element) {
     let _ = handle.set_attribute("aria-valuenow", &splitter.pane_size(handle).to_string());
 }
 
-/// The size that puts the edge under a pointer.
+/// Returns the pane size that puts the splitter under the pointer.
 fn size_at_pointer(splitter: Splitter, event: &PointerEvent, handle: &Element) -> Option<i32> {
     let pane = handle.parent_element()?.get_bounding_client_rect();
     let grip = handle.get_bounding_client_rect();
@@ -95,22 +90,19 @@ fn size_at_pointer(splitter: Splitter, event: &PointerEvent, handle: &Element) -
     Some(size as i32)
 }
 
-/// The handle of an edge. It is the first element in the part that it resizes.
+/// Renders a splitter's drag handle, which must be the first child of the pane that it resizes.
 pub fn view_splitter(splitter: Splitter) -> Html {
     let on_down = |event: PointerEvent| {
         let handle = event.target_unchecked_into::<Element>();
-        // A pointer that is gone already cannot be captured.
+        // Fails only if the pointer is already gone.
         let _ = handle.set_pointer_capture(event.pointer_id());
         event.prevent_default();
     };
     let on_move = move |event: PointerEvent| {
         let handle = event.target_unchecked_into::<Element>();
         if handle.has_pointer_capture(event.pointer_id()) {
-            resize_pane(
-                splitter,
-                size_at_pointer(splitter, &event, &handle),
-                &handle,
-            );
+            let size = size_at_pointer(splitter, &event, &handle);
+            resize_pane(splitter, size, &handle);
         }
     };
     let on_key = move |event: KeyboardEvent| {
@@ -134,8 +126,7 @@ pub fn view_splitter(splitter: Splitter) -> Html {
         resize_pane(splitter, next, &handle);
     };
     let on_reset = move |event: MouseEvent| {
-        let handle: Element = event.target_unchecked_into();
-        resize_pane(splitter, None, &handle);
+        resize_pane(splitter, None, &event.target_unchecked_into::<Element>());
     };
     let (class, label, orientation) = match splitter {
         Splitter::Dock => ("split split-dock", tr!("split.dock"), "horizontal"),

@@ -1,32 +1,32 @@
-//! What is open. Uses no browser API.
+//! The layout state: the open panels and their selected tabs. Uses no browser API.
 
 use crate::ui::player::{PageArea, ViewId};
 
-/// What is open: the view that each area shows, the panel, and the sheet.
+/// The layout state: the view (panel content) that each page area shows, and whether the area is open.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Layout {
-    /// What an embedded page shows beside the stage.
+    /// The views that an embedded app shows beside the stage (cluster diagram).
     pub embed_views: Vec<ViewId>,
-    /// The view of the stage.
+    /// The view in the central area, such as the cluster diagram or the sequence diagram.
     pub stage: ViewId,
     pub dock: ViewId,
-    /// Whether the logs are shown.
+    /// Whether the panel with the Raft logs is open.
     pub log_open: bool,
-    /// Whether the inspector stands beside the stage, where there is room.
+    /// Whether the inspector is docked beside the stage, in windows that have space for it.
     pub inspector_open: bool,
-    /// The page of the inspector.
+    /// The inspector's selected tab.
     pub inspector: ViewId,
-    /// The page of the sidebar.
+    /// The sidebar's selected tab.
     pub sidebar: ViewId,
     pub sidebar_open: bool,
-    /// Whether the sidebar has room beside the stage.
+    /// Whether the window is wide enough to dock the sidebar beside the stage.
     pub sidebar_fits: bool,
-    /// Whether Escape leaves the sidebar open: it stands beside the stage, and the focus is elsewhere.
+    /// Whether Escape leaves the sidebar open, because it is docked and doesn't have the focus.
     pub sidebar_ignores_escape: bool,
-    /// Whether only one panel has room, as on a phone: then none opens by itself.
+    /// Whether only one panel fits at a time. If so, no panel opens automatically.
     pub is_phone: bool,
     pub overlay: Option<ViewId>,
-    /// The area that is open as a sheet, where there are sheets.
+    /// The area that covers the stage as a sheet. It has an effect only in small windows.
     pub sheet: Option<PageArea>,
 }
 
@@ -50,21 +50,21 @@ impl Default for Layout {
     }
 }
 
-/// Where the focus goes: the first of these elements that can have it.
+/// Comma-separated selectors of the elements to try focusing, or `None` to leave the focus alone.
 type FocusTarget = Option<&'static str>;
 
-fn focus_target(text: &'static str) -> FocusTarget {
-    Some(text).filter(|text| !text.is_empty())
+fn focus_target(selectors: &'static str) -> FocusTarget {
+    Some(selectors).filter(|selectors| !selectors.is_empty())
 }
 
 impl Layout {
-    /// Opens a view, and returns where the focus goes.
+    /// Opens a view, and returns the element to focus.
     pub fn open(&mut self, view: ViewId) -> FocusTarget {
         self.close_storyboard_for(view.info().area);
         match view.info().area {
             PageArea::Stage => {
                 self.stage = view;
-                // On a phone, the sidebar would leave no room for two stages.
+                // On a phone, the sidebar would leave no space for two stages.
                 self.sidebar_open &= !(self.is_phone && view == ViewId::SideBySide);
             }
             PageArea::Log => {
@@ -91,7 +91,7 @@ impl Layout {
         focus_target(view.info().focus_selector)
     }
 
-    /// Whether a view is visible in a large window.
+    /// Returns whether a view would be visible in a large window.
     pub fn is_open(&self, view: ViewId) -> bool {
         match view.info().area {
             PageArea::Stage => self.stage == view,
@@ -103,14 +103,14 @@ impl Layout {
         }
     }
 
-    /// The views that are on the page. The inspector may be visible as a drawer, whether it stands or not.
+    /// Returns the views that are in the DOM. The inspector's tab always is, because it may show as a drawer.
     pub fn mounted_views(&self) -> Vec<ViewId> {
         let all = ViewId::ALL.iter().copied();
         all.filter(|view| self.is_open(*view) || *view == self.inspector)
             .collect()
     }
 
-    /// Closes a view, and returns where the focus goes.
+    /// Closes a view, and returns the element to focus: the button that opens it.
     pub fn close(&mut self, view: ViewId) -> FocusTarget {
         match view.info().area {
             PageArea::Stage => self.stage = ViewId::Stage,
@@ -125,7 +125,7 @@ impl Layout {
         focus_target(view.info().opener_selector)
     }
 
-    /// Returns the panel that is shown where only one has room.
+    /// Returns the area to show when only one fits, as on a phone.
     pub fn active_phone_area(&self) -> PageArea {
         match self.sheet {
             _ if self.is_open(ViewId::Cut) => PageArea::Overlay,
@@ -135,12 +135,12 @@ impl Layout {
         }
     }
 
-    /// Closes the panel and the sheet, which cover the page.
+    /// Closes the open dialog and the open sheet.
     pub fn close_overlays(&mut self) {
         (self.overlay, self.sheet) = (None, None);
     }
 
-    /// The strip has the room of the logs and of the form, too.
+    /// Closes the storyboard if `area` is the log panel or the dock, whose space it takes up.
     fn close_storyboard_for(&mut self, area: PageArea) {
         if self.stage == ViewId::Storyboard && matches!(area, PageArea::Log | PageArea::Dock) {
             self.stage = ViewId::Stage;
@@ -187,10 +187,7 @@ mod tests {
         assert!(layout.is_open(ViewId::Console) && !layout.is_open(ViewId::Write));
         layout.open(ViewId::Keys);
         assert_eq!(layout.sheet, Some(PageArea::Inspector));
-        assert!(
-            layout.is_open(ViewId::Console),
-            "another area is left alone"
-        );
+        assert!(layout.is_open(ViewId::Console), "other areas are unchanged");
         toggle(&mut layout, ViewId::Sequence);
         assert_eq!(layout.stage, ViewId::Sequence);
         toggle(&mut layout, ViewId::Sequence);
@@ -204,11 +201,9 @@ mod tests {
         layout.open(ViewId::Why);
         assert!(layout.log_open && layout.inspector_open);
         layout.close_overlays();
-        assert!(layout.log_open && layout.inspector_open, "they stay");
-        assert_eq!(
-            layout.close(ViewId::Selected),
-            Some("#open-inspector, .say-why")
-        );
+        assert!(layout.log_open && layout.inspector_open, "still docked");
+        let focus = layout.close(ViewId::Selected);
+        assert_eq!(focus, Some("#open-inspector, .say-why"));
         assert_eq!(toggle(&mut layout, ViewId::Log), Some("#open-log"));
         assert!(!layout.log_open && !layout.inspector_open);
     }
@@ -234,6 +229,6 @@ mod tests {
         assert_eq!(layout.sheet, None);
         layout.open(ViewId::Log);
         layout.close(ViewId::Log);
-        assert_eq!(layout.sheet, None, "and with its view");
+        assert_eq!(layout.sheet, None, "closing a view closes its sheet");
     }
 }

@@ -1,4 +1,4 @@
-//! What the top bars of several pages have in common.
+//! View functions for the parts of the top bar that several routes share: brand, lesson switch, theme and language.
 
 use super::Message;
 use crate::ui::browser::{base_url, with_view_transition};
@@ -7,7 +7,7 @@ use crate::ui::player::dispatcher;
 use crate::words::{Language, language, tr};
 use yew::prelude::*;
 
-/// The top bar of a page without a run.
+/// Renders the top bar for routes that show no simulation.
 pub fn view_plain_topbar(dark: bool) -> Html {
     html! {
         <header class="topbar">
@@ -19,12 +19,12 @@ pub fn view_plain_topbar(dark: bool) -> Html {
     }
 }
 
-/// The name of the product, which is a link to the home page.
+/// Renders the logo and product name as a link to the home page.
 pub fn view_brand() -> Html {
     html! { <a class="brand" href={base_url()}>{view_logo()}{tr!("top.brand")}</a> }
 }
 
-/// The switch between the lesson alone and the workbench with it. `lesson_only`: which of them is shown.
+/// Renders the switch between the lesson-only view and the workbench. `lesson_only` is the current choice.
 pub fn view_lesson_switch(lesson_only: bool) -> Html {
     let choice = |value: bool, name: &'static str| {
         let onclick = move |_: MouseEvent| {
@@ -62,17 +62,13 @@ pub(crate) fn view_theme_icon() -> Html {
     }
 }
 
-/// The button that changes to the next language. It has the name of that language.
+/// Renders the button that switches to the next UI language, labelled with that language's code.
 pub fn view_language_button() -> Html {
     let all = Language::ALL;
     let index = all.iter().position(|other| *other == language());
     let next = all[index.map_or(0, |index| (index + 1) % all.len())];
-    let code = next
-        .tag()
-        .split('-')
-        .next()
-        .unwrap_or_default()
-        .to_ascii_uppercase();
+    let subtag = next.tag().split('-').next();
+    let code = subtag.unwrap_or_default().to_ascii_uppercase();
     html! {
         <button type="button" id="language" class="btn ghost icon" lang={next.tag()} data-press={format!("speak:{}", next.tag())}
             aria-label={format!("{code}: {}", next.name())} title={next.name()}

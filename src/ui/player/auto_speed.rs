@@ -1,4 +1,4 @@
-//! The player's automatic mode: advances the run event by event, each at the speed that [`SpeedState`] chooses.
+//! Automatic playback speed: advances the simulation event by event, each at the speed that [`SpeedState`] chooses.
 
 use super::{Player, Wait};
 use crate::sim::SimTime;
@@ -7,11 +7,11 @@ use crate::view::auto_speed::{
     SpeedState, is_under_steady_load, needs_grace_period, next_change_time,
 };
 
-/// The time for which playback holds a commit or an election win, in microseconds of wall-clock time.
+/// The wall-clock time for which playback holds still after a commit or an election win.
 const HOLD_US: u64 = 800_000;
 
 impl Player {
-    /// Advances the run by `wall_us` microseconds of wall-clock time, or until there is `should_yield`. Returns the time left.
+    /// Plays for `wall_us` of wall-clock time, or until `should_yield` returns `true`. Returns the unused time.
     pub(super) fn advance_at_auto_speed(
         &mut self,
         wall_us: u64,
@@ -24,7 +24,7 @@ impl Player {
                 left_us = left_us.saturating_sub(hold_us);
                 continue;
             }
-            let phase = self.update_tempo();
+            let state = self.update_speed_level();
             // The playhead can be between two events of the same moment, and time has to pass for the second one to run.
             let until_event = self
                 .next_event_time()
@@ -38,41 +38,39 @@ impl Player {
                 break;
             }
             self.advance_to(until, should_yield);
-            if phase.has_election_or_commit(self.session.world()) {
+            if state.has_election_or_commit(self.session.world()) {
                 self.playback.wait = Wait::Timed(HOLD_US);
             }
             if should_yield() {
-                self.update_tempo();
+                self.update_speed_level();
                 return left_us;
             }
         }
-        self.update_tempo();
+        self.update_speed_level();
         0
     }
 
-    /// Sets the tempo for the state at the playhead, and returns that state.
-    pub(super) fn update_tempo(&mut self) -> SpeedState {
-        let (session, phase) = (&self.session, SpeedState::from_session(&self.session));
-        let action = session
-            .last_action()
-            .filter(|last| last.time == session.now());
+    /// Sets the automatic speed level for the cluster's state at the playhead, and returns that state.
+    pub(super) fn update_speed_level(&mut self) -> SpeedState {
+        let (session, state) = (&self.session, SpeedState::from_session(&self.session));
+        let action = session.last_action();
+        let action = action.filter(|last| last.time == session.now());
         if action.is_some_and(|last| needs_grace_period(&last.action, session.world())) {
             self.playback.start_grace_period();
         }
-        self.playback.set_tempo(phase.speed());
-        phase
+        self.playback.set_speed_level(state.speed());
+        state
     }
 
-    /// Removes the future messages that are sent when the speed changes, or later. The browser would start them at the
-    /// present speed, so they would flash up just before a hold.
+    /// Removes look-ahead messages that are sent at or after the next speed change. The browser would animate them at
+    /// the current speed, so they would flash up just before playback holds.
     pub(super) fn drop_flights_after_speed_change(&mut self) {
         if self.playback.is_auto_speed()
             && !self.look_ahead.flights.is_empty()
             && let Some(change) = next_change_time(&self.session, self.look_ahead_us)
         {
-            self.look_ahead
-                .flights
-                .retain(|flight| flight.sent < change);
+            let flights = &mut self.look_ahead.flights;
+            flights.retain(|flight| flight.sent < change);
         }
     }
 
@@ -83,15 +81,16 @@ impl Player {
         event.into_iter().chain(action).min()
     }
 
-    /// Returns the wall-clock time until the speed changes, in milliseconds, if that is before the next regular frame.
-    pub(super) fn until_speed_change_ms(&self) -> Option<f64> {
-        /// A bound on the time between two frames, in milliseconds, where the stage does not look ahead.
+    /// Returns the wall-clock time until the automatic speed changes; `None` if not soon, or if the speed is fixed.
+    pub fn next_speed_change_ms(&self) -> Option<f64> {
+        /// An upper bound on the time between two frames when there is no look-ahead.
         const HORIZON_MS: f64 = 100.0;
+        if !self.playback.is_auto_speed() {
+            return None;
+        }
         let rate = self.playback.rate();
-        let scheduled = self
-            .playback
-            .until_speed_change_us()
-            .map(|us| us as f64 / 1_000.0);
+        let scheduled_us = self.playback.until_speed_change_us();
+        let scheduled = scheduled_us.map(|us| us as f64 / 1_000.0);
         if rate == 0.0 {
             return scheduled;
         }

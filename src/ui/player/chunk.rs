@@ -1,29 +1,27 @@
-//! The chunks of the program: what a browser loads only when it is needed.
+//! Code splitting: the names of the lazily loaded Wasm chunks.
 
-/// A chunk of the program. `pages/chunks.rs` says what leads into each.
+/// A lazily loaded part of the Wasm module. `pages/chunks.rs` lists the entry points of each.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Chunk {
-    /// The first chunk, which is always loaded: the engine, the timeline's state, the stage, the log matrix, the write form, and
-    /// the code that saves and opens runs.
+    /// Always loaded: the engine, timeline state, stage (cluster diagram), log matrix, write form, and saved runs.
     Core,
     /// The playground's controls, status line, list of writes and tour.
     Playground,
     /// Lessons, Markdown, the script language, and the view of one member's knowledge.
     Lesson,
-    /// All other pages and tools, except for the next two.
+    /// All routes and tools that are in no other chunk.
     Workbench,
-    /// The shell with `etcdctl`.
+    /// The `etcdctl` console.
     Console,
-    /// The reader of logs.
+    /// The analysis of a real cluster's etcd logs.
     Incident,
     /// All languages except English.
     Translations,
 }
 
 impl Chunk {
-    /// What the workbench needs.
     pub const FOR_WORKBENCH: &[Chunk] = &[Chunk::Lesson, Chunk::Workbench, Chunk::Console];
-    /// What the page about an incident needs. It leads to the workbench.
+    /// The chunks that the incident route needs. They include the workbench's, because the route links to it.
     pub const FOR_INCIDENT: &[Chunk] = &[
         Chunk::Lesson,
         Chunk::Workbench,
@@ -31,7 +29,7 @@ impl Chunk {
         Chunk::Incident,
     ];
 
-    /// The chunk with this name in `start/chunks.js`.
+    /// Parses a chunk name as used in `start/chunks.js`.
     pub fn from_name(name: &str) -> Option<Chunk> {
         Some(match name {
             "playground" => Chunk::Playground,

@@ -1,4 +1,4 @@
-//! What can be done to the run from anywhere on the page. No tool has to pass it on.
+//! [`PlayerMessage`]: messages that any component can send to the [`Player`] directly, without going through a tool.
 
 use super::{Player, ViewId};
 use crate::raft::NodeId;
@@ -6,22 +6,22 @@ use crate::view::commands::{self, Command, CommandTarget, Direction};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PlayerMessage {
-    /// Carries out a command on what is selected, with the typed values. If that is impossible, this view says why.
+    /// Runs a command on the selection, with the values that the user entered. Any error appears in the given view.
     RunCommand(Command, ViewId),
-    /// Carries out a command on a member, or its opposite if the command has already been carried out. If a worker is
-    /// selected, that crashes instead.
+    /// Injects a fault into a member, or undoes it if it is active. If a Kubernetes worker node is selected, a crash
+    /// applies to that node instead.
     ToggleFault(Command, NodeId),
     /// Selects one or both directions of a link.
     SetLinkDirection(Direction),
-    /// Sends requests and commands to this member from now on.
+    /// Pins the member that client requests and console commands are sent to.
     SetEndpoint(NodeId),
-    /// Plays the run again.
+    /// Resumes playback if it is paused.
     Play,
 }
 
 impl Player {
-    pub fn message(&mut self, control: PlayerMessage) {
-        match control {
+    pub fn message(&mut self, message: PlayerMessage) {
+        match message {
             PlayerMessage::RunCommand(command, view) => {
                 match self.selection.to_action(self.session.world(), command) {
                     Ok(action) => _ = self.try_action(action, view),
@@ -29,8 +29,8 @@ impl Player {
                 }
             }
             PlayerMessage::ToggleFault(command, member) => self.toggle_fault(command, member),
-            PlayerMessage::SetLinkDirection(way) => {
-                self.update_selection(|selection| selection.direction = way)
+            PlayerMessage::SetLinkDirection(direction) => {
+                self.update_selection(|selection| selection.direction = direction)
             }
             PlayerMessage::SetEndpoint(member) => self.pin_endpoint(member),
             PlayerMessage::Play if self.playback.appears_playing() => {}

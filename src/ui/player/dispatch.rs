@@ -1,4 +1,4 @@
-//! How a button reaches whoever does what it says. Nothing between the two has to pass it on.
+//! The global dispatcher: any component can send a message to the root component, without a callback in its props.
 
 use super::ViewId;
 use crate::cluster::OperationId;
@@ -7,51 +7,51 @@ use crate::view::commands::CommandTarget;
 use crate::view::inspector::why::Topic;
 use yew::Callback;
 
-/// Something that a person can ask for.
+/// A message type that any component can send to the root component through [`dispatcher`].
 pub trait Dispatch: Sized + 'static {
-    /// Leads to whoever does it. It is always the same callback, so nothing is drawn again because of it.
+    /// Returns the callback that delivers the message. It is always the same one, so as a prop it causes no re-render.
     fn callback() -> Callback<Self>;
 }
 
-/// The callback by which buttons, links and keys ask for something.
+/// Returns the global callback that sends messages of type `R` to the root component's `update`.
 pub fn dispatcher<R: Dispatch>() -> Callback<R> {
     R::callback()
 }
 
-/// To see something else, which concerns no single tool. `pages::Page` knows where that is.
+/// A message that changes what the page shows and belongs to no single tool. `pages::Page` handles it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Navigation {
-    /// Opens a view, or brings it into sight.
+    /// Opens a view (panel or tab), or brings it to the front.
     Open(ViewId),
     Close(ViewId),
     Toggle(ViewId),
-    /// Selects something. `true`: with the keyboard, so that the focus follows.
+    /// Selects a member, link, client or other target. The flag moves the focus to it too, for keyboard users.
     Select(CommandTarget, bool),
-    /// Shows the answer to a question, or the list of questions. A question about an entry may leave out its term, with 0.
+    /// Opens the *Why?* explanation of a topic, or the list of topics for `None`. An entry's term may be 0 if unknown.
     Explain(Option<Topic>),
-    /// Shows only what the selected member knows, or everything again.
+    /// Toggles between the whole cluster's state and only what the selected member knows.
     ToggleMemberView,
-    /// Goes to a moment of the run.
+    /// Moves the playhead.
     Seek(Position),
-    /// Shows an operation among those of the clients.
+    /// Shows a client operation in the inspector's list of operations.
     ShowOperation(OperationId),
 }
 
-/// Has requests arrive as variants of a larger one: those for a tool as variants of the page's message, and those for a
-/// page of a tool as variants of the tool's.
+/// Implements `From` and [`Dispatch`] for child message types, by wrapping each in a variant of the parent message: a
+/// tool's message in the page's, or a tab's message in its tool's.
 macro_rules! impl_dispatch {
-    ($whole:ident { $($variant:ident($request:ty),)* }) => {
-        $(impl From<$request> for $whole {
-            fn from(request: $request) -> $whole {
-                $whole::$variant(request)
+    ($parent:ident { $($variant:ident($child:ty),)* }) => {
+        $(impl From<$child> for $parent {
+            fn from(message: $child) -> $parent {
+                $parent::$variant(message)
             }
         }
 
-        impl $crate::ui::player::Dispatch for $request {
-            fn callback() -> yew::Callback<$request> {
+        impl $crate::ui::player::Dispatch for $child {
+            fn callback() -> yew::Callback<$child> {
                 thread_local! {
-                    static CALLBACK: yew::Callback<$request> =
-                        yew::Callback::from(|request| $crate::ui::player::dispatcher().emit($whole::$variant(request)));
+                    static CALLBACK: yew::Callback<$child> =
+                        yew::Callback::from(|message| $crate::ui::player::dispatcher().emit($parent::$variant(message)));
                 }
                 CALLBACK.with(Clone::clone)
             }

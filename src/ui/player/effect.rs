@@ -1,5 +1,5 @@
-//! Requests to the rest of the page. A tool makes them with [`Run::emit`](super::Run::emit). `pages::Page` carries them out, and
-//! leaves to `app` what only a browser can do.
+//! Effects: side effects that a tool's `update` requests with [`Player::emit`](super::Player::emit). `pages::Page`
+//! applies them afterwards, and leaves those that need browser APIs to the root component.
 
 use super::{Dispatch, Navigation, dispatcher};
 use crate::cluster::WorldOptions;
@@ -8,56 +8,54 @@ use crate::view::incident::IncidentPlayback;
 use serde_json::Value;
 use yew::Callback;
 
-/// A request that concerns others than the tool that makes it.
+/// A side effect that a tool (UI panel) requests in `update`, because it involves other tools or the browser.
 pub enum Effect {
-    /// Shows something else.
     Navigate(Navigation),
-    /// Compares the run with one under these settings and this seed.
+    /// Opens the what-if tool, to compare the current run with one that uses the given options and seed.
     CompareWith(Box<WorldOptions>, u64),
-    /// Replaces the run. The present one can be restored, and whatever covers the page is closed. `true`: the new run
-    /// plays.
+    /// Replaces the simulation run and closes any overlay. The user can restore the old run. The flag starts playback.
     ReplaceSession(Box<Session>, bool),
-    /// Says that the lesson has put another run in the place of the session. The other tools forget the old one. If somebody had
-    /// acted in that, here it is, and it can be restored.
+    /// Reports that the lesson has replaced the simulation run, so that the other tools reset. Holds the old run if the
+    /// user had acted in it, so that it can be restored.
     SessionReplaced(Option<Box<Session>>),
-    /// Says that the playground has started a new cluster. The other tools forget the old one.
+    /// Reports that the playground has started a new cluster, so that the other tools reset.
     ClusterRestarted,
-    /// Shows the lesson alone, if it is beside the workbench.
+    /// Switches from the workbench to the lesson-only view.
     ShowLesson,
-    /// Shows an incident instead of the run, or the run again.
+    /// Shows an incident (a replay of real etcd logs) instead of the simulation, or the simulation again for `None`.
     ShowIncident(Option<Box<dyn IncidentPlayback>>),
-    /// Continues the run that the browser has stored since the last visit, as it was left.
+    /// Resumes the run that was autosaved during the last visit.
     ResumeSession(Box<Session>),
-    /// Puts the focus on the first of these elements (selectors, with commas between them) that can have it.
+    /// Focuses the first focusable element among the comma-separated selectors, after the next render.
     Focus(&'static str),
-    /// Opens the console with this line typed, to be changed and entered.
+    /// Opens the console with a command line typed in but not yet run.
     PrefillConsole(String),
-    /// Fills the form that writes with a key and a value.
+    /// Fills the write form with a key and a value.
     PrefillWriteForm(String, String),
-    /// Closes the buttons beside what is selected on the stage.
+    /// Closes the action bar, the buttons beside the selection on the stage (cluster diagram).
     CloseActionBar,
-    /// Loads a text from this address, which is relative to the page, and gives it to whoever has asked.
+    /// Fetches a URL relative to the page, and emits the text or an error to the callback.
     Fetch(String, Callback<Result<String, String>>),
-    /// Changes the query of the page's address.
+    /// Pushes a browser history entry with the given query string.
     PushQuery(String),
-    /// Opens a link in a new tab.
+    /// Opens the app in a new tab, with the given query or fragment.
     OpenInNewTab(String),
-    /// Saves a file with this name and text.
+    /// Downloads a text file: `(file name, content)`.
     Download(String, String),
-    /// Opens the dialog for printing, once the page is drawn.
+    /// Opens the print dialog after the next render.
     Print,
-    /// Stores a text under this key for the next visit.
+    /// Writes to local storage: `(key, value)`.
     SaveLocal(String, String),
-    /// Answers a call of the embedding page, by its number.
+    /// Responds to the host page's `postMessage` request with the given ID.
     RespondToHost(f64, Result<Value, String>),
-    /// Says something about the run, until somebody does the next thing.
+    /// Shows a status message until the user's next action.
     SetStatus(String),
-    /// Says what could not be opened, and why.
+    /// Shows an error message about a link or file that couldn't be opened.
     ShowOpenError(String),
 }
 
 impl Effect {
-    /// Loads a text. `loaded`: the message that brings it, with its address.
+    /// Creates an effect that fetches `url` and then dispatches the message `loaded(url, result)`.
     pub fn fetch<R: Dispatch>(
         url: String,
         loaded: fn(String, Result<String, String>) -> R,

@@ -1,33 +1,33 @@
-//! Goes to a later moment as fast as the machine can. The run seems to play meanwhile, so the page reacts, and *Pause* stops
-//! it.
+//! Fast-forward: advances the simulation as fast as possible, in time slices. It counts as playback, so the UI stays
+//! responsive and *Pause* cancels it.
 
 use super::Player;
 use crate::cluster::OperationId;
 use crate::sim::SimTime;
 use crate::timeline::Position;
 
-/// Where the run goes.
+/// The point at which a fast-forward stops.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FastForwardTarget {
     Time(SimTime),
-    /// The end of an operation, or this moment if that is earlier.
+    /// The completion of a client operation, or the given time if that comes first.
     OperationEnd(OperationId, SimTime),
 }
 
-/// A run on its way.
+/// A fast-forward in progress.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct FastForward {
     target: FastForwardTarget,
-    /// Where it is. If it is somewhere else, somebody has moved the playhead or done something, and meant that instead.
+    /// The position reached so far. If the playhead is elsewhere, the user has seeked or acted, which cancels it.
     position: Position,
-    /// Whether the run plays on when it is there.
+    /// Whether playback continues after the target is reached.
     was_playing: bool,
 }
 
 impl Player {
-    /// Goes to a later moment. If that is near, the run is there at once.
+    /// Starts a fast-forward. A nearby target is reached before this returns; a distant one over the next clock ticks.
     pub fn fast_forward_to(&mut self, target: FastForwardTarget) {
-        /// The same as for a run that is opened.
+        /// The steps to run synchronously, as many as when a saved run is opened.
         const MAX_BLOCKING_STEPS: u64 = 3_000;
         self.fast_forward = Some(FastForward {
             target,
@@ -41,9 +41,9 @@ impl Player {
         {}
     }
 
-    /// Goes on until there is `should_yield`. Returns whether the run is still on its way.
+    /// Continues the fast-forward until `should_yield` returns `true`. Returns whether it is still in progress.
     pub(super) fn continue_fast_forward(&mut self, should_yield: &dyn Fn() -> bool) -> bool {
-        /// An operation may end at any moment, so the run stops soon after each.
+        /// The simulated time between two checks of whether the operation has completed.
         const POLL_INTERVAL_US: u64 = 10_000;
         let Some(state) = self.fast_forward.take() else {
             return false;
@@ -84,12 +84,8 @@ mod tests {
     use crate::raft::NodeId;
     use crate::timeline::Session;
 
-    /// A paused run of 25 members.
     fn paused_player() -> Player {
-        let options = WorldOptions::with_members(25);
-        let mut player = Player::new(Session::new(options, 7).unwrap());
-        player.playback.is_playing = false;
-        player
+        Player::paused(Session::new(WorldOptions::with_members(25), 7).unwrap())
     }
 
     #[test]
@@ -107,7 +103,7 @@ mod tests {
         }
         assert!(slices > 10, "{slices}");
         assert_eq!(player.session.now(), far);
-        assert!(!player.playback.is_playing, "it is paused as before");
+        assert!(!player.playback.is_playing, "paused again afterwards");
     }
 
     #[test]

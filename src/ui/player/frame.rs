@@ -1,3 +1,5 @@
+//! [`SharedFrame`]: the view model of one moment, in a form that is cheap to pass as props.
+
 use crate::raft::{Index, NodeId};
 use crate::sim::SimTime;
 use crate::ui::scheduler::{Shared, SharedList};
@@ -6,12 +8,12 @@ use crate::view::{
     RecentEvent, TextSpan, Vitals,
 };
 
-/// A [`Frame`] in pieces, each shared with the tools that draw it. Fields without a comment are those of [`Frame`].
+/// A [`Frame`] (the view model of one moment) split into [`Shared`] parts, so that a component re-renders only when its
+/// part changes. [`Frame`] documents the fields.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct SharedFrame {
-    /// When the frame was made.
     pub time: SimTime,
-    /// How many events had happened.
+    /// The number of simulation events so far.
     pub step: u64,
     pub vitals: Shared<Vitals>,
     pub names: Shared<Names>,
@@ -26,9 +28,9 @@ pub struct SharedFrame {
     pub losses: SharedList<LossView>,
     pub clients: SharedList<ClientView>,
     pub sentence: Shared<Vec<TextSpan>>,
-    /// The first and last column of the log matrix.
+    /// The first and last log index that the log matrix shows.
     pub log_range: (Index, Index),
-    /// The last certain entry.
+    /// The index of the last log entry that can no longer be lost.
     pub certain_index: Index,
     pub log_rows: SharedList<LogRow>,
     pub recent: Shared<Vec<RecentEvent>>,
@@ -41,13 +43,13 @@ impl SharedFrame {
         shared
     }
 
-    /// Replaces the frame, but keeps the pieces that have not changed.
+    /// Updates from `frame`, keeping the pointers of unchanged parts.
     pub fn refresh(&mut self, frame: Frame) {
         self.time = frame.time;
         self.step = frame.step;
         self.vitals.set_if_changed(frame.vitals);
-        self.member_ids
-            .set_if_changed(frame.members.iter().map(|m| m.id).collect());
+        let member_ids = frame.members.iter().map(|m| m.id).collect();
+        self.member_ids.set_if_changed(member_ids);
         self.names.set_if_changed(frame.names);
         Shared::reconcile(&mut self.members, frame.members, |m| m.id);
         self.groups.set_if_changed(frame.groups);

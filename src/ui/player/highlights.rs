@@ -1,4 +1,4 @@
-//! What the text of a lesson refers to: the page highlights it with a halo.
+//! Highlights: the members, links, log entries and UI parts that the current lesson text refers to.
 
 use crate::cluster::Address;
 use crate::lessons::{Highlight, UiPart};
@@ -7,9 +7,9 @@ use crate::raft::{Index, NodeId};
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Highlights {
     pub items: Vec<Highlight>,
-    /// Whether everything else is dimmed.
+    /// Whether everything that isn't highlighted is dimmed.
     pub dims_others: bool,
-    /// The member as which the learner has decided.
+    /// The member whose role the student plays in the lesson's decision.
     pub student_member: Option<NodeId>,
 }
 
@@ -30,21 +30,17 @@ impl Highlights {
         })
     }
 
-    /// Whether a message between these two has a halo. `Some(false)`: it has none, but is not dimmed, since one end has
-    /// one.
+    /// Returns `Some(true)` if a network message is highlighted, `Some(false)` if only its sender or receiver is (so it
+    /// isn't dimmed), and `None` otherwise.
     pub fn message_highlight(&self, from: Address, to: Address) -> Option<bool> {
-        let ends = [from, to].into_iter().any(|end| match end {
-            Address::Member(id) => self.has_member(id),
-            Address::Client(_) => false,
-        });
         if self.has_messages() {
-            Some(true)
-        } else {
-            ends.then_some(false)
+            return Some(true);
         }
+        let is_highlighted = |end| matches!(end, Address::Member(id) if self.has_member(id));
+        (is_highlighted(from) || is_highlighted(to)).then_some(false)
     }
 
-    /// The log entries that have a halo.
+    /// Returns the indexes of the highlighted log entries.
     pub fn log_indexes(&self) -> Vec<Index> {
         let entries = self.items.iter().filter_map(|item| match item {
             Highlight::Entry(index) => Some(*index),
@@ -53,7 +49,6 @@ impl Highlights {
         entries.collect()
     }
 
-    /// Whether a part of the page has a halo.
     pub fn has_part(&self, part: UiPart) -> bool {
         self.items.contains(&Highlight::Part(part))
     }

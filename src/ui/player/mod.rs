@@ -1,5 +1,5 @@
-//! The run that all tools look at: the session with its playhead, the playback, the selection, and the latest notices.
-//! Uses no browser API.
+//! [`Player`], the state that all tools (UI panels) share: the simulation session, playback, the selection and the
+//! current view model. Also the [`Tool`] trait, [`Effect`]s and the message [`dispatcher`]. Uses no browser API.
 
 mod auto_speed;
 mod chunk;
@@ -43,69 +43,65 @@ use crate::view::replication::{self, MessageLabels, Replication, ShownKey};
 use crate::view::stage::LookAhead;
 use crate::view::{Frame, MessageView, Wording, WriteAvailability, message_view};
 use crate::words::{key, language, tr, tr_with};
-use std::rc::Rc;
+use std::{fmt::Display, rc::Rc};
 
-/// The run, and what all tools know of it.
+/// The state that all tools (UI panels) share: the simulation run, its playback, the selection and the view model.
 pub struct Player {
     pub session: Session,
-    /// The incident of a real cluster, while that is shown. The run waits below it.
+    /// The incident (a replay of real etcd logs) that is shown instead of `session`, if any.
     pub incident: Option<Box<dyn IncidentPlayback>>,
-    /// Whether and how fast time passes.
     pub playback: Playback,
-    /// How many runs the page has shown before this one.
+    /// The number of simulation runs that the app has shown before the current one.
     pub generation: u64,
     /// The member that was selected last, even if something else is selected now.
     pub selected_member: NodeId,
-    /// What is selected, and what can be done to it.
     pub selection: Shared<Selection>,
-    /// The selected message, as it is now or as it ended.
+    /// The selected network message, in flight or in its final state.
     pub selected_message: Option<Shared<MessageView>>,
-    /// What the text of a lesson refers to.
+    /// The items that the current lesson text highlights.
     pub highlights: Shared<Highlights>,
-    /// The open question about the run. Parts highlight what it is about.
+    /// The topic of the open *Why?* explanation. Components highlight its subject.
     pub why_topic: Option<Topic>,
-    /// The views that are on the page. For others, tools look up nothing.
+    /// The views that are mounted. Tools skip refreshing the data of other views.
     pub open_views: Vec<ViewId>,
-    /// The member that requests and commands go to.
+    /// The member that client requests and console commands are sent to.
     pub endpoint: NodeId,
     is_endpoint_pinned: bool,
-    /// What a person may do.
     pub permissions: Permissions,
-    /// The latest error, and the place that it belongs to.
+    /// The latest error message, and the view that displays it.
     pub error: Option<(ViewId, String)>,
-    /// The result of the last step, undo, branch or file, as a sentence.
+    /// The status message about the last step, undo, branch or file operation.
     pub status: Option<String>,
-    /// What tools have asked of the rest of the page, which will do it next.
+    /// The effects that tools have emitted and the page has yet to apply.
     pub effects: Vec<Effect>,
-    /// What the stage shows.
+    /// The view model for the stage (cluster diagram).
     pub frame: SharedFrame,
-    /// What the tools beside the stage show: the same, but under a steady load a little older.
+    /// The view model for the side panels: a copy of `frame` that lags slightly under steady load.
     pub panel_frame: SharedFrame,
-    /// The shop above the ring, at the same moment as [`Player::frame`].
+    /// The view model of the Kubernetes demo, if the run has one, at the same moment as [`Player::frame`].
     pub kubernetes: Option<Shared<KubernetesView>>,
-    /// The only key of the playground, whose log cells show just its values. `None` on other pages.
+    /// The playground's only etcd key, whose values the log cells show. `None` on other routes.
     pub playground_key: Option<&'static str>,
-    /// The key that the members show on other pages.
+    /// The etcd key whose value the members display outside the playground.
     pub shown_key: ShownKey,
-    /// The replication of the key, at the same moment as [`Player::frame`].
+    /// The replication state of the displayed key, at the same moment as [`Player::frame`].
     pub replication: Shared<Replication>,
     replication_cache: replication::Cache,
-    /// What will happen until [`Player::look_ahead_us`] is over. Its messages are in the frame.
+    /// The changes within the next [`Player::look_ahead_us`]. Its messages have been moved into `frame`.
     look_ahead: LookAhead,
-    /// The end of a quiet time, if it is a long one. Until then time passes faster.
+    /// The end of the current idle period, if playback is speeding through one.
     idle_until: Option<SimTime>,
-    /// Where the playback stops by itself.
+    /// The position at which playback pauses automatically.
     pub stops_at: Option<Position>,
-    /// Where the run goes as fast as it can.
     fast_forward: Option<fast_forward::FastForward>,
-    /// How far the stage looks ahead, in microseconds.
+    /// The simulated time past the playhead for which `frame` includes upcoming messages.
     pub look_ahead_us: u64,
-    /// How often something was looked up of the run, for each [`RefreshPriority`].
+    /// A refresh counter for each [`RefreshPriority`].
     versions: [u64; 3],
 }
 
 impl Player {
-    /// Plays a session, with its first member selected.
+    /// Creates a player that is playing `session`, with the first member selected.
     pub fn new(session: Session) -> Player {
         let mut player = Player {
             playback: Playback::playing(),
@@ -144,21 +140,20 @@ impl Player {
         player
     }
 
-    /// A run for a picture: it stands still.
+    /// Creates a paused player, for rendering a still image.
     pub fn paused(session: Session) -> Player {
         let mut player = Player::new(session);
         player.playback.is_playing = false;
         player
     }
 
-    /// What just happened, as plain text.
+    /// Returns the status line, which describes the latest event, as plain text.
     pub fn status_line_text(&self) -> String {
-        self.panel_frame
-            .names
-            .plain_text(&self.panel_frame.sentence)
+        let frame = &self.panel_frame;
+        frame.names.plain_text(&frame.sentence)
     }
 
-    /// Whether a person may do such things now. What happened to a real cluster can only be watched.
+    /// Returns whether the user has `permission`. While an incident is shown, only playback control is permitted.
     pub fn permits(&self, permission: Permission) -> bool {
         match self.incident {
             Some(_) => permission == Permission::ControlPlayback,
@@ -166,35 +161,30 @@ impl Player {
         }
     }
 
-    /// Has the page do something that concerns other tools, as soon as the tool that asks is done.
+    /// Queues an effect, which the page applies after the current `update`.
     pub fn emit(&mut self, effect: impl Into<Effect>) {
         self.effects.push(effect.into());
     }
 
-    /// Changes whenever something changes that concerns more than one tool.
+    /// Returns a value that compares unequal after any change to state that several tools depend on.
     pub fn change_token(&self) -> impl PartialEq + use<> {
         let session = &self.session;
         let branch = (self.generation, session.current_branch(), session.edits());
-        let shown = (
-            self.selection.clone(),
-            self.why_topic,
-            self.open_views.clone(),
-        );
+        let views = self.open_views.clone();
+        let shown = (self.selection.clone(), self.why_topic, views);
         let shown = (shown, self.shown_key.clone());
-        let incident = self
-            .incident
-            .as_ref()
-            .map(|replay| Rc::as_ptr(replay.drawn()));
+        let incident = self.incident.as_ref();
+        let incident = incident.map(|replay| Rc::as_ptr(replay.drawn()));
         let position = (self.scene().position(), incident);
         (position, branch, self.playback, shown, language())
     }
 
-    /// The version that tools of this priority show. Time that passes makes a new one only when it is due.
+    /// Returns the refresh counter for tools of the given priority. A tool is stale once the counter has changed.
     pub fn version(&self, priority: RefreshPriority) -> u64 {
         self.versions[priority as usize]
     }
 
-    /// The log entry that the open question is about.
+    /// Returns the index of the log entry that the open *Why?* explanation is about, if any.
     pub fn explained_entry(&self) -> Option<Index> {
         match self.why_topic {
             Some(Topic::Entry(index, _)) => Some(index),
@@ -202,23 +192,23 @@ impl Player {
         }
     }
 
-    /// Whether this is the first run of the page, and nobody has done anything in it.
+    /// Returns whether this is still the app's initial run, with no user actions in it.
     pub fn is_untouched(&self) -> bool {
         self.generation == 0 && self.session.edits() == 0
     }
 
-    /// The run up to this moment as the fragment of a link.
+    /// Encodes the current timeline branch and the playhead position as the URL fragment of a share link.
     ///
     /// # Errors
-    /// The run is too long to be played again, or for a link.
+    /// Returns a message for the user if the run is too long to replay or to fit in a link.
     pub fn share_fragment(&self) -> Result<String, String> {
         let saved = self.session.save_branch();
         saved.check().map_err(|error| error.wording())?;
         saved.to_link().map_err(|error| error.wording())
     }
 
-    /// Replaces the session, at the same speed, and returns the old one. [`Player::status`] stays: the caller has set it to
-    /// say what has happened.
+    /// Replaces the session and returns the old one. Keeps the speed, the permissions and [`Player::status`], which the
+    /// caller may have set to describe the replacement.
     pub fn replace_session(&mut self, session: Session, plays: bool) -> Session {
         let mut next = Player::new(session);
         next.playback.set_speed(self.playback.speed);
@@ -232,28 +222,24 @@ impl Player {
         std::mem::replace(self, next).session
     }
 
-    /// Forgets what belongs to the run that the session was before.
+    /// Clears the per-run state after `session` was replaced in place.
     pub fn reset_for_new_run(&mut self) {
         self.generation += 1;
         (self.shown_key, self.replication_cache) = Default::default();
         self.selection = Shared::new(Selection::new(&self.session));
-        (
-            self.why_topic,
-            self.stops_at,
-            self.idle_until,
-            self.fast_forward,
-        ) = (None, None, None, None);
+        (self.why_topic, self.stops_at) = (None, None);
+        (self.idle_until, self.fast_forward) = (None, None);
     }
 
-    /// Updates what is shown: the present moment, and the messages that will be sent within `ahead_us` microseconds.
+    /// Recomputes the stage's view model at the playhead, including messages that will be sent within `ahead_us`.
     pub fn refresh(&mut self, ahead_us: u64) {
         self.look_ahead_us = ahead_us;
         self.fast_forward = self.fast_forward.filter(|_| self.playback.is_playing);
         self.versions[RefreshPriority::Stage as usize] += 1;
         if let Some(incident) = &self.incident {
             let frame = incident.frame();
-            self.replication
-                .set_if_changed(Replication::from_incident(&frame));
+            let replication = Replication::from_incident(&frame);
+            self.replication.set_if_changed(replication);
             self.frame.refresh(frame);
             self.kubernetes = None;
             return self.refresh_selection();
@@ -261,10 +247,7 @@ impl Player {
         self.speed_up_if_idle();
         let frame = self.build_frame(ahead_us);
         self.frame.refresh(frame);
-        match (&mut self.kubernetes, kubernetes_view(&self.session)) {
-            (Some(shown), Some(shop)) => shown.set_if_changed(shop),
-            (_, shop) => self.kubernetes = shop.map(Shared::new),
-        }
+        Shared::set_option(&mut self.kubernetes, kubernetes_view(&self.session));
         self.auto_select_endpoint();
         self.refresh_selection();
     }
@@ -301,52 +284,45 @@ impl Player {
         }
     }
 
-    /// Sends requests and commands to this member from now on.
+    /// Sends client requests and console commands to `member` from now on.
     pub fn pin_endpoint(&mut self, member: NodeId) {
         (self.endpoint, self.is_endpoint_pinned) = (member, true);
     }
 
-    /// Forgets the member that a person has chosen for requests.
+    /// Unpins the endpoint and resets it to the first member.
     pub fn reset_endpoint(&mut self) {
         let first = self.frame.member_ids.first().copied();
         (self.endpoint, self.is_endpoint_pinned) = (first.unwrap_or(self.endpoint), false);
     }
 
-    /// Unless a person has chosen a member, requests go to the side of a cut that has a majority.
+    /// Moves the endpoint to the majority side of a partition, unless the user has pinned it.
     fn auto_select_endpoint(&mut self) {
         if !self.frame.member_ids.contains(&self.endpoint) {
             // The member was removed, or has not joined yet.
-            self.is_endpoint_pinned = false;
-            self.endpoint = self
-                .frame
-                .member_ids
-                .first()
-                .copied()
-                .unwrap_or(self.endpoint);
+            self.reset_endpoint();
         }
-        let groups = &self.frame.groups;
-        let largest = groups
-            .first()
-            .filter(|group| 2 * group.len() > self.frame.member_ids.len());
-        if let Some(side) =
-            largest.filter(|side| !self.is_endpoint_pinned && !side.contains(&self.endpoint))
+        let members = self.frame.member_ids.len();
+        if let Some(largest) = self.frame.groups.first()
+            && 2 * largest.len() > members
+            && !self.is_endpoint_pinned
+            && !largest.contains(&self.endpoint)
         {
-            self.endpoint = side[0];
+            self.endpoint = largest[0];
         }
     }
 
-    /// Updates the tools beside the stage to what the stage shows.
+    /// Copies the stage's view model to the side panels, and marks their tools as stale.
     pub fn refresh_panels(&mut self) {
         self.versions[RefreshPriority::Panels as usize] += 1;
         self.panel_frame = self.frame.clone();
     }
 
-    /// Has what takes long looked up for the present moment.
+    /// Marks the tools with [`RefreshPriority::Details`] as stale, so that they recompute their expensive data.
     pub fn refresh_details(&mut self) {
         self.versions[RefreshPriority::Details as usize] += 1;
     }
 
-    /// Whether something has happened since [`Player::refresh`], or will happen within `ahead_us` microseconds.
+    /// Returns whether a simulation event has happened since [`Player::refresh`], or will within `ahead_us`.
     pub fn needs_refresh(&self, ahead_us: u64) -> bool {
         let until = self.session.now().after(ahead_us);
         let next = self.session.world().next_time();
@@ -354,7 +330,7 @@ impl Player {
         self.scene().position().step != self.frame.step || is_near || self.has_outage_grown()
     }
 
-    /// Whether nobody can write, for noticeably longer than the frame says. Time passes although nothing happens.
+    /// Returns whether the displayed length of a write outage is noticeably out of date. It grows even without events.
     fn has_outage_grown(&self) -> bool {
         let WriteAvailability::NoneFor(us) = self.frame.vitals.writes else {
             return false;
@@ -363,15 +339,15 @@ impl Player {
         grown >= (us / 10).clamp(10_000, 100_000)
     }
 
-    /// Whether the tools beside the stage are older than the stage.
+    /// Returns whether the side panels' view model lags behind the stage's.
     pub fn are_panels_stale(&self) -> bool {
         self.panel_frame.step != self.frame.step
             || self.panel_frame.vitals.writes != self.frame.vitals.writes
     }
 
-    /// Carries out an action now. If it is impossible, returns `false` and says why at `place`.
+    /// Applies an action at the playhead. If it is rejected, returns `false` and shows the error in `view`.
     pub fn try_action(&mut self, action: Action, view: ViewId) -> bool {
-        // Its page has no button for actions, but keys are there.
+        // The incident route has no action buttons, but keyboard shortcuts still arrive here.
         if self.incident.is_some() {
             return false;
         }
@@ -389,18 +365,18 @@ impl Player {
         self.error.is_none()
     }
 
-    /// Says at `place` why an action is impossible.
+    /// Shows an action's error in `view`.
     pub fn set_error(&mut self, error: &ActionError, view: ViewId) {
         self.error = Some((view, self.scene().names().localize(error)));
     }
 
-    /// The notice that belongs to a place.
+    /// Returns the error message that `view` should display, if any.
     pub fn error_for(&self, view: ViewId) -> Option<String> {
         let (at, text) = self.error.as_ref()?;
         (*at == view).then(|| text.clone())
     }
 
-    /// Makes another branch the current one. [`Player::status`] has the reason if that fails.
+    /// Switches to another timeline branch. On failure, [`Player::status`] holds the reason.
     pub fn switch_branch(&mut self, id: BranchId) {
         match self.session.switch_branch(id) {
             Ok(()) => (self.status, self.error) = (None, None),
@@ -408,25 +384,24 @@ impl Player {
         }
     }
 
-    /// Sets [`Player::status`] if the current branch is no longer `before`.
+    /// Sets [`Player::status`] to announce a new timeline branch, if the current branch is no longer `before`.
     pub fn report_new_branch(&mut self, before: BranchId) {
         let current = self.session.current_branch();
         if current != before {
             let (branch, parent) = (self.branch_name(current), self.branch_name(before));
-            let names: [(&str, &dyn std::fmt::Display); 2] =
-                [("branch", &branch), ("parent", &parent)];
-            self.status = Some(tr_with(key!("time.branched"), &names));
+            let args: [(&str, &dyn Display); 2] = [("branch", &branch), ("parent", &parent)];
+            self.status = Some(tr_with(key!("time.branched"), &args));
         }
     }
 
-    /// The name of a branch; empty if the branch is gone.
+    /// Returns the name of a timeline branch, or an empty string if it no longer exists.
     pub fn branch_name(&self, id: BranchId) -> String {
         let mut branches = self.session.branches();
         let branch = branches.find(|branch| branch.id == id);
         branch.map(|branch| branch.name).unwrap_or_default()
     }
 
-    /// Selects something. `false` if there is no such thing.
+    /// Selects `target`. Returns `false` for an unknown member or a link from a member to itself.
     pub fn select(&mut self, target: CommandTarget) -> bool {
         match target {
             CommandTarget::Member(member) if !self.frame.member_ids.contains(&member) => {
@@ -450,7 +425,7 @@ impl Player {
         true
     }
 
-    /// Changes the values that are typed for the selected thing, or the selected direction of a link.
+    /// Applies `change` to the selection, then recomputes the commands that are available and permitted for it.
     pub fn update_selection(&mut self, change: impl FnOnce(&mut Selection)) {
         let mut selection = (*self.selection).clone();
         change(&mut selection);
@@ -477,13 +452,13 @@ impl Player {
 
 #[cfg(test)]
 impl Player {
-    /// A run for tests that need none in particular.
+    /// Creates a player with a three-member cluster and a fixed seed.
     pub fn for_test() -> Player {
         let options = crate::cluster::WorldOptions::with_members(3);
         Player::new(Session::new(options, 7).unwrap())
     }
 
-    /// Advances the run by this much wall-clock time, however long that takes.
+    /// Plays for `wall_us` of wall-clock time without yielding.
     pub fn advance(&mut self, wall_us: u64) {
         self.advance_time_slice(wall_us, &|| false);
     }

@@ -1,22 +1,22 @@
-//! What a person may do. A page that embeds the cluster can leave them less than everything.
+//! Permissions: a host page can restrict what the user may do in an embedded cluster.
 
 use crate::cluster::Action;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Permission {
-    /// Go to another moment, and change the speed.
+    /// Seek, and change the playback speed.
     ControlPlayback,
     Write,
-    /// Crash members, and start them again.
+    /// Crash and restart members.
     Crash,
-    /// Cut the network, and heal it.
+    /// Partition and heal the network.
     Partition,
-    /// All other faults.
+    /// Inject any other fault.
     OtherFaults,
 }
 
 impl Permission {
-    /// All permissions, by their names in an address.
+    /// All permissions, with their names in the `allow` URL parameter.
     pub const ALL: [(&'static str, Permission); 5] = [
         ("time", Permission::ControlPlayback),
         ("write", Permission::Write),
@@ -46,7 +46,7 @@ impl Permission {
     }
 }
 
-/// The permissions that a person has; all of them by default.
+/// The set of permissions that the user has. The default permits everything.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Permissions(Option<Vec<Permission>>);
 
@@ -56,9 +56,8 @@ impl Permissions {
     }
 
     pub fn permits(&self, permission: Permission) -> bool {
-        self.0
-            .as_ref()
-            .is_none_or(|list| list.contains(&permission))
+        let list = self.0.as_ref();
+        list.is_none_or(|list| list.contains(&permission))
     }
 
     pub fn permits_action(&self, action: &Action) -> bool {
@@ -86,7 +85,7 @@ mod tests {
         let mut player = Player::new(session());
         player.permissions = allowed.clone();
         player.replace_session(session(), true);
-        assert_eq!(player.permissions, allowed, "nor in another run");
+        assert_eq!(player.permissions, allowed, "kept for the next run");
         let offered = |player: &Player, command: Command| {
             let mut commands = player.selection.commands.iter();
             commands.any(|view| view.command == command)

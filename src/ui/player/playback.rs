@@ -1,4 +1,4 @@
-//! Playback: how much virtual time passes while somebody watches.
+//! Playback state and speeds: converts elapsed wall-clock time to simulated time.
 
 use crate::ui::scheduler::MAX_FRAME_US;
 use crate::view::auto_speed::SpeedLevel;
@@ -21,33 +21,32 @@ const SPEED_RATIOS: [(u32, u32); 13] = [
     (10, 1),
 ];
 
-/// A speed: one of a few steps on a logarithmic scale, from 1/1000 of real time to 10 times.
+/// A playback speed: one of a few steps on a logarithmic scale from 1/1000× to 10× real time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Speed(usize);
 
-/// Slow enough for a newcomer to read a message while it flies.
+/// The default is slow enough for a newcomer to read a message in flight.
 impl Default for Speed {
     fn default() -> Speed {
         Speed(4)
     }
 }
 
-/// The step of real time.
+/// The index of 1× in `SPEED_RATIOS`.
 const REAL_TIME_STEP: usize = 9;
-/// How long a quiet time has to be, in microseconds, and how many steps faster it passes. Three steps are about ten
-/// times.
+/// Pairs of a minimum idle period in microseconds and the speed steps to add during it. Three steps are about 10×.
 const IDLE_SPEEDUPS: [(u64, usize); 2] = [(300_000, 5), (8_000, 3)];
 
 impl Speed {
     /// The fastest step; the slowest is 0.
     pub const MAX_STEP: usize = SPEED_RATIOS.len() - 1;
 
-    /// The speed of a step; the fastest if there is no such step.
+    /// Returns the speed at `step`, clamped to the fastest.
     pub fn from_step(step: usize) -> Speed {
         Speed(step.min(Speed::MAX_STEP))
     }
 
-    /// The speed with this label, which needs no `×`.
+    /// Parses a speed label without its `×`, such as `1/20`.
     pub fn from_label(label: &str) -> Option<Speed> {
         let mut all = (0..=Speed::MAX_STEP).map(Speed::from_step);
         all.find(|speed| speed.label().trim_end_matches('×') == label)
@@ -57,38 +56,38 @@ impl Speed {
         self.0
     }
 
-    /// One step faster, if there is one.
+    /// Returns the next faster speed, saturating at the fastest.
     pub fn faster(self) -> Speed {
         Speed::from_step(self.0 + 1)
     }
 
-    /// One step slower, if there is one.
+    /// Returns the next slower speed, saturating at the slowest.
     pub fn slower(self) -> Speed {
         Speed(self.0.saturating_sub(1))
     }
 
-    /// How many microseconds of the run pass in a millisecond.
+    /// Returns the simulated microseconds per wall-clock millisecond.
     pub fn us_per_ms(self) -> f64 {
         let (numerator, denominator) = SPEED_RATIOS[self.0];
         1_000.0 * f64::from(numerator) / f64::from(denominator)
     }
 
-    /// How much faster than usual it is.
+    /// Returns this speed as a multiple of the default speed.
     pub fn relative_to_default(self) -> f64 {
         self.us_per_ms() / Speed::default().us_per_ms()
     }
 
-    /// For example `1/20×`.
+    /// Returns the speed as a factor, such as `1/20×`.
     pub fn label(self) -> String {
         format_ratio(SPEED_RATIOS[self.0])
     }
 
-    /// For a lesson: `20× slower`.
+    /// Returns the speed in words, such as `20× slower`.
     pub fn long_label(self) -> String {
         describe_ratio(SPEED_RATIOS[self.0])
     }
 
-    /// The same for a screen reader: `1/20 of real time`.
+    /// Returns the speed for screen readers, such as `1/20 of real time`.
     pub fn aria_label(self) -> String {
         match SPEED_RATIOS[self.0] {
             (1, 1) => tr!("speed.real").to_owned(),
@@ -116,62 +115,61 @@ fn describe_ratio(ratio: (u32, u32)) -> String {
     }
 }
 
-/// The time for which automatic playback stays slow after a partition, in microseconds of wall-clock time.
+/// The wall-clock time for which automatic speed stays slow after a fault that may cost the leader its quorum.
 const GRACE_PERIOD_US: u64 = 4_000_000;
 
-/// The state of automatic speed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 struct AutoSpeedState {
-    tempo: SpeedLevel,
-    /// The rest of the grace period, in which playback does not run in real time, in microseconds.
+    level: SpeedLevel,
+    /// The remaining wall-clock time of the grace period, during which playback stays slower than real time.
     grace_us: u64,
 }
 
 impl AutoSpeedState {
     fn slowdown(self) -> u32 {
-        match self.tempo {
+        match self.level {
             SpeedLevel::RealTime if self.grace_us > 0 => SpeedLevel::Idle.slowdown(),
-            tempo => tempo.slowdown(),
+            level => level.slowdown(),
         }
     }
 }
 
-/// Why no time passes in a run that plays.
+/// The reason why simulated time is on hold although playback is on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Wait {
-    /// Time passes.
+    /// Not on hold.
     #[default]
     None,
-    /// There is something to look at, for this many microseconds of wall-clock time.
+    /// On hold for the given wall-clock microseconds, so that the user can look at an event.
     Timed(u64),
-    /// The person has to do something first.
+    /// On hold until the user acts.
     ForUser,
 }
 
-/// Turns wall time into virtual time, without losing fractions of microseconds on the way.
+/// The playback state. It converts wall-clock time to simulated time without losing fractions of a microsecond.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Playback {
-    /// Whether the run plays. No time passes even so while it is held or waits.
+    /// Whether playback is on. Simulated time still stands still while scrubbing or during a [`Wait`].
     pub is_playing: bool,
     pub speed: Speed,
-    /// Whether somebody holds the playhead. Then no time passes.
+    /// Whether the user is dragging the playhead.
     pub is_scrubbing: bool,
     pub wait: Wait,
-    /// `None` while [`Playback::speed`] applies.
+    /// The state of automatic speed; `None` while the fixed [`Playback::speed`] applies.
     auto_speed: Option<AutoSpeedState>,
-    /// How many steps faster time passes now because of a quiet time.
+    /// The speed steps that are currently added to get through an idle period.
     speedup_steps: usize,
-    /// How much longer a person may be about to do more, in microseconds of wall-clock time.
+    /// The remaining wall-clock time after user input during which waits are not sped up.
     input_grace_us: u64,
     remainder: u64,
-    /// How much wall-clock time has passed in the run since its real speed was computed, and how much was lost.
+    /// The wall-clock time `(played, dropped)` since the achieved speed was last computed.
     speed_sample_us: (u64, u64),
-    /// How much of the speed the machine reaches, in hundredths of a percent, if that is not all of it.
+    /// The share of the chosen speed that the machine achieves, in basis points; `None` if it is at least 90%.
     achieved_basis_points: Option<u64>,
 }
 
 impl Playback {
-    /// Plays at the default speed.
+    /// Creates a playback that is playing at the default speed.
     pub fn playing() -> Playback {
         Playback {
             is_playing: true,
@@ -179,7 +177,7 @@ impl Playback {
         }
     }
 
-    /// Microseconds of the run per millisecond of wall-clock time; 0 while no time passes.
+    /// Returns the simulated microseconds per wall-clock millisecond, or 0 while time stands still.
     pub fn rate(&self) -> f64 {
         let (numerator, denominator) = self.speed_ratio();
         if self.is_playing && !self.is_scrubbing && self.wait == Wait::None {
@@ -189,23 +187,23 @@ impl Playback {
         }
     }
 
-    /// Whether the run plays but waits.
+    /// Returns whether playback is on, but on hold because of a [`Wait`].
     pub fn is_waiting(&self) -> bool {
         self.is_playing && !self.is_scrubbing && self.wait != Wait::None
     }
 
-    /// Whether a person would say that the run plays: a short pause to look at something does not count.
+    /// Returns whether the UI should show playback as on. That includes timed holds, but not waiting for the user.
     pub fn appears_playing(&self) -> bool {
         self.is_playing && self.wait != Wait::ForUser
     }
 
-    /// Pauses, or plays again.
+    /// Pauses or resumes playback, and ends any [`Wait`].
     pub fn toggle(&mut self) {
         self.is_playing = !self.appears_playing();
         self.wait = Wait::None;
     }
 
-    /// Counts wall-clock time while the run waits.
+    /// Counts down a [`Wait::Timed`] by `wall_us`.
     pub fn advance_wait(&mut self, wall_us: u64) {
         if let Wait::Timed(left) = self.wait {
             self.wait = match left.saturating_sub(wall_us) {
@@ -215,7 +213,7 @@ impl Playback {
         }
     }
 
-    /// The virtual microseconds that pass during `wall_us` of a playing page.
+    /// Converts elapsed wall-clock time to simulated microseconds at the fixed speed, including any idle speed-up.
     pub fn advance(&mut self, wall_us: u64) -> u64 {
         self.input_grace_us = self.input_grace_us.saturating_sub(wall_us);
         let (numerator, denominator) = SPEED_RATIOS[self.effective_speed().0];
@@ -225,13 +223,11 @@ impl Playback {
         total / denominator
     }
 
-    /// Notes how much wall-clock time has passed in the run, and how much was lost since the machine is too slow.
+    /// Records the wall-clock time that was played, and the time that was dropped because the machine is too slow.
     pub fn record_speed_sample(&mut self, passed_us: u64, lost_us: u64) {
         const SAMPLE_WINDOW_US: u64 = 1_000_000;
-        let (passed_us, lost_us) = (
-            self.speed_sample_us.0 + passed_us,
-            self.speed_sample_us.1 + lost_us,
-        );
+        let passed_us = self.speed_sample_us.0 + passed_us;
+        let lost_us = self.speed_sample_us.1 + lost_us;
         self.speed_sample_us = (passed_us, lost_us);
         if passed_us + lost_us >= SAMPLE_WINDOW_US {
             let reached = 10_000 * passed_us / (passed_us + lost_us);
@@ -240,7 +236,7 @@ impl Playback {
         }
     }
 
-    /// The speed as the page shows it: how fast the run really is, if the machine is too slow for the chosen speed.
+    /// Returns the label of the chosen speed, or of the achieved speed if the machine can't keep up.
     pub fn actual_speed_label(&self) -> String {
         let (numerator, denominator) = SPEED_RATIOS[self.speed.0];
         match self.achieved_basis_points {
@@ -252,28 +248,26 @@ impl Playback {
         }
     }
 
-    /// Makes a quiet time of `idle_us` microseconds pass faster, but no faster than real time.
+    /// Speeds up playback for an idle period of `idle_us`, but not beyond real time.
     pub fn speed_up_idle(&mut self, idle_us: u64) {
         let found = IDLE_SPEEDUPS.iter().find(|(from, _)| idle_us >= *from);
         self.set_speedup(found.map_or(0, |(_, steps)| *steps));
     }
 
-    /// Notes that a person has done something. They get time for their next move, before a wait passes faster.
+    /// Suspends [`Playback::speed_up_wait`] for a few seconds after user input, to leave time for the next action.
     pub fn record_user_input(&mut self) {
         self.input_grace_us = 4_000_000;
     }
 
-    /// Makes a wait of `length_us` microseconds pass faster, but leaves the time to read what is waited for.
+    /// Speeds up playback during a simulated wait of `length_us`, but leaves the user time to read what is pending.
     pub fn speed_up_wait(&mut self, length_us: u64) {
         const MIN_READING_MS: f64 = 4_000.0;
         let leaves_time = |steps: &usize| {
             length_us as f64 / Speed::from_step(self.speed.0 + steps).us_per_ms() >= MIN_READING_MS
         };
-        let max = if self.input_grace_us > 0 {
-            0
-        } else {
-            IDLE_SPEEDUPS[0].1
-        };
+        let has_recent_input = self.input_grace_us > 0;
+        let (_, max_steps) = IDLE_SPEEDUPS[0];
+        let max = if has_recent_input { 0 } else { max_steps };
         self.set_speedup((0..=max).rfind(leaves_time).unwrap_or(0));
     }
 
@@ -283,37 +277,37 @@ impl Playback {
         }
     }
 
-    /// Whether time passes faster because of a quiet time. From real time on, it never does.
+    /// Returns whether an idle period is speeding up playback. Never `true` if the chosen speed is real time or faster.
     pub fn is_sped_up(&self) -> bool {
         self.effective_speed() != self.speed
     }
 
-    /// The speed at this moment, also during a quiet time.
+    /// Returns the chosen speed plus any idle speed-up.
     fn effective_speed(&self) -> Speed {
         let step = (self.speed.0 + self.speedup_steps).min(REAL_TIME_STEP);
         Speed::from_step(step.max(self.speed.0))
     }
 
-    /// The speed at this moment, as numerator and denominator.
+    /// Returns the current speed, automatic or fixed, as `(numerator, denominator)`.
     fn speed_ratio(&self) -> (u32, u32) {
         let automatic = self.auto_speed.map(|auto| (1, auto.slowdown()));
         automatic.unwrap_or(SPEED_RATIOS[self.effective_speed().0])
     }
 
-    /// Returns the speed that the viewer has chosen or that automatic playback uses now: `70× slower`.
-    pub fn long_speed_label(&self) -> String {
-        describe_ratio(
-            self.auto_speed
-                .map_or(SPEED_RATIOS[self.speed.0], |_| self.speed_ratio()),
-        )
+    /// Returns the automatic speed, or else the chosen speed without any idle speed-up.
+    fn displayed_ratio(&self) -> (u32, u32) {
+        let chosen = SPEED_RATIOS[self.speed.0];
+        self.auto_speed.map_or(chosen, |auto| (1, auto.slowdown()))
     }
 
-    /// Returns the same as a factor: `1/70×`.
+    /// Returns the automatic or chosen speed in words, such as `70× slower`.
+    pub fn long_speed_label(&self) -> String {
+        describe_ratio(self.displayed_ratio())
+    }
+
+    /// Returns the automatic or chosen speed as a factor, such as `1/70×`.
     pub fn speed_label(&self) -> String {
-        format_ratio(
-            self.auto_speed
-                .map_or(SPEED_RATIOS[self.speed.0], |_| self.speed_ratio()),
-        )
+        format_ratio(self.displayed_ratio())
     }
 
     pub fn is_auto_speed(&self) -> bool {
@@ -326,9 +320,9 @@ impl Playback {
         (self.speedup_steps, self.remainder) = (0, 0);
     }
 
-    pub(super) fn set_tempo(&mut self, tempo: SpeedLevel) {
+    pub(super) fn set_speed_level(&mut self, level: SpeedLevel) {
         if let Some(automatic) = &mut self.auto_speed {
-            automatic.tempo = tempo;
+            automatic.level = level;
         }
     }
 
@@ -338,7 +332,7 @@ impl Playback {
         }
     }
 
-    /// Returns the wall-clock time until a hold or the grace period ends, in microseconds.
+    /// Returns the wall-clock time until a timed hold or the grace period ends.
     pub(super) fn until_speed_change_us(&self) -> Option<u64> {
         match self.wait {
             Wait::Timed(us) => Some(us),
@@ -347,11 +341,11 @@ impl Playback {
         }
     }
 
-    /// Plays at the automatic speed for at most `wall_us`, and no further than the end of the grace period or `limit_us`
-    /// of virtual time. Returns the virtual and the wall-clock time that have passed, in microseconds.
+    /// Plays at the automatic speed for at most `wall_us`, stopping at the end of the grace period or after `limit_us`
+    /// of simulated time. Returns the elapsed `(simulated, wall-clock)` microseconds.
     pub(super) fn advance_up_to(&mut self, wall_us: u64, limit_us: Option<u64>) -> (u64, u64) {
         let slowdown = u64::from(self.speed_ratio().1);
-        // The remainder from a slower tempo is less than a tenth of a millisecond.
+        // This drops less than 0.1 ms of remainder from a slower speed.
         self.remainder %= slowdown;
         let until_limit =
             limit_us.map(|us| us.saturating_mul(slowdown).saturating_sub(self.remainder));
@@ -365,14 +359,11 @@ impl Playback {
         (total / slowdown, spent_us)
     }
 
-    /// Sets a fixed speed.
+    /// Sets a fixed speed, which turns automatic speed off.
     pub fn set_speed(&mut self, speed: Speed) {
         (self.speed, self.auto_speed) = (speed, None);
-        (
-            self.remainder,
-            self.speed_sample_us,
-            self.achieved_basis_points,
-        ) = (0, (0, 0), None);
+        (self.speed_sample_us, self.achieved_basis_points) = ((0, 0), None);
+        self.remainder = 0;
     }
 }
 
@@ -392,11 +383,8 @@ mod tests {
         assert_eq!(passes(&mut playback, 90_000), 200_000);
         assert_eq!(passes(&mut playback, 900_000), 1_000_000);
         playback.set_speed(Speed::from_step(REAL_TIME_STEP + 1));
-        assert_eq!(
-            passes(&mut playback, 900_000),
-            2_000_000,
-            "it was faster already"
-        );
+        let passed_us = passes(&mut playback, 900_000);
+        assert_eq!(passed_us, 2_000_000, "no speed-up beyond real time");
     }
 
     #[test]
@@ -450,7 +438,7 @@ mod tests {
         assert_eq!(label(1_000_000, 0), "10×");
         assert_eq!(label(30_000, 570_000), "10×", "too short to tell");
         assert_eq!(label(20_000, 380_000), "0.50×");
-        assert_eq!(label(950_000, 50_000), "10×", "nobody notices that");
+        assert_eq!(label(950_000, 50_000), "10×", "a small lag is ignored");
         playback.record_speed_sample(250_000, 750_000);
         assert_eq!(playback.actual_speed_label(), "2.50×");
         playback.set_speed(Speed::from_step(REAL_TIME_STEP));

@@ -1,4 +1,4 @@
-//! What is selected, and what can be done to it. Uses no browser API.
+//! The selected member, link, client or message, with its available commands and their inputs. Uses no browser API.
 
 use crate::cluster::{Action, World};
 use crate::raft::NodeId;
@@ -11,12 +11,12 @@ use crate::view::commands::{
 use crate::words::{Key, key, tr};
 use std::collections::BTreeMap;
 
-/// An hour in microseconds: the longest duration of a temporary fault, and how far ahead a fault can be planned.
+/// An hour: the longest duration of a temporary fault, and the latest start time of a scheduled one.
 const HOUR_US: i64 = 3_600_000_000;
 
-/// How long a fault lasts.
+/// The input field for a fault's duration.
 pub const DURATION_SPEC: NumberSpec = seconds_spec(key!("command.for"), 1);
-/// When a fault happens.
+/// The input field for a fault's start time.
 pub const START_TIME_SPEC: NumberSpec = seconds_spec(key!("command.at"), 0);
 
 const fn seconds_spec(name: Key, min: i64) -> NumberSpec {
@@ -29,24 +29,23 @@ const fn seconds_spec(name: Key, min: i64) -> NumberSpec {
     }
 }
 
-/// What is selected, what can be done to it, and what is typed for that.
+/// The selected member, link, client or message, with its available commands and the values entered for them.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Selection {
     pub target: CommandTarget,
     /// The selected directions of a link.
     pub direction: Direction,
     pub commands: Vec<CommandView>,
-    /// The numbers that are typed. Other parameters have their usual values.
+    /// The text entered for each command parameter. Missing parameters use their defaults.
     pub inputs: BTreeMap<Parameter, String>,
-    /// How long a fault lasts in seconds, as typed; empty if it is permanent.
+    /// The fault's duration in seconds, as entered; empty for a permanent fault.
     pub duration_input: String,
-    /// When a fault happens in seconds, as typed; empty for now.
+    /// The fault's start time in seconds, as entered; empty to start immediately.
     pub start_input: String,
-    /// The two ends of a link, as chosen in the form of the inspector that selects it.
+    /// The two members chosen in the inspector's form for selecting a link.
     pub link_ends: (NodeId, NodeId),
 }
 
-/// The first member.
 impl Default for Selection {
     fn default() -> Selection {
         Selection {
@@ -62,29 +61,29 @@ impl Default for Selection {
 }
 
 impl Selection {
-    /// Selects the first member.
+    /// Creates a selection of the first member.
     pub fn new(session: &Session) -> Selection {
         let mut selection = Selection::default();
         selection.refresh(session);
         selection
     }
 
-    /// Updates the list of commands.
+    /// Recomputes the commands that are available for the target.
     pub fn refresh(&mut self, scene: &dyn Scene) {
         self.commands = scene.commands(self.target, self.direction);
     }
 
-    /// What the field of a parameter shows.
+    /// Returns the text for a parameter's input field: the entered text, or else the default value.
     pub fn input_value(&self, parameter: Parameter) -> String {
         let spec = parameter.knob();
         let typed = self.inputs.get(&parameter).cloned();
         typed.unwrap_or_else(|| spec.unit.format(spec.usual))
     }
 
-    /// The action of a command, with its typed values, duration and time.
+    /// Builds the simulation action for a command, from the entered parameters, duration and start time.
     ///
     /// # Errors
-    /// A sentence about the number that makes no sense.
+    /// Returns a message for the user if an input is invalid.
     pub fn to_action(&self, world: &World, command: Command) -> Result<Action, String> {
         let parameters = command.parameters().iter();
         let typed = parameters.filter_map(|key| Some((*key, self.inputs.get(key)?)));
@@ -103,25 +102,22 @@ impl Selection {
         Ok(action)
     }
 
-    /// The label of a command's button, with the typed duration.
+    /// Returns the label of a command's button, including the entered duration if the fault can be temporary.
     pub fn command_label(&self, view: &CommandView) -> String {
         let command = tr(view.command.name());
-        if view.can_end && !self.duration_input.trim().is_empty() {
-            tr!(
-                "command.for-while",
-                what = command,
-                time = self.duration_input.trim()
-            )
+        let duration = self.duration_input.trim();
+        if view.can_end && !duration.is_empty() {
+            tr!("command.for-while", what = command, time = duration)
         } else {
             command.to_owned()
         }
     }
 }
 
-/// Reads a number that belongs to a knob.
+/// Parses the text of a numeric input field.
 ///
 /// # Errors
-/// A sentence that names the number and what would be possible.
+/// Returns a message for the user that names the field and gives an example or the valid range.
 pub fn parse_input(text: &str, spec: &NumberSpec) -> Result<i64, String> {
     parse_number(text, spec).map_err(|error| {
         let (name, unit) = (tr(spec.name), spec.unit);
@@ -165,9 +161,7 @@ mod tests {
         };
         let member = NodeId(1);
         assert_eq!(slow, Ok(Action::SetDisk { member, disk }));
-        selection
-            .inputs
-            .insert(Parameter::DiskSync, "soon".to_owned());
+        selection.inputs.insert(Parameter::DiskSync, "soon".into());
         let refused = selection.to_action(session.world(), Command::SlowDisk);
         assert!(refused.unwrap_err().contains("“soon” is not a number"));
         assert!(selection.to_action(session.world(), Command::Slow).is_ok());

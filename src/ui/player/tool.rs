@@ -1,72 +1,73 @@
-//! What all tools of the page have in common.
+//! The [`Tool`] trait, which each UI panel's state implements, and [`Cached`], which refreshes a tool only when stale.
 
 use super::{Chunk, Player};
 use std::ops::{Deref, DerefMut};
 use yew::Html;
 
-/// How soon a tool shows what has happened while the run plays. What somebody does is shown at once.
+/// The frequency at which a tool refreshes during playback. After user input, all tools refresh immediately.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RefreshPriority {
-    /// With the stage.
+    /// In every frame, together with the stage (cluster diagram).
     Stage,
-    /// With what is beside the stage: a little later under a steady load.
+    /// With the side panels, which are throttled under steady load.
     Panels,
-    /// A few times a second, since it takes long to look up.
+    /// A few times per second, for data that is expensive to compute.
     Details,
 }
 
-/// A tool of the page. The table in `tools/mod.rs` has a line for each.
+/// The state of a UI panel. Like a Yew component, it has a `Message`, `update` and `view`, but the page owns the state,
+/// so it outlives the panel's DOM. `tools/mod.rs` registers each tool.
 pub trait Tool: Default {
     type Message;
     const PRIORITY: RefreshPriority = RefreshPriority::Panels;
-    /// Where the code of these functions is. None of them is called before that chunk is loaded.
+    /// The Wasm chunk that holds the tool's code. No method is called before it has loaded.
     const CHUNK: Chunk = Chunk::Workbench;
 
-    /// Does what somebody asks for. What concerns other tools goes through [`Player::emit`].
+    /// Handles a message. Changes that involve other tools or the browser go through [`Player::emit`].
     fn update(&mut self, message: Self::Message, player: &mut Player);
 
-    /// Looks up again what the tool shows of the run. [`Cached`] knows when, but not whether the tool is open: see
-    /// [`Player::open_views`].
+    /// Recomputes the tool's view model from the player. [`Cached`] calls it when stale, even if the tool is closed:
+    /// check [`Player::open_views`] to skip the work.
     fn refresh(&mut self, _player: &Player) {}
 
-    /// Prepares for another run, with what a person has chosen.
+    /// Clears the per-run state when the simulation run is replaced, but keeps the user's settings.
     fn reset(&mut self) {}
 
-    /// Forgets all texts, since the page has another language.
+    /// Drops cached translated text after the UI language has changed.
     fn language_changed(&mut self) {}
 
-    /// Draws it in the sidebar, if that is its place.
+    /// Renders the tool's sidebar tab. Tools outside the sidebar have a free `view` function instead.
     fn view(&self, _player: &Player) -> Html {
         Html::default()
     }
 
-    /// Whether it has anything to show. Otherwise it needs no tab in the sidebar.
+    /// Returns whether the tool has anything to show. If not, its sidebar tab is hidden.
     fn has_content(&self) -> bool {
         true
     }
 
-    /// The message that continues the tool's work in the background, and the pause before it in milliseconds.
+    /// Returns the message that continues the tool's background work, if any, and the delay before it in milliseconds.
     fn background_work(&self) -> Option<(Self::Message, u32)> {
         None
     }
 }
 
-/// A tool that knows whether what it shows is stale: when the run has another version, or when the tool was changed.
+/// A tool with staleness tracking. It becomes stale when the player's version changes or it is borrowed mutably.
 #[derive(Default)]
 pub struct Cached<T> {
     tool: T,
-    /// The version of the run that the tool shows; `None` after a change of the tool.
+    /// The [`Player::version`] at the last refresh; `None` after a mutable borrow.
     version: Option<u64>,
 }
 
-/// What the page asks of all its tools at once.
+/// A lifecycle event that the page broadcasts to all tools.
 #[derive(Clone, Copy)]
 pub enum Lifecycle<'a> {
-    /// Refresh, if stale.
+    /// Calls [`Tool::refresh`] on stale tools.
     Refresh(&'a Player),
-    /// Prepare for another run.
+    /// Calls [`Tool::reset`], because the simulation run was replaced.
     Reset,
-    /// Write all texts again.
+    /// Calls [`Tool::language_changed`].
     LanguageChanged,
 }
 
@@ -79,7 +80,7 @@ impl<T: Tool> Cached<T> {
         }
     }
 
-    /// Refreshes the tool if it is stale.
+    /// Calls [`Tool::refresh`] if the tool is stale.
     pub fn refresh(&mut self, player: &Player) {
         let version = Some(player.version(T::PRIORITY));
         if self.version != version {
@@ -108,7 +109,7 @@ impl<T> DerefMut for Cached<T> {
 mod tests {
     use super::*;
 
-    /// Counts how often it is refreshed.
+    /// A tool that counts its refreshes.
     #[derive(Default)]
     struct Counter(u32);
 

@@ -1,4 +1,4 @@
-//! The one player: it plays whatever scene is shown, and moves its playhead.
+//! The player's transport controls (play, pause, seek, advance), for both the simulation and an incident replay.
 
 use super::Player;
 use crate::cluster::ClientId;
@@ -8,11 +8,11 @@ use crate::ui::scheduler::NextChanges;
 use crate::view::{Scene, kubernetes};
 use crate::words::tr;
 
-/// How many steps happen before the run asks whether there is enough: about a millisecond of 25 members.
+/// The simulation steps between two calls of `should_yield`: about a millisecond of work with 25 members.
 const BATCH_STEPS: u64 = 50;
 
 impl Player {
-    /// What is shown.
+    /// Returns the scene being shown: the incident replay if there is one, and otherwise the simulation session.
     pub fn scene(&self) -> &dyn Scene {
         match &self.incident {
             Some(incident) => &**incident,
@@ -27,7 +27,7 @@ impl Player {
         }
     }
 
-    /// Pauses the scene, or plays it. An incident that is at its end plays again.
+    /// Pauses or resumes playback. An incident replay that has reached its end restarts.
     pub fn toggle_playback(&mut self) {
         if let Some(incident) = &mut self.incident
             && incident.position() == incident.end()
@@ -37,27 +37,24 @@ impl Player {
         self.playback.toggle();
     }
 
-    /// The speed in a few words, and in a sentence. That of an incident changes all the time, so they say how much faster than
-    /// usual it is.
+    /// Returns the speed's short label and its description. An incident replay varies its pace, so its speed is given
+    /// relative to the default.
     pub fn speed_labels(&self) -> (String, String) {
         let speed = self.playback.speed;
-        if self.incident.is_none() {
-            return if self.playback.is_auto_speed() {
-                (
-                    self.playback.long_speed_label(),
-                    tr!("speed.automatic").to_owned(),
-                )
-            } else {
-                (speed.long_label(), speed.aria_label())
-            };
+        if self.incident.is_some() {
+            let times = format!("{}×", speed.relative_to_default());
+            let description = tr!("incident.pace", times = times);
+            (times, description)
+        } else if self.playback.is_auto_speed() {
+            let description = tr!("speed.automatic").to_owned();
+            (self.playback.long_speed_label(), description)
+        } else {
+            (speed.long_label(), speed.aria_label())
         }
-        let times = format!("{}×", speed.relative_to_default());
-        let description = tr!("incident.pace", times = times);
-        (times, description)
     }
 
-    /// Advances the run by this much wall-clock time, or until `should_yield` says that the page has other things to do. Returns
-    /// how much of the time is left, in microseconds. [`Player::refresh`] has to be called to see what has happened.
+    /// Plays for `wall_us` of wall-clock time, or until `should_yield` returns `true`, and returns the unused time.
+    /// Call [`Player::refresh`] afterwards to update the view model.
     pub fn advance_time_slice(&mut self, wall_us: u64, should_yield: &dyn Fn() -> bool) -> u64 {
         if let Some(incident) = &mut self.incident {
             let faster = self.playback.speed.relative_to_default();
@@ -84,7 +81,7 @@ impl Player {
         }
         let until = now.after(us);
         let stop = self.stops_at.filter(|target| target.time <= until);
-        // The last events before a stop are those up to its step.
+        // Stop just short of the target's time, so that `seek` runs only the events up to its step.
         let before = stop.map_or(until, |target| SimTime(target.time.0.saturating_sub(1)));
         let has_arrived = self.advance_to(before, should_yield);
         let left_us = match stop {
@@ -98,7 +95,7 @@ impl Player {
         (left_us as f64 / rate * 1_000.0) as u64
     }
 
-    /// Advances the run to a moment, in pieces. Returns `false` if it has not come there before there was `should_yield`.
+    /// Advances the simulation to `until` in batches. Returns `false` if `should_yield` stopped it early.
     pub(super) fn advance_to(&mut self, until: SimTime, should_yield: &dyn Fn() -> bool) -> bool {
         loop {
             let left_us = until.since(self.session.now());
@@ -106,7 +103,7 @@ impl Player {
                 return true;
             }
             if should_yield() {
-                // What happens at the same moment happens before somebody acts, as if the run had not stopped here.
+                // Finish the events of this instant, so that yielding can't put a user action between them.
                 let now = self.session.now();
                 while self.session.world().next_time() == Some(now) {
                     self.session.step();
@@ -116,14 +113,14 @@ impl Player {
         }
     }
 
-    /// Makes time pass faster while no message is on its way and nothing happens, or while the controllers of a shop only wait.
+    /// Speeds up playback while no message is in flight, or while the Kubernetes demo's controllers are only waiting.
     pub(super) fn speed_up_if_idle(&mut self) {
         if self.playback.is_auto_speed() {
             self.idle_until = None;
             return;
         }
         let world = self.session.world();
-        // Clients that write by themselves are there to be watched, so time does not pass faster.
+        // The user wants to watch a running workload, so don't speed it up.
         let mut clients = (0..ClientId::COUNT).map(ClientId);
         let has_load = clients.any(|id| world.workload_of(id).is_some());
         if let Some(idle_us) = kubernetes::controller_wait_us(world).filter(|_| !has_load) {
@@ -137,7 +134,7 @@ impl Player {
         self.idle_until = idle_until.filter(|_| self.playback.is_sped_up());
     }
 
-    /// How fast the scene plays, in microseconds of its time per millisecond of wall-clock time.
+    /// Returns the playback rate, in microseconds of scene time per wall-clock millisecond; 0 while paused.
     pub fn rate(&self) -> f64 {
         let rate = self.playback.rate();
         match &self.incident {
@@ -148,26 +145,19 @@ impl Player {
         }
     }
 
-    /// Chooses the speed for the state at the playhead, if the speed is automatic.
+    /// Chooses the speed for the cluster's state at the playhead, if the speed is automatic.
     pub fn update_speed(&mut self) {
         if self.playback.is_auto_speed() {
-            self.update_tempo();
+            self.update_speed_level();
         }
     }
 
-    /// Returns the milliseconds until automatic playback changes its speed, if it does so soon.
-    pub fn next_speed_change_ms(&self) -> Option<f64> {
-        self.playback
-            .is_auto_speed()
-            .then(|| self.until_speed_change_ms())?
-    }
-
-    /// The length of a quiet time that passes faster, in microseconds.
+    /// Returns the simulated time left in the idle period that playback is speeding through, if any.
     pub fn idle_us(&self) -> Option<u64> {
         Some(self.idle_until?.since(self.session.now()))
     }
 
-    /// Plays to a later position and stops there. Asking for the same position again jumps to it.
+    /// Plays up to `position` and pauses there. A second call with the same position jumps there immediately.
     pub fn play_to(&mut self, position: Position) {
         if self.playback.is_playing && self.stops_at == Some(position) {
             return self.seek(position);
@@ -176,7 +166,7 @@ impl Player {
         self.stops_at = Some(position);
     }
 
-    /// The next visible changes if nobody acts.
+    /// Returns the wall-clock time until the next visible changes, assuming no user input.
     pub fn next_changes(&self) -> NextChanges {
         let rate = self.rate();
         let until = |at: SimTime| at.since(self.scene().position().time) as f64 / rate;
@@ -186,25 +176,20 @@ impl Player {
                 log_change_ms: None,
             };
         }
+        let role_changes = self.look_ahead.turn.into_iter().chain(self.idle_until);
         NextChanges {
-            role_change_ms: self
-                .look_ahead
-                .turn
-                .into_iter()
-                .chain(self.idle_until)
-                .min()
-                .map(until),
+            role_change_ms: role_changes.min().map(until),
             log_change_ms: self.look_ahead.news.map(until),
         }
     }
 
-    /// Jumps to a position and pauses.
+    /// Moves the playhead to `position` and pauses.
     pub fn seek(&mut self, position: Position) {
         (self.playback.is_playing, self.stops_at) = (false, None);
         self.scene_mut().seek_position(position);
     }
 
-    /// Jumps to a moment and pauses.
+    /// Moves the playhead to `time` and pauses.
     pub fn seek_time(&mut self, time: SimTime) {
         (self.playback.is_playing, self.stops_at) = (false, None);
         self.scene_mut().seek(time);

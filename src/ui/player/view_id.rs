@@ -1,37 +1,37 @@
-//! What can be opened on the page, and closed. `tools/mod.rs` has a row for each view.
+//! IDs and metadata of views: the panels, tabs and dialogs that the user can open. `tools/mod.rs` registers each.
 
 use crate::words::Key;
 
-/// An area of the page. Where there is little room, some of them are sheets that cover the stage.
+/// An area of the page layout. In small windows, some areas open as sheets that cover the stage (cluster diagram).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum PageArea {
-    /// The middle: the ring, or messages over time.
+    /// The central area, with the cluster diagram or the sequence diagram.
     Stage,
     Log,
-    /// The form or the console, below the logs.
+    /// The panel below the Raft logs, with the write form or the console.
     Dock,
-    /// The inspector, with one of its pages.
+    /// The tabbed panel with details of the selection, keys, clients and checks.
     Inspector,
-    /// The panel at the side, with one of its pages.
+    /// The tabbed panel with the lesson, scenarios and other tools.
     Sidebar,
     /// A panel or dialog over everything else.
     Overlay,
 }
 
-/// What the layout knows of a view. Elements are given by selectors, which are empty if there are none.
+/// The static metadata of a view (panel, tab or dialog). An empty selector means that there is no such element.
 pub struct ViewInfo {
     pub area: PageArea,
     pub title: Key,
-    /// The id of its tab, if its area has tabs.
+    /// The DOM `id` of the view's tab, if its area has tabs.
     pub tab_id: &'static str,
-    /// What gets the focus when the view is opened.
+    /// The selector of the element to focus when the view opens.
     pub focus_selector: &'static str,
-    /// The button that opens the view. The focus returns to it when the view is closed.
+    /// The selector of the button that opens the view, which gets the focus back when the view closes.
     pub opener_selector: &'static str,
-    /// The key that opens and closes it, and what the help says of that.
+    /// The keyboard shortcut that toggles the view, and its description in the help dialog.
     pub shortcut: Option<(&'static str, Key)>,
 }
 
-/// A view, by the place of its row.
+/// The ID of a view (panel, tab or dialog): its row index in the table in `tools/mod.rs`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ViewId(pub(in crate::ui) u8);

@@ -1,17 +1,17 @@
-//! Pieces of the page that are drawn again only when their data has changed, like React's `memo`.
-//!
-//! A memo is plain data with a function that draws it.
+//! Memoized views, like React's `memo`. A [`Memo`] is a props struct with a `view` method. [`memo()`] wraps it in a Yew
+//! component, which re-renders only when the props change.
 
 use std::any::Any;
 use std::rc::Rc;
 use yew::prelude::*;
 use yew::virtual_dom::{Key, VComp};
 
-/// Something that can be drawn, and compared with what was drawn before.
+/// Props that render themselves. Passed to [`memo()`], they re-render only when they differ from the previous props.
 pub trait Memo: PartialEq + 'static {
     fn view(&self) -> Html;
 }
 
+/// A type-erased [`Memo`], so that a single component type serves all of them.
 trait AnyMemo: Any {
     fn view(&self) -> Html;
     fn dyn_eq(&self, other: &dyn Any) -> bool;
@@ -57,12 +57,12 @@ fn view_memoized(memo: Rc<dyn AnyMemo>, key: Option<Key>) -> Html {
     VComp::new::<Memoized>(Rc::new(MemoProps { memo }), key).into()
 }
 
-/// Draws a memo as a component of its own.
+/// Renders `memo` as a child component that re-renders only when `memo` changes.
 pub fn memo(memo: impl Memo) -> Html {
     view_memoized(Rc::new(memo), None)
 }
 
-/// Draws a memo that is an item of a list. `key` identifies the item when the list changes.
+/// Like [`memo()`], but with a Yew `key`, for items of a list.
 pub fn keyed_memo(key: u64, memo: impl Memo) -> Html {
     view_memoized(Rc::new(memo), Some(Key::from(key)))
 }

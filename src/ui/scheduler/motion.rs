@@ -1,7 +1,7 @@
-//! Moves elements without rendering components again.
+//! Animates elements without re-rendering components.
 //!
-//! A moving part is an element that the component [`Animated`] renders once. Only [`Animator`] sets its position or its
-//! text: in every frame of the program, or once if the browser can animate the movement.
+//! The [`Animated`] component renders an element and registers it with the global [`Animator`]. The animator sets its
+//! position or text directly in the DOM on each clock tick, or starts a Web Animation if the movement is linear.
 
 use crate::sim::SimTime;
 use crate::ui::browser::{self, LinearMotion};
@@ -14,21 +14,21 @@ use std::collections::BTreeMap;
 use web_sys::{Animation, Element};
 use yew::prelude::*;
 
-/// The path of a message across the stage.
+/// The path of a network message across the stage (cluster diagram).
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct MessagePath {
     pub sent_at: SimTime,
     pub arrives_at: SimTime,
-    /// When the message stopped, if the network holds it.
+    /// The time at which the message stopped, if the network is holding it.
     pub stopped_at: Option<SimTime>,
     pub start: Point,
     pub end: Point,
-    /// The fraction of the path that the message covers: less than 1 if a cut stops it.
+    /// The fraction of the path that the message covers: less than 1 if a cut link stops it.
     pub max_progress: f64,
 }
 
 impl MessagePath {
-    /// The fraction of the path that is covered at a moment. With reduced motion, messages stay in the middle.
+    /// Returns the fraction of the path covered so far. With reduced motion, messages stay in the middle.
     fn progress(&self, timing: Timing) -> f64 {
         if timing.reduced_motion {
             return 0.5 * self.max_progress;
@@ -37,7 +37,7 @@ impl MessagePath {
         flight_fraction(self.sent_at.0, self.arrives_at.0, now.0).min(self.max_progress)
     }
 
-    /// Whether the message is to be seen. One that a cut stops stays where it is.
+    /// Returns whether the message is visible. A held message, or one stopped by a cut link, stays visible.
     fn is_visible(&self, now: SimTime) -> bool {
         self.stopped_at.is_some()
             || self.max_progress < 1.0
@@ -45,50 +45,46 @@ impl MessagePath {
     }
 }
 
-/// What changes as time passes.
+/// The way in which an animated element changes with simulated time.
 #[derive(Clone, PartialEq, Debug)]
 pub enum MotionKind {
-    /// The text is the playhead's time.
+    /// Text that shows the time at the playhead.
     ClockText,
-    /// The text is this one, followed by the time since this moment.
+    /// Text that shows a prefix, followed by the time elapsed since the given moment.
     ElapsedText(String, SimTime),
-    /// The path is an arc with this radius: the elapsed part of a timer.
+    /// An SVG arc with the given radius that shows the elapsed part of a timer.
     TimerArc(TimerView, f64),
-    /// The element is shifted to the playhead, on a timeline with this width in pixels.
+    /// An element that follows the playhead on a timeline of the given width in pixels.
     Playhead(Window, u32),
-    /// The element is shifted to the end of the branch, on a timeline with this width in pixels.
+    /// An element that follows the end of the current branch on a timeline of the given width in pixels.
     BranchEnd(Window, u32),
-    /// The element has been moving to the right since this moment, at this speed in pixels per microsecond.
+    /// An element that has been moving right since the given moment, at the given pixels per simulated microsecond.
     Scroll(SimTime, f64),
-    /// The element is a message on its way.
+    /// A network message in flight.
     Message(MessagePath),
 }
 
-/// A moment of the run, and how the run's time relates to wall-clock time.
+/// The current simulated time, and its mapping to wall-clock time.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 struct Timing {
     now: SimTime,
     branch_end: SimTime,
-    /// Microseconds of the run per millisecond of wall-clock time; 0 while the run is paused.
+    /// Simulated microseconds per wall-clock millisecond; 0 while paused.
     rate: f64,
     reduced_motion: bool,
-    /// A wall-clock time in milliseconds, and the run's time then. The rate has been constant since.
+    /// A wall-clock time in milliseconds and the matching simulated time. The rate has been constant since then.
     anchor: (f64, SimTime),
 }
 
 impl Timing {
-    /// The wall-clock time at which a playing run reaches `at`, in milliseconds.
+    /// Converts a simulated time in microseconds to the wall-clock time at which playback reaches it.
     fn to_wall_ms(self, at: f64) -> f64 {
         let (wall, since) = self.anchor;
         wall + (at - since.0 as f64) / self.rate
     }
 
-    /// A movement that the browser animates, between two positions in CSS and two moments of the run in microseconds.
-    fn linear_motion(
-        self,
-        (from, to): (String, String),
-        (since, until): (f64, f64),
-    ) -> LinearMotion {
+    /// Builds a movement between two CSS positions and two simulated times in microseconds.
+    fn linear_motion(self, from: String, to: String, (since, until): (f64, f64)) -> LinearMotion {
         LinearMotion {
             from,
             to,
@@ -97,10 +93,17 @@ impl Timing {
             hides_at_rest: false,
         }
     }
+
+    /// Returns the movement of an element along the timeline, or `None` if `time` is outside the visible window.
+    fn timeline_motion(self, window: Window, width: u32, time: SimTime) -> Option<LinearMotion> {
+        let times = (window.from.0 as f64, window.to().0 as f64);
+        let is_visible = window.from <= time && time <= window.to();
+        is_visible.then(|| self.linear_motion("0px".into(), format!("{width}px"), times))
+    }
 }
 
 impl MotionKind {
-    /// The attribute that changes, or `None` for the text; and its value at a moment.
+    /// Returns the name of the animated attribute (`None` for the text content) and its current value.
     fn attribute_at(&self, timing: Timing) -> (Option<&'static str>, String) {
         let now = timing.now;
         let offset = match self {
@@ -123,21 +126,17 @@ impl MotionKind {
             }
             MotionKind::Message(path) => {
                 let offset = format_px(path.start.towards(path.end, path.progress(timing)));
-                let hidden = if path.is_visible(now) {
-                    ""
-                } else {
-                    ";opacity:0"
-                };
-                return (
-                    Some("style"),
-                    format!("transform:translate({offset}){hidden}"),
-                );
+                let mut style = format!("transform:translate({offset})");
+                if !path.is_visible(now) {
+                    style += ";opacity:0";
+                }
+                return (Some("style"), style);
             }
         };
         (Some("style"), format!("transform:translate({offset})"))
     }
 
-    /// The browser's animation from this moment on; `None` if the program has to set each value itself.
+    /// Returns the movement for the browser to animate, or `None` if the value must be set on each clock tick instead.
     fn to_animation(&self, timing: Timing) -> Option<LinearMotion> {
         if timing.rate == 0.0 || timing.reduced_motion {
             return None;
@@ -146,77 +145,65 @@ impl MotionKind {
         Some(match self {
             MotionKind::Message(path) if path.stopped_at.is_none() => {
                 let target = path.start.towards(path.end, path.max_progress);
-                let (sent, total) = (
-                    path.sent_at.0 as f64,
-                    path.arrives_at.since(path.sent_at) as f64,
-                );
-                let ends = (format_px(path.start), format_px(target));
+                let sent = path.sent_at.0 as f64;
+                let total = path.arrives_at.since(path.sent_at) as f64;
+                let times = (sent, sent + total * path.max_progress);
                 LinearMotion {
                     hides_at_rest: path.max_progress == 1.0,
-                    ..timing.linear_motion(ends, (sent, sent + total * path.max_progress))
+                    ..timing.linear_motion(format_px(path.start), format_px(target), times)
                 }
             }
-            MotionKind::Playhead(window, width) => {
-                return timeline_animation(*window, *width, now, timing);
-            }
+            MotionKind::Playhead(window, width) => timing.timeline_motion(*window, *width, now)?,
             // The end of the branch moves only while the playhead is there.
             MotionKind::BranchEnd(window, width) if timing.branch_end <= now => {
-                return timeline_animation(*window, *width, timing.branch_end, timing);
+                timing.timeline_motion(*window, *width, timing.branch_end)?
             }
-            // Faster, the picture would run out before the next frame: it moves on with each frame instead.
+            // At this speed the chart would scroll past its rendered content, so it moves once per tick instead.
             MotionKind::Scroll(_, scale) if timing.rate * scale > MAX_SCROLL_PX_PER_MS => {
                 return None;
             }
             MotionKind::Scroll(since, scale) => {
                 let target = format!("{}px", format_coord(SCROLL_DURATION_US * scale));
                 let since = since.0 as f64;
-                timing.linear_motion(
-                    ("0px".to_string(), target),
-                    (since, since + SCROLL_DURATION_US),
-                )
+                timing.linear_motion("0px".into(), target, (since, since + SCROLL_DURATION_US))
             }
             _ => return None,
         })
     }
 }
 
-/// The speed up to which a picture scrolls between two frames, in pixels per millisecond.
+/// The highest speed at which a chart scrolls smoothly between two clock ticks.
 const MAX_SCROLL_PX_PER_MS: f64 = 0.12;
 
-/// How far ahead a movement without an end is animated, in microseconds of the run.
+/// The simulated time that one animation of an endless scroll covers.
 const SCROLL_DURATION_US: f64 = 60e6;
 
 fn format_px(at: Point) -> String {
     format!("{}px,{}px", format_coord(at.x), format_coord(at.y))
 }
 
-/// An element that [`Animator`] moves.
+/// A DOM element registered with the [`Animator`].
 struct AnimatedElement {
     element: Element,
     motion: MotionKind,
-    /// The last value. Setting it again would make the browser lay out and paint the element again.
+    /// The last value set. Setting it again would cause a needless layout and paint.
     last_value: String,
-    /// The browser's animation, and the value of `Registry::generation` that it was made for.
+    /// The running Web Animation, and the [`Animator::generation`] in which it was started.
     animation: Option<(u64, Animation)>,
 }
 
 impl AnimatedElement {
     fn update(&mut self, timing: Timing, generation: u64) {
-        if self
-            .animation
-            .as_ref()
-            .is_some_and(|(since, _)| *since == generation)
-        {
+        if matches!(self.animation, Some((started_in, _)) if started_in == generation) {
             return;
         }
-        let before = self.animation.take();
-        self.animation = self
-            .motion
-            .to_animation(timing)
-            .map(|movement| (generation, browser::animate(&self.element, &movement)));
-        before
-            .into_iter()
-            .for_each(|(_, animation)| animation.cancel());
+        let previous = self.animation.take();
+        let movement = self.motion.to_animation(timing);
+        let animation = movement.map(|movement| browser::animate(&self.element, &movement));
+        self.animation = animation.map(|animation| (generation, animation));
+        if let Some((_, animation)) = previous {
+            animation.cancel();
+        }
         if self.animation.is_some() {
             return;
         }
@@ -235,7 +222,7 @@ impl AnimatedElement {
     }
 }
 
-/// How far an element is shifted to a moment on the timeline, or out of sight if the timeline begins later.
+/// Returns the CSS offset of `time` on the timeline, or an off-screen offset if it is before the visible window.
 fn timeline_offset(window: Window, width: u32, time: SimTime) -> String {
     if time < window.from {
         return "-100%".to_string();
@@ -244,29 +231,17 @@ fn timeline_offset(window: Window, width: u32, time: SimTime) -> String {
     format!("{}.{}px", tenths / 10, tenths % 10)
 }
 
-/// The animation that moves an element along the timeline from `time` on.
-fn timeline_animation(
-    window: Window,
-    width: u32,
-    time: SimTime,
-    timing: Timing,
-) -> Option<LinearMotion> {
-    let times = (window.from.0 as f64, window.to().0 as f64);
-    let ends = ("0px".to_string(), format!("{width}px"));
-    (window.from <= time && time <= window.to()).then(|| timing.linear_motion(ends, times))
-}
-
-/// All moving parts of the page.
+/// The global registry of animated elements, which it updates directly in the DOM.
 #[derive(Default)]
 pub struct Animator {
     timing: Timing,
     elements: BTreeMap<u64, AnimatedElement>,
     last_id: u64,
-    /// How often the running animations have become invalid: after a pause, another speed, a deviation.
+    /// A counter that is incremented to restart all animations: after a pause, a speed change or too much drift.
     generation: u64,
 }
 
-/// How far the browser's animations may deviate from the run before they are restarted, in milliseconds.
+/// The drift between Web Animations and simulated time, in wall-clock time, at which the animations restart.
 const MAX_DRIFT_MS: f64 = 25.0;
 
 thread_local! {
@@ -274,13 +249,13 @@ thread_local! {
 }
 
 impl Animator {
-    /// Does something with the one registry of the page, which all components share.
+    /// Calls `work` with the global animator.
     pub fn with<T>(work: impl FnOnce(&mut Animator) -> T) -> T {
         ANIMATOR.with_borrow_mut(work)
     }
 
-    /// Moves everything to its place at `now`, on a branch that ends at `end`. From the wall-clock time `wall` on, the
-    /// run advances by `rate` microseconds per millisecond, until the next call.
+    /// Moves all elements to their positions at the simulated time `now`, on a timeline branch that ends at `end`. From
+    /// the wall-clock time `wall` (in milliseconds), playback advances `rate` microseconds per millisecond.
     pub fn update(&mut self, now: SimTime, end: SimTime, wall: f64, rate: f64) {
         let before = self.timing;
         let (at, since) = before.anchor;
@@ -288,44 +263,43 @@ impl Animator {
         let drift = (now.0 as f64 - expected).abs();
         // The end of the branch moves only while the playhead is there.
         let was_live = before.branch_end <= before.now;
-        let mut start = before.anchor;
+        let mut anchor = before.anchor;
         if rate != before.rate || was_live != (end <= now) || drift > MAX_DRIFT_MS * rate {
-            start = (wall, now);
+            anchor = (wall, now);
             self.generation += 1;
         }
         self.timing = Timing {
             now,
             branch_end: end,
             rate,
-            anchor: start,
+            anchor,
             ..before
         };
-        for part in self.elements.values_mut() {
-            part.update(self.timing, self.generation);
+        for animated in self.elements.values_mut() {
+            animated.update(self.timing, self.generation);
         }
     }
 
-    /// Sets whether the person prefers reduced motion.
     pub fn set_reduced_motion(&mut self, reduced: bool) {
         self.timing.reduced_motion = reduced;
     }
 
     fn register(&mut self, id: u64, element: Element, motion: MotionKind) {
         let running = match self.elements.get_mut(&id) {
-            // Only the children have changed: the movement goes on. Yew may have set the first place again.
+            // Only the children changed, so the animation continues. Yew may have reset the position, though.
             Some(before) if before.motion == motion => return before.last_value.clear(),
             Some(before) => before.animation.take(),
             None => None,
         };
-        let mut part = AnimatedElement {
+        let mut animated = AnimatedElement {
             element,
             motion,
             last_value: String::new(),
-            // No start has this number: the old animation is cancelled as soon as there is a new one.
+            // No generation has this number, so `update` replaces and cancels the old animation.
             animation: running.map(|(_, animation)| (u64::MAX, animation)),
         };
-        part.update(self.timing, self.generation);
-        self.elements.insert(id, part);
+        animated.update(self.timing, self.generation);
+        self.elements.insert(id, animated);
     }
 }
 
@@ -334,22 +308,22 @@ pub struct AnimatedProps {
     pub tag: &'static str,
     pub class: &'static str,
     pub motion: MotionKind,
-    /// The content of the element; empty if `moving` sets its text.
+    /// The content of the element; empty if `motion` sets its text.
     pub children: Html,
 }
 
-/// A context in which nothing moves: everything stays where it is at this moment.
+/// A Yew context that freezes all animated descendants at the given simulated time.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct FrozenAt(pub SimTime);
 
-/// Renders an element, and registers it with [`Animator`] as long as it exists.
+/// A component that renders one element and keeps it registered with the [`Animator`] while it is mounted.
 pub struct Animated {
     frozen_at: Option<FrozenAt>,
     id: u64,
     node: NodeRef,
 }
 
-/// Renders an element that moves together with its children.
+/// Renders a `tag` element that the [`Animator`] moves or updates, as `motion` describes, without re-rendering.
 pub fn view_animated(
     tag: &'static str,
     class: &'static str,
@@ -368,15 +342,11 @@ impl Component for Animated {
             animator.last_id += 1;
             animator.last_id
         });
-        let node = NodeRef::default();
-        let frozen = ctx
-            .link()
-            .context(Callback::noop())
-            .map(|(frozen, _)| frozen);
+        let context = ctx.link().context(Callback::noop());
         Animated {
-            frozen_at: frozen,
+            frozen_at: context.map(|(frozen_at, _)| frozen_at),
             id,
-            node,
+            node: NodeRef::default(),
         }
     }
 
@@ -392,7 +362,7 @@ impl Component for Animated {
             let (style, d) = (value_for(Some("style")), value_for(Some("d")));
             return html! { <@{props.tag} class={props.class} {style} {d}>{value_for(None)}{props.children.clone()}</@> };
         }
-        // A message is at its place from the first frame on, also if that is drawn before `rendered` is called.
+        // Position a network message now, in case the browser paints before `rendered` is called.
         let style = match props.motion {
             MotionKind::Message(_) => {
                 Animator::with(|animator| Some(props.motion.attribute_at(animator.timing).1))
@@ -410,11 +380,10 @@ impl Component for Animated {
     }
 
     fn destroy(&mut self, _: &Context<Self>) {
-        let part = Animator::with(|animator| animator.elements.remove(&self.id));
-        // Otherwise the browser would go on animating an element that no longer exists.
-        let running = part.and_then(|part| part.animation);
-        running
-            .into_iter()
-            .for_each(|(_, animation)| animation.cancel());
+        let removed = Animator::with(|animator| animator.elements.remove(&self.id));
+        // Otherwise the browser would keep animating the detached element.
+        if let Some((_, animation)) = removed.and_then(|removed| removed.animation) {
+            animation.cancel();
+        }
     }
 }

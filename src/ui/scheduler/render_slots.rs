@@ -1,18 +1,19 @@
-//! Decides which tools of the page are drawn in a frame.
+//! Spreads the re-rendering of panels over alternate frames.
 //!
-//! Under a steady load there is more news than anybody can follow, and drawing everything takes longer than a frame of
-//! the screen. So the stage, the sentence and the logs are drawn each time, and of the rest one half at a time.
+//! Under steady load, the simulation changes faster than users can follow, and a full render takes longer than one
+//! display refresh. So the stage (cluster diagram), the status line and the logs render in every frame, and the other
+//! panels, in two halves, in every second frame.
 
 use std::cell::RefCell;
 use yew::prelude::*;
 
-/// A place of the page that takes turns.
+/// A part of the page that re-renders only in every second frame under steady load.
 #[derive(Clone, Copy)]
 pub enum Slot {
-    /// The inspector: the first half. The others are the second.
+    /// The inspector, which is the first half. All other slots are the second half.
     Inspector,
     TopBar,
-    /// The form, or the console.
+    /// The write form or the console.
     WriteForm,
     Timeline,
     Clock,
@@ -20,32 +21,32 @@ pub enum Slot {
 
 const SLOT_COUNT: usize = 5;
 
-/// Says which half of the page is drawn, and remembers what each slot showed last.
+/// A cache of each [`Slot`]'s last `Html`, and the choice of which half of the slots re-renders in this frame.
 #[derive(Default)]
 pub struct RenderSlots {
     is_alternating: bool,
     is_second_half: bool,
-    /// Whether a person has acted and does not see the result yet.
+    /// Whether the result of user input has yet to be rendered.
     has_pending_input: bool,
-    /// Whether one half has not drawn the latest changes yet.
+    /// Whether one half of the slots has yet to render the latest changes.
     has_stale_half: bool,
     cache: RefCell<[Html; SLOT_COUNT]>,
 }
 
 impl RenderSlots {
-    /// Draws everything the next time, also if a frame comes in between.
+    /// Makes the next render include all slots, even if a clock tick comes first.
     pub fn invalidate_all(&mut self) {
         self.is_alternating = false;
         self.has_pending_input = true;
     }
 
-    /// Must be called when the page has been drawn.
+    /// Records that the page has rendered. Call it from the root component's `rendered`.
     pub fn mark_rendered(&mut self) {
         self.has_pending_input = false;
     }
 
-    /// Begins a frame, which draws only one half of the page if the run is `busy`. `changed`: whether anything has changed.
-    /// Returns whether there is anything to draw.
+    /// Starts a frame, which re-renders only half of the slots if `busy`. Returns whether to re-render at all: if the
+    /// state has `changed`, or a half is still stale.
     pub fn begin_frame(&mut self, busy: bool, changed: bool) -> bool {
         let busy = busy && !self.has_pending_input;
         let should_render = changed || self.has_stale_half;
@@ -57,7 +58,7 @@ impl RenderSlots {
         should_render
     }
 
-    /// The content of a slot: drawn again if it is its turn, and otherwise as it was.
+    /// Calls `view` if the slot re-renders in this frame, and otherwise returns its cached `Html`.
     pub fn render(&self, slot: Slot, view: impl FnOnce() -> Html) -> Html {
         let cached = &mut self.cache.borrow_mut()[slot as usize];
         let second = !matches!(slot, Slot::Inspector);
@@ -72,7 +73,7 @@ impl RenderSlots {
 mod tests {
     use super::*;
 
-    /// Whether each half is drawn.
+    /// Returns whether each half of the slots re-renders.
     fn rendered_halves(slots: &RenderSlots) -> [bool; 2] {
         [Slot::Inspector, Slot::Clock].map(|slot| {
             let mut rendered = false;
@@ -115,11 +116,7 @@ mod tests {
         slots.invalidate_all();
         assert_eq!(rendered_halves(&slots), [true, true]);
         slots.begin_frame(true, true);
-        assert_eq!(
-            rendered_halves(&slots),
-            [true, true],
-            "it was not on the screen yet"
-        );
+        assert_eq!(rendered_halves(&slots), [true, true], "input is pending");
         slots.mark_rendered();
         slots.begin_frame(true, true);
         assert_ne!(rendered_halves(&slots), [true, true]);

@@ -1,84 +1,80 @@
-//! Decides when the page is drawn while the run plays. Uses no browser API.
+//! The frame schedule: decides how often the app re-renders during playback. Uses no browser API.
 //!
-//! A rate is in microseconds of the run per millisecond of wall-clock time; it is 0 while the run is paused.
-//! News means that a log or a command has advanced.
+//! A *frame* is one re-render. A *rate* is in simulated microseconds per wall-clock millisecond, and 0 while paused. A
+//! *log change* is progress in a Raft log or a client command. The *look-ahead* simulates past the playhead, so that
+//! the stage (cluster diagram) can animate messages that are sent between frames.
 
-/// A frame that took longer counts as one of this length, in microseconds of wall-clock time. So the run does not jump
-/// after the browser has been suspended.
+/// The most wall-clock time that one frame advances playback by, so that it doesn't jump after the tab was suspended.
 pub const MAX_FRAME_US: u64 = 1_500_000;
-/// The shortest time between two frames while the stage looks ahead, and the longest while it does not, in
-/// milliseconds.
+/// The minimum time between two frames with look-ahead, and the maximum without.
 const MIN_DELAY_MS: u32 = 95;
-/// The duration of a frame on the screen, in milliseconds: the program never waits for less.
+/// The duration of one display refresh, which is the lower limit for any delay between frames.
 const SCREEN_FRAME_MS: u32 = 16;
-/// The time between two frames as a multiple of the time that drawing takes, as long as it is within its limits.
+/// The time between two frames as a multiple of the average render time, before clamping.
 const DELAY_PER_RENDER_TIME: f64 = 26.0;
-/// The longest time between two frames in milliseconds, on a fast and on a slow machine. A slow one would otherwise do
-/// nothing but draw, and not react to anybody.
+/// The maximum time between two frames: `(fast machine, slow machine)`. The longer one keeps input responsive.
 const MAX_DELAY_MS: (u32, u32) = (295, 795);
-/// The same while the stage shows messages over time: new ones appear at the edge only after they were sent.
+/// [`MAX_DELAY_MS`] for the sequence diagram, where new messages appear only after they were sent.
 const MAX_SEQUENCE_DELAY_MS: (u32, u32) = (195, 395);
-/// How much further than to the next frame the stage looks ahead, in milliseconds: that frame may be late.
+/// The wall-clock time by which the look-ahead extends past the next frame, in case that frame is late.
 const LOOK_AHEAD_MARGIN_MS: u32 = 65;
-/// How often the tools beside the stage are drawn under a steady load, in microseconds: nobody reads faster.
+/// The refresh interval of the side panels under steady load. Users can't read faster.
 const PANEL_INTERVAL_US: u64 = 240_000;
-/// How often expensive data is looked up (answers to questions, tables), in microseconds.
+/// The refresh interval of expensive data, such as *Why?* explanations and tables.
 const DETAILS_INTERVAL_US: u64 = 250_000;
-/// The budget for early frames. Each frame without news adds 1, up to `EARLY_FRAME_BUDGET`, and each frame that is drawn early
-/// because of news costs `EARLY_FRAME_COST`.
+/// The size of the token bucket that limits early frames. Each frame without a log change adds 1, and each frame that
+/// is rendered early for a log change costs `EARLY_FRAME_COST`.
 const EARLY_FRAME_BUDGET: u32 = 36;
 const EARLY_FRAME_COST: u32 = 3;
-/// The highest rate at which the stage looks ahead: nobody can follow a message at a higher one.
+/// The highest playback rate with look-ahead. Above it, messages move too fast to follow.
 const MAX_LOOK_AHEAD_RATE: f64 = 200.0;
-// Frames that are not early because of a role change or news also draw the tools beside the stage, and no time is lost
-// between two frames.
+// Every regular (not early) frame also refreshes the side panels, and no time is dropped between two frames.
 const _: () = assert!(
     PANEL_INTERVAL_US < MAX_DELAY_MS.0 as u64 * 1_000
         && (MAX_DELAY_MS.1 + LOOK_AHEAD_MARGIN_MS) as u64 * 1_000 < MAX_FRAME_US
 );
 
-/// The next visible changes if nobody acts, in milliseconds of wall-clock time from now.
+/// The wall-clock time until the next visible changes in the simulation, assuming no user input.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct NextChanges {
-    /// When a member changes its role, its term or its votes, if that will be soon.
+    /// The time until a member's role, term or votes change; `None` if not soon.
     pub role_change_ms: Option<f64>,
-    /// When a log or a command advances, if that will be soon.
+    /// The time until a Raft log or a client command makes progress; `None` if not soon.
     pub log_change_ms: Option<f64>,
 }
 
-/// Decides what is drawn when. The default draws everything at once and does not look ahead.
+/// The policy for when to re-render during playback. The default throttles nothing and has no look-ahead.
 #[derive(Clone, Debug, Default)]
 pub struct FrameSchedule {
-    /// Whether the stage shows messages over time.
+    /// Whether the sequence diagram is shown instead of the cluster diagram.
     pub is_sequence_view: bool,
-    /// Whether anybody watches. If so, fewer frames are drawn, and the stage looks ahead.
+    /// Whether the app runs live in a browser, which enables throttling and look-ahead.
     is_interactive: bool,
-    /// Whether the person prefers reduced motion.
     reduced_motion: bool,
     avg_render_ms: f64,
-    /// How many frames without news there were, as far as they are not spent: see [`EARLY_FRAME_BUDGET`].
+    /// The tokens left for early frames: see [`EARLY_FRAME_BUDGET`].
     early_frame_budget: u32,
     since_panels_us: u64,
     since_details_us: u64,
 }
 
 impl FrameSchedule {
-    /// The schedule of a page that somebody watches. `reduced`: whether they prefer reduced motion.
-    pub fn interactive(reduced: bool) -> FrameSchedule {
+    /// Creates the schedule for the live app, with throttling and look-ahead.
+    pub fn interactive(reduced_motion: bool) -> FrameSchedule {
         FrameSchedule {
             is_interactive: true,
-            reduced_motion: reduced,
+            reduced_motion,
             early_frame_budget: EARLY_FRAME_BUDGET,
             ..FrameSchedule::default()
         }
     }
 
-    /// Records how long drawing took, in milliseconds.
+    /// Adds a render's duration to the moving average.
     pub fn record_render_time(&mut self, ms: f64) {
         self.avg_render_ms += (ms - self.avg_render_ms) / 4.0;
     }
 
-    /// The time until the next frame if nothing needs one sooner, in milliseconds.
+    /// Returns the time between two regular frames, which grows with the average render time.
     fn max_delay_ms(&self) -> u32 {
         let (quick, slow) = if self.is_sequence_view {
             MAX_SEQUENCE_DELAY_MS
@@ -88,20 +84,21 @@ impl FrameSchedule {
         ((self.avg_render_ms * DELAY_PER_RENDER_TIME) as u32).clamp(quick, slow)
     }
 
-    /// How long a late run goes on between two frames, in milliseconds: so long that the page does not only draw.
+    /// Returns the time that a lagging simulation may spend catching up between two renders. It grows with the render
+    /// time, so that rendering doesn't starve the simulation.
     pub fn catch_up_budget_ms(&self) -> f64 {
         const RENDER_TIME_FACTOR: f64 = 4.0;
         (self.avg_render_ms * RENDER_TIME_FACTOR)
             .clamp(f64::from(MIN_DELAY_MS), f64::from(MAX_DELAY_MS.0))
     }
 
-    /// Whether the machine draws so slowly that all of the page is drawn in each frame.
+    /// Returns whether rendering is so slow, and frames so rare, that each frame should re-render the whole page.
     pub fn is_slow_machine(&self) -> bool {
         self.max_delay_ms() > 2 * MAX_DELAY_MS.0
     }
 
-    /// How far the stage looks ahead during a quiet time of `idle_us` microseconds, which passes faster: beyond its
-    /// end if that comes before the next frame, and otherwise not at all.
+    /// Returns the look-ahead during an idle period of `idle_us` that plays at the increased `rate`: past its end (at
+    /// `base_rate`) if it ends before the next frame, and otherwise 0.
     pub fn idle_look_ahead_us(&self, idle_us: u64, rate: f64, base_rate: f64) -> u64 {
         let reach_us = f64::from(self.max_delay_ms() + LOOK_AHEAD_MARGIN_MS) * rate;
         if idle_us as f64 <= reach_us {
@@ -111,8 +108,8 @@ impl FrameSchedule {
         }
     }
 
-    /// How far the stage looks ahead, in microseconds of the run: until after the next frame. Not at all if the run is
-    /// paused, or too fast to follow a message.
+    /// Returns the simulated time to look ahead, which reaches just past the next frame. It is 0 while paused, with
+    /// reduced motion, or if playback is too fast to follow messages.
     pub fn look_ahead_us(&self, rate: f64) -> u64 {
         if self.is_interactive && !self.reduced_motion && rate <= MAX_LOOK_AHEAD_RATE {
             (f64::from(self.max_delay_ms() + LOOK_AHEAD_MARGIN_MS) * rate) as u64
@@ -121,24 +118,22 @@ impl FrameSchedule {
         }
     }
 
-    /// Whether there is more news than anybody can follow. Then it is drawn with the next regular frame.
+    /// Returns whether the Raft logs change too often to render each change early. They then wait for a regular frame.
     pub fn is_busy(&self, rate: f64) -> bool {
         self.early_frame_budget < EARLY_FRAME_COST && self.look_ahead_us(rate) > 0
     }
 
-    /// Whether somebody can follow what happens: the run is paused, or slow with quiet times between the news.
+    /// Returns whether the user can follow individual events: playback is paused, or slow and not under steady load.
     pub fn is_easy_to_follow(&self, rate: f64) -> bool {
         rate == 0.0 || self.look_ahead_us(rate) > 0 && !self.is_busy(rate)
     }
 
-    /// How long the page can stay as it is while the run plays, in milliseconds. Where the stage looks ahead, the page
-    /// is drawn again when a member changes its role. It is also drawn when a log or a command advances, as long as the
-    /// budget lasts: under a steady load nobody could follow each change, and it would cost too much.
+    /// Returns the delay until the next frame. A role change brings the frame forward. So does a log change, while the
+    /// early-frame budget lasts: under steady load, a frame per change would be expensive and too fast to follow.
     pub fn next_delay_ms(&mut self, rate: f64, next: NextChanges) -> u32 {
         if self.look_ahead_us(rate) == 0 {
-            let role_ms = next
-                .role_change_ms
-                .map_or(MIN_DELAY_MS, |ms| ms.ceil() as u32);
+            let role_ms = next.role_change_ms;
+            let role_ms = role_ms.map_or(MIN_DELAY_MS, |ms| ms.ceil() as u32);
             return role_ms.clamp(SCREEN_FRAME_MS, MIN_DELAY_MS);
         }
         let max = self.max_delay_ms();
@@ -154,25 +149,25 @@ impl FrameSchedule {
         role_ms
     }
 
-    /// Records wall-clock time that has passed while the run played.
+    /// Adds elapsed playback time to the timers that throttle the side panels and expensive data.
     pub fn record_elapsed(&mut self, wall_us: u64) {
         self.since_panels_us = self.since_panels_us.saturating_add(wall_us);
         self.since_details_us = self.since_details_us.saturating_add(wall_us);
     }
 
-    /// Whether it is time to draw what is beside the stage, if anything of it is new.
+    /// Returns whether the side panels may refresh now. They are throttled only under steady load.
     pub fn are_panels_due(&self) -> bool {
         !self.is_interactive
             || self.early_frame_budget >= EARLY_FRAME_COST
             || self.since_panels_us >= PANEL_INTERVAL_US
     }
 
-    /// Must be called when the tools beside the stage have got new data.
+    /// Restarts the side panels' throttle interval.
     pub fn mark_panels_refreshed(&mut self) {
         self.since_panels_us = 0;
     }
 
-    /// Whether it is time to look up expensive data. If so, the caller has to do it.
+    /// Returns whether expensive data is due for a refresh, and if so restarts its throttle interval.
     pub fn take_details_due(&mut self, rate: f64) -> bool {
         let due =
             !self.is_interactive || rate == 0.0 || self.since_details_us >= DETAILS_INTERVAL_US;
@@ -182,7 +177,7 @@ impl FrameSchedule {
         due
     }
 
-    /// A schedule without a budget for news, as after a steady load.
+    /// Creates an interactive schedule whose early-frame budget is used up, as under steady load.
     #[cfg(test)]
     pub fn with_empty_budget(reduced: bool) -> FrameSchedule {
         FrameSchedule {
@@ -208,11 +203,8 @@ mod tests {
         assert_eq!(schedule.next_delay_ms(RATE, NextChanges::default()), 295);
         assert_eq!(schedule.next_delay_ms(RATE, change(120.5)), 121);
         assert_eq!(schedule.next_delay_ms(RATE, change(3.0)), MIN_DELAY_MS);
-        assert_eq!(
-            schedule.next_delay_ms(1_000.0, NextChanges::default()),
-            MIN_DELAY_MS,
-            "nobody looks ahead so fast"
-        );
+        let delay_ms = schedule.next_delay_ms(1_000.0, NextChanges::default());
+        assert_eq!(delay_ms, MIN_DELAY_MS, "no look-ahead at this rate");
     }
 
     #[test]
@@ -222,9 +214,8 @@ mod tests {
             log_change_ms: Some(100.0),
         };
         let mut schedule = FrameSchedule::interactive(false);
-        let early = (0..40)
-            .filter(|_| schedule.next_delay_ms(RATE, change) == 100)
-            .count();
+        let delays = (0..40).map(|_| schedule.next_delay_ms(RATE, change));
+        let early = delays.filter(|ms| *ms == 100).count();
         assert_eq!(early as u32, EARLY_FRAME_BUDGET / EARLY_FRAME_COST);
         assert!(schedule.is_busy(RATE) && !schedule.is_easy_to_follow(RATE));
         for _ in 0..EARLY_FRAME_COST {
@@ -252,11 +243,7 @@ mod tests {
         (0..40).for_each(|_| schedule.record_render_time(50.0));
         assert!((199.0..=200.0).contains(&schedule.catch_up_budget_ms()));
         (0..40).for_each(|_| schedule.record_render_time(900.0));
-        assert_eq!(
-            schedule.catch_up_budget_ms(),
-            295.0,
-            "or the picture would be old"
-        );
+        assert_eq!(schedule.catch_up_budget_ms(), 295.0, "limits staleness");
     }
 
     #[test]

@@ -1,10 +1,10 @@
-//! [`Shared`] values are compared by pointer, which costs nothing. When data is looked up again and is equal to the
-//! old, the old value stays, so a part whose piece of the world did not change is not drawn again.
+//! [`Shared`], an `Rc` that is compared by pointer, for cheap props comparison. A refresh that yields an equal value
+//! keeps the old pointer, so components whose data didn't change don't re-render.
 
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// A reference-counted value that is equal only to itself.
+/// An `Rc` whose `PartialEq` compares pointers, which makes it cheap to compare in props.
 #[derive(Debug)]
 pub struct Shared<T>(Rc<T>);
 
@@ -13,7 +13,6 @@ impl<T> Shared<T> {
         Shared(Rc::new(value))
     }
 
-    /// The value itself, for whoever does not compare it.
     pub fn to_rc(&self) -> Rc<T> {
         self.0.clone()
     }
@@ -46,14 +45,14 @@ impl<T> Deref for Shared<T> {
 }
 
 impl<T: PartialEq> Shared<T> {
-    /// Replaces the value, unless `new` is equal to it.
+    /// Replaces the value unless `new` equals it, in which case the pointer stays and nothing re-renders.
     pub fn set_if_changed(&mut self, new: T) {
         if *self.0 != new {
             self.0 = Rc::new(new);
         }
     }
 
-    /// The same for a value that may be missing.
+    /// Like [`Shared::set_if_changed`], for an optional value.
     pub fn set_option(old: &mut Option<Shared<T>>, new: Option<T>) {
         match (old.as_mut(), new) {
             (Some(old), Some(new)) => old.set_if_changed(new),
@@ -61,12 +60,8 @@ impl<T: PartialEq> Shared<T> {
         }
     }
 
-    /// Replaces a list, but keeps every item that is equal to the new one with the same key.
-    pub fn reconcile<K: PartialEq>(
-        old: &mut Shared<Vec<Shared<T>>>,
-        new: Vec<T>,
-        key: impl Fn(&T) -> K,
-    ) {
+    /// Replaces a list, but keeps the pointer of each item that equals the new item with the same key.
+    pub fn reconcile<K: PartialEq>(old: &mut SharedList<T>, new: Vec<T>, key: impl Fn(&T) -> K) {
         let unchanged = old.len() == new.len() && old.iter().zip(&new).all(|(o, n)| **o == *n);
         if unchanged {
             return;
@@ -81,5 +76,5 @@ impl<T: PartialEq> Shared<T> {
     }
 }
 
-/// A list of shared items, shared as a whole.
+/// A list in which both the whole and each item are compared by pointer.
 pub type SharedList<T> = Shared<Vec<Shared<T>>>;
