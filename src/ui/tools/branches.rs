@@ -1,4 +1,4 @@
-//! The panel of the branches: switch, rename, compare, delete.
+//! The branches panel: switches, renames, compares and deletes the branches of a simulation run.
 
 use crate::timeline::{BranchError, BranchId};
 use crate::ui::components::{button, close_button, input_value, on_click, term_button};
@@ -14,20 +14,20 @@ use yew::prelude::*;
 pub enum Message {
     Switch(BranchId),
     Rename(BranchId, String),
-    /// Ask whether to delete a branch, or stop asking.
+    /// Shows the confirmation prompt for deleting a branch. `None` dismisses the prompt.
     ConfirmDelete(Option<BranchId>),
     Delete(BranchId),
-    /// Compare the current branch with this one, or stop comparing.
+    /// Compares the current branch with the given branch, or closes that comparison if it is open.
     ToggleCompare(BranchId),
 }
 
 #[derive(Default)]
 pub struct State {
-    /// The branch that was current at the last refresh. The other fields refer to it.
+    /// The branch that was current at the last refresh. The other fields are cleared when it changes.
     current: Option<BranchId>,
-    /// The branch whose deletion has to be confirmed.
+    /// The branch that the user is being asked to confirm deleting.
     pending_delete: Option<BranchId>,
-    /// The branch that the current one was compared with, and the result.
+    /// The branch that the current branch was compared with, and the lines of text that describe the differences.
     comparison: Option<(BranchId, Vec<String>)>,
 }
 
@@ -84,22 +84,18 @@ impl State {
         };
         let (current_name, other_name) = (player.branch_name(current), player.branch_name(other));
         let names = &player.frame.names;
-        self.comparison = Some((
-            other,
-            names.describe_comparison(&comparison, &current_name, &other_name, at),
-        ));
+        let lines = names.describe_comparison(&comparison, &current_name, &other_name, at);
+        self.comparison = Some((other, lines));
     }
 }
 
-/// Shows in the panel why a change was refused, or clears the previous reason.
+/// Shows the error of a failed branch operation in the panel, or clears the previous error on success.
 fn show_result(result: Result<(), BranchError>, player: &mut Player) {
-    player.error = result
-        .err()
-        .map(|error| (ViewId::Branches, error.wording()));
+    player.error = result.err().map(|e| (ViewId::Branches, e.wording()));
 }
 
 pub fn view(state: &State, player: &Player) -> Html {
-    // Empty if there is only one. The list doesn't use the positions on the timeline.
+    // Empty if the run has only one branch. The width is a dummy, since the list doesn't use pixel positions.
     let branches = timeline::branches(&player.session, player.scene().whole(), 1);
     let (name, close) = (tr!("time.branches"), Navigation::Toggle(ViewId::Branches));
     html! {
@@ -120,8 +116,7 @@ pub fn view(state: &State, player: &Player) -> Html {
     }
 }
 
-/// The field with the name of a branch. It is drawn again only when the branch has another name: the browser would
-/// forget what is being typed.
+/// Props of a branch's name input. Memoized, because re-rendering would discard the text that the user is typing.
 #[derive(PartialEq)]
 struct NameInputProps {
     id: BranchId,
@@ -139,12 +134,8 @@ impl Memo for NameInputProps {
 
 fn render_row(branch: &BranchView, state: &State) -> Html {
     let id = branch.id;
-    let summary = tr!(
-        "time.about",
-        from = branch.fork,
-        to = branch.end,
-        actions = branch.actions
-    );
+    let (fork, end, actions) = (&branch.fork, &branch.end, branch.actions);
+    let summary = tr!("time.about", from = fork, to = end, actions = actions);
     let compared = state.comparison.as_ref().filter(|(other, _)| *other == id);
     html! {
         <li key={u64::from(id.0)} data-branch={id.0.to_string()} data-current={branch.current.to_string()}>
@@ -199,31 +190,27 @@ mod tests {
         };
         let error = |player: &Player| player.error_for(ViewId::Branches).unwrap_or_default();
 
-        send(
-            Message::Rename(other, "without infra1".to_owned()),
-            &mut player,
-        );
+        let rename = |name: &str| Message::Rename(other, name.to_owned());
+        send(rename("without infra1"), &mut player);
         assert_eq!(player.branch_name(other), "without infra1");
-        send(Message::Rename(other, "main".to_owned()), &mut player);
+        send(rename("main"), &mut player);
         assert!(error(&player).contains("main"), "the name is taken");
 
         let (_, lines) = send(Message::ToggleCompare(main), &mut player).unwrap();
-        assert!(
-            lines.iter().any(|line| line.contains("infra1")),
-            "{lines:?}"
-        );
+        let mentions_member = lines.iter().any(|line| line.contains("infra1"));
+        assert!(mentions_member, "{lines:?}");
         assert_eq!(send(Message::ToggleCompare(main), &mut player), None);
 
         assert!(send(Message::ToggleCompare(main), &mut player).is_some());
         assert_eq!(send(Message::Switch(main), &mut player), None);
         assert_eq!(player.session.end(), end);
-        assert_eq!(error(&player), "", "that was about something else");
+        assert_eq!(error(&player), "", "switching clears the error");
         send(Message::ConfirmDelete(Some(other)), &mut player);
-        assert_eq!(player.session.branches().count(), 2, "asked first");
+        assert_eq!(player.session.branches().count(), 2, "not confirmed yet");
         send(Message::Delete(other), &mut player);
         assert_eq!(player.session.branches().count(), 1);
         send(Message::Delete(main), &mut player);
         let why = error(&player);
-        assert!(why.contains("switch"), "not the current branch: {why}");
+        assert!(why.contains("switch"), "deleted the current branch: {why}");
     }
 }

@@ -1,4 +1,4 @@
-//! The files that start the same cluster with real etcd. They are shown one at a time, and can be copied or saved.
+//! The cluster export tool: shows, copies and downloads the files that start the simulated cluster with real etcd.
 
 use crate::timeline::BranchId;
 use crate::ui::browser::copy_field;
@@ -10,27 +10,26 @@ use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
-    /// Show the files for this way to run the cluster.
     SetTarget(ExportTarget),
-    /// Show the file with this name.
+    /// Shows the exported file with the given name.
     SelectFile(String),
-    /// Whether the browser has copied the file.
+    /// Reports whether copying the file to the clipboard succeeded.
     Copied(bool),
     Download,
 }
 
-/// What the files were made from: the run, its branch, the step of the last action before the playhead, the number of
-/// members, and what somebody wants: which files, in which language.
+/// The inputs of the cached export: [`Player::generation`], branch, step of the last action before the playhead, member
+/// count, export target and UI language.
 type CacheKey = (u64, BranchId, u64, usize, ExportTarget, Language);
 
 #[derive(Default)]
 pub struct State {
     target: ExportTarget,
-    /// The name of the file that is shown. If there is no such file, the first one is.
+    /// The name of the selected file. If no file has this name, the first file is shown.
     file_name: String,
     export: ClusterExport,
     cache_key: Option<CacheKey>,
-    /// Whether the browser has copied the file, once that is known.
+    /// Whether copying to the clipboard succeeded, or `None` if the shown file hasn't been copied.
     copy_succeeded: Option<bool>,
 }
 
@@ -56,7 +55,7 @@ impl Tool for State {
         }
     }
 
-    /// Writes the files again, if there was another action or a member has joined.
+    /// Regenerates the exported files if the panel is open and their `CacheKey` has changed.
     fn refresh(&mut self, player: &Player) {
         if !player.open_views.contains(&ViewId::ClusterExport) {
             return;
@@ -64,15 +63,8 @@ impl Tool for State {
         let session = &player.session;
         let last = session.last_action().map_or(0, |action| action.step);
         let members = session.world().members().count();
-        let branch = session.current_branch();
-        let key = Some((
-            player.generation,
-            branch,
-            last,
-            members,
-            self.target,
-            language(),
-        ));
+        let (run, branch) = (player.generation, session.current_branch());
+        let key = Some((run, branch, last, members, self.target, language()));
         if self.cache_key != key {
             self.cache_key = key;
             self.export = export_cluster(session, self.target);
@@ -114,7 +106,6 @@ impl Tool for State {
 }
 
 impl State {
-    /// The file that is shown.
     fn selected_file(&self) -> Option<&File> {
         let files = &self.export.files;
         let named = files.iter().find(|file| file.name == self.file_name);
@@ -145,28 +136,30 @@ mod tests {
         player
     }
 
-    /// The file that would be saved.
+    fn send(state: &mut State, message: Message) {
+        state.update(message, &mut Player::for_test());
+    }
+
+    fn select_file(state: &mut State, name: &str) {
+        send(state, Message::SelectFile(name.to_owned()));
+    }
+
+    /// Returns the name and contents of the file that *Download* would save.
     fn download(state: &mut State, player: &Player) -> (String, String) {
         state.refresh(player);
         let mut player = Player::for_test();
         state.update(Message::Download, &mut player);
         match player.effects.pop() {
             Some(Effect::Download(name, text)) => (name, text),
-            _ => panic!("a file is to be saved"),
+            _ => panic!("expected a download effect"),
         }
     }
 
     #[test]
     fn exported_script_has_the_actions_before_the_playhead() {
         let (mut state, mut player) = (State::default(), player_with_export_open());
-        state.update(
-            Message::SetTarget(ExportTarget::Compose),
-            &mut Player::for_test(),
-        );
-        state.update(
-            Message::SelectFile("commands.sh".to_owned()),
-            &mut Player::for_test(),
-        );
+        send(&mut state, Message::SetTarget(ExportTarget::Compose));
+        select_file(&mut state, "commands.sh");
         let crash = "docker compose kill infra2";
         assert!(!download(&mut state, &player).1.contains(crash));
         player.session.advance(1_000_000);
@@ -182,24 +175,12 @@ mod tests {
     fn missing_file_falls_back_to_the_first() {
         let (mut state, player) = (State::default(), player_with_export_open());
         assert_eq!(download(&mut state, &player).0, "Procfile");
-        state.update(
-            Message::SetTarget(ExportTarget::Systemd),
-            &mut Player::for_test(),
-        );
-        state.update(
-            Message::SelectFile("quorum-infra3.service".to_owned()),
-            &mut Player::for_test(),
-        );
+        send(&mut state, Message::SetTarget(ExportTarget::Systemd));
+        select_file(&mut state, "quorum-infra3.service");
         assert_eq!(download(&mut state, &player).0, "quorum-infra3.service");
-        state.update(
-            Message::SetTarget(ExportTarget::Compose),
-            &mut Player::for_test(),
-        );
+        send(&mut state, Message::SetTarget(ExportTarget::Compose));
         assert_eq!(download(&mut state, &player).0, "compose.yaml");
-        state.update(
-            Message::SelectFile("no such file".to_owned()),
-            &mut Player::for_test(),
-        );
+        select_file(&mut state, "no such file");
         assert_eq!(download(&mut state, &player).0, "compose.yaml");
     }
 
@@ -207,13 +188,10 @@ mod tests {
     fn copied_status_clears_when_another_file_is_selected() {
         let (mut state, player) = (State::default(), player_with_export_open());
         state.refresh(&player);
-        state.update(Message::Copied(true), &mut Player::for_test());
+        send(&mut state, Message::Copied(true));
         state.refresh(&player);
         assert_eq!(state.copy_succeeded, Some(true));
-        state.update(
-            Message::SelectFile("commands.sh".to_owned()),
-            &mut Player::for_test(),
-        );
+        select_file(&mut state, "commands.sh");
         assert_eq!(state.copy_succeeded, None);
     }
 }

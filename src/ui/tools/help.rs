@@ -1,4 +1,4 @@
-//! The dialog with all keyboard shortcuts, and with what the marks mean.
+//! The help dialog: keyboard shortcuts and the legend.
 
 use crate::ui::browser::site_root;
 use crate::ui::components::{Dialog, close_button, view_legend};
@@ -7,10 +7,10 @@ use crate::view::lesson::glossary_url;
 use crate::words::{Key, tr};
 use yew::prelude::*;
 
-/// Keys that do the same thing, or its opposite, and what that is.
+/// A row of the shortcut list: related keyboard keys, and the message catalogue key of their description.
 pub type Shortcut = (Vec<&'static str>, Key);
 
-/// The dialog with these keys, and with what the marks mean. `can_act`: whether a person can do anything to the members.
+/// Renders the help dialog. `can_act` adds a hint on mouse gestures; `has_kubernetes` adds the Kubernetes symbols.
 pub fn render_dialog(keys: &[Shortcut], can_act: bool, has_kubernetes: bool) -> Html {
     let (title, close) = (tr!("top.keys"), Navigation::Close(ViewId::Help));
     let rows = keys.iter().map(|(keys, label)| {

@@ -1,17 +1,22 @@
-//! The tools of the page, each as a person would name it. A tool knows no other tool: it asks for what concerns others
-//! with [`Player::emit`], and `pages` carries that out.
+//! The app's tools (UI panels such as the stage, the timeline and the inspector), and the table that registers them.
 //!
-//! A tool has a `State`, which is a [`Tool`](super::player::Tool), a `Message` (what a person can ask of it; an empty `enum` if
-//! that is nothing), and a function `view`, which renders it. In the sidebar, that is the `view` of the trait. What
-//! the tool shows comes from the module of the same name in [`crate::view`], if that takes more than a few lines.
+//! A tool is shaped like a Yew struct component, but the page owns its state and calls its functions:
 //!
-//! **A new tool in the sidebar** touches:
+//! - `State` is the tool's data. It implements [`Tool`](super::player::Tool), the counterpart of Yew's `Component`.
+//! - `Message` is the enum that the tool's callbacks dispatch. It is empty if the tool takes no input.
+//! - `update` applies a `Message` to the `State` and to the shared [`Player`].
+//! - `view` renders the `State` as `Html`. It is the trait method for a sidebar tool, and a free function otherwise.
 //!
-//! - `crates/presentation/view/src`: the module with what it shows
-//! - this folder: the module with the tool. `cluster_export.rs` is an example
-//! - this file: its `mod` line and its row
-//! - `crates/presentation/words/src`: its words, in each language
-//! - `styles`: a style sheet, if it needs one, and its line in `index.css`
+//! Tools never import each other. To affect another tool, `update` emits an effect with [`Player::emit`], and `pages`
+//! applies it. A view model of more than a few lines belongs in the module of the same name in [`crate::view`].
+//!
+//! **To add a sidebar tool**, add:
+//!
+//! - its view model, in `crates/presentation/view/src`
+//! - its module, in this directory (`cluster_export.rs` is an example)
+//! - its `mod` line and its row in `register_tools!`, in this file
+//! - its UI strings for each language, in `crates/presentation/words/src`
+//! - a style sheet in `styles`, if it needs one, and the sheet's line in `index.css`
 
 pub mod branches;
 pub mod cluster_export;
@@ -54,13 +59,13 @@ const INSPECTOR_OPENERS: &str = "#open-inspector, .say-why";
 
 register_tools! {
     sidebar {
-        // tool   module     its title            its tab           its key, and what the help says of it
-        Lesson    lesson     "lesson.face"        "left-lesson";
-        Scenarios scenarios  "sidebar.scenarios"  "left-scenarios"  ["l" "sidebar.key"];
-        Planner   planner    "sidebar.planner"    "left-planner"    ["q" "planner.key"];
-        ClusterExport      cluster_export       "sidebar.real"       "left-real"       ["r" "real.key"];
-        WhatIf    what_if    "sidebar.what-if"    "left-what-if";
-        Search    search     "sidebar.search"     "left-search";
+        // tool       module         title               tab id           [shortcut, help text]
+        Lesson        lesson         "lesson.face"       "left-lesson";
+        Scenarios     scenarios      "sidebar.scenarios" "left-scenarios" ["l" "sidebar.key"];
+        Planner       planner        "sidebar.planner"   "left-planner"   ["q" "planner.key"];
+        ClusterExport cluster_export "sidebar.real"      "left-real"      ["r" "real.key"];
+        WhatIf        what_if        "sidebar.what-if"   "left-what-if";
+        Search        search         "sidebar.search"    "left-search";
     }
     tools {
         Submissions(submissions)
@@ -81,46 +86,46 @@ register_tools! {
         Share(share)
     }
     views {
-        // view     area      title                 tab               gets the focus      its button
-        /// The members on a ring.
-        Stage       Stage     "sequence.ring"       ""                ""                  ""
-        /// Messages over time.
-        Sequence    Stage     "sequence.title"      ""                ""                  ""
-        /// Two rings side by side: of this run, and of the run with other settings.
-        SideBySide  Stage     "what-if.both"        ""                ""                  ""
-        /// Four pictures of a stretch of the run.
-        Storyboard  Stage     "picture.title"       ""                "#stretch-from"     "#share"
-        Log         Log       "play.sheet-log"      ""                ""                  "#open-log"
-        /// The form that writes and reads.
-        Write       Dock      "console.form"        ""                "#key"              ""
+        // view    area      title              tab id         focus selector     opener selector
+        /// The cluster diagram, with the members arranged in a ring.
+        Stage      Stage     "sequence.ring"    ""             ""                 ""
+        /// The sequence diagram of messages over time.
+        Sequence   Stage     "sequence.title"   ""             ""                 ""
+        /// Two cluster diagrams side by side: the current run, and a what-if run with other settings.
+        SideBySide Stage     "what-if.both"     ""             ""                 ""
+        /// Four still images from a time range of the simulation run.
+        Storyboard Stage     "picture.title"    ""             "#stretch-from"    "#share"
+        Log        Log       "play.sheet-log"   ""             ""                 "#open-log"
+        /// The form that sends put, get and delete requests.
+        Write      Dock      "console.form"     ""             "#key"             ""
         /// The etcdctl console.
-        Console     Dock      "console.title"       ""                "#console-line"     ""
-        /// What is selected.
-        Selected    Inspector "why.tab.selected"    "tab-selected"    ""                  INSPECTOR_OPENERS
-        /// Answers to questions.
-        Why         Inspector "why.page.title"      "tab-why"         ""                  INSPECTOR_OPENERS
-        /// The keys that a member has stored.
-        Keys        Inspector "tab.keys"            "tab-keys"        ""                  INSPECTOR_OPENERS
-        /// The operations of clients.
-        Operations  Inspector "tab.clients"         "tab-clients"     ""                  INSPECTOR_OPENERS
-        /// The properties that are checked.
-        Checks      Inspector "tab.checks"          "tab-checks"      ""                  INSPECTOR_OPENERS
-        /// The cut that is being prepared.
-        Cut         Overlay     "stage.cut"           ""                ".cut-panel .chip"  "#cut"
-        /// The settings of another cluster.
-        Settings    Overlay     "top.new-cluster"     ""                "#members"          "#new-cluster"
-        Branches    Overlay     "time.branches"       ""                ""                  "#branches"
-        /// Links and files.
-        Share       Overlay     "recording.share"     ""                ""                  "#share"
-        /// The HTML that embeds the cluster in another page.
-        Embed       Overlay     "embed.title"         ""                ""                  "#share"
-        /// The keyboard shortcuts.
-        Help        Overlay     "top.keys"            ""                ""                  "#help"
+        Console    Dock      "console.title"    ""             "#console-line"    ""
+        /// The inspector tab with details of the selected member, client, link or message.
+        Selected   Inspector "why.tab.selected" "tab-selected" ""                 INSPECTOR_OPENERS
+        /// The inspector tab with *Why?* explanations.
+        Why        Inspector "why.page.title"   "tab-why"      ""                 INSPECTOR_OPENERS
+        /// The inspector tab that lists the keys in a member's key-value store.
+        Keys       Inspector "tab.keys"         "tab-keys"     ""                 INSPECTOR_OPENERS
+        /// The inspector tab that lists client operations.
+        Operations Inspector "tab.clients"      "tab-clients"  ""                 INSPECTOR_OPENERS
+        /// The inspector tab that lists the checked safety properties.
+        Checks     Inspector "tab.checks"       "tab-checks"   ""                 INSPECTOR_OPENERS
+        /// The panel for setting up a network partition.
+        Cut        Overlay   "stage.cut"        ""             ".cut-panel .chip" "#cut"
+        /// The settings for starting a new cluster.
+        Settings   Overlay   "top.new-cluster"  ""             "#members"         "#new-cluster"
+        Branches   Overlay   "time.branches"    ""             ""                 "#branches"
+        /// The panel for sharing a simulation run as a link or a file.
+        Share      Overlay   "recording.share"  ""             ""                 "#share"
+        /// The panel with the HTML snippet that embeds the cluster in a host page.
+        Embed      Overlay   "embed.title"      ""             ""                 "#share"
+        /// The dialog with the keyboard shortcuts and the legend.
+        Help       Overlay   "top.keys"         ""             ""                 "#help"
     }
 }
 
 impl ViewId {
-    /// The views that an embedding page can show beside the stage, by their names in an address.
+    /// The views that an embedded cluster can show next to the stage (cluster diagram), with their names in the URL.
     pub const EMBEDDABLE: [(&'static str, ViewId); 4] = [
         ("log", ViewId::Log),
         ("write", ViewId::Write),
@@ -132,7 +137,7 @@ impl ViewId {
         &VIEW_INFOS[usize::from(self.0)]
     }
 
-    /// The views of an area, in the order of its tabs.
+    /// Returns the views of a page area, in tab order.
     pub fn in_area(area: PageArea) -> impl Iterator<Item = ViewId> {
         let all = ViewId::ALL.iter().copied();
         all.filter(move |view| view.info().area == area)
@@ -140,11 +145,11 @@ impl ViewId {
 }
 
 thread_local! {
-    /// Leads to the page. There is one in a window, as there is one language.
+    /// The callback that delivers UI messages to the current page. Global, since a window runs one app.
     static DISPATCHER: RefCell<Callback<Message>> = RefCell::new(Callback::noop());
 }
 
-/// Has a page do from now on what people ask for.
+/// Sets the global callback that receives all UI messages.
 pub fn set_dispatcher(callback: Callback<Message>) {
     DISPATCHER.set(callback);
 }

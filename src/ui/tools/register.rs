@@ -1,13 +1,13 @@
-//! Makes everything that follows from the table of the tools.
+//! The `register_tools!` macro, which generates the code that routes messages to tools.
 
-/// See the table in `mod.rs`.
+/// Generates the `ViewId` constants, the top-level `Message` enum and the `Tools` struct from the table in `mod.rs`.
 macro_rules! register_tools {
     (
-        sidebar { $($tool:ident $own:ident $name:literal $own_tab:literal $([$key:literal $help:literal])?;)* }
+        sidebar { $($tool:ident $tool_mod:ident $name:literal $tool_tab:literal $([$key:literal $help:literal])?;)* }
         tools { $($variant:ident($module:ident))* }
         views { $($(#[$doc:meta])* $view:ident $area:ident $title:literal $tab:literal $focus:literal $button:tt)* }
     ) => {
-        /// The places of the rows.
+        /// The index of each view in `VIEW_INFOS`.
         #[repr(u8)]
         enum ViewIndex { $($tool,)* $($view,)* }
 
@@ -22,7 +22,7 @@ macro_rules! register_tools {
             $(ViewInfo {
                 area: PageArea::Sidebar,
                 title: key!($name),
-                tab_id: $own_tab,
+                tab_id: $tool_tab,
                 focus_selector: "#left [aria-selected=true]",
                 opener_selector: "#open-left, #open-left-sheet",
                 shortcut: [$(Some(($key, key!($help))),)? None][0],
@@ -37,13 +37,13 @@ macro_rules! register_tools {
             },)*
         ];
 
-        /// What people can ask of the page: of its tools, of its layout, or of nobody in particular.
+        /// The top-level UI message: for navigation, the player, the page layout or one of the tools.
         #[derive(Clone, PartialEq, Debug)]
         pub enum Message {
             Navigate(Navigation),
             Player(PlayerMessage),
             Layout(layout::Message),
-            $($tool($own::Message),)*
+            $($tool($tool_mod::Message),)*
             $($variant($module::Message),)*
         }
 
@@ -52,34 +52,35 @@ macro_rules! register_tools {
                 Navigate(Navigation),
                 Player(PlayerMessage),
                 Layout(layout::Message),
-                $($tool($own::Message),)*
+                $($tool($tool_mod::Message),)*
                 $($variant($module::Message),)*
             }
         }
 
         #[derive(Default)]
         pub struct Tools {
-            $(pub $own: Cached<$own::State>,)*
+            $(pub $tool_mod: Cached<$tool_mod::State>,)*
             $(pub $module: Cached<$module::State>,)*
         }
 
         impl Message {
-            /// The chunk with the tool that this message is for.
+            /// Returns the chunk (lazily loaded Wasm) that contains the code to handle this message.
             pub fn chunk(&self) -> Chunk {
                 match self {
-                    $(Message::$tool(_) => $own::State::CHUNK,)*
+                    $(Message::$tool(_) => $tool_mod::State::CHUNK,)*
                     $(Message::$variant(_) => $module::State::CHUNK,)*
                     _ => Chunk::Core,
                 }
             }
         }
 
-        /// Each function is for the tools of one chunk, whose number is `C`. So it is compiled without the code of the others.
+        /// Each method covers only the tools in the Wasm chunk numbered `C`, so it doesn't link in the other tools'
+        /// code.
         impl Tools {
-            /// Has a tool do what a message asks for. Returns the message if it is for none of them.
+            /// Passes a message to its tool's `update`. Returns the message if it isn't for a tool in chunk `C`.
             pub fn update<const C: u8>(&mut self, message: Message, player: &mut Player) -> Option<Message> {
                 match message {
-                    $(Message::$tool(message) if is_in_chunk!($own, C) => self.$own.update(message, player),)*
+                    $(Message::$tool(message) if is_in_chunk!($tool_mod, C) => self.$tool_mod.update(message, player),)*
                     $(Message::$variant(message) if is_in_chunk!($module, C) => self.$module.update(message, player),)*
                     other => return Some(other),
                 }
@@ -87,13 +88,14 @@ macro_rules! register_tools {
             }
 
             pub fn apply_lifecycle<const C: u8>(&mut self, event: Lifecycle) {
-                $(if is_in_chunk!($own, C) { self.$own.apply(event) })*
+                $(if is_in_chunk!($tool_mod, C) { self.$tool_mod.apply(event) })*
                 $(if is_in_chunk!($module, C) { self.$module.apply(event) })*
             }
 
-            /// The message that continues the background work, and the pause before it in milliseconds.
+            /// Returns the message that continues a tool's background work, and the delay before sending it in
+            /// milliseconds.
             pub fn background_work<const C: u8>(&self) -> Option<(Message, u32)> {
-                $(if is_in_chunk!($own, C) && let Some((message, ms)) = self.$own.background_work() {
+                $(if is_in_chunk!($tool_mod, C) && let Some((message, ms)) = self.$tool_mod.background_work() {
                     return Some((message.into(), ms));
                 })*
                 $(if is_in_chunk!($module, C) && let Some((message, ms)) = self.$module.background_work() {
@@ -104,18 +106,18 @@ macro_rules! register_tools {
         }
 
         impl Tools {
-            /// Draws a tool of the sidebar.
+            /// Renders a sidebar tool, or nothing if `view` isn't in the sidebar.
             pub fn view_sidebar(&self, view: ViewId, player: &Player) -> Html {
                 match view {
-                    $(ViewId::$tool => self.$own.view(player),)*
+                    $(ViewId::$tool => self.$tool_mod.view(player),)*
                     _ => Html::default(),
                 }
             }
 
-            /// Whether a tool of the sidebar has anything to show.
+            /// Returns whether `view` is a sidebar tool that has anything to show.
             pub fn has_content(&self, view: ViewId) -> bool {
                 match view {
-                    $(ViewId::$tool => self.$own.has_content(),)*
+                    $(ViewId::$tool => self.$tool_mod.has_content(),)*
                     _ => false,
                 }
             }
@@ -123,7 +125,7 @@ macro_rules! register_tools {
     };
 }
 
-/// Whether a tool is in the chunk with this number. The compiler knows the answer.
+/// Checks at compile time whether a tool's code is in the Wasm chunk with the given number.
 macro_rules! is_in_chunk {
     ($module:ident, $chunk:ident) => {
         (const { $module::State::CHUNK as u8 == $chunk })

@@ -1,12 +1,12 @@
-//! The one sentence below the stage: what just happened, or what everybody waits for.
+//! The status line below the stage (cluster diagram): what just happened, or what the cluster is waiting for.
 
 use crate::ui::components::{button, view_spans};
 use crate::ui::player::{Navigation, Player};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// `announcement`: the text for a screen reader. It changes less often than the sentence, or the screen reader would never
-/// stop.
+/// Renders the status line. `announcement` is the screen reader's text, which changes less often so that speech can
+/// keep up.
 pub fn view(player: &Player, announcement: &AttrValue) -> Html {
     let modified = &player.panel_frame.vitals.modified;
     html! {

@@ -1,4 +1,4 @@
-//! The few numbers that sum up the state of the cluster, in the top bar.
+//! The cluster's vitals in the top bar: write availability, fault tolerance, term and revision.
 
 use crate::ui::components::{on_click, term_button, term_style};
 use crate::ui::player::{Navigation, Player, ViewId};
@@ -24,7 +24,7 @@ fn render_stat(name: Html, key: &'static str, value: String) -> Html {
     html! { <div class={classes!("vital", format!("vital-{key}"))}>{name}<b data-vital={key}>{value}</b></div> }
 }
 
-/// Renders the availability for writes, and the number of further failures that the cluster tolerates.
+/// Renders whether the cluster accepts writes, and how many more failures it tolerates.
 fn render_availability(vitals: &Vitals) -> Html {
     let (class, text) = match vitals.writes {
         WriteAvailability::Possible => ("vital available", tr!("vital.available").to_owned()),
@@ -33,9 +33,8 @@ fn render_availability(vitals: &Vitals) -> Html {
             ("vital warn", tr!("vital.unavailable", time = duration(us)))
         }
     };
-    let tolerance = vitals
-        .fault_tolerance()
-        .filter(|_| vitals.writes == WriteAvailability::Possible);
+    let is_available = vitals.writes == WriteAvailability::Possible;
+    let tolerance = vitals.fault_tolerance().filter(|_| is_available);
     html! {
         <>
             <div {class} title={tr!("vital.availability")}><b data-vital="writes">{text}</b></div>
@@ -50,7 +49,7 @@ impl Memo for VitalsProps {
     fn view(&self) -> Html {
         let vitals: &Vitals = &self.vitals;
         let leader = vitals.leader.map(|id| self.names.member(id));
-        // Only members that run tell these numbers.
+        // The term and revision are unknown if no member is running.
         let display = |number: u64| match vitals.reachable {
             0 => "–".to_owned(),
             _ => number.to_string(),
@@ -72,7 +71,7 @@ impl Memo for VitalsProps {
     }
 }
 
-/// Renders the notice that a safety property is violated. A click shows all properties.
+/// Renders the safety violation warning. A click opens the list of safety properties.
 fn render_violation() -> Html {
     html! {
         <button type="button" class="vital violated" title={tr!("vital.checks")} onclick={on_click(Navigation::Open(ViewId::Checks))}>

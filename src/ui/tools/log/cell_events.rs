@@ -1,7 +1,7 @@
-//! The cells of the log matrix under pointer and keyboard: a cell under the pointer, or with the
-//! focus, shows the life of its entry, and a click asks about it.
+//! Mouse and keyboard handlers of the log matrix. Hovering or focusing a cell shows its entry's tooltip, and a click
+//! opens the entry's *Why?* explanation.
 //!
-//! The matrix listens for all of its cells, since there are many of them.
+//! There are many cells, so the listeners are on the matrix (event delegation).
 
 use super::{HoveredEntry, Message};
 use crate::raft::{Index, NodeId, Term};
@@ -11,7 +11,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget, HtmlElement};
 use yew::prelude::*;
 
-/// The entry of the cell in which something happened, and where the cell stands.
+/// Returns the log entry of the cell that contains an event's target, or `None` if there is no cell or it is empty.
 fn entry_at(target: Option<EventTarget>) -> Option<HoveredEntry> {
     let cell = target?.dyn_into::<Element>().ok()?;
     let cell = cell.closest(".cell").ok()??;
@@ -30,43 +30,40 @@ fn parse_attribute(element: &Element, name: &str) -> Option<u64> {
     element.get_attribute(name)?.parse().ok()
 }
 
-/// The question about the entry of a cell.
+/// Returns the message that opens the *Why?* explanation of the log entry in an event's target cell.
 fn explain_entry_message(target: Option<EventTarget>) -> Option<Navigation> {
     let entry = entry_at(target)?;
     let topic = Topic::Entry(entry.index, entry.term);
     Some(Navigation::Explain(Some(topic)))
 }
 
-/// A click asks about the entry.
 pub fn on_click(event: MouseEvent) {
     if let Some(message) = explain_entry_message(event.target()) {
         dispatcher().emit(message);
     }
 }
 
-/// The pointer over a cell shows the entry's life.
 pub fn on_hover(event: MouseEvent) {
     dispatcher().emit(Message::Hover(entry_at(event.target())));
 }
 
-/// The focus on a cell shows the entry's life, too.
 pub fn on_focus(event: FocusEvent) {
     dispatcher().emit(Message::Hover(entry_at(event.target())));
 }
 
-/// The card closes when the pointer leaves the matrix.
 pub fn on_mouse_leave(_: MouseEvent) {
     dispatcher().emit(Message::Hover(None));
 }
 
-/// The arrows go from cell to cell, Enter and space ask, Escape closes the card.
+/// Handles a key press in the log matrix: arrows move the focus, Enter and Space open *Why?*, Escape closes the
+/// tooltip.
 pub fn on_key_down(event: &KeyboardEvent, selected: NodeId) {
     match &event.key()[..] {
         "Enter" | " " => match explain_entry_message(event.target()) {
             Some(message) => dispatcher().emit(message),
             None => return,
         },
-        // The page handles Escape, too, and closes more.
+        // No `prevent_default`: the app also handles Escape, to close other things.
         "Escape" => return dispatcher().emit(Message::Hover(None)),
         key @ ("ArrowLeft" | "ArrowRight" | "ArrowUp" | "ArrowDown") => {
             let Some(cell) = adjacent_cell(event, key, selected) else {
@@ -80,7 +77,7 @@ pub fn on_key_down(event: &KeyboardEvent, selected: NodeId) {
     event.prevent_default();
 }
 
-/// The cell beside the one with the focus; the last cell of the selected member if none has it.
+/// Returns the cell that an arrow key moves to. If no cell has the focus, returns the `selected` member's last cell.
 fn adjacent_cell(event: &KeyboardEvent, key: &str, selected: NodeId) -> Option<HtmlElement> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     let Ok(Some(cell)) = target.closest(".cell") else {

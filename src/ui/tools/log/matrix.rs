@@ -1,6 +1,6 @@
-//! The log matrix: one row per member, columns aligned on the index.
+//! The log matrix: a grid of Raft log entries with one row per member and one column per log index.
 //!
-//! Only the columns in view exist as elements, however long the logs are.
+//! Scrolling is virtualized: only the columns in or near the viewport are in the DOM.
 
 use super::cell_events;
 use super::row::{LogRowProps, cells_style};
@@ -13,34 +13,34 @@ use crate::words::tr;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// How many columns are rendered beyond each edge of the view.
+/// The number of extra columns rendered beyond each edge of the viewport.
 const OVERSCAN_COLUMNS: usize = 4;
-/// The width of a column with its gap, in CSS pixels: where there are many entries, and where there are few.
+/// The width of a column including its gap, in CSS pixels. Lessons use `WIDE_COLUMN_PX` if there is space.
 const COLUMN_PX: u32 = 59;
 const WIDE_COLUMN_PX: u32 = 84;
-/// From this width on there is room for the names and five wide columns.
+/// The minimum matrix width for using wide columns: the member names plus five columns.
 const MIN_WIDE_LAYOUT_PX: i32 = 92 + 5 * 84;
-/// The width of the names beside cells with values, and the least width of such a column. The style sheet agrees.
+/// The width of the member names when cells show values. Must match the style sheet, as must `MIN_VALUE_COLUMN_PX`.
 const VALUE_ROW_HEADER_PX: i32 = 52;
 const MIN_VALUE_COLUMN_PX: i32 = 44;
 
 #[derive(Properties, PartialEq)]
 struct LogMatrixProps {
-    /// The first and last column.
+    /// The log indexes of the first and last columns.
     pub index_range: (Index, Index),
-    /// The last entry whose index is marked as certain.
+    /// The highest log index that the header marks as certain (can no longer be lost).
     pub certain_index: Index,
     pub rows: SharedList<LogRow>,
-    /// The members, for the ends of the rows.
+    /// The members in the order of `rows`, for the row headers.
     pub members: SharedList<MemberView>,
     pub selected: NodeId,
-    /// The entry that is asked about.
+    /// The index of the log entry whose *Why?* explanation is open.
     pub explained: Option<Index>,
-    /// The entries that a lesson speaks of: see [`LogRowProps::highlighted`].
+    /// The log entries that the lesson highlights. See [`LogRowProps::highlighted`].
     pub highlighted: Vec<(Index, Option<Term>)>,
-    /// Whether columns are wide where there is room for several of them.
+    /// Whether to use wide columns if at least five fit.
     pub prefers_wide: bool,
-    /// Whether the cells show values: see [`render_values`].
+    /// Whether cells show the written values, as in the playground. See [`render_values`].
     #[prop_or_default]
     pub shows_values: bool,
     /// The cells whose entries were just overwritten.
@@ -48,7 +48,7 @@ struct LogMatrixProps {
     pub overwritten: Vec<(NodeId, Index)>,
 }
 
-/// The columns that exist as elements: positions from the first column on.
+/// The half-open range of columns that are in the DOM, counted from the first column of the log matrix.
 #[derive(Clone, Copy, PartialEq)]
 struct ColumnRange {
     from: usize,
@@ -56,22 +56,20 @@ struct ColumnRange {
 }
 
 impl ColumnRange {
-    /// The columns of this width in view when the element is scrolled by `left` and `width` wide.
+    /// Returns the columns to render for a scroll offset (`left`), viewport `width` and `column` width, in pixels.
     fn new(left: f64, width: f64, column: u32) -> ColumnRange {
         let first = (left / f64::from(column)) as usize;
         let count = (width / f64::from(column)) as usize + 1;
-        // Rounded, so that not every pixel of scrolling renders the matrix again.
+        // Round, so that the matrix doesn't re-render on every pixel of scrolling.
         let from = first.saturating_sub(OVERSCAN_COLUMNS) / OVERSCAN_COLUMNS * OVERSCAN_COLUMNS;
-        ColumnRange {
-            from,
-            to: (first + count + 2 * OVERSCAN_COLUMNS) / OVERSCAN_COLUMNS * OVERSCAN_COLUMNS,
-        }
+        let to = (first + count + 2 * OVERSCAN_COLUMNS) / OVERSCAN_COLUMNS * OVERSCAN_COLUMNS;
+        ColumnRange { from, to }
     }
 }
 
 enum MatrixMessage {
     Scrolled,
-    /// The matrix, or the room for it, has another width.
+    /// The matrix or its scroll container was resized. Also sent when the highlighted entries change.
     Resized,
 }
 
@@ -79,27 +77,27 @@ struct LogMatrix {
     scroller: NodeRef,
     matrix: NodeRef,
     visible: ColumnRange,
-    /// The width of a column.
     column_width: u32,
-    /// Whether the latest entries are shown, also when there are more of them.
+    /// Whether the matrix scrolls automatically to keep the latest entries visible.
     follows_tail: bool,
-    /// The widths of the content and of the room for it, in pixels, when they changed last.
+    /// The scroll container's `scrollWidth` and `clientWidth` at the last resize, in pixels.
     scroll_width: i32,
     client_width: i32,
     resize_observers: Option<[SizeObserver; 2]>,
 }
 
-/// Who shows the logs.
+/// The variant of the log matrix to render.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MatrixStyle {
     Standard,
-    /// A lesson. Columns are wide where there is room for several of them.
+    /// The variant for lessons, with wide columns if they fit. `marks_certain` marks entries that can no longer be
+    /// lost.
     Lesson {
         marks_certain: bool,
     },
 }
 
-/// Renders the logs.
+/// Renders the log matrix: the Raft logs of all members, one row each.
 pub fn view(player: &Player, style: MatrixStyle) -> Html {
     let (frame, wide) = (&player.panel_frame, style != MatrixStyle::Standard);
     let certain = match style {
@@ -114,7 +112,7 @@ pub fn view(player: &Player, style: MatrixStyle) -> Html {
     }
 }
 
-/// Renders the logs of a run with a [`Player::playground_key`]: larger cells that show its values, and nothing but the names beside them.
+/// Renders the playground's log matrix, whose larger cells show the values written to [`Player::playground_key`].
 pub fn render_values(player: &Player) -> Html {
     let frame = &player.frame;
     let overwritten = player.replication.overwritten.iter();
@@ -125,8 +123,8 @@ pub fn render_values(player: &Player) -> Html {
     }
 }
 
-/// The entries that a lesson speaks of. If it also speaks of one member, it means the entries of that one, and copies of
-/// them.
+/// Returns the index of each log entry that the lesson highlights. If exactly one member is highlighted too, the term
+/// of that member's entry is included, so that only its replicas match.
 fn highlighted_entries(player: &Player) -> Vec<(Index, Option<Term>)> {
     let frame = &player.panel_frame;
     let members = frame.log_rows.iter().map(|row| row.member);
@@ -167,13 +165,13 @@ impl Component for LogMatrix {
         match event {
             MatrixMessage::Resized => {
                 (self.scroll_width, self.client_width) = (element.scroll_width(), available);
-                // While everything fits, as at the beginning of a run, the matrix will show the latest entries.
+                // Once the whole log fits, as at the start of a run, follow new entries again.
                 self.follows_tail |= self.scroll_width <= available;
                 self.auto_scroll(ctx.props(), &element);
             }
-            // A lesson has scrolled to what it speaks of, and not the person.
+            // The scroll to a highlighted entry came from `auto_scroll`, not from the user.
             MatrixMessage::Scrolled if !ctx.props().highlighted.is_empty() => {}
-            // The browser has scrolled, since there is another width: that is told next.
+            // The browser scrolled because of a resize. `Resized` follows.
             MatrixMessage::Scrolled
                 if (element.scroll_width(), available)
                     != (self.scroll_width, self.client_width) => {}
@@ -182,20 +180,17 @@ impl Component for LogMatrix {
                     < self.column_width as i32;
             }
         }
-        let column = match ctx.props().prefers_wide && available >= MIN_WIDE_LAYOUT_PX {
-            // Five columns fill the room, or as many as fit.
-            _ if ctx.props().shows_values => {
-                let cells = (available - VALUE_ROW_HEADER_PX).max(MIN_VALUE_COLUMN_PX);
-                (cells / (cells / MIN_VALUE_COLUMN_PX).min(5)) as u32
-            }
-            true => WIDE_COLUMN_PX,
-            false => COLUMN_PX,
+        let column = if ctx.props().shows_values {
+            // Five columns fill the width, or fewer if five don't fit.
+            let cells = (available - VALUE_ROW_HEADER_PX).max(MIN_VALUE_COLUMN_PX);
+            (cells / (cells / MIN_VALUE_COLUMN_PX).min(5)) as u32
+        } else if ctx.props().prefers_wide && available >= MIN_WIDE_LAYOUT_PX {
+            WIDE_COLUMN_PX
+        } else {
+            COLUMN_PX
         };
-        let view = ColumnRange::new(
-            f64::from(element.scroll_left()),
-            f64::from(available),
-            column,
-        );
+        let left = f64::from(element.scroll_left());
+        let view = ColumnRange::new(left, f64::from(available), column);
         let changed = (view, column) != (self.visible, self.column_width);
         (self.visible, self.column_width) = (view, column);
         changed
@@ -212,15 +207,14 @@ impl Component for LogMatrix {
         if !first {
             return;
         }
-        // Reading the width while the page is rendered would force the browser to lay it out at once. A
-        // `ResizeObserver` reports the width after the layout.
-        let watch = |node: &NodeRef| {
+        // Reading the width here would force a synchronous layout. A `ResizeObserver` reports it after layout.
+        let observe = |node: &NodeRef| {
             let link = ctx.link().clone();
             let on_resize = move |_, _| link.send_message(MatrixMessage::Resized);
             Some(SizeObserver::new(node.cast::<Element>()?, on_resize))
         };
-        let watches = watch(&self.matrix).zip(watch(&self.scroller));
-        self.resize_observers = watches.map(<[SizeObserver; 2]>::from);
+        let observers = observe(&self.matrix).zip(observe(&self.scroller));
+        self.resize_observers = observers.map(<[SizeObserver; 2]>::from);
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -248,7 +242,7 @@ impl Component for LogMatrix {
 }
 
 impl LogMatrix {
-    /// Scrolls to the latest entries, or as far back as a lesson needs that speaks of an earlier one.
+    /// Scrolls to the first highlighted entry, or else to the latest entries if `follows_tail` is set.
     fn auto_scroll(&self, props: &LogMatrixProps, element: &Element) {
         let end = self.scroll_width - element.client_width();
         let first = props.highlighted.iter().map(|(index, _)| index).min();
@@ -270,7 +264,7 @@ impl LogMatrix {
             to,
             column_count: count,
             column_width: self.column_width,
-            // What lies behind the last column changes nothing.
+            // Clamped, so that a change beyond the last column doesn't re-render the header.
             certain_index: props.certain_index.min(props.index_range.1),
         };
         let rows = props.rows.iter().zip(props.members.iter());
@@ -303,7 +297,7 @@ impl LogMatrix {
     }
 }
 
-/// The indexes of the columns.
+/// Props of the log matrix's header row, which shows the log indexes.
 #[derive(PartialEq)]
 struct HeaderProps {
     first_index: u64,
@@ -370,10 +364,8 @@ mod tests {
         };
         let (first, member) = (Highlight::Entry(Index(1)), Highlight::Members(vec![leader]));
         assert_eq!(highlight(vec![first.clone()]), [(Index(1), None)]);
-        assert_eq!(
-            highlight(vec![member.clone(), first]),
-            [(Index(1), Some(Term(1)))]
-        );
+        let entries = highlight(vec![member.clone(), first]);
+        assert_eq!(entries, [(Index(1), Some(Term(1)))]);
         assert_eq!(highlight(vec![member]), []);
     }
 

@@ -1,5 +1,5 @@
-//! The logs of all members, one above the other. An entry under the pointer, or with the focus, shows its life on a card;
-//! a click asks why it is committed or not.
+//! The log tool: the Raft logs of all members, one row each. Hovering or focusing an entry shows its history in a
+//! tooltip; a click opens the *Why?* explanation of whether it is committed.
 
 mod cell_events;
 mod matrix;
@@ -16,20 +16,19 @@ pub use print_table::render_print_table;
 use tooltip::EntryTooltipProps;
 use yew::prelude::*;
 
-/// What a person can ask of the logs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Message {
-    /// Shows the life of this entry on a card, or closes the card.
+    /// Shows the tooltip of a log entry. `None` closes the tooltip.
     Hover(Option<HoveredEntry>),
 }
 
-/// An entry whose cell has the pointer over it, or the focus.
+/// The log entry whose cell is hovered or focused.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct HoveredEntry {
     pub index: Index,
-    /// The term of the entry; 0 if it is only in snapshots.
+    /// The entry's term, or 0 if the entry survives only in snapshots.
     pub term: Term,
-    /// The left and the lower edge of the entry's cell, in pixels of the window.
+    /// The bottom left corner of the entry's cell, in viewport pixels.
     pub anchor: (i32, i32),
 }
 
@@ -48,17 +47,11 @@ impl Tool for State {
     }
 
     fn refresh(&mut self, player: &Player) {
-        let tooltip = self.hovered.map(
-            |HoveredEntry {
-                 index,
-                 term,
-                 anchor: at,
-             }| EntryTooltipProps {
-                history: entry_history(&player.session, index, term),
-                anchor: at,
-                names: player.frame.names.clone(),
-            },
-        );
+        let tooltip = self.hovered.map(|entry| EntryTooltipProps {
+            history: entry_history(&player.session, entry.index, entry.term),
+            anchor: entry.anchor,
+            names: player.frame.names.clone(),
+        });
         Shared::set_option(&mut self.tooltip, tooltip);
     }
 
@@ -67,7 +60,7 @@ impl Tool for State {
     }
 }
 
-/// Renders the card. It covers other tools, so it is not inside the logs.
+/// Renders the hovered log entry's tooltip. It overlaps other tools, so it is rendered outside the log matrix.
 pub fn render_tooltip(state: &State) -> Html {
     state.tooltip.clone().map_or_else(Html::default, memo)
 }
@@ -78,7 +71,7 @@ mod tests {
     use crate::cluster::WorldOptions;
     use crate::timeline::Session;
 
-    /// A run with a leader, and its first entry.
+    /// Returns a player whose cluster has a leader, and the leader's only log entry.
     fn player_with_entry() -> (Player, HoveredEntry) {
         let mut player = Player::new(Session::new(WorldOptions::with_members(3), 1).unwrap());
         player.session.advance(1_000_000);
@@ -102,17 +95,12 @@ mod tests {
         log.update(Message::Hover(Some(hovered)), &mut player);
         log.refresh(&player);
         let tooltip = log.tooltip.clone().unwrap();
-        assert_eq!(
-            (tooltip.history.index, tooltip.anchor),
-            (hovered.index, hovered.anchor)
-        );
+        assert_eq!(tooltip.history.index, hovered.index);
+        assert_eq!(tooltip.anchor, hovered.anchor);
         assert_eq!(tooltip.history.copies.len(), 3);
         player.session.advance(1_000);
         log.refresh(&player);
-        assert!(
-            log.tooltip == Some(tooltip),
-            "the same life is not drawn again"
-        );
+        assert!(log.tooltip == Some(tooltip), "unchanged props are reused");
         log.update(Message::Hover(None), &mut player);
         log.refresh(&player);
         assert!(log.tooltip.is_none());

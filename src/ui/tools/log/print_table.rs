@@ -1,23 +1,20 @@
-//! The logs on paper, where nothing scrolls: the last entries, or those from the first one that a lesson speaks of.
+//! The members' Raft logs as a static table for printing.
 
 use crate::ui::components::{cell_state_name, cell_text, term_style};
 use crate::ui::player::Player;
 use crate::words::tr;
 use yew::prelude::*;
 
-/// `max_entries`: how many entries have room.
+/// Renders the last `max_entries` log entries of each member, or starts at the first highlighted entry if it is
+/// earlier.
 pub fn render_print_table(player: &Player, max_entries: u64) -> Html {
     let frame = &player.frame;
     let (first, last) = (frame.log_range.0.0, frame.log_range.1.0);
     if last < first.max(1) {
         return Html::default();
     }
-    let highlighted = player
-        .highlights
-        .log_indexes()
-        .into_iter()
-        .map(|index| index.0)
-        .min();
+    let highlighted = player.highlights.log_indexes();
+    let highlighted = highlighted.into_iter().map(|index| index.0).min();
     let from = (last + 1)
         .saturating_sub(max_entries)
         .min(highlighted.unwrap_or(last))

@@ -7,33 +7,32 @@ use crate::view::{CellState, LogCell, LogRow, RoleView};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The style of a row with `count` columns of this width, of which those before `from` are not rendered.
+/// Returns the inline CSS for a row of `count` cells, each `column` pixels wide, with padding in place of the first
+/// `from`.
 pub fn cells_style(from: usize, count: usize, column: u32) -> String {
     let (left, width) = (from * column as usize, count * column as usize);
     format!("padding-left:{left}px;width:{width}px")
 }
 
-/// One member's log, with its name before it.
 #[derive(PartialEq)]
 pub struct LogRowProps {
     pub row: Shared<LogRow>,
     pub name: String,
     pub term: Term,
     pub role: RoleView,
-    /// The index of the first column.
+    /// The log index of the first column.
     pub first_index: u64,
-    /// The columns that exist as elements, from the first one on.
+    /// The half-open range of columns to render, counted from the first column.
     pub visible: (usize, usize),
-    /// The width of a column.
     pub column_width: u32,
     pub is_selected: bool,
-    /// The entry that is asked about.
+    /// The index of the log entry whose *Why?* explanation is open.
     pub explained: Option<Index>,
-    /// The entries that a lesson speaks of, by index and term. Without a term, all with this index.
+    /// The log entries that the lesson highlights, by index and term. A term of `None` matches any term.
     pub highlighted: Vec<(Index, Option<Term>)>,
-    /// Whether the labels of the cells are values, which are shown as they are.
+    /// Whether cell labels are written values, which are shown verbatim.
     pub shows_values: bool,
-    /// The cells whose entries were just overwritten.
+    /// The indexes of the entries that were just overwritten.
     pub overwritten: Vec<Index>,
 }
 
@@ -57,12 +56,12 @@ impl Memo for LogRowProps {
 
 impl LogRowProps {
     fn render_cell(&self, index: u64, cell: &LogCell) -> Html {
-        // A lesson speaks of an entry where it is stored.
+        // Highlight an entry only on the members that have persisted it.
         let is_persisted = !matches!(cell.state, CellState::Missing | CellState::Unsynced);
-        let mut highlighted = self.highlighted.iter();
-        let is_highlighted = is_persisted
-            && highlighted
-                .any(|(at, term)| at.0 == index && term.is_none_or(|term| term == cell.term));
+        let is_match = |(at, term): &(Index, Option<Term>)| {
+            at.0 == index && term.is_none_or(|term| term == cell.term)
+        };
+        let is_highlighted = is_persisted && self.highlighted.iter().any(is_match);
         let emphasis = (is_highlighted || self.explained == Some(Index(index))).then_some("asked");
         let is_overwritten = self.overwritten.contains(&Index(index));
         let label = if is_overwritten {

@@ -1,4 +1,4 @@
-//! The card with the life of an entry, beside its cell.
+//! The tooltip that shows a log entry's history next to its cell in the log matrix.
 
 use crate::ui::browser::window_size;
 use crate::ui::components::{entry_history_table, term_style};
@@ -8,14 +8,13 @@ use crate::view::inspector::why::EntryHistory;
 use crate::words::{key, tr, tr_with};
 use yew::prelude::*;
 
-/// The width of the card in CSS pixels; the style sheet agrees.
+/// The width of the tooltip in CSS pixels. Must match the style sheet.
 const WIDTH_PX: i32 = 330;
 
-/// The life of an entry, and where the card stands.
 #[derive(Clone, PartialEq, Debug)]
 pub struct EntryTooltipProps {
     pub history: EntryHistory,
-    /// The point that the card stands at, in pixels of the window.
+    /// The bottom left corner of the hovered cell, in viewport pixels.
     pub anchor: (i32, i32),
     pub names: Shared<Names>,
 }

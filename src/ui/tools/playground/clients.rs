@@ -1,9 +1,8 @@
-//! The cards of the two clients, in the upper corners of the stage.
+//! The playground's two client cards, in the upper corners of the stage (cluster diagram).
 
 use super::{Message, State};
 use crate::raft::NodeId;
-use crate::ui::components::tone_name;
-use crate::ui::components::{on_click, on_input, selected_index};
+use crate::ui::components::{on_click, on_input, selected_index, tone_name};
 use crate::ui::player::{Permission, Player, dispatcher};
 use crate::ui::scheduler::{Memo, memo};
 use crate::view::RoleView;
@@ -75,7 +74,7 @@ impl ClientCardProps {
         let ids: Vec<NodeId> = self.members.iter().map(|(id, ..)| *id).collect();
         let onchange = dispatcher()
             .reform(move |event: Event| Message::SetEndpoint(id, ids[selected_index(&event)]));
-        // Once a person has chosen, the browser ignores `selected` on the existing options. So a change replaces them.
+        // After the user picks an option, the browser ignores `selected`. A new key makes Yew recreate the options.
         let options = self.members.iter().map(|(member, name, is_running)| {
             let key = format!("{member} {}", card.via);
             html! {

@@ -1,4 +1,4 @@
-//! The buttons below the stage, the rewind slider with the speed menu, and the cluster size.
+//! The playground's controls: fault buttons, play button, rewind slider, speed menu and cluster size.
 
 use super::{Message, State};
 use crate::raft::quorum::majority;
@@ -11,12 +11,12 @@ use crate::view::stage::geometry::format_coord;
 use crate::words::{key, tr};
 use yew::prelude::*;
 
-/// The fixed speeds of the menu, as steps of [`Speed`]: from 200× slower to real time.
+/// The fixed speeds in the speed menu, as [`Speed`] steps, from 200× slower to real time.
 const FIXED_SPEEDS: [usize; 5] = [2, 4, 6, 8, 9];
-/// The slider's step, in milliseconds: about one hop of a message.
+/// The rewind slider's step in milliseconds, about one message delay.
 const SLIDER_STEP_MS: u64 = 10;
 
-/// A button that stays focusable while it has nothing to do. A press then says why.
+/// Renders a button that stays focusable and clickable while disabled, so that a click can show the reason.
 fn render_button(
     id: &'static str,
     class: Classes,
@@ -98,10 +98,10 @@ fn render_rewind_slider(state: &State, player: &Player) -> Html {
         let steps: u64 = input_value(&event).parse().unwrap_or_default();
         Message::Seek(from.after(steps * step_us))
     });
-    let band = |band: &TrackSegment| {
+    let render_segment = |segment: &TrackSegment| {
         html! {
-            <rect x={format!("{}%", format_coord(band.start))} width={format!("{}%", format_coord(band.length))} height="100%"
-                class={if band.term.is_some() { "led" } else { "outage" }} style={band.term.map(term_style)} />
+            <rect x={format!("{}%", format_coord(segment.start))} width={format!("{}%", format_coord(segment.length))} height="100%"
+                class={if segment.term.is_some() { "led" } else { "outage" }} style={segment.term.map(term_style)} />
         }
     };
     let now = player.session.now();
@@ -115,7 +115,7 @@ fn render_rewind_slider(state: &State, player: &Player) -> Html {
                         <pattern id="outage" width="5" height="5" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
                             <rect width="5" height="5" /><rect class="stripe" width="2" height="5" />
                         </pattern>
-                        {for rewind.segments.iter().map(band)}
+                        {for rewind.segments.iter().map(render_segment)}
                     </svg>
                     <input type="range" min="0" max={steps(rewind.to)} value={steps(now)} aria-valuetext={clock.clone()}
                         aria-label={tr!("playground.rewind")} {oninput} />
@@ -126,7 +126,7 @@ fn render_rewind_slider(state: &State, player: &Player) -> Html {
     }
 }
 
-/// Renders the present speed, over an invisible menu: a closed `<select>` could only show the chosen option.
+/// Renders the current playback speed over an invisible `<select>`, which by itself could only show the chosen option.
 fn render_speed_menu(player: &Player) -> Html {
     let playback = &player.playback;
     let fixed = (!playback.is_auto_speed()).then_some(playback.speed);
@@ -154,7 +154,7 @@ fn render_speed_menu(player: &Player) -> Html {
     }
 }
 
-/// Renders the number of members, with the quorum and the fault tolerance.
+/// Renders the member count with its − and + buttons, the quorum and the fault tolerance.
 pub fn render_cluster_size(player: &Player) -> Html {
     let members = player.frame.member_ids.len();
     let quorum = majority(members);

@@ -1,5 +1,5 @@
-//! The playground's controls and panels: the clients, the fault buttons, the rewind slider, the status line, the list of
-//! writes and the tour. [`crate::view::playground`] decides what they show.
+//! The playground's controls and panels: client cards, fault buttons, rewind slider, status line, write list and guided
+//! tour. Their view models are in [`crate::view::playground`].
 
 mod clients;
 mod controls;
@@ -26,18 +26,18 @@ use crate::view::playground::{
 use crate::words::tr;
 use status::StatusLine;
 
-/// The time for which an error stays in the status line of a playing run, in microseconds.
+/// The time that an error stays in the status line during playback, in wall-clock microseconds.
 const ERROR_DISPLAY_US: u64 = 5_000_000;
 
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub enum Message {
     Write(ClientId),
-    /// The text in a client's field has changed.
+    /// Sets the text in a client's value input.
     SetValue(ClientId, String),
     /// Connects a client to another member.
     SetEndpoint(ClientId, NodeId),
-    /// Crashes the leader, or restarts the member that the button names.
+    /// Crashes the leader, or restarts the crashed member named on the button.
     CrashOrRestart,
     PartitionOrHeal,
     /// Starts a new cluster of the same size.
@@ -47,26 +47,26 @@ pub enum Message {
     /// Starts a new cluster with the tour at its first step.
     RestartTour,
     PlayOrPause,
-    /// Moves the playhead, and pauses unless it is at the end.
+    /// Moves the playhead. Pauses playback, unless the playhead is then at the end of the run.
     Seek(SimTime),
-    /// Moves the playhead, and plays.
+    /// Moves the playhead and starts playback.
     PlayFrom(SimTime),
-    /// Sets a fixed speed, or automatic speed.
+    /// Sets a fixed playback speed, or automatic speed for `None`.
     SetSpeed(Option<Speed>),
 }
 
 #[non_exhaustive]
 pub struct State {
     clients: ClientSettings,
-    /// The tour, while it is shown.
+    /// The guided tour, or `None` if it isn't shown.
     tour: Option<Tour>,
-    /// Whether the tour has been finished, in this visit or an earlier one.
+    /// Whether the user has finished the guided tour, in this visit or an earlier one.
     pub has_finished_tour: bool,
-    /// The cached outcomes, with the run and the branch that they belong to.
+    /// The cached write outcomes, keyed by [`Player::generation`] and branch.
     outcomes: (Option<(u64, BranchId)>, WriteTracker),
-    /// The run's number and edit count at the last call of [`State::resume_after_action`].
+    /// [`Player::generation`] and the session's edit count at the last call of [`State::resume_after_action`].
     seen_edits: (u64, u64),
-    /// The wall-clock time for which the present error has been shown, in microseconds.
+    /// The time that the current error has been shown, in wall-clock microseconds.
     error_age_us: u64,
     status: StatusLine,
     pub client_cards: Vec<ClientCard>,
@@ -74,7 +74,7 @@ pub struct State {
     tour_prompt: Option<Prompt>,
     crash_button: CrashButton,
     rewind_track: RewindTrack,
-    /// The run that the URL has opened, which *Reset* returns to.
+    /// The recorded session loaded from the URL, if any. *Reset* returns to it.
     initial_session: Option<Box<Session>>,
 }
 
@@ -119,8 +119,8 @@ impl Tool for State {
         if self.outcomes.0 != branch {
             self.outcomes = (branch, WriteTracker::default());
         }
-        self.writes
-            .set_if_changed(self.outcomes.1.recent_writes(session));
+        let recent = self.outcomes.1.recent_writes(session);
+        self.writes.set_if_changed(recent);
         if !session.is_live() {
             self.clients.sync_endpoints(&self.writes);
         }
@@ -144,7 +144,7 @@ impl Tool for State {
 }
 
 impl State {
-    /// Takes over a recorded run and plays it. Returns `false` if the playground cannot show it.
+    /// Starts the playground on the player's recorded session. Returns `false` if the playground doesn't support it.
     pub(crate) fn resume_recording(&mut self, player: &mut Player) -> bool {
         let can_continue = playground::supports_session(&player.session);
         if can_continue {
@@ -155,7 +155,7 @@ impl State {
         can_continue
     }
 
-    /// Begins with the present run.
+    /// Initializes the playground for the player's current session.
     pub fn start(&mut self, player: &mut Player, with_tour: bool) {
         player.playground_key = Some(KEY);
         self.clients = ClientSettings::from_session(&player.session);
@@ -164,41 +164,36 @@ impl State {
         self.seen_edits = (player.generation, player.session.edits());
     }
 
-    /// Counts wall-clock time while the run plays. Returns whether the status line has to change.
+    /// Advances the status line's timers by `wall_us` of playback. Returns whether the status line needs a refresh.
     pub fn advance_timers(&mut self, wall_us: u64, player: &mut Player) -> bool {
-        self.error_age_us = player
-            .error
-            .as_ref()
-            .map_or(0, |_| self.error_age_us + wall_us);
+        let age_us = self.error_age_us + wall_us;
+        self.error_age_us = if player.error.is_some() { age_us } else { 0 };
         let has_expired = self.error_age_us >= ERROR_DISPLAY_US && player.error.take().is_some();
         self.status.advance_timer(wall_us) || has_expired
     }
 
-    /// Resumes playback after an action, so that its result is seen, unless the tour waits for a write first. Returns
-    /// whether there was an action since the last call.
+    /// Resumes playback after a user action to show its result, unless the guided tour is waiting for a write. Returns
+    /// whether the user has acted since the last call.
     pub fn resume_after_action(&mut self, player: &mut Player) -> bool {
         let edits = (player.generation, player.session.edits());
         let has_acted = std::mem::replace(&mut self.seen_edits, edits) != edits;
         if has_acted {
-            let waits =
-                { self.tour.as_ref() }.is_some_and(|tour| tour.awaits_write(&player.session));
+            let tour = self.tour.as_ref();
+            let waits = tour.is_some_and(|tour| tour.awaits_write(&player.session));
             player.playback.is_playing = true;
             player.playback.wait = if waits { Wait::ForUser } else { Wait::None };
         }
         has_acted
     }
 
-    /// Returns the button that the status line or the tour points to.
+    /// Returns the button that the status line or the guided tour suggests pressing next.
     fn suggested_button(&self) -> Option<TourButton> {
         let retry = self.status.client_to_retry().map(TourButton::Write);
-        retry.or(self
-            .tour_prompt
-            .as_ref()
-            .and_then(|prompt| prompt.highlight))
+        retry.or(self.tour_prompt.as_ref().and_then(|p| p.highlight))
     }
 
     fn handle(&mut self, message: Message, player: &mut Player) -> Result<(), String> {
-        let (world, members) = (player.session.world(), player.session.options().members);
+        let world = player.session.world();
         let action = match message {
             Message::Write(client) => {
                 let card = self.clients.card(client, &self.writes);
@@ -212,19 +207,15 @@ impl State {
             Message::PartitionOrHeal if playground::is_partitioned(world) => Action::Heal,
             Message::PartitionOrHeal => playground::partition_action(world, &mut self.clients)
                 .ok_or(tr!("playground.no-network"))?,
-            other => return self.handle_ui_message(other, members, player),
+            other => return self.handle_ui_message(other, player),
         };
         player.try_action(action, ViewId::Stage);
         Ok(())
     }
 
-    /// Handles the messages that are no action of the run.
-    fn handle_ui_message(
-        &mut self,
-        message: Message,
-        members: usize,
-        player: &mut Player,
-    ) -> Result<(), String> {
+    /// Handles the messages that don't map to a simulation [`Action`].
+    fn handle_ui_message(&mut self, message: Message, player: &mut Player) -> Result<(), String> {
+        let members = player.session.options().members;
         match message {
             Message::SetValue(client, text) => self.clients.set_value(client, text),
             Message::SetEndpoint(client, member) => self.clients.connect(client, member),
@@ -259,13 +250,9 @@ impl State {
     }
 
     fn restart_cluster(&mut self, members: usize, with_tour: bool, player: &mut Player) {
-        let origin = self
-            .initial_session
-            .as_deref()
-            .filter(|session| session.options().members == members);
-        let session = origin
-            .cloned()
-            .unwrap_or_else(|| playground::new_cluster(members));
+        let initial = self.initial_session.as_deref();
+        let initial = initial.filter(|s| s.options().members == members).cloned();
+        let session = initial.unwrap_or_else(|| playground::new_cluster(members));
         player.replace_session(session, true);
         self.start(player, with_tour);
         player.emit(Effect::ClusterRestarted);

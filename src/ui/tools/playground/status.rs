@@ -1,4 +1,4 @@
-//! The status line below the stage.
+//! The playground's status line, which narrates events below the stage (cluster diagram).
 
 use super::State;
 use crate::cluster::ClientId;
@@ -10,13 +10,13 @@ use crate::view::{Names, TextSpan};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The least time for which a sentence stays on screen, in microseconds.
+/// The minimum time that a status message stays on screen, in microseconds.
 const MIN_DISPLAY_US: u64 = 1_500_000;
-/// The same for a commit, if nothing has happened since. A visitor's next action often comes a moment after the commit, and
-/// its sentence should not have to wait for one that says nothing new.
+/// The minimum time that a commit message stays on screen while the cluster is idle, in microseconds. Users often act
+/// right after a commit, and an idle message shown in between would delay the message for that action.
 const COMMIT_DISPLAY_US: u64 = 8_000_000;
 
-/// The sentence on screen. A newer one waits until it has been there long enough to be read.
+/// The state of the status line. A newer message waits until the displayed one has been shown long enough to read.
 #[derive(Default)]
 pub struct StatusLine {
     displayed: Option<PlaygroundStatus>,
@@ -25,7 +25,7 @@ pub struct StatusLine {
 }
 
 impl StatusLine {
-    /// Returns the line of a new cluster. Its first sentence only describes the picture, so the first action replaces it at once.
+    /// Returns the status line for a new cluster. Its first message isn't news, so it can be replaced without delay.
     pub fn for_new_cluster() -> StatusLine {
         StatusLine {
             age_us: MIN_DISPLAY_US,
@@ -33,7 +33,7 @@ impl StatusLine {
         }
     }
 
-    /// Offers the present status. `immediate` skips the wait, for a paused run.
+    /// Records the latest status, and displays it if it is due. `immediate` skips the minimum display time.
     pub fn set_latest(&mut self, status: PlaygroundStatus, immediate: bool) {
         self.latest = status;
         if self.displayed.is_none() {
@@ -43,31 +43,27 @@ impl StatusLine {
         }
     }
 
-    /// Counts wall-clock time. Returns whether a newer sentence is due.
+    /// Adds elapsed wall-clock time. Returns whether a newer message is due to be displayed.
     pub fn advance_timer(&mut self, wall_us: u64) -> bool {
         self.age_us += wall_us;
         self.is_outdated() && self.is_shown_long_enough()
     }
 
-    /// Returns the client that the sentence on screen asks to write again, as long as that advice holds.
+    /// Returns the client that the displayed message suggests retrying, as long as the latest status still suggests a
+    /// retry.
     pub fn client_to_retry(&self) -> Option<ClientId> {
-        self.displayed
-            .as_ref()?
-            .retry_client
-            .and(self.latest.retry_client)
+        let displayed = self.displayed.as_ref()?;
+        displayed.retry_client.and(self.latest.retry_client)
     }
 
     fn is_shown_long_enough(&self) -> bool {
-        let is_commit = self
-            .displayed
-            .as_ref()
-            .is_some_and(|s| s.tone == WriteTone::Good);
-        self.age_us
-            >= if is_commit && self.latest.is_steady {
-                COMMIT_DISPLAY_US
-            } else {
-                MIN_DISPLAY_US
-            }
+        let displayed = self.displayed.as_ref();
+        let is_commit = displayed.is_some_and(|s| s.tone == WriteTone::Good);
+        if is_commit && self.latest.is_steady {
+            self.age_us >= COMMIT_DISPLAY_US
+        } else {
+            self.age_us >= MIN_DISPLAY_US
+        }
     }
 
     fn is_outdated(&self) -> bool {
@@ -76,11 +72,8 @@ impl StatusLine {
 }
 
 pub fn render_status_line(state: &State, player: &Player) -> Html {
-    let (error, status) = (
-        player.error_for(ViewId::Stage),
-        state.status.displayed.as_ref(),
-    );
-    let status = status.filter(|_| error.is_none());
+    let error = player.error_for(ViewId::Stage);
+    let status = state.status.displayed.as_ref().filter(|_| error.is_none());
     let why = status.map(|s| Navigation::Explain(Some(s.why_topic.unwrap_or(Topic::Leader))));
     html! {
         <div class="pg-status">
@@ -94,8 +87,8 @@ pub fn render_status_line(state: &State, player: &Player) -> Html {
     }
 }
 
-/// Renders a sentence in which `**` marks emphasis, and brackets a link to the course. Only the catalogue's own words are
-/// read for these marks: a value is a [`TextSpan::Code`].
+/// Renders text in which `**bold**` is emphasized and `[brackets]` link to the course. Markup is parsed only in
+/// [`TextSpan::Text`], so user-entered values, which are [`TextSpan::Code`], are shown verbatim.
 pub fn render_markup(spans: &[TextSpan], names: &Names) -> Html {
     let rendered = spans.iter().map(|span| {
         let TextSpan::Text(text) = span else {

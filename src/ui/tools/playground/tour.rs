@@ -1,4 +1,4 @@
-//! The *Try this* box.
+//! The playground's guided tour: the *Try this* box and its restart button.
 
 use super::status::render_markup;
 use super::{Message, State};
@@ -17,16 +17,13 @@ pub fn render_restart_tour_button(state: &State) -> Html {
     }
 }
 
-/// Renders the tour's suggestion, while the tour is shown.
+/// Renders the current step of the guided tour, or nothing if the tour isn't shown.
 pub fn render_tour(state: &State, player: &Player) -> Html {
     let Some(prompt) = &state.tour_prompt else {
         return Html::default();
     };
-    let progress = tr!(
-        "tour.progress",
-        n = TOUR_STEPS.min(prompt.step + 1),
-        total = TOUR_STEPS
-    );
+    let current = TOUR_STEPS.min(prompt.step + 1);
+    let progress = tr!("tour.progress", n = current, total = TOUR_STEPS);
     let steps =
         (0..TOUR_STEPS).map(|step| html! { <i data-done={(step < prompt.step).to_string()}></i> });
     html! {

@@ -1,4 +1,4 @@
-//! The list of writes. A click on a row replays the write.
+//! The playground's list of recent writes. A click on a row replays the write.
 
 use super::{Message, State};
 use crate::ui::components::{on_click, quorum_dots, term_style, tone_name};

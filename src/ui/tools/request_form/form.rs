@@ -1,3 +1,5 @@
+//! The request form's inputs and buttons: key, value, endpoint, put/get/delete and the serializable read option.
+
 use super::{Message, Verb};
 use crate::raft::NodeId;
 use crate::ui::components::{button, endpoint_select, error_alert, on_input, term_button};
@@ -12,12 +14,12 @@ pub struct RequestFormProps {
     pub key: String,
     pub value: String,
     pub serializable: bool,
-    /// The members that requests can go to.
+    /// The members that can be selected as the endpoint.
     pub member_ids: Shared<Vec<NodeId>>,
     pub names: Shared<Names>,
-    /// The member that requests go to.
+    /// The member that requests are sent to.
     pub endpoint: NodeId,
-    /// Why the last request was refused.
+    /// The error message, if the last request was rejected.
     pub error: Option<String>,
 }
 
@@ -33,9 +35,9 @@ impl Memo for RequestFormProps {
                 {error_alert("write-error", self.error.clone())}
                 <form class="write-form" {onsubmit} novalidate=true>
                     <label for="key">{tr!("write.key")}</label>
-                    {self.render_input("key", &self.key, Message::SetKey, self.error.is_some())}
+                    {text_input("key", &self.key, Message::SetKey, self.error.is_some())}
                     <label for="value">{tr!("write.value")}</label>
-                    {self.render_input("value", &self.value, Message::SetValue, false)}
+                    {text_input("value", &self.value, Message::SetValue, false)}
                     {endpoint_select((&self.member_ids, &self.names), self.endpoint)}
                     <span class="verbs">
                         <button type="submit" class="btn primary">{tr!("write.put")}</button>
@@ -55,18 +57,10 @@ impl Memo for RequestFormProps {
     }
 }
 
-impl RequestFormProps {
-    fn render_input(
-        &self,
-        id: &'static str,
-        text: &str,
-        message: fn(String) -> Message,
-        invalid: bool,
-    ) -> Html {
-        html! {
-            <input {id} type="text" autocomplete="off" autocapitalize="off" spellcheck="false"
-                value={text.to_owned()} oninput={on_input(message)} aria-invalid={invalid.to_string()}
-                aria-describedby="write-error" />
-        }
+fn text_input(id: &'static str, text: &str, message: fn(String) -> Message, invalid: bool) -> Html {
+    html! {
+        <input {id} type="text" autocomplete="off" autocapitalize="off" spellcheck="false"
+            value={text.to_owned()} oninput={on_input(message)} aria-invalid={invalid.to_string()}
+            aria-describedby="write-error" />
     }
 }

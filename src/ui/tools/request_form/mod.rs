@@ -1,4 +1,4 @@
-//! The one-line form that writes, reads and deletes a key, below the latest answers.
+//! The request form: sends put, get and delete requests for a key, and lists the latest responses.
 
 mod form;
 mod responses;
@@ -11,8 +11,7 @@ use crate::timeline::BranchId;
 use crate::ui::player::{Chunk, Effect, FastForwardTarget, Player, Tool, ViewId};
 use crate::ui::scheduler::{Shared, memo};
 use crate::view::playground::WriteTracker;
-use crate::view::request_form::WriteStates;
-use crate::view::request_form::{ResponseList, choose_client, request, request_error};
+use crate::view::request_form::{ResponseList, WriteStates, choose_client, request, request_error};
 use crate::view::{OutcomeView, client_views};
 use form::RequestFormProps;
 use responses::ResponseListProps;
@@ -20,29 +19,26 @@ use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Message {
-    /// The typed key has changed.
     SetKey(String),
-    /// The typed value has changed.
     SetValue(String),
-    /// Read from the member's own store, or not.
+    /// Switches between linearizable and serializable reads.
     ToggleSerializable,
-    /// Send the request that is typed.
+    /// Sends a request with the key and value in the form.
     Send(Verb),
-    /// Go to where this operation is answered, or fails.
+    /// Fast-forwards the simulation until the operation completes or fails.
     SkipToResponse(OperationId),
 }
 
-/// The form as it is filled in, and the latest answers.
+/// The request form's input values and the latest responses.
 #[derive(Debug)]
 pub struct State {
     pub key: String,
     pub value: String,
-    /// Whether reads are answered from the member's own store.
+    /// Whether reads are serializable: served from the member's local store, and possibly stale.
     pub serializable: bool,
-    /// The latest operations.
     pub responses: Shared<ResponseList>,
     write_states: Shared<WriteStates>,
-    /// The cached outcomes, with the run and the branch that they belong to.
+    /// The cached write outcomes, keyed by [`Player::generation`] and branch.
     outcomes: (Option<(u64, BranchId)>, WriteTracker),
 }
 
@@ -82,14 +78,14 @@ impl Tool for State {
         if self.outcomes.0 != branch {
             self.outcomes = (branch, WriteTracker::default());
         }
-        // The playground has a list of its own.
+        // The playground tracks writes in its own list.
         if player.playground_key.is_none() {
             let states = WriteStates::new(&player.session, &mut self.outcomes.1);
             self.write_states.set_if_changed(states);
         }
     }
 
-    /// Keeps what is typed.
+    /// Clears the responses but keeps the form's input.
     fn reset(&mut self) {
         self.language_changed();
     }
@@ -100,22 +96,19 @@ impl Tool for State {
 }
 
 impl State {
-    /// Fills the form with what a lesson asks for.
+    /// Fills in the key and value that a lesson step needs, and turns off serializable reads.
     pub fn prefill(&mut self, key: String, value: String) {
         (self.key, self.value, self.serializable) = (key, value, false);
     }
 
-    /// The present time, rounded down to half a second, while an answer is pending; otherwise 0. So the answers are not
-    /// drawn again in every frame.
+    /// Returns `now` rounded down to half a second while a response is pending, and otherwise 0. The rounding keeps the
+    /// response list from re-rendering on every animation frame.
     fn coarse_time_if_pending(&self, now: SimTime) -> SimTime {
         const HALF_SECOND_US: u64 = 500_000;
         let mut responses = self.responses.iter();
-        let waits = responses.any(|row| row.operation.outcome == OutcomeView::Pending);
-        SimTime(if waits {
-            now.0 / HALF_SECOND_US * HALF_SECOND_US
-        } else {
-            0
-        })
+        let is_pending = responses.any(|row| row.operation.outcome == OutcomeView::Pending);
+        let rounded = now.0 / HALF_SECOND_US * HALF_SECOND_US;
+        SimTime(if is_pending { rounded } else { 0 })
     }
 
     fn send(&self, verb: Verb, player: &mut Player) {
@@ -134,15 +127,15 @@ impl State {
     }
 }
 
-/// Advances the run until an operation has ended, for at most as long as a client waits.
+/// Fast-forwards the simulation until an operation ends, by at most 20 seconds (the longest that a client waits).
 fn skip_to_response(operation: OperationId, player: &mut Player) {
     const MAX_WAIT_US: u64 = 20_000_000;
     let latest = player.session.now().after(MAX_WAIT_US);
     player.fast_forward_to(FastForwardTarget::OperationEnd(operation, latest));
 }
 
-/// Renders the answers, and the form below them. `is_easy_to_follow`: whether somebody can follow what happens.
-/// `shows_states`: whether a write says how far the cluster has got with it, which its client cannot know.
+/// Renders the response list and the request form. `is_easy_to_follow` is whether playback is slow enough to read.
+/// `shows_states` adds each write's replication progress, which a real client couldn't see.
 pub fn view(state: &State, player: &Player, is_easy_to_follow: bool, shows_states: bool) -> Html {
     html! {
         <>
@@ -206,11 +199,8 @@ mod tests {
     #[test]
     fn skip_to_response_without_quorum_ends_in_unknown_outcome() {
         let (mut player, mut write) = new_fixture();
-        for member in [1, 3] {
-            let action = Action::Crash {
-                member: NodeId(member),
-            };
-            assert!(player.try_action(action, ViewId::Stage));
+        for member in [NodeId(1), NodeId(3)] {
+            assert!(player.try_action(Action::Crash { member }, ViewId::Stage));
         }
         player.pin_endpoint(NodeId(2));
         write.update(Message::Send(Verb::Put), &mut player);

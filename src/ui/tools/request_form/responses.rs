@@ -1,4 +1,4 @@
-//! The latest answers.
+//! The list of recent requests and their responses, above the request form.
 
 use super::Message;
 use crate::raft::NodeId;
@@ -15,21 +15,21 @@ use crate::view::{Names, OperationView, OutcomeView, names};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// After this time, in microseconds of the run, a button leads to the answer.
+/// The time after which a pending request gets a button that skips to its response, in simulated microseconds.
 const SLOW_RESPONSE_US: u64 = 1_000_000;
-/// How many answers are drawn while nobody can follow what happens, since nobody scrolls back then.
+/// The maximum number of rows rendered while playback is too fast to read, when users don't scroll back.
 const MAX_ROWS_WHEN_FAST: usize = 16;
-/// The number of voters whose dots fit into a line.
+/// The largest number of voters whose quorum dots fit on one line.
 const MAX_VOTER_DOTS: usize = 9;
 
 #[derive(PartialEq)]
 pub struct ResponseListProps {
     pub responses: Shared<ResponseList>,
     pub write_states: Option<Shared<WriteStates>>,
-    /// Whether somebody can follow what happens.
+    /// Whether playback is slow enough for the user to read the responses.
     pub is_easy_to_follow: bool,
     pub is_playing: bool,
-    /// Roughly the time of the playhead while an answer is pending, and otherwise 0.
+    /// The playhead's time, rounded down to half a second, while a response is pending; otherwise 0.
     pub now: SimTime,
     pub names: Shared<Names>,
 }
@@ -71,21 +71,21 @@ impl Memo for ResponseListProps {
     }
 }
 
-/// Why somebody may wait for an answer longer than for a moment.
+/// The reason that a pending request shows a hint to the user.
 #[derive(Clone, Copy, PartialEq)]
 enum WaitReason {
-    /// It takes long.
+    /// The request has been pending for at least [`SLOW_RESPONSE_US`].
     SlowResponse,
-    /// It cannot arrive, since the run is paused.
+    /// Playback is paused, so the response can't arrive.
     Paused,
 }
 
-/// An answer with the question that can be asked about it.
+/// Props of a row in the response list: a request, its response and a *Why?* button.
 #[derive(PartialEq)]
 struct ResponseRowProps {
     response: ResponseRow,
     write_state: Option<WriteView>,
-    /// The leader that would commit this lost write now.
+    /// The current leader, if this write was lost and would commit if it were sent again.
     retry_leader: Option<NodeId>,
     names: Shared<Names>,
     wait_reason: Option<WaitReason>,
@@ -93,18 +93,14 @@ struct ResponseRowProps {
 
 impl Memo for ResponseRowProps {
     fn view(&self) -> Html {
-        let ResponseRow {
-            member,
-            client,
-            operation,
-        } = &self.response;
+        let (member, operation) = (self.response.member, &self.response.operation);
         let why = Navigation::Explain(Some(Topic::Operation(operation.id)));
         html! {
             <li data-testid="answer" data-outcome={names::outcome_class(&operation.outcome)}
                 data-member={member.to_string()}>
-                <span class="prompt">{format!("{} $", self.names.member(*member))}</span>
+                <span class="prompt">{format!("{} $", self.names.member(member))}</span>
                 {" "}<span class="command">{operation.command.clone()}</span>
-                <span class="who faint">{client.clone()}</span>
+                <span class="who faint">{self.response.client.clone()}</span>
                 {" "}{button("why-more", tr!("why.page.ask"), why)}
                 <div class="outcome">{render_outcome(operation)}{self.render_wait_hint()}</div>
                 if let Some(write) = &self.write_state { {self.render_write_progress(write)} }
@@ -114,9 +110,9 @@ impl Memo for ResponseRowProps {
 }
 
 impl ResponseRowProps {
-    /// Renders the state of a write in the cluster.
+    /// Renders a write's replication progress, with a dot per voter.
     fn render_write_progress(&self, write: &WriteView) -> Html {
-        // Without a term, its entry is in no log yet, or too far back to count its copies.
+        // Without a term, the write's entry is in no log yet, or is too old for its replicas to be counted.
         let has_dots = write.term.is_some() && write.voters <= MAX_VOTER_DOTS;
         html! {
             <div class="write-state" data-tone={tone_name(write.state.tone())} style={write.term.map(term_style)}>
@@ -129,7 +125,7 @@ impl ResponseRowProps {
         }
     }
 
-    /// What somebody can do who waits for the answer.
+    /// Renders a button for a pending request that resumes playback or skips to the response.
     fn render_wait_hint(&self) -> Html {
         let (text, button) = match self.wait_reason {
             Some(WaitReason::Paused) => (tr!("write.stands"), resume_button()),
@@ -157,10 +153,7 @@ fn render_outcome(operation: &OperationView) -> Html {
         OutcomeView::Done(lines) if lines.is_empty() => {
             line("line faint", "", tr!("write.no-key"), "")
         }
-        OutcomeView::Done(lines) => lines
-            .iter()
-            .map(|text| line("line", "", text, ""))
-            .collect(),
+        OutcomeView::Done(lines) => lines.iter().map(|s| line("line", "", s, "")).collect(),
         OutcomeView::Failed(text) => line("line failed", "✕ ", text, tr!("write.refused")),
         OutcomeView::Unknown(text) => line("line unknown", "? ", text, tr!("write.unknown")),
     }

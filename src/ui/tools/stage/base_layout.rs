@@ -1,4 +1,4 @@
-//! The part of the stage that changes only with its size, its members or a partition. It is expensive to compute.
+//! The expensive part of the stage's layout, which changes only with its size, the members or a partition.
 
 use super::StageProps;
 use crate::raft::NodeId;
@@ -6,18 +6,18 @@ use crate::view::stage::cut;
 use crate::view::stage::geometry::{KubernetesLayout, Rect, StageLayout, fits_full_cards};
 use crate::view::stage::regions::{self, ConnectedCard, PartitionLayout};
 
-/// The width below which the controls in the corners are stacked. `styles/stage/controls.css` agrees.
+/// The stage width below which the corner controls are stacked. Must match `styles/stage/controls.css`.
 const NARROW_WIDTH_PX: f64 = 520.0;
 
-/// The page around a stage, which decides what covers its upper corners.
+/// The kind of page that hosts the stage (cluster diagram), which determines the controls that cover its upper corners.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum PageKind {
     Lesson,
-    /// The switch between the views, and the buttons for the network.
+    /// The corners hold the view switcher and the network buttons.
     Workbench,
-    /// Only the buttons for a partition.
+    /// The right corner holds the partition buttons.
     Embed,
-    /// The cards of the two clients.
+    /// The corners hold the two client cards.
     Playground,
 }
 
@@ -31,7 +31,7 @@ impl PageKind {
         }
     }
 
-    /// Returns the covered corners of a stage that is enlarged by `zoom`. The style sheets agree.
+    /// Returns the areas that controls cover on a stage scaled by `zoom`. The sizes must match the style sheets.
     fn covered_corners(self, size: (f64, f64), zoom: f64) -> Vec<Rect> {
         let (inset, [left, right]) = match self {
             PageKind::Lesson => return Vec::new(),
@@ -53,7 +53,7 @@ impl PageKind {
     }
 }
 
-/// Places the members on a stage without a shop.
+/// Lays out the members on a stage without the Kubernetes demo.
 pub(crate) fn layout_members(
     ids: &[NodeId],
     size: (f64, f64),
@@ -63,7 +63,7 @@ pub(crate) fn layout_members(
     StageLayout::with_large_members(ids, size, &page.covered_corners(size, zoom))
 }
 
-/// Everything that a [`BaseLayout`] depends on.
+/// The inputs of a [`BaseLayout`], which also serve as its cache key.
 #[derive(PartialEq)]
 pub struct LayoutInputs {
     size: (f64, f64),
@@ -71,7 +71,7 @@ pub struct LayoutInputs {
     member_ids: Vec<NodeId>,
     page: PageKind,
     worker_nodes: Option<usize>,
-    /// The groups of members that lines separate. Empty or a single one without a partition.
+    /// The groups of members that partition lines separate. At most one group if there is no partition.
     partition_sides: Vec<Vec<NodeId>>,
     /// The members that the playground's clients are connected to.
     client_endpoints: Vec<NodeId>,
@@ -80,40 +80,34 @@ pub struct LayoutInputs {
 impl LayoutInputs {
     pub fn new(size: (f64, f64), zoom: f64, props: &StageProps) -> LayoutInputs {
         let frame = &props.frame;
-        // Beside one-way cuts, only the groups that are completely cut off get a line.
+        // If some links are cut one way only, just the fully isolated groups get a line.
         let mut sides = cut::isolated_groups(&frame.groups, &frame.links);
         sides.retain(|side| !side.is_empty());
-        let rest = frame
-            .member_ids
-            .iter()
-            .filter(|id| sides.iter().all(|side| !side.contains(id)));
+        let members = frame.member_ids.iter();
+        let rest = members.filter(|id| sides.iter().all(|side| !side.contains(id)));
         sides.insert(0, rest.copied().collect());
         if !props.replication.sides.is_empty() {
             sides = frame.groups.to_vec();
         }
+        let client_links = props.client_links.iter().flatten();
         LayoutInputs {
             size,
             zoom,
             member_ids: frame.member_ids.to_vec(),
             page: PageKind::from_props(props),
-            worker_nodes: props.kubernetes.as_ref().map(|shop| shop.workers.len()),
+            worker_nodes: props.kubernetes.as_ref().map(|demo| demo.workers.len()),
             partition_sides: sides,
-            client_endpoints: props
-                .client_links
-                .iter()
-                .flatten()
-                .map(|wire| wire.member)
-                .collect(),
+            client_endpoints: client_links.map(|link| link.member).collect(),
         }
     }
 }
 
 pub struct BaseLayout {
     pub inputs: LayoutInputs,
-    /// The positions in the shop, if there is one. The origin is below it.
+    /// The layout of the Kubernetes demo, if shown. It lies above the stage's origin, at negative y.
     pub kubernetes: Option<KubernetesLayout>,
     pub layout: StageLayout,
-    /// The areas in the upper corners that something else covers.
+    /// The areas in the stage's upper corners that controls or cards cover.
     pub covered_corners: Vec<Rect>,
     pub partition: PartitionLayout,
 }
@@ -122,28 +116,17 @@ impl BaseLayout {
     pub fn new(inputs: LayoutInputs) -> BaseLayout {
         let (ids, size, page) = (&inputs.member_ids, inputs.size, inputs.page);
         let in_lesson = page == PageKind::Lesson;
-        let kubernetes = inputs
-            .worker_nodes
-            .map(|count| KubernetesLayout::new(count, size, in_lesson));
+        let workers = inputs.worker_nodes;
+        let kubernetes = workers.map(|count| KubernetesLayout::new(count, size, in_lesson));
         let (corners, size) = match &kubernetes {
-            Some(kubernetes) => (
-                kubernetes.cards.to_vec(),
-                (size.0, size.1 - kubernetes.height),
-            ),
+            Some(demo) => (demo.cards.to_vec(), (size.0, size.1 - demo.height)),
             None => (page.covered_corners(size, inputs.zoom), size),
         };
         let layout = StageLayout::with_large_members(ids, size, &corners);
-        let wired = corners
-            .iter()
-            .copied()
-            .zip(inputs.client_endpoints.iter().copied());
-        let wired: Vec<ConnectedCard> = wired.collect();
-        let partition = regions::layout_partition(
-            &layout,
-            &inputs.partition_sides,
-            &wired,
-            &corners[wired.len()..],
-        );
+        let endpoints = inputs.client_endpoints.iter().copied();
+        let cards: Vec<ConnectedCard> = corners.iter().copied().zip(endpoints).collect();
+        let (sides, other_corners) = (&inputs.partition_sides, &corners[cards.len()..]);
+        let partition = regions::layout_partition(&layout, sides, &cards, other_corners);
         BaseLayout {
             inputs,
             kubernetes,

@@ -1,4 +1,4 @@
-//! A client: a small card outside the ring, wired to the member that it talks to.
+//! A client on the stage: a small card outside the ring of members, with a line to its endpoint.
 
 use super::positions::{CLIENT_CARD_SIZE, Positions};
 use crate::cluster::Address;
@@ -23,10 +23,10 @@ impl Memo for ClientProps {
         let (client, (width, height)) = (&self.client, CLIENT_CARD_SIZE);
         let from = self.positions.circle_of(Address::Client(client.id));
         let to = self.positions.circle_of(Address::Member(client.member));
-        let Some(((at, _), (member, rim))) = from.zip(to) else {
+        let Some(((at, _), (member, radius))) = from.zip(to) else {
             return Html::default();
         };
-        let end = member.towards(at, rim / member.distance(at).max(1.0));
+        let end = member.towards(at, radius / member.distance(at).max(1.0));
         let target = CommandTarget::Client(client.id);
         let onkeydown = move |event: KeyboardEvent| {
             if event.key() == "Enter" {
@@ -52,12 +52,12 @@ impl Memo for ClientProps {
     }
 }
 
-/// What an operation does, in a word.
+/// Returns the first word of an operation's command, such as `put`.
 fn command_verb(operation: &OperationView) -> &str {
     operation.command.split(' ').next().unwrap_or_default()
 }
 
-/// The accessible name: which member the client talks to, what it waits for, and the last answer.
+/// Returns a client's accessible name: its endpoint, its number of pending requests and its last response.
 fn aria_label(client: &ClientView, names: &Names) -> String {
     let last = client.last.as_ref().map_or_else(String::new, |last| {
         let response = match &last.outcome {
@@ -76,7 +76,7 @@ fn aria_label(client: &ClientView, names: &Names) -> String {
     )
 }
 
-/// Renders the operation that the client waits for, or else its workload, or else its last response.
+/// Renders the second line of a client's card: *paused*, its pending operation, its request rate or its last response.
 fn render_activity(client: &ClientView) -> Html {
     let operation = client.operation.as_ref();
     match operation.filter(|operation| operation.outcome == OutcomeView::Pending) {

@@ -1,5 +1,5 @@
-//! The buttons of the stage: those that cut and heal, and those for what is selected. In a lesson they have places of their
-//! own; elsewhere they are over the picture.
+//! The stage's buttons: partition, heal, and the action bar for the selection. They overlay the cluster diagram, except
+//! in lessons, which have a separate toolbar.
 
 use super::positions::Positions;
 use super::{Message, StageProps, State};
@@ -14,7 +14,7 @@ use crate::view::stage::geometry::{Point, format_coord};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The buttons in the corner.
+/// Renders the network, partition, start-member and heal buttons in the corner of the stage.
 pub fn render_corner_buttons(props: &StageProps) -> Html {
     let has_network = props.frame.member_ids.len() > 1 && props.can_cut;
     html! {
@@ -34,7 +34,7 @@ fn has_cut_link(frame: &SharedFrame) -> bool {
     frame.links.iter().any(|link| link.cut)
 }
 
-/// Opens the panel that cuts. `is_open`: whether it is open.
+/// Renders the button that toggles the partition panel.
 fn render_cut_button(is_open: bool) -> Html {
     html! {
         <button type="button" class="btn" id="cut" aria-expanded={is_open.to_string()}
@@ -51,7 +51,7 @@ fn render_heal_button() -> Html {
     button("btn", tr!("stage.heal"), Message::Heal(ViewId::Stage))
 }
 
-/// Starts a member that was added, if there is one.
+/// Renders the button that starts a member that was added but hasn't started, or nothing if there is no such member.
 fn render_join_button(frame: &SharedFrame) -> Html {
     let Some((member, name)) = frame.unstarted.first() else {
         return Html::default();
@@ -60,7 +60,7 @@ fn render_join_button(frame: &SharedFrame) -> Html {
     button("btn primary", text, Message::StartMember(*member))
 }
 
-/// Whether the buttons for the selected thing are open.
+/// Returns whether the action bar is open and has at least one button for the selection.
 fn shows_action_bar(is_open: bool, selection: &Selection) -> bool {
     is_open && selection.commands.iter().any(is_in_action_bar)
 }
@@ -69,11 +69,11 @@ pub(crate) fn has_action_bar(state: &State, player: &Player) -> bool {
     shows_action_bar(state.is_bar_open, &player.selection)
 }
 
-/// The buttons beside the picture of a lesson; `None` if there are none now. `cuts`: whether the lesson offers to cut the
-/// network.
+/// Renders the toolbar next to a lesson's stage, or returns `None` if it would be empty. `cuts` offers the partition
+/// button.
 pub fn render_lesson_toolbar(state: &State, player: &Player, cuts: bool) -> Option<Html> {
     let frame = &player.frame;
-    // While the words are about something, there is nothing else to do.
+    // While the lesson focuses on a highlight or the student plays a member, only the action bar is offered.
     let is_free = !player.highlights.dims_others && player.highlights.student_member.is_none();
     let may_cut = is_free && player.permits(Permission::Partition);
     let has_bar = shows_action_bar(state.is_bar_open, &player.selection);
@@ -97,12 +97,12 @@ pub fn render_lesson_toolbar(state: &State, player: &Player, cuts: bool) -> Opti
     })
 }
 
-/// Why something that was asked of the stage is impossible, for a lesson, which has a place for it.
+/// Renders the error of the last failed stage action. Lessons show it outside the stage.
 pub fn render_error(player: &Player) -> Html {
     error_alert("stage-error", player.error_for(ViewId::Stage))
 }
 
-/// The buttons for the selected thing, beside it. `zoom`: how much larger than usual the stage is drawn.
+/// Renders the action bar next to the selected item. `zoom` is the stage's scale factor.
 pub fn render_action_bar(props: &StageProps, positions: &Positions, zoom: f64) -> Html {
     let selection = &props.selection;
     let anchor = positions.target_circle(selection.target, &props.frame.flights);
@@ -114,29 +114,20 @@ pub fn render_action_bar(props: &StageProps, positions: &Positions, zoom: f64) -
     let has_view_button =
         props.offers_member_view && matches!(selection.target, CommandTarget::Member(_));
     let size = action_bar_size(selection.target, buttons, has_view_button);
-    // Those of a worker lie on the border, and have its name: they must not seem to be those of a member.
-    let kubernetes = positions
-        .kubernetes
-        .as_ref()
-        .filter(|_| selection.target.is_worker_node());
+    // A worker node's bar lies on the API server band and shows the node's name, so that it isn't taken for a member's.
+    let kubernetes = positions.kubernetes.as_ref();
+    let kubernetes = kubernetes.filter(|_| selection.target.is_worker_node());
+    let (layout, half_width) = (&positions.layout, size.0 / 2.0);
     let at = match kubernetes {
         Some(kubernetes) => {
-            let x = anchor
-                .0
-                .x
-                .min(positions.layout.width - size.0 / 2.0)
-                .max(size.0 / 2.0);
+            let x = anchor.0.x.min(layout.width - half_width).max(half_width);
             Point::new(x, size.1 / 2.0 / zoom - kubernetes.border)
         }
-        None => positions
-            .layout
-            .place_box_avoiding(anchor, size, &positions.occupied),
+        None => layout.place_box_avoiding(anchor, size, &positions.occupied),
     };
-    let (left, top, width) = (
-        format_coord(at.x * zoom),
-        format_coord((at.y + positions.top_offset()) * zoom),
-        format_coord(size.0),
-    );
+    let left = format_coord(at.x * zoom);
+    let top = format_coord((at.y + positions.top_offset()) * zoom);
+    let width = format_coord(size.0);
     html! {
         <div class="action-bar" style={format!("left:{left}px;top:{top}px;max-width:{width}px")}>
             if kubernetes.is_some() { <b aria-hidden="true">{target_name(selection.target, &props.frame.names)}</b> }
@@ -150,15 +141,12 @@ pub fn render_action_bar(props: &StageProps, positions: &Positions, zoom: f64) -
     }
 }
 
-/// The size of the bar with this many buttons, in pixels, as the style sheet has it. *Be this member* has a row of its own.
+/// Returns the action bar's size in pixels, which must match the style sheet. `has_view_button` adds a row.
 fn action_bar_size(target: CommandTarget, buttons: usize, has_view_button: bool) -> (f64, f64) {
-    // One more button opens the inspector. On a touch screen, buttons are larger.
+    // Add the button that opens the inspector.
     let buttons = buttons + 1;
-    let row = if media_matches("(pointer: coarse)") {
-        68.0
-    } else {
-        36.0
-    };
+    let is_touch = media_matches("(pointer: coarse)");
+    let row_height = if is_touch { 68.0 } else { 36.0 };
     let (width, rows) = match target {
         CommandTarget::Link(..) => (276.0, 3.0),
         _ if target.is_worker_node() => (256.0, 1.0),
@@ -166,8 +154,6 @@ fn action_bar_size(target: CommandTarget, buttons: usize, has_view_button: bool)
         _ if buttons == 3 => (236.0, 1.0),
         _ => (236.0, 2.0),
     };
-    (
-        width,
-        (rows + f64::from(u8::from(has_view_button))) * row + 8.0,
-    )
+    let rows = rows + f64::from(u8::from(has_view_button));
+    (width, rows * row_height + 8.0)
 }

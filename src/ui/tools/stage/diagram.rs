@@ -1,4 +1,5 @@
-//! The picture of the ring: a component that knows its size, and what a pointer is doing on it.
+//! The Yew component of the stage (cluster diagram). It tracks its size and pointer gestures, and assembles the SVG
+//! layers.
 
 use super::base_layout::LayoutInputs;
 use super::controls::{render_action_bar, render_corner_buttons};
@@ -24,10 +25,10 @@ use crate::words::tr;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The size up to which the ring has more room on a larger stage. Beyond that everything is drawn larger.
+/// The largest stage that is drawn at scale 1, in pixels. On a larger stage, everything is scaled up.
 const MAX_UNSCALED_SIZE: (f64, f64) = (1_000.0, 620.0);
 
-/// The least height that a shop and a ring need together. On a lower stage everything is drawn smaller.
+/// The minimum stage height for the Kubernetes demo plus the members. On a shorter stage, everything is scaled down.
 const MIN_KUBERNETES_HEIGHT_PX: f64 = 240.0;
 
 /// Returns the factor by which a stage of this size is scaled: more than 1 on a large screen or a projector.
@@ -41,16 +42,16 @@ pub(crate) fn zoom_factor((width, height): (f64, f64), has_kubernetes: bool) -> 
 }
 
 pub enum StageEvent {
-    /// The picture has this width and height now, in pixels.
+    /// The stage's container has a new width and height, in pixels.
     Resized(f64, f64),
-    /// The pointer went down on the background, or on a member or its name: a stroke may begin.
+    /// `pointerdown` on the background or on a member, which may start drawing a line.
     PointerDown(PointerEvent),
-    /// The pointer went down on a cut: it may be dragged.
+    /// `pointerdown` on the partition line with the given index, which may start a drag.
     GrabCut(usize, PointerEvent),
     PointerMove(PointerEvent),
-    /// The pointer went up: the stroke cuts.
+    /// `pointerup` on the background, which completes the gesture.
     PointerUp(PointerEvent),
-    /// The gesture has ended without a stroke: the pointer went up on a member, or the browser has cancelled it.
+    /// `pointerup` on a member, or `pointercancel`. The gesture is discarded.
     CancelGesture,
 }
 
@@ -83,8 +84,8 @@ impl Component for StageDiagram {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
-        let is_measured = first && ctx.props().fixed_size.is_none();
-        if let (true, Some(element)) = (is_measured, self.container.cast::<Element>()) {
+        let should_observe = first && ctx.props().fixed_size.is_none();
+        if should_observe && let Some(element) = self.container.cast::<Element>() {
             let link = ctx.link().clone();
             let report = move |width, height| link.send_message(StageEvent::Resized(width, height));
             self.resize_observer = Some(SizeObserver::new(element, report));
@@ -104,7 +105,7 @@ impl Component for StageDiagram {
             }
             StageEvent::PointerDown(event) => {
                 self.start_gesture(&event, |at| Gesture::DrawLine(vec![at]));
-                // On a member this may be a click. The pointer is captured when it moves.
+                // On a member this may be a click, so capture the pointer only once it moves.
                 if self.is_on_background(&event) {
                     self.capture_pointer(&event);
                 }
@@ -115,10 +116,9 @@ impl Component for StageDiagram {
             }
             StageEvent::PointerMove(event) => return self.on_pointer_move(&event),
             StageEvent::PointerUp(event) => {
-                let ended = self.gesture.take().zip(self.positions.as_ref());
-                let result = ended
-                    .and_then(|(gesture, positions)| gesture.finish(positions, hit_radius(&event)));
-                if let Some(message) = result {
+                if let Some((gesture, positions)) = self.gesture.take().zip(self.positions.as_ref())
+                    && let Some(message) = gesture.finish(positions, hit_radius(&event))
+                {
                     dispatcher().emit(message);
                 }
             }
@@ -132,29 +132,21 @@ impl Component for StageDiagram {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
-        // In pixels: with percentages every moving part would have the browser lay out the whole picture again.
+        // Use pixels: with percentages, every animated element would make the browser lay out the whole SVG again.
         let (width, height) = (format_coord(self.size.0), format_coord(self.size.1));
         let zoom = self.zoom();
-        let top = self
-            .positions
-            .as_ref()
-            .map_or(0.0, |positions| positions.top_offset());
-        let (view_box, scaled) = if zoom > 1.0 || top > 0.0 {
-            let size = (
-                format_coord(self.size.0 / zoom),
-                format_coord(self.size.1 / zoom),
-            );
-            let scaled =
-                format!("transform:scale({zoom:.4}) translateY({top:.1}px);transform-origin:0 0");
-            (
-                Some(format!("0 {} {} {}", format_coord(-top), size.0, size.1)),
-                Some(scaled),
-            )
-        } else {
-            (None, None)
-        };
+        let top = self.positions.as_ref().map_or(0.0, |p| p.top_offset());
+        let is_transformed = zoom > 1.0 || top > 0.0;
+        let view_box = is_transformed.then(|| {
+            let width = format_coord(self.size.0 / zoom);
+            let height = format_coord(self.size.1 / zoom);
+            format!("0 {} {width} {height}", format_coord(-top))
+        });
+        let scaled = is_transformed.then(|| {
+            format!("transform:scale({zoom:.4}) translateY({top:.1}px);transform-origin:0 0")
+        });
         html! {
-            // In Safari a stroke would select the names.
+            // Cancel `selectstart`, or drawing a line in Safari would select the members' names.
             <div class={classes!("stage", props.is_bar_open.then_some("with-bar"), props.kubernetes.is_some().then_some("with-shop"))} ref={&self.container} data-alone={props.highlights.dims_others.to_string()}
                 onselectstart={|event: Event| event.prevent_default()}>
                 <svg {width} {height} viewBox={view_box} role="group" data-testid="stage"
@@ -179,7 +171,7 @@ impl StageDiagram {
         zoom_factor(self.size, self.has_kubernetes)
     }
 
-    /// Computes the positions again if what they depend on has changed.
+    /// Recomputes the stage's layout if its inputs have changed, and refreshes the quorum meters and message labels.
     fn update_layout(&mut self, props: &StageProps) {
         self.has_kubernetes = props.kubernetes.is_some();
         let measured = self.size.0 > 0.0 && self.size.1 > 0.0;
@@ -188,16 +180,14 @@ impl StageDiagram {
         let size = (self.size.0 / zoom, self.size.1 / zoom);
         let inputs = LayoutInputs::new(size, zoom, props);
         if measured && !previous.is_some_and(|positions| positions.is_up_to_date(&inputs, props)) {
-            self.positions = Some(Shared::new(Positions::new(
-                inputs,
-                props,
-                previous.map(|p| &**p),
-            )));
+            let positions = Positions::new(inputs, props, previous.map(|p| &**p));
+            self.positions = Some(Shared::new(positions));
         }
         let Some(positions) = &self.positions else {
             return;
         };
-        // Even a finished meter marks the quorum, which a question may ask for. Lessons with one member don't teach it yet.
+        // Even a finished meter shows the quorum, which may be a quiz answer. One-member lessons don't teach quorum
+        // yet.
         if props.hides_spoilers || props.in_lesson && props.frame.member_ids.len() == 1 {
             self.meters = RegionMeters::default();
         } else {
@@ -209,42 +199,35 @@ impl StageDiagram {
         }
     }
 
-    /// The position of the pointer on the stage.
+    /// Returns the pointer's position in stage coordinates.
     fn pointer_position(&self, event: &PointerEvent) -> Option<Point> {
-        let area = self
-            .background
-            .cast::<Element>()?
-            .get_bounding_client_rect();
-        let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
-        let zoom = self.zoom();
-        Some(Point::new(
-            (x - area.left()) / zoom,
-            (y - area.top()) / zoom,
-        ))
+        let background = self.background.cast::<Element>()?;
+        let (area, zoom) = (background.get_bounding_client_rect(), self.zoom());
+        let x = (f64::from(event.client_x()) - area.left()) / zoom;
+        let y = (f64::from(event.client_y()) - area.top()) / zoom;
+        Some(Point::new(x, y))
     }
 
-    /// Begins a gesture, if the main button of the pointer went down.
+    /// Starts a gesture at the pointer's position if the primary button was pressed, and otherwise clears the gesture.
     fn start_gesture(&mut self, event: &PointerEvent, gesture: impl FnOnce(Point) -> Gesture) {
         let is_primary = event.is_primary() && event.button() == 0;
-        self.gesture = self
-            .pointer_position(event)
-            .filter(|_| is_primary)
-            .map(gesture);
+        let start = self.pointer_position(event).filter(|_| is_primary);
+        self.gesture = start.map(gesture);
     }
 
     fn is_on_background(&self, event: &PointerEvent) -> bool {
         event.target() == self.background.get().map(Into::into)
     }
 
-    /// Sends all events of the pointer to the background from now on, wherever it is.
+    /// Captures the pointer on the background element, if a gesture is in progress.
     fn capture_pointer(&self, event: &PointerEvent) {
         if let (Some(_), Some(element)) = (&self.gesture, self.background.cast::<Element>()) {
-            // A pointer that is gone already cannot be captured; the gesture is short then.
+            // Capturing fails if the pointer is already gone, which only cuts the gesture short.
             let _ = element.set_pointer_capture(event.pointer_id());
         }
     }
 
-    /// Handles a move of the pointer. Returns whether there is anything to draw.
+    /// Updates the gesture or the hovered link. Returns whether the stage needs to re-render.
     fn on_pointer_move(&mut self, event: &PointerEvent) -> bool {
         let Some(at) = self.pointer_position(event) else {
             return false;
@@ -256,30 +239,25 @@ impl StageDiagram {
             }
             return needs_render;
         }
-        let positions = self
-            .positions
-            .as_ref()
-            .filter(|_| self.is_on_background(event));
-        let positions = positions.filter(|positions| !positions.is_playground);
+        let positions = self.positions.as_ref();
+        let positions = positions.filter(|p| self.is_on_background(event) && !p.is_playground);
         let hover = positions.and_then(|positions| positions.link_at(at, hit_radius(event)));
         let changed = hover != self.hovered_link;
         self.hovered_link = hover;
         changed
     }
 
-    /// Everything that stands still, from the back to the front.
+    /// Renders all layers of the stage except the in-flight messages, from back to front.
     fn render_svg_layers(&self, ctx: &Context<Self>, positions: &Shared<Positions>) -> Html {
         let (props, link) = (ctx.props(), ctx.link());
+        let heartbeat_links = props.replication.heartbeat_links.clone();
         let links = LinksProps {
             positions: positions.clone(),
             selected: props.is_bar_open.then_some(props.selection.target),
             highlights: props.highlights.clone(),
             names: props.frame.names.clone(),
             hovered: self.hovered_link.filter(|_| self.gesture.is_none()),
-            heartbeats: (
-                props.replication.heartbeat_links.clone(),
-                props.has_fast_heartbeats,
-            ),
+            heartbeats: (heartbeat_links, props.has_fast_heartbeats),
         };
         let sides = tinted_sides(props);
         let grab = link.callback(|(cut, event)| StageEvent::GrabCut(cut, event));
@@ -290,7 +268,7 @@ impl StageDiagram {
                 {self.render_background(ctx)}
                 {kubernetes::view(props, positions)}
                 {memo(links)}
-                // A card may have no other place than where a cut is, and must not hide it.
+                // A client's card may have to overlap a partition line, and must not hide it.
                 <g>{render_clients(props, positions)}</g>
                 {render_partition_lines(positions, &props.frame.names, props.can_cut.then_some(&grab))}
                 {partition_sides::render_labels(positions, sides)}
@@ -304,7 +282,7 @@ impl StageDiagram {
         }
     }
 
-    /// The background, which gets the strokes, and the clicks on links.
+    /// Renders the background rectangle, which receives the pointer events for drawing lines and clicking links.
     fn render_background(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
         let class = match self.hovered_link {
@@ -319,7 +297,7 @@ impl StageDiagram {
         }
     }
 
-    /// Returns the meters with the numbers of their regions.
+    /// Returns the props of each quorum meter, with the index of its partition region.
     fn meter_props(
         &self,
         props: &StageProps,
@@ -337,7 +315,7 @@ impl StageDiagram {
         })
     }
 
-    /// Returns the areas of the meters that are shown.
+    /// Returns the bounding boxes of the visible quorum meters.
     fn meter_areas(&self, props: &StageProps, positions: &Positions) -> Vec<Rect> {
         self.meter_props(props, positions)
             .filter(|(_, card)| card.is_shown)
@@ -345,52 +323,48 @@ impl StageDiagram {
             .collect()
     }
 
-    /// The messages, above everything else.
+    /// Renders the in-flight messages, in a layer above the SVG.
     fn render_messages(&self, props: &StageProps, positions: &Positions) -> Html {
         let meters = self.meter_areas(props, positions);
         let is_drawn = |flight: &&Shared<FlightView>| {
-            // Messages that have not left their sender yet would lie on top of each other while a commit is held.
+            // During a pause on a commit, messages sent at that instant would pile up on their sender.
             let is_at_sender = (positions.is_playground || props.is_auto_paused)
                 && Some(flight.sent) == props.paused_at;
             !(is_at_sender || flight.label.is_empty() && props.has_fast_heartbeats)
         };
         let is_request = |flight: &Shared<FlightView>| flight.shape == MessageShape::Request;
-        let messages = props
-            .frame
-            .flights
-            .iter()
-            .filter(is_drawn)
-            .filter_map(|flight| {
-                let selected = props.selection.target == CommandTarget::Message(flight.id);
-                let path = positions.message_path(flight)?;
-                // A label may pass over a meter, but must not rest on it.
-                let rests_on_meter =
-                    |now| flight.stopped.is_none() && self.labels.overlaps(flight.id, now, &meters);
-                let label = if selected || positions.is_playground {
-                    Some(path)
-                } else if props.paused_at.is_some_and(rests_on_meter) {
-                    None
-                } else {
-                    self.labels.label_path(flight.id, &path)
-                };
-                let highlighted = props.highlights.message_highlight(flight.from, flight.to);
-                let message = MessageProps {
-                    path,
-                    message: flight.clone(),
-                    is_selected: selected,
-                    // A text that speaks of messages means the questions, and not the answers to them.
-                    highlight: highlighted.filter(|is_self| !is_self || is_request(flight)),
-                    label_path: label,
-                    metrics: positions.layout.metrics(),
-                    scale: positions.layout.scale(),
-                };
-                Some(keyed_memo(flight.id.0, message))
-            });
+        let flights = props.frame.flights.iter().filter(is_drawn);
+        let messages = flights.filter_map(|flight| {
+            let is_selected = props.selection.target == CommandTarget::Message(flight.id);
+            let path = positions.message_path(flight)?;
+            // A label may pass over a quorum meter, but must not cover it during a pause.
+            let rests_on_meter =
+                |now| flight.stopped.is_none() && self.labels.overlaps(flight.id, now, &meters);
+            let label_path = if is_selected || positions.is_playground {
+                Some(path)
+            } else if props.paused_at.is_some_and(rests_on_meter) {
+                None
+            } else {
+                self.labels.label_path(flight.id, &path)
+            };
+            let highlighted = props.highlights.message_highlight(flight.from, flight.to);
+            let message = MessageProps {
+                path,
+                message: flight.clone(),
+                is_selected,
+                // A lesson that highlights messages means the requests, not the replies.
+                highlight: highlighted.filter(|is_self| !is_self || is_request(flight)),
+                label_path,
+                metrics: positions.layout.metrics(),
+                scale: positions.layout.scale(),
+            };
+            Some(keyed_memo(flight.id.0, message))
+        });
         messages.collect()
     }
 }
 
-/// Returns the sides of a partition, unless a question is open.
+/// Returns the sides of the partition to tint, or none if that would give away a quiz answer.
 fn tinted_sides(props: &StageProps) -> &[PartitionSide] {
     if props.hides_spoilers {
         &[]
@@ -399,12 +373,10 @@ fn tinted_sides(props: &StageProps) -> &[PartitionSide] {
     }
 }
 
-/// Renders the name of the shown key, if the members have no room for it.
+/// Renders the caption that names the displayed key, if the key doesn't fit in the members' circles.
 fn render_key_caption(key: &str, positions: &Positions) -> Html {
-    let Some(at) = positions
-        .key_caption
-        .filter(|_| !key.is_empty() && positions.layout.fits_values())
-    else {
+    let shows_values = !key.is_empty() && positions.layout.fits_values();
+    let Some(at) = positions.key_caption.filter(|_| shows_values) else {
         return Html::default();
     };
     // A long key is wider than `CAPTION_SIZE`, so the text is aligned to the nearer edge of the stage.
@@ -427,7 +399,8 @@ fn render_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
     let members = members.iter().zip(names::monograms(&names));
     let members = members.map(|(member, short_name)| {
         let is_student = props.highlights.student_member == Some(member.id);
-        let mark = MemberProps {
+        let mut heartbeats = replication.heartbeat_links.iter();
+        let member_props = MemberProps {
             member: member.clone(),
             short_name,
             positions: positions.clone(),
@@ -445,75 +418,58 @@ fn render_members(props: &StageProps, positions: &Shared<Positions>) -> Html {
             }),
             hides_spoilers: props.hides_spoilers,
             has_fast_heartbeats: props.has_fast_heartbeats
-                && replication
-                    .heartbeat_links
-                    .iter()
-                    .any(|(_, to)| *to == member.id),
+                && heartbeats.any(|(_, to)| *to == member.id),
         };
-        keyed_memo(member.id.0, mark)
+        keyed_memo(member.id.0, member_props)
     });
     members.collect()
 }
 
 fn render_clients(props: &StageProps, positions: &Shared<Positions>) -> Html {
-    if let Some(wires) = &props.client_links {
-        let wires = wires.iter().filter_map(|wire| {
-            let (from, _) = positions.circle_of(Address::Client(wire.client))?;
-            let (to, _) = positions.circle_of(Address::Member(wire.member))?;
-            Some(render_line(
-                if wire.is_waiting {
-                    "client-wire active"
-                } else {
-                    "client-wire"
-                },
-                from,
-                to,
-            ))
+    if let Some(links) = &props.client_links {
+        let lines = links.iter().filter_map(|link| {
+            let (from, _) = positions.circle_of(Address::Client(link.client))?;
+            let (to, _) = positions.circle_of(Address::Member(link.member))?;
+            let class = if link.is_waiting {
+                "client-wire active"
+            } else {
+                "client-wire"
+            };
+            Some(render_line(class, from, to))
         });
-        return wires.collect();
+        return lines.collect();
     }
     let clients = props.frame.clients.iter().map(|client| {
-        let (client, positions) = (client.clone(), positions.clone());
-        let names = props.frame.names.clone();
-        keyed_memo(
-            client.id.0.into(),
-            ClientProps {
-                client,
-                names,
-                positions,
-            },
-        )
+        let card = ClientProps {
+            client: client.clone(),
+            names: props.frame.names.clone(),
+            positions: positions.clone(),
+        };
+        keyed_memo(client.id.0.into(), card)
     });
     clients.collect()
 }
 
-/// The crosses where messages were lost, with their names where there is room beside the `meters`.
+/// Renders a cross for each lost message, labelled if the label overlaps neither `meters` nor other items on the stage.
 fn render_lost_messages(props: &StageProps, positions: &Positions, meters: Vec<Rect>) -> Html {
     if props.frame.losses.is_empty() {
         return Html::default();
     }
-    let losses = props.frame.losses.iter();
-    let (losses, marks): (Vec<_>, Vec<_>) = losses
-        .filter_map(|loss| {
-            Some((
-                loss,
-                LostMessageProps::marker(loss, &positions.message_path(&loss.flight)?),
-            ))
-        })
-        .unzip();
+    let losses = props.frame.losses.iter().filter_map(|loss| {
+        let path = positions.message_path(&loss.flight)?;
+        Some((loss, LostMessageProps::marker(loss, &path)))
+    });
+    let (losses, markers): (Vec<_>, Vec<_>) = losses.unzip();
     let occupied = [positions.occupied.clone(), meters].concat();
-    let sides = positions.layout.label_sides_avoiding(&marks, occupied);
-    let losses = losses.into_iter().zip(marks.iter().zip(sides));
-    let losses = losses.map(|(loss, (mark, side))| {
-        let (loss, at) = (loss.clone(), mark.at);
-        keyed_memo(
-            loss.flight.id.0,
-            LostMessageProps {
-                loss,
-                position: at,
-                label_side: side,
-            },
-        )
+    let sides = positions.layout.label_sides_avoiding(&markers, occupied);
+    let losses = losses.into_iter().zip(markers.iter().zip(sides));
+    let losses = losses.map(|(loss, (marker, label_side))| {
+        let cross = LostMessageProps {
+            loss: loss.clone(),
+            position: marker.at,
+            label_side,
+        };
+        keyed_memo(loss.flight.id.0, cross)
     });
     losses.collect()
 }

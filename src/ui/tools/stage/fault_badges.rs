@@ -1,11 +1,11 @@
-//! The faults of a member's machine, drawn at its circle: process, clock and disk.
+//! Badges on a member's circle that show faults of its process, clock, disk and certificates.
 
 use crate::view::stage::geometry::{Point, format_coord, translate};
 use crate::view::{MachineView, names};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The hatching of a paused member.
+/// Renders the SVG hatch pattern that fills paused members.
 pub fn render_hatch_pattern() -> Html {
     html! {
         <defs>
@@ -16,10 +16,10 @@ pub fn render_hatch_pattern() -> Html {
     }
 }
 
-/// The badges of a member: none while all is well.
+/// Renders a member's fault badges. A healthy member has none.
 pub fn render_badges(machine: &MachineView, radius: f64, scale: f64) -> Html {
     let offset = radius * 0.78 + 4.0 * scale;
-    // On a small member they would cover all of it.
+    // Shrink the badges on a small member, which they would otherwise hide.
     let size = format_coord(scale.max(0.7));
     let transform = |x: f64, y: f64| format!("{}scale({size})", translate(Point::new(x, y)));
     let at = |x: f64, y: f64| transform(x * offset, y * offset);
@@ -40,8 +40,8 @@ pub fn render_badges(machine: &MachineView, radius: f64, scale: f64) -> Html {
     }
 }
 
-/// The disk. As in the log matrix, an outline with a gap below means that something is not durable yet. Two bars mean
-/// that the disk is stalled, a wave that it is slow, as at a link.
+/// Renders the disk badge: a gap in the outline for unsynced writes (as in the log matrix), two bars for a stalled
+/// disk, and a wave for a slow disk (as on a slow link).
 fn render_disk_badge(machine: &MachineView, at: String) -> Html {
     if machine.unsynced == 0 && !machine.disk_stalled && !machine.disk_slow {
         return Html::default();
@@ -64,7 +64,7 @@ fn render_disk_badge(machine: &MachineView, at: String) -> Html {
     }
 }
 
-/// An open padlock: the certificates have expired.
+/// Renders the open padlock that marks expired TLS certificates.
 fn render_expired_cert_badge(at: String) -> Html {
     html! {
         <g class="badge expired" transform={at} data-badge="certificate">
@@ -75,7 +75,7 @@ fn render_expired_cert_badge(at: String) -> Html {
     }
 }
 
-/// The clock, with the rate at which it runs: `1.1×`.
+/// Renders the clock drift badge with the clock's rate, such as `1.10×`.
 fn render_clock_badge(machine: &MachineView, at: String) -> Html {
     if machine.clock_rate_ppm == 0 {
         return Html::default();
@@ -91,7 +91,7 @@ fn render_clock_badge(machine: &MachineView, at: String) -> Html {
     }
 }
 
-/// The process: its delay, and how many messages wait for it.
+/// Renders the process badge: the number of queued messages and the processing delay.
 fn render_process_badge(machine: &MachineView, at: String) -> Html {
     if machine.delay_us == 0 && machine.inbox == 0 {
         return Html::default();

@@ -1,4 +1,5 @@
-//! What the pointer does on the stage: strokes that cut, cuts that are dragged, clicks on links.
+//! Pointer gestures on the stage: drawing a line to partition the network, dragging a partition line, and clicking a
+//! link.
 
 use super::Message;
 use super::positions::Positions;
@@ -8,20 +9,20 @@ use crate::view::stage::cut::{self, polyline};
 use crate::view::stage::geometry::{Point, format_coord};
 use yew::prelude::*;
 
-/// A pointer that has moved less than this has clicked, in CSS pixels.
+/// The maximum pointer movement that still counts as a click, in CSS pixels.
 const MAX_CLICK_DISTANCE_PX: f64 = 8.0;
-/// How near a link a click has to be: with a mouse, and with a finger.
+/// The maximum distance from a link at which a click selects it, as `(mouse or pen, touch)`.
 const HIT_RADII_PX: (f64, f64) = (10.0, 22.0);
 
-/// A gesture that is going on.
+/// A pointer gesture in progress on the stage.
 pub enum Gesture {
-    /// A stroke across the ring.
+    /// Drawing a freehand line through the given points, to partition the network.
     DrawLine(Vec<Point>),
-    /// A cut is dragged from one point to another.
+    /// Dragging an existing partition line: its index, the start of the drag and the current pointer position.
     DragCut(usize, Point, Point),
 }
 
-/// The larger and the smaller side of a stroke.
+/// Returns the members on the two sides of a drawn line, the larger group first.
 fn split_members(positions: &Positions, stroke: &[Point]) -> Option<(Vec<NodeId>, Vec<NodeId>)> {
     let (near, far) = cut::split_by_stroke(&positions.layout, stroke)?;
     Some(if far.len() <= near.len() {
@@ -31,7 +32,7 @@ fn split_members(positions: &Positions, stroke: &[Point]) -> Option<(Vec<NodeId>
     })
 }
 
-/// How near a link the pointer has to be.
+/// Returns the maximum distance at which the event's pointer hits a link, in pixels. It is larger for touch.
 pub fn hit_radius(event: &PointerEvent) -> f64 {
     match event.pointer_type().as_str() {
         "mouse" | "pen" => HIT_RADII_PX.0,
@@ -40,7 +41,7 @@ pub fn hit_radius(event: &PointerEvent) -> f64 {
 }
 
 impl Gesture {
-    /// Follows the pointer to another position. Returns whether there is anything to draw.
+    /// Updates the gesture with a new pointer position. Returns whether the stage needs to re-render.
     pub fn move_to(&mut self, at: Point) -> bool {
         match self {
             Gesture::DrawLine(stroke) => {
@@ -57,7 +58,7 @@ impl Gesture {
         }
     }
 
-    /// Whether the gesture is more than a click, and draws a line.
+    /// Returns whether the gesture is a drawn line that is too long to be a click.
     pub fn is_drawing_line(&self) -> bool {
         let Gesture::DrawLine(stroke) = self else {
             return false;
@@ -66,7 +67,7 @@ impl Gesture {
         ends.is_some_and(|(first, last)| first.distance(*last) > MAX_CLICK_DISTANCE_PX)
     }
 
-    /// The line that the gesture draws.
+    /// Returns the points of the line that previews the gesture.
     fn points(&self, positions: &Positions) -> Vec<Point> {
         match self {
             Gesture::DrawLine(stroke) => stroke.clone(),
@@ -77,8 +78,8 @@ impl Gesture {
         }
     }
 
-    /// The members that a dragged cut would be around: the side that has more of those that it is around
-    /// now.
+    /// Returns the members that a dragged partition `line` would enclose: the side with more of `from_members`, or the
+    /// smaller side on a tie.
     fn enclosed_members(
         positions: &Positions,
         from_members: &[NodeId],
@@ -95,8 +96,8 @@ impl Gesture {
         })
     }
 
-    /// Ends the gesture when the pointer goes up, and returns what it asks of the stage. `radius`: how near a link a click has
-    /// to be.
+    /// Ends the gesture on `pointerup` and returns the resulting stage message, if any. A click within `radius` pixels
+    /// of a link dispatches its selection instead.
     pub fn finish(self, positions: &Positions, radius: f64) -> Option<Message> {
         match &self {
             Gesture::DrawLine(stroke) => {
@@ -114,33 +115,28 @@ impl Gesture {
                 None
             }
             Gesture::DragCut(index, from, to) => {
-                let from_members = positions.partition_lines().get(*index)?.behind.clone();
+                let members = positions.partition_lines().get(*index)?.behind.clone();
                 let to = if from.distance(*to) < MAX_CLICK_DISTANCE_PX {
                     Vec::new()
                 } else {
-                    Gesture::enclosed_members(positions, &from_members, &self.points(positions))?
+                    Gesture::enclosed_members(positions, &members, &self.points(positions))?
                 };
-                (to != from_members).then_some(Message::MoveCut {
-                    from: from_members,
-                    to,
-                })
+                (to != members).then_some(Message::MoveCut { from: members, to })
             }
         }
     }
 
-    /// Draws the line, with the sizes of the two sides.
+    /// Renders the gesture's preview line, labelled with the number of members on each side.
     pub fn view(&self, positions: &Positions) -> Html {
-        let line = self.points(positions);
+        let (line, cuts) = (self.points(positions), positions.partition_lines());
         let sizes = match self {
             Gesture::DrawLine(_) => {
                 split_members(positions, &line).map(|(a, b)| (a.len(), b.len()))
             }
-            Gesture::DragCut(index, ..) => {
-                positions.partition_lines().get(*index).and_then(|cut| {
-                    let enclosed = Gesture::enclosed_members(positions, &cut.behind, &line)?.len();
-                    Some((positions.layout.members.len() - enclosed, enclosed))
-                })
-            }
+            Gesture::DragCut(index, ..) => cuts.get(*index).and_then(|cut| {
+                let enclosed = Gesture::enclosed_members(positions, &cut.behind, &line)?.len();
+                Some((positions.layout.members.len() - enclosed, enclosed))
+            }),
         };
         let (Some((larger, smaller)), Some(end)) = (sizes, line.last()) else {
             return html! { <g class="stroke"></g> };

@@ -1,4 +1,5 @@
-//! The shop above the ring: pods stand on workers, and customers before the pods. The API server is the border to etcd.
+//! The Kubernetes demo at the top of the stage: worker nodes with their Pods and customers, and the API server as a
+//! horizontal band between them and the etcd members.
 
 use super::StageProps;
 use super::positions::Positions;
@@ -17,15 +18,15 @@ use crate::view::{RoleView, client_name};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// Renders the shop, if there is one.
+/// Renders the Kubernetes demo, or nothing if the simulation run has none.
 pub fn view(props: &StageProps, positions: &Shared<Positions>) -> Html {
-    let (Some(shop), Some(layout)) = (&props.kubernetes, &positions.kubernetes) else {
+    let (Some(demo), Some(layout)) = (&props.kubernetes, &positions.kubernetes) else {
         return Html::default();
     };
     let highlights: &Highlights = &props.highlights;
-    let first_pod = shop.workers.iter().position(|w| !w.pods.is_empty());
-    let workers = shop.workers.iter().enumerate().map(|(index, worker)| {
-        let mark = WorkerNodeProps {
+    let first_pod = demo.workers.iter().position(|w| !w.pods.is_empty());
+    let workers = demo.workers.iter().enumerate().map(|(index, worker)| {
+        let node = WorkerNodeProps {
             worker: worker.clone(),
             index,
             positions: positions.clone(),
@@ -33,15 +34,12 @@ pub fn view(props: &StageProps, positions: &Shared<Positions>) -> Html {
             is_highlighted: highlights.has_part(UiPart::Worker(worker.client)),
             labels_first_pod: highlights.has_part(UiPart::Pods) && first_pod == Some(index),
         };
-        keyed_memo(worker.client.0.into(), mark)
+        keyed_memo(worker.client.0.into(), node)
     });
-    let running = props
-        .frame
-        .members
-        .iter()
-        .map(|w| w.role != RoleView::Crashed);
-    let border = ControlPlaneProps {
-        kubernetes: shop.clone(),
+    let members = props.frame.members.iter();
+    let running = members.map(|member| member.role != RoleView::Crashed);
+    let control_plane = ControlPlaneProps {
+        kubernetes: demo.clone(),
         positions: positions.clone(),
         members_running: running.collect(),
         highlighted: [UiPart::ApiServer, UiPart::Controllers].map(|part| highlights.has_part(part)),
@@ -49,80 +47,68 @@ pub fn view(props: &StageProps, positions: &Shared<Positions>) -> Html {
     let style = format!("font-size:{}px", format_coord(layout.letters));
     html! {
         <g class="shop" style={style} data-testid="shop">
-            {memo(border)}
+            {memo(control_plane)}
             <g>{for workers}</g>
         </g>
     }
 }
 
-/// The border, the wires that cross it, and the two cards below it.
+/// Props of the control plane: the API server band, its connections, and the cards for kubectl and the controllers.
 #[derive(PartialEq)]
 struct ControlPlaneProps {
     kubernetes: Shared<KubernetesView>,
     positions: Shared<Positions>,
-    /// Whether each member runs.
+    /// Whether each etcd member is running.
     members_running: Vec<bool>,
-    /// Whether the text of a lesson refers to the API server, and to the controllers.
+    /// Whether the lesson highlights the API server (index 0) and the controllers (index 1).
     highlighted: [bool; 2],
 }
 
 impl Memo for ControlPlaneProps {
     fn view(&self) -> Html {
-        let (shop, ring) = (&self.kubernetes, &self.positions.layout);
+        let (demo, ring) = (&self.kubernetes, &self.positions.layout);
         let Some(layout) = &self.positions.kubernetes else {
             return Html::default();
         };
-        let is_available = shop.api_server.tone == ComponentHealth::Well;
+        let is_available = demo.api_server.tone == ComponentHealth::Well;
         let wire = |x: f64, (from, to): (f64, f64), runs: bool| {
-            let d = format!(
-                "M{} {}V{}",
-                format_coord(x),
-                format_coord(from),
-                format_coord(to)
-            );
+            let (x, from, to) = (format_coord(x), format_coord(from), format_coord(to));
+            let d = format!("M{x} {from}V{to}");
             html! { <path class="shop-wire" data-idle={(!runs || !is_available).to_string()} {d} /> }
         };
         let middle = |area: &Rect| (area.left + area.right) / 2.0;
-        let workers = layout.slabs.iter().zip(&shop.workers);
+        let workers = layout.slabs.iter().zip(&demo.workers);
         let workers = workers
             .map(|(slab, node)| wire(middle(slab), (slab.bottom, -layout.border), node.runs));
         let members = ring.members.iter().zip(&self.members_running);
         let members = members
             .map(|(node, runs)| wire(node.at.x, (0.0, node.at.y - ring.outer_radius()), *runs));
-        let cards = layout
-            .cards
-            .map(|card| wire(middle(&card), (0.0, card.top), true));
+        let card_wire = |card: Rect| wire(middle(&card), (0.0, card.top), true);
+        let cards = layout.cards.map(card_wire);
         let full_width = |top: f64, bottom: f64| Rect {
             left: -2.0,
             right: ring.width + 2.0,
             top,
             bottom,
         };
-        let at = Point::new(
-            ring.width / 2.0,
-            layout.letters * 0.35 - layout.border / 2.0,
-        );
+        let baseline = layout.letters * 0.35 - layout.border / 2.0;
+        let at = Point::new(ring.width / 2.0, baseline);
         html! {
             <>
                 {render_rect("shop-sky", &full_width(-layout.height, 0.0), 0.0)}
                 <g>{for workers}{for members}{for cards}</g>
-                <g class="api-server" data-tone={shop.api_server.tone.name()} data-spoken={self.highlighted[0].to_string()}>
+                <g class="api-server" data-tone={demo.api_server.tone.name()} data-spoken={self.highlighted[0].to_string()}>
                     {render_rect("shop-border", &full_width(-layout.border, 0.0), 0.0)}
-                    {render_name(&shop.api_server.text, at, layout, self.highlighted[0])}
+                    {render_name(&demo.api_server.text, at, layout, self.highlighted[0])}
                 </g>
-                {render_client_card(ClientId::KUBECTL, &shop.kubectl, &layout.cards[0], false)}
-                {render_client_card(ClientId::CONTROLLERS, &shop.controllers, &layout.cards[1], self.highlighted[1])}
+                {render_card(ClientId::KUBECTL, &demo.kubectl, &layout.cards[0], false)}
+                {render_card(ClientId::CONTROLLERS, &demo.controllers, &layout.cards[1], self.highlighted[1])}
             </>
         }
     }
 }
 
-fn render_client_card(
-    client: ClientId,
-    status: &ComponentStatus,
-    area: &Rect,
-    highlighted: bool,
-) -> Html {
+fn render_card(client: ClientId, status: &ComponentStatus, area: &Rect, highlighted: bool) -> Html {
     let x = format_coord((area.left + area.right) / 2.0);
     html! {
         <g class="shop-card" data-of={client.to_string()} data-tone={status.tone.name()} data-spoken={highlighted.to_string()}>
@@ -136,13 +122,12 @@ fn render_client_card(
 #[derive(PartialEq)]
 struct WorkerNodeProps {
     worker: Worker,
-    /// Its place among the workers.
     index: usize,
     positions: Shared<Positions>,
     is_selected: bool,
-    /// Whether the text of a lesson refers to it.
+    /// Whether the lesson highlights the worker node.
     is_highlighted: bool,
-    /// Whether its first pod has a tag, since the text refers to pods.
+    /// Whether the node's first Pod gets a "Pod" label, because the lesson highlights Pods.
     labels_first_pod: bool,
 }
 
@@ -170,41 +155,30 @@ impl Memo for WorkerNodeProps {
                 </g>
             }
         });
-        // One word stands above the pods that it is about.
+        // Returns the position for a label centred above the matching Pods.
         let above = |matches: &dyn Fn(&Pod) -> bool| {
             let matching = worker.pods.iter().zip(&corners).filter(|(p, _)| matches(p));
             let lefts: Vec<f64> = matching.map(|(_, at)| at.x).collect();
             let x = (lefts.first()? + lefts.last()? + width) / 2.0;
-            Some(Point::new(
-                x,
-                slab.top - POD_SIZE.1 * scale - layout.letters * 0.7,
-            ))
+            let y = slab.top - POD_SIZE.1 * scale - layout.letters * 0.7;
+            Some(Point::new(x, y))
         };
-        let note = |class: &'static str, text: &'static str, at: Point| {
-            html! { <text {class} x={format_coord(at.x)} y={format_coord(at.y)}>{text}</text> }
+        let note = |class: &'static str, text: &'static str, matches: &dyn Fn(&Pod) -> bool| {
+            let at = above(matches)?;
+            let (x, y) = (format_coord(at.x), format_coord(at.y));
+            Some(html! { <text {class} {x} {y}>{text}</text> })
         };
         let first = |p: &Pod| self.labels_first_pod && Some(p) == worker.pods.first();
-        let label = None
-            .or_else(|| Some(render_name(tr!("shop.pod"), above(&first)?, layout, true)))
-            .or_else(|| {
-                Some(note(
-                    "shop-note lost",
-                    tr!("shop.no-answer"),
-                    above(&Pod::is_dead_endpoint)?,
-                ))
-            })
-            .or_else(|| {
-                Some(note(
-                    "shop-note fresh",
-                    tr!("shop.new"),
-                    above(&|p| p.is_new)?,
-                ))
-            });
+        let is_dead = Pod::is_dead_endpoint;
+        let label = above(&first)
+            .map(|at| render_name(tr!("shop.pod"), at, layout, true))
+            .or_else(|| note("shop-note lost", tr!("shop.no-answer"), &is_dead))
+            .or_else(|| note("shop-note fresh", tr!("shop.new"), &|p| p.is_new));
         let mut title = client_name(worker.client);
         if !worker.runs && layout.slabs.len() * 150 <= self.positions.layout.width as usize {
             title = format!("{title} · {}", tr!("state.crashed"));
         }
-        // The texts are outside the button, whose accessible name has them in words.
+        // The text is outside the button, whose accessible name already describes the node.
         html! {
             <g class="worker" data-worker={worker.client.to_string()} data-runs={worker.runs.to_string()}
                 data-spoken={self.is_highlighted.to_string()}>
@@ -223,7 +197,7 @@ impl Memo for WorkerNodeProps {
     }
 }
 
-/// A name. If the text of a lesson refers to it, it stands in a tag.
+/// Renders a name in the Kubernetes demo, on a pill-shaped background if `highlighted`.
 fn render_name(text: &str, at: Point, layout: &KubernetesLayout, highlighted: bool) -> Html {
     let font = layout.letters;
     let width = (text.chars().count() as f64 * 0.6 + 1.4) * font;

@@ -1,4 +1,4 @@
-//! A member: its role as a shape, its term as a hue, its election timer as an arc.
+//! A member on the stage: a circle styled by role and coloured by term, with an arc for its election timer.
 
 use super::fault_badges;
 use super::member_value::{KeyValueProps, render_power_icon};
@@ -14,29 +14,28 @@ use crate::view::{MemberView, RoleView, names};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The smallest radius of a circle with two lines of text, in pixels.
+/// The minimum radius at which a member's circle fits two lines of text, in pixels.
 const MIN_TWO_LINE_RADIUS_PX: f64 = 18.0;
 
 #[derive(PartialEq)]
 pub struct MemberProps {
     pub member: Shared<MemberView>,
-    /// The number that its circle shows while there is no value to show.
+    /// The abbreviated name, shown in the circle when it has no value to show.
     pub short_name: String,
     pub positions: Shared<Positions>,
-    /// Whether the inspector shows it.
     pub is_selected: bool,
-    /// Whether the text of a lesson refers to the member.
+    /// Whether the lesson highlights the member.
     pub is_highlighted: bool,
-    /// Whether the learner has decided as this member.
+    /// Whether the student is playing the role of this member.
     pub is_student: bool,
-    /// Its side of the cut.
+    /// The letter of the member's side of the partition, or `None` if there is no partition.
     pub side_letter: Option<char>,
-    /// Whether its side has a quorum; `None` unless the sides are tinted.
+    /// Whether the member's side of the partition has a quorum, or `None` if the sides aren't tinted.
     pub side_has_quorum: Option<bool>,
-    /// Its copy of the key; `None` for a member of a real cluster.
+    /// The member's replica of the displayed key, or `None` for a member of a real cluster.
     pub value: Option<KeyValueProps>,
     pub hides_spoilers: bool,
-    /// Whether heartbeats reset its timer too often to watch.
+    /// Whether heartbeats reset the member's election timer too often to animate it.
     pub has_fast_heartbeats: bool,
 }
 
@@ -52,21 +51,14 @@ impl Memo for MemberProps {
         let (onclick, onkeydown) = if is_playground {
             click_and_key_handlers(PlayerMessage::ToggleFault(Command::Crash, member.id), false)
         } else {
-            click_and_key_handlers(
-                Navigation::Select(CommandTarget::Member(member.id), false),
-                self.is_selected,
-            )
+            let select = Navigation::Select(CommandTarget::Member(member.id), false);
+            click_and_key_handlers(select, self.is_selected)
         };
-        let (at, role, hue) = (
-            translate(pos.at),
-            role_name(member.role),
-            color_style(member),
-        );
-        let (paused, highlighted) = (
-            member.machine.paused.to_string(),
-            self.is_highlighted.to_string(),
-        );
-        // The texts are outside the button, whose accessible name has them in words and in another order.
+        let (at, hue) = (translate(pos.at), color_style(member));
+        let role = role_name(member.role);
+        let paused = member.machine.paused.to_string();
+        let highlighted = self.is_highlighted.to_string();
+        // The text is outside the button, whose accessible name words and orders it differently.
         html! {
             <>
                 <g class="member" role="button" tabindex="0" transform={at.clone()} style={hue}
@@ -111,7 +103,7 @@ fn color_style(member: &MemberView) -> &'static str {
     }
 }
 
-/// The shape of a member: a circle, or a square for a learner.
+/// Renders a member's outline: a circle for a voter, or a square for a learner.
 fn render_shape(learner: bool, class: &'static str, radius: f64) -> Html {
     if !learner {
         return html! { <circle {class} r={format_coord(radius)} /> };
@@ -121,13 +113,13 @@ fn render_shape(learner: bool, class: &'static str, radius: f64) -> Html {
     html! { <rect {class} x={start.clone()} y={start} width={side.clone()} height={side} rx="3" /> }
 }
 
-/// Returns the handlers for a click and a key that both send this request.
+/// Returns click and keydown handlers that both dispatch the message `select`.
 fn click_and_key_handlers<R: Dispatch + Copy>(
     select: R,
     selected: bool,
 ) -> (Callback<MouseEvent>, Callback<KeyboardEvent>) {
     let on_key = Callback::from(move |event: KeyboardEvent| {
-        // On the selected member, the space bar does nothing but play and pause.
+        // On the selected member, Space is left to the play/pause shortcut.
         let activates = event.key() == "Enter" || (event.key() == " " && !selected);
         if activates {
             event.prevent_default();
@@ -147,13 +139,13 @@ impl MemberProps {
         !self.hides_spoilers && self.value.as_ref().is_some_and(|v| v.value.is_stale_leader)
     }
 
-    /// Returns the value for the circle, if there is one and it has room.
+    /// Returns the value to show in the member's circle, or `None` if no key is displayed or the circle is too small.
     fn shown_value(&self) -> Option<&KeyValueProps> {
-        let value = self.value.as_ref().filter(|mark| !mark.key.is_empty());
+        let value = self.value.as_ref().filter(|v| !v.key.is_empty());
         value.filter(|_| self.positions.layout.fits_values())
     }
 
-    /// Returns the effect of a click in the playground.
+    /// Returns the text that says what a click on the member does in the playground: crash or restart it.
     fn click_action_label(&self) -> String {
         match self.member.role {
             RoleView::Crashed => tr!("value.restart", member = self.member.name),
@@ -162,8 +154,8 @@ impl MemberProps {
     }
 
     fn accessible_name(&self) -> String {
-        let value = self.value.as_ref().filter(|mark| !mark.key.is_empty());
-        let value = value.map(|mark| truncate(&mark.value.description(&mark.key), 200));
+        let value = self.value.as_ref().filter(|v| !v.key.is_empty());
+        let value = value.map(|v| truncate(&v.value.description(&v.key), 200));
         match (value, &self.member) {
             (Some(value), member) if self.positions.is_playground => {
                 let role = names::role(member.role, member.term);
@@ -174,20 +166,19 @@ impl MemberProps {
         }
     }
 
-    /// Renders the text in the circle: the value or the number, below the key, the term or the number.
+    /// Renders the text in a member's circle: its value or short name, under an optional heading (key, short name or
+    /// term).
     fn render_inner_text(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
         let (member, radius, value) = (&self.member, layout.radius, self.shown_value());
         let font = (radius * 0.28).clamp(10.0, 12.0);
         let heading = match value {
-            Some(mark) if layout.fits_key_line() => {
+            Some(value) if layout.fits_key_line() => {
                 let columns = (radius * 1.5 / (font * 0.56)) as usize - 1;
-                Some((
-                    "applied-key",
-                    format!("{} =", truncate_key(&mark.key, columns)),
-                ))
+                let key = truncate_key(&value.key, columns);
+                Some(("applied-key", format!("{key} =")))
             }
             Some(_) if pos.label == LabelPlace::Hidden => Some(("number", self.short_name.clone())),
-            // The label has the term.
+            // The label below the circle already shows the term.
             _ if layout.fits_key_line() => None,
             _ => (radius >= MIN_TWO_LINE_RADIUS_PX && member.knows_term())
                 .then(|| ("term-number", format!("T{}", member.term))),
@@ -199,8 +190,8 @@ impl MemberProps {
                 if let Some((class, text)) = heading {
                     <text {class} y={format_coord((-radius * 0.28).min(-4.0))} font-size={format_coord(font)}>{text}</text>
                 }
-                if let Some(mark) = value {
-                    {mark.render_applied_value(layout, drop)}
+                if let Some(value) = value {
+                    {value.render_applied_value(layout, drop)}
                 } else {
                     <text class="number" font-size={format_coord(number)} y={format_coord(number * 0.35 + drop)}>{self.short_name.clone()}</text>
                 }
@@ -208,12 +199,12 @@ impl MemberProps {
         }
     }
 
-    /// Renders the name, and the role and the term below it.
+    /// Renders a member's label: its name, with its role and term below.
     fn render_label(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
         let (member, sizes) = (&self.member, layout.metrics());
         let name = match self.is_student {
             true => tr!("know.you").to_owned(),
-            // Learners have to find themselves, however small the ring is.
+            // The student's own member is labelled even when the other labels are hidden.
             false if pos.label == LabelPlace::Hidden => return Html::default(),
             false => member.name.clone(),
         };
@@ -227,9 +218,9 @@ impl MemberProps {
             RoleView::PreCandidate => html! { {tr!("value.pre-candidate")} },
             _ => html! { {member.note} },
         };
-        // A highlighted name has a frame, which needs a little room.
+        // Leave space for the frame around a highlighted name.
         let lower = if self.is_highlighted { 3.0 } else { 0.0 };
-        // Without names, the ring leaves no room below its lowest members.
+        // A layout with hidden labels leaves no space below the lowest members.
         let is_above = pos.label == LabelPlace::Hidden && pos.at.y > layout.centre.y;
         let baseline = if is_above {
             -layout.timer_radius() - 10.0
@@ -264,7 +255,7 @@ fn render_name_highlight(name: &str, baseline: f64, font: f64) -> Html {
     }
 }
 
-/// The mark of the selected member: four corners.
+/// Renders the four corner brackets around the selected member.
 fn render_selection_brackets(extent: f64, scale: f64) -> Html {
     let (r, s) = (format_coord(extent), format_coord(extent - 9.0 * scale));
     let d = format!("M-{r} -{s}V-{r}H-{s}M{s} -{r}H{r}V-{s}M{r} {s}V{r}H{s}M-{s} {r}H-{r}V{s}");

@@ -1,4 +1,4 @@
-//! The parts of a member that show its copy of the key: the value itself, the chip of an unapplied write, and the *stale*
+//! Renders a member's replica of the displayed key: the applied value, a chip for an unapplied write, and the *stale*
 //! badge.
 
 use crate::ui::components::term_style;
@@ -9,12 +9,12 @@ use crate::view::stage::geometry::{
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The width of the value on a chip, in columns.
+/// The maximum width of the value on an unapplied write's chip, in character columns.
 const MAX_CHIP_COLUMNS: usize = 5;
-/// The same in a tooltip. A value can have a megabyte.
+/// The maximum width of a value in a tooltip, in character columns. Values can be a megabyte long.
 const MAX_TOOLTIP_COLUMNS: usize = 2_000;
 
-/// One member's copy of the key.
+/// One member's replica of the key that the stage displays.
 #[derive(Clone, PartialEq)]
 pub struct KeyValueProps {
     /// Empty if no key is shown.
@@ -23,7 +23,7 @@ pub struct KeyValueProps {
 }
 
 impl KeyValueProps {
-    /// Renders the chip and the badge. `hides_spoilers` leaves out the badge.
+    /// Renders the chip of an unapplied write and, unless `hides_spoilers` is set, the *stale* badge.
     pub fn render_badges(
         &self,
         pos: &MemberPlace,
@@ -38,14 +38,14 @@ impl KeyValueProps {
         }
     }
 
-    /// Renders the applied value, with its middle `dy` pixels below that of the circle.
+    /// Renders the applied value, centred `dy` pixels below the centre of the member's circle.
     pub fn render_applied_value(&self, layout: &StageLayout, dy: f64) -> Html {
         let sizes = layout.metrics();
         let full = self.value.applied.as_deref().unwrap_or("–");
         let shown = truncate(full, sizes.value_columns());
         let font = sizes.value_font(display_width(&shown));
         let full = truncate(full, MAX_TOOLTIP_COLUMNS);
-        // With a new key the element is new, and the style sheet moves it in from the place of the chip.
+        // A new Yew key recreates the element, which restarts the CSS animation that slides it in from the chip.
         let value = html! {
             <text key={&full[..]} class={classes!("applied", self.value.is_just_applied.then_some("merging"))}
                 y={format_coord(font * 0.33 + dy)} font-size={format_coord(font)}>
@@ -60,15 +60,11 @@ impl KeyValueProps {
         let Some(write) = &self.value.unapplied else {
             return Html::default();
         };
-        let (sizes, text) = (
-            layout.metrics(),
-            format!("+{}", truncate(&write.value, MAX_CHIP_COLUMNS)),
-        );
+        let sizes = layout.metrics();
+        let text = format!("+{}", truncate(&write.value, MAX_CHIP_COLUMNS));
         let size = sizes.card_size(display_width(&text));
-        let title = tr!(
-            "value.unapplied",
-            value = truncate(&write.value, MAX_TOOLTIP_COLUMNS)
-        );
+        let full = truncate(&write.value, MAX_TOOLTIP_COLUMNS);
+        let title = tr!("value.unapplied", value = full);
         let at = sizes.chip_centre(size.0, layout.width - pos.at.x);
         html! {
             <g class="unapplied" transform={translate(at)} style={term_style(write.term)}
@@ -80,7 +76,7 @@ impl KeyValueProps {
         }
     }
 
-    /// A stale leader needs no badge where its label says so.
+    /// Renders the *stale* badge for a stale value, or for a stale leader whose label doesn't already say so.
     fn render_stale_badge(&self, pos: &MemberPlace, layout: &StageLayout) -> Html {
         let (is_shown, title) = if self.value.is_stale_leader {
             (pos.label != LabelPlace::Below, tr!("word.stale-leader"))
@@ -89,7 +85,7 @@ impl KeyValueProps {
         };
         let text = tr!("value.stale");
         let width = text.chars().count() as f64 * 6.0 + 12.0;
-        // On a small member the badge shrinks and moves down, so that it leaves the value free.
+        // On a small member, shrink and lower the badge so that it doesn't cover the value.
         let transform = if layout.radius < 24.0 {
             translate(Point::new(0.0, layout.radius + 2.0)) + " scale(0.85)"
         } else {

@@ -1,4 +1,4 @@
-//! Decides which messages have a label, and when it is shown.
+//! Schedules the labels of in-flight messages so that they don't overlap anything on the stage.
 
 use super::positions::Positions;
 use crate::sim::{FlightId, SimTime};
@@ -7,20 +7,18 @@ use crate::view::FlightView;
 use crate::view::replication::display_width;
 use crate::view::stage::geometry::{LabelInterval, Rect, Trajectory};
 
-/// The area of the stage per message with a label, in square pixels. If there are more messages, only their shapes are
-/// drawn.
+/// The stage area needed per message label, in square pixels. Messages beyond that density are drawn unlabelled.
 const AREA_PER_LABEL_PX2: f64 = 19_000.0;
 
-/// A message appears without its label, which is shown once it covers nothing, and disappears before it does.
+/// The time interval in which each in-flight message shows its label, chosen so that the label covers nothing.
 #[derive(Default)]
 pub struct MessageLabels {
-    /// Whether messages stay in the middle of their way, since the person prefers reduced motion.
+    /// Whether the user prefers reduced motion, in which case messages stay at the midpoint of their path.
     reduced_motion: bool,
     schedule: Vec<(FlightId, Trajectory, Option<LabelInterval>)>,
 }
 
 impl MessageLabels {
-    /// `reduced_motion`: whether messages stay in the middle of their way.
     pub fn new(reduced_motion: bool) -> MessageLabels {
         MessageLabels {
             reduced_motion,
@@ -28,16 +26,13 @@ impl MessageLabels {
         }
     }
 
-    /// Decides when the labels of these messages are shown. What was decided for a message stays, unless its way has
-    /// changed.
+    /// Schedules the labels of `flights`. A message keeps its earlier interval unless its trajectory has changed.
     pub fn refresh(&mut self, positions: &Positions, flights: &[Shared<FlightView>]) {
+        let (layout, occupied) = (&positions.layout, &positions.occupied);
         let max_labels = (positions.area() / AREA_PER_LABEL_PX2).max(6.0) as usize;
         let before = std::mem::take(&mut self.schedule);
         let course = |flight: &Shared<FlightView>| {
-            let card = positions
-                .layout
-                .metrics()
-                .card_size(display_width(&flight.label));
+            let card = layout.metrics().card_size(display_width(&flight.label));
             let course = to_trajectory(&positions.message_path(flight)?, card, self.reduced_motion);
             let known = before
                 .iter()
@@ -46,8 +41,7 @@ impl MessageLabels {
         };
         let labelled = flights.iter().filter(|flight| !flight.label.is_empty());
         let courses: Vec<_> = labelled.filter_map(course).collect();
-        let mut decided: Vec<Option<Option<LabelInterval>>> =
-            courses.iter().map(|entry| entry.2).collect();
+        let mut decided: Vec<_> = courses.iter().map(|(.., known)| *known).collect();
         for (i, (_, course, _)) in courses.iter().enumerate() {
             if decided[i].is_some() {
                 continue;
@@ -55,15 +49,11 @@ impl MessageLabels {
             let all = courses.iter().zip(&decided).enumerate();
             let others = all.filter(|(other, _)| *other != i);
             let others = others.map(|(_, ((_, course, _), shown))| (*course, shown.flatten()));
-            let sent = course.from.1;
-            let concurrent =
-                others.filter(|(other, _)| other.from.1 <= course.to.1 && sent <= other.to.1);
+            let (sent, ends) = (course.from.1, course.to.1);
+            let concurrent = others.filter(|(other, _)| other.from.1 <= ends && sent <= other.to.1);
             let concurrent: Vec<(Trajectory, Option<LabelInterval>)> = concurrent.collect();
-            let fits = concurrent.len() < max_labels;
-            decided[i] = Some(if fits {
-                positions
-                    .layout
-                    .label_times_avoiding(course, &concurrent, &positions.occupied)
+            decided[i] = Some(if concurrent.len() < max_labels {
+                layout.label_times_avoiding(course, &concurrent, occupied)
             } else {
                 None
             });
@@ -73,21 +63,20 @@ impl MessageLabels {
         self.schedule = known.collect();
     }
 
-    /// Returns whether the label of a message covers one of the `areas` at this moment.
+    /// Returns whether the label of message `id` overlaps any of `areas` at time `now`.
     pub fn overlaps(&self, id: FlightId, now: SimTime, areas: &[Rect]) -> bool {
         let mut known = self.schedule.iter().filter(|(known, ..)| *known == id);
         known.any(|(_, course, _)| {
-            let label = course
-                .at(now.0)
-                .map(|at| Rect::around(at, course.card.0, course.card.1));
+            let (width, height) = course.card;
+            let label = course.at(now.0).map(|at| Rect::around(at, width, height));
             label.is_some_and(|label| areas.iter().any(|area| area.overlap(&label) > 0.0))
         })
     }
 
-    /// The path of a message's label, from where it is shown to where it disappears; `None` if it is never shown.
+    /// Returns the part of a message's path along which its label is shown, or `None` if it is never shown.
     pub fn label_path(&self, id: FlightId, path: &MessagePath) -> Option<MessagePath> {
         let (_, course, shown) = self.schedule.iter().find(|(known, ..)| *known == id)?;
-        // Somebody holds the message, and wants to know what it is.
+        // A held message always shows its label, so that the user can identify it.
         if path.stopped_at.is_some() {
             return Some(*path);
         }

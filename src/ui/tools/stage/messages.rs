@@ -1,4 +1,4 @@
-//! Messages on their way, and where they were lost.
+//! Renders messages in flight on the stage, and the crosses that mark lost messages.
 
 use crate::ui::components::{on_click, term_style};
 use crate::ui::player::Navigation;
@@ -13,25 +13,25 @@ use crate::view::stage::geometry::{
 use crate::view::{FlightView, LossView, MessageShape};
 use yew::prelude::*;
 
-/// A message: a solid card for a request, a hollow pill for a reply, and a dot if it has no label.
+/// Props of a message in flight, drawn as a solid card (request), a hollow pill (reply) or a dot (no label).
 #[derive(PartialEq)]
 pub struct MessageProps {
     pub message: Shared<FlightView>,
     pub path: MessagePath,
     pub is_selected: bool,
-    /// Whether the text of a lesson refers to the message (`true`), or to one of its ends (`false`).
+    /// `Some(true)` if the lesson highlights the message, `Some(false)` if it only highlights its sender or receiver.
     pub highlight: Option<bool>,
-    /// The path of its label, while that can be read.
+    /// The part of the path along which the label is shown, or `None` if it is never shown.
     pub label_path: Option<MessagePath>,
     pub metrics: MemberMetrics,
-    /// The scale of small shapes, from 0 to 1.
+    /// The scale factor for dots and unlabelled cards, from 0 to 1.
     pub scale: f64,
 }
 
-/// The size of a card without its label, in pixels.
+/// The width and height of a message card without a label, in pixels.
 pub const UNLABELLED_SIZE: (f64, f64) = (15.0, 10.0);
 
-/// The width of a label in the monospaced face.
+/// Estimates the width of a label in the monospace font, in pixels.
 fn label_width(label: &str) -> f64 {
     label.chars().count() as f64 * 6.7
 }
@@ -53,24 +53,16 @@ impl Memo for MessageProps {
             };
         }
         let card = self.metrics.card_size(display_width(&flight.label));
-        let unlabelled = (
-            UNLABELLED_SIZE.0 * self.scale,
-            UNLABELLED_SIZE.1 * self.scale,
-        );
+        let (width, height) = UNLABELLED_SIZE;
+        let unlabelled = (width * self.scale, height * self.scale);
         let (shape, corner) = match flight.shape {
             MessageShape::Request => ("request", 0.2),
             MessageShape::Granted | MessageShape::Refused => ("reply", 0.5),
         };
         let held = flight.stopped.is_some();
-        let class = classes!(
-            "flight",
-            shape,
-            held.then_some("held"),
-            self.is_selected.then_some("selected")
-        );
-        let highlighted = self
-            .highlight
-            .map(|is_self| if is_self { "itself" } else { "end" });
+        let selected = self.is_selected.then_some("selected");
+        let class = classes!("flight", shape, held.then_some("held"), selected);
+        let highlighted = self.highlight.map(|own| if own { "itself" } else { "end" });
         let frame = |(width, height): (f64, f64), grow: f64| {
             html! {
                 <rect x={format_coord(-width / 2.0 - grow)} y={format_coord(-height / 2.0 - grow)}
@@ -95,7 +87,7 @@ impl Memo for MessageProps {
         html! {
             <div {class} style={color_style(flight)} role="img" data-spoken={highlighted} data-flight={flight.id.0.to_string()}
                 {onclick} aria-label={flight.description.clone()}>
-                // A label that is shown all the way needs no shape below it.
+                // A label that is shown along the whole path needs no unlabelled card under it.
                 if self.label_path != Some(self.path) { {view_animated("svg", "", MotionKind::Message(self.path), shape(unlabelled))} }
                 {label}
             </div>
@@ -103,17 +95,17 @@ impl Memo for MessageProps {
     }
 }
 
-/// A cross where a message was lost, with what it was.
+/// Props of the labelled cross that marks where a message was lost.
 #[derive(PartialEq)]
 pub struct LostMessageProps {
     pub loss: Shared<LossView>,
     pub position: Point,
-    /// The side with room for the name; `None` if there is no room.
+    /// The side of the cross on which the label is drawn, or `None` if it fits on neither.
     pub label_side: Option<LabelSide>,
 }
 
 impl LostMessageProps {
-    /// The place where a message was lost, and its name, which prefers the side that the message came from.
+    /// Returns the position and label width of a lost message's cross. The label prefers the sender's side.
     pub fn marker(loss: &LossView, path: &MessagePath) -> StageMarker {
         let fraction =
             flight_fraction(path.sent_at.0, path.arrives_at.0, loss.at.0).min(path.max_progress);

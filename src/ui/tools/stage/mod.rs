@@ -1,8 +1,8 @@
-//! The stage: the members on a ring, the clients outside it, and everything that flies between.
+//! The stage (SVG cluster diagram): the members in a ring, the clients outside it, and the messages between them.
 //!
-//! Positions come from [`crate::view::stage`], facts from the frame of the run. `ring` puts the picture together from
-//! members, links, clients, messages and perhaps a shop, each of which renders itself. `pointer` interprets strokes and clicks, and
-//! `cuts` cuts the network accordingly. Units are CSS pixels: the picture has the size of its element.
+//! Geometry comes from [`crate::view::stage`], and data from the player's frame. `diagram` is the Yew component that
+//! assembles the members, links, clients, messages and Kubernetes demo. `gesture` interprets drags and clicks, and
+//! `partition` turns them into network actions. Units are CSS pixels, since the SVG has the size of its container.
 
 mod base_layout;
 mod client;
@@ -46,45 +46,44 @@ pub use partition::GroupLinkFault;
 pub use partition_panel::render_partition_panel;
 use yew::prelude::*;
 
-/// What a person can ask of the stage.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
-    /// Select the message that was sent after the selected one.
+    /// Selects the next in-flight message, in the order of sending.
     SelectNextMessage,
-    /// Select the next link of the selected member.
+    /// Selects the next link of the selected member.
     SelectNextLink,
-    /// Cut the links between these members and the others.
+    /// Cuts the links between the given members and all others.
     Isolate(Vec<NodeId>),
     MoveCut {
-        /// The members that the cut is around now.
+        /// The members that the partition line encloses now.
         from: Vec<NodeId>,
-        /// The members that the cut will be around. If there are none, it is healed.
+        /// The members that the partition line will enclose. An empty list heals the partition.
         to: Vec<NodeId>,
     },
-    /// Put a member into the next group of the cut that is being prepared.
+    /// Moves a member to the next group of the draft partition.
     CycleGroup(NodeId),
-    /// Prepare a cut into this many groups.
+    /// Sets the number of groups in the draft partition.
     SetGroupCount(usize),
-    /// Prepare a cut in these directions between the first group and the others.
+    /// Sets the direction of the links to cut between the draft partition's first group and the others.
     SetDirection(Direction),
-    /// Cut the network as it was prepared.
+    /// Applies the draft partition to the network.
     ApplyPartition,
-    /// Apply a fault to the links between the prepared groups.
+    /// Applies a fault to the links between the draft partition's groups.
     ApplyLinkFault(GroupLinkFault),
-    /// Heal all cuts. The place says where somebody has asked for it.
+    /// Heals all cut links. The `ViewId` is the view that sent the message, where any error is shown.
     Heal(ViewId),
-    /// Start a member that was added.
+    /// Starts a member that was added to the cluster but isn't running yet.
     StartMember(NodeId),
     CloseActionBar,
 }
 
 #[derive(Default)]
 pub struct State {
-    /// Whether the action bar is open, beside the selected thing.
+    /// Whether the action bar next to the selected item is open.
     pub is_bar_open: bool,
-    /// The cut that is being prepared.
+    /// The partition that the user is setting up in the partition panel.
     pub draft: Shared<CutDraft>,
-    /// The directions in which the prepared cut works.
+    /// The direction of the links that the draft partition cuts.
     pub direction: Direction,
 }
 
@@ -95,7 +94,7 @@ impl Tool for State {
 
     fn update(&mut self, message: Message, player: &mut Player) {
         let mut next = None;
-        // Whether the panel that cuts has done its work.
+        // Whether to close the partition panel.
         let mut is_done = false;
         match message {
             Message::SelectNextMessage => next = shortcuts::next_message(player),
@@ -112,12 +111,8 @@ impl Tool for State {
                 is_done = partition::apply_partition(self.draft.sides(), player);
             }
             Message::ApplyPartition => {
-                is_done = partition::apply_link_fault(
-                    &self.draft,
-                    self.direction,
-                    GroupLinkFault::Cut,
-                    player,
-                )
+                let fault = GroupLinkFault::Cut;
+                is_done = partition::apply_link_fault(&self.draft, self.direction, fault, player);
             }
             Message::Heal(view) => {
                 is_done = player.try_action(Action::Heal, view) && view == ViewId::Cut;
@@ -135,10 +130,10 @@ impl Tool for State {
         }
     }
 
-    /// Proposes another cut if the prepared one is for other members.
+    /// Replaces the draft partition if the partition panel is open and the membership has changed.
     fn refresh(&mut self, player: &Player) {
-        if player.open_views.contains(&ViewId::Cut) && !self.draft.is_for(&player.frame.member_ids)
-        {
+        let is_panel_open = player.open_views.contains(&ViewId::Cut);
+        if is_panel_open && !self.draft.is_for(&player.frame.member_ids) {
             self.propose_partition(player);
         }
     }
@@ -149,8 +144,7 @@ impl Tool for State {
 }
 
 impl State {
-    /// Must be called when something was selected, here or elsewhere. Opens the action bar, if the selected thing is on
-    /// the stage.
+    /// Opens the action bar, unless `target` is the whole network. Must be called after every selection, in any tool.
     pub fn on_select(&mut self, target: CommandTarget) {
         self.is_bar_open = target != CommandTarget::Network;
     }
@@ -160,7 +154,7 @@ impl State {
         std::mem::take(&mut self.is_bar_open)
     }
 
-    /// Proposes a cut, when the panel that cuts is opened.
+    /// Resets the draft partition to a suggested one. Called when the partition panel opens.
     pub fn propose_partition(&mut self, player: &Player) {
         let learners = player.frame.members.iter().filter(|member| member.learner);
         let learners: Vec<NodeId> = learners.map(|member| member.id).collect();
@@ -177,54 +171,52 @@ impl State {
     }
 }
 
-/// What the picture of the ring shows.
+/// Props of the stage (cluster diagram) component.
 #[derive(Properties, PartialEq)]
 pub struct StageProps {
     pub frame: SharedFrame,
     pub kubernetes: Option<Shared<KubernetesView>>,
-    /// The member that was selected last, even if something else is selected now.
+    /// The most recently selected member, even if the current selection isn't a member.
     pub selected_member: NodeId,
     pub selection: Shared<Selection>,
     pub highlights: Shared<Highlights>,
-    /// Whether the action bar is open.
     pub is_bar_open: bool,
-    /// Whether the person may cut the network.
+    /// Whether the user may partition the network.
     pub can_cut: bool,
-    /// Whether the page leads to what one member knows.
+    /// Whether a member's action bar has the *Be this member* button, which shows what that member knows.
     pub offers_member_view: bool,
-    /// Whether this is the stage of a lesson, which has other places for the controls.
+    /// Whether the page renders the stage's controls itself, as lessons and the playground do.
     pub in_lesson: bool,
-    /// Whether the panel that cuts is open.
     pub is_cut_panel_open: bool,
     /// An error to show over the stage.
     pub error: Option<String>,
-    /// The size of the picture, if it does not have that of its place.
+    /// The stage's width and height in pixels, or `None` to fill its container.
     pub fixed_size: Option<(f64, f64)>,
     pub(crate) is_embedded: bool,
     pub(crate) replication: Shared<Replication>,
-    /// Whether the meters, the tints of the sides and the *stale* badges are left out, since a question is open.
+    /// Whether to hide the quorum meters, partition tints and *stale* badges, which would give away a quiz answer.
     pub(crate) hides_spoilers: bool,
-    /// Whether heartbeats are too frequent to watch, so that their links glow instead.
+    /// Whether heartbeats are too frequent to draw individually, so that their links glow instead.
     pub(crate) has_fast_heartbeats: bool,
-    /// The playhead, while no time passes.
+    /// The time of the playhead while playback is paused, or `None` while it advances.
     pub(crate) paused_at: Option<SimTime>,
-    /// Whether automatic playback holds a commit or an election win.
+    /// Whether automatic speed is briefly pausing on a commit or an election win.
     pub(crate) is_auto_paused: bool,
-    /// The wires of the playground's two clients. `None` on other pages, where the stage draws the clients itself.
+    /// The connections of the playground's two clients. `None` on other pages, where the stage draws the client cards.
     pub(crate) client_links: Option<Vec<ClientLink>>,
 }
 
-/// The connection of a client whose card is in an upper corner, over the stage.
+/// The connection from a playground client, whose card overlays an upper corner of the stage, to its endpoint.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct ClientLink {
     pub client: ClientId,
     pub member: NodeId,
-    /// Whether the client waits for a response.
+    /// Whether the client is waiting for a response.
     pub is_waiting: bool,
 }
 
-/// Renders the playground's stage. A click on a member crashes or restarts it. The two upper corners stay free for the cards
-/// at the ends of the `client_links`. Without a `size`, the stage fills its element.
+/// Renders the playground's stage, on which a click crashes or restarts a member. The upper corners are left free for
+/// the client cards. If `size` is `None`, the stage fills its container.
 pub(crate) fn render_for_playground(
     player: &Player,
     client_links: Vec<ClientLink>,
@@ -240,7 +232,7 @@ pub(crate) fn render_for_playground(
     html! { <StageDiagram ..props /> }
 }
 
-/// Renders the stage, with its controls over the picture. `offers_member_view`: see [`StageProps`].
+/// Renders the stage (cluster diagram) with its controls overlaid. See [`StageProps::offers_member_view`].
 pub fn view(state: &State, player: &Player, offers_member_view: bool) -> Html {
     let props = StageProps {
         offers_member_view,
@@ -249,7 +241,7 @@ pub fn view(state: &State, player: &Player, offers_member_view: bool) -> Html {
     html! { <StageDiagram ..props /> }
 }
 
-/// Renders the stage of an embedded page, which has fewer controls.
+/// Renders the stage (cluster diagram) of an embedded cluster, which has fewer controls.
 pub(crate) fn render_for_embed(state: &State, player: &Player) -> Html {
     let props = StageProps {
         is_embedded: true,
@@ -258,8 +250,8 @@ pub(crate) fn render_for_embed(state: &State, player: &Player) -> Html {
     html! { <StageDiagram ..props /> }
 }
 
-/// Renders the stage of a lesson, which has other places for the controls: see [`render_lesson_toolbar`], [`cut_panel`] and [`notice`].
-/// `has_question`: whether a question is open.
+/// Renders a lesson's stage without controls; see [`render_lesson_toolbar`], [`render_partition_panel`] and
+/// [`render_error`] for those. `has_question` hides details that would give away a quiz answer.
 pub fn render_for_lesson(state: &State, player: &Player, has_question: bool) -> Html {
     let props = StageProps {
         hides_spoilers: has_question,
@@ -269,12 +261,13 @@ pub fn render_for_lesson(state: &State, player: &Player, has_question: bool) -> 
     html! { <StageDiagram ..props /> }
 }
 
-/// Renders a picture of this size in which nothing moves, and nothing is selected.
+/// Renders the stage as a still image of the given size, without animation or selection.
 pub fn render_static(player: &Player, size: (f64, f64)) -> Html {
     render_static_step(player, size, false)
 }
 
-/// Like [`render_static`], for a step of a lesson. `has_question`: whether the step has a question.
+/// Renders a still image of the stage for a lesson step. `has_question` hides details that would give away a quiz
+/// answer.
 pub(crate) fn render_static_step(player: &Player, size: (f64, f64), has_question: bool) -> Html {
     let props = StageProps {
         hides_spoilers: has_question,
@@ -286,13 +279,11 @@ pub(crate) fn render_static_step(player: &Player, size: (f64, f64), has_question
         fixed_size: Some(size),
         ..base_props(&State::default(), player)
     };
-    let (time, style) = (
-        player.frame.time,
-        format!("width:{}px;height:{}px", size.0, size.1),
-    );
+    let time = player.frame.time;
+    let style = format!("width:{}px;height:{}px", size.0, size.1);
     html! {
         <div class="still" {style} inert=true>
-            // Another moment needs other elements: they ask for it only once.
+            // Animated elements read the context only once, so the key recreates them when the time changes.
             <ContextProvider<FrozenAt> key={time.0} context={FrozenAt(time)}><StageDiagram ..props /></ContextProvider<FrozenAt>>
         </div>
     }
@@ -307,10 +298,10 @@ fn props_with_controls(state: &State, player: &Player) -> StageProps {
 }
 
 fn base_props(state: &State, player: &Player) -> StageProps {
-    /// The highest rate at which single heartbeats are drawn, in microseconds of the run per millisecond.
+    /// The fastest playback at which individual heartbeats are drawn, in simulated microseconds per millisecond.
     const MAX_HEARTBEAT_DRAW_RATE: f64 = 200.0;
     let (playback, rate) = (&player.playback, player.rate());
-    // A fixed speed hurries between two heartbeats, and still shows each of them.
+    // At a fixed speed, playback fast-forwards between heartbeats but shows each one at the chosen speed.
     let shown_rate = if playback.is_auto_speed() {
         rate
     } else {

@@ -1,4 +1,4 @@
-//! The links between the members, what is wrong with them, and the cuts.
+//! Renders the network on the stage: links between members, link faults and partition lines.
 
 use super::Message;
 use super::positions::{DEFAULT_CUT_FRACTION, Positions};
@@ -13,10 +13,10 @@ use crate::view::{LinkView, Names};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// If more links than this have faults, the faults are drawn but not written.
+/// The maximum number of faulty links that get text labels. If there are more, none is labelled.
 const MAX_LABELLED_LINKS: usize = 8;
 
-/// The letter of a member's side, while the network is cut.
+/// Returns the letter of a member's side of the partition, or `None` if there is no partition.
 pub fn member_side_letter(sides: &[Vec<NodeId>], id: NodeId) -> Option<char> {
     if sides.len() < 2 {
         return None;
@@ -25,7 +25,7 @@ pub fn member_side_letter(sides: &[Vec<NodeId>], id: NodeId) -> Option<char> {
     Some(side_letter(side))
 }
 
-/// Returns X, Y and Z for the first three sides, and then goes back from W. Clients have the letters from A on.
+/// Returns the letter for a side of a partition: X, Y, Z, then backwards from W, since clients are lettered from A.
 pub fn side_letter(side: usize) -> char {
     char::from(match side as u8 {
         side @ 0..3 => b'X' + side,
@@ -33,7 +33,6 @@ pub fn side_letter(side: usize) -> char {
     })
 }
 
-/// The links between the members.
 #[derive(PartialEq)]
 pub struct LinksProps {
     pub positions: Shared<Positions>,
@@ -42,7 +41,7 @@ pub struct LinksProps {
     pub names: Shared<Names>,
     /// The link under the pointer.
     pub hovered: Option<CommandTarget>,
-    /// The links that carry heartbeats, and whether they glow.
+    /// The links that carry heartbeats, and whether they glow instead of showing individual heartbeats.
     pub heartbeats: (Vec<(NodeId, NodeId)>, bool),
 }
 
@@ -63,17 +62,14 @@ impl Memo for LinksProps {
                 render_line(class, a.at, b.at)
             })
         });
-        let is_explained = |link: &&LinkView| match (link.from, link.to) {
+        let is_on_partition = |link: &&LinkView| match (link.from, link.to) {
             (Address::Member(a), Address::Member(b)) => {
                 cut::separates(&positions.isolated_groups, a, b)
             }
             _ => false,
         };
-        let faulty: Vec<&LinkView> = positions
-            .faulty_links
-            .iter()
-            .filter(|link| !is_explained(link))
-            .collect();
+        let faulty = positions.faulty_links.iter();
+        let faulty: Vec<&LinkView> = faulty.filter(|link| !is_on_partition(link)).collect();
         let has_labels = faulty.len() <= MAX_LABELLED_LINKS;
         html! {
             <g class="links">
@@ -100,7 +96,7 @@ pub fn render_line(class: &'static str, from: Point, to: Point) -> Html {
 }
 
 impl LinksProps {
-    /// A line along a link, to highlight it.
+    /// Renders a highlight line along `target`, or returns `None` if `target` isn't a link.
     fn render_highlight(&self, class: &'static str, target: Option<CommandTarget>) -> Option<Html> {
         let Some(CommandTarget::Link(from, to)) = target else {
             return None;
@@ -110,32 +106,25 @@ impl LinksProps {
     }
 }
 
-/// Whether a link is cut both ways, and nothing else is wrong with it.
+/// Returns whether a link is cut in both directions and has no other fault.
 fn is_cut_both_ways(link: &LinkView, faulty: &[&LinkView]) -> bool {
     let is_only_cut = |link: &LinkView| link.label == tr!("state.cut");
-    let is_back = |other: &&LinkView| (other.from, other.to) == (link.to, link.from);
-    is_only_cut(link)
-        && faulty
-            .iter()
-            .copied()
-            .find(is_back)
-            .is_some_and(is_only_cut)
+    let is_reverse = |other: &&LinkView| (other.from, other.to) == (link.to, link.from);
+    let mut links = faulty.iter().copied();
+    is_only_cut(link) && links.find(is_reverse).is_some_and(is_only_cut)
 }
 
-/// Such a link is one line with one cross. The first of its two directions draws it.
+/// Renders a link that is cut both ways as one line with a cross. Returns `None` for one direction, to draw it only
+/// once.
 fn render_cut_link(positions: &Positions, link: &LinkView, names: &Names) -> Option<Html> {
     if link.to < link.from {
         return None;
     }
-    let ((start, from_rim), (end, to_rim)) = (
-        positions.circle_of(link.from)?,
-        positions.circle_of(link.to)?,
-    );
-    let length = start.distance(end).max(1.0);
-    let (start, end) = (
-        start.towards(end, from_rim / length),
-        end.towards(start, to_rim / length),
-    );
+    let (a, a_radius) = positions.circle_of(link.from)?;
+    let (b, b_radius) = positions.circle_of(link.to)?;
+    let length = a.distance(b).max(1.0);
+    let start = a.towards(b, a_radius / length);
+    let end = b.towards(a, b_radius / length);
     let (from, to) = (names.address_name(link.from), names.address_name(link.to));
     Some(html! {
         <g class="trouble cut" role="img" aria-label={format!("{from} ↔ {to}: {}", link.label)} data-link={format!("{from}-{to}")}>
@@ -149,7 +138,8 @@ fn render_cross(at: Point) -> Html {
     html! { <path class="cross" d="M-5 -5L5 5M5 -5L-5 5" transform={translate(at)} /> }
 }
 
-/// Returns whether the opposite direction has the same label, on the outer side of the link. The meter is on the inner side.
+/// Returns whether a link's label is redundant: the reverse link shows the same label further from the central quorum
+/// meter.
 fn has_duplicate_label(positions: &Positions, link: &LinkView, all: &[&LinkView]) -> bool {
     let is_twin = |other: &&LinkView| {
         (other.to, other.from, &other.label) == (link.from, link.to, &link.label)
@@ -158,14 +148,12 @@ fn has_duplicate_label(positions: &Positions, link: &LinkView, all: &[&LinkView]
         let centre = positions.layout.centre;
         (end.x - start.x) * (centre.y - start.y) > (end.y - start.y) * (centre.x - start.x) + 1.0
     };
-    all.iter().any(is_twin)
-        && positions
-            .link_segment(link.from, link.to, (0.0, 0.0))
-            .is_some_and(is_inner)
+    let segment = || positions.link_segment(link.from, link.to, (0.0, 0.0));
+    all.iter().any(is_twin) && segment().is_some_and(is_inner)
 }
 
-/// The faults of a link, drawn along the path of its messages: dashes and a cross if nothing passes, a wave for a delay,
-/// dots for losses, two lines for duplicates, bars at the end if messages are held.
+/// Renders a directed link's faults along its path: dashes and a cross if it is cut, a wave for delay, dots for loss, a
+/// double line for duplication, and bars at the end if messages are held.
 fn render_link_faults(
     positions: &Positions,
     link: &LinkView,
@@ -180,15 +168,13 @@ fn render_link_faults(
         None => polyline(&[start, end]),
     };
     let across = |at: Point, reach: f64| {
-        polyline(&[
-            at.moved(-y * reach, x * reach),
-            at.moved(y * reach, -x * reach),
-        ])
+        let (dx, dy) = (y * reach, x * reach);
+        polyline(&[at.moved(-dx, dy), at.moved(dx, -dy)])
     };
     let held = |back: f64| across(end.moved(-x * back, -y * back), 7.0);
     let middle = start.towards(end, DEFAULT_CUT_FRACTION);
     let is_cut = link.cut || link.refused;
-    // An arrow ends where its messages do. At the end of a cut link, a ring around the member would hide it.
+    // The arrow ends where messages stop. At the far end of a cut link, a ring around the member would hide it.
     let tip = if is_cut {
         middle.moved(-x * 8.0, -y * 8.0)
     } else {
@@ -199,14 +185,11 @@ fn render_link_faults(
         tip,
         tip.moved(-x * 8.0 + y * 4.0, -y * 8.0 - x * 4.0),
     ]);
-    let class = classes!(
-        "trouble",
-        is_cut.then_some("cut"),
-        (link.loss_ppm > 0).then_some("lossy"),
-    );
+    let lossy = (link.loss_ppm > 0).then_some("lossy");
+    let class = classes!("trouble", is_cut.then_some("cut"), lossy);
     let (from, to) = (names.address_name(link.from), names.address_name(link.to));
     let label = format!("{from} → {to}: {}", link.label);
-    // A member that nobody connects to has a badge that says why.
+    // The cross already shows a cut, and a badge on the member shows expired certificates.
     let needs_label = link.label != tr!("state.cut") && link.label != tr!("state.expired");
     Some(html! {
         <g {class} role="img" aria-label={label} data-link={format!("{from}-{to}")}>
@@ -224,8 +207,8 @@ fn render_link_faults(
     })
 }
 
-/// The cuts. Each can be dragged elsewhere, and is a button that heals it, unless somebody only looks on. `on_grab` is called
-/// when the pointer goes down on a cut, with the index of the cut.
+/// Renders the partition lines. With `on_grab`, each line can be dragged, or clicked to heal it, and `on_grab` receives
+/// the line's index on `pointerdown`. Without it, the lines are read-only.
 pub fn render_partition_lines(
     positions: &Positions,
     names: &Names,
@@ -248,11 +231,8 @@ pub fn render_partition_lines(
         let on_key = move |event: KeyboardEvent| {
             if matches!(event.key().as_str(), "Enter" | " ") {
                 event.prevent_default();
-                let from = members.clone();
-                dispatcher().emit(Message::MoveCut {
-                    from,
-                    to: Vec::new(),
-                });
+                let (from, to) = (members.clone(), Vec::new());
+                dispatcher().emit(Message::MoveCut { from, to });
             }
         };
         let on_grab = on_grab.reform(move |event: PointerEvent| (i, event));

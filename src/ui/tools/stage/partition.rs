@@ -1,4 +1,4 @@
-//! Cuts the network: with a stroke, in the panel, or by moving a cut.
+//! Turns partition gestures and the partition panel's draft into network actions.
 
 use crate::cluster::{Action, ActionError, Address, LinkFault, Links};
 use crate::raft::NodeId;
@@ -6,7 +6,7 @@ use crate::ui::player::{Player, ViewId};
 use crate::view::commands::{Direction, Parameter};
 use crate::view::stage::{CutDraft, cut};
 
-/// Cuts the network into these groups, as they were prepared in the panel. `false` if that is impossible.
+/// Partitions the network into `groups`. On failure, shows an error in the partition panel and returns `false`.
 pub fn apply_partition(groups: Vec<Vec<NodeId>>, player: &mut Player) -> bool {
     if groups.len() < 2 {
         player.set_error(&ActionError::OneSided, ViewId::Cut);
@@ -15,18 +15,18 @@ pub fn apply_partition(groups: Vec<Vec<NodeId>>, player: &mut Player) -> bool {
     player.try_action(Action::Partition { groups }, ViewId::Cut)
 }
 
-/// What can be done to all links between groups at once.
+/// A fault that the partition panel applies to all links between groups of members.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum GroupLinkFault {
-    /// Nothing gets through.
+    /// All messages are dropped.
     Cut,
-    /// Messages take longer.
+    /// Messages are delayed.
     Slow,
-    /// Some messages are lost.
+    /// Some messages are dropped at random.
     Lossy,
 }
 
-/// Applies a fault to the links between the prepared groups, as one action. `false` if that is impossible.
+/// Applies a fault to the links between the draft's groups as a single action. Returns `false` on failure.
 pub fn apply_link_fault(
     draft: &CutDraft,
     direction: Direction,
@@ -39,19 +39,19 @@ pub fn apply_link_fault(
         return false;
     }
     let default = |parameter: Parameter| parameter.knob().usual.unsigned_abs();
-    let start = player.session.options().network;
+    let network = player.session.options().network;
     let fault = match fault {
         GroupLinkFault::Cut => LinkFault::Cut,
         GroupLinkFault::Slow => LinkFault::Delay(
-            start.latency_us + default(Parameter::Latency),
-            start.jitter_us,
+            network.latency_us + default(Parameter::Latency),
+            network.jitter_us,
         ),
         GroupLinkFault::Lossy => LinkFault::Lose(default(Parameter::Loss) as u32),
     };
     player.try_action(fault.action(Links::List(links)), ViewId::Cut)
 }
 
-/// Cuts the links between these members and the others, in addition to what is cut already.
+/// Cuts the links between `members` and all other members, keeping any existing cuts.
 pub fn isolate_members(members: &[NodeId], player: &mut Player) {
     let frame = &player.frame;
     let has_others = frame.member_ids.iter().any(|id| !members.contains(id));
@@ -66,12 +66,12 @@ pub fn isolate_members(members: &[NodeId], player: &mut Player) {
     repartition(groups, player);
 }
 
-/// Moves the cut that is around some members, so that it is around others. If there are none, it is healed.
+/// Moves the partition line that encloses the members `around` so that it encloses `to`. An empty `to` heals it.
 pub fn move_cut(around: &[NodeId], to: &[NodeId], player: &mut Player) {
     repartition(cut::regrouped(&player.frame.sides, around, to), player);
 }
 
-/// Cuts and mends links so that these are the groups. Links that were cut one by one stay cut.
+/// Cuts and heals links to partition the network into `groups`. Individually cut links stay cut.
 fn repartition(groups: Vec<Vec<NodeId>>, player: &mut Player) {
     if !cut::has_partial_cuts(&player.frame.groups, &player.frame.links) {
         let action = match groups.len() {
@@ -81,34 +81,34 @@ fn repartition(groups: Vec<Vec<NodeId>>, player: &mut Player) {
         player.try_action(action, ViewId::Stage);
         return;
     }
-    let (mend, cut) = links_to_heal_and_cut(&groups, player);
-    for (fault, links) in [(LinkFault::Mend, mend), (LinkFault::Cut, cut)] {
+    let (heal, cut) = links_to_heal_and_cut(&groups, player);
+    for (fault, links) in [(LinkFault::Mend, heal), (LinkFault::Cut, cut)] {
         if !links.is_empty() {
             player.try_action(fault.action(Links::List(links)), ViewId::Stage);
         }
     }
 }
 
-/// The sender and the receiver.
+/// A directed link, as `(sender, receiver)`.
 type Link = (Address, Address);
 
-/// The links to mend and those to cut, so that these are the groups.
+/// Returns the links to heal and the links to cut in order to partition the network into `groups`.
 fn links_to_heal_and_cut(groups: &[Vec<NodeId>], player: &Player) -> (Vec<Link>, Vec<Link>) {
     let apart = |groups: &[Vec<NodeId>], a: NodeId, b: NodeId| {
         let group_of = |id| groups.iter().position(|group| group.contains(id));
         group_of(&a) != group_of(&b)
     };
-    let (mut mend, mut cut) = (Vec::new(), Vec::new());
+    let (mut heal, mut cut) = (Vec::new(), Vec::new());
     for &from in player.frame.member_ids.iter() {
         for &to in player.frame.member_ids.iter().filter(|to| **to != from) {
             let link = (Address::Member(from), Address::Member(to));
             let connected = player.session.world().connected(from, to);
             match apart(groups, from, to) {
                 true if connected => cut.push(link),
-                false if !connected && apart(&player.frame.groups, from, to) => mend.push(link),
+                false if !connected && apart(&player.frame.groups, from, to) => heal.push(link),
                 _ => {}
             }
         }
     }
-    (mend, cut)
+    (heal, cut)
 }

@@ -1,4 +1,4 @@
-//! The panel that cuts the network: every member as a chip with its group.
+//! The partition panel, in which the user assigns members to groups and then cuts or degrades the links between them.
 
 use super::network::side_letter;
 use super::{GroupLinkFault, Message, State};
@@ -10,7 +10,7 @@ use crate::view::commands::Direction;
 use crate::words::{key, tr};
 use yew::prelude::*;
 
-/// Renders the panel, if it is open.
+/// Renders the partition panel, or nothing if it is closed.
 pub fn render_partition_panel(state: &State, player: &Player) -> Html {
     if !player.open_views.contains(&ViewId::Cut) {
         return Html::default();

@@ -1,4 +1,4 @@
-//! The tinted sides of a partition, with their labels.
+//! The background tint and the label of each side of a network partition.
 
 use super::positions::Positions;
 use crate::view::replication::PartitionSide;
@@ -14,7 +14,7 @@ fn zip_with_regions<'a>(
     sides.iter().zip(&positions.partition.regions)
 }
 
-/// Renders the tints, which lie behind everything else.
+/// Renders the background tint of each side of a partition, coloured by whether the side has a quorum.
 pub fn render_tints(positions: &Positions, sides: &[PartitionSide]) -> Html {
     let tints = zip_with_regions(positions, sides).map(|(side, region)| {
         let polygons = region.polygons.iter();
@@ -27,18 +27,12 @@ pub fn render_tints(positions: &Positions, sides: &[PartitionSide]) -> Html {
 pub fn render_labels(positions: &Positions, sides: &[PartitionSide]) -> Html {
     let labels = zip_with_regions(positions, sides).filter_map(|(side, region)| {
         let (at, is_full) = region.label?;
-        let (title, detail, class) = if is_full {
-            (
-                side.title(),
-                side.can_commit_text().to_owned(),
-                "side-label",
-            )
+        let (class, title, detail) = if is_full {
+            let detail = side.can_commit_text().to_owned();
+            ("side-label", side.title(), detail)
         } else {
-            (
-                side.name().to_owned(),
-                side.count_text(),
-                "side-label small",
-            )
+            let title = side.name().to_owned();
+            ("side-label small", title, side.count_text())
         };
         Some(html! {
             <g {class} transform={translate(at)} data-quorum={side.has_quorum.to_string()}>

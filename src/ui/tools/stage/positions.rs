@@ -1,4 +1,4 @@
-//! The positions of everything on the stage, and what is under the pointer.
+//! The positions of members, clients and messages on the stage, and hit testing for links.
 
 use super::base_layout::{BaseLayout, LayoutInputs};
 use super::{StageProps, messages};
@@ -14,31 +14,30 @@ use crate::view::{FlightView, LinkView};
 use std::ops::Deref;
 use std::rc::Rc;
 
-/// How far a message gets on a cut link that no drawn cut crosses, as a fraction of its path.
+/// The fraction of its path that a message travels on a cut link that no partition line crosses.
 pub const DEFAULT_CUT_FRACTION: f64 = 0.5;
 
-/// The size of a client's card, and the distance from its centre at which messages start and end, in pixels.
+/// The width and height of a client's card, in pixels.
 pub const CLIENT_CARD_SIZE: (f64, f64) = (108.0, 36.0);
+/// The distance from the centre of a client's card at which messages start and end, in pixels.
 const CLIENT_RADIUS_PX: f64 = 40.0;
 
-/// The size of the caption that names the shown key, in pixels.
+/// The width and height of the caption that names the displayed key, in pixels.
 pub const CAPTION_SIZE: (f64, f64) = (76.0, 18.0);
 
-/// All positions: those of the [`BaseLayout`], and those of the clients.
+/// The complete layout of the stage: the cached [`BaseLayout`] plus the positions of the clients.
 pub struct Positions {
     base: Rc<BaseLayout>,
     groups: Shared<Vec<Vec<NodeId>>>,
-    /// The links that have faults.
     pub faulty_links: Shared<Vec<LinkView>>,
-    /// The member that each client talks to.
     client_endpoints: Vec<(Address, NodeId)>,
-    /// The members that show a meter during a partition.
+    /// The members that have a quorum meter. Empty unless the network is partitioned.
     meter_members: Vec<NodeId>,
-    /// The groups that are cut off. Groups that are not cut off are empty, so that the others keep their indexes.
+    /// The fully isolated groups of members. Other groups are left empty, so that indexes match `groups`.
     pub isolated_groups: Vec<Vec<NodeId>>,
     /// The positions of the clients' cards.
     pub clients: Vec<Point>,
-    /// The position of the caption that names the shown key, if the members have no room for it.
+    /// The position of the caption that names the displayed key, used when the key doesn't fit in the members' circles.
     pub key_caption: Option<Point>,
     /// The areas that labels and buttons must not cover: members, clients and controls.
     pub occupied: Vec<Rect>,
@@ -54,18 +53,15 @@ impl Deref for Positions {
 }
 
 fn client_endpoints(props: &StageProps) -> impl Iterator<Item = (Address, NodeId)> {
-    let clients = props
-        .frame
-        .clients
-        .iter()
-        .filter(|_| props.client_links.is_none());
+    let links = &props.client_links;
+    let clients = props.frame.clients.iter().filter(|_| links.is_none());
     let clients = clients.map(|client| (client.id, client.member));
-    let wires = props.client_links.iter().flatten();
-    let all = clients.chain(wires.map(|wire| (wire.client, wire.member)));
+    let links = links.iter().flatten();
+    let all = clients.chain(links.map(|link| (link.client, link.member)));
     all.map(|(client, member)| (Address::Client(client), member))
 }
 
-/// Only a partition can leave the cards too little room, so other meters don't affect the positions.
+/// Returns the members whose quorum meters affect the layout. Meters compete with client cards only during a partition.
 fn meter_members(props: &StageProps) -> impl Iterator<Item = NodeId> {
     let is_partitioned = props.frame.groups.len() > 1;
     let meters = props.replication.meters.iter();
@@ -73,26 +69,19 @@ fn meter_members(props: &StageProps) -> impl Iterator<Item = NodeId> {
 }
 
 impl Positions {
-    /// Computes all positions, and takes what is still right from the `previous` ones.
-    pub fn new(
-        inputs: LayoutInputs,
-        props: &StageProps,
-        previous: Option<&Positions>,
-    ) -> Positions {
+    /// Computes the stage's layout, reusing the [`BaseLayout`] of `previous` if its inputs are unchanged.
+    pub fn new(inputs: LayoutInputs, props: &StageProps, previous: Option<&Positions>) -> Self {
         let base = match previous.filter(|previous| previous.inputs == inputs) {
             Some(previous) => previous.base.clone(),
             None => Rc::new(BaseLayout::new(inputs)),
         };
-        let (layout, partition) = (&base.layout, &base.partition);
+        let (layout, partition, corners) = (&base.layout, &base.partition, &base.covered_corners);
         let endpoints: Vec<_> = client_endpoints(props).collect();
         let members: Vec<NodeId> = endpoints.iter().map(|(_, member)| *member).collect();
         let metered: Vec<NodeId> = meter_members(props).collect();
         let is_playground = props.client_links.is_some();
         let clients = if is_playground {
-            base.covered_corners
-                .iter()
-                .map(regions::wire_start)
-                .collect()
+            corners.iter().map(regions::wire_start).collect()
         } else {
             partition.place_cards(layout, &members, &metered, CLIENT_CARD_SIZE)
         };
@@ -110,18 +99,12 @@ impl Positions {
             key_caption: needs_caption
                 .then(|| partition.place_caption(layout, CAPTION_SIZE, &cards))
                 .flatten(),
-            occupied: [
-                layout.large_member_areas(),
-                base.covered_corners.clone(),
-                cards,
-            ]
-            .concat(),
+            occupied: [layout.large_member_areas(), corners.clone(), cards].concat(),
             is_playground,
             base,
         }
     }
 
-    /// Whether these positions are still right.
     pub fn is_up_to_date(&self, inputs: &LayoutInputs, props: &StageProps) -> bool {
         self.inputs == *inputs
             && self.groups == props.frame.groups
@@ -134,34 +117,32 @@ impl Positions {
         &self.partition.cuts
     }
 
-    /// The centre of a member or a client, and how far from it messages start and end.
+    /// Returns the centre of a member or client, and the radius at which its messages start and end.
     pub fn circle_of(&self, actor: Address) -> Option<(Point, f64)> {
         match actor {
             Address::Member(id) => Some((self.layout.member(id)?.at, self.layout.outer_radius())),
             Address::Client(_) => {
-                let i = self
-                    .client_endpoints
-                    .iter()
-                    .position(|(id, _)| *id == actor)?;
-                // The position of a corner card is on its edge.
-                let rim = if self.is_playground {
+                let mut clients = self.client_endpoints.iter();
+                let index = clients.position(|(id, _)| *id == actor)?;
+                // The position of a playground card is already on its edge.
+                let radius = if self.is_playground {
                     4.0
                 } else {
                     CLIENT_RADIUS_PX
                 };
-                Some((*self.clients.get(i)?, rim))
+                Some((*self.clients.get(index)?, radius))
             }
         }
     }
 
-    /// The path of messages from one actor to another, for cards of this size.
+    /// Returns the start and end points of a link, leaving space for a message card of size `card`.
     pub fn link_segment(
         &self,
         from: Address,
         to: Address,
         card: (f64, f64),
     ) -> Option<(Point, Point)> {
-        // Only the API server talks to etcd: what a shop sends leaves the border above the member.
+        // Only the API server talks to etcd, so Kubernetes requests start on its band, directly above the member.
         let end = |near: Address, other: Address| match near {
             Address::Client(id) if id.is_kubernetes_client() => {
                 Some((Point::new(self.circle_of(other)?.0.x, 0.0), 0.0))
@@ -171,20 +152,20 @@ impl Positions {
         Some(message_path(end(from, to)?, end(to, from)?, card))
     }
 
-    /// How far below the upper edge of the stage the origin is.
+    /// Returns the distance from the top of the stage to its origin: the height of the Kubernetes demo, or 0.
     pub fn top_offset(&self) -> f64 {
-        self.kubernetes.as_ref().map_or(0.0, |shop| shop.height)
+        self.kubernetes.as_ref().map_or(0.0, |demo| demo.height)
     }
 
-    /// How large the stage is, in square pixels.
+    /// Returns the area of the stage in square pixels.
     pub fn area(&self) -> f64 {
         self.layout.width * self.layout.height
     }
 
-    /// The path of a message, from the edge of its sender to that of its receiver.
+    /// Returns the path of a message from the edge of its sender to the edge of its receiver.
     pub fn message_path(&self, flight: &FlightView) -> Option<MessagePath> {
         let layout = &self.layout;
-        // Elsewhere, a label appears only where it has room.
+        // Only the playground shows a label along the whole path.
         let card = if self.is_playground {
             layout.metrics().card_size(display_width(&flight.label))
         } else {
@@ -196,7 +177,8 @@ impl Positions {
         let ends = (flight.from, flight.to);
         let mut links = self.faulty_links.iter();
         let is_cut = links.any(|link| (link.cut || link.refused) && (link.from, link.to) == ends);
-        // The cut may lie behind a name, where other messages end early.
+        // On a cut link, use the full length: the partition line may lie past the name label where messages usually
+        // end.
         let end = if is_cut { full_end } else { end };
         let stop = if is_cut {
             cut::first_crossing(self.partition_lines(), start, end).unwrap_or(DEFAULT_CUT_FRACTION)
@@ -213,7 +195,7 @@ impl Positions {
         })
     }
 
-    /// The nearest link within reach of a point.
+    /// Returns the link nearest to `point`, if it is less than `reach` pixels away.
     pub fn link_at(&self, point: Point, reach: f64) -> Option<CommandTarget> {
         let members = &self.layout.members;
         let pairs = members.iter().enumerate().flat_map(|(i, a)| {
@@ -221,12 +203,9 @@ impl Positions {
             others.map(|b| (Address::Member(a.id), Address::Member(b.id), a.at, b.at))
         });
         let wires = self.client_endpoints.iter().zip(&self.clients);
-        let wires = wires.filter_map(|((client, member), at)| match client {
-            Address::Client(id) => {
-                let end = self.layout.member(*member)?.at;
-                Some((Address::Client(*id), Address::Member(*member), *at, end))
-            }
-            Address::Member(_) => None,
+        let wires = wires.filter_map(|((client, member), at)| {
+            let end = self.layout.member(*member)?.at;
+            Some((*client, Address::Member(*member), *at, end))
         });
         let mut best = (reach, None);
         for (from, to, start, end) in pairs.chain(wires) {
@@ -238,7 +217,7 @@ impl Positions {
         best.1
     }
 
-    /// The centre and the radius of the selected thing.
+    /// Returns the centre and radius of a selectable item, or `None` if it has no position on the stage.
     pub fn target_circle(
         &self,
         target: CommandTarget,
@@ -248,11 +227,8 @@ impl Positions {
             CommandTarget::Network => None,
             CommandTarget::Client(id) => match id.worker_number() {
                 Some(number) => {
-                    let slab = self
-                        .kubernetes
-                        .as_ref()?
-                        .slabs
-                        .get(usize::from(number) - 1)?;
+                    let slabs = &self.kubernetes.as_ref()?.slabs;
+                    let slab = slabs.get(usize::from(number) - 1)?;
                     Some((Point::new((slab.left + slab.right) / 2.0, 0.0), 0.0))
                 }
                 None => self.circle_of(Address::Client(id)),

@@ -1,4 +1,4 @@
-//! The quorum meter: a card with a slot for each voter, and a tick after the quorum.
+//! The quorum meter: a card that counts votes or acknowledgements, with a slot per voter and a tick at the quorum.
 
 use crate::ui::components::term_style;
 use crate::ui::scheduler::{Memo, Shared};
@@ -9,12 +9,13 @@ use crate::view::{Names, TextSpan};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The width of a value in the heading, in columns.
+/// The maximum width of a value in the meter's heading, in character columns.
 const MAX_VALUE_COLUMNS: usize = 6;
-/// The smallest diameter of a slot that has room for a number, in pixels.
+/// The minimum diameter at which a slot shows its member's number, in pixels.
 const MIN_NUMBERED_SLOT_PX: f64 = 12.0;
 
-/// The meter of each region of the stage. A meter that has ended is kept, so that it can fade out.
+/// The quorum meter of each partition region, and whether it is active. An inactive meter is kept so that it can fade
+/// out.
 #[derive(Default)]
 pub struct RegionMeters(Vec<Option<(Meter, bool)>>);
 
@@ -25,14 +26,14 @@ impl RegionMeters {
             self.0 = vec![None; regions];
         }
         self.0.iter_mut().flatten().for_each(|slot| slot.1 = false);
-        // Several groups can share a region, and the meter of the largest group comes first.
+        // Groups can share a region. The largest group's meter comes first, so iterate in reverse to let it win.
         for meter in meters.iter().rev() {
             let region = partition.region_index(meter.member).unwrap_or(0);
             self.0[region] = Some((meter.clone(), true));
         }
     }
 
-    /// Returns each meter with the number of its region, and whether it is still counting.
+    /// Returns each meter with its region's index and whether it is active.
     pub fn iter(&self) -> impl Iterator<Item = (usize, &Meter, bool)> {
         let all = self.0.iter().enumerate();
         all.filter_map(|(region, slot)| slot.as_ref().map(|(meter, shown)| (region, meter, *shown)))
@@ -57,16 +58,16 @@ impl Memo for QuorumMeterProps {
             _ => "counting",
         };
         let (top, bottom) = (-size.height / 2.0, size.height / 2.0);
+        let row_height = size.slot_diameter + 6.0;
         let (heading, caption) = if size.has_heading {
             (31.0, 11.0)
         } else {
-            // A tighter card has less room above its slots and below its caption.
-            let spare = size.height - meter.tallies.len() as f64 * (size.slot_diameter + 6.0);
+            // Without a heading, the margins depend on the height that the slots leave.
+            let spare = size.height - meter.tallies.len() as f64 * row_height;
             (spare / 2.0 - 5.0, spare / 3.0 - 1.7)
         };
         let rows = meter.tallies.iter().enumerate().map(|(row, tally)| {
-            let y =
-                top + heading + size.slot_diameter / 2.0 + row as f64 * (size.slot_diameter + 6.0);
+            let y = top + heading + size.slot_diameter / 2.0 + row as f64 * row_height;
             render_slots(tally, size, y)
         });
         let title = meter.title(|value| truncate(value, MAX_VALUE_COLUMNS));
@@ -91,7 +92,8 @@ impl Memo for QuorumMeterProps {
     }
 }
 
-/// Renders a row of slots, which fill from the left with the numbers of the members.
+/// Renders a row of the quorum meter: a slot per voter, filled from the left with the ids of the members counted so
+/// far.
 fn render_slots(tally: &Tally, size: MeterSize, y: f64) -> Html {
     let (pitch, tick) = (size.slot_diameter + size.gap, size.gap + 2.0);
     let left = -(tally.voters as f64 * pitch - size.gap + tick) / 2.0;

@@ -1,4 +1,4 @@
-//! Keyboard shortcuts of the stage: they go from message to message, and from link to link.
+//! The stage's keyboard shortcuts, which cycle the selection through messages and links.
 
 use crate::base::SharedSort;
 use crate::cluster::Address;
@@ -6,14 +6,11 @@ use crate::sim::FlightId;
 use crate::ui::player::Player;
 use crate::view::commands::CommandTarget;
 
-/// The message under way that was sent after the selected one; after the last one, the first.
+/// Returns the in-flight message sent after the selected message, wrapping around to the first.
 pub fn next_message(player: &Player) -> Option<CommandTarget> {
     let now = player.session.now();
-    let sent = player
-        .frame
-        .flights
-        .iter()
-        .filter(|flight| flight.sent <= now);
+    let flights = player.frame.flights.iter();
+    let sent = flights.filter(|flight| flight.sent <= now);
     let mut ids: Vec<FlightId> = sent.map(|flight| flight.id).collect();
     ids.shared_sort();
     let next = match player.selection.target {
@@ -23,15 +20,11 @@ pub fn next_message(player: &Player) -> Option<CommandTarget> {
     next.or(ids.first()).map(|id| CommandTarget::Message(*id))
 }
 
-/// The link of the selected member after the selected one: to the other members, then to its clients.
+/// Returns the selected member's next link, cycling through its links to other members and then to its clients.
 pub fn next_link(player: &Player) -> Option<CommandTarget> {
-    let source = Address::Member(player.selected_member);
-    let members = player
-        .frame
-        .member_ids
-        .iter()
-        .map(|id| Address::Member(*id));
-    let clients = player.frame.clients.iter();
+    let (frame, source) = (&player.frame, Address::Member(player.selected_member));
+    let members = frame.member_ids.iter().map(|id| Address::Member(*id));
+    let clients = frame.clients.iter();
     let clients = clients.filter(|client| client.member == player.selected_member);
     let others: Vec<Address> = members
         .chain(clients.map(|client| Address::Client(client.id)))
@@ -44,7 +37,5 @@ pub fn next_link(player: &Player) -> Option<CommandTarget> {
         _ => None,
     };
     let next = selected.map_or(0, |selected| (selected + 1) % others.len());
-    others
-        .get(next)
-        .map(|other| CommandTarget::Link(source, *other))
+    Some(CommandTarget::Link(source, *others.get(next)?))
 }

@@ -1,4 +1,4 @@
-//! Tests of what a person can ask of the stage, without a browser.
+//! Tests of the stage's message handling, without a browser.
 
 use super::*;
 use crate::cluster::{Address, WorldOptions};
@@ -7,7 +7,7 @@ use crate::ui::player::{Effect, PlayerMessage};
 use crate::view::RoleView;
 use crate::view::commands::Command;
 
-/// A run and its stage, with the panel that cuts.
+/// A player and the stage's state, with the partition panel open.
 struct Fixture {
     player: Player,
     state: State,
@@ -25,7 +25,7 @@ fn new_fixture(members: usize) -> Fixture {
 }
 
 impl Fixture {
-    /// Sends a message, carries out its selections, and refreshes the stage. Returns the other effects.
+    /// Sends a message, applies any selection effects and refreshes the stage. Returns the remaining effects.
     fn send(&mut self, message: Message) -> Vec<Effect> {
         self.state.update(message, &mut self.player);
         let mut effects = std::mem::take(&mut self.player.effects);
@@ -70,11 +70,13 @@ fn link(from: u64, to: u64) -> CommandTarget {
     CommandTarget::Link(Address::Member(NodeId(from)), Address::Member(NodeId(to)))
 }
 
-fn heal_message<const N: usize>(from: [u64; N]) -> Message {
-    Message::MoveCut {
-        from: ids(from),
-        to: Vec::new(),
-    }
+fn heal_message<const N: usize>(members: [u64; N]) -> Message {
+    let (from, to) = (ids(members), Vec::new());
+    Message::MoveCut { from, to }
+}
+
+fn closes_panel(effects: &[Effect]) -> bool {
+    matches!(effects, [Effect::Navigate(Navigation::Close(ViewId::Cut))])
 }
 
 #[test]
@@ -82,15 +84,11 @@ fn applying_the_draft_partitions_the_network_and_closes_the_panel() {
     let mut stage = new_fixture(5);
     stage.send(Message::CycleGroup(NodeId(1)));
     stage.send(Message::CycleGroup(NodeId(5)));
-    let effects = stage.send(Message::ApplyPartition);
-    assert!(matches!(
-        effects[..],
-        [Effect::Navigate(Navigation::Close(ViewId::Cut))]
-    ));
+    assert!(closes_panel(&stage.send(Message::ApplyPartition)));
     assert_eq!(stage.groups(), [ids([1, 3, 4]), ids([2, 5])]);
     stage.send(Message::SetGroupCount(3));
     stage.state.propose_partition(&stage.player);
-    assert_eq!(stage.state.draft.voter_counts(), [3, 2], "the present cut");
+    assert_eq!(stage.state.draft.voter_counts(), [3, 2], "current sides");
     assert!(stage.send(Message::Heal(ViewId::Stage)).is_empty());
     assert_eq!(stage.groups().len(), 1);
 }
@@ -100,11 +98,7 @@ fn group_link_faults_follow_the_direction_and_undo_in_one_step() {
     let mut stage = new_fixture(3);
     // infra1 is alone in the second group.
     stage.send(Message::SetDirection(Direction::There));
-    let effects = stage.send(Message::ApplyPartition);
-    assert!(matches!(
-        effects[..],
-        [Effect::Navigate(Navigation::Close(ViewId::Cut))]
-    ));
+    assert!(closes_panel(&stage.send(Message::ApplyPartition)));
     assert!(!stage.is_connected(2, 1) && !stage.is_connected(3, 1));
     assert!(stage.is_connected(1, 2) && stage.is_connected(1, 3) && stage.is_connected(2, 3));
     assert!(stage.player.session.undo());
@@ -118,11 +112,8 @@ fn group_link_faults_follow_the_direction_and_undo_in_one_step() {
         assert!(stage.player.session.undo());
     }
     stage.send(Message::CycleGroup(NodeId(1)));
-    assert!(
-        stage
-            .send(Message::ApplyLinkFault(GroupLinkFault::Slow))
-            .is_empty()
-    );
+    let effects = stage.send(Message::ApplyLinkFault(GroupLinkFault::Slow));
+    assert!(effects.is_empty());
     assert!(stage.player.error_for(ViewId::Cut).is_some());
 }
 
@@ -142,7 +133,7 @@ fn draft_is_replaced_when_the_members_change() {
     let mut player = new_fixture(3).player;
     player.open_views.clear();
     state.refresh(&player);
-    assert_eq!(state.draft.voter_counts(), [3, 2], "nobody sees it");
+    assert_eq!(state.draft.voter_counts(), [3, 2], "the panel is closed");
     player.open_views.push(ViewId::Cut);
     state.refresh(&player);
     assert_eq!(state.draft.voter_counts(), [2, 1]);
@@ -155,18 +146,14 @@ fn second_cut_splits_further_and_each_cut_heals_separately() {
     stage.send(Message::Isolate(ids([5, 1])));
     assert_eq!(stage.groups().len(), 4);
     stage.send(Message::Isolate(ids([5, 1])));
-    assert!(
-        stage.player.error_for(ViewId::Stage).is_some(),
-        "cut already"
-    );
+    let error = stage.player.error_for(ViewId::Stage);
+    assert!(error.is_some(), "already isolated");
     stage.send(heal_message([4]));
     assert_eq!(stage.groups().len(), 3);
     stage.send(Message::Heal(ViewId::Stage));
     stage.send(Message::Isolate(ids([4, 5])));
-    stage.send(Message::MoveCut {
-        from: ids([4, 5]),
-        to: ids([5]),
-    });
+    let (from, to) = (ids([4, 5]), ids([5]));
+    stage.send(Message::MoveCut { from, to });
     assert_eq!(stage.groups(), [ids([1, 2, 3, 4]), ids([5])]);
     stage.send(heal_message([5]));
     assert_eq!(stage.groups().len(), 1);
@@ -194,7 +181,7 @@ fn partition_and_heal_keep_individually_cut_links() {
     assert!(!stage.is_connected(1, 5) && !stage.is_connected(5, 1));
     stage.send(heal_message([5]));
     assert!(stage.is_connected(1, 5) && stage.is_connected(5, 1));
-    assert!(!stage.is_connected(1, 2), "this one stays");
+    assert!(!stage.is_connected(1, 2), "the single link stays cut");
 }
 
 #[test]
@@ -217,10 +204,8 @@ fn shortcuts_toggle_crash_pause_and_isolation() {
 #[test]
 fn shortcut_cycles_through_messages_in_flight() {
     let mut stage = new_fixture(3);
-    assert!(
-        stage.send(Message::SelectNextMessage).is_empty(),
-        "there is none yet"
-    );
+    let effects = stage.send(Message::SelectNextMessage);
+    assert!(effects.is_empty(), "no message is in flight yet");
     while stage.player.frame.flights.len() < 2 {
         stage.player.session.advance(1_000);
         stage.player.refresh(0);
@@ -232,7 +217,7 @@ fn shortcut_cycles_through_messages_in_flight() {
         seen.push(stage.player.selection.target);
     }
     assert_ne!(seen[0], seen[1]);
-    assert_eq!(seen.first(), seen.last(), "after the last one, the first");
+    assert_eq!(seen.first(), seen.last(), "the selection wraps around");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The picture of the run over time, with its playhead.
+//! The Yew component of the timeline chart: the SVG with its playhead, axes, tooltip, zoom buttons and branch bars.
 
 use super::layout::VerticalLayout;
 use super::message::Message;
@@ -13,33 +13,33 @@ use crate::view::timeline::{BranchView, OutageView, RequestMark, TimelineView};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// How many branches are drawn. The panel lists all of them.
+/// The number of most recent branches drawn below the timeline. The branches panel lists all of them.
 const MAX_BRANCHES_SHOWN: usize = 4;
 
 #[derive(Properties, PartialEq)]
 pub struct TimelineChartProps {
-    /// The lanes, the axis, the branches.
     pub timeline: Shared<TimelineView>,
-    /// The marks of attempts that were retried.
+    /// The marks of failed request attempts that the client retried.
     pub retried: Shared<Vec<RequestMark>>,
-    /// The height of the lanes and the marks above them, in pixels.
+    /// The height of the plot area (request marks and member lanes), in pixels.
     pub height: u32,
-    /// The position of the tooltip in pixels, and its text.
+    /// The tooltip's x position in pixels, and its text.
     pub tooltip: Option<(u32, String)>,
-    /// Whether the pointer is on the mark of a request.
+    /// Whether the pointer is over a request's mark.
     pub is_over_request: bool,
-    /// The mark of the request that is selected.
+    /// The mark of the selected request.
     pub selected: Option<RequestMark>,
-    /// The result of the last step, undo or branch, as a sentence.
+    /// The status message about the last step, undo or new branch.
     pub status: Option<String>,
-    /// How long nobody could write, as a sentence.
+    /// A sentence that says how long writes were unavailable.
     pub outage_summary: Option<String>,
-    /// The playhead in words, while the run is paused.
+    /// A description of the playhead's position. Empty during playback.
     pub playhead_text: String,
-    /// The playhead and the end of the branch, for a screen reader, while the run is paused.
+    /// The slider's `aria-valuenow` and `aria-valuemax`: the playhead and the end of the branch, while paused.
     pub aria_times: (SimTime, SimTime),
-    /// What lies over the lanes, and what stands between them and the axis.
+    /// Extra content drawn on top of the lanes.
     pub overlay: Html,
+    /// Extra content between the lanes and the time axis.
     pub footer: Html,
 }
 
@@ -59,12 +59,9 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
         html! { <span style={format!("left:{x}px")}>{text.clone()}</span> }
     };
     let layout = VerticalLayout::new(props.height, timeline);
-    // Words about the place under the pointer keep to one line, or that place would move.
-    let is_long = !props.is_over_request
-        && props
-            .status
-            .as_ref()
-            .is_some_and(|status| status.contains(". "));
+    // While a request is hovered, keep the status to one line, or the chart would shift under the pointer.
+    let status = props.status.as_ref();
+    let is_long = !props.is_over_request && status.is_some_and(|status| status.contains(". "));
     html! {
         <section class={classes!("timeline", timeline.has_marks.then_some("with-marks"), layout.is_compact().then_some("low"))}
             aria-label={tr!("time.label")} dir="ltr">
@@ -115,7 +112,7 @@ pub fn TimelineChart(props: &TimelineChartProps) -> Html {
     }
 }
 
-/// What a band is called, at its beginning.
+/// Renders the label of a write outage at the start of its band.
 fn render_outage_label(outage: &OutageView) -> Html {
     html! {
         <span class="tl-outage-for" data-testid="outage" style={format!("left:{}px", outage.from)}>
@@ -124,7 +121,7 @@ fn render_outage_label(outage: &OutageView) -> Html {
     }
 }
 
-/// The position of the tooltip: on the side of the pointer where there is room.
+/// Returns the inline CSS that places the tooltip on the side of `x` with more space.
 fn tooltip_style(x: u32, width: u32) -> String {
     if x > width / 2 {
         format!("right:{}px", width.saturating_sub(x) + 8)
@@ -133,7 +130,7 @@ fn tooltip_style(x: u32, width: u32) -> String {
     }
 }
 
-/// The current branch, and the latest others.
+/// Returns the branches to draw: the most recent ones, plus the current branch if it is older.
 fn visible_branches(branches: &[BranchView]) -> impl Iterator<Item = &BranchView> {
     let left_out = branches.len().saturating_sub(MAX_BRANCHES_SHOWN);
     let (early, late) = branches.split_at(left_out);
@@ -141,7 +138,7 @@ fn visible_branches(branches: &[BranchView]) -> impl Iterator<Item = &BranchView
 }
 
 fn render_branch(branch: &BranchView, timeline: &TimelineView) -> Html {
-    // The end of the current branch moves: its bar goes to the edge, and `tl-rest` covers what has not happened yet.
+    // The current branch keeps growing, so its bar spans the chart and `tl-rest` masks the part that is in the future.
     let to = if branch.current {
         timeline.width
     } else {

@@ -1,4 +1,4 @@
-//! The time of the playhead, and the button for the branches.
+//! The timeline's clock: the playhead's time, the live indicator and the button that opens the branches panel.
 
 use super::message::Message;
 use crate::ui::components::{on_click, with_definition};
@@ -7,7 +7,6 @@ use crate::ui::scheduler::{MotionKind, view_animated};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
-/// `branches_open`: whether the panel of the branches is open.
 pub fn render_clock(player: &Player, branches_open: bool) -> Html {
     let branches = match player.session.branches().count() {
         1 => tr!("time.branches").to_owned(),

@@ -1,29 +1,29 @@
-//! What is where in the picture, from top to bottom, in pixels: the marks of requests, then the lanes of members.
+//! The vertical layout of the timeline chart, in pixels: request marks, plotted by latency, above the member lanes.
 
 use crate::timeline::LatencyBucket;
 use crate::view::timeline::TimelineView;
 
-/// The room for the marks in a low window.
+/// The height of the request marks' area in a compact timeline chart.
 const COMPACT_MARKS_HEIGHT_PX: u32 = 40;
-/// Lower pictures than this have only a strip for them.
+/// The chart height below which the timeline uses the compact layout.
 const COMPACT_BELOW_PX: u32 = 120;
-/// Lanes are at least this high, if that leaves half of the picture for the marks.
+/// The minimum height of a member's lane, unless the lanes would then take more than half of the chart.
 const MIN_LANE_HEIGHT_PX: u32 = 3;
-/// The room above the marks, for what the bands are called.
+/// The space above the request marks, reserved for outage labels.
 const OUTAGE_LABEL_HEIGHT_PX: u32 = 20;
-/// The room between the lowest mark and the lanes, and between the highest one and the edge.
+/// The gap between the lowest request mark and the lanes, and above the highest mark in the compact layout.
 const MARGIN_PX: u32 = 6;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct VerticalLayout {
-    /// The places of the highest and the lowest mark, if there are any.
+    /// The y coordinates of the highest and lowest latency, or `None` if the chart has no request marks.
     pub marks_y: Option<(u32, u32)>,
-    /// The edges of the lanes.
+    /// The y coordinates of the top and bottom of the lane area.
     pub lanes_y: (u32, u32),
 }
 
 impl VerticalLayout {
-    /// The plan of a picture of this height, with so many lanes.
+    /// Computes the layout of a timeline chart that is `height` pixels tall.
     pub fn new(height: u32, timeline: &TimelineView) -> VerticalLayout {
         if !timeline.has_marks {
             return VerticalLayout {
@@ -35,10 +35,8 @@ impl VerticalLayout {
             (MARGIN_PX, COMPACT_MARKS_HEIGHT_PX.min(height))
         } else {
             let lanes = MIN_LANE_HEIGHT_PX * timeline.lanes.len() as u32;
-            (
-                OUTAGE_LABEL_HEIGHT_PX,
-                height - lanes.clamp(height * 3 / 10, height / 2),
-            )
+            let lanes = lanes.clamp(height * 3 / 10, height / 2);
+            (OUTAGE_LABEL_HEIGHT_PX, height - lanes)
         };
         VerticalLayout {
             marks_y: Some((top, edge.saturating_sub(MARGIN_PX).max(top))),
@@ -46,22 +44,23 @@ impl VerticalLayout {
         }
     }
 
-    /// Whether the marks have a strip only.
+    /// Returns whether the chart is so short that its request marks get only a narrow strip.
     pub fn is_compact(&self) -> bool {
         self.marks_y.is_some() && self.lanes_y.1 < COMPACT_BELOW_PX
     }
 
-    /// Where a mark of this height is.
+    /// Returns the y coordinate of a request mark in the given latency bucket.
     pub fn latency_to_y(&self, height: LatencyBucket) -> u32 {
         let (top, bottom) = self.marks_y.unwrap_or_default();
         bottom - (bottom - top) * u32::from(height.0) / u32::from(LatencyBucket::MAX.0)
     }
 
-    /// The height of a mark at this place, and how many heights are so many pixels. `None` if no marks are near.
+    /// Returns the latency bucket at `y`, and the distance `pixels` converted to buckets. `None` if `y` is in the lanes
+    /// or the chart has no request marks.
     pub fn y_to_latency(&self, y: f64, pixels: u32) -> Option<(i32, u32)> {
         let (top, bottom) = self.marks_y?;
         let scale = f64::from(LatencyBucket::MAX.0) / f64::from(bottom.saturating_sub(top).max(1));
-        // `place` rounds down.
+        // Round up below, because `latency_to_y` rounds down.
         let height = (f64::from(bottom) - y) * scale;
         let reach = f64::from(pixels) * scale;
         (y < f64::from(self.lanes_y.0)).then_some((height.ceil() as i32, reach.ceil() as u32))
@@ -85,36 +84,25 @@ mod tests {
             lanes: vec![lane.clone(); members],
             ..TimelineView::default()
         };
-        for (height, members, lanes) in [
-            (166, 5, 117),
-            (166, 25, 91),
-            (64, 5, COMPACT_MARKS_HEIGHT_PX),
-            (0, 5, 0),
-        ] {
+        let compact = (64, 5, COMPACT_MARKS_HEIGHT_PX);
+        for (height, members, lanes) in [(166, 5, 117), (166, 25, 91), compact, (0, 5, 0)] {
             let layout = VerticalLayout::new(height, &timeline(true, members));
             assert_eq!(layout.lanes_y, (lanes, height));
-            let (highest, lowest) = (
-                layout.latency_to_y(LatencyBucket::MAX),
-                layout.latency_to_y(LatencyBucket(0)),
-            );
+            let highest = layout.latency_to_y(LatencyBucket::MAX);
+            let lowest = layout.latency_to_y(LatencyBucket(0));
             if height > 0 {
                 assert!(highest < lowest && lowest < lanes, "{layout:?}");
                 assert_eq!(layout.y_to_latency(lowest.into(), 0), Some((0, 0)));
             }
-            assert_eq!(
-                layout.y_to_latency(height.into(), 0),
-                None,
-                "there is a lane"
-            );
+            let at_bottom = layout.y_to_latency(height.into(), 0);
+            assert_eq!(at_bottom, None, "the bottom belongs to the lanes");
         }
         let layout = VerticalLayout::new(166, &timeline(true, 5));
         for height in 0..=LatencyBucket::MAX.0 {
             let y = layout.latency_to_y(LatencyBucket(height)).into();
             assert_eq!(layout.y_to_latency(y, 0), Some((height.into(), 0)));
         }
-        assert_eq!(
-            VerticalLayout::new(76, &timeline(false, 5)).lanes_y,
-            (0, 76)
-        );
+        let without_marks = VerticalLayout::new(76, &timeline(false, 5));
+        assert_eq!(without_marks.lanes_y, (0, 76));
     }
 }

@@ -1,4 +1,4 @@
-//! The transport of a lesson: a step back, play, a step forward, and the speed.
+//! A lesson's compact playback controls: step back, play/pause, step forward and speed.
 
 use super::message::Message;
 use crate::timeline::StepFilter;

@@ -1,45 +1,42 @@
+//! The timeline's `Message` enum: playback, stepping, seeking, undo and zoom.
+
 use crate::timeline::{BranchId, StepFilter};
 use crate::ui::components::chart::Gesture;
 
-/// What a person can ask of the timeline.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Message {
     TogglePlay,
-    /// Play at this step of the speed scale.
+    /// Sets a fixed playback speed, given as a step of the speed scale.
     SetSpeed(usize),
-    /// Play at automatic speed.
     SetAutoSpeed,
-    /// Play one step slower.
     Slower,
-    /// Play one step faster.
     Faster,
-    /// To the next step of a kind, or to the one before.
+    /// Moves the playhead to the next (`true`) or previous (`false`) simulation step that matches the filter.
     Step(StepFilter, bool),
-    /// To the next step of the chosen kind, or to the one before.
+    /// Moves the playhead to the next (`true`) or previous (`false`) step that matches the selected step filter.
     StepWithCurrentFilter(bool),
-    /// Choose what the step buttons step to.
+    /// Selects the kind of event that the step buttons jump to.
     SetStepFilter(StepFilter),
-    /// Select the next request that has a mark, or the one before.
+    /// Selects the next (`true`) or previous (`false`) request that is marked on the timeline.
     SelectAdjacentRequest(bool),
-    /// To the beginning of the run.
     SeekToStart,
-    /// To the end of the branch.
     SeekToEnd,
-    /// A tenth of the picture forward, or back.
+    /// Moves the playhead forward (`true`) or back (`false`) by a tenth of the visible time range.
     SeekByPage(bool),
-    /// To just before the last action.
+    /// Moves the playhead to just before the user's last action.
     Undo,
-    /// To just after the next action.
+    /// Moves the playhead to just after the user's next action.
     Redo,
-    /// Something was done with a pointer over the picture, or the picture has another size.
+    /// A pointer, wheel or resize event on the timeline chart.
     Gesture(Gesture),
-    /// Zoom in by this many notches, or out if the number is negative.
+    /// Zooms in by the given number of wheel notches, or out if it is negative.
     Zoom(i32),
     SwitchBranch(BranchId),
 }
 
 impl Message {
-    /// Whether this needs the permission to change the time. Playing, pausing and letting go do not.
+    /// Returns whether the message needs permission to control playback. Play/pause, resizing and ending a gesture
+    /// don't.
     pub fn needs_time_permission(&self) -> bool {
         use Gesture::{PointerCancel, PointerLeave, PointerUp, Resize};
         !matches!(

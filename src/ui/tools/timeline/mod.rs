@@ -1,7 +1,7 @@
-//! The timeline: the picture of the run with a lane per member, the buttons that play and step, and the clock.
+//! The timeline: a chart of the simulation run with a lane per member, the playback controls and the clock.
 //!
-//! The playhead and the ends of lanes are moved by [`pace`](crate::ui::pace), so nothing of the picture is drawn again
-//! while nothing happens.
+//! The [`scheduler`](crate::ui::scheduler) animates the playhead and the ends of the lanes, so the chart doesn't
+//! re-render while the cluster is idle.
 
 mod chart;
 mod clock;
@@ -26,17 +26,18 @@ use crate::ui::player::Player;
 use chart::TimelineChart;
 use yew::prelude::*;
 
-/// The picture: who could write, the requests, a lane per member, what happened, the branches.
+/// Renders the timeline chart: write outages, requests, a lane per member, event markers and branches.
 pub fn view(state: &State, player: &Player) -> Html {
     view_with_slots(state, player, Default::default())
 }
 
-/// The same, with something over the lanes, and something right below them that is as wide.
+/// Renders the timeline chart with extra content: `overlay` on top of the lanes, and `below` directly under them.
 pub fn view_with_slots(state: &State, player: &Player, [overlay, below]: [Html; 2]) -> Html {
-    let aria_times = match player.playback.is_playing {
-        // While the run plays, a screen reader that heard each change would never stop.
-        true => (SimTime::ZERO, state.timeline.window.to()),
-        false => (player.scene().position().time, player.scene().end().time),
+    // During playback, keep the ARIA values steady, or a screen reader would never stop announcing them.
+    let aria_times = if player.playback.is_playing {
+        (SimTime::ZERO, state.timeline.window.to())
+    } else {
+        (player.scene().position().time, player.scene().end().time)
     };
     html! {
         <TimelineChart timeline={state.timeline.clone()} retried={state.retried.clone()} height={state.height} tooltip={state.tooltip.clone()}

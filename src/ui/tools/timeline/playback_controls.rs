@@ -1,4 +1,4 @@
-//! The buttons beside the picture: play, step, undo, speed.
+//! The playback controls next to the timeline: undo, redo, step, play/pause, step filter and speed.
 
 use super::message::Message;
 use super::state::State;
@@ -12,7 +12,8 @@ use crate::ui::scheduler::{Memo, memo};
 use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
-/// `panel_buttons`: the buttons that open parts of the page on small screens. `has_lesson`: whether a lesson sets the speed.
+/// Renders the playback controls, followed by `panel_buttons`, which open panels on small screens. `has_lesson` removes
+/// the automatic speed option, since a lesson sets the speed.
 pub fn render_playback_controls(
     state: &State,
     player: &Player,
@@ -40,13 +41,13 @@ struct ControlsProps {
     is_playing: bool,
     /// The fixed speed; `None` for automatic speed.
     fixed_speed: Option<Speed>,
-    /// The present speed as a label. It is lower than the chosen one if the machine is too slow.
+    /// The label of the actual playback speed, which is below the selected speed if the computer can't keep up.
     actual_speed_label: String,
     offers_auto_speed: bool,
     step_filter: StepFilter,
 }
 
-/// What the step buttons can step to, with its name.
+/// The options of the step filter dropdown, with the message catalogue keys of their labels.
 const STEP_FILTERS: [(StepFilter, Key); 6] = [
     (StepFilter::Step, key!("time.by.event")),
     (StepFilter::Message, key!("time.by.message")),
@@ -86,20 +87,17 @@ impl ControlsProps {
     fn render_step_filter(&self) -> Html {
         let choices = STEP_FILTERS.map(|(filter, name)| (tr(name), filter == self.step_filter));
         let step_by = |chosen: usize| Message::SetStepFilter(STEP_FILTERS[chosen].0);
-        with_definition(
-            key!("word.step-by"),
-            dropdown(tr!("time.by"), choices, step_by),
-        )
+        let select = dropdown(tr!("time.by"), choices, step_by);
+        with_definition(key!("word.step-by"), select)
     }
 
     fn render_speed_select(&self) -> Html {
         let onchange = dispatcher().reform(|event: Event| {
-            input_value(&event)
-                .parse()
-                .map_or(Message::SetAutoSpeed, Message::SetSpeed)
+            let step = input_value(&event).parse();
+            step.map_or(Message::SetAutoSpeed, Message::SetSpeed)
         });
         let fixed = (0..=Speed::MAX_STEP).map(Speed::from_step).map(|speed| {
-            // An option that the user has once chosen ignores its attribute, so the key replaces it.
+            // After the user picks an option, the browser ignores `selected`. A new key makes Yew recreate the option.
             let (step, selected) = (speed.step().to_string(), Some(speed) == self.fixed_speed);
             html! { <option key={format!("{step}{selected}")} value={step.clone()} {selected}>{speed.long_label()}</option> }
         });

@@ -1,13 +1,15 @@
-//! The signs of requests, and what they mean.
+//! The timeline's request marks (a scatter plot of latency over time), with their legend and latency axis.
 
+use self::Symbol::{Class, Retried};
 use super::layout::VerticalLayout;
-use crate::timeline::{LatencyBucket, RequestClass};
+use crate::timeline::LatencyBucket;
+use crate::timeline::RequestClass::{self, Failed, Read, Unknown, Waiting, Write};
 use crate::view::timeline::{RequestMark, TimelineView};
 use crate::words::{Key, key, tr};
-use std::fmt::Write;
+use std::fmt::Write as _;
 use yew::prelude::*;
 
-/// The symbol of a mark.
+/// The symbol with which a request is plotted on the timeline.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Symbol {
     Class(RequestClass),
@@ -15,68 +17,44 @@ enum Symbol {
     Retried,
 }
 
-/// All symbols with their names, the most important last: it is drawn over the others.
+/// Each symbol with its CSS class and legend text, in drawing order: the most important is last, so it is on top.
 const SYMBOLS: [(Symbol, &str, Key); 6] = [
-    (
-        Symbol::Class(RequestClass::Read),
-        "tl-read",
-        key!("time.legend.read"),
-    ),
-    (
-        Symbol::Class(RequestClass::Write),
-        "tl-write",
-        key!("time.legend.write"),
-    ),
-    (Symbol::Retried, "tl-retried", key!("time.legend.retried")),
-    (
-        Symbol::Class(RequestClass::Waiting),
-        "tl-waiting",
-        key!("time.legend.waiting"),
-    ),
-    (
-        Symbol::Class(RequestClass::Unknown),
-        "tl-unknown",
-        key!("time.legend.unknown"),
-    ),
-    (
-        Symbol::Class(RequestClass::Failed),
-        "tl-failed",
-        key!("time.legend.failed"),
-    ),
+    (Class(Read), "tl-read", key!("time.legend.read")),
+    (Class(Write), "tl-write", key!("time.legend.write")),
+    (Retried, "tl-retried", key!("time.legend.retried")),
+    (Class(Waiting), "tl-waiting", key!("time.legend.waiting")),
+    (Class(Unknown), "tl-unknown", key!("time.legend.unknown")),
+    (Class(Failed), "tl-failed", key!("time.legend.failed")),
 ];
 
-/// Adds a symbol with this middle to a path.
+/// Appends a symbol centred on `(x, y)` to SVG path data.
 fn push_symbol(path: &mut String, symbol: Symbol, x: u32, y: u32) {
     // Writing to a string cannot fail.
     let _ = match symbol {
-        // The style sheet makes a dot of it.
-        Symbol::Class(RequestClass::Write) => write!(path, "M{x} {y}h0"),
-        Symbol::Class(RequestClass::Read) => {
-            write!(path, "M{x} {y}m-1.5 0a1.5 1.5 0 1 0 3 0a1.5 1.5 0 1 0-3 0")
-        }
-        Symbol::Class(RequestClass::Unknown) => write!(path, "M{x} {y}m0-4l4 4-4 4-4-4z"),
-        Symbol::Class(RequestClass::Failed) => write!(path, "M{x} {y}m-3-3l6 6m0-6l-6 6"),
-        Symbol::Class(RequestClass::Waiting) => write!(path, "M{x} {y}m0-3v6"),
-        Symbol::Retried => write!(path, "M{x} {y}m-2-3l4 3-4 3"),
+        // The style sheet draws this zero-length line as a dot.
+        Class(Write) => write!(path, "M{x} {y}h0"),
+        Class(Read) => write!(path, "M{x} {y}m-1.5 0a1.5 1.5 0 1 0 3 0a1.5 1.5 0 1 0-3 0"),
+        Class(Unknown) => write!(path, "M{x} {y}m0-4l4 4-4 4-4-4z"),
+        Class(Failed) => write!(path, "M{x} {y}m-3-3l6 6m0-6l-6 6"),
+        Class(Waiting) => write!(path, "M{x} {y}m0-3v6"),
+        Retried => write!(path, "M{x} {y}m-2-3l4 3-4 3"),
     };
 }
 
-/// Pairs each mark with its symbol. `retried` is a subsequence of the picture's marks.
+/// Pairs each request mark with its symbol. `retried` must be a subsequence of `timeline.requests`.
 fn marks_with_symbols(
     timeline: &TimelineView,
     retried: &[RequestMark],
 ) -> impl Iterator<Item = (RequestMark, Symbol)> {
     let mut retried = retried.iter().peekable();
-    timeline
-        .requests
-        .iter()
-        .map(move |mark| match retried.next_if_eq(&mark) {
-            Some(_) => (*mark, Symbol::Retried),
-            None => (*mark, Symbol::Class(mark.sign)),
-        })
+    let marks = timeline.requests.iter();
+    marks.map(move |mark| match retried.next_if_eq(&mark) {
+        Some(_) => (*mark, Retried),
+        None => (*mark, Class(mark.sign)),
+    })
 }
 
-/// The marks of all requests: one path for each symbol.
+/// Renders the marks of all requests, as one SVG path per symbol.
 pub fn render_marks(
     timeline: &TimelineView,
     retried: &[RequestMark],
@@ -92,12 +70,10 @@ pub fn render_marks(
     html! { <>{for paths}</> }
 }
 
-/// The names of the symbols that are in sight.
+/// Renders the legend for the request symbols that occur in the visible time range.
 pub fn render_legend(timeline: &TimelineView, retried: &[RequestMark]) -> Html {
     let is_visible = |symbol| marks_with_symbols(timeline, retried).any(|(_, s)| s == symbol);
-    let visible = SYMBOLS
-        .into_iter()
-        .filter(|(symbol, ..)| is_visible(*symbol));
+    let visible = SYMBOLS.into_iter().filter(|(s, ..)| is_visible(*s));
     let names = visible.map(|(symbol, class, name)| {
         let mut path = String::new();
         push_symbol(&mut path, symbol, 5, 5);
@@ -113,7 +89,7 @@ pub fn render_legend(timeline: &TimelineView, retried: &[RequestMark]) -> Html {
     }
 }
 
-/// The scale beside the marks: heights with their names.
+/// Renders the labels of the logarithmic latency axis, from 10 ms to 10 s.
 pub fn render_latency_axis(layout: VerticalLayout) -> Html {
     let labels = [
         ("10 s", 10_000_000),
@@ -128,7 +104,7 @@ pub fn render_latency_axis(layout: VerticalLayout) -> Html {
     html! { <div class="tl-scale" aria-hidden="true">{for labels}</div> }
 }
 
-/// The lines of the scale.
+/// Returns the SVG path data for the latency axis's horizontal grid lines.
 pub fn grid_lines_path(layout: VerticalLayout, width: u32) -> String {
     let heights = [10_000_000, 1_000_000, 100_000, 10_000]
         .map(|us| layout.latency_to_y(LatencyBucket::from_micros(us)));

@@ -1,4 +1,4 @@
-//! The state of the timeline, and what it does to the run. Uses no browser API.
+//! The timeline's `State` and its `update`: seeking, stepping, undo and request selection. Uses no browser API.
 
 use super::layout::VerticalLayout;
 use super::message::Message;
@@ -14,52 +14,53 @@ use crate::view::stage::geometry::Point;
 use crate::view::timeline::{self, RequestMark, TimelineView, Window, seek_target};
 use crate::words::tr;
 
-/// As near as this to the pointer counts as under it, in pixels.
+/// The maximum distance from the pointer at which a request mark counts as hovered, in pixels.
 const HIT_RADIUS_PX: u32 = 5;
-/// How often a picture is made again that changes with time alone, in microseconds of a run that plays.
+/// The interval at which the chart is recomputed during playback when only time advances, in simulated microseconds.
 const REDRAW_INTERVAL_US: u64 = 100_000;
 
 #[derive(Default)]
 pub struct State {
     pub timeline: Shared<TimelineView>,
-    /// The marks of attempts that were retried.
+    /// The marks of failed request attempts that the client retried.
     pub retried: Shared<Vec<RequestMark>>,
-    /// The position of the tooltip in pixels, and its text.
+    /// The tooltip's x position in pixels, and its text.
     pub tooltip: Option<(u32, String)>,
-    /// The height of the lanes and the marks above them, in pixels.
+    /// The height of the plot area (request marks and member lanes), in pixels.
     pub height: u32,
     /// The request whose mark is under the pointer.
     pub hovered_request: Option<OperationId>,
-    /// The mark of the request that the inspector tells of.
+    /// The mark of the request whose *Why?* explanation is open.
     pub selected_mark: Option<RequestMark>,
-    /// How long nobody could write, as a sentence.
+    /// A sentence that says how long writes were unavailable.
     pub outage_summary: Option<String>,
-    /// The playhead in words, while the run is paused.
+    /// A description of the playhead's position. Empty during playback.
     pub playhead_text: String,
-    /// What the step buttons step to.
+    /// The kind of event that the step buttons jump to.
     pub step_filter: StepFilter,
-    /// The visible part of the run.
+    /// The chart's width, zoom and pointer state.
     pub viewport: Viewport,
-    /// Where the last undo led. If somebody continues from there, a new branch begins.
+    /// The playhead's position after the last undo. Playing or stepping forward from there forks a new branch.
     undo_position: Option<Position>,
-    /// The last position of the playhead. When it moves, it has to stay visible.
+    /// The playhead's position at the last refresh. When it changes, a zoomed chart scrolls to keep the playhead
+    /// visible.
     last_playhead: Position,
-    /// The last place of the pointer.
+    /// The last known position of the pointer.
     pointer: Point,
-    /// The request on whose mark a finger has come down, until it moves.
+    /// The request whose mark is being pressed. Cleared if the press turns into a drag.
     pressed_request: Option<OperationId>,
     cache_key: Option<CacheKey>,
 }
 
-/// Everything that the picture depends on.
+/// The inputs of the cached [`TimelineView`], which is recomputed when they change.
 #[derive(Clone, Copy, PartialEq)]
 struct CacheKey {
     branch: BranchId,
-    /// The number of changes to the branch's outline.
+    /// The number of changes to the branch's `RunSummary`.
     change_count: u64,
-    /// The session's edits, which include renamed and deleted branches.
+    /// The session's edit count, which also counts renaming and deleting branches.
     edit_count: u64,
-    /// The end of the branch, rounded, while something in the picture grows with time.
+    /// The end time of the branch in redraw intervals, or `None` if nothing in the chart grows with time.
     end: Option<u64>,
     window: Window,
     width: u32,
@@ -75,13 +76,10 @@ impl Tool for State {
         }
         match message {
             Message::TogglePlay => {
-                // The words of a selected mark would hide how long nobody could write, and so would a long message.
-                let hides = self.selected_mark.is_some()
-                    || player
-                        .status
-                        .as_ref()
-                        .is_some_and(|status| status.contains(". "));
-                if player.incident.is_some() || hides && !player.playback.is_playing {
+                // A selected request's description or a long status message would hide the outage summary.
+                let is_long = player.status.as_ref().is_some_and(|s| s.contains(". "));
+                let hides_summary = self.selected_mark.is_some() || is_long;
+                if player.incident.is_some() || hides_summary && !player.playback.is_playing {
                     player.status = None;
                 }
                 self.fork_after_undo(player);
@@ -109,10 +107,8 @@ impl Tool for State {
                 player.status = None;
             }
             Message::SeekByPage(forward) => {
-                let (by, now) = (
-                    self.window(player).span_us / 10,
-                    player.scene().position().time,
-                );
+                let by = self.window(player).span_us / 10;
+                let now = player.scene().position().time;
                 let target = if forward {
                     now.after(by)
                 } else {
@@ -121,23 +117,20 @@ impl Tool for State {
                 player.scene_mut().seek(target);
                 player.status = None;
             }
-            // Nobody has done anything in an incident.
+            // An incident is read from the logs of a real cluster, so it has no user actions to undo.
             Message::Undo | Message::Redo if player.incident.is_some() => {}
             Message::Undo => self.undo(player),
             Message::Redo => self.redo(player),
             Message::Gesture(gesture) => {
                 self.track_pointer(gesture, player);
-                if let Some(x) = self
-                    .viewport
-                    .handle_gesture(gesture, player.scene().whole())
-                {
+                let full = player.scene().whole();
+                if let Some(x) = self.viewport.handle_gesture(gesture, full) {
                     self.seek_to_pointer(x, matches!(gesture, Gesture::PointerDown(..)), player);
                 }
             }
             Message::Zoom(notches) => {
-                let scene = player.scene();
-                self.viewport
-                    .zoom_by(notches, scene.position().time, scene.whole());
+                let (now, full) = (player.scene().position().time, player.scene().whole());
+                self.viewport.zoom_by(notches, now, full);
             }
             Message::SwitchBranch(id) => player.switch_branch(id),
         }
@@ -154,12 +147,9 @@ impl Tool for State {
         }
         let (window, width) = (self.window(player), self.viewport.width);
         let end = scene.end().time;
-        // In a pause, people compare the band with the header.
-        let every_us = if player.playback.is_playing {
-            REDRAW_INTERVAL_US
-        } else {
-            1
-        };
+        let is_playing = player.playback.is_playing;
+        // While paused, be exact: users compare an outage band's duration with the one in the top bar.
+        let every_us = if is_playing { REDRAW_INTERVAL_US } else { 1 };
         let inputs = CacheKey {
             branch: player.session.current_branch(),
             change_count: scene.outline().change_count(),
@@ -173,41 +163,33 @@ impl Tool for State {
             let timeline = scene.timeline(window, width);
             self.retried
                 .set_if_changed(timeline.retried_marks(scene.outline()));
-            // Much of what happens is not seen here.
+            // Many events don't change the chart. Keep the old `Shared` then, so that it isn't re-rendered.
             if *self.timeline != timeline {
                 self.timeline = Shared::new(timeline);
             }
         }
-        self.playhead_text = if player.playback.is_playing {
+        self.playhead_text = if is_playing {
             String::new()
         } else {
             scene.playhead_words()
         };
-        // Logs tell only when there was no leader.
+        // An incident's logs show only when there was no leader, not when writes were unavailable.
         let is_run = player.incident.is_none();
         let summary = is_run.then(|| timeline::outage_summary(scene.outline(), end));
         self.outage_summary = summary.flatten();
-        self.selected_mark = match player
-            .why_topic
-            .filter(|_| player.open_views.contains(&ViewId::Why))
-        {
+        let is_why_open = player.open_views.contains(&ViewId::Why);
+        self.selected_mark = match player.why_topic.filter(|_| is_why_open) {
             Some(Topic::Operation(id)) => self.timeline.mark_of(scene.outline(), id, end),
             _ => None,
         };
-        self.hovered_request = self
-            .viewport
-            .hover_x
-            .and_then(|x| self.request_at(x, player));
-        let request = self
-            .hovered_request
-            .and_then(|id| scene.request_words(id, end));
-        let tooltip = |x| {
-            (
-                x,
-                request.unwrap_or_else(|| scene.under_words(&self.timeline, x)),
-            )
-        };
-        self.tooltip = self.viewport.hover_x.map(tooltip);
+        let hover_x = self.viewport.hover_x;
+        let hovered = hover_x.and_then(|x| self.request_at(x, player));
+        self.hovered_request = hovered;
+        self.tooltip = hover_x.map(|x| {
+            let request = hovered.and_then(|id| scene.request_words(id, end));
+            let text = request.unwrap_or_else(|| scene.under_words(&self.timeline, x));
+            (x, text)
+        });
     }
 
     fn reset(&mut self) {
@@ -225,32 +207,30 @@ impl Tool for State {
 }
 
 impl State {
-    /// The visible part of the run.
+    /// Returns the time range that the timeline shows: the zoomed range, or else the entire run.
     pub fn window(&self, player: &Player) -> Window {
-        self.viewport
-            .zoom_window
-            .unwrap_or_else(|| player.scene().whole())
+        let zoomed = self.viewport.zoom_window;
+        zoomed.unwrap_or_else(|| player.scene().whole())
     }
 
-    /// The request whose mark is near this pixel and the pointer.
+    /// Returns the request whose mark is near pixel column `x` and the pointer's last y position.
     fn request_at(&self, x: u32, player: &Player) -> Option<OperationId> {
-        let layout = VerticalLayout::new(self.height, &self.timeline);
+        let timeline = &self.timeline;
+        let layout = VerticalLayout::new(self.height, timeline);
         let (height, reach) = layout.y_to_latency(self.pointer.y, HIT_RADIUS_PX)?;
-        let mark = self
-            .timeline
-            .request_near(x, height, (HIT_RADIUS_PX, reach))?;
-        self.timeline.request_of(player.scene().outline(), mark)
+        let mark = timeline.request_near(x, height, (HIT_RADIUS_PX, reach))?;
+        timeline.request_of(player.scene().outline(), mark)
     }
 
-    /// A click on a mark selects its request. Whoever drags from there moves the playhead.
+    /// Tracks the pointer and the chart's height, and selects a request when its mark is clicked rather than dragged.
     fn track_pointer(&mut self, gesture: Gesture, player: &mut Player) {
         match gesture {
             Gesture::Resize(_, height) => self.height = height as u32,
             Gesture::PointerDown(_, at) => {
                 self.pointer = at;
-                let is_second = self.viewport.is_scrubbing();
+                let is_second_finger = self.viewport.is_scrubbing();
                 let x = at.x.max(0.0) as u32;
-                self.pressed_request = self.request_at(x, player).filter(|_| !is_second);
+                self.pressed_request = self.request_at(x, player).filter(|_| !is_second_finger);
             }
             Gesture::PointerMove(_, at) => self.pointer = at,
             Gesture::PointerUp(..) => {
@@ -263,7 +243,8 @@ impl State {
         }
     }
 
-    /// Selects the mark after the selected one, or before it. Without one, it begins at the playhead.
+    /// Selects the marked request after or before the selected request, or relative to the playhead if none is
+    /// selected.
     fn select_adjacent_request(&self, forward: bool, player: &mut Player) {
         let summary = player.scene().outline();
         // Requests are numbered from 1, in the order in which they were sent.
@@ -285,12 +266,12 @@ impl State {
             return;
         };
         select_request(id, player);
-        // A screen reader says which one it is, and Tab goes on in its answer.
+        // The status tells a screen reader which request it is. Moving the focus lets Tab continue in the explanation.
         player.status = player.scene().request_words(id, player.scene().end().time);
         player.emit(Effect::Focus(".why"));
     }
 
-    /// Moves the playhead to a pixel. A finger that has just come down there means what happened near it.
+    /// Moves the playhead to pixel column `x`. The initial press (`is_down`) snaps to a nearby event marker.
     fn seek_to_pointer(&mut self, x: u32, is_down: bool, player: &mut Player) {
         if is_down && self.pressed_request.is_some() {
             return;
@@ -310,7 +291,8 @@ impl State {
         player.status = None;
     }
 
-    /// Begins a new branch if the playhead is where an undo led, so that the undone action does not happen again.
+    /// Forks a new branch if the playhead is still where the last undo left it, so that the undone action isn't
+    /// replayed.
     fn fork_after_undo(&mut self, player: &mut Player) {
         let undone = self.undo_position.take();
         if undone == Some(player.session.position()) && !player.session.is_live() {
@@ -349,7 +331,8 @@ impl State {
     }
 }
 
-/// Asks what has become of a request. Answers tell of the past, so the playhead goes to its end if that lies ahead.
+/// Opens a request's *Why?* explanation. Explanations cover only the past, so this first seeks forward to the response,
+/// or to the end of the branch if there is none.
 fn select_request(id: OperationId, player: &mut Player) {
     let request = player.session.summary().request(id);
     let returned = request.and_then(|request| request.returned);

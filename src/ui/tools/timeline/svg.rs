@@ -1,5 +1,5 @@
-//! The picture itself: bands, marks of requests, lanes with what happened in them. However long the run is, this is some
-//! thirty elements: everything with the same look is one path.
+//! The timeline's SVG: outage bands, request marks and a lane per member. All shapes with the same style share one
+//! `<path>`, so there are only about thirty elements however long the run is.
 
 use super::layout::VerticalLayout;
 use super::request_marks::{grid_lines_path, render_marks};
@@ -10,13 +10,12 @@ use crate::view::timeline::{RequestMark, TickKind, TimelineView};
 use std::fmt::Write;
 use yew::prelude::*;
 
-/// The picture, drawn again only when it has changed.
 #[derive(PartialEq)]
 pub struct TimelineSvgProps {
     pub timeline: Shared<TimelineView>,
-    /// The marks of attempts that were retried.
+    /// The marks of failed request attempts that the client retried.
     pub retried: Shared<Vec<RequestMark>>,
-    /// Its height in pixels.
+    /// The height of the SVG in pixels.
     pub height: u32,
 }
 
@@ -54,28 +53,24 @@ impl Memo for TimelineSvgProps {
     }
 }
 
-/// The bars, or the ticks, of one look.
+/// An SVG path that collects all shapes with the same CSS class and inline style.
 struct StyledPath {
     class: &'static str,
     style: &'static str,
     path: String,
 }
 
-/// The path of the look with this class and style.
+/// Returns the path data for the given CSS class and inline style, adding an empty path if there is none yet.
 fn get_or_insert_path<'a>(
     paths: &'a mut Vec<StyledPath>,
     class: &'static str,
     style: &'static str,
 ) -> &'a mut String {
-    let known = paths
-        .iter()
-        .position(|p| p.class == class && p.style == style);
+    let is_match = |p: &StyledPath| p.class == class && p.style == style;
+    let known = paths.iter().position(is_match);
     let index = known.unwrap_or_else(|| {
-        paths.push(StyledPath {
-            class,
-            style,
-            path: String::new(),
-        });
+        let path = String::new();
+        paths.push(StyledPath { class, style, path });
         paths.len() - 1
     });
     &mut paths[index].path
@@ -86,24 +81,23 @@ fn push_rect(path: &mut String, x: u32, y: u32, width: u32, height: u32) {
     let _ = write!(path, "M{x} {y}h{width}v{height}h-{width}z");
 }
 
-/// The lanes of the members while they are drawn.
+/// A builder of the SVG paths for the timeline's member lanes.
 struct LanePainter<'a> {
     timeline: &'a TimelineView,
-    /// The top and the bottom.
+    /// The top and bottom of the lane area, in pixels.
     y_range: (u32, u32),
     paths: Vec<StyledPath>,
 }
 
 impl LanePainter<'_> {
-    /// The path of the look with this class.
     fn path_for_class(&mut self, class: &'static str) -> &mut String {
         get_or_insert_path(&mut self.paths, class, "")
     }
 
-    /// The top and the height of a lane.
+    /// Returns the top and the height of a lane, in pixels.
     fn lane_bounds(&self, index: usize) -> (u32, u32) {
         let (top, bottom) = self.y_range;
-        // With one or two lanes, each is as high as with three.
+        // With one or two lanes, keep the height that three would have.
         let count = self.timeline.lanes.len().max(3) as u32;
         let edge = |index: u32| top + (bottom - top) * index / count;
         let index = index as u32;
@@ -134,7 +128,7 @@ impl LanePainter<'_> {
         }
     }
 
-    /// A dashed frame around what no line says.
+    /// Draws a dashed outline around the time ranges whose status was inferred, not stated by an etcd log line.
     fn draw_inferred_ranges(&mut self) {
         for (member, from, to) in &self.timeline.concluded {
             let mut lanes = self.timeline.lanes.iter();
@@ -146,15 +140,12 @@ impl LanePainter<'_> {
         }
     }
 
-    /// An edge around the lanes while the network is cut.
+    /// Draws a bracket over all lanes for the duration of each network partition.
     fn draw_partitions(&mut self) {
         let (top, bottom) = self.y_range;
         for (from, to) in &self.timeline.cuts {
-            let _ = write!(
-                self.path_for_class("tl-cut"),
-                "M{from} {bottom}V{}H{to}V{bottom}",
-                top + 1
-            );
+            let path = self.path_for_class("tl-cut");
+            let _ = write!(path, "M{from} {bottom}V{}H{to}V{bottom}", top + 1);
         }
     }
 

@@ -1,4 +1,4 @@
-//! Tests of what a person can do with the timeline, without a browser.
+//! Tests of the timeline's message handling, without a browser.
 
 use super::layout::VerticalLayout;
 use super::{Message, State};
@@ -13,14 +13,13 @@ use crate::view::inspector::why::Topic;
 use crate::view::stage::geometry::Point;
 use crate::view::timeline::Window;
 
-/// A run with its timeline.
 struct Fixture {
     player: Player,
     state: State,
 }
 
 impl Fixture {
-    /// A run that has gone on for some seconds, paused.
+    /// Returns a five-member cluster that is paused after four seconds, with a timeline 1000 pixels wide.
     fn new() -> Fixture {
         let session = Session::new(WorldOptions::with_members(5), 7).unwrap();
         let mut page = Fixture {
@@ -96,7 +95,7 @@ fn dragging_moves_the_playhead_and_suspends_playback() {
     assert_eq!(page.now(), window.time_at(500, 1000));
     page.gesture(Gesture::PointerCancel(1));
     page.player.advance(50_000);
-    assert!(page.now() > window.time_at(500, 1000), "it goes on");
+    assert!(page.now() > window.time_at(500, 1000), "playback resumes");
 }
 
 #[test]
@@ -133,7 +132,7 @@ fn two_fingers_zoom_and_do_not_seek() {
     assert!(page.window().span_us < full.span_us / 2);
     page.gesture(Gesture::PointerCancel(2));
     page.gesture(Gesture::PointerMove(1, point_at(100)));
-    assert_eq!(page.now(), now, "the finger that stays does not jump");
+    assert_eq!(page.now(), now, "the remaining finger does not seek");
     page.gesture(Gesture::PointerCancel(1));
     page.send(Message::Zoom(-99));
     assert_eq!(page.window(), full);
@@ -195,7 +194,7 @@ fn each_step_filter_steps_forward_and_back() {
         assert_eq!(page.player.session.steps(), first);
     }
     page.send(Message::Step(StepFilter::Violation, false));
-    assert!(!page.status().is_empty(), "there is none, and it says so");
+    assert!(!page.status().is_empty(), "reports that no step matches");
 }
 
 #[test]
@@ -223,11 +222,8 @@ fn playing_after_undo_forks_without_the_action() {
     assert!(!page.player.playback.is_playing);
     assert!(page.player.session.operations().is_empty());
     page.send(Message::Undo);
-    assert!(
-        page.status().contains("infra2 crashed"),
-        "{}",
-        page.status()
-    );
+    let status = page.status();
+    assert!(status.contains("infra2 crashed"), "{status}");
     assert!(page.is_running(2));
     page.send(Message::Undo);
     assert!(!page.status().is_empty(), "there is nothing more to undo");
@@ -235,8 +231,8 @@ fn playing_after_undo_forks_without_the_action() {
     for _ in 0..20 {
         page.player.advance(50_000);
     }
-    assert!(page.is_running(2), "it was undone");
-    assert_eq!(page.player.session.branches().count(), 2, "and is kept");
+    assert!(page.is_running(2), "the crash is not replayed");
+    assert_eq!(page.player.session.branches().count(), 2, "undo forks");
 }
 
 #[test]
@@ -270,13 +266,11 @@ fn timeline_updates_when_a_branch_is_renamed_or_deleted() {
     page.send(Message::SeekToStart);
     page.crash(1);
     let [main, other] = &page.state.timeline.branches[..] else {
-        panic!("two branches are drawn");
+        panic!("expected two branches");
     };
     let (main, other) = (main.id, other.id);
-    page.player
-        .session
-        .rename_branch(other, "without infra1")
-        .unwrap();
+    let session = &mut page.player.session;
+    session.rename_branch(other, "without infra1").unwrap();
     page.refresh();
     assert_eq!(page.state.timeline.branches[1].name, "without infra1");
 
@@ -300,7 +294,7 @@ fn new_run_resets_the_zoom_but_keeps_the_step_filter() {
     assert_eq!(page.state.step_filter, StepFilter::Election);
 }
 
-/// Lets a client send twenty requests a second for three seconds.
+/// Runs a client workload of twenty requests per second for three seconds.
 fn run_workload(page: &mut Fixture) {
     let load = Some(Workload {
         per_second: 20,
@@ -312,7 +306,7 @@ fn run_workload(page: &mut Fixture) {
     page.refresh();
 }
 
-/// The middle of the picture's first mark, and its request.
+/// Returns the centre of the timeline's first request mark, and the id of its request.
 fn first_mark(page: &Fixture) -> (Point, OperationId) {
     let timeline = &page.state.timeline;
     let mark = timeline.requests[0];
@@ -338,7 +332,7 @@ fn click_on_a_request_mark_selects_it_without_seeking() {
         assert_eq!(page.player.status, None);
         let effect = page.player.effects.pop();
         let Some(Effect::Navigate(Navigation::Explain(selected))) = effect else {
-            panic!("a request is selected");
+            panic!("expected a Why? explanation");
         };
         assert_eq!(selected, Some(Topic::Operation(id)));
         assert_eq!(page.now(), now);
@@ -347,10 +341,8 @@ fn click_on_a_request_mark_selects_it_without_seeking() {
         assert_eq!(page.state.hovered_request, None);
         page.gesture(Gesture::PointerDown(1, lanes));
         page.gesture(Gesture::PointerUp(1, lanes));
-        assert!(
-            page.player.effects.is_empty() && page.now() < now,
-            "below it, a click seeks"
-        );
+        assert!(page.player.effects.is_empty());
+        assert!(page.now() < now, "a click on the lanes seeks");
     }
 }
 
@@ -389,7 +381,7 @@ fn drag_from_a_mark_moves_the_playhead() {
 #[test]
 fn ongoing_outage_updates_its_band_and_summary() {
     let mut page = Fixture::new();
-    assert_eq!(page.state.outage_summary, None, "a start is no outage");
+    assert_eq!(page.state.outage_summary, None, "startup is not an outage");
     let leader = page.player.session.world().leader().unwrap().id();
     let links = Links::Of(leader);
     page.apply_action(Action::CutLinks { links });
@@ -400,10 +392,8 @@ fn ongoing_outage_updates_its_band_and_summary() {
         page.refresh();
         labels.push(page.state.timeline.outages.last().unwrap().label.clone());
     }
-    assert!(
-        labels[0].contains("write outage") && labels[0] != labels[1],
-        "{labels:?}"
-    );
+    assert!(labels[0].contains("write outage"), "{labels:?}");
+    assert_ne!(labels[0], labels[1]);
     let summary = page.state.outage_summary.unwrap();
     assert!(summary.starts_with("Writes unavailable for "), "{summary}");
 }
@@ -421,7 +411,7 @@ fn paused_outage_band_matches_the_summary() {
         page.refresh();
     }
     let band = |page: &Fixture| page.state.timeline.outages.last().unwrap().label.clone();
-    assert!(band(&page).contains("110 ms"), "it is drawn now and then");
+    assert!(band(&page).contains("110 ms"), "redraws are throttled");
     page.send(Message::TogglePlay);
     assert!(band(&page).contains("117 ms"), "{}", band(&page));
     assert!(page.state.outage_summary.unwrap().contains("117 ms"));
