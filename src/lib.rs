@@ -1,7 +1,7 @@
 //! Quorum: an etcd cluster that runs inside a web page, made to be broken and understood.
 //!
 //! `ARCHITECTURE.md` has a map of the code. This package holds the web app. Everything else is in separate crates,
-//! which are re-exported here in reading order.
+//! which are re-exported here.
 //!
 //! **The stable API**, which changes only with a major version, is [`raft`], [`kv`], [`cluster`], [`timeline`], [`script`] and
 //! [`check`]. Each begins with an introduction and an example. `examples/partition.rs` is a complete program.
@@ -13,51 +13,50 @@
 
 #![recursion_limit = "512"]
 
+// crates/engine
 pub use quorum_base as base;
-
-pub use quorum_raft as raft;
-
-pub use quorum_kv as kv;
-
-pub use quorum_sim as sim;
-
-pub use quorum_cluster as cluster;
-
-pub use quorum_etcdctl as etcdctl;
-
 pub use quorum_check as check;
-
-pub use quorum_history as history;
-
+pub use quorum_cluster as cluster;
+pub use quorum_kv as kv;
+pub use quorum_raft as raft;
+pub use quorum_sim as sim;
 pub use quorum_timeline as timeline;
 
-pub use quorum_chaos as chaos;
+// crates/presentation
+pub use quorum_words as words;
 
-pub use quorum_benchmark as benchmark;
+/// View models: everything that the app renders, as plain data. This facade combines `quorum-view` with the view crates
+/// of log analysis, lessons and homework.
+pub mod view {
+    pub use quorum_homework_view as submissions;
+    pub use quorum_incident_view as incident;
+    pub use quorum_lesson_view as lesson;
+    pub use quorum_view::*;
 
-pub use quorum_script as script;
+    quorum_base::deprecated_aliases! {
+        "submissions" => pub use quorum_homework_view as proofs;
+    }
+}
 
+// crates/teaching
 pub use quorum_lessons as lessons;
+
+// crates/operations
+pub use quorum_etcdctl as etcdctl;
+pub use quorum_incident as incident;
+
+// crates/automation
+pub use quorum_benchmark as benchmark;
+pub use quorum_chaos as chaos;
+#[cfg(not(target_arch = "wasm32"))]
+pub use quorum_headless as headless;
+pub use quorum_history as history;
+pub use quorum_script as script;
 
 // Deprecated module names from the first release.
 pub mod lesson;
 pub mod load;
 
-pub use quorum_words as words;
-
-pub use quorum_incident as incident;
-
-/// View models: everything that the app renders, as plain data. `proofs`, `incident` and `lesson` are separate crates.
-pub mod view {
-    pub use quorum_homework_view as proofs;
-    pub use quorum_incident_view as incident;
-    pub use quorum_lesson_view as lesson;
-    pub use quorum_view::*;
-}
-
 // The UI runs only in a browser, so native builds compile it only for tests and docs.
 #[cfg(all(feature = "page", any(target_arch = "wasm32", test, doc)))]
 pub mod ui;
-
-#[cfg(not(target_arch = "wasm32"))]
-pub use quorum_headless as headless;

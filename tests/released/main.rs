@@ -2,6 +2,8 @@
 //! stored with it opens whole and plays as it did. Nothing in this folder changes, it only grows.
 #![allow(deprecated, reason = "released names are the subject")]
 
+#[allow(unused_imports, reason = "that they can be imported is the test")]
+mod facade;
 mod forms;
 #[rustfmt::skip]
 #[allow(unused_imports, reason = "that they can be imported is the test")]

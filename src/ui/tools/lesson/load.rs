@@ -12,7 +12,7 @@ use crate::ui::player::{Effect, Navigation, Player, ViewId};
 use crate::view::Wording;
 use crate::view::embed::EmbedContent;
 use crate::view::lesson::{self as view, source_urls};
-use crate::view::proofs::Assignment;
+use crate::view::submissions::Assignment;
 use crate::words::{language, tr};
 use std::collections::BTreeSet;
 

@@ -52,7 +52,7 @@ use crate::ui::browser::ListedLesson;
 use crate::ui::player::{Chunk, Highlights, Player, RefreshPriority, Tool};
 use crate::ui::scheduler::Shared;
 use crate::view::lesson::{self as view, LeaderChange, LessonPage, LessonTimeline, RuleImpact};
-use crate::view::proofs::Assignment;
+use crate::view::submissions::Assignment;
 use crate::words::glossary::Term;
 use pacing::Pacer;
 use puzzle::PuzzleStatus;

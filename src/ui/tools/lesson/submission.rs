@@ -12,7 +12,7 @@ use crate::ui::components::{
 };
 use crate::ui::player::{Effect, Player, dispatcher};
 use crate::view::Wording;
-use crate::view::proofs::{Assignment, Column};
+use crate::view::submissions::{Assignment, Column};
 use crate::words::{key, tr};
 use yew::prelude::*;
 

@@ -11,7 +11,7 @@ use crate::timeline::MAX_TEXT;
 use crate::ui::browser::read_file;
 use crate::ui::player::{Effect, Player, Tool, dispatcher};
 use crate::view::lesson::source_urls;
-use crate::view::proofs::{GradeTable, Gradebook, has_submissions, tables};
+use crate::view::submissions::{GradeTable, Gradebook, has_submissions, tables};
 use crate::words::tr;
 use web_sys::File;
 

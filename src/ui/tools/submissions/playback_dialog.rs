@@ -5,7 +5,7 @@ use super::{CellPosition, Message};
 use crate::ui::browser::base_url;
 use crate::ui::components::{Dialog, close_button};
 use crate::ui::player::dispatcher;
-use crate::view::proofs::{GradeTable, TaskGrade};
+use crate::view::submissions::{GradeTable, TaskGrade};
 use crate::words::{language, tr};
 use yew::prelude::*;
 

@@ -5,7 +5,7 @@ use crate::ui::browser::copy_field;
 use crate::ui::components::{copy_status_text, on_click};
 use crate::ui::player::dispatcher;
 use crate::view::Wording;
-use crate::view::proofs::{Cell, Column, GradeTable, StudentRow, TaskGrade, to_tsv};
+use crate::view::submissions::{Cell, Column, GradeTable, StudentRow, TaskGrade, to_tsv};
 use crate::words::tr;
 use yew::prelude::*;
 
