@@ -1,5 +1,5 @@
-// What a person does with the page, as functions: the vocabulary of the browser tests. The hooks are listed at the top
-// of src/ui/mod.rs.
+// What a person does with the page, as functions: the vocabulary of the browser tests. The selectors are listed in
+// selectors.md.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
