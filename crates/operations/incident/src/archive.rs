@@ -1,24 +1,24 @@
-//! Keeps the lines of the log files, compressed, so that any line can be shown again. They take a tenth of their size,
-//! and reading them here is quicker than asking the browser for the file.
+//! LZ4-compressed storage for the raw lines of a log file, so that any line can be shown again. The lines shrink to a
+//! tenth of their size, and reading them here is faster than asking the browser for the file.
 
-/// The size of a block before compression, in bytes. To read one line its whole block is decompressed.
+/// The uncompressed size of a block. Reading one line decompresses its whole block.
 const BLOCK_BYTES: usize = 1 << 16;
 
 /// Consecutive lines of a file.
 #[derive(Clone, Debug, Default)]
 struct Block {
-    /// The number of the first line, from 1.
+    /// The 1-based line number of the block's first line.
     first_line: u32,
-    /// The lines, compressed with LZ4, each with a line break at its end.
+    /// The newline-terminated lines, compressed with LZ4.
     compressed: Vec<u8>,
 }
 
-/// All lines of one file. The last ones are not compressed yet.
+/// All lines of one log file, in compressed blocks. The most recent lines are buffered uncompressed.
 #[derive(Clone, Debug, Default)]
 pub struct LineArchive {
     blocks: Vec<Block>,
     pending: String,
-    /// The number of the first line in `open`.
+    /// The line number of the first line in `pending`.
     first_pending_line: u32,
     line_count: u32,
 }
@@ -49,32 +49,29 @@ impl LineArchive {
         self.line_count
     }
 
-    /// Decompresses the block with this line. Also returns the number of the first line in it.
+    /// Returns the first line number and the text of the block that contains line `number`.
     fn decompress_block(&self, number: u32) -> (u32, String) {
         if !self.pending.is_empty() && number >= self.first_pending_line {
             return (self.first_pending_line, self.pending.clone());
         }
-        let after = self
-            .blocks
-            .partition_point(|block| block.first_line <= number);
+        let starts_before = |block: &Block| block.first_line <= number;
+        let after = self.blocks.partition_point(starts_before);
         let Some(block) = self.blocks[..after].last() else {
             return (number, String::new());
         };
-        let text = lz4_flex::decompress_size_prepended(&block.compressed).unwrap_or_default();
-        (
-            block.first_line,
-            String::from_utf8(text).unwrap_or_default(),
-        )
+        let bytes = lz4_flex::decompress_size_prepended(&block.compressed).unwrap_or_default();
+        let text = String::from_utf8(bytes).unwrap_or_default();
+        (block.first_line, text)
     }
 
-    /// Returns up to `count` lines, beginning with line number `from`.
+    /// Returns up to `count` lines, starting at the 1-based line number `from`.
     pub fn read(&self, from: u32, count: u32) -> Vec<String> {
         let from = from.max(1);
         let picked = self.read_numbered(from..from.saturating_add(count));
         picked.into_iter().map(|(_, line)| line).collect()
     }
 
-    /// Returns the lines with these numbers, which must be in ascending order.
+    /// Returns the number and text of each line in `numbers`, which must be in ascending order.
     pub fn read_numbered(&self, numbers: impl IntoIterator<Item = u32>) -> Vec<(u32, String)> {
         let mut picked = Vec::new();
         let mut numbers = numbers.into_iter().peekable();
@@ -109,12 +106,9 @@ mod tests {
             let expected: Vec<String> = (from..=(from + 1_999).min(20_000)).map(line).collect();
             assert_eq!(archive.read(from, 2_000), expected, "{from}");
         }
-        let some = [1, 2, 700, 9_000, 9_001, 20_000];
-        let picked: Vec<(u32, String)> = some.map(|n| (n, line(n))).into();
-        assert_eq!(
-            archive.read_numbered(some.into_iter().chain([20_001])),
-            picked
-        );
+        let numbers = [1, 2, 700, 9_000, 9_001, 20_000];
+        let found = archive.read_numbered(numbers.into_iter().chain([20_001]));
+        assert_eq!(found, numbers.map(|n| (n, line(n))));
         assert!(archive.read(20_001, 5).is_empty());
         assert!(LineArchive::default().read(1, 5).is_empty());
     }

@@ -1,5 +1,4 @@
-//! Finds out who wrote which lines. Most lines do not say it: they belong to the member that the lines around them
-//! name.
+//! Attributes log lines to members. Most lines have no member ID, so they go to the member named by nearby lines.
 
 use super::log_event::{LogEvent, LogMetadata, Record, SlowOp, StartupPhase, Symptom};
 use super::reader::LogStream;
@@ -7,20 +6,20 @@ use super::stamp::SECOND;
 use quorum_base::CollectByInsert;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Lines of one member, in order.
+/// A sequence of log records written by one member.
 #[derive(Clone, PartialEq, Debug)]
 pub struct LogSegment {
-    /// The id of the member; 0 if no line names it.
+    /// The member's ID, or 0 if no record names it.
     pub member_id: u64,
-    /// The name of its pod, host or container: see [`LogStream::label`].
+    /// The name of the pod, host or container; see [`LogStream::label`].
     pub label: Option<String>,
-    /// Whether a line shows that etcd has written this: see [`LogStream::is_etcd`].
+    /// Whether the lines are recognizably etcd's; see [`LogStream::is_etcd`].
     pub is_etcd: bool,
     pub records: Vec<Record>,
 }
 
 impl LogSegment {
-    /// The name of the member, if a process logs that it is configured to have it.
+    /// Returns the member name from the configuration that a process logs at startup, if any.
     pub fn configured_name<'a>(&self, metadata: &'a LogMetadata) -> Option<&'a str> {
         self.records.iter().find_map(|record| match record.event {
             LogEvent::Configured(name) => Some(metadata.texts.get(name)),
@@ -29,10 +28,10 @@ impl LogSegment {
     }
 }
 
-/// Splits a stream into the parts of its members. There are several if log files were joined.
+/// Splits a stream into one or more segments per member. A stream has several members if log files were concatenated.
 pub fn split_by_member(stream: LogStream, metadata: &LogMetadata) -> Vec<LogSegment> {
     let (records, is_etcd) = (stream.records, stream.is_etcd);
-    // Where each part begins, and its owner.
+    // The start index and member ID of each segment.
     let mut starts: Vec<(usize, u64)> = vec![(0, 0)];
     for (index, record) in records.iter().enumerate() {
         let (last, id) = (starts.len() - 1, record.author_id);
@@ -49,45 +48,36 @@ pub fn split_by_member(stream: LogStream, metadata: &LogMetadata) -> Vec<LogSegm
         return split_interleaved(records, metadata, label.as_deref());
     }
     let ends = starts.iter().skip(1).map(|(start, _)| *start);
-    let ends = ends.chain([records.len()]);
-    let parts = starts
-        .iter()
-        .zip(ends)
-        .map(|((start, owner), end)| LogSegment {
-            member_id: *owner,
-            label: label.clone(),
-            is_etcd,
-            records: records[*start..end].to_vec(),
-        });
+    let spans = starts.iter().zip(ends.chain([records.len()]));
+    let parts = spans.map(|((start, owner), end)| LogSegment {
+        member_id: *owner,
+        label: label.clone(),
+        is_etcd,
+        records: records[*start..end].to_vec(),
+    });
     parts.filter(|part| !part.records.is_empty()).collect()
 }
 
-/// Finds where the lines of the next member begin. The line at `index` is the first one that names it, but its lines
-/// can begin earlier: where a process starts, or where the time goes back.
+/// Returns the index at which the next member's records start. `index` is the first record that names that member, but
+/// its records may start earlier, at a process start or a backward jump in time.
 fn find_boundary(records: &[Record], from: usize, index: usize) -> usize {
-    let last_named = (from..index)
-        .rev()
-        .find(|at| records[*at].author_id != 0)
-        .unwrap_or(from);
-    let between = last_named + 1..index + 1;
+    let last_named = (from..index).rfind(|at| records[*at].author_id != 0);
+    let mut between = last_named.unwrap_or(from) + 1..index + 1;
     let begins = |at: &usize| {
         let is_back = records[*at].at < records[*at - 1].at - SECOND;
-        // A process may log a warning before its start.
+        // A process may log a warning before its first startup line.
         let is_early = records[*at].at < records[*at - 1].at;
         let mut lines = records[*at..].iter().take(1 + usize::from(is_early));
         is_back || lines.any(|line| line.event == LogEvent::Begins(StartupPhase::Program))
     };
     let is_start = |at: &usize| matches!(records[*at].event, LogEvent::Configured(_));
-    let mut indices = between.clone();
-    indices
-        .find(begins)
-        .or_else(|| between.clone().find(is_start))
-        .unwrap_or(index)
+    let boundary = between.clone().find(begins);
+    boundary.or_else(|| between.find(is_start)).unwrap_or(index)
 }
 
-/// Splits the lines of several members that somebody has sorted by time. The lines around a line say nothing about its
-/// owner then. Settings of starting processes name theirs, late heartbeats are those of the leader, and an alarm is the same
-/// for all. Of other lines that name no member only the warnings are kept, to be quoted.
+/// Splits the records of several members that were merged by time, so that neighbouring lines don't identify the
+/// author. Of the records without a member ID, a configuration line is attributed by name, a late heartbeat to the
+/// leader, and an alarm to an arbitrary member. Other warnings are kept only for quoting, and the rest is dropped.
 fn split_interleaved(
     records: Vec<Record>,
     metadata: &LogMetadata,
@@ -100,26 +90,28 @@ fn split_interleaved(
         }
     }
     let mut parts: BTreeMap<u64, Vec<Record>> = BTreeMap::new();
-    let (mut leader, fallback) = (0, records.iter().map(|record| record.author_id).max());
+    let max_id = records.iter().map(|record| record.author_id).max();
+    let (mut leader, fallback) = (0, max_id.unwrap_or(0));
+    let is_global = |topic| {
+        matches!(
+            topic,
+            Symptom::Full | Symptom::Corrupt | Symptom::Unknown(_)
+        )
+    };
     for mut record in records {
         let owner = match record.event {
             _ if record.author_id != 0 => record.author_id,
             LogEvent::Configured(name) => names.get(metadata.texts.get(name)).copied().unwrap_or(0),
             LogEvent::Slow(SlowOp::Heartbeat, _) if leader != 0 => leader,
-            LogEvent::Tells { topic: symptom, .. } | LogEvent::Disarmed(symptom)
-                if matches!(
-                    symptom,
-                    Symptom::Full | Symptom::Corrupt | Symptom::Unknown(_)
-                ) =>
-            {
-                fallback.unwrap_or(0)
+            LogEvent::Tells { topic, .. } | LogEvent::Disarmed(topic) if is_global(topic) => {
+                fallback
             }
             LogEvent::Slow(..)
             | LogEvent::Tells { .. }
             | LogEvent::Fails(_)
             | LogEvent::Unannounced => {
                 record.event = LogEvent::symptom(Symptom::Unknown(0), 0, 0);
-                fallback.unwrap_or(0)
+                fallback
             }
             _ => 0,
         };

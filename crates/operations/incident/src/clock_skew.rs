@@ -1,55 +1,46 @@
-//! Corrects the times of members whose clocks differ. A message cannot arrive before it was sent, so each vote with its
-//! answer, and each election with the members that learn of it, limits how far two clocks can be apart.
+//! Estimates and corrects the clock skew between members' logs. A message can't arrive before it was sent, so every
+//! vote request, vote response and election result that two members both log bounds the skew between their clocks.
 //!
-//! Of messages that a member sends once, both ends must have a line. Messages that it repeats, and the starts and ends of
-//! processes, count only if both logs are complete. Otherwise a line that is missing, since somebody has only the end of a
-//! log, would look like a wrong clock.
-//!
-//! If all clocks can have been right within these limits, no time is changed.
+//! A message that is sent once counts if both ends log it. Repeated messages, process starts and process exits count
+//! only if both logs are complete, because a line missing from a truncated log would look like skew. If the bounds
+//! allow all clocks to be correct, no timestamp is changed.
 
 use super::log_event::{Ballot, LogEvent, LoggedRole, PeerError, VoteReply};
 use super::members::MemberLog;
 use super::processes::{ProcessLog, split_processes};
 use super::stamp::{self, SECOND, Timestamp};
+use MessageKind::*;
 use std::collections::HashMap;
 
-/// Means that there is no limit: larger than any real difference between clocks, in microseconds.
+/// Sentinel for "no bound": larger than any real clock skew, in microseconds.
 const UNBOUNDED: i64 = i64::MAX / 8;
-/// If the limits of a clock are further apart than this, in microseconds, it is corrected by as little as possible.
-/// Otherwise the middle of the limits is taken.
+/// The widest range of possible skews whose midpoint is used as the estimate. Otherwise the correction is minimal.
 const MAX_MIDPOINT_RANGE_US: i64 = SECOND;
 
-/// Something that one member logs when it sends it, and another one when it receives it: sender, receiver (0 means all
-/// members), term, and kind.
+/// The identity of a message that both ends log: sender ID, receiver ID (0 for all members), term and kind.
 type MessageKey = (u64, u64, u64, MessageKind);
 
-/// What a member says once in a term.
+/// An event that a member announces once per term. Only pre-vote messages (`pre`) may be repeated.
+///
+/// A term starts (`NewTerm`) when a member becomes candidate. `ProcessStart` and `ProcessEnd` are keyed by the
+/// process's sequence number instead of a term.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 enum MessageKind {
-    /// It asks for a vote. `pre`: for a pre-vote, which it may repeat in the same term.
-    VoteRequest {
-        pre_vote: bool,
-    },
-    VoteResponse {
-        pre_vote: bool,
-    },
-    /// It is candidate, so the term begins.
+    VoteRequest { pre: bool },
+    VoteResponse { pre: bool },
     NewTerm,
     Elected,
     Transfer,
-    /// A process of it, which has a number instead of the term.
     ProcessStart,
     ProcessEnd,
 }
 
-/// Whether a log has everything since its member was there.
+/// Returns whether a member's log goes back to its first boot.
 fn is_log_complete(processes: &[ProcessLog<'_>]) -> bool {
-    processes
-        .first()
-        .is_some_and(|process| process.has_start && process.is_first_boot())
+    matches!(processes, [first, ..] if first.has_start && first.is_first_boot())
 }
 
-/// Corrects the times of all lines to one clock.
+/// Shifts the timestamps in `logs` to the clock of a reference member, and records each member's skew.
 pub fn align_clocks(logs: &mut [MemberLog]) {
     let bounds = skew_bounds(logs);
     let Some(reference) = reference_clock(&bounds) else {
@@ -57,23 +48,17 @@ pub fn align_clocks(logs: &mut [MemberLog]) {
     };
     let mut known: Vec<(usize, i64)> = vec![(reference, 0)];
     for index in (0..logs.len()).filter(|index| *index != reference) {
-        let min = known
-            .iter()
-            .map(|(other, at)| at - bounds[index][*other])
-            .max()
-            .unwrap_or(0);
-        let max = known
-            .iter()
-            .map(|(other, at)| at + bounds[*other][index])
-            .min()
-            .unwrap_or(0);
+        let lower = known.iter().map(|(other, at)| at - bounds[index][*other]);
+        let upper = known.iter().map(|(other, at)| at + bounds[*other][index]);
+        let (min, max) = (lower.max().unwrap_or(0), upper.min().unwrap_or(0));
         let is_bound = min > -UNBOUNDED / 2 && max < UNBOUNDED / 2;
-        // Clocks that are right may still be in different time zones.
-        let zone = stamp::round_to_zone_offset(0.clamp(min.min(max), max.max(min)));
+        let smallest = 0.clamp(min.min(max), max.max(min));
+        // Correct clocks may still be in different time zones.
+        let zone = stamp::round_to_zone_offset(smallest);
         let ahead = match (min..=max).contains(&zone) {
             true => zone,
             false if is_bound && max - min <= MAX_MIDPOINT_RANGE_US => min.midpoint(max),
-            false => 0.clamp(min.min(max), max.max(min)),
+            false => smallest,
         };
         known.push((index, ahead));
         let log = &mut logs[index];
@@ -85,15 +70,13 @@ pub fn align_clocks(logs: &mut [MemberLog]) {
     }
 }
 
-/// For each pair of members, `[a][b]`: how far the clock of `b` can be ahead of that of `a` at most, in microseconds.
+/// Returns a matrix whose element `[a][b]` is the most that member `b`'s clock can be ahead of `a`'s, in microseconds.
 fn skew_bounds(logs: &[MemberLog]) -> Vec<Vec<i64>> {
     let count = logs.len();
     let mut direct = vec![vec![UNBOUNDED; count]; count];
     let coarse: Vec<i64> = logs.iter().map(resolution_us).collect();
-    let complete: Vec<bool> = logs
-        .iter()
-        .map(|log| is_log_complete(&split_processes(&log.records)))
-        .collect();
+    let is_complete = |log: &MemberLog| is_log_complete(&split_processes(&log.records));
+    let complete: Vec<bool> = logs.iter().map(is_complete).collect();
     for ((.., kind), exchange) in collect_messages(logs) {
         let pairs = exchange.into_pairs(kind, |index| complete[index]);
         for ((sender, at), (receiver, arrived)) in pairs {
@@ -104,8 +87,8 @@ fn skew_bounds(logs: &[MemberLog]) -> Vec<Vec<i64>> {
             }
         }
     }
-    // If a clock is set while it runs, the limits contradict each other. They are widened until they do not: by a
-    // millisecond, by ten, and so on up to 1000 seconds.
+    // If a clock was adjusted while the logs were written, the bounds contradict each other. Widen them by 1 ms, 10 ms
+    // and so on up to 1000 s, until their transitive closure (Floyd-Warshall) is consistent.
     let slacks = (3..10).map(|zeros| 10_i64.pow(zeros));
     for slack in [0].into_iter().chain(slacks) {
         let mut bounds = direct.clone();
@@ -115,10 +98,8 @@ fn skew_bounds(logs: &[MemberLog]) -> Vec<Vec<i64>> {
         for via in 0..count {
             for from in 0..count {
                 for to in 0..count {
-                    let sum = bounds[from][via]
-                        .saturating_add(bounds[via][to])
-                        .min(UNBOUNDED);
-                    bounds[from][to] = bounds[from][to].min(sum);
+                    let sum = bounds[from][via].saturating_add(bounds[via][to]);
+                    bounds[from][to] = bounds[from][to].min(sum.min(UNBOUNDED));
                 }
             }
         }
@@ -129,7 +110,7 @@ fn skew_bounds(logs: &[MemberLog]) -> Vec<Vec<i64>> {
     vec![vec![UNBOUNDED; count]; count]
 }
 
-/// The member whose clock agrees with most others. The others are corrected to it.
+/// Returns the index of the member whose clock agrees with the most other clocks.
 fn reference_clock(skews: &[Vec<i64>]) -> Option<usize> {
     let agree = |a: usize, b: usize| {
         let bounds = (skews[a][b], skews[b][a]);
@@ -140,20 +121,16 @@ fn reference_clock(skews: &[Vec<i64>]) -> Option<usize> {
     members.clone().rev().max_by_key(agreeing)
 }
 
-/// The resolution of the times in a log, in microseconds: old versions write milliseconds, or whole seconds.
+/// Returns the resolution of a log's timestamps. Old etcd versions write only milliseconds or whole seconds.
 fn resolution_us(log: &MemberLog) -> i64 {
-    let all_divide = |unit: i64| log.records.iter().all(|record| record.at % unit == 0);
-    match () {
-        () if all_divide(SECOND) => SECOND,
-        () if all_divide(1_000) => 1_000,
-        () => 0,
-    }
+    let all_divide = |unit: &i64| log.records.iter().all(|record| record.at % unit == 0);
+    [SECOND, 1_000].into_iter().find(all_divide).unwrap_or(0)
 }
 
-/// A member, and when it sent or received something by its own clock.
+/// A member's index, and a time on that member's own clock.
 type MemberTime = (usize, Timestamp);
 
-/// All lines that log that the same message was sent, and all that log that it arrived.
+/// The logged send and receive times of one message.
 #[derive(Default)]
 struct MessageTimes {
     sent: Vec<MemberTime>,
@@ -161,46 +138,34 @@ struct MessageTimes {
 }
 
 impl MessageTimes {
-    /// Pairs each time it was sent with each time it arrived. `is_complete`: whether a member has its whole log here.
+    /// Returns `(sent, received)` pairs. `is_complete` tells whether the log of the member with a given index is
+    /// complete.
     fn into_pairs(
         self,
         kind: MessageKind,
         is_complete: impl Fn(usize) -> bool,
     ) -> Vec<(MemberTime, MemberTime)> {
         let MessageTimes { sent, received } = self;
-        if matches!(
-            kind,
-            MessageKind::VoteRequest { pre_vote: true }
-                | MessageKind::VoteResponse { pre_vote: true }
-        ) {
-            // Connections keep the order, so repeated messages are paired in order, but only if all of them arrived.
+        if matches!(kind, VoteRequest { pre: true } | VoteResponse { pre: true }) {
+            // Connections preserve order, so repeated messages are paired in order, but only if all of them arrived.
             let mut ends = sent.iter().chain(&received);
-            let are_known =
-                sent.len() == received.len() && ends.all(|(index, _)| is_complete(*index));
-            return sent
-                .into_iter()
-                .zip(received)
-                .filter(|_| are_known)
-                .collect();
+            if sent.len() == received.len() && ends.all(|(index, _)| is_complete(*index)) {
+                return sent.into_iter().zip(received).collect();
+            }
+        } else if let Some(first) = sent.first() {
+            return received.into_iter().map(|time| (*first, time)).collect();
         }
-        match sent.first() {
-            Some(first) => received
-                .into_iter()
-                .map(|received| (*first, received))
-                .collect(),
-            None => Vec::new(),
-        }
+        Vec::new()
     }
 }
 
-/// Collects everything that one member sends and another one receives.
+/// Collects the send and receive times of all messages between members.
 fn collect_messages(logs: &[MemberLog]) -> HashMap<MessageKey, MessageTimes> {
     let mut messages: HashMap<MessageKey, MessageTimes> = HashMap::new();
     for (index, log) in logs.iter().enumerate() {
-        let id = log.id;
         for record in &log.records {
             let time = (index, record.at);
-            let (sent, received) = message_keys(id, record.event);
+            let (sent, received) = message_keys(log.id, record.event);
             if let Some(key) = sent {
                 messages.entry(key).or_default().sent.push(time);
             }
@@ -213,91 +178,55 @@ fn collect_messages(logs: &[MemberLog]) -> HashMap<MessageKey, MessageTimes> {
     messages
 }
 
-/// What a line says that its member has sent, and what has arrived at it.
+/// Returns the keys of the messages that member `id` sent and received, in that order, according to `event`.
 fn message_keys(id: u64, event: LogEvent) -> (Option<MessageKey>, Option<MessageKey>) {
     match event {
-        LogEvent::Asks(Ballot {
-            peer,
-            term,
-            pre: pre_vote,
-        }) => (
-            Some((id, peer, term, MessageKind::VoteRequest { pre_vote })),
-            None,
-        ),
-        LogEvent::Answers(
-            Ballot {
-                peer,
-                term,
-                pre: pre_vote,
-            },
-            answer,
-        ) => {
-            let answers = answer != VoteReply::Ignored;
-            let answer =
-                answers.then_some((id, peer, term, MessageKind::VoteResponse { pre_vote }));
-            (
-                answer,
-                Some((peer, id, term, MessageKind::VoteRequest { pre_vote })),
-            )
+        LogEvent::Asks(Ballot { peer, term, pre }) => {
+            (Some((id, peer, term, VoteRequest { pre })), None)
         }
-        LogEvent::Hears(
-            Ballot {
-                peer,
-                term,
-                pre: pre_vote,
-            },
-            _,
-        ) if peer != id => (
-            None,
-            Some((peer, id, term, MessageKind::VoteResponse { pre_vote })),
-        ),
-        LogEvent::Becomes(LoggedRole::Candidate, term) => {
-            (Some((id, 0, term, MessageKind::NewTerm)), None)
+        LogEvent::Answers(Ballot { peer, term, pre }, reply) => {
+            let sent =
+                (reply != VoteReply::Ignored).then_some((id, peer, term, VoteResponse { pre }));
+            (sent, Some((peer, id, term, VoteRequest { pre })))
         }
-        LogEvent::Becomes(LoggedRole::Leader, term) => {
-            (Some((id, 0, term, MessageKind::Elected)), None)
+        LogEvent::Hears(Ballot { peer, term, pre }, _) if peer != id => {
+            (None, Some((peer, id, term, VoteResponse { pre })))
         }
-        LogEvent::IsBehind { peer, term } => (None, Some((peer, 0, term, MessageKind::NewTerm))),
+        LogEvent::Becomes(LoggedRole::Candidate, term) => (Some((id, 0, term, NewTerm)), None),
+        LogEvent::Becomes(LoggedRole::Leader, term) => (Some((id, 0, term, Elected)), None),
+        LogEvent::IsBehind { peer, term } => (None, Some((peer, 0, term, NewTerm))),
         LogEvent::Follows { leader, term, .. } if leader != 0 && leader != id => {
-            (None, Some((leader, 0, term, MessageKind::Elected)))
+            (None, Some((leader, 0, term, Elected)))
         }
-        LogEvent::HandsOver { peer, term } => (Some((id, peer, term, MessageKind::Transfer)), None),
-        LogEvent::TakesOver { peer, term } => (None, Some((peer, id, term, MessageKind::Transfer))),
+        LogEvent::HandsOver { peer, term } => (Some((id, peer, term, Transfer)), None),
+        LogEvent::TakesOver { peer, term } => (None, Some((peer, id, term, Transfer))),
         _ => (None, None),
     }
 }
 
-/// Adds the limits that follow from the starts and ends of processes: nobody connects to a process before it has
-/// started, and nobody loses it before it was told to stop or wrote its last line.
+/// Adds process starts and exits to `messages`, because they bound clock skew too: a peer can't connect to a process
+/// before it starts, or lose the connection before the process gets a stop signal or writes its last line.
 fn add_process_events(logs: &[MemberLog], messages: &mut HashMap<MessageKey, MessageTimes>) {
-    let processes: Vec<_> = logs
-        .iter()
-        .map(|log| split_processes(&log.records))
-        .collect();
+    let split = logs.iter().map(|log| split_processes(&log.records));
+    let processes: Vec<_> = split.collect();
     let members = || (0..logs.len()).filter(|index| is_log_complete(&processes[*index]));
     for index in members() {
-        let id = &logs[index].id;
+        let (id, own) = (logs[index].id, &processes[index]);
         for other in members().filter(|other| *other != index) {
-            let intervals = connected_intervals(&logs[other], *id);
-            // Otherwise one of the two logs is incomplete, and the processes cannot be matched.
-            if intervals.len() != processes[index].len() {
+            let intervals = connected_intervals(&logs[other], id);
+            // If the counts differ, a log is incomplete and connections can't be matched to processes.
+            if intervals.len() != own.len() {
                 continue;
             }
-            for (number, (process, (reached, lost))) in
-                processes[index].iter().zip(intervals).enumerate()
-            {
-                let signal = process.find(|sent| matches!(sent, LogEvent::ToldToStop(_)));
-                let last = (number + 1 < processes[index].len()).then(|| process.last());
-                let ended = signal.or(last).map(|line| line.at);
+            for (number, (process, (reached, lost))) in own.iter().zip(intervals).enumerate() {
+                let signal = process.find(|event| matches!(event, LogEvent::ToldToStop(_)));
+                let last = (number + 1 < own.len()).then(|| process.last());
+                let ended = (signal.or(last).map(|line| line.at), lost);
                 let started = (Some(process.first().at), Some(reached));
-                for (kind, (sent, received)) in [
-                    (MessageKind::ProcessStart, started),
-                    (MessageKind::ProcessEnd, (ended, lost)),
-                ] {
-                    if let (Some(sent), Some(received)) = (sent, received) {
-                        let exchange = messages
-                            .entry((*id, logs[other].id, number as u64, kind))
-                            .or_default();
+                for (kind, times) in [(ProcessStart, started), (ProcessEnd, ended)] {
+                    if let (Some(sent), Some(received)) = times {
+                        let key = (id, logs[other].id, number as u64, kind);
+                        let exchange = messages.entry(key).or_default();
                         exchange.sent.push((index, sent));
                         exchange.received.push((other, received));
                     }
@@ -307,9 +236,9 @@ fn add_process_events(logs: &[MemberLog], messages: &mut HashMap<MessageKey, Mes
     }
 }
 
-/// The times during which a member was connected to another one: the start, and the end if it lost the connection.
+/// Returns the intervals in which `log`'s member was connected to `peer`. The end is `None` if it never disconnected.
 fn connected_intervals(log: &MemberLog, peer: u64) -> Vec<(Timestamp, Option<Timestamp>)> {
-    // A member that receives a snapshot connects again at once. No process restarts that quickly.
+    // A member that receives a snapshot reconnects immediately. No process restarts that quickly.
     const MIN_RESTART_US: i64 = SECOND / 5;
     let mut intervals: Vec<(Timestamp, Option<Timestamp>)> = Vec::new();
     for record in &log.records {

@@ -1,38 +1,46 @@
-//! Removes what other programs have put around a line of etcd: journald, Kubernetes, docker, `tail`, tables, terminals.
+//! Strips the envelope that journald, Kubernetes, Docker, CSV exports and terminals put around an etcd log line.
 //!
-//! There is no format for each combination of them. The line of etcd is found wherever it begins, and what stands
-//! before it is searched for what etcd's own line may lack: who wrote it, and when.
+//! These can be combined freely, so there is no parser per format. The etcd line is located wherever it starts, and its
+//! prefix is searched for a source name and a timestamp, which the line itself may lack.
 
-use super::json_fields::{Fields, RawValue};
+use super::json_fields::{Fields, RawValue, split_string, unescape};
 use super::log_format;
 use super::stamp::{self, Stamp};
 use memchr::memmem;
 use std::borrow::Cow;
 
-/// A line without what was around it.
+/// An etcd log line, with the metadata extracted from the log collector's envelope around it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct UnwrappedLine<'a> {
     /// The line as etcd wrote it.
     pub payload: Cow<'a, str>,
     /// The name of the pod, host or container that wrote it.
     pub label: Option<String>,
-    /// The time that another program has added.
+    /// The timestamp that the log collector added.
     pub stamp: Option<Stamp>,
-    /// Whether the line goes on in the next one.
+    /// Whether the container runtime split the line, so that it continues in the next one.
     pub is_partial: bool,
-    /// Whether the name of the program that stands before it is etcd's.
+    /// Whether the envelope names etcd as the program that wrote the line.
     pub has_etcd_tag: bool,
 }
 
-/// The line of etcd must begin within this many bytes.
+impl<'a> UnwrappedLine<'a> {
+    fn new(payload: impl Into<Cow<'a, str>>) -> Self {
+        Self {
+            payload: payload.into(),
+            ..Self::default()
+        }
+    }
+}
+
+/// The maximum length of the prefix before an etcd log line.
 const MAX_PREFIX_BYTES: usize = 300;
-/// How many programs can have wrapped the line, one around the other.
+/// The maximum number of nested envelopes.
 const MAX_LAYERS: usize = 4;
-/// The JSON fields in which docker, Grafana, journald and others put the line.
+/// The JSON fields in which Docker, Grafana, journald and others store the original line.
 const PAYLOAD_FIELDS: [&str; 5] = ["log", "line", "MESSAGE", "message", "textPayload"];
-/// The JSON fields that only etcd's own lines have.
+/// The JSON fields that distinguish etcd's own lines from envelopes.
 const ETCD_FIELDS: [&str; 4] = ["caller", "level", "severity", "logger"];
-/// The JSON fields with the time.
 const TIME_FIELDS: [&str; 5] = [
     "time",
     "timestamp",
@@ -40,21 +48,17 @@ const TIME_FIELDS: [&str; 5] = [
     "__REALTIME_TIMESTAMP",
     "tsNs",
 ];
-/// The JSON fields with the name of the pod or host, the best first. Log servers nest them: `kubernetes.pod.name`.
+/// The JSON fields that hold a pod or host name, best first. Log servers may nest them, as in `kubernetes.pod.name`.
 const LABEL_FIELDS: &str = "pod_name pod.name pod _HOSTNAME hostname host.name host container_name container.name instance";
 
-/// Removes everything that is around a line.
+/// Strips all envelopes from a raw log line.
 pub fn unwrap_line(line: &str) -> UnwrappedLine<'_> {
-    // A log server may also add its fields to those of etcd.
+    // A log server may also add its own fields to etcd's JSON object.
     let is_etcd = |line: &str| line.starts_with("{\"level\"") && !line.contains("\"kubernetes\":");
-    let mut found = UnwrappedLine {
-        payload: if is_etcd(line) {
-            line.into()
-        } else {
-            strip_markdown(line)
-        },
-        ..UnwrappedLine::default()
-    };
+    let mut found = UnwrappedLine::new(line);
+    if !is_etcd(line) {
+        found.payload = strip_markdown(line);
+    }
     for _ in 0..MAX_LAYERS {
         if is_etcd(&found.payload) {
             break;
@@ -74,32 +78,22 @@ pub fn unwrap_line(line: &str) -> UnwrappedLine<'_> {
     found
 }
 
-/// Removes the marks of quoted text, and what [`strip_decoration`] removes.
+/// Strips Markdown quote and code markers, and then applies [`strip_decoration`].
 fn strip_markdown(line: &str) -> Cow<'_, str> {
     let line = line.trim_start_matches(['\u{feff}', ' ', '`']);
     strip_decoration(line.strip_prefix("> ").unwrap_or(line))
 }
 
-/// Removes what a terminal or a web page has added: colours, a frame, and other names for characters.
-pub fn strip_decoration(line: &str) -> Cow<'_, str> {
-    let line = if line.starts_with('│') {
-        line.trim_end().trim_matches('│').trim()
-    } else {
-        line
-    };
+/// Strips what a terminal or web page added to a line: ANSI colours, box-drawing borders and HTML entities.
+pub fn strip_decoration(mut line: &str) -> Cow<'_, str> {
+    if line.starts_with('│') {
+        line = line.trim_end().trim_matches('│').trim();
+    }
     if line.contains("&quot;") || line.contains("&#34;") {
-        let named = [
-            ("&quot;", "\""),
-            ("&#34;", "\""),
-            ("&lt;", "<"),
-            ("&gt;", ">"),
-            ("&amp;", "&"),
-        ];
-        let text = line.trim_end().trim_end_matches("<br>").to_owned();
-        let text = { named }
-            .iter()
-            .fold(text, |text, (name, is)| text.replace(name, is));
-        return text.into();
+        let text = line.trim_end().trim_end_matches("<br>");
+        let text = text.replace("&quot;", "\"").replace("&#34;", "\"");
+        let text = text.replace("&lt;", "<").replace("&gt;", ">");
+        return text.replace("&amp;", "&").into();
     }
     if !line.contains('\x1b') {
         return line.into();
@@ -115,7 +109,7 @@ pub fn strip_decoration(line: &str) -> Cow<'_, str> {
     text.into()
 }
 
-/// Removes what one program has added, if there is anything.
+/// Strips the outermost envelope. Returns `None` if there is none.
 fn unwrap_layer(text: &str) -> Option<UnwrappedLine<'_>> {
     if let Some(object) = text.trim_start_matches(['[', ' ']).strip_prefix('{') {
         let start = text.len() - object.len() - 1;
@@ -138,19 +132,15 @@ fn unwrap_layer(text: &str) -> Option<UnwrappedLine<'_>> {
     (start > 0).then_some(found)
 }
 
-/// A line that a program has put into a field of its own, such as `msg="{\"level\":…}" component=etcd`: what stands before
-/// it, and the line.
+/// Splits a line with escaped JSON in a quoted field (`msg="{\"level\":…}"`) into the prefix and the unescaped JSON.
 fn split_quoted_json(text: &str) -> Option<(&str, String)> {
     let head = text.get(..MAX_PREFIX_BYTES).unwrap_or(text);
     let start = memmem::find(head.as_bytes(), b"\"{\\\"")?;
-    let (inner, _) = super::json_fields::split_string(&text[start + 1..]);
-    Some((
-        &text[..start],
-        super::json_fields::unescape(inner).into_owned(),
-    ))
+    let (inner, _) = split_string(&text[start + 1..]);
+    Some((&text[..start], unescape(inner).into_owned()))
 }
 
-/// Whether a line begins here, and not a piece of the one before.
+/// Returns whether `piece` starts a new log line, as opposed to continuing a wrapped one.
 pub fn starts_new_line(piece: &str) -> bool {
     let text = piece.trim_start();
     let is_after_label = || {
@@ -160,23 +150,22 @@ pub fn starts_new_line(piece: &str) -> bool {
     is_after_label() || stamp::parse_datetime(text).is_some() || stamp::parse_syslog(text).is_some()
 }
 
-/// Whether the journal says here that the machine was rebooted.
+/// Returns whether `line` is journald's reboot marker.
 pub fn is_reboot(line: &str) -> bool {
-    let text = line
-        .strip_prefix("-- ")
-        .and_then(|rest| rest.strip_suffix(" --"));
+    let rest = line.strip_prefix("-- ");
+    let text = rest.and_then(|rest| rest.strip_suffix(" --"));
     text.is_some_and(|text| text == "Reboot" || text.starts_with("Boot "))
 }
 
-/// The name of the pod or host in the fields of an object, at any depth.
+/// Returns the pod or host name in a JSON object, searching nested objects too.
 fn find_label(object: &str) -> Option<String> {
     fn best_label<'a>(object: &'a str, within: &str, depth: u8) -> Option<(usize, &'a str)> {
         let found = Fields::new(object).filter_map(|(key, value)| match value {
             RawValue::String(name) => {
                 let key = key.trim_start_matches("kubernetes.");
-                let is_meant =
-                    |field: &str| field == key || field.split_once('.') == Some((within, key));
-                Some((LABEL_FIELDS.split(' ').position(is_meant)?, name))
+                let is_key =
+                    |name: &str| name == key || name.split_once('.') == Some((within, key));
+                Some((LABEL_FIELDS.split(' ').position(is_key)?, name))
             }
             RawValue::NonString(inner) => best_label(inner, key, depth.checked_sub(1)?),
         });
@@ -185,58 +174,46 @@ fn find_label(object: &str) -> Option<String> {
     best_label(object.trim_start_matches(['[', ' ']), "", 3).map(|(_, name)| name.to_owned())
 }
 
-/// The log line that a JSON object contains, if there is one.
+/// Extracts the log line from a JSON envelope. Returns `None` if the object isn't an envelope.
 fn unwrap_json(fields: Fields<'_>) -> Option<UnwrappedLine<'_>> {
     if let Some(RawValue::NonString(inner)) = fields.get("_source") {
         return unwrap_json(Fields::new(inner));
     }
     if let Some(RawValue::NonString(inner)) = fields.get("jsonPayload") {
-        return Some(UnwrappedLine {
-            payload: inner.into(),
-            ..UnwrappedLine::default()
-        });
+        return Some(UnwrappedLine::new(inner));
     }
     let first_text = |names: &[&str]| {
         let mut values = names.iter().filter_map(|name| fields.get(name));
         values.find_map(|value| matches!(value, RawValue::String(_)).then(|| value.text()))
     };
     let text = first_text(&PAYLOAD_FIELDS)?;
-    // Log servers may add a level of their own to the line.
+    // An object with etcd's own fields may still be an envelope, because some log servers add a level.
     if { fields }.any(|(name, _)| ETCD_FIELDS.contains(&name)) && payload_start(&text) != Some(0) {
         return None;
     }
     let is_docker = matches!(fields.get("log"), Some(RawValue::String(_)));
-    // Of the programs that collect the files of container runtimes, only docker keeps the line break at the end.
-    let mut part = ["_p", "logtag"]
-        .iter()
-        .filter_map(|name| fields.get_text(name));
-    let is_partial = match part.next() {
+    // Among the collectors of container logs, only Docker keeps the line break that ends a complete line.
+    let is_partial = match fields.get_text("_p").or_else(|| fields.get_text("logtag")) {
         Some(part) => part == "P",
         None => is_docker && fields.get("kubernetes").is_none() && !text.ends_with('\n'),
     };
     let stamp = first_text(&TIME_FIELDS).and_then(|time| stamp::parse_any(&time));
     Some(UnwrappedLine {
         is_partial,
-        has_etcd_tag: fields
-            .get_text("SYSLOG_IDENTIFIER")
-            .is_some_and(|program| program == "etcd"),
-        // Only line breaks are removed: a part of a line may end with a blank that belongs to it.
+        has_etcd_tag: fields.get_text("SYSLOG_IDENTIFIER").as_deref() == Some("etcd"),
+        // Strip only line breaks, because a partial line may end with a significant space.
         payload: text.trim_end_matches(['\n', '\r']).to_owned().into(),
         label: None,
         stamp,
     })
 }
 
-/// Where the line of etcd begins. A line without a time of its own begins after the name of the process.
+/// Returns the byte offset of the etcd line in `text`. A line without its own timestamp starts after the syslog tag.
 fn payload_start(text: &str) -> Option<usize> {
     let head = text.get(..MAX_PREFIX_BYTES).unwrap_or(text);
     let json = json_start(head.as_bytes());
-    let is_timed = |at: &usize| {
-        text.get(*at..)
-            .and_then(log_format::parse_timestamped)
-            .is_some()
-    };
-    let timed = (0..json.unwrap_or(head.len())).find(is_timed);
+    let parse_at = |at: usize| log_format::parse_timestamped(text.get(at..)?);
+    let timed = (0..json.unwrap_or(head.len())).find(|at| parse_at(*at).is_some());
     timed.or(json).or_else(|| {
         let head = head.as_bytes();
         let tags = ["etcd[", "etcd: ", "kernel: ", "systemd[", "systemd: "];
@@ -248,19 +225,15 @@ fn payload_start(text: &str) -> Option<usize> {
 }
 
 fn json_start(head: &[u8]) -> Option<usize> {
-    let starts = memmem::find_iter(head, b"{\"");
-    { starts }.find(|at| {
-        let key = &head[at + 1..];
-        let key = key
-            .strip_prefix(b"\"\"")
-            .or(key.strip_prefix(b"\""))
-            .unwrap_or(key);
-        key.first()
-            .is_some_and(|byte| byte.is_ascii_alphabetic() || b"_@".contains(byte))
+    memmem::find_iter(head, b"{\"").find(|at| {
+        // Skip the key's opening quote, which is doubled in CSV.
+        let key = &head[at + 2..];
+        let first = key.strip_prefix(b"\"").unwrap_or(key).first();
+        first.is_some_and(|byte| byte.is_ascii_alphabetic() || b"_@".contains(byte))
     })
 }
 
-/// Reads a column of a CSV table in quotes. Quotes within it are doubled.
+/// Unquotes a CSV field, given the text after its opening quote. Quotes inside the field are doubled.
 fn parse_csv_field(text: &str) -> Cow<'_, str> {
     let mut at = 0;
     let end = loop {
@@ -273,7 +246,7 @@ fn parse_csv_field(text: &str) -> Cow<'_, str> {
     text[..end].replace("\"\"", "\"").into()
 }
 
-/// Finds out who wrote the line, and when, from what stands before it.
+/// Extracts the source name, timestamp and flags from the text that precedes an etcd log line.
 fn parse_prefix(prefix: &str) -> UnwrappedLine<'static> {
     let mut found = UnwrappedLine::default();
     let is_between = |c: char| c.is_whitespace() || c == ',' || c == '"';
@@ -282,8 +255,7 @@ fn parse_prefix(prefix: &str) -> UnwrappedLine<'static> {
     while !rest.is_empty() {
         let stamp = stamp::parse_datetime(rest).or_else(|| stamp::parse_syslog(rest));
         if let Some((stamp, length)) = stamp {
-            // Tables can have columns for the day, for the time of the line and for that of its arrival: the first one
-            // counts.
+            // A table may have several time columns, such as event time and ingestion time. Use the first.
             found.stamp.get_or_insert(stamp);
             rest = rest[length..].trim_start_matches(is_between);
             continue;
@@ -295,25 +267,20 @@ fn parse_prefix(prefix: &str) -> UnwrappedLine<'static> {
             "F" | "|" | "-" | "stdout" | "stderr" => {}
             _ if word.ends_with(':') && word.contains(char::is_alphabetic) => {
                 found.has_etcd_tag = word.starts_with("etcd[") || word == "etcd:";
-                // The host stands before the program, whatever else does: a weekday, a time zone.
+                // The host name directly precedes the program name, but may follow a weekday or time zone.
                 found.label = last_name.map(str::to_owned);
                 break;
             }
-            // A field of another program.
+            // A `key=value` field of the log collector.
             _ if word.contains('=') => {}
-            _ if word
-                .bytes()
-                .all(|byte| byte.is_ascii_digit() || byte == b':') =>
-            {
+            _ if word.chars().all(|c| c.is_ascii_digit() || c == ':') => {
                 let number = stamp::parse_epoch(word).filter(|_| word.len() >= 10);
                 found.stamp = found.stamp.or(number);
             }
             _ => {
-                // `[pod/NAME/CONTAINER]`
-                let name = word
-                    .strip_prefix("[pod/")
-                    .and_then(|name| name.split('/').next());
-                last_name = name.or(Some(word));
+                // `kubectl logs --prefix` writes `[pod/NAME/CONTAINER]`.
+                let pod = word.strip_prefix("[pod/");
+                last_name = pod.and_then(|pod| pod.split('/').next()).or(Some(word));
                 found.label = found.label.or(last_name.map(str::to_owned));
             }
         }
@@ -346,50 +313,25 @@ mod tests {
             "2026-12-20 20:13:08,\"{}\",1766261588000000000,x",
             ETCD_JSON_LINE.replace('"', "\"\"")
         );
-        let some = Some;
-        for (line, label, time) in [
-            (ETCD_JSON_LINE.to_owned(), None, None),
-            (format!("\u{feff}\x1b[32m{ETCD_JSON_LINE}"), None, None),
-            (
-                format!("Dec  2 10:00:00 node-a etcd[123]: {ETCD_JSON_LINE}"),
-                some("node-a"),
-                some("10:00:00.000"),
-            ),
-            (
-                format!("2025-03-11T23:54:20.186394+01:00 node-a etcd[832]: {ETCD_JSON_LINE}"),
-                some("node-a"),
-                some("22:54:20.186"),
-            ),
-            (
-                format!("2026-12-20T20:13:08.111490788Z stderr F {ETCD_JSON_LINE}"),
-                None,
-                some("20:13:08.111"),
-            ),
-            (
-                format!("[pod/etcd-a/etcd] {ETCD_JSON_LINE}"),
-                some("etcd-a"),
-                None,
-            ),
-            (
-                format!("16:57:52 etcd1 | {ETCD_JSON_LINE}"),
-                some("etcd1"),
-                None,
-            ),
-            (
-                format!("etcd-0 etcd {ETCD_JSON_LINE}"),
-                some("etcd-0"),
-                None,
-            ),
-            (
-                format!("1766261588500\t2026-12-20T20:13:08.500Z\t{ETCD_JSON_LINE}"),
-                None,
-                some("20:13:08.500"),
-            ),
-            (docker, None, some("20:13:08.500")),
-            (table, None, some("20:13:08.000")),
-        ] {
+        let check = |prefix: &str, label, time| {
+            let line = format!("{prefix}{ETCD_JSON_LINE}");
             assert_unwraps(&line, ETCD_JSON_LINE, label, time);
-        }
+        };
+        check("", None, None);
+        check("\u{feff}\x1b[32m", None, None);
+        let syslog = "Dec  2 10:00:00 node-a etcd[123]: ";
+        check(syslog, Some("node-a"), Some("10:00:00.000"));
+        let iso_syslog = "2025-03-11T23:54:20.186394+01:00 node-a etcd[832]: ";
+        check(iso_syslog, Some("node-a"), Some("22:54:20.186"));
+        let cri = "2026-12-20T20:13:08.111490788Z stderr F ";
+        check(cri, None, Some("20:13:08.111"));
+        check("[pod/etcd-a/etcd] ", Some("etcd-a"), None);
+        check("16:57:52 etcd1 | ", Some("etcd1"), None);
+        check("etcd-0 etcd ", Some("etcd-0"), None);
+        let columns = "1766261588500\t2026-12-20T20:13:08.500Z\t";
+        check(columns, None, Some("20:13:08.500"));
+        assert_unwraps(&docker, ETCD_JSON_LINE, None, Some("20:13:08.500"));
+        assert_unwraps(&table, ETCD_JSON_LINE, None, Some("20:13:08.000"));
     }
 
     #[test]
@@ -398,26 +340,18 @@ mod tests {
         assert_unwraps(text, text, None, None);
         assert_unwraps(&format!("etcd-0 etcd {text}"), text, Some("etcd-0"), None);
         let raft = "raft2020/05/28 14:09:59 INFO: 1a became leader at term 7";
-        assert_unwraps(
-            &format!("May 28 14:09:59 node-a etcd[9]: {raft}"),
-            raft,
-            Some("node-a"),
-            Some("14:09:59.000"),
-        );
-        assert_unwraps(
-            "Apr 29 15:35:29 node-a etcd[1]: 1a became follower at term 12",
-            "1a became follower at term 12",
-            Some("node-a"),
-            Some("15:35:29.000"),
-        );
+        let line = format!("May 28 14:09:59 node-a etcd[9]: {raft}");
+        assert_unwraps(&line, raft, Some("node-a"), Some("14:09:59.000"));
+        let plain = "1a became follower at term 12";
+        let line = format!("Apr 29 15:35:29 node-a etcd[1]: {plain}");
+        assert_unwraps(&line, plain, Some("node-a"), Some("15:35:29.000"));
     }
 
     #[test]
     fn partial_lines_are_flagged() {
         assert!(unwrap_line("2026-12-20T20:13:08Z stderr P {\"level\":\"info\"").is_partial);
-        assert!(
-            unwrap_line(r#"{"log":"{\"level\":\"in","time":"2026-12-20T20:13:08Z"}"#).is_partial
-        );
+        let docker = r#"{"log":"{\"level\":\"in","time":"2026-12-20T20:13:08Z"}"#;
+        assert!(unwrap_line(docker).is_partial);
         assert!(!unwrap_line(r#"{"log":"x\n","time":"2026-12-20T20:13:08Z"}"#).is_partial);
     }
 

@@ -1,5 +1,5 @@
-//! Who is a witness of what, from when to when. A member repeats a line as long as something lasts, and another line may
-//! say that it is over: together they are one [`Episode`]. The conclusions are drawn from these.
+//! Merges a member's repeated log lines into one [`Episode`] per symptom. etcd repeats a line while a condition lasts,
+//! and may log another line when it ends. Findings are derived from episodes.
 
 use super::log_event::{LogEvent, LoggedRole, PeerError, Record, SlowOp, Symptom, VoteReply};
 use super::members::MemberLog;
@@ -8,47 +8,45 @@ use super::stamp::{SECOND, Timestamp};
 use quorum_base::SharedSort;
 use std::collections::HashMap;
 
-/// While something lasts, etcd says so at least this often, in microseconds.
+/// The longest interval at which etcd repeats a log line while a condition lasts.
 pub const LOG_REPEAT_US: i64 = 7 * SECOND;
-/// Connections that break this shortly before a long log ends, in microseconds, are ignored: members are often stopped to
-/// save their logs.
+/// The period at the end of a log in which broken connections are ignored: members are often stopped to collect logs.
 pub const SHUTDOWN_GRACE_US: i64 = 3 * SECOND;
 
+/// A continuous period in which one or more members logged the same symptom.
 #[derive(Clone, Debug)]
 pub struct Episode<'a> {
     pub symptom: Symptom,
-    /// The witnesses: one, unless several agree.
+    /// The indices of the members that logged the symptom. There are several only after `merge_episodes`.
     pub observers: Vec<usize>,
-    /// The member that it is about; `None` if it is about the cluster, or no line names the member.
+    /// The index of the member that the symptom is about, or `None` if it concerns the cluster or names no member.
     pub subject: Option<usize>,
-    /// The lines that say it, in order. There is at least one.
+    /// The log lines that report the symptom, in chronological order. Never empty.
     pub lines: Vec<&'a Record>,
-    /// The time of the first line, and until when it lasted for certain by these lines.
+    /// The time of the first log line. `last_seen` is the last time at which the lines prove that the symptom
+    /// persisted.
     pub from: Timestamp,
     pub last_seen: Timestamp,
-    /// The line that says that it is over.
+    /// The log line that shows the end of the symptom, if any.
     pub end_line: Option<&'a Record>,
-    /// Until when a witness would have said more.
+    /// The time up to which an observer would have logged further lines about the symptom.
     pub observed_until: Timestamp,
-    /// Whether a witness logs more than warnings. Otherwise a missing line proves nothing.
+    /// Whether an observer's log includes info-level lines. If it has only warnings, a missing line proves nothing.
     pub has_info_lines: bool,
-    /// Whether the process of the witness, or the cluster, had only just started. Then it has to find the others first.
+    /// Whether the observer or the whole cluster had just started, and so had yet to find its peers.
     pub is_starting: bool,
-    /// After this time without a line, in microseconds, it is over.
+    /// The longest gap between two log lines of the same episode.
     max_gap_us: i64,
 }
 
-/// What a line is a witness of, and about whom. `own_id`: the id of its writer.
+/// Returns the symptom that `event` reports and the ID of the member that it is about. `own_id` is the author's ID.
 fn event_symptom(event: LogEvent, own_id: u64, has_leader: bool) -> Option<(Symptom, u64)> {
     Some(match event {
-        LogEvent::Misses { peer, why } | LogEvent::HasMissed { peer, why }
-            if why != PeerError::Stopping =>
-        {
-            (Symptom::PeerUnreachable, peer)
-        }
-        LogEvent::Closes | LogEvent::Misses { .. } | LogEvent::HasMissed { .. } => {
-            (Symptom::Unknown(0), 0)
-        }
+        LogEvent::Misses { peer, why } | LogEvent::HasMissed { peer, why } => match why {
+            PeerError::Stopping => (Symptom::Unknown(0), 0),
+            _ => (Symptom::PeerUnreachable, peer),
+        },
+        LogEvent::Closes => (Symptom::Unknown(0), 0),
         LogEvent::Unannounced if has_leader => (Symptom::Stalled, own_id),
         LogEvent::Unannounced
         | LogEvent::Campaigns { .. }
@@ -61,20 +59,16 @@ fn event_symptom(event: LogEvent, own_id: u64, has_leader: bool) -> Option<(Symp
         LogEvent::Slow(SlowOp::Read, _) => (Symptom::SlowReads, own_id),
         LogEvent::Slow(..) => (Symptom::Slow, own_id),
         LogEvent::Lives { id, joins, .. } if joins && id != own_id => (Symptom::MemberAdded, id),
-        LogEvent::Tells {
-            topic: symptom,
-            peer,
-            ..
-        } => match symptom {
-            Symptom::Leaderless | Symptom::Stalled | Symptom::Defragmented => (symptom, own_id),
-            Symptom::Full | Symptom::Corrupt => (symptom, 0),
-            _ => (symptom, peer),
+        LogEvent::Tells { topic, peer, .. } => match topic {
+            Symptom::Leaderless | Symptom::Stalled | Symptom::Defragmented => (topic, own_id),
+            Symptom::Full | Symptom::Corrupt => (topic, 0),
+            _ => (topic, peer),
         },
         _ => return None,
     })
 }
 
-/// The member from which a line has heard, so that its process ran.
+/// Returns the ID of the peer that `event` shows a message from, which proves that the peer was running.
 pub fn contacted_by(event: LogEvent) -> Option<u64> {
     match event {
         LogEvent::Reaches { peer }
@@ -87,10 +81,10 @@ pub fn contacted_by(event: LogEvent) -> Option<u64> {
     }
 }
 
-/// After this time without a line, in microseconds, the next one tells of something new.
+/// Returns the gap between log lines after which `symptom` starts a new episode. `election` is the election timeout.
 fn max_gap_us(symptom: Symptom, election: i64) -> i64 {
     match symptom {
-        // Etcd checks a connection every 30 seconds, and every 5 seconds once it has failed.
+        // etcd probes a connection every 30 seconds, and every 5 seconds after a failure.
         Symptom::PeerUnreachable => 40 * SECOND,
         Symptom::MemberAdded | Symptom::Removed => 60 * SECOND,
         Symptom::Stalled => 15 * SECOND,
@@ -101,7 +95,7 @@ fn max_gap_us(symptom: Symptom, election: i64) -> i64 {
     }
 }
 
-/// When it began what a line tells of. Etcd logs a slow operation when it ends.
+/// Returns the start time of the operation in `record`. etcd logs a slow operation only when it ends.
 pub fn operation_start(record: &Record) -> Timestamp {
     match record.event {
         LogEvent::Slow(_, us) => record.at - us,
@@ -109,7 +103,7 @@ pub fn operation_start(record: &Record) -> Timestamp {
     }
 }
 
-/// Why a line says that another member was not reached.
+/// Returns the connection error in `record`, or `PeerError::Other` if it has none.
 pub fn peer_error(record: &Record) -> PeerError {
     match record.event {
         LogEvent::Misses { why, .. } | LogEvent::HasMissed { why, .. } => why,
@@ -122,59 +116,55 @@ impl<'a> Episode<'a> {
         self.lines.iter().any(|line| line.event == event)
     }
 
-    /// When the witness asked for votes.
+    /// Returns the times at which the observer started an election.
     pub fn campaign_times(&self) -> impl Iterator<Item = Timestamp> {
-        let is_try = |line: &&&Record| matches!(line.event, LogEvent::Campaigns { .. });
-        self.lines.iter().filter(is_try).map(|line| line.at)
+        let is_campaign = |line: &&&Record| matches!(line.event, LogEvent::Campaigns { .. });
+        self.lines.iter().filter(is_campaign).map(|line| line.at)
     }
 
-    /// Why a member was not reached: the first reason that is logged. Later ones can be those of new connections.
+    /// Returns the first specific connection error of the episode. Later errors may come from reconnection attempts.
     pub fn first_error(&self) -> PeerError {
-        let early = self
-            .lines
-            .iter()
-            .take_while(|line| line.at - self.from <= SECOND);
-        let why = early
-            .map(|line| peer_error(line))
-            .find(|why| *why != PeerError::Other);
+        let is_early = |line: &&Record| line.at - self.from <= SECOND;
+        let early = self.lines.iter().copied().take_while(is_early);
+        let why = early.map(peer_error).find(|why| *why != PeerError::Other);
         why.unwrap_or(PeerError::Other)
     }
 
-    /// When it was over; `None` if it lasts as long as it is watched. If no line tells when: the latest possible time,
-    /// and the earliest one.
+    /// Returns the latest possible end time (`None` if ongoing) and, if the end is uncertain, the earliest possible
+    /// one.
     pub fn end_bounds(&self) -> (Option<Timestamp>, Option<Timestamp>) {
         let last = self.last_seen;
-        // A new connection would be logged, but not that an old one works again.
+        // etcd logs a new connection, but not the recovery of an existing one.
         let would_log = self.has_info_lines && self.first_error() <= PeerError::Refused;
         match self.end_line {
             Some(end) if matches!(end.event, LogEvent::Misses { .. }) => (Some(end.at), Some(last)),
             Some(end) => (Some(end.at), None),
             None if would_log || self.observed_until - last < LOG_REPEAT_US => (None, None),
-            None => (
-                Some(self.observed_until.min(last + self.max_gap_us)),
-                Some(last),
-            ),
+            None => {
+                let latest = self.observed_until.min(last + self.max_gap_us);
+                (Some(latest), Some(last))
+            }
         }
     }
 
-    /// Until when it lasted for certain.
+    /// Returns the time up to which the symptom certainly lasted.
     pub fn earliest_end(&self) -> Timestamp {
         let (until, earliest) = self.end_bounds();
         earliest.or(until).unwrap_or(self.observed_until)
     }
 
-    /// Takes the next line about the same. Returns false if that begins a new testimony.
+    /// Adds the next log line about the same symptom. Returns `false` if the line starts a new episode instead.
     fn try_extend(&mut self, line: &'a Record) -> bool {
         let silence = operation_start(line) - self.lines[self.lines.len() - 1].at;
 
-        // Only a connection that was made can break, so the member was back before. Nor does a machine that is away
-        // show its certificate.
+        // Only an established connection can break, so the peer must have been back in between. Likewise, only a
+        // reachable peer can cause a certificate error.
         let was_back = match peer_error(line) {
             PeerError::Certificate => self.first_error() != PeerError::Certificate,
             why => why < PeerError::Refused && silence > 2 * SECOND,
         };
         match self.end_line {
-            // Lines of the last moment come late.
+            // Lines about the last moments of an episode may be logged after its end.
             Some(end) => return line.at - end.at < SECOND && self.symptom != Symptom::Leaderless,
             None if silence > self.max_gap_us => return false,
             None if was_back => {
@@ -183,7 +173,7 @@ impl<'a> Episode<'a> {
             }
             None => {}
         }
-        // A check that is reported has failed up to 5 seconds earlier.
+        // A failed health check is reported up to 5 seconds late.
         let age = 5 * SECOND * i64::from(matches!(line.event, LogEvent::HasMissed { .. }));
         self.last_seen = self.last_seen.max(line.at - age);
         self.lines.push(line);
@@ -191,18 +181,19 @@ impl<'a> Episode<'a> {
     }
 }
 
-/// Everything that one member is a witness of.
+/// Returns all episodes that the member with index `by` observed. `election` is the election timeout, in microseconds.
 pub fn find_episodes<'a>(
     logs: &[MemberLog],
     by: usize,
     processes: &[ProcessLog<'a>],
     election: i64,
 ) -> Vec<Episode<'a>> {
+    use LogEvent::{Fails, GotStore, ToldToStop};
     let (id, has_info_lines) = (logs[by].id, logs[by].has_info_lines());
     let leaderless = (Symptom::Leaderless, id);
     let end = processes.last().map_or(0, |process| process.last().at);
     let mut episodes: Vec<Episode<'a>> = Vec::new();
-    // The latest testimony about each topic and member, and when it last heard from each member.
+    // The index of the latest episode for each symptom and subject, and the time of the last contact with each peer.
     let mut latest: HashMap<(Symptom, u64), usize> = HashMap::new();
     let mut contacts: HashMap<u64, Timestamp> = HashMap::new();
     let lines = processes.iter().flat_map(|process| process.records);
@@ -212,12 +203,7 @@ pub fn find_episodes<'a>(
     for process in processes {
         latest.remove(&leaderless);
         let (mut has_leader, ready) = (false, process.ready_at());
-        let closes = process.find(|event| {
-            matches!(
-                event,
-                LogEvent::ToldToStop(_) | LogEvent::Fails(_) | LogEvent::GotStore { .. }
-            )
-        });
+        let closes = process.find(|e| matches!(e, ToldToStop(_) | Fails(_) | GotStore { .. }));
         for line in process.records {
             let ended = match line.event {
                 LogEvent::Runs => continue,
@@ -229,11 +215,8 @@ pub fn find_episodes<'a>(
             };
             contacts.extend(contacted_by(line.event).map(|peer| (peer, line.at)));
             let reached = contacted_by(line.event).map(|peer| (Symptom::PeerUnreachable, peer));
-            for index in [ended, reached]
-                .map(|key| latest.get(&key?))
-                .into_iter()
-                .flatten()
-            {
+            let finished = [ended, reached].map(|key| latest.get(&key?));
+            for index in finished.into_iter().flatten() {
                 episodes[*index].end_line.get_or_insert(line);
             }
             let key = event_symptom(line.event, id, has_leader);
@@ -242,25 +225,25 @@ pub fn find_episodes<'a>(
                 continue;
             };
             let is_starting = process.has_start && ready.is_none_or(|ready| ready > line.at);
-            let is_old = match (symptom, line.event) {
-                // A process closes its connections when it stops, and after a snapshot.
+            let is_expected = match (symptom, line.event) {
+                // A process closes its connections when it stops, and after it receives a snapshot.
                 (_, LogEvent::Closes) => closes.is_some() || is_starting,
                 (Symptom::Unknown(_), LogEvent::Misses { peer, .. }) => {
                     let is_back = last_contacts.get(&peer) > Some(&(line.at - 10 * SECOND));
                     is_back || closes.is_some() || is_starting
                 }
-                // After a member is back, etcd repeats for some seconds that its checks have failed.
+                // etcd keeps reporting failed health checks for some seconds after a peer is back.
                 (_, LogEvent::HasMissed { .. }) => contacts
                     .get(&subject)
                     .is_some_and(|at| line.at - at < 10 * SECOND),
-                // A process that starts logs all earlier changes of the members again, until it is ready.
+                // A starting process logs all earlier membership changes again while it replays its log.
                 (Symptom::MemberAdded | Symptom::Removed, _) => {
                     ready.map_or(process.has_start, |ready| line.at <= ready + SECOND)
                 }
                 _ => false,
             };
             let open = latest.get(&(symptom, subject));
-            if is_old || open.is_some_and(|open| episodes[*open].try_extend(line)) {
+            if is_expected || open.is_some_and(|open| episodes[*open].try_extend(line)) {
                 continue;
             }
             latest.insert((symptom, subject), episodes.len());
@@ -281,10 +264,8 @@ pub fn find_episodes<'a>(
         }
     }
     episodes.retain(|episode| {
-        let broke = matches!(
-            episode.first_error(),
-            PeerError::Ended | PeerError::Left | PeerError::Other
-        );
+        let why = episode.first_error();
+        let broke = matches!(why, PeerError::Ended | PeerError::Left | PeerError::Other);
         let is_last = end - episode.from < SHUTDOWN_GRACE_US
             && end - processes[0].first().at > SHUTDOWN_GRACE_US;
         !(is_last && broke && matches!(episode.lines[0].event, LogEvent::Misses { .. }))
@@ -292,8 +273,7 @@ pub fn find_episodes<'a>(
     episodes
 }
 
-/// Joins the testimonies of different witnesses about the same thing at the same time. They have one topic, and come in
-/// order of time.
+/// Merges concurrent episodes of different observers about one subject. `episodes` must share a symptom and be sorted.
 pub fn merge_episodes<'a>(episodes: &[Episode<'a>]) -> Vec<Episode<'a>> {
     let mut joined: Vec<Episode<'a>> = Vec::new();
     for next in episodes {
@@ -302,13 +282,11 @@ pub fn merge_episodes<'a>(episodes: &[Episode<'a>]) -> Vec<Episode<'a>> {
             (None, Symptom::PeerUnreachable) => next.from <= known.last_seen + LOG_REPEAT_US,
             (None, _) => next.from <= known.last_seen + known.max_gap_us,
         };
-        let known = joined
+        let latest = joined
             .iter_mut()
-            .rfind(|known| known.subject == next.subject);
-        let Some(known) = known
-            .filter(lasts)
-            .filter(|known| known.observers != next.observers)
-        else {
+            .rfind(|episode| episode.subject == next.subject);
+        let ongoing = latest.filter(lasts);
+        let Some(known) = ongoing.filter(|known| known.observers != next.observers) else {
             joined.push(next.clone());
             continue;
         };
@@ -319,10 +297,8 @@ pub fn merge_episodes<'a>(episodes: &[Episode<'a>]) -> Vec<Episode<'a>> {
         known.lines.shared_sort_by_key(|line| line.at);
         let ends = known.end_line.into_iter().chain(next.end_line);
         known.end_line = ends.min_by_key(|end| end.at);
-        (known.last_seen, known.observed_until) = (
-            known.last_seen.max(next.last_seen),
-            known.observed_until.max(next.observed_until),
-        );
+        known.last_seen = known.last_seen.max(next.last_seen);
+        known.observed_until = known.observed_until.max(next.observed_until);
         known.has_info_lines |= next.has_info_lines;
     }
     joined

@@ -1,5 +1,5 @@
-//! What the messages of etcd mean, in one table for all versions. Since 3.5 the details of a message are in fields, and
-//! before that in its text. [`super::raft_messages`] reads the messages of the Raft library.
+//! Maps etcd's log messages to events, with one rule table for all versions. Since 3.5 a message's details are in JSON
+//! fields; before that they are in its text. [`super::raft_messages`] handles the Raft library's messages.
 
 use super::log_event::{
     InitialCluster, LogEvent, LogMetadata, PeerError, SlowOp, StartupPhase, Symptom, TextId,
@@ -9,7 +9,7 @@ use super::raft_messages::{self, id_after, number_after, text_between};
 use super::stamp::parse_duration;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-/// How a message begins in any version, with `*` for any text, and what it means. `None`: this row does not fit after all.
+/// Message prefixes, in which `*` matches any text, and their parser. If it returns `None`, later rules are tried.
 type MessageRule = (
     &'static [&'static str],
     fn(&mut MessageParser<'_>) -> Option<LogEvent>,
@@ -17,7 +17,7 @@ type MessageRule = (
 
 #[rustfmt::skip]
 const MESSAGE_RULES: &[MessageRule] = &[
-    // A process starts.
+    // Process startup.
     (&["Running: ", "etcd Version: "], |_| Some(LogEvent::Begins(StartupPhase::Program))),
     (&["starting an etcd server"], |parser| parser.parse_config()),
     (&["name = "], |parser| Some(LogEvent::Configured(parser.intern(&parser.field_or_between("", "name = ", "\n")?)))),
@@ -32,7 +32,7 @@ const MESSAGE_RULES: &[MessageRule] = &[
     (&["ready to serve client requests"], |_| Some(LogEvent::Ready)),
     (&["failed to publish ", "publish error: "], |_| Some(LogEvent::Unannounced)),
 
-    // A process ends. The service manager and the kernel are witnesses of that, too.
+    // Process exit, which the service manager and the kernel also report.
     (&["received signal; shutting down", "received * signal, shutting down"],
         |parser| Some(LogEvent::ToldToStop(parser.intern(&parser.field_or_between("signal", "received ", " signal")?)))),
     (&["stopping *grpc server due to error", "stopped *grpc server due to error"], |_| Some(LogEvent::Closes)),
@@ -43,7 +43,7 @@ const MESSAGE_RULES: &[MessageRule] = &[
     (&["etcd*.service*ain process exited", "etcd*.service*'oom-kill'", "k3s.service*ain process exited", "k3s.service*'oom-kill'"],
         |parser| Some(LogEvent::Exits(parser.intern(&parser.message.text)))),
 
-    // Members come and go.
+    // Membership changes and snapshots.
     (&["added member"], |parser| parser.parse_member_urls("added-peer-peer-urls", !parser.message.text.ends_with(" from store"))),
     (&["recovered/added member from store"], |parser| parser.parse_member_urls("recovered-remote-peer-urls", false)),
     (&["added remote peer"], |parser| parser.parse_member_urls("remote-peer-urls", false)),
@@ -52,7 +52,7 @@ const MESSAGE_RULES: &[MessageRule] = &[
     (&["received and saved database snapshot", "successfully received and saved database snapshot"],
         |parser| Some(LogEvent::GotStore { peer: parser.peer_id()?, index: parser.number_field("incoming-snapshot-index", "index: ") })),
 
-    // Something takes long.
+    // Slow operations.
     (&["leader failed to send out heartbeat on time", "failed to send out heartbeat on time"], |parser| {
         let due = parser.duration_us("expected-duration", "exceeded the ").unwrap_or(0);
         Some(LogEvent::Slow(SlowOp::Heartbeat, due + parser.duration_us("exceeded-duration", " for ")?))
@@ -72,7 +72,7 @@ const MESSAGE_RULES: &[MessageRule] = &[
         |_| Some(LogEvent::symptom(Symptom::Stalled, 0, 0))),
     (&["serving /health false; no leader", "/health error; no leader"], |_| Some(LogEvent::symptom(Symptom::Leaderless, 0, 0))),
 
-    // Members reach each other, or not.
+    // Peer connectivity.
     (&["peer became active", "peer * became active", "the connection with * became active", "established TCP streaming", "established a TCP streaming"],
         |parser| Some(LogEvent::Reaches { peer: parser.peer_id()? })),
     (&["lost TCP streaming", "lost the TCP streaming", "peer became inactive", "peer * became inactive", "failed to reach the peer",
@@ -86,7 +86,7 @@ const MESSAGE_RULES: &[MessageRule] = &[
     (&["prober found high clock drift", "the clock difference against peer "],
         |parser| Some(LogEvent::symptom(Symptom::Ahead, parser.peer_id()?, parser.duration_us("clock-drift", "[")?))),
 
-    // Alarms. A full disk is something else: "no space left on device".
+    // Alarms. `NOSPACE` is the database quota; a full disk is logged as "no space left on device".
     (&["alarm disarmed"], |parser| Some(LogEvent::Disarmed(parser.parse_alarm()?))),
     (&["alarm raised", "alarm * raised", "serving /health false due to an alarm", "/health error due to"],
         |parser| Some(LogEvent::symptom(parser.parse_alarm()?, parser.peer_id().unwrap_or(0), 0))),
@@ -95,40 +95,34 @@ const MESSAGE_RULES: &[MessageRule] = &[
     (&["Detected compaction hash mismatch", "found hash mismatch", "same compact revision then hashes must match"],
         |_| Some(LogEvent::symptom(Symptom::Corrupt, 0, 0))),
 
-    // Warnings that a healthy member writes, or that only repeat the line before.
+    // Warnings that a healthy member logs too, or that only repeat the previous line.
     (&["simple token is not cryptographically signed", "Running http and grpc server on single port", "check file permission",
         "forgot to set Type=notify", "no data-dir provided", "it isn't recommended to use default name",
         "closed TCP streaming", "closed an existing TCP streaming", "failed to find remote peer in cluster", "server is likely overloaded",
         "WARNING: *grpc: *transport is closing"], |_| Some(LogEvent::Runs)),
-    // These may stand alone, and then nothing else shows that they are warnings about etcd.
+    // These may appear without a level or tag, so only their text marks them as warnings about etcd.
     (&["*etcd invoked oom-killer", "x509: ", "WARNING: *grpc: "], |parser| Some(unrecognized_warning(&parser.message.text))),
 ];
 
-/// A text that has one of these is a warning, whatever its level. The journal shows none up to version 3.4.
+/// Comma-separated keywords that mark a text line as a warning. Up to etcd 3.4, lines in the journal have no level.
 const WARNING_KEYWORDS: &str = "error,Error,failed,Failed,failure,cannot,could not,couldn't,unable,refused,denied,timed out,too many,too long,\
     limit is used,invalid,mismatch,corrupt,exceeded,no such,already in use,already been,rejected,rejecting,not healthy,unhealthy";
 
-/// Reads a message. Returns the id of the member that wrote it, 0 if the message does not say it, and what it means.
+/// Returns the ID of the member that wrote `message` (0 if it doesn't say) and the event that it reports.
 pub fn parse_message(message: &LogMessage<'_>, metadata: &mut LogMetadata) -> (u64, LogEvent) {
     let raft = raft_messages::parse_message(&message.text, &mut metadata.texts);
     let mut parser = MessageParser { message, metadata };
-    let applies = |(starts, _): &&MessageRule| {
-        starts
-            .iter()
-            .any(|start| matches_prefix(start, &message.text))
-    };
+    let matches = |prefix: &&str| matches_prefix(prefix, &message.text);
+    let applies = |(prefixes, _): &&MessageRule| prefixes.iter().any(matches);
+    let mut rules = MESSAGE_RULES.iter().filter(applies);
     let event = match raft {
         Some((_, event)) => event,
-        None => MESSAGE_RULES
-            .iter()
-            .filter(applies)
-            .find_map(|(_, read)| read(&mut parser)),
+        None => rules.find_map(|(_, parse)| parse(&mut parser)),
     };
-    let event = event
-        .or_else(|| parser.fallback_event())
-        .unwrap_or(LogEvent::Runs);
+    let event = event.or_else(|| parser.fallback_event());
+    let event = event.unwrap_or(LogEvent::Runs);
     let author = raft.map(|(author, _)| author).or_else(|| match event {
-        // Few of them have it.
+        // Few uninteresting lines have a member ID, so don't search them.
         LogEvent::Runs => None,
         LogEvent::Restarts { .. } if message.fields.is_none() => parser.peer_id(),
         _ => parse_id(&parser.field("local-member-id")?),
@@ -136,7 +130,7 @@ pub fn parse_message(message: &LogMessage<'_>, metadata: &mut LogMetadata) -> (u
     (author.unwrap_or(0), event)
 }
 
-/// Whether the words begin like this. `*` stands for any text.
+/// Returns whether `text` starts with `pattern`, in which `*` matches any text.
 pub fn matches_prefix(pattern: &str, text: &str) -> bool {
     if !pattern.starts_with('*') && pattern.bytes().next() != text.bytes().next() {
         return false;
@@ -147,7 +141,7 @@ pub fn matches_prefix(pattern: &str, text: &str) -> bool {
     rest.and_then(skip).is_some()
 }
 
-/// A message, and the notes in which its texts are kept.
+/// A log message being parsed, and the metadata that receives its strings and settings.
 struct MessageParser<'a> {
     message: &'a LogMessage<'a>,
     metadata: &'a mut LogMetadata,
@@ -162,7 +156,7 @@ impl MessageParser<'_> {
         Some(self.message.fields?.get_text(name)?.into_owned())
     }
 
-    /// A field, or else what stands between two words of the text.
+    /// Returns the JSON field `name`, or else the part of the message text between `before` and `after`.
     fn field_or_between(&self, name: &str, before: &str, after: &str) -> Option<String> {
         let text = || text_between(&self.message.text, before, after).map(str::to_owned);
         self.field(name).or_else(text)
@@ -170,33 +164,29 @@ impl MessageParser<'_> {
 
     fn number_field(&self, name: &str, before: &str) -> u64 {
         let field = self.field(name).and_then(|number| number.parse().ok());
-        field
-            .or(number_after(&self.message.text, before))
-            .unwrap_or(0)
+        let in_text = number_after(&self.message.text, before);
+        field.or(in_text).unwrap_or(0)
     }
 
-    /// A duration. In a text the last one is meant: a request may contain the same words.
+    /// Parses the duration in field `name`, or else after the last `before` in the text (a logged request may contain
+    /// it too).
     fn duration_us(&self, name: &str, before: &str) -> Option<i64> {
-        match self.field(name) {
-            Some(field) => parse_duration(&field),
-            None => {
-                let (_, rest) = self.message.text.rsplit_once(before)?;
-                parse_duration(rest.split([' ', ',', ')', ']']).next()?)
-            }
+        if let Some(field) = self.field(name) {
+            return parse_duration(&field);
         }
+        let (_, rest) = self.message.text.rsplit_once(before)?;
+        parse_duration(rest.split([' ', ',', ')', ']']).next()?)
     }
 
-    /// The member that the message is about.
+    /// Returns the ID of the member that the message is about.
     fn peer_id(&self) -> Option<u64> {
         const PEER_ID_FIELDS: &str = "remote-peer-id peer-id remote-member-id added-peer-id recovered-remote-peer-id removed-remote-peer-id \
             remote-peer-server-name remote-snapshot-sender-id from";
         const PEER_ID_PREFIXES: &str =
             "peer ,member ,dial ,read ,write ,message to ,from: ,peer[,remote[,with ";
-        let mut before = PEER_ID_PREFIXES.split(',');
-        let field = PEER_ID_FIELDS
-            .split(' ')
-            .find_map(|name| parse_id(&self.field(name)?));
-        field.or_else(|| before.find_map(|before| id_after(&self.message.text, before)))
+        let (mut names, mut prefixes) = (PEER_ID_FIELDS.split(' '), PEER_ID_PREFIXES.split(','));
+        let field = names.find_map(|name| parse_id(&self.field(name)?));
+        field.or_else(|| prefixes.find_map(|prefix| id_after(&self.message.text, prefix)))
     }
 
     fn error_text(&self) -> String {
@@ -205,23 +195,21 @@ impl MessageParser<'_> {
     }
 
     fn fatal_event(&mut self) -> Option<LogEvent> {
-        Some(LogEvent::Fails(
-            self.intern(&self.message.text_with_error()),
-        ))
+        let text = self.message.text_with_error();
+        Some(LogEvent::Fails(self.intern(&text)))
     }
 
-    /// What a message means that no row knows.
+    /// Classifies a message that no rule matches, by its log level and keywords.
     fn fallback_event(&mut self) -> Option<LogEvent> {
         let text = &self.message.text;
-        let is_alarming = || WARNING_KEYWORDS.split(',').any(|mark| text.contains(mark));
+        let is_alarming = || WARNING_KEYWORDS.split(',').any(|word| text.contains(word));
         match self.message.level {
             Level::Fatal => self.fatal_event(),
             Level::Warning => Some(unrecognized_warning(text)),
-            // Any text has the form of a line without a time and a level.
+            // Arbitrary text parses as a line without a timestamp or level.
             Level::Unknown if !self.message.has_etcd_tag => None,
-            _ => {
-                (self.message.fields.is_none() && is_alarming()).then(|| unrecognized_warning(text))
-            }
+            _ if self.message.fields.is_none() && is_alarming() => Some(unrecognized_warning(text)),
+            _ => None,
         }
     }
 
@@ -231,25 +219,19 @@ impl MessageParser<'_> {
         Some(kinds.iter().find(|(name, _)| alarm.contains(name))?.1)
     }
 
-    fn parse_member_urls(&mut self, urls: &str, may_be_new: bool) -> Option<LogEvent> {
-        let (id, urls) = (
-            self.peer_id()?,
-            self.field_or_between(urls, "[", "]").unwrap_or_default(),
-        );
-        let urls = self.intern(&urls);
-        Some(LogEvent::Lives {
-            id,
-            urls,
-            joins: may_be_new,
-        })
+    fn parse_member_urls(&mut self, field: &str, joins: bool) -> Option<LogEvent> {
+        let id = self.peer_id()?;
+        let urls = self.intern(&self.field_or_between(field, "[", "]").unwrap_or_default());
+        Some(LogEvent::Lives { id, urls, joins })
     }
 
-    /// A connection that was refused because of TLS. Programs that only check whether the port is open are refused as well.
+    /// Parses a "rejected connection" message. Returns `None` unless TLS is the reason, since port probes are rejected
+    /// too.
     fn parse_tls_rejection(&mut self) -> Option<LogEvent> {
         let address = self.field_or_between("remote-addr", "from \"", "\"")?;
         let why = self.field_or_between("error", "\" (", "\", ServerName")?;
         let why = why.trim_start_matches("error \"");
-        // The port differs for each connection, and so does the current time.
+        // Drop the port and the current time, which differ for every connection.
         let host = address.rsplit_once(':').map_or(&*address, |(host, _)| host);
         let why = why.split(": current time ").next()?.replace("\\\"", "\"");
         (why.contains("tls: ") || PeerError::classify(&why) == PeerError::Certificate).then(|| {
@@ -266,29 +248,25 @@ impl MessageParser<'_> {
         let text = |name: &str| self.field(name).unwrap_or_default();
         let (members, token) = (text("initial-cluster"), text("initial-cluster-token"));
         let name = self.intern(&text("name"));
-        self.metadata
-            .initial_clusters
-            .push(InitialCluster { members, token });
+        let cluster = InitialCluster { members, token };
+        self.metadata.initial_clusters.push(cluster);
         Some(LogEvent::Configured(name))
     }
 
-    /// Up to version 3.4 each setting has a line of its own.
+    /// Parses a `name = value` line. Up to version 3.4, etcd logs each setting separately.
     fn parse_legacy_setting(&mut self) -> Option<LogEvent> {
-        let metadata = &mut self.metadata;
+        let election = &mut self.metadata.election_us;
+        let cluster = &mut self.metadata.legacy_initial_cluster;
         match self.message.text.split_once(" = ")? {
-            ("election", us) => {
-                metadata.election_us = metadata.election_us.max(parse_duration(us)?)
-            }
-            ("initial cluster", members) => {
-                members.clone_into(&mut metadata.legacy_initial_cluster.members)
-            }
-            (_, token) => token.clone_into(&mut metadata.legacy_initial_cluster.token),
+            ("election", timeout) => *election = parse_duration(timeout)?.max(*election),
+            ("initial cluster", members) => members.clone_into(&mut cluster.members),
+            (_, token) => token.clone_into(&mut cluster.token),
         }
         Some(LogEvent::Runs)
     }
 }
 
-/// A warning that is not understood. Those that begin alike, numbers and ids aside, are of one kind.
+/// Returns the event for an unrecognized warning. Warnings are grouped by their first six words that have no digits.
 fn unrecognized_warning(text: &str) -> LogEvent {
     let is_plain = |word: &&str| !word.contains(|c: char| c.is_ascii_digit());
     let mut kind = DefaultHasher::new();
@@ -302,7 +280,7 @@ mod tests {
     use super::*;
     use crate::log_format;
 
-    /// `tests/messages.txt` has a line for each message, and below it the id of its writer, what it means, and the notes.
+    /// `tests/messages.txt` has pairs of lines: a log message, then the expected author ID, event and metadata.
     #[test]
     fn messages_parse_to_expected_events() {
         let ids = [
@@ -316,10 +294,8 @@ mod tests {
             let with_id =
                 |line: String, (name, id): &(&str, u64)| line.replace(name, &format!("{id:x}"));
             let input = ids.iter().fold((*line).to_owned(), with_id);
-            let (message, mut metadata) = (
-                log_format::parse_line(&input, true).unwrap(),
-                LogMetadata::default(),
-            );
+            let message = log_format::parse_line(&input, true).unwrap();
+            let mut metadata = LogMetadata::default();
             let (author, event) = parse_message(&message, &mut metadata);
             let event = format!(
                 "{author}: {event:?} {:?} {} {:?}",

@@ -1,18 +1,18 @@
-//! What the last words of a process mean, and what to do then. People post the same few again and again.
+//! A table of common fatal etcd errors, with an explanation and advice for each.
 //!
-//! Some of this advice takes a member out of the cluster. It needs words that can mean nothing else: whole phrases of etcd
-//! and of its database, never a single word that a path, an address or another error may contain.
+//! Some advice is to remove a member from the cluster. Its patterns must be unambiguous: whole phrases from etcd or
+//! bbolt, never a single word that could occur in a path, an address or another error.
 
 use super::etcd_messages::matches_prefix;
 use quorum_words::{Key, key};
 
-/// What is known about a last message: a sentence that says it better, what to do, and whether that holds only as long as
-/// the process does not run again.
+/// The diagnosis of a fatal error: the key of a clearer description (if any), the key of the advice, and whether the
+/// advice removes the member and so applies only if the process never recovered.
 pub type Diagnosis = (Option<Key>, Key, bool);
 
 const REMOVES_MEMBER: bool = true;
 
-/// Messages, with `*` for any text. The first row that fits is meant.
+/// Message patterns, in which `*` matches any text, and their diagnoses. The first match wins.
 #[rustfmt::skip]
 const KNOWN_ERRORS: &[(&[&str], Diagnosis)] = &[
     (&["-- Reboot --", "-- Boot "], (Some(key!("incident.rebooted")), key!("incident.next-rebooted"), false)),
@@ -26,7 +26,7 @@ const KNOWN_ERRORS: &[(&[&str], Diagnosis)] = &[
         "*cannot open database at *(invalid database)", "*backend from snapshot*snapshot file doesn't exist"],
         (None, key!("incident.next-damaged"), REMOVES_MEMBER)),
     (&["*tocommit(*) is out of range [lastIndex("], (None, key!("incident.next-lost-data"), REMOVES_MEMBER)),
-    // The list of free pages was wrong in memory, which does not tell whether it is wrong on the disk, too.
+    // The in-memory freelist was corrupt, but the one on disk may be intact.
     (&["*page * already freed"], (None, key!("incident.next-check-database"), false)),
     (&["*has already been bootstrapped"], (None, key!("incident.next-bootstrapped"), false)),
     (&["*member count is unequal", "*error validating peerURLs"], (None, key!("incident.next-member-list"), false)),
@@ -40,12 +40,11 @@ const KNOWN_ERRORS: &[(&[&str], Diagnosis)] = &[
     (&["*network is unreachable", "*no route to host"], (None, key!("incident.next-unreachable"), false)),
 ];
 
-/// Returns what a message means, if it is one of those.
+/// Returns the diagnosis for the error message `text`, if it is a known error.
 pub fn diagnose_error(text: &str) -> Option<Diagnosis> {
-    let known = KNOWN_ERRORS
-        .iter()
-        .find(|(patterns, _)| patterns.iter().any(|pattern| matches_prefix(pattern, text)));
-    known.map(|(_, meaning)| *meaning)
+    let matches = |pattern: &&str| matches_prefix(pattern, text);
+    let mut known = KNOWN_ERRORS.iter();
+    known.find_map(|(patterns, diagnosis)| patterns.iter().any(matches).then_some(*diagnosis))
 }
 
 #[cfg(test)]

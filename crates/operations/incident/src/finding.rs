@@ -1,4 +1,4 @@
-//! A finding: one thing that happened, to which members, when, and the lines that show it.
+//! Findings: the problems and events detected in a cluster's logs, with their members, times and supporting lines.
 
 use super::episodes::Episode;
 use super::log_event::{PeerError, Record};
@@ -6,12 +6,12 @@ use super::stamp::{SECOND, Timestamp};
 use quorum_base::SharedSort;
 use serde::{Deserialize, Serialize};
 
-/// A line of a log that a finding is based on.
+/// A reference to a line in a log file.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub struct LineRef {
     /// The index of the file in `Incident::files`.
     pub file: u16,
-    /// Its number in the file, from 1.
+    /// The 1-based line number.
     pub number: u32,
 }
 
@@ -22,105 +22,115 @@ impl From<&Record> for LineRef {
     }
 }
 
-/// What happened.
+/// The kind of problem or event that a [`Finding`] reports. Members are given as indices into `Incident::members`.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub enum FindingKind {
-    /// The data of the members differ (alarm `CORRUPT`). Nobody is named if etcd does not know whose are wrong.
+    /// The members' data is inconsistent (`CORRUPT` alarm). No member is named if etcd can't tell which is corrupt.
     Corrupt,
-    /// So few members were running and connected that they were no majority.
+    /// The cluster lost quorum: too few members were running and connected.
+    #[doc(alias = "QuorumLost")]
     NoMajority,
-    /// The database has reached its quota, and writes were refused (alarm `NOSPACE`).
+    /// The database reached its quota, and writes were rejected (`NOSPACE` alarm).
     NoSpace,
-    /// A process ended without logging anything.
+    /// A process exited without logging anything.
     Killed,
-    /// A process ended with an error.
+    /// A process exited with an error.
     Failed {
-        /// The last message in its log.
+        /// The error message from the log.
+        #[doc(alias = "message")]
         words: String,
-        /// How many times in a row.
+        /// The number of consecutive failures with this message.
+        #[doc(alias = "count")]
         times: u32,
     },
-    /// A process ended whose log of that time is missing, as the others saw it.
+    /// A process exited, but its own log of that time is missing. Holds the connection error that its peers saw.
+    #[doc(alias = "Exited")]
     Gone(PeerError),
-    /// A process did nothing for a while, and then went on.
+    /// A process was suspended for a while and then resumed.
     Paused,
-    /// Members could not reach others over the network.
+    /// A network partition separated the finding's members from `others`.
+    #[doc(alias = "Partitioned")]
     CutOff {
-        /// The members that they could not reach.
         others: Vec<usize>,
-        /// Whether they heard from each other again. If not, an end only means that the network worked again: the
-        /// members had not connected yet.
+        /// Whether the two sides communicated again. If not, the finding's end only marks the network's recovery.
+        #[doc(alias = "reconnected")]
         heard: bool,
     },
-    /// A member heard nothing from the leader for a moment.
+    /// A member briefly lost contact with the leader.
     LostContact,
     SlowDisk {
-        /// The longest write, or the longest time between two heartbeats, in microseconds.
+        /// The duration of the slowest fsync, or else the longest gap between heartbeats, in microseconds.
         longest: i64,
-        /// Whether etcd measured a slow write. Otherwise it only suspects the disk, because heartbeats were late.
+        /// Whether etcd measured a slow fsync. If not, the slow disk is only suspected because heartbeats were late.
+        #[doc(alias = "measured")]
         sure: bool,
     },
-    /// The process did not get enough processor time.
+    /// A process didn't get enough CPU time.
     Starved {
-        /// The longest time between two heartbeats, in microseconds; 0 if none was late.
+        /// The longest gap between heartbeats, in microseconds, or 0 if none was late.
         longest: i64,
     },
-    /// The leader was lost, and nothing else happened to it. A second member has pushed it out with a higher term. If the
-    /// finding has an end, it stepped down then for want of a majority. Without a change of leader: this member knew of none.
+    /// The leader lost leadership, although it neither exited nor was partitioned. A second member in the finding
+    /// deposed it with a higher term; an end time means that it stepped down for lack of a quorum. If the finding has
+    /// no leader change, it only means that its members knew of no leader.
     LeaderLost,
-    /// A member belongs to another cluster.
+    /// A member belongs to a different cluster (cluster ID mismatch).
+    #[doc(alias = "ClusterIdMismatch")]
     Foreign,
-    /// Members refused connections because of a certificate.
+    /// Members rejected incoming connections because of a TLS error, such as a bad certificate.
     Certificate {
         /// The host that the connections came from.
         address: String,
-        /// The error in the log.
+        /// The TLS error message from the log.
+        #[doc(alias = "error")]
         why: String,
     },
-    /// Others could not reach this member.
+    /// Peers couldn't connect to the finding's members.
     Unreachable {
-        /// The members that could not reach it.
+        /// The peers whose connections failed.
         by: Vec<usize>,
-        /// The reason, as far as their errors show it.
+        /// The kind of connection error that the peers logged.
+        #[doc(alias = "error")]
         why: PeerError,
     },
-    /// A process was told to stop, and did.
+    /// A process shut down gracefully.
     Stopped {
-        /// The name of the signal; empty if the log does not have it.
+        /// The name of the signal that stopped the process, or empty if it isn't logged.
         signal: String,
     },
-    /// The leadership was moved to another member on request.
-    Moved {
-        /// The new leader.
-        to: usize,
-    },
+    /// Leadership was transferred to member `to` on request (`etcdctl move-leader`).
+    #[doc(alias = "LeadershipTransfer")]
+    Moved { to: usize },
     /// A member was removed from the cluster.
     Removed,
     /// A member was added to the cluster.
     Added,
-    /// The database of a member was defragmented. The member answers no requests meanwhile.
+    /// A member's database was defragmented. The member serves no requests during defragmentation.
     Defragmented {
-        /// How long it took, in microseconds.
+        /// The duration of the defragmentation, in microseconds.
+        #[doc(alias = "duration")]
         took: i64,
     },
     SlowRequests {
-        /// The longest, in microseconds; 0 if they did not finish in time.
+        /// The latency of the slowest request, in microseconds, or 0 if the requests timed out.
         longest: i64,
-        /// How many requests were slow.
+        /// The number of slow requests.
+        #[doc(alias = "count")]
         times: u32,
     },
-    /// A clock was wrong, as measured by members.
+    /// etcd measured clock skew between a member and its peers.
+    #[doc(alias = "ClockSkew")]
     ClockWrong {
-        /// How far it was ahead, in microseconds; negative if it was behind.
+        /// The amount by which the member's clock was ahead, in microseconds. Negative if it was behind.
         by: i64,
     },
     /// The cluster was started.
+    #[doc(alias = "ClusterStarted")]
     Began,
 }
 
 impl FindingKind {
-    /// Its name for programs that read the JSON report; how bad it is; whether its members are missing from the cluster
-    /// as long as it lasts; and whether a line says it directly, or it is concluded from several lines.
+    /// Returns `(name, severity, makes_unavailable, is_logged)`. A higher severity is worse.
     fn properties(&self) -> (&'static str, u8, bool, bool) {
         const UNAVAILABLE: bool = true;
         const AVAILABLE: bool = false;
@@ -153,100 +163,101 @@ impl FindingKind {
         }
     }
 
-    /// A short name for programs that read the JSON report.
+    /// Returns the short name that identifies this kind of finding in the JSON report.
     pub fn name(&self) -> &'static str {
         self.properties().0
     }
 
-    /// Whether the members that it happened to are missing from the cluster as long as it lasts.
+    /// Returns whether the affected members are unavailable to the cluster for the duration of the finding.
     pub fn makes_unavailable(&self) -> bool {
         self.properties().2
     }
 
-    /// Whether its members take part, but hold up the others.
+    /// Returns whether the affected members stay available but delay the cluster: a slow disk or CPU starvation.
     pub(crate) fn is_slow(&self) -> bool {
-        matches!(
-            self,
-            FindingKind::SlowDisk { .. } | FindingKind::Starved { .. }
-        )
+        matches!(self, Self::SlowDisk { .. } | Self::Starved { .. })
     }
 
-    /// Whether a line says it directly. Otherwise it is concluded from several lines.
+    /// Returns whether this finding is about latency: a slow member or slow requests.
+    pub(crate) fn is_latency(&self) -> bool {
+        self.is_slow() || matches!(self, Self::SlowRequests { .. })
+    }
+
+    /// Returns whether a log line states this kind of finding directly, as opposed to it being inferred.
     pub fn is_logged(&self) -> bool {
         self.properties().3
     }
 
-    /// The members that it mentions besides [`Finding::members`].
+    /// Returns the members that the finding mentions in addition to [`Finding::members`].
     pub fn other_members(&self) -> Vec<usize> {
         match self {
-            FindingKind::CutOff { others, .. } | FindingKind::Unreachable { by: others, .. } => {
-                others.clone()
-            }
-            FindingKind::Moved { to } => vec![*to],
+            Self::CutOff { others, .. } | Self::Unreachable { by: others, .. } => others.clone(),
+            Self::Moved { to } => vec![*to],
             _ => Vec::new(),
         }
     }
 
-    /// The texts that it quotes from the logs.
+    /// Returns the strings that were copied from the logs, so that they can be anonymized.
     pub fn quoted_texts_mut(&mut self) -> Vec<&mut String> {
         match self {
-            FindingKind::Failed { words, .. } => vec![words],
-            FindingKind::Certificate { address, why } => vec![address, why],
+            Self::Failed { words, .. } => vec![words],
+            Self::Certificate { address, why } => vec![address, why],
             _ => Vec::new(),
         }
     }
 }
 
-/// A change of leader.
+/// A change of leader. Members are given as indices into `Incident::members`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct LeaderChange {
     /// The previous leader.
     pub before: usize,
-    /// The new leader; `None` if nobody was elected before the logs end.
+    /// The new leader, or `None` if no leader was elected before the logs end.
     pub next: Option<usize>,
-    /// When it was elected, or when the logs end.
+    /// The time of the new leader's election, or the end of the logs if there was none.
     pub at: Timestamp,
-    /// How long there was no leader before that, in microseconds, or [`LeaderChange::UNKNOWN_GAP`].
+    /// The length of the leaderless period before `at`, in microseconds, or [`LeaderChange::UNKNOWN_GAP`].
+    #[doc(alias = "leaderless_us")]
     pub without: i64,
-    /// Whether the previous leader handed over.
+    /// Whether the change was a graceful leadership transfer.
+    #[doc(alias = "graceful")]
     pub in_order: bool,
 }
 
 impl LeaderChange {
-    /// Stands for a time without a leader that nobody knows: no line tells when the old one was lost, or when the new
-    /// one was elected.
+    /// The value of `without` if the logs don't show when the old leader was lost or the new one was elected.
     pub const UNKNOWN_GAP: i64 = -1;
 }
 
-/// A member was so far behind that it received a snapshot of the whole store.
+/// A Raft snapshot that a lagging member received in order to catch up.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct SnapshotCatchUp {
-    /// The member that sent it, if it is known.
+    /// The index of the member that sent the snapshot, if known.
     pub from: Option<usize>,
-    /// How many log entries it had missed.
+    /// The number of Raft log entries that the lagging member had missed.
     pub entries: u64,
 }
 
-/// One thing that happened.
+/// A problem or event detected in a cluster's logs, such as a crash, a partition or a slow disk.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
 pub struct Finding {
+    #[doc(alias = "kind")]
     pub what: FindingKind,
-    /// The members that it happened to, as indices into `Incident::members`.
+    /// The affected members, as indices into `Incident::members`.
     pub members: Vec<usize>,
-    /// When it began. If that is not known exactly, the earliest possible time.
+    /// The start time, or the earliest possible start if it isn't known exactly.
     pub from: Timestamp,
-    /// The latest time at which it can have begun. Mostly the same as `from`.
+    /// The latest possible start time. Equal to `from` if the start is known exactly.
     pub from_latest: Timestamp,
-    /// When it was over; `None` if it still went on when the logs end.
+    /// The end time, or `None` if the problem was still ongoing when the logs end.
     pub until: Option<Timestamp>,
-    /// The earliest time at which it can have been over, if that is not known exactly. Then it may also last until the logs
-    /// end, if `until` is their end.
+    /// The earliest possible end, if the end isn't known exactly. `until` is then the latest, or the end of the logs.
     pub until_earliest: Option<Timestamp>,
-    /// The change of leader that it caused.
+    /// The leader change that this problem caused, if any.
     pub change: Option<LeaderChange>,
-    /// The snapshot that the member needed afterwards.
+    /// The snapshot that the member needed to catch up afterwards, if any.
     pub caught_up: Option<SnapshotCatchUp>,
-    /// The lines that show it.
+    /// The log lines that support the finding.
     pub lines: Vec<LineRef>,
 }
 
@@ -265,7 +276,7 @@ impl Finding {
         }
     }
 
-    /// A finding that lasts as long as its witnesses say, and rests on their first and last lines.
+    /// Creates a finding that spans `episode` and cites its first and last log lines.
     pub(crate) fn from_episode(
         what: FindingKind,
         members: Vec<usize>,
@@ -277,55 +288,49 @@ impl Finding {
         finding.with_lines(lines).with_lines(episode.end_line)
     }
 
-    pub(crate) fn with_end(
-        mut self,
-        until: Option<Timestamp>,
-        earliest: Option<Timestamp>,
-    ) -> Finding {
-        (self.until, self.until_earliest) = (until, earliest);
-        self
+    pub(crate) fn with_end(self, until: Option<Timestamp>, earliest: Option<Timestamp>) -> Finding {
+        let mut finding = self.until(until);
+        finding.until_earliest = earliest;
+        finding
     }
 
-    /// Adds the members and the lines of another finding.
+    /// Adds the members and log lines of `other` to this finding.
     pub(crate) fn merge(&mut self, other: Finding) {
         self.members.extend(other.members);
         self.members.shared_sort();
         self.lines.extend(other.lines);
     }
 
-    /// Until when it lasted for certain; `None` if it still went on when the logs end.
+    /// Returns the earliest possible end time, or `None` if the problem was still ongoing when the logs end.
     pub(crate) fn earliest_end(&self) -> Option<Timestamp> {
         self.until_earliest.or(self.until)
     }
 
-    /// Whether no line tells when it began.
+    /// Returns whether the start time is uncertain by more than a second.
     pub(crate) fn has_vague_start(&self) -> bool {
         self.from_latest - self.from > SECOND
     }
 
-    /// Whether the lines tell only that a leader was lost, but neither when nor why.
+    /// Returns whether the logs show only that a leader was lost, but neither when nor why.
     pub(crate) fn is_bare_leader_loss(&self) -> bool {
         let is_plain =
             self.what == FindingKind::LeaderLost && self.until.is_none() && self.members.len() == 1;
         is_plain && self.change.is_some_and(|change| change.without <= 0)
     }
 
-    /// Whether it happened to this member, at any moment between these.
+    /// Returns whether the finding affects `member` at some time in `from..=until`.
     pub(crate) fn affects(&self, member: usize, from: Timestamp, until: Timestamp) -> bool {
         self.overlaps(from, until) && self.members.contains(&member)
     }
 
-    pub fn until(self, until: impl Into<Option<Timestamp>>) -> Finding {
-        Finding {
-            until: until.into(),
-            ..self
-        }
+    pub fn until(mut self, until: impl Into<Option<Timestamp>>) -> Finding {
+        self.until = until.into();
+        self
     }
 
-    /// Adds lines that show it.
+    /// Adds supporting log lines, skipping duplicates.
     pub fn with_lines<L: Into<LineRef>>(mut self, lines: impl IntoIterator<Item = L>) -> Finding {
-        for line in lines {
-            let line = line.into();
+        for line in lines.into_iter().map(Into::into) {
             if !self.lines.contains(&line) {
                 self.lines.push(line);
             }
@@ -333,12 +338,12 @@ impl Finding {
         self
     }
 
-    /// Whether it lasted at any moment between these.
+    /// Returns whether the finding's time range overlaps `from..=until`.
     pub fn overlaps(&self, from: Timestamp, until: Timestamp) -> bool {
         self.from <= until && self.until.unwrap_or(Timestamp::MAX) >= from
     }
 
-    /// The sort key of reports: the worst first, then the longest time without a leader, then by time.
+    /// Returns the sort key for reports: most severe first, then longest leaderless period, then earliest start.
     pub fn rank(&self) -> (std::cmp::Reverse<(u8, i64)>, Timestamp) {
         let unplanned = self.change.filter(|change| !change.in_order);
         let weight = self.what.properties().1 + u8::from(unplanned.is_some());

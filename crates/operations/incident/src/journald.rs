@@ -1,12 +1,12 @@
-//! Entries as `journalctl -o export` writes them: a field in each line, and an empty line after each entry.
+//! Parses the journal export format (`journalctl -o export`): one field per line, and an empty line after each entry.
 
 use super::stamp::{self, Stamp};
 
-/// An entry whose end has not come yet.
+/// A journald entry whose fields are still being read.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct JournalEntry {
     is_started: bool,
-    /// The text that the program has written, with the number of its line.
+    /// The line number and the value of the `MESSAGE` field.
     pub message: Option<(u32, String)>,
     pub stamp: Option<Stamp>,
     pub host: Option<String>,
@@ -14,19 +14,17 @@ pub struct JournalEntry {
 }
 
 impl JournalEntry {
-    /// Takes the next line. Returns false if it is no field of an entry.
+    /// Adds `line`, which has the given line number, to the entry. Returns `false` if it isn't a journald field.
     pub fn parse_field(&mut self, line: &str, number: u32) -> bool {
-        let is_field = |name: &str| {
-            let mut letters = name.bytes();
-            !name.is_empty() && letters.all(|byte| byte.is_ascii_uppercase() || byte == b'_')
-        };
+        let is_name_byte = |byte: u8| byte.is_ascii_uppercase() || byte == b'_';
+        let is_field = |name: &str| !name.is_empty() && name.bytes().all(is_name_byte);
         let Some((name, value)) = line.split_once('=').filter(|(name, _)| is_field(name)) else {
             return false;
         };
         match name {
             "__CURSOR" => {}
             "__REALTIME_TIMESTAMP" => self.stamp = stamp::parse_epoch(value),
-            // Every entry begins with one of these two.
+            // Every entry starts with one of the two fields above.
             _ if !self.is_started => return false,
             "MESSAGE" => self.message = Some((number, value.to_owned())),
             "_HOSTNAME" => self.host = Some(value.to_owned()),

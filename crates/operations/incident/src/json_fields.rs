@@ -1,22 +1,20 @@
-//! Reads single fields of a JSON object in a log line, without parsing the rest of it.
-//!
-//! A JSON parser would refuse a line that was cut off, for example when somebody copied it from a terminal. It would
-//! also build a tree for each of a million lines, of which a single text is needed.
+//! A lenient, lazy scanner for the fields of a JSON log line. A full JSON parser would reject truncated lines, such as
+//! those copied from a terminal, and would build a tree for each of a million lines to extract one string.
 
 use memchr::{memchr, memchr2};
 use std::borrow::Cow;
 
-/// The value of a field, as it is written in the line.
+/// The unparsed text of a JSON value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RawValue<'a> {
     /// A string without its quotes, but with its escapes.
     String(&'a str),
-    /// A number, a list, an object, `true`, `false`, `null`.
+    /// A number, array, object, `true`, `false` or `null`.
     NonString(&'a str),
 }
 
 impl<'a> RawValue<'a> {
-    /// The value as text. The escapes of a string are replaced.
+    /// Returns the value as text, with string escapes decoded.
     pub fn text(self) -> Cow<'a, str> {
         match self {
             RawValue::String(text) => unescape(text),
@@ -32,11 +30,10 @@ pub struct Fields<'a> {
 }
 
 impl<'a> Fields<'a> {
-    /// The fields of the object at the beginning of `text`.
+    /// Returns the fields of the JSON object at the start of `text`.
     pub fn new(text: &'a str) -> Fields<'a> {
-        Fields {
-            rest: text.strip_prefix('{').unwrap_or(""),
-        }
+        let rest = text.strip_prefix('{').unwrap_or("");
+        Fields { rest }
     }
 
     pub fn get(mut self, name: &str) -> Option<RawValue<'a>> {
@@ -47,17 +44,16 @@ impl<'a> Fields<'a> {
         self.get(name).map(RawValue::text)
     }
 
-    /// Whether the text ends before the object does.
+    /// Returns whether the text ends before the object's closing brace.
     pub fn is_truncated(mut self) -> bool {
         while self.next().is_some() {}
         !self.rest.trim_start().starts_with('}')
     }
 
-    /// The text after the object.
+    /// Returns the text after the object's closing brace.
     pub fn trailing_text(mut self) -> &'a str {
         while self.next().is_some() {}
-        let rest = self.rest.trim_start();
-        rest.strip_prefix('}').unwrap_or("")
+        self.rest.trim_start().strip_prefix('}').unwrap_or("")
     }
 }
 
@@ -92,8 +88,7 @@ impl<'a> Iterator for Fields<'a> {
     }
 }
 
-/// Splits the text after an opening quote into the string and what follows its closing quote. A string that was cut off
-/// ends where the line does.
+/// Splits the text after an opening quote at the closing quote. A truncated string extends to the end of `text`.
 pub fn split_string(text: &str) -> (&str, &str) {
     let bytes = text.as_bytes();
     let mut at = 0;
@@ -107,16 +102,13 @@ pub fn split_string(text: &str) -> (&str, &str) {
     (text, "")
 }
 
-/// Where a value without quotes ends.
+/// Returns the length in bytes of the non-string JSON value at the start of `text`.
 fn value_end(text: &str) -> usize {
     let bytes = text.as_bytes();
     let (mut depth, mut at) = (0_usize, 0);
     while at < bytes.len() {
         match bytes[at] {
-            b'"' => {
-                let (inner, _) = split_string(&text[at + 1..]);
-                at += inner.len() + 1;
-            }
+            b'"' => at += split_string(&text[at + 1..]).0.len() + 1,
             b'{' | b'[' => depth += 1,
             b'}' | b']' | b',' if depth == 0 => return at,
             b'}' | b']' => depth -= 1,
@@ -127,15 +119,12 @@ fn value_end(text: &str) -> usize {
     bytes.len()
 }
 
-/// Replaces the escapes in a JSON string. If they are invalid, the text stays as it is.
+/// Decodes the escapes in a JSON string. Returns `text` unchanged if they are invalid.
 pub fn unescape(text: &str) -> Cow<'_, str> {
     if memchr(b'\\', text.as_bytes()).is_none() {
         return text.into();
     }
-    match serde_json::from_str(&format!("\"{text}\"")) {
-        Ok(text) => Cow::Owned(text),
-        Err(_) => text.into(),
-    }
+    serde_json::from_str(&format!("\"{text}\"")).map_or(text.into(), Cow::Owned)
 }
 
 #[cfg(test)]
@@ -148,10 +137,8 @@ mod tests {
         let fields = Fields::new(line);
         assert_eq!(fields.get_text("msg").unwrap(), "\"ts\":\"x\" µ");
         assert_eq!(fields.get("ts"), None);
-        assert_eq!(
-            fields.get("list"),
-            Some(RawValue::NonString(r#"["a,}",{"b":1}]"#))
-        );
+        let list = RawValue::NonString(r#"["a,}",{"b":1}]"#);
+        assert_eq!(fields.get("list"), Some(list));
         assert_eq!(fields.get_text("n").unwrap(), "12");
         assert_eq!(fields.get_text("last").unwrap(), "null");
         assert_eq!(fields.trailing_text(), " rest");

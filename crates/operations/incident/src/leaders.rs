@@ -1,4 +1,4 @@
-//! Who was leader when, and when it was lost: by its own lines, or by those of its followers.
+//! Reconstructs which member was leader when, from the logs of the leaders and their followers.
 
 use super::log_event::{LogEvent, LoggedRole, Record, SlowOp, Symptom, VoteReply};
 use super::members::MemberLog;
@@ -6,50 +6,46 @@ use super::stamp::{SECOND, Timestamp};
 use quorum_base::SharedSort;
 use std::collections::HashMap;
 
-/// The time during which a member is leader in a term.
+/// The period during which one member is leader in one term.
 #[derive(Clone, Debug)]
 pub struct Leadership<'a> {
-    /// The index of the leader among the members.
+    /// The leader's member index.
     pub leader: usize,
     pub term: u64,
-    /// Since when it is known to be leader.
+    /// The earliest time at which the member is known to be leader.
     pub from: Timestamp,
-    /// Whether it was elected then. Otherwise it may have been leader for long: no line of its own tells when it was elected,
-    /// nor one of its voters.
+    /// Whether `from` is the time of the election. If the logs don't show the election, it may have been much earlier.
     pub was_elected: bool,
-    /// The line that names it as leader.
+    /// The log line that names the member as leader.
     pub line: &'a Record,
-    /// Its own line that says that it leads no more, if that came before the next leader.
+    /// The leader's own log line that shows it stepping down, if that precedes the next leader's election.
     pub step_down_line: Option<&'a Record>,
-    /// The line with which the first follower that had lost it asked for votes.
+    /// The log line in which the first follower timed out on this leader and campaigned.
     pub timeout_line: Option<&'a Record>,
-    /// The latest time at which the followers can have heard from it: when it gave up, or one election timeout before it
-    /// was missed.
+    /// The last possible contact with the followers: the step-down, or one election timeout before `timeout_line`.
     pub last_contact: Option<Timestamp>,
-    /// When the next leader was elected.
+    /// The time of the next leader's election, if any.
     pub until: Option<Timestamp>,
 }
 
-/// All leaders, in order of time. `logs_start`: the time of the first line.
+/// Returns all leaderships in chronological order. `logs_start` is the time of the first log line.
 pub fn find_leaderships(
     logs: &[MemberLog],
     election: i64,
     logs_start: Timestamp,
 ) -> Vec<Leadership<'_>> {
     let (mut terms, before) = leader_mentions(logs);
-    // The best sources are the leader's own line and those of its voters, otherwise that of the first member that
-    // learned of it.
+    // For each term, prefer the line of the leader or a voter, and otherwise the first member to learn of the leader.
     terms.shared_sort_by_key(|led| (led.term, !led.was_elected, led.from));
     terms.dedup_by_key(|led| led.term);
     terms.shared_sort_by_key(|led| led.from);
-    let (start, term) = terms
-        .first()
-        .map_or((Timestamp::MAX, u64::MAX), |led| (led.from, led.term));
+    let first_known = terms.first().map(|led| (led.from, led.term));
+    let (start, term) = first_known.unwrap_or((Timestamp::MAX, u64::MAX));
     let first = before.into_iter().min_by_key(|led| led.from);
     if let Some(mut first) = first.filter(|first| first.from <= start) {
         let is_same = |next: &Leadership<'_>| next.leader == first.leader && !next.was_elected;
         if term != first.term || !terms.first().is_some_and(is_same) {
-            // A term has one leader.
+            // A term has at most one leader.
             first.term = first.term.min(term.saturating_sub(1));
             terms.insert(0, first);
         }
@@ -62,12 +58,12 @@ pub fn find_leaderships(
     terms
 }
 
-/// The leaders that lines name when they begin to lead, and those that they name only later.
+/// Returns the leaderships whose start a line announces, and those that a line mentions only in retrospect.
 fn leader_mentions(logs: &[MemberLog]) -> (Vec<Leadership<'_>>, Vec<Leadership<'_>>) {
-    let (mut claims, mut before) = (Vec::new(), Vec::new());
+    let (mut claims, mut earlier) = (Vec::new(), Vec::new());
     let index_of = |id: u64| logs.iter().position(|log| log.id == id);
     for (by, log) in logs.iter().enumerate() {
-        // When it answered a candidate of each term.
+        // The time at which this member answered a vote request, by term.
         let mut voted: HashMap<u64, Timestamp> = HashMap::new();
         for line in &log.records {
             let leads = |leader, term, was_elected| Leadership {
@@ -83,78 +79,66 @@ fn leader_mentions(logs: &[MemberLog]) -> (Vec<Leadership<'_>>, Vec<Leadership<'
             };
             match line.event {
                 LogEvent::Becomes(LoggedRole::Leader, term) => claims.push(leads(by, term, true)),
-                LogEvent::Answers(ballot, answer)
-                    if !ballot.pre && answer != VoteReply::Ignored =>
-                {
+                LogEvent::Answers(ballot, reply) if !ballot.pre && reply != VoteReply::Ignored => {
                     voted.extend([(ballot.term, line.at)])
                 }
                 LogEvent::Follows {
                     leader,
-                    before: lost,
+                    before,
                     term,
                 } => {
-                    // If there is another leader at once, it has a later term.
-                    let earlier = term.saturating_sub(u64::from(leader != 0));
-                    before.extend(index_of(lost).map(|lost| leads(lost, earlier, false)));
-                    // A voter learns of the result soon, or by chance.
+                    // If a new leader follows immediately, `term` is the new leader's term.
+                    let old_term = term.saturating_sub(u64::from(leader != 0));
+                    earlier.extend(index_of(before).map(|lost| leads(lost, old_term, false)));
+                    // The line dates the election only if this member has just voted in it.
                     let is_voter = voted.get(&term).is_some_and(|at| line.at - at < 2 * SECOND);
-                    claims.extend(
-                        index_of(leader).map(|index| leads(index, term, is_voter || index == by)),
-                    );
+                    let claim = |index| leads(index, term, is_voter || index == by);
+                    claims.extend(index_of(leader).map(claim));
                 }
-                LogEvent::Slow(SlowOp::Heartbeat, _) => before.push(leads(by, 0, false)),
+                LogEvent::Slow(SlowOp::Heartbeat, _) => earlier.push(leads(by, 0, false)),
                 _ => {}
             }
         }
     }
-    (claims, before)
+    (claims, earlier)
 }
 
 impl<'a> Leadership<'a> {
     fn find_end(&mut self, logs: &'a [MemberLog], election: i64) {
         let (id, until) = (logs[self.leader].id, self.until.unwrap_or(Timestamp::MAX));
-        let mut processes = logs[self.leader]
-            .lines_between(self.from, until)
-            .split(is_restart);
+        let lines = |log: &'a MemberLog| log.lines_between(self.from, until);
+        let mut processes = lines(&logs[self.leader]).split(is_restart);
         let own_lines = processes.next().unwrap_or_default();
         self.step_down_line = own_lines.iter().find(|line| match line.event {
             LogEvent::IsBehind { term, .. } => term >= self.term + u64::from(self.was_elected),
             LogEvent::Follows { before, term, .. } => before == id && term >= self.term,
-            LogEvent::Tells { topic: symptom, .. } => {
-                symptom == Symptom::Leaderless && !self.was_elected
-            }
+            LogEvent::Tells { topic, .. } => topic == Symptom::Leaderless && !self.was_elected,
             event => event == LogEvent::StepsDown,
         });
         let followers = logs.iter().filter(|log| log.id != id);
-        let lost = |log: &'a MemberLog| {
-            leader_lost_line(log.lines_between(self.from, until), (id, self.term))
-        };
+        let lost = |log| leader_lost_line(lines(log), (id, self.term));
         let mut lost: Vec<&Record> = followers.clone().filter_map(lost).collect();
         lost.shared_sort_by_key(|line| line.at);
-        // A follower that is cut off loses it alone. It is gone when so many have lost it that the rest is no majority.
+        // A single follower may just be partitioned. The leader is gone once its remaining followers are no quorum.
         let enough = lost.get(logs.len().div_ceil(2) - 1);
         let ends = enough.copied().into_iter().chain(self.step_down_line);
         let last = lost.last().filter(|last| {
-            let continues = |lines: &[Record], us: i64| {
-                lines.last().is_some_and(|line| line.at >= last.at + us)
-            };
+            let continues =
+                |lines: &[Record], us| lines.last().is_some_and(|line| line.at >= last.at + us);
             let watching = followers.filter(|log| continues(&log.records, 0)).count();
             self.until.is_some() || lost.len() >= watching && !continues(own_lines, 2 * election)
         });
         let Some(gone) = ends.map(|line| line.at).min().or(last.map(|last| last.at)) else {
             return;
         };
-        // A voter also loses its leader when that hands over.
+        // A follower also logs the loss of its leader during a leadership transfer, which isn't a timeout.
         let is_missed = |line: &&Record| {
             line.at >= gone - 2 * election && !matches!(line.event, LogEvent::Follows { .. })
         };
         self.timeout_line = lost.into_iter().find(is_missed);
-        let heard = self
-            .timeout_line
-            .map(|missed| missed.at - election)
-            .into_iter();
-        let heard = heard.chain(self.step_down_line.map(|line| line.at)).min();
-        self.last_contact = heard.map(|heard| heard.max(self.from));
+        let heard = self.timeout_line.map(|missed| missed.at - election);
+        let ends = [heard, self.step_down_line.map(|line| line.at)];
+        self.last_contact = ends.into_iter().flatten().min().map(|at| at.max(self.from));
     }
 }
 
@@ -162,7 +146,8 @@ fn is_restart(line: &Record) -> bool {
     matches!(line.event, LogEvent::Restarts { .. })
 }
 
-/// The line with which a follower lost this leader of this term, unless it found it again. A new process has to find it first.
+/// Returns the line in which a follower finally lost the leader `led` (ID and term). Returns `None` if the follower
+/// restarted, because a new process has no leader at first anyway.
 fn leader_lost_line(lines: &[Record], led: (u64, u64)) -> Option<&Record> {
     let follows =
         |event| matches!(event, LogEvent::Follows { leader, term, .. } if (leader, term) == led);

@@ -1,29 +1,26 @@
-//! Finds out what happened to a real cluster, from the logs of its members.
+//! Incident analysis: works out what happened to a real etcd cluster from the server logs of its members.
 //!
-//! Internal: what is new here may change at any time. The head of the package `quorum` says more.
+//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
 //!
-//! # From lines to facts
-//! [`Reader`] takes log files piece by piece, in whatever form people have them, and finds the lines of etcd in them:
-//! `lines` splits bytes into lines, `wrapper` removes what other programs have added around them, `form` knows the
-//! format of each version, and `words` and `raft_messages` know what the messages mean (`log_event::Said`).
+//! # Pipeline
+//! [`Reader`] takes log files in chunks and extracts etcd's lines: `line_splitter` splits bytes into lines, `envelope`
+//! strips what log collectors added, `log_format` parses each etcd version's format, and `etcd_messages` and
+//! `raft_messages` turn the messages into `LogEvent`s.
 //!
-//! [`Reader::finish`] combines them: `owners` finds out which member wrote which lines, `members` which members there
-//! are and what their names are, and `clocks` how far their clocks are apart. `lives` finds the processes of each
-//! member, `witness` what each is a witness of, from when to when, and `leaders` who led. From this `evidence`, `conclude`
-//! draws [`Finding`]s, each with the lines that show it, and `writes` the [`Outages`]. [`sentences`] puts them into words,
-//! and [`ticket`] makes a report of them.
+//! [`Reader::finish`] combines the logs: `attribution` assigns lines to members, `members` identifies the members, and
+//! `clock_skew` aligns their clocks. `processes`, `episodes` and `leaders` reconstruct restarts, symptoms and
+//! leaderships. From this `evidence`, `diagnose` derives [`Finding`]s and `outages` computes the [`Outages`].
+//! [`sentences`] describes them in text, and [`ticket`] formats a report.
 //!
-//! # What is logged, and what is concluded
-//! Etcd logs each vote, but not why a member asked for it, and a process that is killed logs nothing at all. So much
-//! has to be concluded, and [`FindingKind::is_logged`] tells the two apart. If the lines do not show a cause, none is named.
+//! # Logged and inferred findings
+//! etcd logs each vote but not the reason for the election, and a killed process logs nothing. Many findings are
+//! therefore inferred; [`FindingKind::is_logged`] tells which. No cause is named unless the logs support it.
 //!
-//! # Who can know it
-//! A member knows only what it sent, what it heard, and when. So a member that nobody reaches may still run, and a member
-//! that reaches nobody does not know whether the others have a leader. A missing line proves something only if the lines
-//! around it are there.
+//! A member knows only what it sent and received. An unreachable member may still be running, and an isolated member
+//! doesn't know whether the others have a leader. A missing line is evidence only if the lines around it are present.
 //!
-//! # Nothing is denied, and nothing panics
-//! A log can contain anything. A warning or an error that is not understood is quoted: see [`Incident::unrecognized_lines`].
+//! # Unexpected input
+//! No input causes a panic, and unrecognized warnings and errors are quoted: see [`Incident::unrecognized_lines`].
 
 mod archive;
 mod attribution;
@@ -68,60 +65,65 @@ pub use reader::{File, MAX_FILES, MAX_TOTAL_BYTES, ReadError, Reader};
 pub use report::json_report;
 pub use state_timeline::{MemberState, StateInterval, Vote};
 
+use evidence::Evidence;
 use log_event::Symptom;
 use quorum_base::SharedSort;
 use serde::{Deserialize, Serialize};
 use stamp::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The time during which a member is leader in a term.
+/// The period during which one member is leader in one term.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[doc(alias = "Leadership")]
 pub struct Reign {
     /// The index of the leader in [`Incident::members`].
     pub leader: usize,
-    /// 0 if no line names the term.
+    /// The Raft term, or 0 if the logs don't show it.
     pub term: u64,
-    /// When it became leader, or the time of the first line if that was earlier.
+    /// The time of the election, or of the first log line if the member was already leader.
     pub from: Timestamp,
-    /// False if it was already leader when the logs begin.
+    /// Whether the logs show the election. `false` if the member was already leader when they begin.
     pub elected: bool,
 }
 
-/// Everything that was found out, as far as the page draws or tells it. It can be saved without the logs.
+/// The result of analysing a cluster's logs. It holds everything that the app displays, so it can be saved without
+/// them.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Incident {
-    /// Sorted by name.
+    /// The cluster's members, sorted by name.
     pub members: Vec<IncidentMember>,
-    /// The worst first.
+    /// The detected problems and events, most severe first.
     pub findings: Vec<Finding>,
-    /// Who was leader, in order of time.
+    /// The leaderships, in chronological order.
+    #[doc(alias = "leaderships")]
     pub reigns: Vec<Reign>,
-    /// The states of each member over time, in the order of `members`.
+    /// The timeline of each member's states, in the order of `members`.
     pub lanes: Vec<Vec<StateInterval>>,
-    /// The votes of all elections, in the order in which they were sent.
+    /// The vote requests and responses of all elections, sorted by send time.
     pub votes: Vec<Vote>,
-    /// The times of the first and the last line.
+    /// The times of the first and last log lines.
     pub span: (Timestamp, Timestamp),
-    /// The election timeout, in microseconds, and whether a line names it. Otherwise it is a guess.
+    /// The election timeout in microseconds, and whether it was logged rather than assumed.
+    #[doc(alias = "election_timeout")]
     pub election: (i64, bool),
-    /// The time between two heartbeats, in microseconds.
+    /// The heartbeat interval, in microseconds.
     pub heartbeat: i64,
-    /// The most voters that there were; 0 if no line tells.
+    /// The largest number of voting members at any time, or 0 if the logs don't show it.
     pub voters: usize,
-    /// The names of the files, and whether each has lines of a member.
+    /// The name of each input file, and whether it contains etcd log lines.
     pub files: Vec<(String, bool)>,
-    /// The text of the lines that findings are based on, by `file:line_number`. A line that is not understood has a second key,
-    /// `file:line×times`, with an empty text.
+    /// The text of the quoted log lines, keyed by `file_index:line_number`. An unrecognized warning also has an empty
+    /// entry keyed by `file_index:line_number×count`.
     pub quotes: BTreeMap<String, String>,
 }
 
 impl Incident {
-    /// The text of a line that a finding is based on.
+    /// Returns the text of `line`, if the incident quotes it.
     pub fn quote(&self, line: LineRef) -> Option<&str> {
         self.quotes.get(&quote_key(line)).map(String::as_str)
     }
 
-    /// The warnings and errors that are not understood: the first line of each kind, and how many there are of it.
+    /// Returns the first line and the number of occurrences of each kind of unrecognized warning or error.
     pub fn unrecognized_lines(&self) -> Vec<(LineRef, u32)> {
         let lines = self.quotes.keys().filter_map(|key| {
             let (line, times) = key.split_once('×')?;
@@ -134,30 +136,29 @@ impl Incident {
         lines
     }
 
-    /// The name of the file that a line is in.
+    /// Returns the name of the file that contains `line`.
     pub fn file(&self, line: LineRef) -> &str {
-        self.files
-            .get(usize::from(line.file))
-            .map_or("", |(name, _)| name)
+        let file = self.files.get(usize::from(line.file));
+        file.map_or("", |(name, _)| name)
     }
 
-    /// Whether no line of etcd was found.
+    /// Returns whether the input contained no etcd log lines.
     pub fn is_empty(&self) -> bool {
         self.members.is_empty()
     }
 }
 
-/// The key of a line in `quotes`. It is a text because JSON objects have texts as keys.
+/// Returns the key of `line` in `Incident::quotes`. It is a string because JSON object keys must be strings.
 fn quote_key(line: LineRef) -> String {
     format!("{}:{}", line.file, line.number)
 }
 
 impl Reader {
-    /// Draws the conclusions, after everything was read.
+    /// Analyses all files that have been read and returns the resulting incident.
     pub fn finish(&mut self) -> Incident {
         let mut logs = members::collect_logs(self);
         clock_skew::align_clocks(&mut logs);
-        let evidence = evidence::Evidence::new(&logs, self);
+        let evidence = Evidence::new(&logs, self);
         let findings = diagnose::collect_findings(&evidence);
         let mut used = vec![false; self.files.len()];
         for record in logs.iter().flat_map(|log| &log.records) {
@@ -188,7 +189,7 @@ impl Reader {
         }
     }
 
-    /// The text of the lines that findings are based on, and of those that are not understood.
+    /// Returns the text of the lines that `findings` cite and of the `unknown` warnings, for `Incident::quotes`.
     fn collect_quotes(
         &self,
         findings: &[Finding],
@@ -211,21 +212,16 @@ impl Reader {
     }
 }
 
-/// The first line of each kind of warning that is not understood, and how many there are of it. The last kind that is
-/// quoted counts the further ones, too.
-fn unrecognized_warnings(
-    evidence: &evidence::Evidence<'_>,
-    findings: &[Finding],
-) -> Vec<(LineRef, usize)> {
+/// Returns the first line and the count of each kind of unrecognized warning. Kinds beyond the limit count as the last.
+fn unrecognized_warnings(evidence: &Evidence<'_>, findings: &[Finding]) -> Vec<(LineRef, usize)> {
     const MAX_KINDS: usize = 20;
     let mut lines: Vec<(LineRef, usize)> = Vec::new();
     let mut kinds = evidence.merged_episodes(|symptom| matches!(symptom, Symptom::Unknown(_)));
     kinds.shared_sort_by_key(|kind| (kind.from, kind.lines[0].line_number));
     for kind in kinds {
         let (line, times) = (LineRef::from(kind.lines[0]), kind.lines.len());
-        let is_reason = |other: &Finding| {
-            matches!(other.what, FindingKind::Failed { .. }) && other.lines[0] == line
-        };
+        let is_reason =
+            |f: &Finding| matches!(f.what, FindingKind::Failed { .. }) && f.lines[0] == line;
         match lines.get_mut(MAX_KINDS - 1) {
             _ if findings.iter().any(is_reason) => {}
             Some((_, last)) => *last += times,

@@ -1,35 +1,36 @@
-//! Splits the bytes of a file into lines. They come in pieces, and may be compressed with gzip, encoded as UTF-16 (as
-//! PowerShell writes it), or one long list in JSON.
+//! Splits a stream of byte chunks into lines. Handles gzip, UTF-16 (from PowerShell) and files that are one JSON array.
 
 use flate2::write::MultiGzDecoder;
 use memchr::memchr2;
 use std::io::Write;
 
-/// The most bytes that are kept of a line that comes in several pieces.
+/// The maximum number of bytes kept of a line that spans several chunks.
 const MAX_LINE_BYTES: usize = 1 << 20;
 
-/// How two bytes become a unit of UTF-16: the order differs.
+/// A function that converts two bytes to a UTF-16 code unit, in little- or big-endian order.
 type Utf16Decoder = fn([u8; 2]) -> u16;
+
+/// The callback that receives each complete line.
+type Emit<'a> = &'a mut dyn FnMut(&str);
 
 #[derive(Debug, Default)]
 pub struct LineSplitter {
-    /// The first bytes, until there are enough to recognize gzip and the encoding.
+    /// The file's first bytes, buffered until there are enough to detect gzip and the encoding.
     sniff_buffer: Vec<u8>,
     gzip: Option<MultiGzDecoder<Vec<u8>>>,
-    /// Known from the first text on; the inner `None` stands for UTF-8.
+    /// The text encoding, once detected. The inner `None` means UTF-8.
     encoding: Option<Option<Utf16Decoder>>,
-    /// The first byte of a UTF-16 unit that was split between two pieces.
+    /// The first byte of a UTF-16 code unit that was split between two chunks.
     odd_byte: Vec<u8>,
-    /// The beginning of a line whose end has not come yet.
     partial_line: Vec<u8>,
-    /// The position in the JSON list, if the file is one.
+    /// The scanner state, if the file is a JSON array.
     json_array: Option<JsonArrayScanner>,
     is_sniffed: bool,
-    /// Whether the last line ended with a carriage return, to which a line feed may still belong.
+    /// Whether the previous line ended with a carriage return, which may be the first half of CRLF.
     is_after_cr: bool,
 }
 
-/// A position in a JSON list of objects.
+/// The state of a scan through a JSON array of objects.
 #[derive(Clone, Copy, Debug, Default)]
 struct JsonArrayScanner {
     depth: usize,
@@ -37,17 +38,13 @@ struct JsonArrayScanner {
     escaped: bool,
 }
 
-/// The file is compressed, but cannot be decompressed.
+/// The error returned when a gzip file can't be decompressed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct CorruptGzip;
 
 impl LineSplitter {
-    /// Takes the next bytes, and calls `emit` for every line that ends in them. Returns how many bytes of text they
-    /// were.
-    ///
-    /// # Errors
-    /// The file is compressed and damaged.
-    pub fn feed(&mut self, bytes: &[u8], emit: &mut dyn FnMut(&str)) -> Result<usize, CorruptGzip> {
+    /// Processes the next chunk, calling `emit` for each completed line. Returns its decompressed size in bytes.
+    pub fn feed(&mut self, bytes: &[u8], emit: Emit<'_>) -> Result<usize, CorruptGzip> {
         const SNIFF_BYTES: usize = 4;
         if self.is_sniffed {
             return self.decompress(bytes, emit);
@@ -59,11 +56,8 @@ impl LineSplitter {
         }
     }
 
-    /// Ends the file, and with it the last line.
-    ///
-    /// # Errors
-    /// The file is compressed and damaged.
-    pub fn finish(mut self, emit: &mut dyn FnMut(&str)) -> Result<(), CorruptGzip> {
+    /// Ends the file and emits its last line, even if it has no line break.
+    pub fn finish(mut self, emit: Emit<'_>) -> Result<(), CorruptGzip> {
         if !self.is_sniffed {
             self.detect_gzip(emit)?;
         }
@@ -78,7 +72,7 @@ impl LineSplitter {
         Ok(())
     }
 
-    fn detect_gzip(&mut self, emit: &mut dyn FnMut(&str)) -> Result<usize, CorruptGzip> {
+    fn detect_gzip(&mut self, emit: Emit<'_>) -> Result<usize, CorruptGzip> {
         self.is_sniffed = true;
         let head = std::mem::take(&mut self.sniff_buffer);
         if head.starts_with(&[0x1f, 0x8b]) {
@@ -87,12 +81,8 @@ impl LineSplitter {
         self.decompress(&head, emit)
     }
 
-    fn decompress(
-        &mut self,
-        bytes: &[u8],
-        emit: &mut dyn FnMut(&str),
-    ) -> Result<usize, CorruptGzip> {
-        // A few compressed bytes can become a lot of text, so they are decompressed in small steps.
+    fn decompress(&mut self, bytes: &[u8], emit: Emit<'_>) -> Result<usize, CorruptGzip> {
+        // A few compressed bytes can expand to a lot of text, so decompress in small steps.
         const CHUNK_BYTES: usize = 1 << 12;
         let Some(mut gzip) = self.gzip.take() else {
             self.decode(bytes, emit);
@@ -109,7 +99,7 @@ impl LineSplitter {
         Ok(count)
     }
 
-    fn decode(&mut self, bytes: &[u8], emit: &mut dyn FnMut(&str)) {
+    fn decode(&mut self, bytes: &[u8], emit: Emit<'_>) {
         if bytes.is_empty() {
             return;
         }
@@ -121,11 +111,11 @@ impl LineSplitter {
         let (pairs, half) = buffer.as_chunks::<2>();
         self.odd_byte = half.to_vec();
         let units: Vec<u16> = pairs.iter().copied().map(unit).collect();
-        // A surrogate pair may be split between two pieces, and is garbled then. Logs do not need such characters.
+        // A surrogate pair that is split between chunks gets garbled. Log analysis doesn't need such characters.
         self.split_lines(String::from_utf16_lossy(&units).as_bytes(), emit);
     }
 
-    fn split_lines(&mut self, mut bytes: &[u8], emit: &mut dyn FnMut(&str)) {
+    fn split_lines(&mut self, mut bytes: &[u8], emit: Emit<'_>) {
         if self.partial_line.is_empty() && self.json_array.is_none() && bytes.starts_with(b"[") {
             let next = bytes[1..].iter().find(|byte| !byte.is_ascii_whitespace());
             self.json_array = (next == Some(&b'{')).then(JsonArrayScanner::default);
@@ -146,8 +136,8 @@ impl LineSplitter {
         self.append_partial(bytes);
     }
 
-    /// Each object of the list becomes a line.
-    fn split_json_array(&mut self, bytes: &[u8], emit: &mut dyn FnMut(&str)) {
+    /// Emits each object of a JSON array as one line.
+    fn split_json_array(&mut self, bytes: &[u8], emit: Emit<'_>) {
         let mut list = self.json_array.take().unwrap_or_default();
         for byte in bytes {
             let is_end = list.feed_byte(*byte);
@@ -163,18 +153,18 @@ impl LineSplitter {
 
     fn append_partial(&mut self, bytes: &[u8]) {
         let free = MAX_LINE_BYTES.saturating_sub(self.partial_line.len());
-        self.partial_line
-            .extend_from_slice(&bytes[..bytes.len().min(free)]);
+        let kept = &bytes[..bytes.len().min(free)];
+        self.partial_line.extend_from_slice(kept);
     }
 
-    fn flush_line(&mut self, emit: &mut dyn FnMut(&str)) {
+    fn flush_line(&mut self, emit: Emit<'_>) {
         emit_line(&self.partial_line, emit);
         self.partial_line.clear();
     }
 }
 
 impl JsonArrayScanner {
-    /// Takes the next character. Returns whether an object ends with it.
+    /// Advances by one byte. Returns whether it closes an object of the top-level array.
     fn feed_byte(&mut self, byte: u8) -> bool {
         if std::mem::take(&mut self.escaped) {
             return false;
@@ -194,17 +184,16 @@ impl JsonArrayScanner {
     }
 }
 
-fn emit_line(line: &[u8], emit: &mut dyn FnMut(&str)) {
+fn emit_line(line: &[u8], emit: Emit<'_>) {
     match std::str::from_utf8(line) {
-        // A copy from a web page may have spaces that do not break.
+        // Text copied from a web page may contain non-breaking spaces.
         Ok(line) if !line.is_ascii() => emit(&line.replace('\u{a0}', " ")),
         Ok(line) => emit(line),
         Err(_) => emit(&String::from_utf8_lossy(line)),
     }
 }
 
-/// Guesses the encoding from the beginning of a file: log files begin with an ASCII character, and in UTF-16 its other
-/// byte is 0.
+/// Detects UTF-16 from a byte order mark or from the zero byte of an initial ASCII character. `None` means UTF-8.
 fn detect_encoding(head: &[u8]) -> Option<Utf16Decoder> {
     match head {
         [0xff, 0xfe, ..] | [1..=255, 0, ..] => Some(u16::from_le_bytes),
@@ -232,12 +221,8 @@ mod tests {
     fn lines_do_not_depend_on_encoding_or_chunk_size() {
         let text = "first µ\r\n\nold Mac\r\rlast, without an end";
         let expected = ["first µ", "", "old Mac", "", "last, without an end"];
-        let utf_16 = |unit: fn(u16) -> [u8; 2]| -> Vec<u8> {
-            format!("\u{feff}{text}")
-                .encode_utf16()
-                .flat_map(unit)
-                .collect()
-        };
+        let with_bom = format!("\u{feff}{text}");
+        let utf_16 = |unit: fn(u16) -> [u8; 2]| with_bom.encode_utf16().flat_map(unit).collect();
         let mut gzip = GzEncoder::new(Vec::new(), Compression::fast());
         gzip.write_all(text.as_bytes()).unwrap();
         let forms = [
@@ -249,11 +234,8 @@ mod tests {
         for bytes in &forms {
             for step in [1, 2, 3, 7, 1_000] {
                 let found = split_in_chunks(bytes, step);
-                let found: Vec<&str> = found
-                    .iter()
-                    .map(|line| line.trim_start_matches('\u{feff}'))
-                    .collect();
-                assert_eq!(found, expected);
+                let lines = found.iter().map(|line| line.trim_start_matches('\u{feff}'));
+                assert_eq!(lines.collect::<Vec<_>>(), expected);
             }
         }
     }

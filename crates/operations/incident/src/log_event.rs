@@ -1,4 +1,4 @@
-//! What a line means for the cluster. The code that uses it needs to know neither the versions of etcd nor the wording.
+//! The events that log lines are parsed into, independent of etcd's version and wording.
 
 use super::log_format::Level;
 use super::stamp::Timestamp;
@@ -8,107 +8,88 @@ use std::collections::HashMap;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum LoggedRole {
     Follower,
-    /// It asks whether it would win an election.
     PreCandidate,
     Candidate,
     Leader,
 }
 
-/// How far the start of a process has come. Each phase comes once in the life of a process, in this order.
+/// A stage of etcd's startup. Every process passes each stage once, in this order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum StartupPhase {
-    /// The program was started.
+    /// The etcd binary has been launched.
     Program,
-    /// It has read its settings.
+    /// The server has read its configuration.
     Server,
-    /// It knows which member it is.
+    /// The server has loaded its member ID.
     MemberLoaded,
-    /// It has started Raft.
+    /// The Raft node has started.
     Raft,
-    /// It applies the entries of its log.
+    /// The server is applying the entries of its Raft log.
     Entries,
 }
 
-/// The answer to a request for a vote.
+/// A member's response to a vote request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum VoteReply {
     Granted,
     Refused,
-    /// There is no answer: the voter has heard from a leader a short time ago.
+    /// The voter sent no response, because it recently heard from a leader (leader stickiness).
     Ignored,
 }
 
-/// Why a member cannot reach another one, as far as its error shows it. The most specific reasons come first.
+/// The kind of error that a member logs when it can't reach a peer, ordered from most to least specific.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub enum PeerError {
-    /// The other side closed the connection in order (`EOF`): its process was stopped.
+    /// The peer closed the connection cleanly (`EOF`), so it was shut down.
+    #[doc(alias = "Closed")]
     Left,
-    /// The connection broke (`unexpected EOF`, `reset by peer`): its process ended.
+    /// The connection broke (`unexpected EOF`, `reset by peer`), so the peer's process has exited.
+    #[doc(alias = "ConnectionReset")]
     Ended,
-    /// The machine answers, but no process listens on the port.
+    /// The connection was refused: the peer's machine is up, but no process listens on the port.
     Refused,
-    /// Nobody answers: a timeout, or no route.
+    /// The peer didn't respond: a timeout, or no route to the host.
+    #[doc(alias = "Timeout")]
     Silent,
-    /// The name of the host cannot be resolved.
+    /// The peer's host name can't be resolved.
     NoSuchHost,
-    /// TLS refused a certificate.
+    /// The TLS handshake failed because of a certificate.
     Certificate,
-    /// The member itself is stopping.
+    /// The member that logs the error is itself shutting down.
     Stopping,
     Other,
 }
 
 impl PeerError {
-    /// Recognizes the error messages of etcd and Go.
+    /// Classifies a connection error message from etcd or Go.
     pub fn classify(error: &str) -> PeerError {
-        const PATTERNS: [(PeerError, &[&str]); 10] = [
-            // One side speaks no TLS, or another version of it. That is no matter of certificates.
-            (
-                PeerError::Other,
-                &[
-                    "does not look like a TLS",
-                    "oversized record",
-                    "unsupported version",
-                ],
-            ),
-            (PeerError::Certificate, &["x509", "tls:", "certificate"]),
-            (
-                PeerError::Stopping,
-                &["context canceled", "use of closed", "server is stopping"],
-            ),
-            (
-                PeerError::Stopping,
-                &["failed to find local node", "failed to find member"],
-            ),
-            (PeerError::Refused, &["connection refused"]),
-            (
-                PeerError::Silent,
-                &["timeout", "Timeout", "timed out", "deadline"],
-            ),
-            (PeerError::Silent, &["no route", "unreachable"]),
-            (
-                PeerError::NoSuchHost,
-                &["no such host", "server misbehaving"],
-            ),
-            (PeerError::Left, &["(EOF)"]),
-            (PeerError::Ended, &["EOF", "reset by peer", "broken pipe"]),
-        ];
-        if error == "EOF" {
-            return PeerError::Left;
+        let has = |patterns: &[&str]| patterns.iter().any(|part| error.contains(part));
+        match error {
+            "EOF" => Self::Left,
+            // One side uses no TLS or another TLS version, which isn't a certificate problem.
+            _ if has(&["does not look like a TLS", "oversized record"]) => Self::Other,
+            _ if has(&["unsupported version"]) => Self::Other,
+            _ if has(&["x509", "tls:", "certificate"]) => Self::Certificate,
+            _ if has(&["context canceled", "use of closed", "server is stopping"]) => {
+                Self::Stopping
+            }
+            _ if has(&["failed to find local node", "failed to find member"]) => Self::Stopping,
+            _ if has(&["connection refused"]) => Self::Refused,
+            _ if has(&["timeout", "Timeout", "timed out", "deadline"]) => Self::Silent,
+            _ if has(&["no route", "unreachable"]) => Self::Silent,
+            _ if has(&["no such host", "server misbehaving"]) => Self::NoSuchHost,
+            _ if has(&["(EOF)"]) => Self::Left,
+            _ if has(&["EOF", "reset by peer", "broken pipe"]) => Self::Ended,
+            _ => Self::Other,
         }
-        let is_in = |(_, patterns): &&(PeerError, &[&str])| {
-            patterns.iter().any(|part| error.contains(part))
-        };
-        let found = PATTERNS.iter().find(is_in);
-        found.map_or(PeerError::Other, |(kind, _)| *kind)
     }
 }
 
-/// The index of a text in [`TextInterner`].
+/// The index of a string in a [`TextInterner`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct TextId(u32);
 
-/// Texts from the logs that are needed later. Each is stored once.
+/// Deduplicated storage for the strings from log lines that are needed after parsing.
 #[derive(Clone, Debug, Default)]
 pub struct TextInterner {
     pub strings: Vec<Box<str>>,
@@ -116,10 +97,10 @@ pub struct TextInterner {
 }
 
 impl TextInterner {
-    /// Longer texts are cut off, in bytes.
+    /// The length to which longer strings are truncated.
     const MAX_TEXT_BYTES: usize = 4_000;
-    /// The most texts that are stored. Logs repeat themselves, so real ones need fewer. All further texts share one id,
-    /// that of the last one.
+    /// The limit on distinct strings, beyond which all new strings share one ID. Real logs are repetitive and need
+    /// fewer.
     const MAX_TEXTS: usize = 20_000;
 
     pub fn intern(&mut self, text: &str) -> TextId {
@@ -140,155 +121,154 @@ impl TextInterner {
     }
 }
 
-/// A question whether a member gets a vote, as one of the two logs it.
+/// The details of a vote request or response, as logged by the candidate or the voter.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Ballot {
-    /// The other member: the voter in the lines of the candidate, and the candidate in those of the voter.
+    /// The other member's ID: the voter in the candidate's log, and the candidate in the voter's log.
     pub peer: u64,
     pub term: u64,
-    /// Whether the candidate only asks if it would get the vote (pre-vote).
+    /// Whether this is a pre-vote.
     pub pre: bool,
 }
 
-/// What a member can be a witness of, for a moment or for a while.
+/// A condition or one-off occurrence that a member (the observer) reports in its log.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Symptom {
-    /// It cannot reach another member.
+    /// The observer can't reach a peer.
     PeerUnreachable,
-    /// It has no leader.
+    /// The observer has no leader.
     Leaderless,
-    /// Another member asks for its vote, while it hears the leader itself.
+    /// The observer ignores a peer's vote request, because it is still hearing from the leader.
     Ignored,
-    /// Its requests do not finish in time.
+    /// The observer's requests time out.
     Stalled,
-    /// Its disk, its timers or its writes are slow.
+    /// The observer's fsyncs, heartbeats, ticks or writes are slow.
     Slow,
-    /// Its reads are slow, which is no sign of a slow disk.
+    /// The observer's reads are slow, which doesn't indicate a slow disk.
     SlowReads,
+    /// The observer has finished defragmenting its database.
     Defragmented,
-    /// The store has reached its quota.
+    /// The database has reached its quota (`NOSPACE` alarm).
     Full,
-    /// The data of members differ.
+    /// The members' data is inconsistent (`CORRUPT` alarm).
     Corrupt,
-    /// Another member belongs to another cluster.
+    /// A peer belongs to a different cluster (cluster ID mismatch).
     Foreign,
-    /// It refuses connections from this machine because of TLS, for this reason.
-    Refused {
-        host: TextId,
-        why: TextId,
-    },
-    /// Its clock is ahead of that of another member.
+    /// The observer rejects connections from `host` with the TLS error message `why`.
+    Refused { host: TextId, why: TextId },
+    /// The observer's clock is ahead of a peer's clock.
     Ahead,
+    /// A member was added to the cluster.
     MemberAdded,
+    /// A member was removed from the cluster.
     Removed,
-    /// A warning or an error that is not understood. Lines of the same kind have the same number.
+    /// An unrecognized warning or error. The number is a hash that is equal for similar messages.
     Unknown(u32),
 }
 
-/// What took long.
+/// The kind of operation that etcd logged as slow.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum SlowOp {
-    /// The time between two heartbeats of a leader.
+    /// The interval between two of a leader's heartbeats.
     Heartbeat,
-    /// A tick of Raft's timer: the process did not get to run.
+    /// A Raft tick, missed because the process was blocked or not scheduled.
     Tick,
-    /// A write to the disk.
+    /// An fsync of the write-ahead log.
     Sync,
+    /// A write request.
     Write,
+    /// A read request.
     Read,
 }
 
-/// What a line means. Members are given by the ids that etcd uses; 0 means nobody. Durations are in microseconds.
+/// The meaning of one etcd log line. "The member" is the line's author, and `peer` is another member's ID.
+///
+/// An ID of 0 means no member. Variant and field names appear in the golden file `tests/messages.txt`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LogEvent {
-    /// Nothing but that the process runs.
+    /// An uninteresting line, which only shows that the process is running.
     Runs,
-    /// A process starts, and has reached this phase.
+    /// A starting process has reached the given startup phase.
     Begins(StartupPhase),
-    /// A process starts, and its member is configured to have this name.
+    /// A starting process logs its configuration, with the given member name.
     Configured(TextId),
-    /// It is ready to serve clients.
+    /// The member is ready to serve client requests.
     Ready,
-    /// It runs, but its first write does not finish, so it does not serve yet.
+    /// The member failed to publish its attributes through Raft, so it isn't serving clients yet.
     Unannounced,
-    /// It received this signal to stop.
+    /// The process received the named shutdown signal.
     ToldToStop(TextId),
-    /// It closes its ports, with warnings.
+    /// The process is stopping its gRPC servers, which it logs as warnings.
     Closes,
-    /// It has stopped in order.
+    /// The process has shut down gracefully.
     Stopped,
-    /// The error that ends the process.
+    /// The process logs a fatal error with the given message.
     Fails(TextId),
-    /// The machine of the process was rebooted after this line. The text is what the journal writes then.
+    /// The machine rebooted after the previous log line. Holds journald's reboot marker.
     Rebooted(TextId),
-    /// The service manager says with these words that the process has ended.
+    /// The service manager reports that the process has exited, with the given message.
     Exits(TextId),
 
-    /// A member has this name.
+    /// Member `id` has published its name.
     Named { id: u64, name: TextId },
-    /// A member has these URLs. `joins`: it may have been added just now.
+    /// Member `id` has the peer URLs `urls`. `joins` is set if it may just have been added to the cluster.
     Lives { id: u64, urls: TextId, joins: bool },
-    /// The members that vote, as etcd lists them.
+    /// The Raft configuration has changed. Holds the message that lists the voters.
     Voters(TextId),
-    /// The member that wrote the line was removed from the cluster.
+    /// The member has learned that it was removed from the cluster.
     IsRemoved,
 
-    /// It has not heard from a leader for an election timeout, and asks for votes.
+    /// The member starts an election. `term` is its term before the election.
     Campaigns { term: u64 },
-    /// It has this role from now on, in this term.
+    /// The member takes on the given Raft role in the given term.
     Becomes(LoggedRole, u64),
-    /// It asks a member for its vote.
+    /// The member sends a vote request.
     Asks(Ballot),
-    /// It answers a candidate.
+    /// The member grants, rejects or ignores a candidate's vote request.
     Answers(Ballot, VoteReply),
-    /// It receives the answer to its own request for a vote, and whether it is granted.
+    /// The member receives a response to its vote request. The flag is whether the vote was granted.
     Hears(Ballot, bool),
-    /// It follows another leader from now on, or none. `before`: the leader until now.
+    /// The member's known leader changes from `before` to `leader`. Either is 0 for no leader.
     Follows { leader: u64, before: u64, term: u64 },
-    /// It receives a message with a higher term than its own.
+    /// The member receives a message from `peer` with `term`, which is higher than its own.
     IsBehind { peer: u64, term: u64 },
-    /// It was leader, and steps down because it has not heard from a majority for too long.
+    /// The leader steps down because it hasn't heard from a quorum (CheckQuorum).
     StepsDown,
-    /// It is leader, and transfers the leadership to another member.
+    /// The leader starts a leadership transfer to `peer`.
     HandsOver { peer: u64, term: u64 },
-    /// The leader has told it to take over.
+    /// The member receives `MsgTimeoutNow` from the leader `peer`, as the target of a leadership transfer.
     TakesOver { peer: u64, term: u64 },
 
-    /// It is connected to another member.
+    /// The member has established a connection to `peer`.
     Reaches { peer: u64 },
-    /// It has lost the connection to another member, or cannot connect.
+    /// The member has lost its connection to `peer` or can't connect, with the error `why`.
     Misses { peer: u64, why: PeerError },
-    /// A check of the connection to another member has failed before. Etcd repeats that for some seconds after the
-    /// member is back.
+    /// A recent health check of `peer` failed with `why`. etcd repeats this line for seconds after the peer is back.
     HasMissed { peer: u64, why: PeerError },
 
-    /// Something took this long.
+    /// An operation was slow, and took the given number of microseconds.
     Slow(SlowOp, i64),
-    /// Anything else that it is a witness of. `peer` and `us` are 0 unless the line names a member or a duration.
+    /// The member reports the symptom `topic`. `peer` and the duration `us` (microseconds) are 0 if the line has none.
     Tells { topic: Symptom, peer: u64, us: i64 },
-    /// An alarm was disarmed.
+    /// The alarm for the given symptom was disarmed.
     Disarmed(Symptom),
-    /// It has received a snapshot from this member.
+    /// The member has received a database snapshot at Raft index `index` from `peer`.
     GotStore { peer: u64, index: u64 },
-    /// It starts with a log that is committed up to this index.
+    /// The member starts or restarts with the commit index `index`, which is 0 on first boot.
     Restarts { index: u64 },
 }
 
 impl LogEvent {
-    pub const fn symptom(symptom: Symptom, peer: u64, duration_us: i64) -> LogEvent {
-        LogEvent::Tells {
-            topic: symptom,
-            peer,
-            us: duration_us,
-        }
+    pub const fn symptom(topic: Symptom, peer: u64, us: i64) -> LogEvent {
+        LogEvent::Tells { topic, peer, us }
     }
 
-    /// Whether it is a warning or an error that is not understood.
+    /// Returns whether the event is an unrecognized warning or error.
     pub fn is_unrecognized(self) -> bool {
-        matches!(self, LogEvent::Tells { topic: symptom, .. } if matches!(symptom, Symptom::Unknown(_)))
+        matches!(self, LogEvent::Tells { topic, .. } if matches!(topic, Symptom::Unknown(_)))
     }
 
-    /// The ids of the members that it names.
+    /// Returns the nonzero member IDs that the event mentions.
     pub fn member_ids_mut(&mut self) -> impl Iterator<Item = &mut u64> {
         let ids = match self {
             LogEvent::Follows { leader, before, .. } => [Some(leader), Some(before)],
@@ -311,25 +291,24 @@ impl LogEvent {
     }
 }
 
-/// Texts and settings from all logs.
+/// The interned strings and etcd settings collected from all logs.
 #[derive(Clone, Debug, Default)]
 pub struct LogMetadata {
     pub texts: TextInterner,
-    /// The members with which each process was told to create the cluster.
+    /// The `--initial-cluster` setting of each process that logged its configuration.
     pub initial_clusters: Vec<InitialCluster>,
-    /// The same from version 3.3, which has a line for each setting.
+    /// The `--initial-cluster` setting from etcd 3.3, which logs each setting on a separate line.
     pub legacy_initial_cluster: InitialCluster,
-    /// The longest time between two heartbeats that a process is configured to have, in microseconds; 0 if no line
-    /// names it.
+    /// The longest heartbeat interval configured for any process, or 0 if none is logged.
     pub heartbeat_us: i64,
-    /// The same for the election timeout.
+    /// The longest election timeout configured for any process, or 0 if none is logged.
     pub election_us: i64,
-    /// When the Raft log was shortest and longest, and how many entries it had then.
+    /// The time and entry count of the shortest and of the longest Raft log seen.
     pub log_length_range: Option<[(Timestamp, u64); 2]>,
 }
 
 impl LogMetadata {
-    /// Notes how many entries the log of a member has.
+    /// Records that a member's Raft log had `entries` entries at time `at`.
     pub fn record_log_length(&mut self, at: Timestamp, entries: u64) {
         let [shortest, longest] = self.log_length_range.get_or_insert([(at, entries); 2]);
         if entries < shortest.1 {
@@ -341,27 +320,27 @@ impl LogMetadata {
     }
 }
 
-/// The members with which a cluster was created.
+/// etcd's bootstrap settings: `--initial-cluster` and `--initial-cluster-token`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct InitialCluster {
-    /// By name, with their URLs: `infra1=http://10.0.0.1:2380,…`.
+    /// The member names and peer URLs, as in `infra1=http://10.0.0.1:2380,…`.
     pub members: String,
-    /// The cluster token, from which etcd computes the ids of members.
+    /// The cluster token, from which etcd derives member IDs.
     pub token: String,
 }
 
-/// A line with a meaning.
+/// A parsed log line.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Record {
-    /// When it was written: by the clock of the member, until `clocks::align_clocks` corrects it.
+    /// The timestamp. It is on the member's own clock until `align_clocks` corrects it.
     pub at: Timestamp,
-    /// Its number in its file, from 1.
+    /// The 1-based line number in the file.
     pub line_number: u32,
-    /// The index of its file in `Reader::files`.
+    /// The index of the file in `Reader::files`.
     pub file: u16,
-    /// A hash of its text: copies of a line have the same.
+    /// A hash of the line's text, used to detect duplicates.
     pub text_hash: u32,
-    /// The id of the member that wrote it; 0 if the line does not contain it.
+    /// The ID of the member that wrote the line, or 0 if the line doesn't say.
     pub author_id: u64,
     pub level: Level,
     pub event: LogEvent,

@@ -1,45 +1,41 @@
-//! Splits a line of etcd into time, level, message and fields. Version 3.3 writes text, later ones JSON. The messages
-//! of the Raft library are worded the same in both.
+//! Parses an etcd log line into timestamp, level, message and fields. etcd 3.3 logs text; later versions log JSON.
 
 use super::json_fields::Fields;
 use super::stamp::{self, Stamp};
 use std::borrow::Cow;
 
-/// The severity of a line.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Level {
-    /// The line does not show it.
+    /// The line has no log level.
     Unknown,
-    /// Everything that is not worse, debug messages included.
+    /// Info or debug.
     Info,
-    /// A warning, or an error after which the process goes on.
+    /// A warning, or an error that the process survives.
     Warning,
-    /// An error that ends the process.
+    /// An error that terminates the process.
     Fatal,
 }
 
 #[derive(Clone, Debug)]
 pub struct LogMessage<'a> {
-    /// The time in the line, if it has one.
     pub stamp: Option<Stamp>,
     pub level: Level,
-    /// The text of the message.
     pub text: Cow<'a, str>,
-    /// The other fields of a JSON line. Lines of version 3.3 have everything in their text.
+    /// The fields of a JSON line. `None` for text lines, which have all details in `text`.
     pub fields: Option<Fields<'a>>,
-    /// Whether the name of etcd or of one of its packages stands before the text.
+    /// Whether the message is prefixed with `etcd` or the name of an etcd package.
     pub has_etcd_tag: bool,
 }
 
 impl LogMessage<'_> {
-    /// Whether the line shows that etcd has written it, or is about etcd: other programs write lines of the same form.
+    /// Returns whether the line is recognizably from or about etcd. Other programs use the same log formats.
     pub fn is_from_etcd(&self) -> bool {
         let caller = self.fields.and_then(|fields| fields.get_text("caller"));
         let is_known = caller.is_some_and(|caller| is_etcd_package(caller.split('/').next()));
         self.has_etcd_tag || is_known || self.fields.is_none() && self.text.contains("etcd")
     }
 
-    /// The text together with the error in the fields.
+    /// Returns the message text, followed by the `error` field if there is one.
     pub fn text_with_error(&self) -> String {
         match self.fields.and_then(|fields| fields.get_text("error")) {
             Some(error) if !error.is_empty() => format!("{}: {error}", self.text),
@@ -48,12 +44,13 @@ impl LogMessage<'_> {
     }
 }
 
-/// Returns `None` if the line has the form of another program. `has_etcd_tag`: whether another program says that it is etcd's.
+/// Parses a log line, or returns `None` if its format isn't etcd's. `has_etcd_tag` says whether a wrapper such as
+/// syslog attributed the line to etcd.
 pub fn parse_line(line: &str, has_etcd_tag: bool) -> Option<LogMessage<'_>> {
     let mut message = match stamp::parse_datetime(strip_raft_prefix(line)) {
         _ if line.starts_with('{') => parse_json(line),
         Some(_) => parse_timestamped(line),
-        // Here `raft` can also begin the message itself: `raft.node: …`.
+        // Without a timestamp, a leading `raft` may be part of the message, as in `raft.node: …`.
         None => Some(parse_plain(line)),
     }?;
     message.has_etcd_tag |= has_etcd_tag;
@@ -64,8 +61,8 @@ fn strip_raft_prefix(line: &str) -> &str {
     line.strip_prefix("raft").unwrap_or(line)
 }
 
-/// A line with its time in front: `2024-02-10 08:02:47.025304 W | etcdserver: …`, `raft2020/05/28 14:09:59 INFO: …`, or
-/// columns with tabs between them.
+/// Parses a text line that starts with a timestamp: `2024-02-10 08:02:47.025304 W | etcdserver: …`,
+/// `raft2020/05/28 14:09:59 INFO: …`, or tab-separated columns.
 pub fn parse_timestamped(line: &str) -> Option<LogMessage<'_>> {
     let inner = strip_raft_prefix(line);
     let (stamp, length) = stamp::parse_datetime(inner)?;
@@ -78,7 +75,7 @@ pub fn parse_timestamped(line: &str) -> Option<LogMessage<'_>> {
         [b' ', b'A'..=b'Z', b' ', b'|', b' ', ..] => {
             Some(new_message(stamp, parse_level(&rest[1..2]), &rest[5..]))
         }
-        // The library for gRPC writes the local time, also between lines that have a time zone.
+        // The gRPC library logs local time, even between lines that have a time zone, so its timestamp is dropped.
         _ if rest.starts_with(" WARNING: ") => Some(parse_plain(&rest[1..])),
         [b'\t', ..] => parse_console_format(stamp, &rest[1..]),
         _ => None,
@@ -93,7 +90,7 @@ fn new_message(stamp: Stamp, level: Level, text: &str) -> LogMessage<'_> {
     }
 }
 
-/// A JSON line, as versions 3.4 to 3.6 write it.
+/// Parses a JSON log line of etcd 3.4 to 3.6.
 fn parse_json(line: &str) -> Option<LogMessage<'_>> {
     let fields = Fields::new(line);
     let (mut stamp, mut level, mut text) = (None, Level::Info, None);
@@ -104,7 +101,7 @@ fn parse_json(line: &str) -> Option<LogMessage<'_>> {
             "msg" | "message" => text = Some(value.text()),
             _ => {}
         }
-        // The level comes before the last of these two, so nothing more is needed.
+        // The level precedes the later of these two fields, so the rest can be skipped.
         if text.is_some() && stamp.is_some() {
             break;
         }
@@ -118,13 +115,12 @@ fn parse_json(line: &str) -> Option<LogMessage<'_>> {
     })
 }
 
-/// The rest of a line of 3.6 with `--log-format console`: level, logger, caller, words and fields, with tabs between
-/// them.
+/// Parses the columns after the timestamp in etcd 3.6's `--log-format console`: level, logger, caller, message, fields.
 fn parse_console_format(stamp: Stamp, rest: &str) -> Option<LogMessage<'_>> {
     let mut columns = rest.split('\t');
     let level = parse_level(columns.next()?);
     let columns: Vec<&str> = columns.collect();
-    // Other programs make tables, too, with JSON lines in one of the columns.
+    // Other programs write tab-separated lines too, with a JSON log line in one column.
     let is_caller = |column: &&str| column.contains(".go:") && !column.contains('{');
     let caller = columns.iter().position(is_caller)?;
     Some(LogMessage {
@@ -133,11 +129,11 @@ fn parse_console_format(stamp: Stamp, rest: &str) -> Option<LogMessage<'_>> {
     })
 }
 
-/// A line without a time. Old versions write such lines to the journal, and the Go runtime when a process crashes.
+/// Parses a line without a timestamp, as written by old etcd versions under journald or by a crashing Go runtime.
 fn parse_plain(line: &str) -> LogMessage<'_> {
     let package = line.split_once(": ").filter(|(package, _)| {
-        !package.contains(' ')
-            && is_etcd_package(package.trim_start_matches("pkg/").split('/').next())
+        let name = package.trim_start_matches("pkg/").split('/').next();
+        !package.contains(' ') && is_etcd_package(name)
     });
     let text = package.map_or(line, |(_, text)| text);
     let is_fatal = text.starts_with("panic: ") || text.starts_with("fatal error: ");
@@ -155,7 +151,7 @@ fn parse_plain(line: &str) -> LogMessage<'_> {
     }
 }
 
-/// Whether this is a package of etcd, and so a folder of its source.
+/// Returns whether `name` is one of etcd's Go packages.
 fn is_etcd_package(name: Option<&str>) -> bool {
     const PACKAGES: &str = "raft etcdserver rafthttp etcdmain embed wal mvcc snap osutil netutil fileutil membership lease backend \
         storage v3rpc etcdhttp txn auth";
@@ -172,10 +168,10 @@ fn parse_level(text: &str) -> Level {
     }
 }
 
-/// Parses the id of a member as etcd writes it: hexadecimal without leading zeros. 0 means nobody.
+/// Parses a member ID as etcd logs it: hexadecimal without leading zeros. 0 means no member.
 pub fn parse_id(text: &str) -> Option<u64> {
     let is_hex = |byte: u8| byte.is_ascii_digit() || (b'a'..=b'f').contains(&byte);
-    // Shorter ones are words, such as "a" or "added"; etcd computes ids from hashes.
+    // IDs are hashes, so shorter strings are ordinary words such as "a" or "added".
     let is_id = (9..=16).contains(&text.len()) || text == "0";
     (is_id && text.bytes().all(is_hex)).then(|| u64::from_str_radix(text, 16).ok())?
 }
@@ -185,9 +181,9 @@ mod tests {
     use super::*;
 
     fn assert_parses(line: &str, level: Level, text: &str, time: Option<&str>) {
-        let read = parse_line(line, false).unwrap_or_else(|| panic!("{line}"));
-        assert_eq!((read.level, &*read.text), (level, text), "{line}");
-        let stamp = read.stamp.map(|stamp| stamp::format_time(stamp.at, 3));
+        let message = parse_line(line, false).unwrap_or_else(|| panic!("{line}"));
+        assert_eq!((message.level, &*message.text), (level, text), "{line}");
+        let stamp = message.stamp.map(|stamp| stamp::format_time(stamp.at, 3));
         assert_eq!(stamp.as_deref(), time, "{line}");
     }
 
@@ -207,12 +203,8 @@ mod tests {
         ] {
             assert_parses(&line, Level::Info, text, time);
         }
-        assert_parses(
-            &format!("raft2024/05/28 14:09:59 INFO: {text}"),
-            Level::Info,
-            text,
-            Some("14:09:59.000"),
-        );
+        let raft = format!("raft2024/05/28 14:09:59 INFO: {text}");
+        assert_parses(&raft, Level::Info, text, Some("14:09:59.000"));
         assert_parses(text, Level::Unknown, text, None);
         let leader = "raft.node: 1a2b3c4d5e6f7081 lost leader 1a2b3c4d5e6f7081 at term 7";
         assert_parses(leader, Level::Unknown, leader, None);
@@ -230,8 +222,8 @@ mod tests {
             "2026/12/20 20:18:22 WARNING: [core] [Server #5]grpc: x",
             "{\"a\":1}",
         ] {
-            let is_etcds = parse_line(line, false).is_some_and(|read| read.is_from_etcd());
-            assert!(!is_etcds, "{line}");
+            let is_etcd = parse_line(line, false).is_some_and(|message| message.is_from_etcd());
+            assert!(!is_etcd, "{line}");
         }
     }
 }

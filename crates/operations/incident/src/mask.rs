@@ -1,4 +1,4 @@
-//! Makes an incident that can be shown to others: names, addresses and keys are replaced, in the log lines as well.
+//! Anonymizes an incident for sharing: replaces member names, addresses and etcd keys, including in quoted log lines.
 
 use super::Incident;
 use quorum_base::SharedSort;
@@ -7,7 +7,7 @@ use std::borrow::Cow;
 use std::net::Ipv4Addr;
 use std::sync::LazyLock;
 
-/// Returns the incident with invented names and addresses, and without keys. The ids of members stay: they are hashes.
+/// Returns a copy of `incident` with fake names and addresses, and keys redacted. Member IDs are hashes and are kept.
 pub fn mask(incident: &Incident) -> Incident {
     let mask = Mask::new(incident);
     let mut masked = incident.clone();
@@ -20,14 +20,9 @@ pub fn mask(incident: &Incident) -> Incident {
     for (index, (file, _)) in masked.files.iter_mut().enumerate() {
         *file = format!("log-{}", index + 1);
     }
-    for line in masked.quotes.values_mut() {
-        *line = mask.line(line);
-    }
-    for text in masked
-        .findings
-        .iter_mut()
-        .flat_map(|f| f.what.quoted_texts_mut())
-    {
+    let findings = masked.findings.iter_mut();
+    let quoted = findings.flat_map(|finding| finding.what.quoted_texts_mut());
+    for text in masked.quotes.values_mut().chain(quoted) {
         *text = mask.line(text);
     }
     masked
@@ -37,72 +32,57 @@ fn fake_name(index: usize) -> String {
     format!("infra{}", index + 1)
 }
 
-/// An address that is reserved for examples (RFC 5737).
+/// Returns an IP address from the range reserved for documentation (RFC 5737).
 fn fake_address(index: usize) -> String {
     format!("192.0.2.{}", index + 1)
 }
 
-/// The names and addresses to replace, and their replacements.
+/// An anonymizer for log text, which knows the names and addresses of one incident's members.
 #[derive(Debug, Default)]
 pub struct Mask {
-    /// The longest first, because one name may be the beginning of another.
+    /// Pairs of original and replacement, longest original first, because one name may be a prefix of another.
     replacements: Vec<(String, String)>,
 }
 
 impl Mask {
     pub fn new(incident: &Incident) -> Mask {
-        let mut known = Vec::new();
+        let mut replacements = Vec::new();
         for (index, member) in incident.members.iter().enumerate() {
-            known.push((member.name.clone(), fake_name(index)));
+            replacements.push((member.name.clone(), fake_name(index)));
             for url in &member.addresses {
-                known.push((url_host(url).to_owned(), fake_address(index)));
+                replacements.push((url_host(url).to_owned(), fake_address(index)));
             }
         }
-        known.retain(|(from, _)| from.len() > 1);
-        known.shared_sort_by_key(|(from, _)| std::cmp::Reverse(from.len()));
-        known.dedup();
-        Mask {
-            replacements: known,
-        }
+        replacements.retain(|(from, _)| from.len() > 1);
+        replacements.shared_sort_by_key(|(from, _)| std::cmp::Reverse(from.len()));
+        replacements.dedup();
+        Mask { replacements }
     }
 
-    /// Masks a line of a log, or a part of one.
+    /// Anonymizes a log line or part of one.
     pub fn line(&self, line: &str) -> String {
-        let is_known = self
-            .replacements
-            .iter()
-            .any(|(from, _)| line.contains(&from[..]));
-        let text: Cow<'_, str> = if is_known {
-            self.replace_known(line).into()
-        } else {
-            line.into()
-        };
-        mask_keys(&mask_addresses(&text))
+        let mut originals = self.replacements.iter().map(|(from, _)| &from[..]);
+        let has_known = originals.any(|from| line.contains(from));
+        let replaced = has_known.then(|| self.replace_known(line));
+        mask_keys(&mask_addresses(replaced.as_deref().unwrap_or(line)))
     }
 
-    /// Replaces the known names and addresses in one pass from the left, so that nothing is replaced in the
-    /// replacements.
+    /// Replaces the members' names and addresses in a single pass, so that a replacement is never replaced again.
     fn replace_known(&self, text: &str) -> String {
         let mut masked = String::with_capacity(text.len());
         let mut rest = text;
         while let Some(first) = rest.chars().next() {
-            let is_inside = masked
-                .chars()
-                .next_back()
-                .is_some_and(char::is_alphanumeric);
+            let is_inside = masked.ends_with(char::is_alphanumeric);
             let found = self.replacements.iter().find(|(from, _)| {
-                let after = rest.strip_prefix(&from[..]).map(|rest| rest.chars().next());
-                !is_inside && after.is_some_and(|next| !next.is_some_and(char::is_alphanumeric))
+                let after = rest.strip_prefix(&from[..]);
+                !is_inside && after.is_some_and(|after| !after.starts_with(char::is_alphanumeric))
             });
-            match found {
-                Some((from, to)) => {
-                    masked.push_str(to);
-                    rest = &rest[from.len()..];
-                }
-                None => {
-                    masked.push(first);
-                    rest = &rest[first.len_utf8()..];
-                }
+            if let Some((from, to)) = found {
+                masked.push_str(to);
+                rest = &rest[from.len()..];
+            } else {
+                masked.push(first);
+                rest = &rest[first.len_utf8()..];
             }
         }
         masked
@@ -117,7 +97,7 @@ fn url_host(url: &str) -> &str {
     }
 }
 
-/// Replaces the addresses of machines that are not members, such as clients.
+/// Replaces the IP addresses of machines that aren't members, such as clients.
 fn mask_addresses(text: &str) -> Cow<'_, str> {
     static ADDRESS_REGEX: LazyLock<Regex> = LazyLock::new(|| regex("[0-9A-Fa-f.:]+"));
     ADDRESS_REGEX.replace_all(text, |word: &Captures<'_>| {
@@ -138,7 +118,7 @@ fn mask_addresses(text: &str) -> Cow<'_, str> {
     })
 }
 
-/// Replaces the keys of requests: etcd writes them as `key:"…"`, and in traces as `{key:…; `.
+/// Redacts the etcd keys in logged requests, which appear as `key:"…"`, or as `{key:…;` in traces.
 fn mask_keys(text: &str) -> String {
     static KEY_REGEX: LazyLock<Regex> = LazyLock::new(|| {
         let escaped = r#"((?:key|range_end):\\")(?:[^\\]|\\[^"])*"#;
@@ -150,7 +130,7 @@ fn mask_keys(text: &str) -> String {
 }
 
 fn regex(pattern: &str) -> Regex {
-    Regex::new(pattern).expect("the pattern is right")
+    Regex::new(pattern).expect("hard-coded regex is valid")
 }
 
 #[cfg(test)]
@@ -175,32 +155,27 @@ mod tests {
         };
         assert_eq!(mask(&incident).files[0].0, "log-1");
         let mask = Mask::new(&incident);
-        for (line, masked) in [
-            ("prod-10 and prod, product", "infra2 and infra1, product"),
-            (
-                "dial tcp 10.1.2.3:2380: refused",
-                "dial tcp 192.0.2.2:2380: refused",
-            ),
-            (
-                "https://prod-1.example.com:2380/version",
-                "https://192.0.2.1:2380/version",
-            ),
-            (
-                "remote 172.16.0.9:41234 at 20:13:20.502",
-                "remote 198.51.100.1:41234 at 20:13:20.502",
-            ),
-            ("from [fe80::1:2:3:4]", "from [2001:db8::1]"),
-            (
-                "put key:\\\"/secret/é\\\" size:9",
-                "put key:\\\"…\\\" size:9",
-            ),
-            ("{key:job/20; req_size:12; }", "{key:…; req_size:12; }"),
-            (
-                "version 3.5.16 of 56e07ef9ac34367f",
-                "version 3.5.16 of 56e07ef9ac34367f",
-            ),
-        ] {
-            assert_eq!(mask.line(line), masked);
-        }
+        let check = |line: &str, masked: &str| assert_eq!(mask.line(line), masked);
+        check("prod-10 and prod, product", "infra2 and infra1, product");
+        check(
+            "dial tcp 10.1.2.3:2380: refused",
+            "dial tcp 192.0.2.2:2380: refused",
+        );
+        check(
+            "https://prod-1.example.com:2380/version",
+            "https://192.0.2.1:2380/version",
+        );
+        check(
+            "remote 172.16.0.9:41234 at 20:13:20.502",
+            "remote 198.51.100.1:41234 at 20:13:20.502",
+        );
+        check("from [fe80::1:2:3:4]", "from [2001:db8::1]");
+        check(
+            "put key:\\\"/secret/é\\\" size:9",
+            "put key:\\\"…\\\" size:9",
+        );
+        check("{key:job/20; req_size:12; }", "{key:…; req_size:12; }");
+        let unchanged = "version 3.5.16 of 56e07ef9ac34367f";
+        check(unchanged, unchanged);
     }
 }

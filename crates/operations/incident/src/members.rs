@@ -1,5 +1,4 @@
-//! Finds the members of the cluster: their ids, names and addresses, as far as any line has them, and the lines that
-//! each of them wrote.
+//! Identifies the cluster's members (IDs, names and peer URLs) and collects the log records of each.
 
 use super::attribution::{self, LogSegment};
 use super::log_event::{InitialCluster, LogEvent, LogMetadata, Record};
@@ -15,38 +14,39 @@ use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct IncidentMember {
-    /// In hexadecimal, as etcd writes it.
+    /// The member ID in hexadecimal, as etcd logs it.
     pub id: String,
-    /// If no line has the name: that of its container or its log file, or the beginning of its id.
+    /// The member name. If it isn't logged, the name of the container or log file, or the start of the ID.
     pub name: String,
-    /// The URLs for the other members.
+    /// The member's peer URLs.
+    #[doc(alias = "peer_urls")]
     pub addresses: Vec<String>,
-    /// Whether there are lines that it wrote itself.
+    /// Whether the input includes this member's own log.
     pub has_log: bool,
-    /// How far its clock was ahead of the others, in microseconds; 0 if all clocks can have been right.
+    /// The estimated amount by which the member's clock was ahead, in microseconds, or 0 if no skew was detected.
     pub clock_ahead_us: i64,
-    /// How far `clock_ahead_us` can be off in both directions, in microseconds.
+    /// The margin of error of `clock_ahead_us` in either direction, in microseconds.
+    #[doc(alias = "clock_margin_us")]
     pub clock_unsure_us: i64,
 }
 
 impl IncidentMember {
-    /// Whether a line names its id. Otherwise that is invented: real ones are hashes, and none is that small.
+    /// Returns whether the ID comes from the logs. Placeholder IDs are small numbers, whereas real ones are hashes.
     pub(crate) fn has_real_id(&self) -> bool {
         self.id.len() > 8
     }
 }
 
-/// A member with its lines.
+/// A member and its log records.
 #[derive(Clone, Debug, Default)]
 pub struct MemberLog {
     pub member: IncidentMember,
     pub id: u64,
-    /// Its lines in order of time: by its own clock, until `clocks::align_clocks` corrects them.
+    /// The records in chronological order. Times are on the member's own clock until `align_clocks` corrects them.
     pub records: Vec<Record>,
 }
 
-/// The id of a member that was there when the cluster was created. Etcd computes it from the peer URLs and the cluster
-/// token.
+/// Computes the ID of a founding member as etcd does, from its peer URLs and the cluster token.
 pub fn compute_id(urls: &[&str], token: &str) -> u64 {
     let mut urls = urls.to_vec();
     urls.shared_sort();
@@ -57,9 +57,9 @@ pub fn compute_id(urls: &[&str], token: &str) -> u64 {
     u64::from_be_bytes(std::array::from_fn(|i| hash[i]))
 }
 
-/// Finds out which members there are, and who wrote which lines.
+/// Returns the log of each member that the input mentions, sorted by member name.
 pub fn collect_logs(reader: &mut Reader) -> Vec<MemberLog> {
-    // The streams stay, so that more files can be added.
+    // Leave the reader's streams intact, so that more files can be added later.
     let mut streams = reader.streams.clone();
     fill_missing_times(&mut streams, reader.now);
     let metadata = &reader.metadata;
@@ -67,7 +67,7 @@ pub fn collect_logs(reader: &mut Reader) -> Vec<MemberLog> {
     for stream in streams {
         parts.extend(attribution::split_by_member(stream, metadata));
     }
-    // Other programs write lines that look the same.
+    // Other programs use the same log formats.
     let is_etcd = |record: &Record| {
         !matches!(record.event, LogEvent::Runs | LogEvent::Fails(_))
             && !record.event.is_unrecognized()
@@ -75,7 +75,7 @@ pub fn collect_logs(reader: &mut Reader) -> Vec<MemberLog> {
     parts.retain(|part| part.member_id != 0 || part.is_etcd || part.records.iter().any(is_etcd));
     let mut names = MemberDirectory::default();
     names.scan_records(&parts, metadata);
-    // Rotated files are sorted by time, whatever their names are.
+    // Order rotated log files by time, regardless of their names.
     parts.shared_sort_by_key(|part| part.records.first().map(|record| record.at));
     names.assign_owners(&mut parts, metadata, &reader.files);
     let mut logs: BTreeMap<u64, MemberLog> = BTreeMap::new();
@@ -87,16 +87,15 @@ pub fn collect_logs(reader: &mut Reader) -> Vec<MemberLog> {
         log.member.has_log = true;
         log.merge_records(part.records);
     }
-    let mut sorted: Vec<MemberLog> = logs
+    let named = logs
         .into_iter()
-        .map(|(id, log)| names.fill_identity(id, log))
-        .collect();
+        .map(|(id, log)| names.fill_identity(id, log));
+    let mut sorted: Vec<MemberLog> = named.collect();
     sorted.shared_sort_by_key(|log| natural_sort_key(&log.member.name));
     merge_readded(sorted)
 }
 
-/// Joins members with the same name and address. A member that was removed and added again, or that started with
-/// another data directory, has a new id.
+/// Merges logs with the same member name and peer URL. A member gets a new ID when it is re-added or its data is reset.
 fn merge_readded(logs: Vec<MemberLog>) -> Vec<MemberLog> {
     let mut joined: Vec<MemberLog> = Vec::new();
     let mut ids: BTreeMap<u64, u64> = BTreeMap::new();
@@ -109,7 +108,7 @@ fn merge_readded(logs: Vec<MemberLog>) -> Vec<MemberLog> {
             joined.push(log);
             continue;
         };
-        // The id under which it wrote most lines is kept.
+        // Keep the ID that has more log records.
         let (kept, dropped) = if log.records.len() > same.records.len() {
             (log.id, same.id)
         } else {
@@ -127,27 +126,23 @@ fn merge_readded(logs: Vec<MemberLog>) -> Vec<MemberLog> {
     joined
 }
 
-/// A sort key for names with numbers, so that 2 comes before 10.
+/// Returns a key that sorts the numbers in names by value, so that `etcd-2` precedes `etcd-10`.
 fn natural_sort_key(name: &str) -> Vec<(Vec<u8>, u64)> {
     let is_digit = u8::is_ascii_digit;
     let name = name.as_bytes();
     let runs = name.chunk_by(|last, next| is_digit(last) == is_digit(next));
     let number = |run| str::from_utf8(run).ok()?.parse().ok();
-    let keys = runs.map(|run| match number(run) {
-        Some(number) => (Vec::new(), number),
-        None => (run.to_vec(), 0),
-    });
-    keys.collect()
+    let key = |run| number(run).map_or_else(|| (run.to_vec(), 0), |number| (Vec::new(), number));
+    runs.map(key).collect()
 }
 
-/// What the writer of some lines may be called, the best first: like its label, its file, or a folder of that. The kubelet
-/// calls all files `0.log`, and their folders `NAMESPACE_POD_ID/etcd`.
+/// Returns possible names for the member that wrote `part`, best first: its label, file name and directory names. The
+/// kubelet names every file `0.log`, in a directory `NAMESPACE_POD_ID/etcd`.
 fn name_candidates<'a>(files: &'a [File], part: &'a LogSegment) -> Vec<&'a str> {
     let file = part.records.first().map(|record| usize::from(record.file));
-    let path = file
-        .map_or("", |file| &files[file].name)
-        .rsplit(['/', '\\']);
-    let names = path.map(|name| match name.split('_').collect::<Vec<&str>>()[..] {
+    let path = file.map_or("", |file| &files[file].name);
+    let components = path.rsplit(['/', '\\']);
+    let names = components.map(|name| match name.split('_').collect::<Vec<&str>>()[..] {
         [_, pod, id] if id.len() >= 32 => pod,
         _ => name.split('.').next().unwrap_or(name),
     });
@@ -157,13 +152,13 @@ fn name_candidates<'a>(files: &'a [File], part: &'a LogSegment) -> Vec<&'a str> 
     names
 }
 
-/// Completes the times of lines. Those of syslog have no year: they get that of another line, if there is one, or else the
-/// latest possible one. The first lines may have no time at all, and get that of the next line.
+/// Completes partial timestamps. A syslog timestamp takes its year from another line, or else gets the latest year
+/// possible before `now`. Leading lines without any timestamp get the time of the next line.
 fn fill_missing_times(streams: &mut [LogStream], now: Option<Timestamp>) {
     let has_year = |at: &Timestamp| stamp::year(*at) > stamp::PLACEHOLDER_YEAR;
     let records = streams.iter().flat_map(|stream| &stream.records);
     let known = records.map(|record| record.at).find(has_year);
-    // The clock of the log may be in another time zone.
+    // Allow for the log being in another time zone.
     let latest = known.map(|at| at + 180 * DAY).or(now.map(|now| now + DAY));
     for stream in streams {
         if stream.is_reversed() {
@@ -171,18 +166,17 @@ fn fill_missing_times(streams: &mut [LogStream], now: Option<Timestamp>) {
         }
         let mut next: Option<Timestamp> = None;
         for record in stream.records.iter_mut().rev() {
-            // Lines may be somewhat out of order.
+            // Lines may be slightly out of order.
             let limit = next.map(|next| next + 90 * DAY).or(latest);
+            let offset = stream.zone_offset_us;
             record.at = match record.at {
                 0 => next.unwrap_or(0),
                 at if has_year(&at) => at,
-                at => {
-                    limit.map_or(at, |limit| stamp::infer_year(at, limit)) + stream.zone_offset_us
-                }
+                at => limit.map_or(at, |limit| stamp::infer_year(at, limit)) + offset,
             };
             next = Some(record.at).filter(|at| *at != 0);
         }
-        // Some lines have whole seconds, between others that are more exact.
+        // Keep a line with a whole-second timestamp from sorting before the more precise line that precedes it.
         for index in 1..stream.records.len() {
             let (before, record) = (stream.records[index - 1].at, &mut stream.records[index]);
             if record.at == before - before % SECOND {
@@ -193,32 +187,30 @@ fn fill_missing_times(streams: &mut [LogStream], now: Option<Timestamp>) {
 }
 
 impl MemberLog {
-    /// Whether its log has more than warnings. Otherwise a missing line proves nothing.
+    /// Returns whether the log includes info-level lines. If it has only warnings, a missing line proves nothing.
     pub fn has_info_lines(&self) -> bool {
         self.records.iter().any(|line| line.level <= Level::Info)
     }
 
-    /// Its lines between two moments, both included.
+    /// Returns the records with timestamps in `from..=to`.
     pub fn lines_between(&self, from: Timestamp, to: Timestamp) -> &[Record] {
         let first = self.records.partition_point(|record| record.at < from);
         let after = self.records.partition_point(|record| record.at <= to);
         &self.records[first..after.max(first)]
     }
 
-    /// Adds lines from another file. Those that are there already are copies, and are ignored. A file may be out of order.
+    /// Adds `records` from another file, which may be out of order, and skips those that are already present.
     fn merge_records(&mut self, mut records: Vec<Record>) {
         let first = records.iter().map(|line| line.at).min().unwrap_or(0);
-        let known = self.lines_between(first, Timestamp::MAX).iter();
-        let known: BTreeSet<(Timestamp, u32)> = known
-            .map(|line| (line.at, line.text_hash))
-            .collect_by_insert();
+        let overlap = self.lines_between(first, Timestamp::MAX).iter();
+        let known: BTreeSet<_> = overlap.map(|r| (r.at, r.text_hash)).collect_by_insert();
         records.retain(|line| !known.contains(&(line.at, line.text_hash)));
         self.records.extend(records);
         self.records.sort_by_key(|line| line.at);
     }
 }
 
-/// What the lines say about the members.
+/// The member IDs, names and peer URLs that the logs mention.
 #[derive(Debug, Default)]
 struct MemberDirectory {
     ids: BTreeSet<u64>,
@@ -245,16 +237,13 @@ impl MemberDirectory {
                 _ => {}
             }
         }
-        for cluster in metadata
-            .initial_clusters
-            .iter()
-            .chain([&metadata.legacy_initial_cluster])
-        {
+        let legacy = &metadata.legacy_initial_cluster;
+        for cluster in metadata.initial_clusters.iter().chain([legacy]) {
             self.add_initial_cluster(cluster);
         }
     }
 
-    /// Reads the members with which a cluster was created, by name and URL: their ids can be computed.
+    /// Adds the names and URLs from an `--initial-cluster` setting, matching them to members by computed ID or by URL.
     fn add_initial_cluster(&mut self, cluster: &InitialCluster) {
         let mut members: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
         for member in cluster.members.split(',') {
@@ -262,26 +251,24 @@ impl MemberDirectory {
                 members.entry(name).or_default().push(url);
             }
         }
-        // The second one is etcd's default.
+        // `etcd-cluster` is etcd's default token.
         let tokens = [&cluster.token[..], "etcd-cluster"];
         for (name, urls) in members {
-            let computed = tokens.iter().map(|token| compute_id(&urls, token));
-            let known = computed.into_iter().find(|id| self.ids.contains(id));
+            let mut computed = tokens.iter().map(|token| compute_id(&urls, token));
+            let known = computed.find(|id| self.ids.contains(id));
             let same = |(_, others): &(&u64, &Vec<String>)| {
                 others.iter().any(|url| urls.contains(&&url[..]))
             };
-            let id = known.or_else(|| self.urls.iter().find(same).map(|(id, _)| *id));
-            if let Some(id) = id {
+            if let Some(id) = known.or_else(|| self.urls.iter().find(same).map(|(id, _)| *id)) {
                 self.names.entry(id).or_insert_with(|| name.to_owned());
-                self.urls
-                    .entry(id)
-                    .or_insert_with(|| urls.iter().map(|url| (*url).to_owned()).collect());
+                let owned = || urls.iter().map(|url| (*url).to_owned()).collect();
+                self.urls.entry(id).or_insert_with(owned);
             }
         }
     }
 
-    /// Names the writers that no line names: by their settings, or by a label that no other member has. Lines without an id
-    /// belong to the member with their name.
+    /// Gives every segment a member ID: its own, that of the member with the same name, or a placeholder. Members
+    /// without a logged name are named after their configuration, or after a label that no other member has.
     fn assign_owners(&mut self, parts: &mut [LogSegment], metadata: &LogMetadata, files: &[File]) {
         let mut owners: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
         for part in parts.iter().filter(|part| part.member_id != 0) {
@@ -298,21 +285,16 @@ impl MemberDirectory {
             let named = names.find(|(_, known)| Some(*known) == name.or(label));
             let labelled = weak.iter().find(|(_, known)| Some(**known) == label);
             let owner = label.and_then(|label| owners.get(label)?.first());
-            let known = named
-                .map(|(id, _)| id)
-                .or(owner.or(labelled.map(|(id, _)| id)).copied());
-            let id = Some(part.member_id)
-                .filter(|id| *id != 0)
-                .or(known)
-                .unwrap_or(invented);
+            let labelled = owner.or(labelled.map(|(id, _)| id)).copied();
+            let id = match part.member_id {
+                0 => named.map(|(id, _)| id).or(labelled).unwrap_or(invented),
+                id => id,
+            };
             if let Some(name) = name {
                 self.names.entry(id).or_insert(name.to_owned());
             }
-            weak.extend(
-                label
-                    .filter(|_| !weak.contains_key(&id))
-                    .map(|label| (id, label)),
-            );
+            let new_label = label.filter(|_| !weak.contains_key(&id));
+            weak.extend(new_label.map(|label| (id, label)));
             ids.push(id);
         }
         for (id, label) in weak {
@@ -323,7 +305,6 @@ impl MemberDirectory {
     }
 
     fn fill_identity(&self, id: u64, mut log: MemberLog) -> MemberLog {
-        let urls = self.urls.get(&id).cloned().unwrap_or_default();
         let hex = format!("{id:x}");
         log.member.name = match self.names.get(&id).filter(|name| !name.is_empty()) {
             Some(name) => name.clone(),
@@ -333,7 +314,7 @@ impl MemberDirectory {
         };
         log.id = id;
         log.member.id = hex;
-        log.member.addresses = urls;
+        log.member.addresses = self.urls.get(&id).cloned().unwrap_or_default();
         log
     }
 }
@@ -344,14 +325,10 @@ mod tests {
 
     #[test]
     fn ids_are_computed_as_etcd_does() {
-        assert_eq!(
-            compute_id(&["http://10.0.0.8:2379"], ""),
-            14_544_069_596_553_697_298
-        );
-        assert_eq!(
-            compute_id(&["http://10.0.0.2:2379", "http://10.0.0.1:2379"], ""),
-            16_552_244_735_972_308_939
-        );
+        let id = compute_id(&["http://10.0.0.8:2379"], "");
+        assert_eq!(id, 14_544_069_596_553_697_298);
+        let id = compute_id(&["http://10.0.0.2:2379", "http://10.0.0.1:2379"], "");
+        assert_eq!(id, 16_552_244_735_972_308_939);
     }
 
     #[test]

@@ -1,30 +1,32 @@
-//! Whether clients could write, which is what matters first. It follows from the findings, so a saved incident has it too.
+//! Computes the periods in which the cluster couldn't accept writes. It needs only the findings, not the logs.
 
 use super::Incident;
 use super::finding::{Finding, FindingKind};
 use super::stamp::{SECOND, Timestamp};
 use quorum_base::SharedSort;
 
-/// The times in which nobody could write, from when to when, in order.
+/// The periods in which the cluster couldn't accept writes, as sorted, disjoint `(start, end)` pairs.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Outages {
-    /// The lines leave no doubt about these.
+    /// The outages that the logs prove.
     pub certain: Vec<(Timestamp, Timestamp)>,
-    /// As far as the lines tell of trouble, the outages lay within these times. They contain the certain ones.
+    /// The widest bounds of all outages that the logs hint at. They contain the `certain` outages.
     pub possible: Vec<(Timestamp, Timestamp)>,
-    /// Whether there may have been more than the lines tell.
+    /// Whether there may have been more downtime than `possible` covers.
+    #[doc(alias = "is_unbounded")]
     pub is_open: bool,
-    /// Whether the last certain one still lasts when the logs end.
+    /// Whether the last certain outage is still ongoing when the logs end.
+    #[doc(alias = "is_ongoing")]
     pub lasts: bool,
 }
 
 impl Outages {
-    /// How long nobody could write at least, in microseconds.
+    /// Returns the lower bound on total write downtime.
     pub fn min_downtime_us(&self) -> i64 {
         self.certain.iter().map(|(from, to)| to - from).sum()
     }
 
-    /// And how long at most, if the lines tell.
+    /// Returns the upper bound on total write downtime, or `None` if the logs don't give one.
     pub fn max_downtime_us(&self) -> Option<i64> {
         let lengths = self.possible.iter().map(|(from, to)| to - from);
         (!self.is_open).then(|| lengths.sum())
@@ -34,10 +36,10 @@ impl Outages {
 impl Incident {
     pub fn outages(&self) -> Outages {
         let mut outages = Outages::default();
-        self.findings
-            .iter()
-            .for_each(|f| self.add_outage(f, &mut outages));
-        // Whoever has only warnings sees no elections. And a single member may have stood still, and missed some.
+        for finding in &self.findings {
+            self.add_outage(finding, &mut outages);
+        }
+        // Logs with only warnings show no elections, and a single member may have been paused and missed some.
         let logs = self.members.iter().filter(|member| member.has_log).count();
         let is_logged = |finding: &Finding| {
             let change = finding.change.filter(|change| !change.in_order)?;
@@ -57,58 +59,47 @@ impl Incident {
         outages
     }
 
-    /// Who was elected last before this moment.
+    /// Returns the index of the member that was most recently elected leader as of `at`.
     pub fn leader_at(&self, at: Timestamp) -> Option<usize> {
-        let mut before = self.reigns.iter().rev();
-        before
-            .find(|reign| reign.from <= at)
-            .map(|reign| reign.leader)
+        let reign = self.reigns.iter().rfind(|reign| reign.from <= at)?;
+        Some(reign.leader)
     }
 
     fn add_outage(&self, finding: &Finding, outages: &mut Outages) {
+        use FindingKind::*;
         let (election, (start, end), count) = (self.election.0, self.span, finding.members.len());
         let leader = self.leader_at(finding.from_latest);
         let leads = leader.is_some_and(|leader| finding.members.contains(&leader));
         let (mut until, mut earliest) = (finding.until, finding.until_earliest);
-        // From when on it is certain.
+        // The time from which the outage is certain, or `None` if it is only possible.
         let certain = match (&finding.what, finding.change) {
             (_, Some(change)) if change.in_order => return,
             (_, Some(change)) => {
                 (until, earliest) = (change.next.map(|_| change.at), None);
-                // A saved incident may have 0 for a time that is not known.
+                // A saved incident may use 0 for an unknown gap.
                 outages.is_open |= change.without == 0;
                 (change.without > 0).then(|| change.at - change.without)
             }
-            (FindingKind::NoMajority | FindingKind::NoSpace, _) => Some(finding.from_latest),
-            (FindingKind::Paused, _) if leads => Some(finding.from_latest),
-            (
-                FindingKind::Corrupt
-                | FindingKind::LeaderLost
-                | FindingKind::SlowRequests { longest: 0, .. },
-                _,
-            ) => None,
-            (FindingKind::Unreachable { .. }, _) if leads || 2 * count >= self.voters.max(3) => {
-                None
-            }
+            (NoMajority | NoSpace, _) => Some(finding.from_latest),
+            (Paused, _) if leads => Some(finding.from_latest),
+            (Corrupt | LeaderLost | SlowRequests { longest: 0, .. }, _) => None,
+            (Unreachable { .. }, _) if leads || 2 * count >= self.voters.max(3) => None,
             _ => return,
         };
-        // A follower misses its leader after one election timeout or two, and a leader its followers. Requests take longer.
+        // Members notice a lost leader or follower after one or two election timeouts. Requests time out even later.
         let unnoticed = match &finding.what {
-            FindingKind::LeaderLost if count == 1 => 2 * election,
-            FindingKind::SlowRequests { .. } => 5 * SECOND + 2 * election,
-            FindingKind::CutOff { .. } | FindingKind::Paused | FindingKind::Unreachable { .. } => {
-                election
-            }
+            LeaderLost if count == 1 => 2 * election,
+            SlowRequests { .. } => 5 * SECOND + 2 * election,
+            CutOff { .. } | Paused | Unreachable { .. } => election,
             kind => election * i64::from(kind.is_slow()),
         };
         let (from, to) = (finding.from - unnoticed, until.unwrap_or(end));
         outages.possible.push((from.max(start).min(to), to));
-        // It may have begun long before the lines do, or ended long after them.
+        // The outage may have begun long before the logs start, or ended long after they end.
         outages.is_open |= from <= start || until.is_none() || earliest.is_some() && to >= end;
         if let Some(from) = certain {
-            outages
-                .certain
-                .push((from, earliest.unwrap_or(to).max(from)));
+            let certain_until = earliest.unwrap_or(to).max(from);
+            outages.certain.push((from, certain_until));
             outages.lasts |= until.is_none();
         }
     }

@@ -1,16 +1,15 @@
-//! Saves an incident as text, in a file or in a link. The text has the findings and the lines that show them, but not
-//! the rest of the logs.
+//! Serializes an incident to a file or a shareable link. Both hold the findings and quoted lines, but not the logs.
 
-use super::Incident;
+use super::{Incident, stamp::Timestamp};
 use base64ct::{Base64UrlUnpadded, Encoding};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 
 /// The first line of a saved file.
 const FILE_HEADER: &str = "quorum incident 1\n";
-/// The most characters of a link: chat and mail programs cut off longer ones.
+/// The maximum length of a link. Chat and mail programs truncate longer ones.
 pub const MAX_LINK_CHARS: usize = 16_000;
-/// The most that a link is decompressed to, in bytes.
+/// The limit on a link's decompressed size.
 const MAX_DECOMPRESSED_BYTES: usize = 32 << 20;
 
 impl Incident {
@@ -19,20 +18,20 @@ impl Incident {
         format!("{FILE_HEADER}{text}\n")
     }
 
-    /// Whether a file begins like one that [`Incident::to_file`] has written.
+    /// Returns whether `text` starts with the header that [`Incident::to_file`] writes.
     pub fn has_file_header(text: &[u8]) -> bool {
         text.starts_with(FILE_HEADER.as_bytes())
     }
 
-    /// Returns `None` if the file is damaged.
+    /// Parses the output of [`Incident::to_file`]. Returns `None` if it is corrupt.
     pub fn from_file(text: &str) -> Option<Incident> {
         let incident: Incident = serde_json::from_str(text.strip_prefix(FILE_HEADER)?).ok()?;
         incident.is_valid().then_some(incident)
     }
 
-    /// The text for a link; `None` if it is longer than [`MAX_LINK_CHARS`].
+    /// Encodes the incident as compressed base64url for a link. Returns `None` if that exceeds [`MAX_LINK_CHARS`].
     pub fn to_link(&self) -> Option<String> {
-        // Votes take much room, so a link has only the first ones and no pre-votes. A file has all.
+        // To save space, a link has only the first 100 vote messages and no pre-votes. A file has all of them.
         let mut short = self.clone();
         short.votes.retain(|vote| !vote.pre);
         short.votes.truncate(100);
@@ -41,7 +40,7 @@ impl Incident {
         (link.len() <= MAX_LINK_CHARS).then_some(link)
     }
 
-    /// Returns `None` if the link is damaged.
+    /// Decodes the output of [`Incident::to_link`]. Returns `None` if it is corrupt.
     pub fn from_link(link: &str) -> Option<Incident> {
         let packed = Base64UrlUnpadded::decode_vec(link).ok()?;
         let text = decompress_to_vec_with_limit(&packed, MAX_DECOMPRESSED_BYTES).ok()?;
@@ -49,11 +48,10 @@ impl Incident {
         incident.is_valid().then_some(incident)
     }
 
-    /// Whether all members that it refers to exist, and all times are plausible: a text from outside may contain
-    /// anything.
+    /// Returns whether all member indices and timestamps are in range. Files and links are untrusted input.
     fn is_valid(&self) -> bool {
-        // Times within some two thousand years of 1970 can be added without overflow.
-        const MAX_TIMESTAMP_US: i64 = 1 << 56;
+        // Timestamps within about 2,000 years of 1970 can be added without overflow.
+        const VALID_TIMES: std::ops::Range<Timestamp> = -(1 << 56)..1 << 56;
         let mut members: Vec<usize> = Vec::new();
         let mut times = vec![self.span.0, self.span.1, self.election.0];
         for finding in &self.findings {
@@ -78,8 +76,6 @@ impl Incident {
         self.lanes.len() == self.members.len()
             && self.span.0 <= self.span.1
             && members.iter().all(|member| *member < self.members.len())
-            && times
-                .iter()
-                .all(|at| (-MAX_TIMESTAMP_US..MAX_TIMESTAMP_US).contains(at))
+            && times.iter().all(|at| VALID_TIMES.contains(at))
     }
 }

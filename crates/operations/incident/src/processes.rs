@@ -1,14 +1,14 @@
-//! The processes of a member, one after the other.
+//! Splits a member's log at restarts, into one log per etcd process.
 
 use super::log_event::{LogEvent, Record, StartupPhase};
 use super::stamp::{SECOND, Timestamp};
 
-/// One process.
+/// The log of one etcd process, from its start to its exit.
 #[derive(Clone, Copy, Debug)]
 pub struct ProcessLog<'a> {
-    /// Its lines, and those of the service manager about its end. There is at least one.
+    /// The process's records, including the service manager's lines about its exit. Never empty.
     pub records: &'a [Record],
-    /// Whether the log contains its start.
+    /// Whether the log includes the start of the process.
     pub has_start: bool,
 }
 
@@ -25,13 +25,13 @@ impl<'a> ProcessLog<'a> {
         self.records.iter().find(|record| wanted(record.event))
     }
 
-    /// Whether its member had no data before.
+    /// Returns whether the process started with an empty data directory.
     pub fn is_first_boot(&self) -> bool {
-        self.find(|event| event == LogEvent::Restarts { index: 0 })
-            .is_some()
+        let empty_log = LogEvent::Restarts { index: 0 };
+        self.find(|event| event == empty_log).is_some()
     }
 
-    /// When it was ready to serve clients, if it ever was.
+    /// Returns the time at which the process became ready to serve clients, if it did.
     pub fn ready_at(&self) -> Option<Timestamp> {
         self.find(|event| matches!(event, LogEvent::Ready | LogEvent::Named { .. }))
             .map(|ready| ready.at)
@@ -48,15 +48,14 @@ pub fn split_processes(records: &[Record]) -> Vec<ProcessLog<'_>> {
             LogEvent::Restarts { .. } => Some(StartupPhase::MemberLoaded),
             _ => None,
         };
-        // Each phase comes once in the life of a process. If the process started before its log begins, all its phases
-        // are over.
+        // A process passes each startup phase once. If it started before the log begins, it has passed them all.
         let continues = |phase: StartupPhase| match reached {
             Some(last) => phase > last && !(is_up && phase < StartupPhase::Raft),
             None => (phase >= StartupPhase::Raft && is_up) || !(is_up || starts.is_empty()),
         };
         let is_end = matches!(record.event, LogEvent::Exits(_) | LogEvent::Rebooted(_));
         if (has_exited && !is_end) || phase.is_some_and(|phase| !continues(phase)) {
-            // A process may log warnings before its start.
+            // A process may log warnings before its first startup line.
             let before = records[starts.last().map_or(0, |last| last + 1)..index].iter();
             let is_near = |before: &&Record| {
                 let is_other = before.event == LogEvent::Runs || before.event.is_unrecognized();
@@ -73,11 +72,13 @@ pub fn split_processes(records: &[Record]) -> Vec<ProcessLog<'_>> {
     }
     let ends = starts.iter().copied().chain([records.len()]);
     let spans = [0].into_iter().chain(starts.iter().copied()).zip(ends);
-    let processes = spans.enumerate().map(|(index, (first, after))| ProcessLog {
-        records: &records[first..after],
-        has_start: index > 0,
-    });
+    let mut processes = Vec::new();
+    for (index, (first, after)) in spans
+        .enumerate()
+        .filter(|(_, (first, after))| first != after)
+    {
+        let (records, has_start) = (&records[first..after], index > 0);
+        processes.push(ProcessLog { records, has_start });
+    }
     processes
-        .filter(|process| !process.records.is_empty())
-        .collect()
 }

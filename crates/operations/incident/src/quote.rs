@@ -1,17 +1,18 @@
-//! A quoted line as people read it: when, how bad, and what. The rest is there for those who look for it.
+//! Reduces a quoted log line to its time, severity and message for display.
 
 use super::log_format::{self, Level};
 use super::stamp::{self, Timestamp};
 
-/// The parts of a line that say what happened.
+/// The time, severity and message of an etcd log line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LineSummary {
     pub at: Option<Timestamp>,
     pub is_warning: bool,
+    #[doc(alias = "message")]
     pub words: String,
 }
 
-/// Returns `None` if the line has another form; then it has to be read whole.
+/// Summarizes a raw log line. Returns `None` if its format isn't recognized, in which case it should be shown in full.
 pub fn summarize_line(line: &str) -> Option<LineSummary> {
     let inner = super::envelope::unwrap_line(line);
     let message = log_format::parse_line(&inner.payload, inner.has_etcd_tag)?;
@@ -24,7 +25,7 @@ pub fn summarize_line(line: &str) -> Option<LineSummary> {
 }
 
 impl LineSummary {
-    /// The time of day, if the line has one.
+    /// Returns the time of day with milliseconds, or an empty string if the line has no timestamp.
     pub fn time(&self) -> String {
         self.at
             .map_or_else(String::new, |at| stamp::format_time(at, 3))
@@ -38,10 +39,10 @@ mod tests {
     #[test]
     fn summary_has_time_level_and_text() {
         let line = r#"{"level":"warn","ts":"2026-12-20T20:13:20.502Z","msg":"lost it","a":"b","error":"EOF"}"#;
-        let gist = summarize_line(line).unwrap();
-        assert_eq!(gist.time(), "20:13:20.502");
-        assert!(gist.is_warning);
-        assert_eq!(gist.words, "lost it: EOF");
-        assert_eq!(super::summarize_line("Dear diary"), None);
+        let summary = summarize_line(line).unwrap();
+        assert_eq!(summary.time(), "20:13:20.502");
+        assert!(summary.is_warning);
+        assert_eq!(summary.words, "lost it: EOF");
+        assert_eq!(summarize_line("Dear diary"), None);
     }
 }

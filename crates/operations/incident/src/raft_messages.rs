@@ -1,4 +1,4 @@
-//! Reads the messages of the Raft library, which have been the same since version 3.1.
+//! Parses the log messages of etcd's Raft library, whose wording hasn't changed since etcd 3.1.
 
 use super::log_event::{
     Ballot, LogEvent, LoggedRole, SlowOp, StartupPhase, Symptom, TextInterner, VoteReply,
@@ -6,49 +6,43 @@ use super::log_event::{
 use super::log_format::parse_id;
 use quorum_base::SharedSort;
 
-/// The text between two words, or up to the end if the second one is missing.
+/// Returns the text between `before` and `after`, or from `before` to the end if `after` is missing.
 pub fn text_between<'a>(text: &'a str, before: &str, after: &str) -> Option<&'a str> {
     let (_, rest) = text.split_once(before)?;
     Some(rest.split_once(after).map_or(rest, |(found, _)| found))
 }
 
-/// The characters of a kind that follow `before`.
+/// Returns the run of characters matching `is_part` that follows `before`.
 fn chars_after<'a>(text: &'a str, before: &str, is_part: fn(&char) -> bool) -> Option<&'a str> {
     let (_, rest) = text.split_once(before)?;
     rest.split(|c: char| !is_part(&c)).next()
 }
 
-/// The number that follows `before`.
 pub fn number_after(text: &str, before: &str) -> Option<u64> {
-    // No term and no index is larger, so they can be counted on.
-    let number: i64 = chars_after(text, before, char::is_ascii_digit)?
-        .parse()
-        .ok()?;
-    Some(number.unsigned_abs())
+    // Terms and indices fit in an `i64`, which leaves room for arithmetic on the result.
+    let digits = chars_after(text, before, char::is_ascii_digit)?;
+    digits.parse().ok().map(i64::unsigned_abs)
 }
 
-/// The id of the member that follows `before`.
+/// Parses the hexadecimal member ID that follows `before`.
 pub fn id_after(text: &str, before: &str) -> Option<u64> {
     parse_id(chars_after(text, before, char::is_ascii_hexdigit)?)
 }
 
-/// Reads a message. Returns the id of the member that wrote it and what it means, if that is known; `None` if it is not one
-/// of Raft.
+/// Returns the author's member ID and the event (if recognized) of a Raft log message, or `None` for other messages.
 pub fn parse_message(text: &str, texts: &mut TextInterner) -> Option<(u64, Option<LogEvent>)> {
     let (subject, rest) = text.split_once(' ')?;
     let next = rest.split_once(' ');
     let (author, event) = match subject {
         "raft.node:" => (next?.0, parse_leader_change(next?.1)),
         "newRaft" => (next?.0, Some(LogEvent::Begins(StartupPhase::Raft))),
-        _ => (
-            parse_id(subject).and(Some(subject))?,
-            parse_event(rest, texts),
-        ),
+        _ if parse_id(subject).is_some() => (subject, parse_event(rest, texts)),
+        _ => return None,
     };
     Some((parse_id(author).filter(|author| *author > 0)?, event))
 }
 
-/// Reads which leader a member knows.
+/// Parses the rest of a `raft.node:` message, which reports an elected, changed or lost leader.
 fn parse_leader_change(text: &str) -> Option<LogEvent> {
     let (leader, before) = match text.split(' ').next()? {
         "elected" => (id_after(text, "leader ")?, 0),
@@ -76,15 +70,10 @@ fn parse_event(rest: &str, texts: &mut TextInterner) -> Option<LogEvent> {
             };
             LogEvent::Becomes(role, term()?)
         }
-        ("received", answer)
-            if answer.starts_with("MsgVoteResp") || answer.starts_with("MsgPreVoteResp") =>
-        {
-            let ballot = Ballot {
-                peer: id_after(answer, "from ")?,
-                term: term()?,
-                pre: answer.starts_with("MsgPre"),
-            };
-            LogEvent::Hears(ballot, !answer.contains(" rejection "))
+        ("received", _) if starts("received MsgVoteResp") || starts("received MsgPreVoteResp") => {
+            let (peer, term) = (id_after(rest, "from ")?, term()?);
+            let pre = starts("received MsgPre");
+            LogEvent::Hears(Ballot { peer, term, pre }, !rest.contains(" rejection "))
         }
         _ if starts("is starting a new election") => LogEvent::Campaigns { term: term()? },
         _ if starts("switched to configuration ") => LogEvent::Voters(texts.intern(rest)),
@@ -102,32 +91,27 @@ fn parse_event(rest: &str, texts: &mut TextInterner) -> Option<LogEvent> {
     })
 }
 
-/// What a member does because of another one's term, or of a transfer: `[term 2] starts to transfer leadership to Y`.
+/// Parses a message about a leadership transfer or a higher term, such as
+/// `[term 2] starts to transfer leadership to Y`.
 fn parse_transfer_or_term(state: &str, action: &str) -> Option<LogEvent> {
     let mut before = ["term", "term ", "term: "].into_iter();
     let own_term = before.find_map(|before| number_after(state, before));
     Some(if action.starts_with("starts to transfer leadership to ") {
-        LogEvent::HandsOver {
-            peer: id_after(action, "leadership to ")?,
-            term: own_term?,
-        }
+        let (peer, term) = (id_after(action, "leadership to ")?, own_term?);
+        LogEvent::HandsOver { peer, term }
     } else if action.starts_with("received MsgTimeoutNow from ") {
-        LogEvent::TakesOver {
-            peer: id_after(action, "from ")?,
-            term: own_term?,
-        }
+        let (peer, term) = (id_after(action, "from ")?, own_term?);
+        LogEvent::TakesOver { peer, term }
     } else {
-        LogEvent::IsBehind {
-            peer: id_after(action, "with higher term from ")?,
-            term: number_after(action, "[term: ")?,
-        }
+        let peer = id_after(action, "with higher term from ")?;
+        let term = number_after(action, "[term: ")?;
+        LogEvent::IsBehind { peer, term }
     })
 }
 
-/// A request for a vote, or an answer to one: `sent MsgVote request to Y at term 3`,
-/// `cast MsgPreVote for Y […] at term 2`.
+/// Parses a vote request or response: `sent MsgVote request to Y at term 3`, `cast MsgPreVote for Y […] at term 2`.
 fn parse_vote(action: &str) -> Option<LogEvent> {
-    let pre_vote = action.contains("MsgPreVote ");
+    let pre = action.contains("MsgPreVote ");
     let term = number_after(action, "at term ")?;
     let (answer, before) = match action.split(' ').next()? {
         "sent" => (None, "request to "),
@@ -137,19 +121,14 @@ fn parse_vote(action: &str) -> Option<LogEvent> {
         _ => return None,
     };
     let peer = id_after(action, before)?;
-    let ballot = Ballot {
-        peer,
-        term,
-        pre: pre_vote,
-    };
+    let ballot = Ballot { peer, term, pre };
     Some(match answer {
         None => LogEvent::Asks(ballot),
         Some(answer) => LogEvent::Answers(ballot, answer),
     })
 }
 
-/// The ids in a list of voters, which are decimal there: `voters=(1 2 3) learners=(4)`. While the membership changes
-/// there are two lists.
+/// Parses the decimal voter IDs in `voters=(1 2 3) learners=(4)`. For a joint configuration, returns both lists' union.
 pub fn parse_voters(list: &str) -> Vec<u64> {
     let inner = text_between(list, "voters=(", " learners").unwrap_or_default();
     let numbers = inner.split(|c: char| !c.is_ascii_digit());

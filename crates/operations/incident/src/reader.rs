@@ -1,4 +1,4 @@
-//! Reads files piece by piece, in any order, and keeps the lines that have a meaning.
+//! The streaming log reader: takes files in chunks and in any order, and turns their etcd lines into records.
 
 use super::archive::LineArchive;
 use super::envelope::{self, UnwrappedLine};
@@ -12,18 +12,19 @@ use super::{etcd_messages, raft_messages};
 use quorum_base::calendar::DAY;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-/// The most text that is read, in bytes. Three healthy members write less in a month.
+/// The limit on the total uncompressed input size. Three healthy members log less than this in a month.
 pub const MAX_TOTAL_BYTES: u64 = 256 << 20;
 pub const MAX_FILES: usize = 500;
-/// Lines without a meaning only show that the process runs. One in this time, in microseconds, is enough for that.
+/// The sampling interval for uninteresting log lines, which only show that the process is running.
 const ALIVE_SAMPLE_INTERVAL_US: i64 = 250_000;
 
-/// Why reading has stopped.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ReadError {
-    /// There is more than [`MAX_TOTAL_BYTES`] or [`MAX_FILES`].
+    /// The input exceeds [`MAX_TOTAL_BYTES`] or [`MAX_FILES`].
+    #[doc(alias = "LimitExceeded")]
     TooMuch,
-    /// The file with this name is compressed and damaged.
+    /// The named gzip file is corrupt.
+    #[doc(alias = "Corrupt")]
     Damaged(String),
 }
 
@@ -33,72 +34,68 @@ pub struct File {
     pub archive: LineArchive,
 }
 
-/// The lines in one place, where one process after the other may have written: a file, or those lines of a file that
-/// have the same label.
+/// The log records from one source: a whole file, or the lines of a file that share a pod, host or container label.
 #[derive(Clone, Debug, Default)]
 pub struct LogStream {
     /// The index of the file in `Reader::files`.
     pub file: u16,
-    /// The name of the pod, host or container in front of the lines, or the file name in a header of `tail`.
+    /// The pod, host or container name that prefixes the lines, or the file name in a `tail` header.
     pub label: Option<String>,
-    /// The lines with a meaning, in the order of the file.
+    /// The parsed records, in file order.
     pub records: Vec<Record>,
-    /// How far the times of syslog are behind those of etcd in the same lines, in microseconds: they have no time zone.
+    /// The amount by which syslog's timestamps, which have no time zone, lag behind etcd's own on the same lines.
     pub zone_offset_us: i64,
-    /// Whether a line shows that etcd has written this, and not another program that writes similar lines.
+    /// Whether any line is recognizably etcd's, rather than from another program with a similar log format.
     pub is_etcd: bool,
-    /// The time of the last line.
     last_time: Timestamp,
-    /// How often the time went back, and how often forward.
-    time_step_counts: (u32, u32),
-    /// The beginning of a line that goes on in the next one.
+    /// The number of forward steps between consecutive timestamps, minus the number of backward steps.
+    time_direction: i64,
+    /// The start of a line that the container runtime split, until its remainder arrives.
     partial_line: String,
 }
 
 impl LogStream {
-    /// Whether the newest lines come first, as in some exports.
+    /// Returns whether the newest lines come first, as in some exports.
     pub fn is_reversed(&self) -> bool {
-        self.time_step_counts.0 > self.time_step_counts.1
+        self.time_direction < 0
     }
 }
 
-/// A line as etcd wrote it, without what was around it.
+/// A log line as etcd wrote it: reassembled from its parts, and without the log collector's envelope.
 #[derive(Clone, Debug, Default)]
 struct AssembledLine {
     text: String,
-    /// The time that another program has added.
+    /// The timestamp that the log collector added.
     stamp: Option<Stamp>,
-    /// The number of the line in its file; of the first one, if it was in pieces.
+    /// The line number in the file, or that of the first part if the line was wrapped.
     line_number: u32,
-    /// Whether the name of the program that stood before it is etcd's.
+    /// Whether the envelope names etcd as the program that wrote the line.
     has_etcd_tag: bool,
 }
 
-/// Reads log files, and finally draws the conclusions.
+/// A streaming reader for etcd log files. Feed it each file, then call [`Reader::finish`] to analyse them.
 #[derive(Debug, Default)]
 pub struct Reader {
     pub files: Vec<File>,
-    /// The lines with a meaning, by file and label.
+    /// The parsed records, grouped by file and label.
     pub(crate) streams: Vec<LogStream>,
-    /// Texts and settings that the lines refer to.
     pub(crate) metadata: LogMetadata,
-    /// The present moment. Syslog writes no year, so its times are the latest ones before it.
+    /// The current time, used to infer the year of syslog timestamps.
     pub now: Option<Timestamp>,
     bytes_read: u64,
     splitter: LineSplitter,
-    /// The file name in the last header of `tail`, which writes one in front of each file.
+    /// The file name in the most recent `==> name <==` header, which `tail` prints before each file.
     tail_header: Option<String>,
-    /// A line that was cut, as a terminal or `jq` does it, and its stream. The next ones may be the rest of it.
+    /// An incomplete JSON line, as wrapped by a terminal or `jq`, and its stream index. The next lines may continue it.
     truncated: Option<(usize, AssembledLine)>,
-    /// The entry of a journal that is being read.
     journal_entry: JournalEntry,
 }
 
 impl Reader {
-    /// Begins the next file.
+    /// Starts reading a new file.
     ///
     /// # Errors
-    /// There are more than [`MAX_FILES`].
+    /// Returns [`ReadError::TooMuch`] if [`MAX_FILES`] files have already been read.
     pub fn begin_file(&mut self, name: &str) -> Result<(), ReadError> {
         if self.files.len() >= MAX_FILES {
             return Err(ReadError::TooMuch);
@@ -111,7 +108,7 @@ impl Reader {
         Ok(())
     }
 
-    /// Forgets all files but the first ones, such as those that somebody did not want to add after all.
+    /// Discards all but the first `files` files, for example when the user cancels adding more.
     pub fn truncate_files(&mut self, files: usize) {
         self.files.truncate(files);
         self.streams
@@ -120,26 +117,25 @@ impl Reader {
         self.journal_entry = JournalEntry::default();
     }
 
-    /// Reads the next bytes of the file.
+    /// Reads the next chunk of the current file.
     ///
     /// # Errors
-    /// A damaged file, or more text than [`MAX_TOTAL_BYTES`].
+    /// Fails if the file is corrupt gzip, or if the total input exceeds [`MAX_TOTAL_BYTES`].
     pub fn feed(&mut self, bytes: &[u8]) -> Result<(), ReadError> {
         let mut lines = std::mem::take(&mut self.splitter);
         let read = lines.feed(bytes, &mut |line| self.handle_line(line));
         self.splitter = lines;
         self.bytes_read += read.map_err(|_| self.damaged_error())? as u64;
         if self.bytes_read > MAX_TOTAL_BYTES {
-            Err(ReadError::TooMuch)
-        } else {
-            Ok(())
+            return Err(ReadError::TooMuch);
         }
+        Ok(())
     }
 
-    /// Ends the file, and with it the last line.
+    /// Ends the current file and parses any incomplete last line.
     ///
     /// # Errors
-    /// A damaged file.
+    /// Fails if the file is corrupt gzip.
     pub fn end_file(&mut self) -> Result<(), ReadError> {
         let lines = std::mem::take(&mut self.splitter);
         let ended = lines.finish(&mut |line| self.handle_line(line));
@@ -147,12 +143,11 @@ impl Reader {
         self.flush_truncated();
         let file = self.files.len().saturating_sub(1) as u16;
         for index in 0..self.streams.len() {
-            if self.streams[index].file == file && !self.streams[index].partial_line.is_empty() {
-                let text = std::mem::take(&mut self.streams[index].partial_line);
-                let number = self.files[usize::from(file)].archive.lines();
+            let stream = &mut self.streams[index];
+            if stream.file == file && !stream.partial_line.is_empty() {
                 let line = AssembledLine {
-                    text,
-                    line_number: number,
+                    text: std::mem::take(&mut stream.partial_line),
+                    line_number: self.files[usize::from(file)].archive.lines(),
                     ..AssembledLine::default()
                 };
                 self.parse_messages(index, &line);
@@ -161,7 +156,7 @@ impl Reader {
         ended.map_err(|_| self.damaged_error())
     }
 
-    /// How many entries a second the cluster wrote, on average, if the lines tell.
+    /// Returns the average number of Raft log entries appended per second, if the logs show it.
     pub fn writes_per_second(&self) -> Option<u64> {
         let [(from, before), (to, after)] = self.metadata.log_length_range?;
         let seconds = (to - from) / SECOND;
@@ -179,10 +174,8 @@ impl Reader {
         };
         file.archive.add(line);
         let number = file.archive.lines();
-        if let Some(name) = line
-            .strip_prefix("==> ")
-            .and_then(|rest| rest.strip_suffix(" <=="))
-        {
+        let header = line.strip_prefix("==> ");
+        if let Some(name) = header.and_then(|rest| rest.strip_suffix(" <==")) {
             self.tail_header = Some(name.to_owned());
             return;
         }
@@ -193,10 +186,9 @@ impl Reader {
         if envelope::is_reboot(line) {
             return self.record_reboot(line, number);
         }
-        if self.try_join_truncated(line) {
-            return;
+        if !self.try_join_truncated(line) {
+            self.handle_unwrapped(envelope::unwrap_line(line), number);
         }
-        self.handle_unwrapped(envelope::unwrap_line(line), number);
     }
 
     fn handle_unwrapped(&mut self, found: UnwrappedLine<'_>, number: u32) {
@@ -220,9 +212,9 @@ impl Reader {
         }
     }
 
-    /// Adds a line to the one before, if that was cut and this is the rest of it.
+    /// Appends `line` to the preceding incomplete JSON line if it continues that line. Returns whether it did.
     fn try_join_truncated(&mut self, line: &str) -> bool {
-        /// No line of etcd is longer, in bytes.
+        /// An upper bound on the length of an etcd log line.
         const MAX_LINE_BYTES: usize = 1 << 16;
         let Some((_, partial)) = &mut self.truncated else {
             return false;
@@ -261,56 +253,50 @@ impl Reader {
         self.handle_unwrapped(found, number);
     }
 
-    /// Notes that the machine was rebooted, for all that its journal has in this file.
+    /// Records a machine reboot, which journald reports in `line`, in every stream of the current file.
     fn record_reboot(&mut self, line: &str, number: u32) {
         let file = (self.files.len() - 1) as u16;
         let event = LogEvent::Rebooted(self.metadata.texts.intern(line));
         for stream in &mut self.streams {
             if let Some(last) = stream.records.last().filter(|_| stream.file == file) {
-                let record = Record {
+                stream.records.push(Record {
                     line_number: number,
                     author_id: 0,
                     event,
                     ..*last
-                };
-                stream.records.push(record);
+                });
             }
         }
     }
 
-    /// The index of the stream for lines with this label in the current file.
+    /// Returns the index of the current file's stream for `label`, creating the stream if necessary.
     fn stream_index(&mut self, label: Option<&str>) -> usize {
         let file = (self.files.len() - 1) as u16;
         let label = label.or(self.tail_header.as_deref());
-        let mut known = self.streams.iter().enumerate().rev();
-        let known =
-            known.find(|(_, stream)| stream.file == file && stream.label.as_deref() == label);
-        if let Some((index, _)) = known {
+        let is_same = |stream: &LogStream| stream.file == file && stream.label.as_deref() == label;
+        if let Some(index) = self.streams.iter().rposition(is_same) {
             return index;
         }
-        // With more labels than this, the words in front of the lines are no names.
+        // If a file has more distinct labels than this, its line prefixes aren't names.
         const MAX_LABELS: usize = 64;
         let of_file = self.streams.iter().filter(|stream| stream.file == file);
-        if of_file.count() >= MAX_LABELS {
-            return self.streams.len() - 1;
+        if of_file.count() < MAX_LABELS {
+            self.streams.push(LogStream {
+                file,
+                label: label.map(str::to_owned),
+                ..LogStream::default()
+            });
         }
-        self.streams.push(LogStream {
-            file,
-            label: label.map(str::to_owned),
-            ..LogStream::default()
-        });
         self.streams.len() - 1
     }
 
-    /// Reads the messages in a line: mostly one, but two if a line break was lost.
+    /// Parses the messages in `line` into stream `index`. A line has several messages if a line break was lost.
     fn parse_messages(&mut self, index: usize, line: &AssembledLine) {
         let mut rest = &line.text[..];
         while let Some(message) = log_format::parse_line(rest, line.has_etcd_tag) {
             self.record_message(index, rest, &message, line);
-            rest = message
-                .fields
-                .map_or("", Fields::trailing_text)
-                .trim_start();
+            let trailing = message.fields.map_or("", Fields::trailing_text);
+            rest = trailing.trim_start();
             if !rest.starts_with('{') {
                 break;
             }
@@ -326,25 +312,22 @@ impl Reader {
     ) {
         let (stream, outer) = (&mut self.streams[index], line.stamp);
         let (author, event) = etcd_messages::parse_message(message, &mut self.metadata);
-        if (event, author, message.level) == (LogEvent::Runs, 0, Level::Unknown)
-            && !message.has_etcd_tag
-        {
+        let is_noise = (event, author, message.level) == (LogEvent::Runs, 0, Level::Unknown);
+        if is_noise && !message.has_etcd_tag {
             return;
         }
         stream.is_etcd |= !stream.is_etcd && message.is_from_etcd();
-        // A time with a time zone is preferred, whether etcd wrote it or another program.
-        let inner = message
-            .stamp
-            .filter(|author| author.has_zone || !outer.is_some_and(|outer| outer.has_zone));
+        // Prefer a timestamp with a time zone, whether it comes from etcd or from the log collector.
+        let outer_has_zone = outer.is_some_and(|outer| outer.has_zone);
+        let inner = message.stamp.filter(|own| own.has_zone || !outer_has_zone);
         let at = inner.or(outer).map_or(stream.last_time, |stamp| stamp.at);
         if let Some(outer) = outer.filter(|outer| inner.is_some() && !outer.has_year) {
             stream.zone_offset_us =
                 stamp::round_to_zone_offset(at - stamp::infer_year(outer.at, at + DAY));
         }
-        // A time without a year is no step from one that has it.
+        // Ignore the jump between timestamps with and without a year.
         if (at - stream.last_time).abs() < 300 * DAY {
-            stream.time_step_counts.0 += u32::from(at < stream.last_time);
-            stream.time_step_counts.1 += u32::from(at > stream.last_time);
+            stream.time_direction += (at - stream.last_time).signum();
         }
         stream.last_time = at;
         if matches!(event, LogEvent::Asks(_) | LogEvent::Answers(..))
@@ -352,7 +335,7 @@ impl Reader {
         {
             self.metadata.record_log_length(at, entries);
         }
-        // The last line of a process is kept in any case.
+        // Thin out uninteresting lines, but always keep the latest one, which may be the last line of a process.
         if let [.., before, last] = &stream.records[..]
             && (event, last.event) == (LogEvent::Runs, LogEvent::Runs)
             && (at - before.at).abs() < ALIVE_SAMPLE_INTERVAL_US
@@ -373,7 +356,7 @@ impl Reader {
     }
 }
 
-/// Whether this is the beginning of a JSON object that goes on in the next line.
+/// Returns whether `text` starts a JSON object but doesn't close it.
 fn is_truncated_json(text: &str) -> bool {
     text.starts_with('{') && !text.ends_with('}') && Fields::new(text).is_truncated()
 }

@@ -1,4 +1,4 @@
-//! The findings as JSON, for programs: with names instead of indices, and times as in RFC 3339.
+//! The machine-readable JSON report of an incident, with member names instead of indices, and RFC 3339 times.
 
 use super::finding::{Finding, FindingKind, LeaderChange, LineRef};
 use super::sentences;
@@ -20,10 +20,8 @@ pub fn json_report(incident: &Incident) -> Value {
     let leaders = incident.reigns.iter().map(|reign| {
         json!({ "term": reign.term, "leader": name(reign.leader), "from": rfc_3339(reign.from), "elected": reign.elected })
     });
-    let files = incident
-        .files
-        .iter()
-        .map(|(name, used)| json!({ "name": name, "of_etcd": used }));
+    let files = incident.files.iter();
+    let files = files.map(|(name, used)| json!({ "name": name, "of_etcd": used }));
     let lanes = incident.lanes.iter().enumerate().map(|(member, lane)| {
         let states = lane.iter().map(|state| {
             json!({
@@ -40,14 +38,12 @@ pub fn json_report(incident: &Incident) -> Value {
         let to_json = |(from, to): &(Timestamp, Timestamp)| json!({ "from": rfc_3339(*from), "to": rfc_3339(*to) });
         spans.iter().map(to_json).collect()
     };
-    let unknown = incident
-        .unrecognized_lines()
-        .into_iter()
-        .map(|(line, times)| {
-            let mut value = line_json(incident, line);
-            value["times"] = times.into();
-            value
-        });
+    let unknown = incident.unrecognized_lines();
+    let unknown = unknown.into_iter().map(|(line, times)| {
+        let mut value = line_json(incident, line);
+        value["times"] = times.into();
+        value
+    });
     json!({
         "seen": summary.seen,
         "writes": {
@@ -90,10 +86,10 @@ fn state_name(standing: MemberState) -> &'static str {
     }
 }
 
-/// From when on it is certain.
+/// Returns the time that the report gives as a finding's start: usually the time by which it had certainly begun.
 fn certain_since(finding: &Finding) -> Timestamp {
     match finding.what {
-        // It was there already when the lines begin.
+        // A partition may already have existed when the logs begin.
         FindingKind::CutOff { .. } => finding.from,
         _ => finding.from_latest,
     }
@@ -101,12 +97,7 @@ fn certain_since(finding: &Finding) -> Timestamp {
 
 fn finding_json(incident: &Incident, finding: &Finding) -> Value {
     let name = |member| member_name(incident, member);
-    let names = |members: &[usize]| {
-        members
-            .iter()
-            .map(|member| name(*member))
-            .collect::<Vec<_>>()
-    };
+    let names = |members: &[usize]| members.iter().copied().map(name).collect::<Vec<_>>();
     let lines = finding.lines.iter().map(|line| line_json(incident, *line));
     let mut value = json!({
         "what": finding.what.name(),
@@ -118,7 +109,7 @@ fn finding_json(incident: &Incident, finding: &Finding) -> Value {
     });
     if finding.from_latest != finding.from {
         value["at_earliest"] = rfc_3339(finding.from).into();
-        // Older programs look here.
+        // Kept for consumers of older reports.
         value["at_latest"] = rfc_3339(finding.from_latest).into();
     }
     if let Some(earliest) = finding.until_earliest {
@@ -153,9 +144,7 @@ fn finding_json(incident: &Incident, finding: &Finding) -> Value {
             value["words"] = words.clone().into();
             value["times"] = (*times).into();
         }
-        FindingKind::Stopped { signal } if !signal.is_empty() => {
-            value["signal"] = signal.clone().into()
-        }
+        FindingKind::Stopped { signal } if !signal.is_empty() => value["signal"] = json!(signal),
         _ => {}
     }
     value

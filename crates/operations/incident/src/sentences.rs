@@ -1,5 +1,4 @@
-//! Puts findings into sentences, in the language of the page: what happened, what followed, and where to look next if
-//! the lines do not show why.
+//! Describes findings in localized text: what happened, what followed, and where to look next.
 
 mod advice;
 mod message_keys;
@@ -9,49 +8,50 @@ pub use summary::{IncidentSummary, summarize};
 
 use super::finding::{Finding, FindingKind, LeaderChange};
 use super::log_event::PeerError;
-use super::stamp::{self, SECOND, Timestamp};
+use super::stamp::{self, SECOND, Timestamp, round_to_zone_offset};
 use super::{Incident, IncidentMember};
-use message_keys::describe_peer_error;
+use message_keys::{describe_peer_error, duration_key, headline_key, start_time_key};
 use quorum_words::{Key, key, tr, tr_with};
 use std::fmt::Display;
 
-/// A finding in words.
+/// The localized description of a finding.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct FindingText {
+    /// The headline, which says what happened.
+    #[doc(alias = "headline")]
     pub what: String,
-    /// What followed: who was leader then, and whether the member came back.
+    /// The consequences, such as a leader change or the member's restart.
+    #[doc(alias = "consequences")]
     pub then: String,
-    /// What to look for next, and where; empty if the lines show enough.
+    /// Advice on what to check next, or empty if there is none.
+    #[doc(alias = "advice")]
     pub next: String,
 }
 
-/// In the order of [`Incident::findings`].
+/// Returns a description of each finding, in the order of [`Incident::findings`].
 pub fn describe_findings(incident: &Incident) -> Vec<FindingText> {
     let describer = Describer::new(incident);
-    incident
-        .findings
-        .iter()
-        .map(|finding| describer.describe(finding))
-        .collect()
+    let findings = incident.findings.iter();
+    findings.map(|f| describer.describe(f)).collect()
 }
 
-/// Findings that are told in one sentence, since the same happened again and again.
+/// Recurrences of the same problem, which are described together.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Group {
+    /// The description of the whole group.
+    #[doc(alias = "text")]
     pub told: FindingText,
-    /// Their places in [`Incident::findings`]. The first one is the worst.
+    /// Indices into [`Incident::findings`], most severe first.
     pub findings: Vec<usize>,
 }
 
-/// In the order of [`Incident::findings`], by the first of each group.
+/// Groups recurring findings. The groups are ordered by their first finding in [`Incident::findings`].
 pub fn group_findings(incident: &Incident) -> Vec<Group> {
-    let describer = Describer::new(incident);
+    let (describer, findings) = (Describer::new(incident), &incident.findings);
     let mut groups: Vec<Group> = Vec::new();
-    for (index, finding) in incident.findings.iter().enumerate() {
-        let same = groups
-            .iter_mut()
-            .find(|group| are_alike(&incident.findings[group.findings[0]], finding));
-        match same {
+    for (index, finding) in findings.iter().enumerate() {
+        let is_alike = |group: &&mut Group| are_alike(&findings[group.findings[0]], finding);
+        match groups.iter_mut().find(is_alike) {
             Some(group) => group.findings.push(index),
             None => groups.push(Group {
                 findings: vec![index],
@@ -60,33 +60,20 @@ pub fn group_findings(incident: &Incident) -> Vec<Group> {
         }
     }
     for group in &mut groups {
-        let alike = group
-            .findings
-            .iter()
-            .map(|index| &incident.findings[*index]);
+        let alike = group.findings.iter().map(|index| &findings[*index]);
         group.told = describer.describe_group(&alike.collect::<Vec<_>>());
     }
     groups
 }
 
-/// Whether the same happened to the same members, and no leader was lost by it. What is not over stands apart.
+/// Returns whether two findings can be grouped: same problem, same members, no leader change, and both over or ongoing.
 fn are_alike(a: &Finding, b: &Finding) -> bool {
+    use FindingKind::{CutOff, Defragmented, LeaderLost, LostContact, Paused, Unreachable};
     let can_recur = match (&a.what, &b.what) {
-        (FindingKind::CutOff { others, .. }, FindingKind::CutOff { others: again, .. }) => {
-            others == again
-        }
-        (FindingKind::Unreachable { .. }, _) => a.what == b.what,
-        (
-            FindingKind::LostContact
-            | FindingKind::LeaderLost
-            | FindingKind::Paused
-            | FindingKind::Starved { .. }
-            | FindingKind::SlowDisk { .. }
-            | FindingKind::SlowRequests { .. }
-            | FindingKind::Defragmented { .. },
-            _,
-        ) => true,
-        _ => false,
+        (CutOff { others, .. }, CutOff { others: again, .. }) => others == again,
+        (Unreachable { .. }, _) => a.what == b.what,
+        (LostContact | LeaderLost | Paused | Defragmented { .. }, _) => true,
+        (kind, _) => kind.is_latency(),
     };
     can_recur
         && a.what.name() == b.what.name()
@@ -103,17 +90,12 @@ pub fn quiet(incident: &Incident) -> String {
     answer.quiet + &answer.unknown
 }
 
-/// What to know about the logs themselves: which are missing, whose clocks were wrong, which files have no lines of
-/// etcd, and in which time zone all times are.
+/// Returns notes on the input's limitations: missing logs, clock skew, files without etcd lines, and the time zone.
 pub fn log_caveats(incident: &Incident) -> Vec<String> {
     let describer = Describer::new(incident);
     let mut remarks = Vec::new();
-    let missing = incident
-        .members
-        .iter()
-        .enumerate()
-        .filter(|(_, member)| !member.has_log);
-    let missing: Vec<usize> = missing.map(|(index, _)| index).collect();
+    let members = 0..incident.members.len();
+    let missing: Vec<usize> = members.filter(|i| !incident.members[*i].has_log).collect();
     if !missing.is_empty() && missing.len() < incident.members.len() {
         let key = if may_have_duplicates(&incident.members) {
             key!("incident.no-log-known")
@@ -126,31 +108,29 @@ pub fn log_caveats(incident: &Incident) -> Vec<String> {
     for (name, _) in incident.files.iter().filter(|(_, used)| !used) {
         remarks.push(tr!("incident.no-etcd", file = name));
     }
-    if !incident.is_empty() && !incident.election.1 {
-        let timeout = format_duration(incident.election.0);
-        remarks.push(tr!("incident.no-timeout", timeout = timeout));
-    }
     if !incident.is_empty() {
+        if !incident.election.1 {
+            let timeout = format_duration(incident.election.0);
+            remarks.push(tr!("incident.no-timeout", timeout = timeout));
+        }
         remarks.push(tr!("incident.utc").to_owned());
     }
     remarks
 }
 
-/// Whether a log without an id may be that of a member which the lines name. A single log names its own member only in the
-/// list of addresses.
+/// Returns whether a member may be listed twice: as a log without an ID, and as an ID that the logs mention. A single
+/// log mentions its own member only in the list of peer URLs.
 fn may_have_duplicates(members: &[IncidentMember]) -> bool {
     let logs = members.iter().filter(|member| member.has_log).count();
     let has_addresses = members.iter().any(|m| !m.addresses.is_empty());
     !members.iter().all(IncidentMember::has_real_id) && (logs > 1 || has_addresses)
 }
 
-/// Says how far the clock of a member was wrong, if it was.
+/// Describes a member's clock skew, or returns `None` if it has none.
 fn describe_clock_skew(member: &IncidentMember) -> Option<String> {
-    // No clock is wrong by whole quarters of an hour: that is a time zone.
-    let (ahead, zone) = (
-        member.clock_ahead_us,
-        stamp::round_to_zone_offset(member.clock_ahead_us),
-    );
+    // An offset of whole quarter-hours is a time zone rather than skew.
+    let ahead = member.clock_ahead_us;
+    let zone = round_to_zone_offset(ahead);
     let is_zone = zone != 0 && (ahead - zone).abs() < 30 * SECOND;
     let key = match (is_zone, ahead) {
         (_, 0) => return None,
@@ -160,13 +140,11 @@ fn describe_clock_skew(member: &IncidentMember) -> Option<String> {
     };
     let by = format_duration(if is_zone { zone } else { ahead }.abs());
     let margin = format_duration(member.clock_unsure_us);
-    Some(tr_with(
-        key,
-        &[("who", &member.name), ("by", &by), ("unsure", &margin)],
-    ))
+    let args: [(_, &dyn Display); _] = [("who", &member.name), ("by", &by), ("unsure", &margin)];
+    Some(tr_with(key, &args))
 }
 
-/// How long something took, for people: `350 ms`, `1.6 s`, `2 min 5 s`, `3 h 12 min`.
+/// Formats a duration in microseconds for display: `350 ms`, `1.6 s`, `2 min 5 s`, `3 h 12 min`.
 pub fn format_duration(us: i64) -> String {
     let seconds = us / SECOND;
     match us {
@@ -181,7 +159,7 @@ pub fn format_duration(us: i64) -> String {
     }
 }
 
-/// The same without tenths of a second.
+/// Formats a duration like [`format_duration`], but rounds it to whole seconds.
 fn format_rough_duration(us: i64) -> String {
     match us {
         us if us < 60 * SECOND => format!("{} s", (us + SECOND / 2) / SECOND),
@@ -189,12 +167,10 @@ fn format_rough_duration(us: i64) -> String {
     }
 }
 
-/// The name of a member. If that is only the beginning of its id, its address says more.
+/// Returns a member's name, followed by its host if the name is only a prefix of its ID.
 fn display_name(member: &IncidentMember) -> String {
-    let url = member
-        .addresses
-        .first()
-        .filter(|_| member.id.starts_with(&member.name));
+    let is_unnamed = member.id.starts_with(&member.name);
+    let url = member.addresses.first().filter(|_| is_unnamed);
     let host = url.and_then(|url| url.split("//").nth(1)?.split([':', '/']).next());
     match host {
         Some(host) => format!("{} ({host})", member.name),
@@ -204,14 +180,14 @@ fn display_name(member: &IncidentMember) -> String {
 
 struct Describer<'a> {
     incident: &'a Incident,
-    /// What the members are called here.
+    /// The display name of each member.
     names: Vec<String>,
     /// Whether the logs cover more than one day, so that times need a date.
     spans_days: bool,
 }
 
 impl FindingText {
-    /// `what` and `then` in one text.
+    /// Returns the headline (`what`) followed by the consequences (`then`).
     pub fn full_text(&self) -> String {
         match &self.then[..] {
             "" => self.what.clone(),
@@ -234,12 +210,9 @@ impl<'a> Describer<'a> {
         self.names.get(member).map_or("", |name| name)
     }
 
-    /// `infra1, infra2 and infra3`.
+    /// Formats the names of `members` as a list: `infra1, infra2 and infra3`.
     fn format_names(&self, members: &[usize]) -> String {
-        let names: Vec<&str> = members
-            .iter()
-            .map(|member| self.member_name(*member))
-            .collect();
+        let names: Vec<&str> = members.iter().map(|m| self.member_name(*m)).collect();
         match &names[..] {
             [] => String::new(),
             [name] => (*name).to_owned(),
@@ -253,10 +226,9 @@ impl<'a> Describer<'a> {
         }
         let time = stamp::format_time(at, 1);
         if self.spans_days {
-            format!("{} {time}", stamp::format_date(at))
-        } else {
-            time
+            return format!("{} {time}", stamp::format_date(at));
         }
+        time
     }
 
     fn describe(&self, finding: &Finding) -> FindingText {
@@ -266,44 +238,29 @@ impl<'a> Describer<'a> {
             self.restart_key(finding),
             message_keys::quorum_or_catch_up_key(finding, self.incident.voters),
         ];
-        let then: Vec<String> = then
-            .into_iter()
-            .flatten()
-            .map(|key| self.render_template(key, finding))
-            .collect();
+        let render = |key| self.render_template(key, finding);
+        let then: Vec<String> = then.into_iter().flatten().map(render).collect();
         FindingText {
-            what: self.render_template(
-                message_keys::headline_key(finding, self.names.len()),
-                finding,
-            ),
+            what: render(headline_key(finding, self.names.len())),
             then: then.join(" "),
-            next: self
-                .advice_key(finding)
-                .map(|key| self.render_template(key, finding))
-                .unwrap_or_default(),
+            next: self.advice_key(finding).map(render).unwrap_or_default(),
         }
     }
 
-    /// Tells findings that are alike: the first one, and how often it happened.
+    /// Describes a group of recurring findings by its earliest finding and the number of occurrences.
     fn describe_group(&self, group: &[&Finding]) -> FindingText {
-        let by_time = |finding: &&&Finding| finding.from;
-        let (Some(first), Some(last)) = (
-            group.iter().min_by_key(by_time),
-            group.iter().max_by_key(by_time),
-        ) else {
+        let findings = || group.iter().copied();
+        let first = findings().min_by_key(|finding| finding.from);
+        let Some((first, last)) = first.zip(findings().max_by_key(|finding| finding.from)) else {
             return FindingText::default();
         };
         if group.len() == 1 {
             return self.describe(first);
         }
         let end = |finding: &Finding| finding.until.unwrap_or(self.incident.span.1);
-        let until = group
-            .iter()
-            .map(|finding| end(finding))
-            .max()
-            .unwrap_or(first.from);
+        let until = findings().map(end).max().unwrap_or(first.from);
         if let FindingKind::SlowRequests { .. } = first.what {
-            // Together they are as good as one.
+            // Describe all slow requests as a single finding.
             let slow = group.iter().filter_map(|finding| match finding.what {
                 FindingKind::SlowRequests { longest, times } => Some((longest, times)),
                 _ => None,
@@ -311,12 +268,12 @@ impl<'a> Describer<'a> {
             let (longest, times): (Vec<i64>, Vec<u32>) = slow.unzip();
             let longest = longest.into_iter().max().unwrap_or(0);
             let times = times.into_iter().sum();
-            let mut merged = (*first).clone().until(until);
+            let mut merged = first.clone().until(until);
             merged.what = FindingKind::SlowRequests { longest, times };
             return self.describe(&merged);
         }
         let mut text = self.describe(first);
-        // If nobody knows when one of them was over, it was halfway.
+        // If a finding's end is uncertain, use the midpoint of its bounds.
         let lasted = group.iter().map(|finding| {
             let until = end(finding);
             finding.until_earliest.unwrap_or(until).midpoint(until) - finding.from
@@ -326,35 +283,26 @@ impl<'a> Describer<'a> {
             ..SECOND => key!("incident.again-at-once"),
             _ => key!("incident.again"),
         };
-        let again = tr_with(
-            key,
-            &[
-                ("n", &group.len()),
-                ("span", &format_duration(end(last) - first.from)),
-                ("for", &format_rough_duration(typical)),
-            ],
-        );
+        let span = format_duration(end(last) - first.from);
+        let (count, typical) = (group.len(), format_rough_duration(typical));
+        let again = tr_with(key, &[("n", &count), ("span", &span), ("for", &typical)]);
         text.then = format!("{} {again}", text.then).trim_start().to_owned();
         text
     }
 
-    /// Fills in a sentence about a finding.
+    /// Translates the message `key` and fills its placeholders with the details of `finding`.
     fn render_template(&self, key: Key, finding: &Finding) -> String {
         let (from, until) = (finding.from, finding.until.unwrap_or(self.incident.span.1));
+        let earliest = finding.until_earliest.unwrap_or(until);
+        let second = finding.members.get(1..).unwrap_or_default();
         let mut args: Vec<(&str, String)> = vec![
             ("at", self.format_time(from)),
             ("latest", self.format_time(finding.from_latest)),
-            (
-                "earliest",
-                self.format_time(finding.until_earliest.unwrap_or(until)),
-            ),
+            ("earliest", self.format_time(earliest)),
             ("until", self.format_time(until)),
             ("for", format_duration(until - from)),
             ("who", self.format_names(&finding.members)),
-            (
-                "second",
-                self.format_names(finding.members.get(1..).unwrap_or_default()),
-            ),
+            ("second", self.format_names(second)),
             ("others", self.format_names(&finding.what.other_members())),
         ];
         args.extend(template_args(&finding.what));
@@ -362,12 +310,10 @@ impl<'a> Describer<'a> {
             let is_meant = finding.members == [change.before]
                 && !matches!(finding.what, FindingKind::CutOff { .. });
             let before = self.member_name(change.before);
+            let leader = if is_meant { tr!("incident.it") } else { before };
             args.extend([
                 ("before", before.to_owned()),
-                (
-                    "leader",
-                    if is_meant { tr!("incident.it") } else { before }.to_owned(),
-                ),
+                ("leader", leader.to_owned()),
                 ("next", self.format_names(change.next.as_slice())),
                 ("without", format_duration(change.without)),
                 ("then", self.format_time(change.at)),
@@ -378,19 +324,12 @@ impl<'a> Describer<'a> {
             args.push(("sender", self.format_names(caught_up.from.as_slice())));
         }
         let fill = |key: Key, args: &[(&str, String)]| {
-            let args = args
-                .iter()
-                .map(|(name, value)| (*name, value as &dyn Display));
+            let args = args.iter().map(|(name, arg)| (*name, arg as &dyn Display));
             tr_with(key, &args.collect::<Vec<_>>())
         };
-        for (name, key_of_time) in [
-            (
-                "when",
-                message_keys::start_time_key(finding, self.incident.span.0),
-            ),
-            ("during", message_keys::duration_key(finding)),
-        ] {
-            let mut time = fill(key_of_time, &args);
+        let start = start_time_key(finding, self.incident.span.0);
+        for (name, time_key) in [("when", start), ("during", duration_key(finding))] {
+            let mut time = fill(time_key, &args);
             if tr(key).starts_with(&format!("{{{name}}}")) {
                 let first = time.remove(0);
                 time = format!("{}{time}", first.to_uppercase());
@@ -400,7 +339,7 @@ impl<'a> Describer<'a> {
         fill(key, &args)
     }
 
-    /// Who was leader then.
+    /// Returns the key of the sentence about the leader change that `finding` caused, if any.
     fn leader_change_key(&self, finding: &Finding) -> Option<Key> {
         let change = finding.change?;
         let is_unknown = change.without == LeaderChange::UNKNOWN_GAP;
@@ -418,19 +357,19 @@ impl<'a> Describer<'a> {
         })
     }
 
-    /// Whether the process came back.
+    /// Returns the key of the sentence that says whether an exited process was restarted, if any.
     fn restart_key(&self, finding: &Finding) -> Option<Key> {
-        match finding.what {
-            FindingKind::Gone(PeerError::Other) => return None,
-            FindingKind::Killed
-            | FindingKind::Failed { .. }
-            | FindingKind::Stopped { .. }
-            | FindingKind::Gone(_) => {}
-            _ => return None,
+        use FindingKind::{Failed, Gone, Killed, Stopped};
+        let has_exited = matches!(
+            finding.what,
+            Killed | Failed { .. } | Stopped { .. } | Gone(_)
+        );
+        if !has_exited || finding.what == Gone(PeerError::Other) {
+            return None;
         }
         Some(match finding.until {
             _ if finding.until_earliest.is_some() => key!("incident.back-unknown"),
-            // If nothing was written after that, nobody can know.
+            // The logs end with the exit, so they can't show a restart.
             None if self.incident.span.1 - finding.from <= SECOND => return None,
             None => key!("incident.not-back"),
             Some(_) if finding.has_vague_start() => key!("incident.back-at"),
@@ -439,21 +378,18 @@ impl<'a> Describer<'a> {
     }
 }
 
-/// The beginning and the end of a long message: the reason stands last.
+/// Shortens a long error message by eliding its middle. The end is kept because it has the root cause.
 fn elide_middle(text: &str) -> String {
     const KEPT_BYTES: usize = 120;
-    if text.len() > 3 * KEPT_BYTES {
-        format!(
-            "{} … {}",
-            &text[..text.floor_char_boundary(KEPT_BYTES)],
-            &text[text.floor_char_boundary(text.len() - KEPT_BYTES)..]
-        )
-    } else {
-        text.to_owned()
+    if text.len() <= 3 * KEPT_BYTES {
+        return text.to_owned();
     }
+    let head = &text[..text.floor_char_boundary(KEPT_BYTES)];
+    let tail = &text[text.floor_char_boundary(text.len() - KEPT_BYTES)..];
+    format!("{head} … {tail}")
 }
 
-/// What the sentences of single kinds of findings say besides.
+/// Returns the placeholder values that are specific to one kind of finding.
 fn template_args(kind: &FindingKind) -> Vec<(&'static str, String)> {
     match kind {
         FindingKind::Failed { words, times } => {
@@ -465,10 +401,8 @@ fn template_args(kind: &FindingKind) -> Vec<(&'static str, String)> {
         FindingKind::Unreachable { why, .. } => vec![("why", describe_peer_error(*why).to_owned())],
         FindingKind::Stopped { signal } => vec![("signal", signal.clone())],
         FindingKind::SlowRequests { longest, times } => {
-            vec![
-                ("took", format_duration(*longest)),
-                ("n", times.to_string()),
-            ]
+            let took = format_duration(*longest);
+            vec![("took", took), ("n", times.to_string())]
         }
         FindingKind::SlowDisk { longest: us, .. }
         | FindingKind::Starved { longest: us }

@@ -1,6 +1,6 @@
-//! Reads and writes times and durations, in all formats that etcd and the programs that carry its logs use.
+//! Parses and formats the timestamps and durations used by etcd and by log collectors.
 //!
-//! Times are whole microseconds since 1970: an election takes only a few milliseconds, and a float would lose them.
+//! Times are integer microseconds since the Unix epoch. Elections take only milliseconds, which a float would lose.
 
 use quorum_base::calendar::{DAY, days_since_epoch};
 #[doc(hidden)]
@@ -10,35 +10,35 @@ pub use quorum_base::calendar::{
     SECOND, Timestamp, format_date, format_time, in_year, rfc_3339, year,
 };
 
-/// The year of times that are written without one. It has a 29th of February.
+/// The year given to timestamps that have none. It is a leap year, so that February 29 is valid.
 pub(crate) const PLACEHOLDER_YEAR: i64 = 1972;
 
-/// The latest moment up to `limit` that has this day and time.
+/// Returns the latest time no later than `limit` that has the same month, day and time of day as `at`.
 pub(crate) fn infer_year(at: Timestamp, limit: Timestamp) -> Timestamp {
     let is_late = in_year(at, year(limit)) > limit;
     in_year(at, year(limit) - i64::from(is_late))
 }
 
-/// The nearest difference between two time zones: they are quarters of an hour apart.
+/// Rounds a duration in microseconds to the nearest possible time zone offset, a multiple of 15 minutes.
 pub(crate) fn round_to_zone_offset(us: i64) -> i64 {
     const QUARTER_HOUR_US: i64 = 15 * 60 * SECOND;
     (us + QUARTER_HOUR_US / 2).div_euclid(QUARTER_HOUR_US) * QUARTER_HOUR_US
 }
 
-/// A time as it was written.
+/// A parsed timestamp, and which optional parts its text had.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Stamp {
-    /// The time, read as UTC if it has no time zone.
+    /// The time, interpreted as UTC if the text had no time zone.
     pub at: Timestamp,
     pub has_zone: bool,
     pub has_year: bool,
 }
 
-/// Reads digits from the beginning of a text.
+/// A cursor over the unparsed bytes of a timestamp.
 struct Scanner<'a>(&'a [u8]);
 
 impl Scanner<'_> {
-    /// A number with exactly this many digits.
+    /// Consumes a number of exactly `digits` decimal digits.
     fn read_digits(&mut self, digits: usize) -> Option<i64> {
         let (found, rest) = self.0.split_at_checked(digits)?;
         let mut number = 0;
@@ -52,14 +52,14 @@ impl Scanner<'_> {
         Some(number)
     }
 
-    /// One of these characters.
+    /// Consumes and returns the next byte if it is one of `of`.
     fn eat_one_of(&mut self, of: &[u8]) -> Option<u8> {
         let (first, rest) = self.0.split_first()?;
         of.contains(first).then(|| self.0 = rest)?;
         Some(*first)
     }
 
-    /// `20:13:20.502`, in microseconds of the day.
+    /// Consumes a time such as `20:13:20.502`, and returns the microseconds since midnight.
     fn read_time_of_day(&mut self) -> Option<i64> {
         let hours = self.read_digits(2)?;
         self.eat_one_of(b":")?;
@@ -79,8 +79,8 @@ impl Scanner<'_> {
     }
 }
 
-/// Reads a date and time at the beginning of a text, and returns how many bytes it takes: `2026-12-20T20:13:20.502Z`,
-/// with `+0100` or `+01:00` or nothing instead of the `MEMBER_Z`, with a blank instead of the `T`, with `/` instead of `-`.
+/// Parses a leading timestamp such as `2026-12-20T20:13:20.502Z`, and returns it with its length in bytes. The zone may
+/// also be `+0100`, `+01:00` or absent, the `T` may be a space, and the `-` may be `/`.
 pub fn parse_datetime(text: &str) -> Option<(Stamp, usize)> {
     let mut scanner = Scanner(text.as_bytes());
     let year = scanner.read_digits(4)?;
@@ -114,7 +114,7 @@ pub fn parse_datetime(text: &str) -> Option<(Stamp, usize)> {
     Some((stamp, text.len() - scanner.0.len()))
 }
 
-/// The names of the months in the languages in which we have seen logs.
+/// Abbreviated month names, in the languages that have turned up in real syslog files.
 const MONTHS: [&str; 12] = [
     "jan ene gen янв",
     "feb fev fév фев",
@@ -130,21 +130,16 @@ const MONTHS: [&str; 12] = [
     "dec dez déc dic дек",
 ];
 
-/// Reads a time of syslog at the beginning of a text, and returns how many bytes it takes: `Dec  2 10:00:00.123`. It
-/// has no year and no time zone.
+/// Parses a leading syslog timestamp (`Dec  2 10:00:00.123`: no year or zone), and returns it with its length in bytes.
 pub fn parse_syslog(text: &str) -> Option<(Stamp, usize)> {
     let (name, rest) = text.split_once(' ')?;
     let lower: String = name.chars().take(3).flat_map(char::to_lowercase).collect();
     let known = |names: &&str| name.len() <= 10 && names.split(' ').any(|name| name == lower);
     let month = match name.strip_suffix(['月', '월']) {
-        Some(number) => number
-            .parse()
-            .ok()
-            .filter(|month| (1..=12).contains(month))?,
+        Some(number) => number.parse().ok().filter(|n| (1..=12).contains(n))?,
         None => MONTHS.iter().position(known)? as i64 + 1,
     };
-    let rest = rest.trim_start();
-    let (day, rest) = rest.split_once(' ')?;
+    let (day, rest) = rest.trim_start().split_once(' ')?;
     let day = day.parse().ok().filter(|day| (1..=31).contains(day))?;
     let mut scanner = Scanner(rest.as_bytes());
     let time = scanner.read_time_of_day()?;
@@ -156,7 +151,7 @@ pub fn parse_syslog(text: &str) -> Option<(Stamp, usize)> {
     Some((stamp, text.len() - scanner.0.len()))
 }
 
-/// Reads a time since 1970 in seconds, milliseconds, microseconds or nanoseconds: whichever gives a date of our time.
+/// Parses a Unix timestamp. The unit (s, ms, µs or ns) is inferred from the number's magnitude.
 pub fn parse_epoch(text: &str) -> Option<Stamp> {
     let (whole, rest) = text.split_once('.').unwrap_or((text, ""));
     let whole: i64 = whole.parse().ok().filter(|number| *number > 0)?;
@@ -176,14 +171,13 @@ pub fn parse_epoch(text: &str) -> Option<Stamp> {
     })
 }
 
-/// Reads a time in either of these forms: a date, or a number.
+/// Parses a timestamp that is either a date and time or a Unix timestamp.
 pub fn parse_any(text: &str) -> Option<Stamp> {
     let full = parse_datetime(text).map(|(stamp, _)| stamp);
     full.or_else(|| parse_epoch(text))
 }
 
-/// Reads a duration as Go writes it: `1m0.1s`, `102.7ms`, `4.311µs`. A number without a unit is in seconds. Returns
-/// microseconds.
+/// Parses a Go duration (`1m0.1s`, `102.7ms`, `4.311µs`) into microseconds. A number without a unit means seconds.
 pub fn parse_duration(text: &str) -> Option<i64> {
     let mut rest = text.trim();
     let mut us = 0.0;
@@ -206,7 +200,7 @@ pub fn parse_duration(text: &str) -> Option<i64> {
             };
         rest = after;
     }
-    // Nobody measures more than a year, and sums of larger values would overflow.
+    // Cap at a year: no real measurement is longer, and sums of huge values would overflow.
     let us = us.min((366 * DAY) as f64);
     (us.is_finite() && !text.is_empty()).then_some(us as i64)
 }
@@ -233,14 +227,10 @@ mod tests {
         assert_eq!(to_rfc_3339(utc), utc);
         assert_eq!(to_rfc_3339("2026-12-20T21:13:07.276356+0100"), utc);
         assert_eq!(to_rfc_3339("2026-12-20T14:43:07.276356789-05:30 x"), utc);
-        assert_eq!(
-            to_rfc_3339("2026/12/20 20:13:07"),
-            "2026-12-20T20:13:07.000000Z"
-        );
-        assert_eq!(
-            to_rfc_3339("2024-02-29 00:00:05.4"),
-            "2024-02-29T00:00:05.400000Z"
-        );
+        let parsed = to_rfc_3339("2026/12/20 20:13:07");
+        assert_eq!(parsed, "2026-12-20T20:13:07.000000Z");
+        let parsed = to_rfc_3339("2024-02-29 00:00:05.4");
+        assert_eq!(parsed, "2024-02-29T00:00:05.400000Z");
         for invalid in [
             "",
             "2026-12-20",
@@ -256,10 +246,8 @@ mod tests {
     fn parses_syslog_times_with_localized_months() {
         let (stamp, length) = parse_syslog("Feb 29 16:20:39.5 node").unwrap();
         assert_eq!(length, "Feb 29 16:20:39.5".len());
-        assert_eq!(
-            rfc_3339(in_year(stamp.at, 2024)),
-            "2024-02-29T16:20:39.500000Z"
-        );
+        let at = in_year(stamp.at, 2024);
+        assert_eq!(rfc_3339(at), "2024-02-29T16:20:39.500000Z");
         let day = |text| format_date(in_year(parse_syslog(text).unwrap().0.at, 2023));
         assert_eq!(day("Nov  8 16:20:39 node"), "2023-11-08");
         assert_eq!(day("апр 19 14:06:45 node"), "2023-04-19");

@@ -1,5 +1,4 @@
-//! The outline of an incident, from which it is drawn: the states of each member over time, and each vote with its
-//! answer.
+//! The data behind an incident's timeline: each member's state over time, and the vote requests and responses.
 
 use super::evidence::Evidence;
 use super::finding::{Finding, FindingKind};
@@ -9,34 +8,36 @@ use quorum_base::SharedSort;
 use serde::{Deserialize, Serialize};
 use std::collections::HashMap;
 
-/// The state of a member.
+/// The Raft role or process state of a member, as reconstructed from the logs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum MemberState {
-    /// The logs do not show it.
+    /// The logs don't show the member's state.
     Unknown,
     Follower,
-    /// It asks for votes, or whether it would get them (pre-vote).
+    /// A candidate or pre-candidate.
     Candidate,
     Leader,
-    /// Its process does nothing for a while, but has not ended.
+    /// The member's process is suspended, but hasn't exited.
     Paused,
-    /// Its process has ended.
+    /// The member's process has exited.
     Down,
 }
 
-/// The state of a member, until the next stretch begins.
+/// A member's state from `from` until the start of the next interval on its timeline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct StateInterval {
     pub from: Timestamp,
-    /// 0 if the term is not known.
+    /// The member's Raft term, or 0 if unknown.
     pub term: u64,
+    #[doc(alias = "state")]
     pub standing: MemberState,
-    /// Whether it is concluded, and no line of the member itself says so.
+    /// Whether the state is inferred rather than logged by the member itself.
+    #[doc(alias = "is_inferred")]
     pub is_concluded: bool,
 }
 
 impl StateInterval {
-    /// At the beginning of the logs, before anything is known.
+    /// Returns the interval at the start of the logs, before a member's state is known.
     fn unknown(evidence: &Evidence<'_>) -> StateInterval {
         StateInterval {
             from: evidence.from,
@@ -47,7 +48,7 @@ impl StateInterval {
     }
 }
 
-/// The states of a member in a window: from, to, and which.
+/// Clips a member's timeline to the range from `from` to `to`. Returns `(start, end, state)` for each interval.
 pub fn clip_intervals(
     lane: &[StateInterval],
     (from, to): (Timestamp, Timestamp),
@@ -58,46 +59,41 @@ pub fn clip_intervals(
     spans.filter(|(from, to, _)| from < to).collect()
 }
 
-/// A message of an election: a request for a vote, or the answer to one.
+/// A vote request or vote response in a leader election.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Vote {
-    /// The index of the sender.
+    /// The sender's member index.
     pub from: usize,
-    /// The index of the receiver.
+    /// The receiver's member index.
     pub to: usize,
     pub term: u64,
-    /// Whether it belongs to a pre-vote, which only asks if a vote would be granted.
+    /// Whether the message belongs to a pre-vote.
     pub pre: bool,
-    /// Whether the vote was granted; `None` for a request.
+    /// Whether the vote was granted, or `None` for a request.
+    #[doc(alias = "granted")]
     pub answer: Option<bool>,
-    /// When it was sent, as far as it is known.
+    /// The send time, which is estimated if the sender's log is missing.
     pub sent: Timestamp,
-    /// When it arrived; `None` if it was lost, or nobody logged it.
+    /// The arrival time, or `None` if the message was lost or its arrival wasn't logged.
     pub arrived: Option<Timestamp>,
 }
 
-/// The states of each member over time, in the order of the members.
+/// Returns the timeline of each member's states, indexed by member.
 pub fn build_lanes(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Vec<StateInterval>> {
-    let members = evidence.members();
-    let mut lanes: Vec<Vec<StateInterval>> = members
-        .map(|member| {
-            if evidence.has_log(member) {
-                logged_states(evidence, member)
-            } else {
-                inferred_states(evidence, member)
-            }
-        })
-        .collect();
+    let states = |member| {
+        if evidence.has_log(member) {
+            logged_states(evidence, member)
+        } else {
+            inferred_states(evidence, member)
+        }
+    };
+    let mut lanes: Vec<_> = evidence.members().map(states).collect();
     for finding in found {
-        let has_log = |member: &usize| evidence.has_log(*member);
+        let has_log = finding.members.iter().any(|m| evidence.has_log(*m));
         let standing = match finding.what {
             FindingKind::Paused => MemberState::Paused,
-            // Its own lines show when it stopped.
-            FindingKind::Removed
-                if finding.until.is_none() && finding.members.iter().any(has_log) =>
-            {
-                continue;
-            }
+            // The member's own log shows when it stopped.
+            FindingKind::Removed if finding.until.is_none() && has_log => continue,
             FindingKind::Killed
             | FindingKind::Gone(_)
             | FindingKind::Failed { .. }
@@ -118,15 +114,15 @@ pub fn build_lanes(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Vec<StateI
     lanes
 }
 
-/// The states of a member, according to its own lines.
+/// Returns a member's states according to its own log.
 fn logged_states(evidence: &Evidence<'_>, member: usize) -> Vec<StateInterval> {
-    let mut lane: Vec<StateInterval> = Vec::new();
+    let (mut lane, id) = (Vec::new(), evidence.logs[member].id);
     for process in &evidence.processes[member] {
         let first = process.first().at;
-        // A member can be leader since before its log begins.
-        let leads = evidence.leaderships.iter().any(|leadership| {
-            !leadership.was_elected && leadership.leader == member && leadership.from <= first
-        });
+        // The member may have been leader since before its log begins.
+        let mut leaderships = evidence.leaderships.iter();
+        let leads =
+            leaderships.any(|led| !led.was_elected && led.leader == member && led.from <= first);
         let standing = if leads && !process.has_start {
             MemberState::Leader
         } else {
@@ -143,9 +139,7 @@ fn logged_states(evidence: &Evidence<'_>, member: usize) -> Vec<StateInterval> {
                     };
                     push_state(&mut lane, record.at, term, standing, false);
                 }
-                LogEvent::Follows { leader, term, .. }
-                    if leader != evidence.logs[member].id && leader != 0 =>
-                {
+                LogEvent::Follows { leader, term, .. } if leader != id && leader != 0 => {
                     push_state(&mut lane, record.at, term, MemberState::Follower, false);
                 }
                 _ => {}
@@ -158,7 +152,7 @@ fn logged_states(evidence: &Evidence<'_>, member: usize) -> Vec<StateInterval> {
     lane
 }
 
-/// The states of a member without a log, according to the others.
+/// Returns the states of a member that has no log, as inferred from the other members' logs.
 fn inferred_states(evidence: &Evidence<'_>, member: usize) -> Vec<StateInterval> {
     let mut lane = vec![StateInterval::unknown(evidence)];
     for leadership in &evidence.leaderships {
@@ -180,13 +174,8 @@ fn push_state(
     is_concluded: bool,
 ) {
     let term = term.max(lane.last().map_or(0, |last| last.term));
-    if lane.last().is_some_and(|last| last.from == from) {
-        lane.pop();
-    }
-    if lane
-        .last()
-        .is_none_or(|last| (last.term, last.standing) != (term, standing))
-    {
+    lane.pop_if(|last| last.from == from);
+    if lane.last().map(|last| (last.term, last.standing)) != Some((term, standing)) {
         lane.push(StateInterval {
             from,
             term,
@@ -196,7 +185,7 @@ fn push_state(
     }
 }
 
-/// Overwrites a part of a lane with another state, in the term that the member has then.
+/// Overwrites a member's timeline from `now.from` to `until` with the state `now`, keeping the member's term.
 fn overwrite_range(lane: &mut Vec<StateInterval>, now: StateInterval, until: Option<Timestamp>) {
     let until_then = |then: Timestamp| lane.partition_point(|span| span.from <= then);
     let before = lane[..until_then(now.from)].last();
@@ -205,15 +194,13 @@ fn overwrite_range(lane: &mut Vec<StateInterval>, now: StateInterval, until: Opt
     let after = until.map_or(lane.len(), until_then).max(first);
     let resumed = until.zip(lane[..after].last());
     let resumed = resumed.map(|(from, last)| StateInterval { from, ..*last });
-    lane.splice(
-        first..after,
-        [StateInterval { term, ..now }].into_iter().chain(resumed),
-    );
+    let replacement = [StateInterval { term, ..now }].into_iter().chain(resumed);
+    lane.splice(first..after, replacement);
 }
 
-/// All votes with their answers, in the order in which they were sent.
+/// Returns all vote requests and responses, sorted by send time.
 pub fn collect_votes(evidence: &Evidence<'_>) -> Vec<Vote> {
-    /// The ballot as the candidate has it, whose index comes first.
+    /// The candidate's member index, and the ballot as the candidate logs it.
     type RequestKey = (usize, Ballot);
     let lines = |by: usize| evidence.logs[by].records.iter().map(move |line| (by, line));
     let records = evidence.members().flat_map(lines);
@@ -248,12 +235,9 @@ pub fn collect_votes(evidence: &Evidence<'_>) -> Vec<Vote> {
         let answer = take_first_since(answers.get_mut(&key), record.at);
         let is_ignored = matches!(answer, Some((_, VoteReply::Ignored)));
         let since = answer.map_or(record.at, |(at, _)| at);
-        let result = if is_ignored {
-            None
-        } else {
-            take_first_since(results.get_mut(&key), since)
-        };
-        // A member without a log does not say when the request arrived: assume halfway between request and answer.
+        let responses = results.get_mut(&key).filter(|_| !is_ignored);
+        let result = take_first_since(responses, since);
+        // If the voter has no log, assume that the request arrived halfway between request and response.
         let halfway = result.map(|(at, _)| record.at.midpoint(at));
         let asked = Vote {
             from: member,
@@ -282,7 +266,7 @@ pub fn collect_votes(evidence: &Evidence<'_>) -> Vec<Vote> {
     votes
 }
 
-/// Removes and returns the first of these that is not before a moment. Clocks are only aligned to some milliseconds.
+/// Removes and returns the first item that isn't earlier than `from`, allowing for 10 ms of residual clock skew.
 fn take_first_since<T: Copy>(
     list: Option<&mut Vec<(Timestamp, T)>>,
     from: Timestamp,

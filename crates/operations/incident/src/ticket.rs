@@ -1,17 +1,17 @@
-//! A report for a ticket: what happened, the lines that show it, and who led when. As Markdown to paste, or as an HTML page of
-//! its own.
+//! Renders an incident report for an issue tracker, as Markdown or standalone HTML: findings, quoted lines and
+//! timeline.
 
 use super::sentences::{self, FindingText};
-use super::stamp::{self, Timestamp};
+use super::stamp::{self, Timestamp, format_time};
 use super::state_timeline::{MemberState, clip_intervals};
-use super::{Incident, LineRef};
+use super::{Finding, FindingKind, Incident, LineRef};
 use quorum_words::tr;
 use std::fmt::Write;
 
-/// How many lines are quoted for each finding.
+/// The maximum number of log lines quoted per finding.
 const MAX_QUOTED_LINES: usize = 4;
 
-/// The report as Markdown. The timeline is drawn with characters, since few trackers show pictures from a text.
+/// Renders the report as Markdown. The timeline is text art, because few issue trackers display inline images.
 pub fn markdown(incident: &Incident) -> String {
     let (title, [seen, writes]) = (title(incident), summary_lines(incident));
     let mut text = format!("# {title}\n\n{seen}\n\n**{writes}**\n");
@@ -33,7 +33,7 @@ pub fn markdown(incident: &Incident) -> String {
     text + "\n"
 }
 
-/// The report as a page, with everything in one file.
+/// Renders the report as a self-contained HTML page.
 pub fn html(incident: &Incident) -> String {
     let title = escape_html(&title(incident));
     let [seen, writes] = summary_lines(incident).map(|text| escape_html(&text));
@@ -44,10 +44,7 @@ pub fn html(incident: &Incident) -> String {
     for (item, quotes) in findings_with_quotes(incident) {
         let [what, then, next, quotes] =
             [item.what, item.then, item.next, quotes.join("\n")].map(|text| escape_html(&text));
-        let _ = writeln!(
-            text,
-            "<li><b>{what}</b> {then}\n<p>{next}</p>\n<pre>{quotes}</pre>"
-        );
+        text += &format!("<li><b>{what}</b> {then}\n<p>{next}</p>\n<pre>{quotes}</pre>\n");
     }
     text += "</ol>\n<ul>\n";
     for remark in sentences::log_caveats(incident) {
@@ -59,30 +56,20 @@ pub fn html(incident: &Incident) -> String {
 const CSS: &str = "body{font:16px/1.5 system-ui,sans-serif;max-width:960px;margin:32px auto;padding:0 16px;color:#1a202c;background:#fff}pre{overflow:auto;font-size:13px;padding:8px;background:#f1f5f9}li{margin:16px 0}svg{width:100%;height:auto}";
 
 fn title(incident: &Incident) -> String {
-    let day = stamp::format_date(incident.span.0);
-    tr!("ticket.title", day = day)
+    tr!("ticket.title", day = stamp::format_date(incident.span.0))
 }
 
-/// How much was seen, and whether clients could write.
+/// Returns the report's two opening lines: log coverage and write availability.
 fn summary_lines(incident: &Incident) -> [String; 2] {
     let summary = sentences::summarize(incident);
-    let names: Vec<&str> = incident
-        .members
-        .iter()
-        .map(|member| &member.name[..])
-        .collect();
+    let names: Vec<&str> = incident.members.iter().map(|m| &m.name[..]).collect();
+    let members = names.join(", ");
+    let seen = tr!("ticket.seen", seen = summary.seen, members = members);
     let writes = format!("{} {}", summary.writes, summary.quiet);
-    [
-        tr!(
-            "ticket.seen",
-            seen = summary.seen,
-            members = names.join(", ")
-        ),
-        writes.trim_end().to_owned(),
-    ]
+    [seen, writes.trim_end().to_owned()]
 }
 
-/// The findings and what is not understood, each with its first lines.
+/// Returns the text and quoted log lines of each group of findings, followed by an item for unrecognized warnings.
 fn findings_with_quotes(incident: &Incident) -> Vec<(FindingText, Vec<String>)> {
     let quote = |line: &LineRef| {
         let text = incident.quote(*line).unwrap_or_default();
@@ -90,30 +77,19 @@ fn findings_with_quotes(incident: &Incident) -> Vec<(FindingText, Vec<String>)> 
     };
     let mut items: Vec<(FindingText, Vec<String>)> = Vec::new();
     for group in sentences::group_findings(incident) {
-        let lines = group
-            .findings
-            .iter()
-            .flat_map(|index| &incident.findings[*index].lines);
-        items.push((
-            group.told,
-            lines.take(MAX_QUOTED_LINES).map(quote).collect(),
-        ));
+        let findings = group.findings.iter().map(|i| &incident.findings[*i]);
+        let lines = findings.flat_map(|f| &f.lines).take(MAX_QUOTED_LINES);
+        items.push((group.told, lines.map(quote).collect()));
     }
     let what = sentences::summarize(incident).unknown;
-    let lines = incident
-        .unrecognized_lines()
-        .iter()
-        .map(|(line, _)| quote(line))
-        .collect();
-    items.extend((!what.is_empty()).then(|| {
-        (
-            FindingText {
-                what,
-                ..FindingText::default()
-            },
-            lines,
-        )
-    }));
+    if !what.is_empty() {
+        let heading = FindingText {
+            what,
+            ..FindingText::default()
+        };
+        let lines = incident.unrecognized_lines();
+        items.push((heading, lines.iter().map(|(line, _)| quote(line)).collect()));
+    }
     items
 }
 
@@ -123,13 +99,11 @@ fn escape_html(text: &str) -> String {
         .replace('>', "&gt;")
 }
 
-/// What the timeline shows: the time around the findings, or everything if there are none.
+/// Returns the time range of the report's timeline: the findings plus a margin, or the whole logs if there are none.
 fn timeline_range(incident: &Incident) -> (Timestamp, Timestamp) {
     let (first, last) = incident.span;
-    let shown = incident
-        .findings
-        .iter()
-        .filter(|finding| finding.what != super::FindingKind::Began);
+    let is_problem = |finding: &&Finding| finding.what != FindingKind::Began;
+    let shown = incident.findings.iter().filter(is_problem);
     let start = shown.clone().map(|finding| finding.from);
     let ends = shown.map(|finding| finding.until.unwrap_or(last));
     let (from, to) = (start.min().unwrap_or(first), ends.max().unwrap_or(last));
@@ -137,7 +111,7 @@ fn timeline_range(incident: &Incident) -> (Timestamp, Timestamp) {
     ((from - margin).max(first), (to + margin).min(last))
 }
 
-/// How a state is drawn: a character, a colour, and its name.
+/// Returns the text-art character, SVG colour and legend label for a member state.
 fn state_style(standing: MemberState) -> (char, &'static str, &'static str) {
     match standing {
         MemberState::Leader => ('█', "#1d4ed8", tr!("ticket.leader")),
@@ -157,33 +131,23 @@ const LEGEND_STATES: [MemberState; 5] = [
     MemberState::Down,
 ];
 
-/// The timeline in characters.
 fn render_text_timeline(incident: &Incident) -> String {
     const WIDTH_CHARS: i64 = 72;
     let (from, to) = timeline_range(incident);
-    let longest = incident
-        .members
-        .iter()
-        .map(|member| member.name.chars().count());
-    let names = longest.max().unwrap_or(0);
-    let (start, end) = (stamp::format_time(from, 1), stamp::format_time(to, 1));
+    let lengths = incident.members.iter().map(|m| m.name.chars().count());
+    let names = lengths.max().unwrap_or(0);
+    let (start, end) = (format_time(from, 1), format_time(to, 1));
     let gap = (WIDTH_CHARS as usize).saturating_sub(start.len() + end.len());
     let mut text = format!("{:names$}  {start}{}{end}\n", "", " ".repeat(gap));
     for (member, lane) in incident.members.iter().zip(&incident.lanes) {
         let parts = clip_intervals(lane, (from, to));
         let row = (0..WIDTH_CHARS).map(|column| {
             let at = from + (to - from) / (2 * WIDTH_CHARS) * (2 * column + 1);
-            let now = parts
-                .iter()
-                .find(|(from, to, _)| (*from..*to).contains(&at));
-            now.map_or(' ', |(.., standing)| state_style(*standing).0)
+            let now = parts.iter().find(|(from, to, _)| *from <= at && at < *to);
+            now.map_or(' ', |(.., state)| state_style(*state).0)
         });
-        let _ = writeln!(
-            text,
-            "{:names$}  {}",
-            member.name,
-            row.collect::<String>().trim_end()
-        );
+        let row: String = row.collect();
+        let _ = writeln!(text, "{:names$}  {}", member.name, row.trim_end());
     }
     let legend = LEGEND_STATES.map(|standing| {
         let (character, _, name) = state_style(standing);
@@ -193,33 +157,25 @@ fn render_text_timeline(incident: &Incident) -> String {
     text
 }
 
-/// The timeline as a picture (SVG).
 fn render_svg_timeline(incident: &Incident) -> String {
     const LEFT_PX: i64 = 140;
     const RIGHT_PX: i64 = 940;
     const ROW_HEIGHT_PX: i64 = 28;
     let (from, to) = timeline_range(incident);
-    let x = |at: Timestamp| {
-        LEFT_PX
-            + ((RIGHT_PX - LEFT_PX) as f64 * (at - from) as f64 / (to - from).max(1) as f64) as i64
-    };
+    let (plot_width, duration) = ((RIGHT_PX - LEFT_PX) as f64, (to - from).max(1) as f64);
+    let x = |at: Timestamp| LEFT_PX + (plot_width * (at - from) as f64 / duration) as i64;
     let height = ROW_HEIGHT_PX * (incident.members.len() as i64 + 3);
     let mut text =
         format!("<svg viewBox=\"0 0 {RIGHT_PX} {height}\" font-size=\"14\" role=\"img\">\n");
     let _ = writeln!(
         text,
         "<text x=\"{LEFT_PX}\" y=\"16\">{}</text><text x=\"{RIGHT_PX}\" y=\"16\" text-anchor=\"end\">{}</text>",
-        stamp::format_time(from, 1),
-        stamp::format_time(to, 1)
+        format_time(from, 1),
+        format_time(to, 1)
     );
     for ((member, lane), row) in incident.members.iter().zip(&incident.lanes).zip(1..) {
-        let y = row * ROW_HEIGHT_PX;
-        let _ = writeln!(
-            text,
-            "<text x=\"0\" y=\"{}\">{}</text>",
-            y + 14,
-            escape_html(&member.name)
-        );
+        let (y, name) = (row * ROW_HEIGHT_PX, escape_html(&member.name));
+        let _ = writeln!(text, "<text x=\"0\" y=\"{}\">{name}</text>", y + 14);
         for (start, end, standing) in clip_intervals(lane, (from, to)) {
             let (_, colour, name) = state_style(standing);
             let (left, width) = (x(start), (x(end) - x(start)).max(1));

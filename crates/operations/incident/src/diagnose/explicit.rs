@@ -1,5 +1,5 @@
-//! Findings that say just what their witnesses say: alarms, certificates, other clusters, clocks, requests that do not
-//! finish, and what an operator did.
+//! Findings that the logs state directly: alarms, TLS errors, cluster ID mismatches, clock drift, stalled requests,
+//! defragmentation and membership changes.
 
 use crate::episodes::Episode;
 use crate::evidence::Evidence;
@@ -8,24 +8,17 @@ use crate::log_event::{LogEvent, Record, Symptom};
 use crate::stamp::SECOND;
 
 pub fn find_logged(evidence: &Evidence<'_>) -> Vec<Finding> {
-    let is_long = |symptom| {
-        matches!(
-            symptom,
-            Symptom::PeerUnreachable | Symptom::Slow | Symptom::SlowReads
-        )
-    };
-    let episodes = evidence
-        .merged_episodes(|symptom| !is_long(symptom))
-        .into_iter();
-    let mut found: Vec<Finding> = episodes
-        .filter_map(|episode| to_finding(evidence, &episode))
-        .collect();
+    use Symptom::{PeerUnreachable, Slow, SlowReads};
+    let is_explicit = |symptom| !matches!(symptom, PeerUnreachable | Slow | SlowReads);
+    let episodes = evidence.merged_episodes(is_explicit).into_iter();
+    let findings = episodes.filter_map(|episode| to_finding(evidence, &episode));
+    let mut found: Vec<Finding> = findings.collect();
     found.extend(find_outliers(evidence, Symptom::Foreign));
     found.extend(find_outliers(evidence, Symptom::Ahead));
     found
 }
 
-/// The id and the duration that a line names.
+/// Returns the peer ID and the duration (in microseconds) in a symptom line. Each is 0 if absent.
 fn peer_and_duration(line: &Record) -> (u64, i64) {
     match line.event {
         LogEvent::Tells { peer, us, .. } => (peer, us),
@@ -34,61 +27,40 @@ fn peer_and_duration(line: &Record) -> (u64, i64) {
 }
 
 fn to_finding(evidence: &Evidence<'_>, episode: &Episode<'_>) -> Option<Finding> {
-    let ((id, took), by, ended) = (
-        peer_and_duration(episode.lines[0]),
-        episode.observers[0],
-        episode.end_line.map(|end| end.at),
-    );
-    let is_named = |member: &usize| {
-        episode
-            .lines
-            .iter()
-            .any(|line| peer_and_duration(line).0 == evidence.logs[*member].id)
-    };
+    let (id, took) = peer_and_duration(episode.lines[0]);
+    let (by, last) = (episode.observers[0], episode.last_seen);
+    let ended = episode.end_line.map(|end| end.at);
+    let peers = episode.lines.iter().map(|line| peer_and_duration(line).0);
+    let is_named = |member: &usize| peers.clone().any(|id| id == evidence.logs[*member].id);
     let named = || evidence.members().filter(is_named);
-    let new =
-        |kind: FindingKind, members: Vec<usize>| Finding::from_episode(kind, members, episode);
+    let new = |kind, members| Finding::from_episode(kind, members, episode);
     Some(match episode.symptom {
         Symptom::Full => {
-            let full = new(
-                FindingKind::NoSpace,
-                vec![evidence.member_index(id).unwrap_or(by)],
-            );
-            // Etcd says often that the store is full, as long as somebody writes. Since 3.6 it logs no alarms.
-            if ended.is_none()
-                && named().count() == 0
-                && evidence.to - episode.last_seen > 60 * SECOND
-            {
-                full.with_end(Some(evidence.to), Some(episode.last_seen))
+            let member = evidence.member_index(id).unwrap_or(by);
+            let full = new(FindingKind::NoSpace, vec![member]);
+            // etcd repeats the quota error for as long as clients write. Since 3.6, it doesn't log alarms.
+            if ended.is_none() && named().count() == 0 && evidence.to - last > 60 * SECOND {
+                full.with_end(Some(evidence.to), Some(last))
             } else {
                 full.with_end(ended, None)
             }
         }
-        // Etcd names nobody if it does not know whose data are wrong.
+        // etcd names no member if it can't tell whose data is corrupt.
         Symptom::Corrupt => new(FindingKind::Corrupt, named().collect()).with_end(ended, None),
         Symptom::Refused { host, why } => {
-            let [address, why] =
-                [host, why].map(|text| evidence.metadata.texts.get(text).to_owned());
-            new(
-                FindingKind::Certificate { address, why },
-                episode.observers.clone(),
-            )
-            .with_end(Some(episode.last_seen), None)
+            let text = |id| evidence.metadata.texts.get(id).to_owned();
+            let (address, why) = (text(host), text(why));
+            let kind = FindingKind::Certificate { address, why };
+            new(kind, episode.observers.clone()).with_end(Some(last), None)
         }
         Symptom::Stalled => {
             let (longest, times) = (0, episode.lines.len() as u32);
             new(FindingKind::SlowRequests { longest, times }, vec![by])
         }
-        // Nobody notices a shorter one.
+        // A shorter defragmentation goes unnoticed.
         Symptom::Defragmented if took > SECOND / 2 => {
-            let finding = Finding::new(
-                FindingKind::Defragmented { took },
-                vec![by],
-                episode.last_seen - took,
-            );
-            finding
-                .until(episode.last_seen)
-                .with_lines([episode.lines[0]])
+            let finding = Finding::new(FindingKind::Defragmented { took }, vec![by], last - took);
+            finding.until(last).with_lines([episode.lines[0]])
         }
         Symptom::MemberAdded => {
             new(FindingKind::Added, vec![episode.subject?]).with_end(None, None)
@@ -98,40 +70,34 @@ fn to_finding(evidence: &Evidence<'_>, episode: &Episode<'_>) -> Option<Finding>
     })
 }
 
-/// Members of another cluster, and clocks that are wrong. Both ends see only that they differ, so the odd one is the
-/// member that differs from most others. Of two members nobody knows which one it is, so both are named, the witness first.
+/// Returns findings for cluster ID mismatches or clock drift. Both ends log only that they differ, so the member that
+/// differs from more peers is blamed. In a tie both members are named, the observer first.
 fn find_outliers(evidence: &Evidence<'_>, symptom: Symptom) -> Vec<Finding> {
     let episodes = || evidence.episodes(symptom);
-    let is = |by: usize, of: usize| {
-        episodes().any(|item| (item.observers[0], item.subject) == (by, Some(of)))
+    let reports = |by, of| {
+        episodes().any(|episode| (episode.observers[0], episode.subject) == (by, Some(of)))
     };
-    let others = |item: usize| {
-        evidence
-            .members()
-            .filter(|of| is(item, *of) || is(*of, item))
-            .count()
+    let conflicts = |member: usize| {
+        let differs = |other: &usize| reports(member, *other) || reports(*other, member);
+        evidence.members().filter(differs).count()
     };
     let mut found: Vec<Finding> = Vec::new();
-    // A line that names nobody says nothing new beside one that does.
-    let names = episodes().any(|item| item.subject.is_some());
-    for item in episodes().filter(|item| item.subject.is_some() == names) {
-        let (observer, ahead) = (item.observers[0], peer_and_duration(item.lines[0]).1);
-        let (members, by) = match item.subject {
-            Some(of) if others(of) > others(observer) => (vec![of], -ahead),
-            Some(of) if others(of) == others(observer) => (vec![observer, of], ahead),
+    // Lines that name no peer add nothing if other lines name one.
+    let names_peer = episodes().any(|episode| episode.subject.is_some());
+    for episode in episodes().filter(|episode| episode.subject.is_some() == names_peer) {
+        let (observer, ahead) = (episode.observers[0], peer_and_duration(episode.lines[0]).1);
+        let (members, by) = match episode.subject {
+            Some(peer) if conflicts(peer) > conflicts(observer) => (vec![peer], -ahead),
+            Some(peer) if conflicts(peer) == conflicts(observer) => (vec![observer, peer], ahead),
             _ => (vec![observer], ahead),
         };
-        let is_same =
-            |known: &&mut Finding| members.iter().all(|item| known.members.contains(item));
-        match (found.iter_mut().find(is_same), symptom) {
-            (Some(known), _) => known.lines.push(item.lines[0].into()),
-            (None, Symptom::Foreign) => {
-                found.push(Finding::from_episode(FindingKind::Foreign, members, item))
-            }
-            (None, _) => found.push(
-                Finding::from_episode(FindingKind::ClockWrong { by }, members, item)
-                    .with_end(None, None),
-            ),
+        let is_same = |known: &&mut Finding| members.iter().all(|m| known.members.contains(m));
+        let same = found.iter_mut().find(is_same);
+        let new = |kind| Finding::from_episode(kind, members, episode);
+        match (same, symptom) {
+            (Some(known), _) => known.lines.push(episode.lines[0].into()),
+            (None, Symptom::Foreign) => found.push(new(FindingKind::Foreign)),
+            (None, _) => found.push(new(FindingKind::ClockWrong { by }).with_end(None, None)),
         }
     }
     found

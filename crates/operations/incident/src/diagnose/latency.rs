@@ -1,4 +1,4 @@
-//! Tells slow disks from slow processors and from slow requests.
+//! Classifies slow operations as a slow disk, CPU starvation, a paused process or slow requests.
 
 use crate::episodes::{Episode, operation_start};
 use crate::evidence::Evidence;
@@ -6,7 +6,7 @@ use crate::finding::{Finding, FindingKind};
 use crate::log_event::{LogEvent, Record, SlowOp, Symptom};
 use crate::stamp::SECOND;
 
-/// `with_minor`: whether to report what does no harm.
+/// Returns a finding for each episode of slow operations. `with_minor` includes harmless ones.
 pub fn find_slowdowns(evidence: &Evidence<'_>, with_minor: bool) -> Vec<Finding> {
     let episodes = [Symptom::Slow, Symptom::SlowReads].map(|symptom| evidence.episodes(symptom));
     let found = |episode| to_finding(evidence, episode, with_minor);
@@ -22,36 +22,29 @@ fn to_finding(evidence: &Evidence<'_>, episode: &Episode<'_>, with_minor: bool) 
     let kinds = [SlowOp::Sync, SlowOp::Heartbeat, SlowOp::Write, SlowOp::Read];
     let worst = kinds.map(|kind| of(kind).max_by_key(|line| took(line)));
     let [sync, late, write, read] = worst.map(|line| line.map_or(0, took));
-    let from = episode
-        .lines
-        .iter()
-        .map(|line| operation_start(line))
-        .min()?;
-    // A late heartbeat has a line for each member that had to wait.
+    let starts = episode.lines.iter().map(|line| operation_start(line));
+    let from = starts.min()?;
+    // One late heartbeat is logged once per follower.
     let first = of(SlowOp::Heartbeat).next().map_or(0, |line| line.at);
     let is_once = of(SlowOp::Heartbeat).all(|line| line.at - first < SECOND / 20);
-    // Etcd logs every write to the disk that takes longer than a second.
+    // etcd logs every fsync that takes longer than a second.
     let is_long = late > SECOND + SECOND / 5;
     let (sure, times) = (sync > 0, episode.lines.len() as u32);
-    let longest = [sync, late, write, read]
-        .into_iter()
-        .find(|us| *us > 0)
-        .unwrap_or(0);
+    let longest = [sync, late, write, read].into_iter().find(|us| *us > 0);
+    let (longest, missed_tick) = (longest.unwrap_or(0), of(SlowOp::Tick).count() > 0);
     let (kind, matters) = match () {
         () if sure => (FindingKind::SlowDisk { longest, sure }, true),
         () if is_long && is_once => (FindingKind::Paused, true),
-        () if is_long || of(SlowOp::Tick).count() > 0 => {
-            (FindingKind::Starved { longest: late }, true)
+        () if is_long || missed_tick => (FindingKind::Starved { longest: late }, true),
+        () if late > 0 => {
+            // A slightly late heartbeat is harmless.
+            let matters = late * 10 >= evidence.election_us * 3;
+            (FindingKind::SlowDisk { longest, sure }, matters)
         }
-        // A heartbeat that comes a little late does no harm.
-        () if late > 0 => (
-            FindingKind::SlowDisk { longest, sure },
-            late * 10 >= evidence.election_us * 3,
-        ),
-        // Nor does a slow read now and then. And requests that wait for a leader are slow as well.
+        // An occasional slow read is harmless, and slow writes are expected while there is no leader.
         () => {
-            let waits =
-                evidence.was_leaderless(episode.observers[0], from - SECOND, episode.last_seen);
+            let member = episode.observers[0];
+            let waits = evidence.was_leaderless(member, from - SECOND, episode.last_seen);
             let matters = if read > 0 { times >= 20 } else { !waits };
             (FindingKind::SlowRequests { longest, times }, matters)
         }

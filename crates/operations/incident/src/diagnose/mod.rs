@@ -1,8 +1,8 @@
-//! Draws the conclusions from what the members are witnesses of. Each file looks for one kind of event; here they are
-//! combined, so that each event is reported once.
+//! Derives findings from the evidence. Each submodule detects one kind of problem; this module combines their results
+//! so that each problem is reported once.
 //!
-//! No cause is named that the lines do not support. If there is none, the finding says who lost whom and when, and
-//! [`super::sentences`] says where to look next.
+//! A finding never names a cause that the logs don't support. It then only says which member lost contact with which
+//! and when, and [`super::sentences`] suggests where to look next.
 
 mod explicit;
 mod latency;
@@ -17,41 +17,30 @@ use super::evidence::Evidence;
 use super::finding::{Finding, FindingKind, LeaderChange};
 use super::log_event::{LogEvent, PeerError, Symptom};
 use super::stamp::SECOND;
+use partitions::{find_partitions, infer_from_ignored_votes};
 use quorum_base::SharedSort;
+use quorum_loss::{find_quorum_losses, infer_leaderless};
 
-/// Returns all findings, the worst first.
+/// Returns all findings, most severe first.
 pub fn collect_findings(evidence: &Evidence<'_>) -> Vec<Finding> {
     type InferenceRule = fn(&Evidence<'_>, &[Finding], &Episode<'_>) -> Option<Finding>;
     let apply = |rule: InferenceRule, symptom: Symptom, found: &[Finding]| -> Vec<Finding> {
-        let episodes = evidence.merged_episodes(|item| item == symptom).into_iter();
-        episodes
-            .filter_map(|item| rule(evidence, found, &item))
-            .collect()
+        let episodes = evidence.merged_episodes(|other| other == symptom);
+        let infer = |episode| rule(evidence, found, &episode);
+        episodes.into_iter().filter_map(infer).collect()
     };
     let mut found = process_exits::find_exits(evidence);
-    found.extend(partitions::find_partitions(evidence, &found));
+    found.extend(find_partitions(evidence, &found));
     found.extend(latency::find_slowdowns(evidence, false));
     found.extend(explicit::find_logged(evidence));
     found.extend(unreachable::find_unreachable(evidence, &found, false));
     leader_changes::attach_causes(evidence, &mut found);
-    found.extend(apply(
-        partitions::infer_from_ignored_votes,
-        Symptom::Ignored,
-        &found,
-    ));
-    found.extend(quorum_loss::find_quorum_losses(evidence, &found));
-    found.extend(apply(
-        quorum_loss::infer_leaderless,
-        Symptom::Leaderless,
-        &found,
-    ));
-    let known = found.clone();
-    found.retain(|item| {
-        !known
-            .iter()
-            .any(|other| is_cause_of(other, item, evidence.election_us))
-    });
-    // Trifles are told if there is nothing else: somebody may ask about just them.
+    found.extend(apply(infer_from_ignored_votes, Symptom::Ignored, &found));
+    found.extend(find_quorum_losses(evidence, &found));
+    found.extend(apply(infer_leaderless, Symptom::Leaderless, &found));
+    let (known, election) = (found.clone(), evidence.election_us);
+    found.retain(|f| !known.iter().any(|cause| is_cause_of(cause, f, election)));
+    // Report minor problems only if there is nothing else, since they may be the reason for the user's question.
     if found.is_empty() {
         found.extend(latency::find_slowdowns(evidence, true));
         found.extend(unreachable::find_unreachable(evidence, &[], true));
@@ -61,41 +50,33 @@ pub fn collect_findings(evidence: &Evidence<'_>) -> Vec<Finding> {
     found
 }
 
-/// Whether a finding only follows from another one.
+/// Returns whether `finding` is merely a consequence of `cause`. `election` is the election timeout, in microseconds.
 fn is_cause_of(cause: &Finding, finding: &Finding, election: i64) -> bool {
     let (from, until) = (finding.from, finding.until.unwrap_or(finding.from));
-    let is_same = || {
-        cause
-            .members
-            .iter()
-            .any(|member| finding.members.contains(member))
-    };
+    let is_same = || cause.members.iter().any(|m| finding.members.contains(m));
     let holds_up = cause.what.makes_unavailable() || cause.what.is_slow();
     match finding.what {
-        // The others log when it was removed, and the member itself when it stopped because of that.
-        FindingKind::Removed => {
-            cause.what == FindingKind::Removed
-                && (1..60 * SECOND).contains(&(from - cause.from))
-                && is_same()
+        // Peers log the removal itself, and the removed member later logs its exit.
+        FindingKind::Removed if cause.what == FindingKind::Removed => {
+            (1..60 * SECOND).contains(&(from - cause.from)) && is_same()
         }
         FindingKind::LostContact => {
             holds_up && cause.overlaps(from - election, until + SECOND) && is_same()
         }
-        // Every request waits for the disk of the leader, and for a new one.
+        // Every request waits for the leader's disk, or for a new leader to be elected.
         FindingKind::SlowRequests { .. } => {
             let (from, until) = (from - 5 * SECOND, from + 5 * SECOND);
             let is_alone = cause.what == FindingKind::LeaderLost && cause.change.is_none();
+            let spans_change = |change: LeaderChange| cause.from <= until && change.at >= from;
             (holds_up || is_alone) && cause.overlaps(from, until)
-                || cause
-                    .change
-                    .is_some_and(|change| cause.from <= until && change.at >= from)
+                || cause.change.is_some_and(spans_change)
         }
         _ => false,
     }
 }
 
-/// Logs that begin with the start of a process. If a majority starts, the cluster does, and that a leader is elected then is
-/// no problem. Otherwise a member was started again, and the log of the process before would tell why.
+/// Returns findings for logs that begin with a process start. If a majority of members starts, it is a cluster start,
+/// and the first election is normal. Otherwise a member was restarted, and the log that would say why is missing.
 fn find_starts(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Finding> {
     let mut boot = Finding::new(FindingKind::Began, Vec::new(), evidence.from);
     let mut starts: Vec<Finding> = Vec::new();
@@ -106,26 +87,19 @@ fn find_starts(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Finding> {
         let (at, near) = (process.first().at, 30 * SECOND);
         let restart = Finding::new(FindingKind::Gone(PeerError::Other), vec![member], at);
         let restart = restart.until(at).with_lines([process.first()]);
-        let is_added =
-            |other: &Finding| other.what == FindingKind::Added && other.members == [member];
+        let is_added = |f: &Finding| f.what == FindingKind::Added && f.members == [member];
         if at - evidence.from < 2 * near && !found.iter().any(is_added) {
             boot.merge(restart.clone());
         }
         let had_data = process.find(|event| matches!(event, LogEvent::Restarts { index: 1.. }));
-        let is_known = |end: &Finding| {
-            end.what.makes_unavailable() && end.affects(member, at - near, at + near)
-        };
-        starts.extend(
-            had_data
-                .filter(|_| !found.iter().any(is_known))
-                .and(Some(restart)),
-        );
+        let is_known =
+            |f: &Finding| f.what.makes_unavailable() && f.affects(member, at - near, at + near);
+        if had_data.is_some() && !found.iter().any(is_known) {
+            starts.push(restart);
+        }
     }
     if (1..2 * boot.members.len()).contains(&evidence.max_voters()) {
-        let first = evidence
-            .leaderships
-            .first()
-            .filter(|first| first.was_elected);
+        let first = evidence.leaderships.first().filter(|led| led.was_elected);
         boot.change = first.map(|first| LeaderChange {
             before: first.leader,
             next: Some(first.leader),

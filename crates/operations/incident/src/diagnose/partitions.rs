@@ -1,5 +1,4 @@
-//! Finds members that had no leader while others had one: they were cut off. Their processes ran all the time, or they
-//! could not have asked for votes.
+//! Detects network partitions: running members that campaigned without a leader while other members had one.
 
 use crate::episodes::{Episode, LOG_REPEAT_US, contacted_by, peer_error};
 use crate::evidence::Evidence;
@@ -7,7 +6,7 @@ use crate::finding::{Finding, FindingKind};
 use crate::log_event::{LogEvent, PeerError, Record, Symptom};
 use crate::stamp::{SECOND, Timestamp};
 
-/// Members that were cut off at the same time become one finding. `ended`: the processes that ended.
+/// Returns one finding for each group of members that was partitioned at the same time. `ended` lists process exits.
 pub fn find_partitions(evidence: &Evidence<'_>, ended: &[Finding]) -> Vec<Finding> {
     let mut groups: Vec<Vec<&Episode<'_>>> = Vec::new();
     for episode in evidence.episodes(Symptom::Leaderless) {
@@ -17,9 +16,8 @@ pub fn find_partitions(evidence: &Evidence<'_>, ended: &[Finding]) -> Vec<Findin
             continue;
         }
         let same = groups.iter_mut().find(|group| {
-            group
-                .iter()
-                .all(|other| other.observers != episode.observers)
+            let mut others = group.iter();
+            others.all(|other| other.observers != episode.observers)
                 && episode.from - group[0].from < 3 * evidence.election_us + SECOND
                 && group[0].earliest_end() > episode.from
         });
@@ -32,11 +30,10 @@ pub fn find_partitions(evidence: &Evidence<'_>, ended: &[Finding]) -> Vec<Findin
     groups.iter().map(to_finding).collect()
 }
 
-/// Whether the others had a leader meanwhile.
+/// Returns whether other members had a leader while the observer of `episode` had none.
 fn others_had_leader(evidence: &Evidence<'_>, episode: &Episode<'_>, ended: &[Finding]) -> bool {
     let (member, from, until) = (episode.observers[0], episode.from, episode.earliest_end());
-    let mut leaderships = evidence.leaderships.iter();
-    // It hears of a leader that was elected without it.
+    // Either the member learns of a leader that was elected without its vote.
     if let Some(LogEvent::Follows { leader, term, .. }) = episode.end_line.map(|end| end.event) {
         let is_vote =
             |event| matches!(event, LogEvent::Answers(vote, _) if !vote.pre && vote.term == term);
@@ -45,22 +42,23 @@ fn others_had_leader(evidence: &Evidence<'_>, episode: &Episode<'_>, ended: &[Fi
             return true;
         }
     }
-    // Or a leader was there for most of that time. Somebody's lines have to vouch for that: a log is silent, too, while its
-    // process stands still.
-    leaderships.any(|led| {
+    // Or a leader was in office for most of the episode. Another member's lines must confirm that, because a paused
+    // process logs nothing either.
+    evidence.leaderships.iter().any(|led| {
         let (first, lost) = (led.from.max(from), led.last_contact.or(led.until));
         let is_long = |last: Timestamp| (last.min(until) - first) * 2 > until - from;
         let last = lost.unwrap_or(until).min(until);
-        let mut ends = ended
-            .iter()
-            .filter(|end| end.affects(led.leader, led.from + 1, until));
+        let is_leader_exit = |end: &&Finding| end.affects(led.leader, led.from + 1, until);
         let vouches = |other: usize| {
             let mut lines = evidence.lines_between(other, first + 1, last - evidence.election_us);
             other != member && lines.next().is_some() && evidence.process_at(other, first).is_some()
         };
         led.leader != member
             && is_long(last)
-            && ends.all(|end| is_long(end.from))
+            && ended
+                .iter()
+                .filter(is_leader_exit)
+                .all(|end| is_long(end.from))
             && evidence.members().any(vouches)
     })
 }
@@ -74,36 +72,31 @@ fn partition_finding(
     let from = evidence.from.max(noticed - election);
     let mut finding = Finding::new(FindingKind::LostContact, Vec::new(), from);
     for episode in group {
-        finding.merge(Finding::from_episode(
-            FindingKind::LostContact,
-            episode.observers.clone(),
-            episode,
-        ));
+        let observers = episode.observers.clone();
+        let lost = Finding::from_episode(FindingKind::LostContact, observers, episode);
+        finding.merge(lost);
     }
     let members = finding.members.clone();
-    // The lines that show that they heard from each other again.
+    // Lines that show renewed contact between the two sides.
     let mut contacts: Vec<&Record> = group
         .iter()
         .filter_map(|episode| episode.end_line)
         .collect();
     let mut others: Vec<usize> = Vec::new();
     let led = [from, noticed, last].map(|at| evidence.leader_at(at));
-    // A leader that steps down has heard from nobody.
+    // A leader that steps down has lost contact with all other members.
     let has_led = led[0].is_some_and(|leader| members.contains(&leader));
-    for other in evidence
-        .members()
-        .filter(|member| !members.contains(member))
-    {
+    for other in evidence.members().filter(|other| !members.contains(other)) {
         let answers = group
             .iter()
             .map(|episode| vote_contact(evidence, episode, other));
         let (reached, firsts): (Vec<bool>, Vec<Option<&Record>>) = answers.unzip();
-        // Who does not run cannot be reached either, but for another reason.
+        // A member that is down is unreachable too, but not because of a partition.
         if reached.contains(&true) || ended.iter().any(|end| end.affects(other, noticed, noticed)) {
             continue;
         }
         contacts.extend(firsts.into_iter().flatten());
-        // A follower ignores a candidate without an answer, so only its own log tells whether it was reached.
+        // A follower ignores a candidate without responding, so only its own log shows whether it was reached.
         let mut lines = evidence.lines_between(other, Timestamp::MIN, noticed + SECOND);
         let is_watched = evidence.has_info_lines(other) && lines.next().is_some();
         let is_missed = !failed_dials(evidence, [&members, &[other]], from, last).is_empty();
@@ -114,50 +107,44 @@ fn partition_finding(
     let contact = contacts.into_iter().min_by_key(|line| line.at);
     let (until, heard) = (contact.map(|line| line.at), contact.is_some());
     finding = finding.until(until).with_lines(contact);
-    // A member that finds the leader again at once was away too short to tell why.
+    // If the member finds the leader again almost immediately, the outage was too short to diagnose.
     if others.is_empty() || until.unwrap_or(last) - noticed < election / 2 {
         return finding;
     }
-    // Etcd logs the attempts to connect that fail, which it repeats, but none that succeeds.
+    // etcd retries and logs failed dials, but doesn't log a successful one.
     let to = until.unwrap_or(evidence.to);
     let attempts = failed_dials(evidence, [&members, &others], from, to);
     let failed = attempts.iter().flatten().max_by_key(|line| line.at);
     let due = attempts.iter().filter_map(|lines| {
         let period = lines.windows(2).map(|two| two[1].at - two[0].at).max()?;
         let due = lines.last()?.at + period;
-        // Etcd gives up an attempt after a second and an election timeout.
+        // A dial times out after one second plus one election timeout.
         (due + SECOND < to).then_some(failed?.at.max(due - SECOND - election))
     });
     let back = until.or(due.min());
-    // A repaired network is only used from the next attempt on, and attempts become rare with time.
+    // A repaired network is noticed only at the next dial, and dials become less frequent over time.
     let earliest = back.map(|back| failed.map_or(from.midpoint(back), |line| line.at).min(back));
     let process = evidence.process_at(members[0], noticed);
-    if process
-        .is_some_and(|process| !process.has_start && noticed - process.first().at < 2 * election)
-    {
+    let already_running = process.filter(|process| !process.has_start);
+    if already_running.is_some_and(|process| noticed - process.first().at < 2 * election) {
         finding.from = evidence.from;
     }
     finding.what = FindingKind::CutOff { others, heard };
     finding.with_end(back, earliest).with_lines(failed.copied())
 }
 
-/// Whether another member got the requests of a candidate all the time, and the first line that shows that it got one.
+/// Returns whether member `other` kept receiving the vote requests of the candidate in `episode`, and the first line
+/// that shows that it received one.
 fn vote_contact<'a>(
     evidence: &Evidence<'a>,
     episode: &Episode<'_>,
     other: usize,
 ) -> (bool, Option<&'a Record>) {
+    use LogEvent::{Answers, Hears, IsBehind};
     let lines = |by: usize, of: usize, until: Timestamp| {
-        let (id, lines) = (
-            evidence.logs[of].id,
-            evidence.lines_between(by, episode.from, until),
-        );
-        let is_vote = |event| {
-            matches!(
-                event,
-                LogEvent::Answers(..) | LogEvent::Hears(..) | LogEvent::IsBehind { .. }
-            )
-        };
+        let id = evidence.logs[of].id;
+        let is_vote = |event| matches!(event, Answers(..) | Hears(..) | IsBehind { .. });
+        let lines = evidence.lines_between(by, episode.from, until);
         lines.filter(move |line| is_vote(line.event) && contacted_by(line.event) == Some(id))
     };
     let (member, until) = (episode.observers[0], episode.earliest_end());
@@ -171,7 +158,7 @@ fn vote_contact<'a>(
     (tries > 1 && prompt.count() * 2 >= early, answers.next())
 }
 
-/// The attempts to connect two sides that failed in this time, for each member and direction.
+/// Returns the dials between two sides that timed out from `from` to `to`, grouped by member and direction.
 fn failed_dials<'a>(
     evidence: &Evidence<'a>,
     [side, other]: [&[usize]; 2],
@@ -183,15 +170,13 @@ fn failed_dials<'a>(
         let is = |by: &[usize], of: &[usize]| {
             by.contains(&episode.observers[0]) && of.iter().any(|of| episode.subject == Some(*of))
         };
-        if episode.from <= to
-            && episode.last_seen + LOG_REPEAT_US >= from
-            && (is(side, other) || is(other, side))
-        {
+        let overlaps = episode.from <= to && episode.last_seen + LOG_REPEAT_US >= from;
+        if overlaps && (is(side, other) || is(other, side)) {
             let mut lines = episode.lines.clone();
             lines.retain(|line| {
                 peer_error(line) == PeerError::Silent && (from..=to).contains(&line.at)
             });
-            // One attempt logs several lines.
+            // One dial logs several lines.
             lines.dedup_by_key(|line| line.at / SECOND);
             dials.extend((!lines.is_empty()).then_some(lines));
         }
@@ -199,7 +184,8 @@ fn failed_dials<'a>(
     dials
 }
 
-/// A member without a log that asked for votes while the witness heard the leader.
+/// Returns a finding about a member whose vote requests were ignored by members that still had a leader, unless the
+/// member's own log or a finding in `found` explains them.
 pub fn infer_from_ignored_votes(
     evidence: &Evidence<'_>,
     found: &[Finding],
@@ -207,35 +193,31 @@ pub fn infer_from_ignored_votes(
 ) -> Option<Finding> {
     let (member, election) = (votes.subject?, evidence.election_us);
     let (from, until) = (votes.from - 3 * election, votes.last_seen + 3 * election);
-    // A follower that asks a moment before the others miss the leader is ignored, too.
+    // A follower that times out just before the others is ignored too.
     let explains = |other: &Finding| {
         let mut both = votes.observers.iter().chain([&member]);
-        other
-            .change
-            .is_some_and(|change| (other.from..=change.at + SECOND).contains(&votes.from))
+        let precedes = |at: Timestamp| (other.from..=at + SECOND).contains(&votes.from);
+        other.change.is_some_and(|change| precedes(change.at))
             || other.what.makes_unavailable() && both.any(|of| other.affects(*of, from, votes.from))
     };
     let leader = evidence.leader_at(votes.from);
     if evidence.was_leaderless(member, from - LOG_REPEAT_US, until) || found.iter().any(explains) {
         return None;
     }
-    let (is_long, heard) = (
-        votes.last_seen - votes.from > 3 * election && votes.lines.len() > 2,
-        true,
-    );
+    let is_long = votes.last_seen - votes.from > 3 * election && votes.lines.len() > 2;
     let what = match leader {
-        // A leader that asks for votes leads no more.
+        // A leader that requests votes has already stepped down.
         Some(leader) if leader == member => FindingKind::LeaderLost,
         Some(leader) if is_long && !votes.observers.contains(&leader) => {
-            let others = vec![leader];
+            let (others, heard) = (vec![leader], true);
             FindingKind::CutOff { others, heard }
         }
         _ => FindingKind::LostContact,
     };
     let finding = Finding::new(what, vec![member], votes.from - election);
-    // It would have asked again by then. Few requests may be old ones that arrive late.
-    let over = Some(votes.last_seen + 2 * election)
-        .filter(|over| !is_long || *over < votes.observed_until);
+    // The member would have campaigned again by then. If there are few requests, they may be old, delayed ones.
+    let retry = votes.last_seen + 2 * election;
+    let over = (!is_long || retry < votes.observed_until).then_some(retry);
     let finding = finding.with_end(over, over.and(Some(votes.from.midpoint(votes.last_seen))));
     Some(finding.with_lines(votes.lines.iter().copied().take(3)))
 }

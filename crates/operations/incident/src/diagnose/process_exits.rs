@@ -1,5 +1,5 @@
-//! Finds processes that ended: stopped, failed or killed. The witnesses are the process itself, the service manager and
-//! the kernel, the next process, and the other members, whose connections broke.
+//! Detects processes that stopped, failed or were killed. The evidence comes from the process itself, the service
+//! manager, the kernel, the next process, and peers whose connections broke.
 
 use crate::episodes::{SHUTDOWN_GRACE_US, peer_error};
 use crate::evidence::Evidence;
@@ -18,21 +18,21 @@ pub fn find_exits(evidence: &Evidence<'_>) -> Vec<Finding> {
             let (last, next) = (process.last(), processes.get(index + 1));
             let back = next.map(ProcessLog::first);
             let logged = exit_reason_line(evidence, process, next.is_some()).map(|line| {
-                let mut finding =
-                    Finding::new(classify_exit(evidence, line), vec![member], last.at);
-                // Nobody writes down when a machine goes down.
+                let kind = classify_exit(evidence, line);
+                let mut finding = Finding::new(kind, vec![member], last.at);
+                // The time at which a machine goes down isn't logged.
                 if let (LogEvent::Rebooted(_), Some(back)) = (line.event, back) {
                     finding.from_latest = back.at;
                 }
                 finding.with_lines([line, last])
             });
-            let Some(mut finding) = logged.or_else(|| infer_kill(evidence, member, last, back))
-            else {
+            let finding = logged.or_else(|| infer_kill(evidence, member, last, back));
+            let Some(mut finding) = finding else {
                 continue;
             };
             finding.until = back.map(|back| back.at);
             finding.caught_up = next.and_then(|next| snapshot_catch_up(evidence, next));
-            // A process that fails in the same way as the one before it was restarted in vain.
+            // Report a crash loop (repeated failed starts with the same error) as one finding.
             if let Some(last) = found.last_mut().filter(|_| process.ready_at().is_none())
                 && let FindingKind::Failed { words: again, .. } = &finding.what
                 && let FindingKind::Failed { words, times } = &mut last.what
@@ -48,7 +48,7 @@ pub fn find_exits(evidence: &Evidence<'_>) -> Vec<Finding> {
     merge_simultaneous_kills(found)
 }
 
-/// The line that says why a process ended, if its log has one.
+/// Returns the log line that gives the reason for a process's exit, if any.
 fn exit_reason_line<'a>(
     evidence: &Evidence<'_>,
     process: &ProcessLog<'a>,
@@ -59,45 +59,42 @@ fn exit_reason_line<'a>(
     let logged = logged.or(process.find(|event| matches!(event, LogEvent::ToldToStop(_))));
     let (last, mut lines) = (process.last(), process.records.iter().rev());
     let is_start = process.ready_at().is_none();
-    let Some(end) = lines.find(|line| matches!(line.event, LogEvent::Exits(_) | LogEvent::Stopped))
-    else {
-        // The warning with which a start ends has the reason.
+    let end = lines.find(|line| matches!(line.event, LogEvent::Exits(_) | LogEvent::Stopped));
+    let Some(end) = end else {
+        // If a start ends with a warning, that warning is the reason.
         let is_short = process.has_start && is_start && last.at - process.first().at < 5 * SECOND;
         let is_reason = is_short
             && last.event.is_unrecognized()
             && (has_next || diagnose_error(&evidence.message_text(last)).is_some());
-        return logged
-            .or((is_reason || matches!(last.event, LogEvent::Rebooted(_))).then_some(last));
+        let is_reboot = matches!(last.event, LogEvent::Rebooted(_));
+        return logged.or((is_reason || is_reboot).then_some(last));
     };
-    // So do the last lines of a process that ends by itself, though they may not show how bad they are.
+    // If the process exited by itself, its last lines give the reason, even if they have no log level.
     let text = evidence.message_text(end);
     let has_failed = text.contains("code=exited") && !text.contains("status=0/")
         || end.event == LogEvent::Stopped && is_start;
     let mut lines = lines.take_while(|line| has_failed && end.at - line.at <= 2 * SECOND);
     let warning = lines.clone().find(|line| line.event.is_unrecognized());
     let is_bare = |line: &&Record| (line.level, line.event) == (Level::Unknown, LogEvent::Runs);
-    logged
-        .or(warning)
-        .or(lines.next().filter(is_bare))
-        .or(Some(end))
+    let bare = lines.next().filter(is_bare);
+    logged.or(warning).or(bare).or(Some(end))
 }
 
 fn classify_exit(evidence: &Evidence<'_>, reason: &Record) -> FindingKind {
     let (words, signal) = (evidence.message_text(reason), String::new());
+    let is_clean = reason.event == LogEvent::Stopped || words.contains("status=0/");
     match reason.event {
         LogEvent::IsRemoved => FindingKind::Removed,
         LogEvent::ToldToStop(_) => FindingKind::Stopped { signal: words },
-        _ if reason.event == LogEvent::Stopped || words.contains("status=0/") => {
-            FindingKind::Stopped { signal }
-        }
+        _ if is_clean => FindingKind::Stopped { signal },
         _ => FindingKind::Failed { words, times: 1 },
     }
 }
 
-/// A process that ended without logging anything. The others log when their connections to it broke. If none does, it
-/// ended between its last line and the first line of the next process.
+/// Infers that a process was killed, since it logged no exit. `last` is its last line, and `back` is the first line of
+/// the next process. The time is when the peers' connections broke, or else somewhere between those two lines.
 ///
-/// If there is no next process, the log of this one may only be shorter than the others.
+/// Without a next process, the member's log may simply be shorter than the others, so the peers must confirm the exit.
 fn infer_kill(
     evidence: &Evidence<'_>,
     member: usize,
@@ -107,59 +104,54 @@ fn infer_kill(
     let window = last.at - SECOND / 5..=back.map_or(evidence.to, |back| back.at);
     let (mut observers, mut broken, mut lost) = (Vec::new(), Vec::new(), Vec::new());
     for episode in evidence.episodes(Symptom::PeerUnreachable) {
-        let mut lines = episode
-            .lines
-            .iter()
-            .filter(|_| episode.subject == Some(member));
-        if let Some(line) =
-            lines.find(|line| window.contains(&line.at) && peer_error(line) <= PeerError::Refused)
+        let is_break =
+            |line: &&&Record| window.contains(&line.at) && peer_error(line) <= PeerError::Refused;
+        let since = last.at - episode.from;
+        if episode.subject == Some(member)
+            && let Some(line) = episode.lines.iter().find(is_break)
         {
             observers.push(episode.observers[0]);
             broken.push(*line);
-        } else if episode.observers == [member] && (0..=SECOND).contains(&(last.at - episode.from))
-        {
+        } else if episode.observers == [member] && (0..=SECOND).contains(&since) {
             lost.extend(episode.subject);
         }
     }
     let killed = |at| {
-        Finding::new(FindingKind::Killed, vec![member], at)
-            .with_lines(broken.clone())
-            .with_lines([last])
-            .with_lines(back)
+        let lines = broken.iter().copied().chain([last]).chain(back);
+        Finding::new(FindingKind::Killed, vec![member], at).with_lines(lines)
     };
     let Some(at) = broken.iter().map(|line| line.at).min() else {
         let (back, election) = (back?.at, evidence.election_us);
-        // Its followers tell when, unless they elect nobody: then they may have been cut off before.
+        // A leader's followers show when it died, unless they elect no successor: they may have been partitioned
+        // earlier.
         let heard = evidence.leaderships.iter().find_map(|led| {
             let heard = led.last_contact.filter(|at| (last.at..back).contains(at))?;
             (led.leader == member && led.until? - heard < 4 * election).then_some(heard)
         });
-        // If it had lost a majority and run on, it would soon have written that it asks for votes, or leads no more.
+        // Had the process kept running without a quorum, it would soon have logged a campaign or a step-down.
         let is_soon = evidence.lacks_majority(&lost, last.at);
         let mut finding = killed(heard.unwrap_or(last.at));
         let soon = is_soon.then_some(back.min(last.at + 2 * election));
         finding.from_latest = heard.or(soon).unwrap_or(back);
         return Some(finding);
     };
-    // Every member that runs then must have lost it: a single one may have lost its own connection. And nobody may have
-    // heard from it later.
+    // Every running member must have lost its connection, since a single one may have a network problem of its own. And
+    // no member may have heard from the process afterwards.
     let survives = |process: &ProcessLog<'_>| process.last().at > at + SHUTDOWN_GRACE_US;
     let runs = |other: &usize| evidence.process_at(*other, at).is_some_and(survives);
     let mut others = evidence.members().filter(runs).peekable();
     let is_lost = others.peek().is_some() && others.all(|other| observers.contains(&other));
-    let is_silent = evidence
-        .first_contact_after(member, at + SECOND / 2)
-        .is_none();
-    (back.is_some() || is_lost && is_silent).then(|| killed(at))
+    let contact = evidence.first_contact_after(member, at + SECOND / 2);
+    (back.is_some() || is_lost && contact.is_none()).then(|| killed(at))
 }
 
-/// Joins members that were killed at the same time, as in a power failure. Of the last one no other member was left to log
-/// the exact time.
+/// Merges the findings of members that were killed at the same time, as in a power failure. The time of the last kill
+/// is vague, because no peer was left to log it.
 fn merge_simultaneous_kills(mut exits: Vec<Finding>) -> Vec<Finding> {
     exits.shared_sort_by_key(|finding| !finding.has_vague_start());
     let mut found: Vec<Finding> = Vec::new();
     for exit in exits {
-        // The moment of `other` is less sure, or it is known already that several were killed together.
+        // `other` must have a vaguer start time than `exit`, or already cover several members.
         let same = found.iter_mut().find(|other| {
             let is_near = (other.from - exit.from).abs() < SECOND
                 && other.from_latest - other.from < 4 * SECOND;
@@ -168,13 +160,12 @@ fn merge_simultaneous_kills(mut exits: Vec<Finding>) -> Vec<Finding> {
             } else {
                 is_near && (other.members.len() > 1 || other.has_vague_start())
             };
-            let backs = other
-                .until
-                .zip(exit.until)
-                .filter(|(a, b)| *a.min(b) > exit.from.max(other.from));
+            let killed_at = exit.from.max(other.from);
+            let restarts = other.until.zip(exit.until);
             (&other.what, &exit.what) == (&FindingKind::Killed, &FindingKind::Killed)
                 && !other.members.contains(&exit.members[0])
-                && backs.is_some_and(|(exit, other)| (exit - other).abs() < 60 * SECOND)
+                && restarts
+                    .is_some_and(|(a, b)| a.min(b) > killed_at && (a - b).abs() < 60 * SECOND)
                 && is_same_moment
         });
         let Some(same) = same else {
@@ -189,7 +180,7 @@ fn merge_simultaneous_kills(mut exits: Vec<Finding>) -> Vec<Finding> {
     found
 }
 
-/// Whether a restarted member was so far behind that it received a snapshot.
+/// Returns the snapshot that the restarted process `next` received to catch up, if any.
 fn snapshot_catch_up(evidence: &Evidence<'_>, next: &ProcessLog<'_>) -> Option<SnapshotCatchUp> {
     let mut had: Option<u64> = None;
     for line in next.records {

@@ -1,5 +1,5 @@
-//! Finds members that others could not reach: those about which only the others log anything; those whose process stood
-//! still; and lost connections that nothing else explains.
+//! Detects unreachable members from their peers' logs: exits that left no log, paused processes, and lost connections
+//! that nothing else explains.
 
 use crate::episodes::{Episode, LOG_REPEAT_US};
 use crate::evidence::Evidence;
@@ -7,11 +7,11 @@ use crate::finding::{Finding, FindingKind};
 use crate::log_event::{PeerError, Symptom};
 use crate::stamp::{SECOND, Timestamp};
 
-/// Lines that come up to this much later than a known cause, in microseconds, are still explained by it: they log the
-/// last connection attempt.
+/// The longest delay between a known cause and a connection error that is still attributed to it. The error is logged
+/// only after the last connection attempt.
 const LOG_LAG_US: i64 = 12 * SECOND;
 
-/// `found`: the findings so far. What they explain is left out. `with_minor`: whether to report what nobody notices.
+/// Returns findings for the connection failures that `found` doesn't explain. `with_minor` includes harmless ones.
 pub fn find_unreachable(
     evidence: &Evidence<'_>,
     found: &[Finding],
@@ -22,23 +22,20 @@ pub fn find_unreachable(
         let Some(member) = episode.subject else {
             continue;
         };
-        // Nobody notices a connection that is back within a second, unless it was away before these lines begin. A new
-        // member was added before it was started.
+        // A reconnection within a second is harmless, unless the outage may have begun before the logs do. A new member
+        // is unreachable between being added and being started.
         let is_harmless = episode.end_line.is_some_and(|end| {
             if evidence.had_contact_before(member, episode.from) {
-                end.at - episode.from < SECOND && !with_minor
-            } else {
-                evidence.processes[member]
-                    .first()
-                    .is_some_and(|process| process.is_first_boot())
+                return end.at - episode.from < SECOND && !with_minor;
             }
+            matches!(&evidence.processes[member][..], [first, ..] if first.is_first_boot())
         });
         if is_harmless || is_explained(member, &episode, found) {
             continue;
         }
         let new = infer_pause(evidence, member, &episode)
             .unwrap_or_else(|| to_finding(evidence, member, &episode));
-        // If the same members could not reach several others at the same time, that is one finding.
+        // If the same observers lost several members at the same time, report one finding.
         let end = |new: &Finding| new.until.unwrap_or(Timestamp::MAX / 2);
         let same = findings.iter_mut().find(|known| {
             matches!(known.what, FindingKind::Unreachable { .. })
@@ -57,12 +54,12 @@ pub fn find_unreachable(
     findings
 }
 
-/// Whether another finding explains it: about this member, or about all that could not reach it.
+/// Returns whether a finding in `found` about `member`, or one about each observer, explains the connection failure.
 fn is_explained(member: usize, episode: &Episode<'_>, found: &[Finding]) -> bool {
     let happened = |to: usize, cause: &Finding| {
-        // How much later the cause may seem to begin.
+        // The most by which the cause may appear to start after the connection failure.
         let later = match cause.what {
-            // A member that stops in order closes its connections before it logs that it has stopped.
+            // A member that shuts down gracefully closes its connections before it logs that it has stopped.
             FindingKind::Stopped { .. } => LOG_LAG_US,
             FindingKind::Foreign if to == member => LOG_LAG_US,
             FindingKind::Failed { .. } => SECOND,
@@ -79,43 +76,34 @@ fn is_explained(member: usize, episode: &Episode<'_>, found: &[Finding]) -> bool
 }
 
 fn to_finding(evidence: &Evidence<'_>, member: usize, episode: &Episode<'_>) -> Finding {
-    let (from, why, by) = (
-        episode.from,
-        episode.first_error(),
-        episode.observers.clone(),
-    );
-    // Its process has ended if connections to it broke, or nobody listened any more, and nobody has heard from it for a
-    // while. Without any contact before, it may never have been there.
+    let (from, why) = (episode.from, episode.first_error());
+    // The process has exited if its connections broke or were refused, and it then stayed silent for a while. Without
+    // any earlier contact, it may never have run.
     let broke = why < PeerError::Refused
         || why == PeerError::Refused && evidence.had_contact_before(member, from);
-    let (heard, end) = (
-        evidence.first_contact_after(member, from + SECOND / 2),
-        episode.end_line.map(|end| end.at),
-    );
+    let heard = evidence.first_contact_after(member, from + SECOND / 2);
+    let end = episode.end_line.map(|end| end.at);
     let is_silent = heard.is_none_or(|heard| end.is_some_and(|end| heard >= end));
     let is_gone = broke && is_silent && end.unwrap_or(episode.observed_until) - from >= SECOND;
     if is_gone && evidence.process_at(member, from).is_none() {
-        Finding::from_episode(FindingKind::Gone(why), vec![member], episode)
-    } else {
-        Finding::from_episode(FindingKind::Unreachable { by, why }, vec![member], episode)
+        return Finding::from_episode(FindingKind::Gone(why), vec![member], episode);
     }
+    let by = episode.observers.clone();
+    Finding::from_episode(FindingKind::Unreachable { by, why }, vec![member], episode)
 }
 
-/// A process that answered nobody, logged nothing, and went on later has stood still. If it had run, it would have missed
-/// the others, too.
+/// Infers that `member`'s process was paused: it neither responded nor logged anything, and later continued. A running
+/// process would have logged connection errors of its own.
 fn infer_pause(evidence: &Evidence<'_>, member: usize, episode: &Episode<'_>) -> Option<Finding> {
     let records = evidence.process_at(member, episode.from)?.records;
     let (before, after) = records.split_at(records.partition_point(|line| line.at <= episode.from));
     let (before, woke) = (before.last()?, after.first()?);
     let is_silent = woke.at - episode.from > 3 * SECOND && woke.at >= episode.last_seen - SECOND;
-    let until = woke
-        .at
-        .min(episode.end_line.map_or(episode.last_seen, |end| end.at));
+    let end = episode.end_line.map_or(episode.last_seen, |end| end.at);
     let mut finding = Finding::from_episode(FindingKind::Paused, vec![member], episode)
-        .with_end(Some(until), None);
+        .with_end(Some(woke.at.min(end)), None);
     // A connection times out after five seconds.
     finding.from = (episode.from - LOG_REPEAT_US).max(before.at);
-    let is_paused =
-        is_silent && episode.first_error() == PeerError::Silent && evidence.has_info_lines(member);
-    is_paused.then(|| finding.with_lines([woke]))
+    let timed_out = episode.first_error() == PeerError::Silent;
+    (is_silent && timed_out && evidence.has_info_lines(member)).then(|| finding.with_lines([woke]))
 }

@@ -1,4 +1,4 @@
-//! Where to look for the cause of a finding, and what to do.
+//! Selects the troubleshooting advice for a finding.
 
 use super::Describer;
 use super::message_keys::{TlsFailure, classify_tls_error};
@@ -6,41 +6,37 @@ use crate::fatal_errors::diagnose_error;
 use crate::finding::{Finding, FindingKind};
 use crate::log_event::PeerError;
 use crate::stamp::SECOND;
-use crate::state_timeline::{MemberState, clip_intervals};
+use crate::state_timeline::MemberState::{Candidate, Follower, Leader};
+use crate::state_timeline::clip_intervals;
 use quorum_words::{Key, key};
 
 impl Describer<'_> {
-    /// Whether the log of each of these members is here.
+    /// Returns whether the input includes the log of every member in `members`.
     fn have_logs(&self, members: &[usize]) -> bool {
-        let mut members = members
-            .iter()
-            .filter_map(|member| self.incident.members.get(*member));
-        members.all(|member| member.has_log)
+        let mut known = members.iter().filter_map(|m| self.incident.members.get(*m));
+        known.all(|member| member.has_log)
     }
 
-    /// Where to look for the cause, and what to do.
+    /// Returns the key of the message that tells the user what to check or do next, if there is any advice.
     pub(super) fn advice_key(&self, finding: &Finding) -> Option<Key> {
         let all: Vec<usize> = (0..self.incident.members.len()).collect();
+        let (count, has_ended) = (finding.members.len(), finding.until.is_some());
+        let have_logs = self.have_logs(&finding.members);
+        let needs_others = finding.is_bare_leader_loss() && !self.have_logs(&all);
         Some(match &finding.what {
             FindingKind::Killed => key!("incident.next-killed"),
             FindingKind::Failed { words, .. } => {
-                let (_, next, is_drastic) = diagnose_error(words)?;
-                (!is_drastic || !self.has_recovered(finding)).then_some(next)?
+                let (_, next, removes_member) = diagnose_error(words)?;
+                (!removes_member || !self.has_recovered(finding)).then_some(next)?
             }
-            FindingKind::NoMajority if finding.members.is_empty() => key!("incident.next-who"),
-            FindingKind::NoMajority if finding.until.is_none() => key!("incident.next-majority"),
-            FindingKind::Gone(_) if self.have_logs(&finding.members) => {
-                key!("incident.next-log-before")
-            }
+            FindingKind::NoMajority if count == 0 => key!("incident.next-who"),
+            FindingKind::NoMajority if !has_ended => key!("incident.next-majority"),
+            FindingKind::Gone(_) if have_logs => key!("incident.next-log-before"),
             FindingKind::LeaderLost if finding.change.is_none() => key!("incident.next-leader"),
-            FindingKind::LeaderLost if finding.members.len() > 1 => key!("incident.next-pre-vote"),
-            FindingKind::LeaderLost if finding.until.is_some() => {
-                key!("incident.next-stepped-down")
-            }
-            FindingKind::LeaderLost if finding.is_bare_leader_loss() && !self.have_logs(&all) => {
-                key!("incident.next-others")
-            }
-            FindingKind::Gone(_) | FindingKind::LeaderLost if !self.have_logs(&finding.members) => {
+            FindingKind::LeaderLost if count > 1 => key!("incident.next-pre-vote"),
+            FindingKind::LeaderLost if has_ended => key!("incident.next-stepped-down"),
+            FindingKind::LeaderLost if needs_others => key!("incident.next-others"),
+            FindingKind::Gone(_) | FindingKind::LeaderLost if !have_logs => {
                 key!("incident.next-log")
             }
             FindingKind::LeaderLost | FindingKind::LostContact => key!("incident.next-unknown"),
@@ -58,7 +54,7 @@ impl Describer<'_> {
             FindingKind::SlowDisk { .. } => key!("incident.next-disk"),
             FindingKind::Starved { .. } => key!("incident.next-processor"),
             FindingKind::NoSpace => key!("incident.next-space"),
-            // The alarm names who differs from the leader, and the leader itself may be wrong.
+            // The alarm names the members that differ from the leader, but the leader itself may be the corrupt one.
             FindingKind::Corrupt => key!("incident.next-corrupt"),
             FindingKind::Foreign => key!("incident.next-foreign"),
             FindingKind::Certificate { why, .. } => match classify_tls_error(why) {
@@ -66,57 +62,40 @@ impl Describer<'_> {
                 TlsFailure::RejectedByPeer => key!("incident.next-certificate-remote"),
                 TlsFailure::NoTls => key!("incident.next-no-tls"),
             },
-            FindingKind::Unreachable {
-                why: PeerError::Certificate,
-                ..
-            } => key!("incident.next-certificate"),
-            // Who reaches nobody does not know whether the others reach each other.
-            FindingKind::Unreachable { by, .. }
-                if by.len() == 1 && finding.members.len() + 1 == all.len() && all.len() > 2 =>
-            {
-                key!("incident.next-others")
-            }
-            FindingKind::Unreachable { .. } => key!("incident.next-unreachable"),
+            FindingKind::Unreachable { by, why } => match why {
+                PeerError::Certificate => key!("incident.next-certificate"),
+                // An isolated member can't tell whether the others reach each other.
+                _ if by.len() == 1 && count + 1 == all.len() && count > 1 => {
+                    key!("incident.next-others")
+                }
+                _ => key!("incident.next-unreachable"),
+            },
             FindingKind::ClockWrong { .. } => key!("incident.next-clock"),
             _ => return None,
         })
     }
 
-    /// Whether the members ran again afterwards, for longer than a start takes that fails.
+    /// Returns whether the finding's members all ran again afterwards, for longer than a failing start would take.
     fn has_recovered(&self, finding: &Finding) -> bool {
         const MIN_UPTIME_US: i64 = 10 * SECOND;
         let Some(until) = finding.until else {
             return false;
         };
-        let runs = |member: &usize| {
-            let lane = self.incident.lanes.get(*member);
-            let afterwards = (until, self.incident.span.1);
-            let mut states = lane
-                .into_iter()
-                .flat_map(|lane| clip_intervals(lane, afterwards));
-            states.any(|(from, to, standing)| match standing {
-                MemberState::Unknown | MemberState::Paused | MemberState::Down => false,
-                MemberState::Follower | MemberState::Candidate | MemberState::Leader => {
-                    to - from > MIN_UPTIME_US
-                }
+        let afterwards = (until, self.incident.span.1);
+        finding.members.iter().all(|member| {
+            let lanes = self.incident.lanes.get(*member).into_iter();
+            let mut states = lanes.flat_map(|lane| clip_intervals(lane, afterwards));
+            states.any(|(from, to, state)| {
+                matches!(state, Follower | Candidate | Leader) && to - from > MIN_UPTIME_US
             })
-        };
-        finding.members.iter().all(runs)
+        })
     }
 
-    /// Whether the logs of all members are here, and no other one was slow then.
+    /// Returns whether all members' logs are present and show no other member being slow during `finding`.
     fn is_only_slow_member(&self, finding: &Finding) -> bool {
         let all: Vec<usize> = (0..self.incident.members.len()).collect();
-        let is_slow = |kind: &FindingKind| {
-            matches!(
-                kind,
-                FindingKind::SlowRequests { .. }
-                    | FindingKind::SlowDisk { .. }
-                    | FindingKind::Starved { .. }
-            )
-        };
         let mut others = self.incident.findings.iter().filter(|other| {
-            is_slow(&other.what)
+            other.what.is_latency()
                 && other.members != finding.members
                 && other.overlaps(finding.from, finding.until.unwrap_or(finding.from))
         });

@@ -1,4 +1,4 @@
-//! Which sentence says what happened.
+//! Selects the message catalogue keys of the sentences that describe a finding.
 
 use crate::fatal_errors::diagnose_error;
 use crate::finding::{Finding, FindingKind};
@@ -6,10 +6,10 @@ use crate::log_event::PeerError;
 use crate::stamp::{SECOND, Timestamp};
 use quorum_words::{Key, key, tr};
 
-/// Why a connection with TLS did not come about.
+/// The reason for a failed TLS handshake.
 pub(super) enum TlsFailure {
     BadCertificate,
-    /// The other end did not accept the certificate of the member.
+    /// The remote end rejected this member's certificate.
     RejectedByPeer,
     NoTls,
 }
@@ -22,31 +22,29 @@ pub(super) fn classify_tls_error(why: &str) -> TlsFailure {
     }
 }
 
-/// When it began. `logs_start`: the time of the first line.
+/// Returns the key of the phrase for a finding's start time. `logs_start` is the time of the first log line.
 pub(super) fn start_time_key(finding: &Finding, logs_start: Timestamp) -> Key {
+    let is_vague = finding.has_vague_start();
+    let may_be_older = is_vague || finding.from <= logs_start;
     match finding.what {
-        FindingKind::CutOff { .. } if finding.has_vague_start() || finding.from <= logs_start => {
-            key!("incident.when-by")
-        }
-        _ if finding.has_vague_start() => key!("incident.when-between"),
+        FindingKind::CutOff { .. } if may_be_older => key!("incident.when-by"),
+        _ if is_vague => key!("incident.when-between"),
         FindingKind::LeaderLost if finding.is_bare_leader_loss() => key!("incident.when-by"),
         _ => key!("incident.when"),
     }
 }
 
-/// From when to when it lasted.
+/// Returns the key of the phrase for a finding's time range.
 pub(super) fn duration_key(finding: &Finding) -> Key {
-    match (finding.until, finding.until_earliest) {
-        (None, _) => key!("incident.during-lasts"),
-        (Some(until), earliest) if earliest.unwrap_or(until) - finding.from < SECOND / 10 => {
-            key!("incident.when")
-        }
-        (_, Some(_)) => key!("incident.during-least"),
-        (_, None) => key!("incident.during"),
+    match finding.until.and(finding.earliest_end()) {
+        None => key!("incident.during-lasts"),
+        Some(end) if end - finding.from < SECOND / 10 => key!("incident.when"),
+        Some(_) if finding.until_earliest.is_some() => key!("incident.during-least"),
+        Some(_) => key!("incident.during"),
     }
 }
 
-/// The sentence that says what happened. `members`: how many the cluster has.
+/// Returns the key of the sentence that says what happened. `members` is the cluster size.
 pub(super) fn headline_key(finding: &Finding, members: usize) -> Key {
     let (is_unsure, count) = (finding.has_vague_start(), finding.members.len());
     match &finding.what {
@@ -107,29 +105,27 @@ pub(super) fn headline_key(finding: &Finding, members: usize) -> Key {
     }
 }
 
-/// When a cut was over, or how often a process failed.
+/// Returns the key of the sentence that says when a partition healed or how often a process failed, if either applies.
 pub(super) fn heal_or_repeat_key(finding: &Finding) -> Option<Key> {
     let ends = finding.until.zip(finding.earliest_end());
-    Some(match (&finding.what, ends) {
+    let uncertainty = ends.map(|(until, earliest)| until - earliest);
+    Some(match (&finding.what, uncertainty) {
         (FindingKind::Failed { times: 2.., .. }, _) => key!("incident.failed-often"),
         (FindingKind::CutOff { .. }, None) => key!("incident.cut-lasts"),
         (FindingKind::CutOff { heard: false, .. }, _) => key!("incident.cut-unheard"),
-        (FindingKind::CutOff { .. }, Some((until, earliest))) if until - earliest < SECOND => {
-            key!("incident.cut-back")
-        }
+        (FindingKind::CutOff { .. }, Some(..SECOND)) => key!("incident.cut-back"),
         (FindingKind::CutOff { .. }, _) => key!("incident.cut-back-between"),
         _ => return None,
     })
 }
 
-/// Who was missing for a majority, or what a member had missed.
+/// Returns the key of the sentence about the members missing from a quorum, or about catching up from a snapshot.
 pub(super) fn quorum_or_catch_up_key(finding: &Finding, voters: usize) -> Option<Key> {
+    let missing = finding.members.len();
     Some(match (&finding.what, finding.caught_up.map(|up| up.from)) {
-        (FindingKind::NoMajority, _) if finding.members.is_empty() => return None,
+        (FindingKind::NoMajority, _) if missing == 0 => return None,
         (FindingKind::NoMajority, _) if voters == 2 => key!("incident.missing-of-two"),
-        (FindingKind::NoMajority, _) if 2 * finding.members.len() < voters => {
-            key!("incident.missing-some")
-        }
+        (FindingKind::NoMajority, _) if 2 * missing < voters => key!("incident.missing-some"),
         (FindingKind::NoMajority, _) => key!("incident.missing"),
         (_, Some(None)) => key!("incident.caught-up"),
         (_, Some(Some(_))) => key!("incident.caught-up-from"),
@@ -137,7 +133,7 @@ pub(super) fn quorum_or_catch_up_key(finding: &Finding, voters: usize) -> Option
     })
 }
 
-/// Why a member could not be reached.
+/// Returns the localized reason why a peer was unreachable.
 pub(super) fn describe_peer_error(why: PeerError) -> &'static str {
     tr(match why {
         PeerError::Left | PeerError::Ended => key!("incident.trouble-ended"),

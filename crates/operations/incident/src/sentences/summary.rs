@@ -1,4 +1,4 @@
-//! What stands around the findings: how much was seen, whether clients could write, and what was not understood.
+//! The summary text of an incident: log coverage, write availability, and the count of unrecognized warnings.
 
 use super::{Describer, format_duration, may_have_duplicates};
 use crate::Incident;
@@ -9,28 +9,26 @@ use quorum_words::{key, tr, tr_with};
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct IncidentSummary {
-    /// `1 of 3 logs, 2026-12-20 20:13:07 to 20:18:40 UTC`.
+    /// A description of the members and time range that the logs cover.
+    #[doc(alias = "coverage")]
     pub seen: String,
-    /// Whether clients could write, and for how long not.
+    /// A sentence that says whether writes were available, and how long any outage lasted.
+    #[doc(alias = "availability")]
     pub writes: String,
-    /// That there was no trouble; empty if there was any.
+    /// The "no problems found" message, or empty if there were problems.
+    #[doc(alias = "no_problems")]
     pub quiet: String,
-    /// The heading of the lines that are not understood; empty if there are none.
+    /// The heading for the list of unrecognized warnings, or empty if there are none.
+    #[doc(alias = "unrecognized")]
     pub unknown: String,
 }
 
 pub fn summarize(incident: &Incident) -> IncidentSummary {
     let describer = Describer::new(incident);
-    let unknown: u64 = incident
-        .unrecognized_lines()
-        .iter()
-        .map(|(_, times)| u64::from(*times))
-        .sum();
-    let is_quiet = unknown == 0
-        && incident
-            .findings
-            .iter()
-            .all(|finding| finding.what == FindingKind::Began);
+    let unrecognized = incident.unrecognized_lines();
+    let unknown: u64 = unrecognized.iter().map(|(_, n)| u64::from(*n)).sum();
+    let mut findings = incident.findings.iter();
+    let is_quiet = unknown == 0 && findings.all(|finding| finding.what == FindingKind::Began);
     IncidentSummary {
         seen: describer.describe_coverage(),
         writes: describer.describe_availability(),
@@ -45,19 +43,12 @@ pub fn summarize(incident: &Incident) -> IncidentSummary {
 
 impl Describer<'_> {
     fn describe_coverage(&self) -> String {
-        let Incident {
-            members,
-            voters,
-            span: (from, to),
-            ..
-        } = self.incident;
+        let (members, voters) = (&self.incident.members, self.incident.voters);
+        let (from, to) = self.incident.span;
         let n = members.iter().filter(|member| member.has_log).count();
-        let has_duplicates = may_have_duplicates(members);
-        let total = members
-            .iter()
-            .filter(|m| m.has_real_id() || !has_duplicates)
-            .count();
-        let total = total.max(n).max(*voters);
+        let no_duplicates = !may_have_duplicates(members);
+        let distinct = members.iter().filter(|m| m.has_real_id() || no_duplicates);
+        let total = distinct.count().max(n).max(voters);
         let key = match (voters, total) {
             (_, 1) => key!("incident.seen-one"),
             (0, _) => key!("incident.seen-least"),
@@ -65,14 +56,14 @@ impl Describer<'_> {
         };
         let day = |at| format!("{} {}", stamp::format_date(at), stamp::format_time(at, 0));
         let end = if self.spans_days {
-            day(*to)
+            day(to)
         } else {
-            stamp::format_time(*to, 0)
+            stamp::format_time(to, 0)
         };
         let span = match to {
             0 => tr!("incident.seen-no-times").to_owned(),
-            _ if to - from < SECOND => format!("{} UTC", day(*from)),
-            _ => tr!("incident.seen-span", from = day(*from), to = end),
+            _ if to - from < SECOND => format!("{} UTC", day(from)),
+            _ => tr!("incident.seen-span", from = day(from), to = end),
         };
         tr_with(key, &[("n", &n), ("all", &total), ("span", &span)])
     }
@@ -81,68 +72,45 @@ impl Describer<'_> {
         let (incident, outages) = (self.incident, self.incident.outages());
         let (min, max) = (outages.min_downtime_us(), outages.max_downtime_us());
         if let Some((at, _)) = outages.certain.iter().max_by_key(|(from, to)| to - from) {
-            let length = match max {
-                Some(max) if max - min < SECOND / 5 => format_duration(min),
-                Some(max) => tr!(
-                    "incident.least-most",
-                    least = format_duration(min),
-                    most = format_duration(max)
-                ),
-                None => tr!("incident.least", least = format_duration(min)),
+            let least = format_duration(min);
+            let length = match max.map(|max| (max - min, format_duration(max))) {
+                Some((spread, _)) if spread < SECOND / 5 => least,
+                Some((_, most)) => tr!("incident.least-most", least = least, most = most),
+                None => tr!("incident.least", least = least),
             };
             let key = match outages.certain[..] {
                 [_] if max.is_none() && min < SECOND / 10 => key!("incident.writes-none-at"),
-                [_] if outages.lasts => {
-                    key!("incident.writes-none-lasts")
-                }
+                [_] if outages.lasts => key!("incident.writes-none-lasts"),
                 [_] => key!("incident.writes-none"),
                 _ => key!("incident.writes-none-often"),
             };
-            return tr_with(
-                key,
-                &[
-                    ("for", &length),
-                    ("at", &self.format_time(*at)),
-                    ("n", &outages.certain.len()),
-                ],
-            );
+            let (at, n) = (self.format_time(*at), outages.certain.len());
+            return tr_with(key, &[("for", &length), ("at", &at), ("n", &n)]);
         }
-        // A term comes from a line of Raft, and so would the loss of its leader.
+        // A known term means that Raft's lines are present, so the loss of that leader would have been logged too.
         let reigns = incident.reigns.iter().filter(|reign| reign.term > 0);
         let text = match (&outages.possible[..], reigns.clone().next(), max) {
             ([], Some(first), _) => {
                 let leaders = self.format_sorted_names(reigns.map(|reign| reign.leader));
-                tr!(
-                    "incident.writes",
-                    at = self.format_time(first.from),
-                    who = leaders
-                )
+                let at = self.format_time(first.from);
+                tr!("incident.writes", at = at, who = leaders)
             }
             ([_, ..], _, Some(max @ 1..)) => {
                 tr!("incident.writes-at-most", most = format_duration(max))
             }
             _ => tr!("incident.writes-unknown").to_owned(),
         };
-        let serves_nobody = |finding: &&Finding| match finding.what {
+        let blocks_clients = |finding: &&Finding| match finding.what {
             FindingKind::LeaderLost => finding.change.is_none(),
             FindingKind::LostContact
             | FindingKind::Defragmented { .. }
             | FindingKind::SlowRequests { longest: 0, .. } => true,
             _ => finding.what.makes_unavailable(),
         };
-        let away = incident.findings.iter().filter(serves_nobody);
-        let is_slow = |finding: &Finding| {
-            matches!(
-                finding.what,
-                FindingKind::SlowDisk { .. }
-                    | FindingKind::Starved { .. }
-                    | FindingKind::SlowRequests { .. }
-            )
-        };
+        let away = incident.findings.iter().filter(blocks_clients);
+        let was_slow = incident.findings.iter().any(|f| f.what.is_latency());
         match &self.format_sorted_names(away.flat_map(|finding| finding.members.clone()))[..] {
-            "" if incident.findings.iter().any(is_slow) => {
-                format!("{text} {}", tr!("incident.writes-slow"))
-            }
+            "" if was_slow => format!("{text} {}", tr!("incident.writes-slow")),
             "" => text,
             who => format!("{text} {}", tr!("incident.writes-not-through", who = who)),
         }
