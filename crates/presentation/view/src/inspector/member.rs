@@ -1,4 +1,4 @@
-//! The page of a member: how it describes the log, and what the disk holds while the member is down.
+//! View model of the inspector's member page: summaries of the Raft log, and the disk contents of a stopped member.
 
 use crate::frame::KeyView;
 use crate::wording::labels::{lossy_text, preview_value};
@@ -11,29 +11,27 @@ use quorum_timeline::{MarkerKind, Session};
 use quorum_words::{key, tr, tr_with};
 use std::cmp::Ordering;
 
-/// How many keys of a member are shown; `view::inspector::keys` has all.
+/// The maximum number of keys on the member page. The key browser (`inspector::keys`) lists all of them.
 const MAX_KEYS_SHOWN: usize = 12;
 
-/// What is on the disk of a member that is down. It starts again from that.
+/// The disk contents of a stopped member, from which it will restart.
 #[derive(Clone, PartialEq, Debug)]
 pub struct DiskView {
     pub member: NodeId,
-    /// The revision of the store, with everything applied that is known to be committed.
+    /// The store's revision after applying every entry that the member knows to be committed.
     pub revision: u64,
     /// The first keys of the store.
     pub keys: Vec<KeyView>,
-    /// How many keys there are beside those.
+    /// The number of keys omitted from `keys`.
     pub more_keys: usize,
-    /// How many writes were not synced when its process ended, and are lost.
+    /// The number of unsynced disk writes that were lost in the crash.
     pub lost_writes: usize,
 }
 
-/// Reads the disk of a member that is down; `None` if it runs. Takes time in proportion to its log.
+/// Reads the disk of a stopped member, in time linear in the length of its log. Returns `None` if it is running.
 pub fn disk_view(session: &Session, member: NodeId) -> Option<DiskView> {
     let world = session.world();
-    let down = world
-        .member(member)
-        .filter(|member| member.server().is_none())?;
+    let down = world.member(member).filter(|m| m.server().is_none())?;
     let store = down.clone_data_directory().store(world.options());
     let keys = first_keys(&store);
     Some(DiskView {
@@ -56,7 +54,7 @@ pub(crate) fn first_keys(store: &Store) -> Vec<KeyView> {
     keys.collect()
 }
 
-/// How many writes the latest crash of a member has lost. The outline of the run knows when that was.
+/// Returns the number of unsynced writes that a member lost in its latest crash before the playhead.
 fn count_lost_writes(session: &Session, member: &Member) -> usize {
     let markers = session.summary().markers().iter().rev();
     let mut past = markers.filter(|marker| marker.at.step <= session.steps());
@@ -75,7 +73,7 @@ fn count_lost_writes(session: &Session, member: &Member) -> usize {
     lost.unwrap_or(0)
 }
 
-/// What a crash has lost; `None` if that is nothing.
+/// Describes how many unsynced writes a crash lost. Returns `None` for zero.
 pub fn lost_writes_text(writes: usize) -> Option<String> {
     match writes {
         0 => None,
@@ -84,7 +82,7 @@ pub fn lost_writes_text(writes: usize) -> Option<String> {
     }
 }
 
-/// The log of a member that does not run: `1–8, on its disk`. Only the others know how much of it is committed.
+/// Describes a stopped member's log: `1–8, on disk`. Omits the commit index, which only running members know.
 pub fn log_on_disk_text(log: Option<(Index, Index)>) -> String {
     match log {
         Some((first, last)) => tr!("look.log-on-disk", range = format_index_range(first, last)),
@@ -92,7 +90,7 @@ pub fn log_on_disk_text(log: Option<(Index, Index)>) -> String {
     }
 }
 
-/// The log: `1–8 (entry 8 not committed)`.
+/// Describes a log's index range and its uncommitted entries: `1–8 (entry 8 not committed)`.
 pub fn log_range_text(log: Option<(Index, Index)>, commit: Index) -> String {
     let Some((first, last)) = log else {
         return tr!("look.log-empty").to_owned();
@@ -104,16 +102,11 @@ pub fn log_range_text(log: Option<(Index, Index)>, commit: Index) -> String {
         Ordering::Equal => key!("look.log-open"),
         Ordering::Less => key!("look.log-open-many"),
     };
-    tr_with(
-        key,
-        &[
-            ("range", &all),
-            ("open", &format_index_range(uncommitted, last)),
-        ],
-    )
+    let open = format_index_range(uncommitted, last);
+    tr_with(key, &[("range", &all), ("open", &open)])
 }
 
-/// How much of the log is on the disk.
+/// Describes up to which index the log is synced to disk.
 pub fn synced_index_text(synced: Index) -> String {
     match synced.0 {
         0 => tr!("look.nothing-synced").to_owned(),
@@ -142,7 +135,8 @@ mod tests {
         assert_eq!(log_on_disk_text(None), "empty");
     }
 
-    /// A member that crashed after two writes, while a third was not synced; and what its process had before.
+    /// Crashes a follower after two synced writes and one unsynced write. Also returns the follower's commit index and
+    /// revision before the third write.
     fn crash_with_unsynced_write() -> (Session, NodeId, (Index, u64)) {
         let (mut session, leader) = three_members();
         for (key, value) in [("a", "1"), ("b", "2")] {
@@ -173,11 +167,8 @@ mod tests {
         let view = frame.members.iter().find(|view| view.id == member);
         assert_eq!(view.unwrap().commit, commit);
         session.advance(60_000_000);
-        assert_eq!(
-            disk_view(&session, member),
-            Some(on_disk),
-            "nothing changes it"
-        );
+        // The disk does not change while the member is down.
+        assert_eq!(disk_view(&session, member), Some(on_disk));
         session.act(Action::Restart { member }).unwrap();
         assert_eq!(disk_view(&session, member), None);
     }
@@ -192,20 +183,11 @@ mod tests {
 
     #[test]
     fn log_range_names_uncommitted_entries() {
-        let log = |first, last| Some((Index(first), Index(last)));
+        let text = |last, commit| log_range_text(Some((Index(1), Index(last))), Index(commit));
         assert_eq!(log_range_text(None, Index(0)), "empty");
-        assert_eq!(log_range_text(log(1, 8), Index(8)), "1–8");
-        assert_eq!(
-            log_range_text(log(1, 8), Index(7)),
-            "1–8 (entry 8 not committed)"
-        );
-        assert_eq!(
-            log_range_text(log(1, 8), Index(5)),
-            "1–8 (entries 6–8 not committed)"
-        );
-        assert_eq!(
-            log_range_text(log(1, 1), Index(0)),
-            "1 (entry 1 not committed)"
-        );
+        assert_eq!(text(8, 8), "1–8");
+        assert_eq!(text(8, 7), "1–8 (entry 8 not committed)");
+        assert_eq!(text(8, 5), "1–8 (entries 6–8 not committed)");
+        assert_eq!(text(1, 0), "1 (entry 1 not committed)");
     }
 }

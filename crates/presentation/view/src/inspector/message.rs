@@ -1,5 +1,5 @@
-//! A message in full: which RPC it is, its fields, named as in the figures of the Raft paper, and what became of it.
-//! What the paper does not have (pre-votes, read indexes) is named in the same style.
+//! View model of the inspector's message page: a network message's RPC name, fields and delivery state. Names follow
+//! the figures of the Raft paper; extensions such as pre-vote and ReadIndex are named in the same style.
 
 use crate::frame::MessageShape;
 use crate::member_names::Names;
@@ -11,43 +11,44 @@ use quorum_sim::{FlightId, HeldBy, SimTime};
 use quorum_timeline::Session;
 use quorum_words::tr;
 
-/// A message in full.
+/// The details of a network message, as the inspector shows them.
 #[derive(Clone, PartialEq, Debug)]
 pub struct MessageView {
     pub id: FlightId,
     pub from: Address,
     pub to: Address,
-    /// The label of its card.
+    /// The short label that the message has on the stage (cluster diagram).
     pub label: String,
-    /// Request or reply.
+    /// The message's shape on the stage (cluster diagram), which distinguishes requests from replies.
     pub shape: MessageShape,
-    /// The term that it carries; its hue.
+    /// The term that the message carries, if any, which determines its colour.
     pub term: Option<Term>,
-    /// What the paper calls it: `AppendEntries RPC`, `RequestVote reply`.
+    /// The RPC name in the style of the Raft paper: `AppendEntries RPC`, `RequestVote reply`.
     pub kind: &'static str,
-    /// Its fields: name and value.
+    /// The name and formatted value of each message field.
     pub fields: Vec<(&'static str, String)>,
     pub sent: SimTime,
     pub state: MessageState,
 }
 
-/// Where a message is, or what became of it.
+/// The delivery state of a network message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MessageState {
-    /// In flight. Arrives at this time.
+    /// In flight, and due to arrive at this time.
+    #[doc(alias = "InFlight")]
     Flying(SimTime),
-    /// Held since this time; `true` if by hand, `false` if by its link.
+    /// Held since this time. The flag is `true` if the user holds the message, and `false` if its link does.
     Held(SimTime, bool),
-    /// Arrived at this time.
+    /// Delivered at this time.
     Arrived(SimTime),
     /// Lost at this time.
     Lost(SimTime, LossReason),
 }
 
-/// How many facts before the playhead are searched for a message that is not in flight any more.
+/// The maximum number of trace events before the playhead to search for a message that is no longer in flight.
 const MAX_EVENTS_SCANNED: usize = 20_000;
 
-/// A message that is in flight, or was not long ago.
+/// Returns the details of a message that is in flight or was recently delivered or lost.
 pub fn message_view(session: &Session, id: FlightId) -> Option<MessageView> {
     let names = Names::from_world(session.world());
     if let Some(view) = in_flight_view(session.world(), id, &names) {
@@ -64,13 +65,8 @@ pub fn message_view(session: &Session, id: FlightId) -> Option<MessageView> {
             _ => return None,
         };
         let (_, packet) = packet_of(&event.fact).filter(|(flight, _)| *flight == id)?;
-        Some(build_view(
-            id,
-            endpoints_of(&event.fact)?,
-            sent,
-            (packet, state),
-            &names,
-        ))
+        let ends = endpoints_of(&event.fact)?;
+        Some(build_view(id, ends, sent, packet, state, &names))
     })
 }
 
@@ -80,21 +76,16 @@ fn in_flight_view(world: &World, id: FlightId, names: &Names) -> Option<MessageV
         Some(hold) => MessageState::Held(hold.since, hold.by == HeldBy::Hand),
         None => MessageState::Flying(flight.arrives),
     };
-    let ends = (flight.from, flight.to);
-    Some(build_view(
-        id,
-        ends,
-        flight.sent,
-        (&flight.payload, state),
-        names,
-    ))
+    let (ends, packet) = ((flight.from, flight.to), &flight.payload);
+    Some(build_view(id, ends, flight.sent, packet, state, names))
 }
 
 fn build_view(
     id: FlightId,
     (from, to): (Address, Address),
     sent: SimTime,
-    (packet, state): (&Packet, MessageState),
+    packet: &Packet,
+    state: MessageState,
     names: &Names,
 ) -> MessageView {
     let label = names.packet_label(packet);
@@ -112,7 +103,7 @@ fn build_view(
     }
 }
 
-/// The paper's name for a message.
+/// Returns a packet's RPC name in the style of the Raft paper.
 fn rpc_name(packet: &Packet) -> &'static str {
     let envelope = match packet {
         Packet::Raft(envelope) => envelope,
@@ -145,9 +136,8 @@ fn packet_fields(packet: &Packet, names: &Names) -> Fields {
     match packet {
         Packet::Raft(envelope) => {
             let term = envelope.term.map(|term| ("term", term.to_string()));
-            term.into_iter()
-                .chain(raft_fields(envelope, names))
-                .collect()
+            let fields = raft_fields(envelope, names);
+            term.into_iter().chain(fields).collect()
         }
         Packet::Request { call, .. } => vec![("command", format_call(call))],
         Packet::Response { result, .. } => match result {
@@ -157,7 +147,7 @@ fn packet_fields(packet: &Packet, names: &Names) -> Fields {
             ],
             Err(error) => vec![("error", error.to_string())],
         },
-        // Other packets on etcd's connections have no fields: the label says it all.
+        // Other packets on etcd's connections have no fields beyond their label.
         _ => Vec::new(),
     }
 }
@@ -258,20 +248,15 @@ fn vote_fields(verdict: &VoteVerdict, names: &Names) -> Fields {
     fields
 }
 
-/// `[8 (term 3): name=joe, …]`
+/// Formats log entries as `[8 (term 3): name=joe, …]`.
 fn format_entries(entries: &[Entry], names: &Names) -> String {
-    /// How many entries are shown; more are only counted.
+    /// The maximum number of entries listed. The rest are only counted.
     const MAX_ENTRIES: usize = 8;
     let shown = entries.iter().take(MAX_ENTRIES).map(|entry| {
-        let label = names.entry_label(entry);
+        let (label, term) = (names.entry_label(entry), entry.term);
         match entry.index.0 {
             0 => label,
-            index => tr!(
-                "field.entry",
-                index = index,
-                term = entry.term,
-                label = label
-            ),
+            index => tr!("field.entry", index = index, term = term, label = label),
         }
     });
     let mut shown: Vec<String> = shown.collect();
@@ -281,7 +266,7 @@ fn format_entries(entries: &[Entry], names: &Names) -> String {
     format!("[{}]", shown.join(", "))
 }
 
-/// The size of a snapshot: etcd sends the file of its database.
+/// Returns the size of a snapshot in bytes: that of the database file, which is what etcd sends.
 fn snapshot_bytes(data: &SnapshotData) -> u64 {
     StateSnapshot::from_snapshot_data(data).map_or(0, |state| state.store().size_in_use())
 }
@@ -296,18 +281,15 @@ mod tests {
         Session::new(WorldOptions::with_members(3), 7).unwrap()
     }
 
-    /// The first message of this kind that is sent.
+    /// Steps the simulation until a message with the RPC name `kind` is in flight, and returns that message.
     fn first_message(session: &mut Session, kind: &str) -> MessageView {
         for _ in 0..2_000 {
-            let flights: Vec<FlightId> = session
+            let found = session
                 .world()
                 .messages_in_flight()
-                .map(|(id, _)| id)
-                .collect();
-            let mut views = flights
-                .into_iter()
-                .filter_map(|id| message_view(session, id));
-            if let Some(view) = views.find(|view| view.kind == kind) {
+                .filter_map(|(id, _)| message_view(session, id))
+                .find(|view| view.kind == kind);
+            if let Some(view) = found {
                 return view;
             }
             assert!(session.step());
@@ -322,14 +304,11 @@ mod tests {
     #[test]
     fn fields_have_the_names_of_figure_2() {
         let mut session = new_session();
-        assert_eq!(
-            field_names(&first_message(&mut session, "RequestVote RPC"))[..4],
-            ["term", "candidateId", "lastLogIndex", "lastLogTerm"]
-        );
-        assert_eq!(
-            field_names(&first_message(&mut session, "RequestVote reply")),
-            ["term", "voteGranted"]
-        );
+        let request = field_names(&first_message(&mut session, "RequestVote RPC"));
+        let expected = ["term", "candidateId", "lastLogIndex", "lastLogTerm"];
+        assert_eq!(request[..4], expected);
+        let reply = first_message(&mut session, "RequestVote reply");
+        assert_eq!(field_names(&reply), ["term", "voteGranted"]);
         let append = first_message(&mut session, "AppendEntries RPC");
         assert_eq!(
             field_names(&append),
@@ -354,14 +333,11 @@ mod tests {
         let MessageState::Flying(arrives) = view.state else {
             panic!("{view:?}");
         };
-        session
-            .act(Action::HoldMessage { flight: view.id })
-            .unwrap();
+        let flight = view.id;
+        session.act(Action::HoldMessage { flight }).unwrap();
         let held = message_view(&session, view.id).unwrap();
         assert_eq!(held.state, MessageState::Held(session.now(), true));
-        session
-            .act(Action::ReleaseMessage { flight: view.id })
-            .unwrap();
+        session.act(Action::ReleaseMessage { flight }).unwrap();
         session.seek(arrives);
         session.advance(arrives.0);
         let landed = message_view(&session, view.id).unwrap();
@@ -372,11 +348,9 @@ mod tests {
     #[test]
     fn dropped_message_is_shown_as_lost() {
         let mut session = new_session();
-        let view = first_message(&mut session, "PreVote RPC");
-        session
-            .act(Action::DropMessage { flight: view.id })
-            .unwrap();
-        let lost = message_view(&session, view.id).unwrap();
+        let flight = first_message(&mut session, "PreVote RPC").id;
+        session.act(Action::DropMessage { flight }).unwrap();
+        let lost = message_view(&session, flight).unwrap();
         let now = session.now();
         assert_eq!(lost.state, MessageState::Lost(now, LossReason::Dropped));
         assert_eq!(message_view(&session, FlightId(u64::MAX)), None);

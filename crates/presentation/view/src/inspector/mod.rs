@@ -1,4 +1,4 @@
-//! What the pages of the inspector show.
+//! View models of the inspector's pages: safety checks, keys, members, messages, operations and *Why?* explanations.
 
 pub mod checks;
 pub mod keys;

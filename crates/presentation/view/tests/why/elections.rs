@@ -1,10 +1,9 @@
-//! Why a vote was given or refused, and why somebody leads, or nobody does.
+//! Tests of the *Why?* explanations for votes, elections and a missing leader.
 
 use super::*;
 use quorum_cluster::{Action, Certificates, DataChange, Links, TraceEventKind};
 use quorum_raft::rules::Rule;
 use quorum_raft::{Event, VoteRefusal};
-use quorum_view::Names;
 use quorum_view::inspector::why::{OutcomeTone, Topic, explain, suggest_questions};
 use quorum_view::settings::set_up_by_kubeadm;
 
@@ -37,21 +36,12 @@ fn a_vote_is_refused_to_a_candidate_whose_log_is_behind() {
     let vote = refusal_topic(behind, ahead, &refused);
     let why = explain(&session, vote);
     assert_eq!(why.tone, OutcomeTone::Bad);
-    assert_says(
-        &session,
-        &why,
-        &format!("infra{behind}'s log ends at entry"),
-    );
-    linked_step(
-        &session,
-        &why,
-        &format!("infra{ahead}'s log is more up to date: it ends at entry"),
-    );
-    let refusal = linked_step(
-        &session,
-        &why,
-        &format!("infra{ahead} rejects infra{behind}'s"),
-    );
+    let text = format!("infra{behind}'s log ends at entry");
+    assert_says(&session, &why, &text);
+    let text = format!("infra{ahead}'s log is more up to date: it ends at entry");
+    linked_step(&session, &why, &text);
+    let text = format!("infra{ahead} rejects infra{behind}'s");
+    let refusal = linked_step(&session, &why, &text);
     assert_eq!(refusal, refused.step);
     assert_rule(&why, Rule::UpToDateLog);
 }
@@ -71,11 +61,8 @@ fn vote_refusal_cites_leader_stickiness() {
     });
     let vote = refusal_topic(candidate, voter, &refused);
     let why = explain(&session, vote);
-    linked_step(
-        &session,
-        &why,
-        &format!("infra{voter} recently heard from the leader, infra{leader}"),
-    );
+    let text = format!("infra{voter} recently heard from the leader, infra{leader}");
+    linked_step(&session, &why, &text);
     assert_rule(&why, Rule::LeaderStickiness);
 }
 
@@ -105,11 +92,7 @@ fn election_cites_stalled_disk_of_previous_leader() {
     act(&mut session, Action::Crash { member: next });
     session.advance(SECOND);
     let leads = explain(&session, Topic::Leader);
-    assert!(!leads.chain.iter().any(|reason| {
-        Names::default()
-            .plain_text(&reason.sentence)
-            .contains("disk")
-    }));
+    assert!(find_reason(&leads, "disk").is_none());
 }
 
 #[test]
@@ -124,13 +107,8 @@ fn missing_vote_cites_the_cut_link() {
     let cut = session.steps();
     act(&mut session, Action::TimeOutNow { member: candidate });
     session.advance(20_000);
-    let node = session
-        .world()
-        .member(candidate)
-        .unwrap()
-        .server()
-        .unwrap()
-        .node();
+    let member = session.world().member(candidate).unwrap();
+    let node = member.server().unwrap().node();
     let vote = Topic::Vote {
         candidate,
         voter,
@@ -141,11 +119,10 @@ fn missing_vote_cites_the_cut_link() {
     linked_step(&session, &why, "is lost: the link is cut");
     let text = format!("The link between infra{candidate} and infra{voter} is cut");
     assert_eq!(linked_step(&session, &why, &text), cut);
-    // The others are missing for the same reason.
-    let offers = suggest_questions(&session);
-    let votes = offers.iter().filter(
-        |offer| matches!(offer.topic, Topic::Vote { candidate: id, .. } if id == candidate),
-    );
+    // Only one vote is suggested, because the others are missing for the same reason.
+    let topics = suggest_questions(&session).into_iter().map(|q| q.topic);
+    let votes =
+        topics.filter(|t| matches!(t, Topic::Vote { candidate: id, .. } if *id == candidate));
     assert_eq!(votes.count(), 1);
 }
 
@@ -160,16 +137,10 @@ fn without_a_majority_there_is_no_leader() {
     let cut = session.steps();
     session.advance(SECOND);
     let why = explain(&session, Topic::Leader);
-    assert_eq!(
-        Names::default().plain_text(&why.question),
-        "Why is there no leader?"
-    );
+    assert_eq!(question_text(&why), "Why is there no leader?");
     linked_step(&session, &why, &format!("infra{leader} crashed"));
-    assert_says(
-        &session,
-        &why,
-        "At most 2 of 5 voters are running and connected; the quorum is 3",
-    );
+    let text = "At most 2 of 5 voters are running and connected; the quorum is 3";
+    assert_says(&session, &why, text);
     assert_eq!(linked_step(&session, &why, "is cut"), cut);
     assert_rule(&why, Rule::MajorityQuorum);
 }
@@ -199,21 +170,14 @@ fn a_leader_is_explained_by_its_votes() {
     let session = cluster(5, 1);
     let leader = leader(&session);
     let why = explain(&session, Topic::Leader);
-    assert_eq!(
-        Names::default().plain_text(&why.question),
-        format!("Why is infra{leader} the leader?")
-    );
-    assert!(
-        reason_texts(&why)
-            .iter()
-            .filter(|s| s.contains(" receives ") && s.ends_with("'s vote"))
-            .count()
-            >= 2
-    );
+    let question = format!("Why is infra{leader} the leader?");
+    assert_eq!(question_text(&why), question);
+    let is_vote = |text: &&String| text.contains(" receives ") && text.ends_with("'s vote");
+    assert!(reason_texts(&why).iter().filter(is_vote).count() >= 2);
     assert_rule(&why, Rule::MajorityQuorum);
 }
 
-/// More has happened since than anybody wants to read.
+/// The faults are too old to be found by scanning the recent trace.
 #[test]
 fn old_pause_and_cut_link_to_their_steps() {
     let mut session = cluster(5, 1);
@@ -223,12 +187,8 @@ fn old_pause_and_cut_link_to_their_steps() {
     };
     act(&mut session, Action::Pause { member: paused });
     let pause = session.steps();
-    act(
-        &mut session,
-        Action::CutLinks {
-            links: Links::Of(cut),
-        },
-    );
+    let links = Links::Of(cut);
+    act(&mut session, Action::CutLinks { links });
     let cutting = session.steps();
     session.advance(600 * SECOND);
     act(&mut session, Action::Crash { member: leader });
@@ -245,11 +205,8 @@ fn no_leader_cites_expired_certificates() {
     for machine in 1..=3 {
         let expired = true;
         let change = Box::new(DataChange::Certificates(Certificates { machine, expired }));
-        let member = session
-            .world()
-            .member_on_machine(NodeId(machine))
-            .unwrap()
-            .id();
+        let world = session.world();
+        let member = world.member_on_machine(NodeId(machine)).unwrap().id();
         act(&mut session, Action::Data { change });
         act(&mut session, Action::Crash { member });
         act(&mut session, Action::Restart { member });

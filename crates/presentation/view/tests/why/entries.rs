@@ -1,10 +1,9 @@
-//! Why an entry is committed, or is not yet, or is gone.
+//! Tests of the *Why?* explanations for committed, uncommitted and discarded log entries.
 
 use super::*;
 use quorum_cluster::{Action, TraceEventKind};
 use quorum_raft::Event;
 use quorum_raft::rules::Rule;
-use quorum_view::Names;
 use quorum_view::inspector::why::{CopyState, OutcomeTone, Topic, entry_history, explain};
 
 #[test]
@@ -15,18 +14,13 @@ fn a_committed_entry_is_traced_back_to_the_majority_that_stored_it() {
     session.advance(SECOND / 2);
     let (index, term) = last_entry(&session, leader);
     let why = explain(&session, Topic::Entry(index, term));
-    assert_eq!(
-        Names::default().plain_text(&why.question),
-        format!("Why is entry {index} committed?")
-    );
+    let question = format!("Why is entry {index} committed?");
+    assert_eq!(question_text(&why), question);
     assert_eq!(why.tone, OutcomeTone::Good);
     linked_step(&session, &why, "client A sends put name joe");
     assert_eq!(why.chain[0].topic, Some(Topic::Operation(operation)));
-    linked_step(
-        &session,
-        &why,
-        &format!("infra{leader}, the leader of term {term}, appends entry"),
-    );
+    let text = format!("infra{leader}, the leader of term {term}, appends entry");
+    linked_step(&session, &why, &text);
     let commit = linked_step(&session, &why, "of 5 voters form a quorum");
     let acks = reason_texts(&why)
         .iter()
@@ -62,7 +56,7 @@ fn entry_history_has_receive_persist_and_apply_times_per_member() {
     for copy in &history.copies {
         assert_eq!(copy.state, CopyState::Stored);
         let times = [copy.received, copy.stored, copy.committed, copy.applied];
-        let steps: Vec<u64> = times.iter().map(|at| at.expect("a moment").step).collect();
+        let steps: Vec<u64> = times.iter().map(|at| at.unwrap().step).collect();
         assert!(steps[0] > called);
         assert!(copy.stored > copy.received && copy.applied >= copy.committed);
     }
@@ -81,15 +75,11 @@ fn minority_leader_entry_cites_cut_link_per_missing_copy() {
     session.advance(60_000);
     let (index, term) = last_entry(&session, leader);
     let why = explain(&session, Topic::Entry(index, term));
-    assert_eq!(
-        Names::default().plain_text(&why.question),
-        format!("Why is entry {index} not committed?")
-    );
-    assert_says(
-        &session,
-        &why,
-        &format!("A commit needs acknowledgements from 3 of 5 voters; infra{leader} has 2 so far"),
-    );
+    let question = format!("Why is entry {index} not committed?");
+    assert_eq!(question_text(&why), question);
+    let text =
+        format!("A commit needs acknowledgements from 3 of 5 voters; infra{leader} has 2 so far");
+    assert_says(&session, &why, &text);
     for id in far {
         let text = format!("The link between infra{leader} and infra{id} is cut");
         assert_eq!(linked_step(&session, &why, &text), cut);
@@ -116,16 +106,10 @@ fn uncommitted_entry_cites_in_flight_append_and_crashed_member() {
     });
     let (index, term) = last_entry(&session, leader);
     let why = explain(&session, Topic::Entry(index, term));
-    assert_eq!(
-        linked_step(&session, &why, &format!("infra{down} crashed")),
-        crash
-    );
+    let text = format!("infra{down} crashed");
+    assert_eq!(linked_step(&session, &why, &text), crash);
     assert_says(&session, &why, "The entry reaches");
-    let flying = why.chain.iter().find(|r| {
-        Names::default()
-            .plain_text(&r.sentence)
-            .contains("The entry reaches")
-    });
+    let flying = find_reason(&why, "The entry reaches");
     assert!(matches!(flying.unwrap().topic, Some(Topic::Message(_))));
     assert_says(&session, &why, "not yet persisted it");
 }
@@ -146,16 +130,10 @@ fn a_majority_of_copies_of_an_older_term_does_not_commit() {
     let next = session.world().leader().expect("a new leader").id();
     let (index, term) = last_entry(&session, next);
     let why = explain(&session, Topic::Entry(index, term));
-    assert_says(
-        &session,
-        &why,
-        "2 of 3 voters have persisted the entry, and the quorum is 2",
-    );
-    linked_step(
-        &session,
-        &why,
-        &format!("But the entry is from term {term}"),
-    );
+    let text = "2 of 3 voters have persisted the entry, and the quorum is 2";
+    assert_says(&session, &why, text);
+    let text = format!("But the entry is from term {term}");
+    linked_step(&session, &why, &text);
     assert_rule(&why, Rule::CommitOwnTerm);
     assert_eq!(why.tone, OutcomeTone::Open);
 }
@@ -191,20 +169,14 @@ fn entry_overwritten_by_later_leader_is_explained_as_discarded() {
     let (index, term) = last_entry(&session, leader);
     session.advance(SECOND);
     let waiting = explain(&session, Topic::Entry(index, term));
-    assert_says(
-        &session,
-        &waiting,
-        &format!("infra{leader} will discard the entry"),
-    );
+    let text = format!("infra{leader} will discard the entry");
+    assert_says(&session, &waiting, &text);
     assert_rule(&waiting, Rule::TruncateOnConflict);
     act(&mut session, Action::Heal);
     session.advance(SECOND);
     let gone = explain(&session, Topic::Entry(index, term));
     assert_eq!(gone.tone, OutcomeTone::Bad);
-    linked_step(
-        &session,
-        &gone,
-        &format!("infra{leader} discards entry {index}"),
-    );
+    let text = format!("infra{leader} discards entry {index}");
+    linked_step(&session, &gone, &text);
     assert_rule(&gone, Rule::TruncateOnConflict);
 }

@@ -1,4 +1,4 @@
-//! Why a member does not start, a promise was broken, or a message is lost.
+//! Tests of the *Why?* explanations for start failures, safety violations and lost messages.
 
 use super::*;
 use quorum_cluster::{Action, Packet, TraceEvent, TraceEventKind};
@@ -6,6 +6,10 @@ use quorum_raft::NodeId;
 use quorum_raft::rules::Rule;
 use quorum_view::Names;
 use quorum_view::inspector::why::{OutcomeTone, Topic, explain, suggest_questions};
+
+fn is_suggested(session: &Session, topic: Topic) -> bool {
+    suggest_questions(session).iter().any(|q| q.topic == topic)
+}
 
 #[test]
 fn a_member_with_a_damaged_disk_refuses_to_start() {
@@ -22,11 +26,7 @@ fn a_member_with_a_damaged_disk_refuses_to_start() {
     assert_eq!(linked_steps(&why), [damaged, refused]);
     assert_says(&session, &why, "can't tell how it voted");
     assert_rule(&why, Rule::DurableVote);
-    assert!(
-        suggest_questions(&session)
-            .iter()
-            .any(|offer| offer.topic == Topic::Start(member))
-    );
+    assert!(is_suggested(&session, Topic::Start(member)));
 }
 
 #[test]
@@ -47,11 +47,7 @@ fn violation_cites_both_observations_and_the_disabled_rule() {
     );
     assert_says(&session, &why, "A rule is disabled in this run");
     assert_eq!(why.rule.unwrap().property, violation.property.name());
-    assert!(
-        suggest_questions(&session)
-            .iter()
-            .any(|o| o.topic == Topic::Violation(violated.step))
-    );
+    assert!(is_suggested(&session, Topic::Violation(violated.step)));
 }
 
 #[test]
@@ -97,14 +93,7 @@ fn explanation_ignores_events_after_playhead() {
     session.advance(SECOND);
     session.seek_position(then);
     let why = explain(&session, Topic::Operation(operation));
-    assert_eq!(
-        Names::default().plain_text(&why.question),
-        "Why is put name joe pending?"
-    );
-    assert!(
-        why.chain
-            .iter()
-            .filter_map(|reason| reason.at)
-            .all(|at| at <= then)
-    );
+    assert_eq!(question_text(&why), "Why is put name joe pending?");
+    let mut positions = why.chain.iter().filter_map(|reason| reason.at);
+    assert!(positions.all(|at| at <= then));
 }

@@ -1,5 +1,5 @@
-//! A quorum is counted among the voters, even if some of them have not started. Learners and removed members do not
-//! count.
+//! Tests that the quorum is computed from the voters, including those that have not started, and excludes learners and
+//! removed members.
 
 use super::*;
 use quorum_cluster::{
@@ -12,7 +12,7 @@ use quorum_view::inspector::why::{Topic, explain};
 use quorum_view::timeline::{Window, timeline};
 use quorum_view::{Names, frame};
 
-/// A cluster whose members have been connected for long enough to be changed.
+/// Returns a cluster whose members have been connected long enough to allow a membership change, and its leader.
 fn stable_cluster(members: usize) -> (Session, NodeId) {
     let mut session = cluster(members, 1);
     let leader = leader(&session);
@@ -20,7 +20,7 @@ fn stable_cluster(members: usize) -> (Session, NodeId) {
     (session, leader)
 }
 
-/// Asks the leader for a change of the membership and waits for it.
+/// Sends a membership change to the leader and asserts that it succeeds.
 fn change_membership(session: &mut Session, leader: NodeId, call: Call) {
     let program = Program {
         endpoints: vec![default_client_url(leader)],
@@ -43,14 +43,11 @@ fn change_membership(session: &mut Session, leader: NodeId, call: Call) {
 
 fn add_member(session: &mut Session, leader: NodeId, learner: bool) {
     let peer_urls = vec!["http://127.0.0.1:42380".to_owned()];
-    change_membership(
-        session,
-        leader,
-        Call::MemberAdd(NewMember { peer_urls, learner }),
-    );
+    let call = Call::MemberAdd(NewMember { peer_urls, learner });
+    change_membership(session, leader, call);
 }
 
-/// Quorum, voters, and how many more may fail.
+/// Returns the quorum size, the number of voters and the fault tolerance.
 fn quorum_stats(session: &Session) -> (usize, usize, Option<usize>) {
     let vitals = frame(session).vitals;
     (vitals.quorum, vitals.voters, vitals.fault_tolerance())
@@ -87,7 +84,7 @@ fn learner_does_not_count_toward_quorum() {
     assert_says(&session, &no_leader, "At most 1 of 3 voters are running");
     act(&mut session, Action::Crash { member: leader });
     act(&mut session, Action::Crash { member: NodeId(4) });
-    assert_eq!(quorum_stats(&session), (2, 3, None), "so the disks say");
+    assert_eq!(quorum_stats(&session), (2, 3, None), "read from the disks");
 }
 
 #[test]
@@ -99,7 +96,7 @@ fn unstarted_voter_counts_as_down() {
     add_member(&mut session, leader, false);
     assert_eq!(quorum_stats(&session), (3, 4, Some(0)));
     assert!(status_line(&session).contains("One member is behind"));
-    // When it was committed there were three.
+    // The entry was committed while there were three voters.
     let before = explain(&session, Topic::Entry(index, term));
     assert_says(&session, &before, "of 3 voters form a quorum");
     act(&mut session, Action::Join { member: NodeId(4) });
@@ -122,15 +119,11 @@ fn removed_member_does_not_count_toward_quorum() {
     let (index, term) = last_entry(&session, leader);
     let committed = explain(&session, Topic::Entry(index, term));
     assert_says(&session, &committed, "of 3 voters form a quorum");
-    // Its process has ended, and its disk is fine.
+    // A removed member has exited, but its disk is intact.
     let removed = others(&session, &[leader])[0];
     let ended = explain(&session, Topic::Start(removed));
     assert_says(&session, &ended, "was permanently removed");
-    assert!(
-        !reason_texts(&ended)
-            .iter()
-            .any(|text| text.contains("corrupt"))
-    );
+    assert!(find_reason(&ended, "corrupt").is_none());
     assert_eq!(frame(&session).members.len(), 3);
 }
 
@@ -152,15 +145,15 @@ fn member_removed_while_down_is_hidden() {
     };
     assert_eq!(shown(&session), others(&session, &[gone]));
     let lane = |session: &Session| {
-        let picture = timeline(session, Window::whole(session.end().time), 1_000);
-        let lane = picture.lanes.into_iter().find(|lane| lane.member == gone);
+        let view = timeline(session, Window::whole(session.end().time), 1_000);
+        let lane = view.lanes.into_iter().find(|lane| lane.member == gone);
         lane.unwrap().bars.last().unwrap().to
     };
     assert!(lane(&session) < 1_000, "its lane ends where it was removed");
     session.seek(before);
-    assert_eq!(shown(&session).len(), 5, "then it was there");
+    assert_eq!(shown(&session).len(), 5, "it is shown before its removal");
     session.go_live();
-    // It comes back with its old disk, until the others tell it that it was removed.
+    // The member runs from its old disk until its peers tell it that it was removed.
     act(&mut session, Action::Restart { member: gone });
     let frame = frame(&session);
     let back = frame.members.iter().find(|member| member.id == gone);

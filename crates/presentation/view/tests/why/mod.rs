@@ -1,4 +1,4 @@
-//! "Why?": for each kind of question the chain of facts, their moments, and the rule at the end.
+//! Tests of *Why?* explanations (their reasons, timeline links and Raft rule), and helpers that the tests share.
 
 mod elections;
 mod entries;
@@ -14,7 +14,7 @@ use quorum_raft::rules::Rule;
 use quorum_raft::{Event, Index, NodeId, Term};
 use quorum_timeline::Session;
 use quorum_view::Names;
-use quorum_view::inspector::why::{Explanation, Topic};
+use quorum_view::inspector::why::{Explanation, Reason, Topic};
 
 pub fn run_until(
     session: &mut Session,
@@ -22,7 +22,7 @@ pub fn run_until(
     pred: impl Fn(&TraceEvent) -> bool,
 ) -> TraceEvent {
     for _ in 0..20_000 {
-        assert!(session.step(), "nothing happens any more: {label}");
+        assert!(session.step(), "no events left while waiting for: {label}");
         let step = session.steps();
         let trace = session.trace();
         let mut latest = trace.iter().rev().take_while(|event| event.step == step);
@@ -30,7 +30,7 @@ pub fn run_until(
             return found.clone();
         }
     }
-    panic!("never seen: {label}");
+    panic!("timed out waiting for: {label}");
 }
 
 pub fn last_entry(session: &Session, member: NodeId) -> (Index, Term) {
@@ -39,39 +39,39 @@ pub fn last_entry(session: &Session, member: NodeId) -> (Index, Term) {
     (last, node.node().term_at(last).unwrap())
 }
 
-pub fn reason_texts(why: &Explanation) -> Vec<String> {
-    why.chain
-        .iter()
-        .map(|reason| Names::default().plain_text(&reason.sentence))
-        .collect()
+pub fn question_text(why: &Explanation) -> String {
+    Names::default().plain_text(&why.question)
 }
 
-/// The chain holds this sentence, whose moment is right: something happened in that step.
+fn reason_text(reason: &Reason) -> String {
+    Names::default().plain_text(&reason.sentence)
+}
+
+pub fn reason_texts(why: &Explanation) -> Vec<String> {
+    why.chain.iter().map(reason_text).collect()
+}
+
+/// Returns the first reason that contains `text`.
+pub fn find_reason<'a>(why: &'a Explanation, text: &str) -> Option<&'a Reason> {
+    why.chain.iter().find(|r| reason_text(r).contains(text))
+}
+
+/// Asserts that a reason contains `text` and that its position, if any, is that of a trace event.
 pub fn assert_says(session: &Session, why: &Explanation, text: &str) {
-    let found = why
-        .chain
-        .iter()
-        .find(|r| Names::default().plain_text(&r.sentence).contains(text));
-    let reason = found.unwrap_or_else(|| panic!("not told: {text}\n{:#?}", reason_texts(why)));
+    let found = find_reason(why, text);
+    let reason = found.unwrap_or_else(|| panic!("missing: {text}\n{:#?}", reason_texts(why)));
     if let Some(at) = reason.at {
         let mut events = session.trace().iter();
         let exists = events.any(|event| event.step == at.step && event.time == at.time);
-        assert!(exists, "no fact at {at:?}: {text}");
+        assert!(exists, "no trace event at {at:?}: {text}");
     }
 }
 
-/// Like [`assert_says`], and it links to a moment.
+/// Like [`assert_says`], but also requires the reason to have a position, and returns its step.
 pub fn linked_step(session: &Session, why: &Explanation, text: &str) -> u64 {
     assert_says(session, why, text);
-    let found = why
-        .chain
-        .iter()
-        .find(|r| Names::default().plain_text(&r.sentence).contains(text));
-    found
-        .unwrap()
-        .at
-        .unwrap_or_else(|| panic!("no moment: {text}"))
-        .step
+    let at = find_reason(why, text).unwrap().at;
+    at.unwrap_or_else(|| panic!("no position: {text}")).step
 }
 
 pub fn assert_rule(why: &Explanation, rule: Rule) {
@@ -83,13 +83,13 @@ pub fn assert_rule(why: &Explanation, rule: Rule) {
     );
 }
 
-/// The steps that an explanation leads back to.
+/// Returns the simulation steps that an explanation's reasons link to.
 pub fn linked_steps(why: &Explanation) -> Vec<u64> {
     let positions = why.chain.iter().filter_map(|reason| reason.at);
     positions.map(|at| at.step).collect()
 }
 
-/// The question about the vote that this event refuses.
+/// Returns the *Why?* topic for the vote that the trace event `refused` rejects.
 pub fn refusal_topic(candidate: NodeId, voter: NodeId, refused: &TraceEvent) -> Topic {
     let TraceEventKind::Learned {
         event: Event::VoteRefused { term, pre, .. },

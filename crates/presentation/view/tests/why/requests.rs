@@ -1,4 +1,4 @@
-//! Why a request waits, fails, or reads what is old.
+//! Tests of the *Why?* explanations for pending, failed and stale client requests.
 
 use super::*;
 use quorum_cluster::{Action, ClientId, Links, OperationId, WorldOptions};
@@ -6,7 +6,6 @@ use quorum_kv::Request;
 use quorum_raft::rules::{Rule, Rules};
 use quorum_raft::{ReadMode, Role};
 use quorum_sim::{ClockRate, DiskOptions};
-use quorum_view::Names;
 use quorum_view::inspector::why::{OutcomeTone, Topic, explain};
 
 #[test]
@@ -20,23 +19,14 @@ fn minority_write_is_pending_then_lost_when_overwritten() {
     let operation = put(&mut session, leader, "joe");
     session.advance(60_000);
     let waits = explain(&session, Topic::Operation(operation));
-    assert_eq!(
-        Names::default().plain_text(&waits.question),
-        "Why is put name joe pending?"
-    );
+    assert_eq!(question_text(&waits), "Why is put name joe pending?");
     linked_step(&session, &waits, "The write becomes entry");
-    assert_says(
-        &session,
-        &waits,
-        "A commit needs acknowledgements from 3 of 5 voters",
-    );
+    let text = "A commit needs acknowledgements from 3 of 5 voters";
+    assert_says(&session, &waits, text);
     assert_eq!(linked_step(&session, &waits, "is cut"), cut);
     session.advance(2 * SECOND);
     let failed = explain(&session, Topic::Operation(operation));
-    assert_eq!(
-        Names::default().plain_text(&failed.question),
-        "Why did put name joe fail?"
-    );
+    assert_eq!(question_text(&failed), "Why did put name joe fail?");
     linked_step(&session, &failed, "client A gives up");
     let never = "The write was never applied and never will be";
     let is_explained = |session: &Session| {
@@ -55,20 +45,16 @@ fn minority_write_is_pending_then_lost_when_overwritten() {
         replaced
     };
     is_explained(&session);
-    // When the network is whole again, no log has the entry any more.
+    // After the partition heals, no log has the entry any more.
     act(&mut session, Action::Heal);
     session.advance(SECOND);
     let replaced = is_explained(&session);
     let why_then = explain(&session, Topic::Operation(operation));
     linked_step(&session, &why_then, "is elected leader of term 2");
-    // The answer for an earlier moment does not know what came later.
+    // An explanation at an earlier position doesn't mention later events.
     session.seek_step(replaced - 1);
     let before = explain(&session, Topic::Operation(operation));
-    assert!(
-        !reason_texts(&before)
-            .iter()
-            .any(|s| s.contains("later leader"))
-    );
+    assert!(find_reason(&before, "later leader").is_none());
 }
 
 #[test]
@@ -122,19 +108,13 @@ fn write_held_in_transit_may_still_be_applied() {
 #[test]
 fn lost_write_stays_lost_after_log_compaction() {
     let mut options = WorldOptions::with_members(3);
-    (
-        options.raft.compaction_distance,
-        options.raft.compaction_tail,
-    ) = (3, 0);
+    options.raft.compaction_distance = 3;
+    options.raft.compaction_tail = 0;
     let mut session = Session::new(options, 1).unwrap();
     session.advance(SECOND);
     let old = leader(&session);
-    act(
-        &mut session,
-        Action::CutLinks {
-            links: Links::Of(old),
-        },
-    );
+    let links = Links::Of(old);
+    act(&mut session, Action::CutLinks { links });
     let operation = put(&mut session, old, "lost");
     session.advance(2 * SECOND);
     act(&mut session, Action::Heal);
@@ -166,11 +146,8 @@ fn timed_out_write_in_leader_log_may_still_be_applied() {
     session.advance(3 * SECOND);
     let failed = explain(&session, Topic::Operation(operation));
     linked_step(&session, &failed, "The write becomes entry 2");
-    assert_says(
-        &session,
-        &failed,
-        "has not been applied yet, but still could be",
-    );
+    let text = "has not been applied yet, but still could be";
+    assert_says(&session, &failed, text);
     assert_eq!(failed.tone, OutcomeTone::Open);
 }
 
@@ -182,9 +159,9 @@ fn write_applied_without_response_is_explained() {
     session.advance(SECOND);
     let leader = leader(&session);
     let operation = put(&mut session, leader, "joe");
-    // The others store the entry, and the leader does not learn that.
-    let links_to = Links::To(leader);
-    act(&mut session, Action::CutLinks { links: links_to });
+    // The followers persist the entry, but their acknowledgements don't reach the leader.
+    let links = Links::To(leader);
+    act(&mut session, Action::CutLinks { links });
     session.advance(3 * SECOND);
     let failed = explain(&session, Topic::Operation(operation));
     linked_step(&session, &failed, "Entry 2 is now durable");
@@ -195,7 +172,8 @@ fn write_applied_without_response_is_explained() {
     assert_says(&session, &failed, "The write was applied, but the client");
 }
 
-/// A leader that is cut off reads an old value by its lease, or at least could. `fault` is done to the other members before.
+/// Isolates a leader that uses lease-based reads, applies `fault` to the other members, and reads from the old leader
+/// after a new one has committed a write. Returns the session, the old leader and the read.
 fn read_from_isolated_leader(
     rules: Rules,
     fault: fn(NodeId) -> Option<Action>,
@@ -209,7 +187,7 @@ fn read_from_isolated_leader(
     session.advance(2 * SECOND);
     let old = leader(&session);
     put(&mut session, old, "old");
-    // The leader has just looked for its majority, so it leads on for a while.
+    // The leader has just passed check-quorum, so it won't step down for a while.
     session.advance(SECOND / 2);
     let others = others(&session, &[old]);
     let groups = vec![vec![old], others.clone()];
@@ -224,7 +202,7 @@ fn read_from_isolated_leader(
     );
     let new = session.world().leader().unwrap().id();
     put(&mut session, new, "new");
-    run_until(&mut session, "an answer", |event| {
+    run_until(&mut session, "a response", |event| {
         matches!(event.fact, TraceEventKind::Returned { .. })
     });
     let operation = get(&mut session, old, false);
@@ -239,8 +217,7 @@ fn stale_lease_read_cites_lease_and_clock_drift() {
         Some(Action::SetClockRate { member, rate })
     });
     let read = explain(&session, Topic::Operation(operation));
-    let question = Names::default().plain_text(&read.question);
-    assert_eq!(question, "Why did get name return stale data?");
+    assert_eq!(question_text(&read), "Why did get name return stale data?");
     let found = session.branch_violations()[0].later.step;
     let violated = explain(&session, Topic::Violation(found));
     for why in [&read, &violated] {
@@ -261,7 +238,7 @@ fn stale_lease_read_cites_lease_and_clock_drift() {
 #[test]
 fn stale_lease_read_cites_clock_jump() {
     let (session, _, operation) = read_from_isolated_leader(Rules::all(), |member| {
-        // One campaigns at once, and the other may vote.
+        // One member campaigns immediately, and the other becomes free to vote.
         let by_us = if member == NodeId(2) {
             2_000_000
         } else {
@@ -281,11 +258,8 @@ fn stale_read_is_not_blamed_on_expired_lease() {
     let rules = Rules::all().without(Rule::ReadFreshRound);
     let (session, _, operation) = read_from_isolated_leader(rules, |_| None);
     let why = explain(&session, Topic::Operation(operation));
-    assert_says(
-        &session,
-        &why,
-        "responded without waiting for a quorum to confirm",
-    );
+    let text = "responded without waiting for a quorum to confirm";
+    assert_says(&session, &why, text);
     assert_rule(&why, Rule::ReadFreshRound);
 }
 
@@ -296,11 +270,7 @@ fn slow_write_cites_the_slow_disk() {
     let quick = put(&mut session, leader, "joe");
     session.advance(SECOND / 2);
     let quick = explain(&session, Topic::Operation(quick));
-    assert!(quick.chain.iter().all(|reason| {
-        !Names::default()
-            .plain_text(&reason.sentence)
-            .contains("disk")
-    }));
+    assert!(find_reason(&quick, "disk").is_none());
     let disk = DiskOptions {
         sync_us: 100_000,
         ..DiskOptions::default()
@@ -324,24 +294,16 @@ fn a_request_to_a_crashed_member_is_lost() {
     let why = explain(&session, Topic::Operation(operation));
     linked_step(&session, &why, &format!("is lost: infra{member} was down"));
     let next = session.world().next_retry_time(operation).unwrap();
-    assert_says(
-        &session,
-        &why,
-        &format!("The client retries via infra{member} at {next}"),
-    );
+    let text = format!("The client retries via infra{member} at {next}");
+    assert_says(&session, &why, &text);
 }
 
 #[test]
 fn a_read_waits_for_the_confirmation_of_a_majority() {
     let mut session = cluster(3, 1);
     let leader = leader(&session);
-    let rest = others(&session, &[leader]);
-    act(
-        &mut session,
-        Action::Partition {
-            groups: vec![vec![leader], rest],
-        },
-    );
+    let groups = vec![vec![leader], others(&session, &[leader])];
+    act(&mut session, Action::Partition { groups });
     let operation = get(&mut session, leader, false);
     session.advance(60_000);
     let why = explain(&session, Topic::Operation(operation));
@@ -363,22 +325,14 @@ fn serializable_read_from_isolated_member_is_stale() {
     let operation = get(&mut session, isolated, true);
     session.advance(100_000);
     let why = explain(&session, Topic::Operation(operation));
-    assert_eq!(
-        Names::default().plain_text(&why.question),
-        "Why did get name --consistency=s return stale data?"
-    );
+    let question = "Why did get name --consistency=s return stale data?";
+    assert_eq!(question_text(&why), question);
     linked_step(&session, &why, "is at revision 2");
-    linked_step(
-        &session,
-        &why,
-        &format!("infra{isolated}'s response shows revision 1"),
-    );
+    let text = format!("infra{isolated}'s response shows revision 1");
+    linked_step(&session, &why, &text);
     assert_eq!(linked_step(&session, &why, "Network partition"), cut);
-    assert_says(
-        &session,
-        &why,
-        "This is a serializable read (--consistency=s), so",
-    );
+    let text = "This is a serializable read (--consistency=s), so";
+    assert_says(&session, &why, text);
     assert!(linked_steps(&why).is_sorted(), "{:#?}", reason_texts(&why));
-    assert_eq!(why.rule, None, "nobody promised a fresh answer");
+    assert_eq!(why.rule, None, "a serializable read may be stale");
 }

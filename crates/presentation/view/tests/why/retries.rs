@@ -1,24 +1,19 @@
-//! Failed attempts that the client retried.
+//! Tests of the *Why?* explanations for failed attempts that the client retried.
 
 use super::*;
 use quorum_cluster::{Action, ClientId, OperationId, Outcome, Workload};
 use quorum_timeline::RequestEnd;
 use quorum_view::inspector::why::explain;
 
-/// Five members under load, whose leader has crashed.
+/// Runs five members under load, crashes the leader, and lets the cluster recover.
 fn crash_under_load() -> Session {
     let mut session = cluster(5, 7);
     let load = Some(Workload {
         per_second: 50,
         ..Workload::default()
     });
-    act(
-        &mut session,
-        Action::SetLoad {
-            client: ClientId(0),
-            load,
-        },
-    );
+    let client = ClientId(0);
+    act(&mut session, Action::SetLoad { client, load });
     session.advance(SECOND / 2);
     let member = leader(&session);
     act(&mut session, Action::Crash { member });
@@ -43,11 +38,7 @@ fn refused_attempt_links_to_the_retry_that_succeeded() {
     let session = crash_under_load();
     let (refused, last) = find_retried_attempt(&session);
     let why = explain(&session, Topic::Operation(refused));
-    assert!(
-        Names::default()
-            .plain_text(&why.question)
-            .ends_with("retried?")
-    );
+    assert!(question_text(&why).ends_with("retried?"));
     let step = linked_step(&session, &why, " succeeded");
     let is_retry = |event: &TraceEvent| matches!(event.fact, TraceEventKind::Called { operation, .. } if operation == last);
     assert_eq!(
@@ -90,12 +81,9 @@ fn explanation_ignores_retry_outcome_after_playhead() {
     let mut session = crash_under_load();
     let (refused, last) = find_retried_attempt(&session);
     session.seek(session.summary().request(last).unwrap().called);
-    assert_says(
-        &session,
-        &explain(&session, Topic::Operation(refused)),
-        "is still waiting",
-    );
-    // A branch from before the retry forgets it, and links it again when it happens.
+    let why = explain(&session, Topic::Operation(refused));
+    assert_says(&session, &why, "is still waiting");
+    // A branch forked before the retry has no link to it until the retry happens again.
     session.seek(session.summary().request(refused).unwrap().called);
     session.fork();
     assert_eq!(session.summary().retries_of_request(refused).next(), None);

@@ -1,4 +1,4 @@
-//! The links of answers lead to the moments that their sentences describe.
+//! Tests that each reason in a *Why?* explanation links to the simulation step that it describes.
 
 use super::*;
 use quorum_chaos::{Case, Profile};
@@ -7,7 +7,7 @@ use quorum_raft::rules::Rules;
 use quorum_view::TextSpan;
 use quorum_view::inspector::why::{explain, suggest_questions};
 
-/// Random runs of five members, each at its end.
+/// Returns randomized five-member simulation runs, each with the playhead at its end.
 fn random_runs() -> impl Iterator<Item = Session> {
     let profiles = [
         Profile::Lossy,
@@ -38,7 +38,7 @@ fn linked_step_is_in_the_past_and_involves_a_member_that_the_sentence_names() {
             session.seek_step(step);
             let explanations = suggest_questions(&session)
                 .into_iter()
-                .map(|offer| explain(&session, offer.topic));
+                .map(|question| explain(&session, question.topic));
             for reason in explanations.flat_map(|why| why.chain) {
                 let Some(at) = reason.at else { continue };
                 let text = Names::default().plain_text(&reason.sentence);

@@ -1,5 +1,5 @@
-//! The properties that are checked after every step: how often each was checked, with what result, and for a violation
-//! the two observations that contradict each other, with their moments.
+//! View model of the inspector's checks page: the check count and result of each safety property, and the contradicting
+//! observations behind each violation.
 
 #[cfg(test)]
 mod tests;
@@ -20,27 +20,27 @@ use quorum_sim::SimTime;
 use quorum_timeline::{Position, Session};
 use quorum_words::tr;
 
-/// How many violations of a property are shown; the rest is only counted.
+/// The maximum number of violations listed per property. The rest are only counted.
 const MAX_VIOLATIONS_SHOWN: usize = 3;
-/// How many answers of a violation are shown.
+/// The maximum number of client operations listed as evidence for one violation.
 const MAX_OPERATIONS: usize = 6;
 
-/// The results of all checks.
+/// The results of checking all safety properties.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct ChecksView {
-    /// The properties in the order in which they are shown.
+    /// One row per property, in display order.
     pub rows: Vec<CheckRow>,
-    /// The rules of Raft that are switched off in this run.
+    /// The Raft rules that are switched off in this simulation run.
     pub rules: Vec<DisabledRule>,
-    /// The number of checks of all properties.
+    /// The total number of checks over all properties.
     pub checked: u64,
-    /// How many properties are violated.
+    /// The number of violated properties.
     pub violated: usize,
-    /// Where the playhead is.
+    /// The position of the playhead.
     pub now: Position,
 }
 
-/// The result of checking a property.
+/// The result of checking a safety property.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CheckStatus {
     /// There was nothing to check yet.
@@ -48,57 +48,60 @@ pub enum CheckStatus {
     /// The property holds so far.
     Holds,
     Violated,
-    /// The check gave up on some groups of keys, since it would take too many steps.
+    /// The linearizability checker exceeded its search budget for some groups of keys.
     Unknown {
-        /// How many steps of the specification one answer may take.
+        /// The maximum number of search steps per response.
         budget: u64,
-        /// How many groups of keys are undecided.
+        /// The number of undecided groups of keys.
         groups: u64,
     },
 }
 
-/// A property, with the results of its checks.
+/// A safety property and the results of checking it.
 #[derive(Clone, PartialEq, Debug)]
 pub struct CheckRow {
     pub property: Property,
     pub name: String,
-    /// What it demands.
+    /// A description of what the property requires.
+    #[doc(alias = "description")]
     pub demand: &'static str,
     pub checked: u64,
-    /// How often it did not hold.
+    /// The number of failed checks.
     pub violated: u64,
     pub verdict: CheckStatus,
-    /// The first violations on this branch, even those after the playhead. Each is a list of observations that
-    /// contradict each other, the latest last.
+    /// The first few violations on the current branch, including those after the playhead. Each is a list of
+    /// contradicting observations, oldest first.
     pub violations: Vec<Vec<EvidenceView>>,
-    /// When the first violation is found, if that is after the playhead.
+    /// The position of the first violation, if it is after the playhead.
     pub later: Option<Position>,
 }
 
-/// An observation that contradicts another one.
+/// One of the contradicting observations that make up a safety violation.
 #[derive(Clone, PartialEq, Debug)]
 pub struct EvidenceView {
-    /// Half a sentence, or a request with its answer.
+    /// A clause that describes the observation, or a client request with its response.
     pub claim: String,
     pub at: Position,
-    /// The operation that it is about.
+    /// The client operation that was observed, if any.
     pub operation: Option<OperationId>,
 }
 
-/// A rule of Raft that is switched off.
+/// A Raft rule that is switched off in the simulation run.
 #[derive(Clone, PartialEq, Debug)]
 pub struct DisabledRule {
-    /// The rule in one sentence.
+    /// A one-sentence statement of the rule.
+    #[doc(alias = "description")]
     pub sentence: &'static str,
-    /// Where it comes from.
+    /// The source of the rule, such as a section of the Raft paper.
     pub section: &'static str,
-    /// The property that it protects.
+    /// The name of the safety property that the rule protects.
     pub property: String,
-    /// What goes wrong without it.
+    /// A description of what can go wrong with the rule switched off.
+    #[doc(alias = "consequence")]
     pub without: &'static str,
 }
 
-/// A promise that a run breaks: a property that must always hold, and when it first did not.
+/// A violated safety property and the position of its first violation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ViolatedProperty {
     pub property: Property,
@@ -106,16 +109,14 @@ pub struct ViolatedProperty {
 }
 
 impl ViolatedProperty {
-    /// `Leader Completeness is violated`
+    /// Returns a message such as `Leader Completeness is violated`.
     pub fn description(self) -> String {
-        tr!(
-            "checks.is-violated",
-            property = rules::property_name(self.property)
-        )
+        let name = rules::property_name(self.property);
+        tr!("checks.is-violated", property = name)
     }
 }
 
-/// The promises that the current branch breaks, even those after the playhead, the first before the others.
+/// Returns the safety properties violated on the current branch, even after the playhead, in order of first violation.
 pub fn violated_properties(session: &Session) -> Vec<ViolatedProperty> {
     let mut violated: Vec<ViolatedProperty> = Vec::new();
     for violation in session.branch_violations() {
@@ -128,7 +129,7 @@ pub fn violated_properties(session: &Session) -> Vec<ViolatedProperty> {
     violated
 }
 
-/// The results of all checks up to the playhead.
+/// Returns the results of all safety checks up to the playhead.
 pub fn checks(session: &Session) -> ChecksView {
     let checker = session.checker();
     let undecided = checker.undecided_count();
@@ -148,10 +149,8 @@ pub fn checks(session: &Session) -> ChecksView {
             0 => CheckStatus::NotYet,
             _ => CheckStatus::Holds,
         };
-        let found = session.branch_violations().iter();
-        let mut found = found
-            .filter(|violation| violation.property == property)
-            .peekable();
+        let all = session.branch_violations().iter();
+        let mut found = all.filter(|v| v.property == property).peekable();
         let first = found.peek().map(|violation| observed_at(&violation.later));
         view.checked += count.checked;
         view.violated += usize::from(count.violated > 0);
@@ -181,8 +180,8 @@ pub fn checks(session: &Session) -> ChecksView {
     view
 }
 
-/// The observations that contradict each other, the latest last. If they are answers to clients, the requests and
-/// answers themselves are shown, which say it best.
+/// Returns the contradicting observations of a safety violation, oldest first. If they are responses to clients, the
+/// requests and responses themselves are returned, because they are clearer than a description.
 pub(crate) fn evidence_views(session: &Session, violation: &Violation) -> Vec<EvidenceView> {
     let names = Names::from_world(session.world());
     let ops = conflicting_operations(session, violation);
@@ -202,15 +201,13 @@ pub(crate) fn evidence_views(session: &Session, violation: &Violation) -> Vec<Ev
         operation: None,
     };
     if ops.is_empty() {
-        [&violation.earlier, &violation.later]
-            .map(from_claim)
-            .into()
+        Vec::from([&violation.earlier, &violation.later].map(from_claim))
     } else {
         ops.iter().map(from_operation).collect()
     }
 }
 
-/// A violation in one sentence.
+/// Describes a safety violation in one sentence.
 pub(crate) fn describe_violation(
     session: &Session,
     violation: &Violation,
@@ -221,20 +218,17 @@ pub(crate) fn describe_violation(
         Some(op) => format_operation(op),
         None => names.localize(&evidence.claim),
     };
-    let earlier = claim(&violation.earlier, ops.first());
-    let later = claim(&violation.later, ops.last());
-    let violated = violation
-        .property
-        .violation_message(earlier.into(), later.into());
-    names.localize(&violated)
+    let earlier = claim(&violation.earlier, ops.first()).into();
+    let later = claim(&violation.later, ops.last()).into();
+    names.localize(&violation.property.violation_message(earlier, later))
 }
 
-/// The operations whose answers contradict each other: two at least, or none.
+/// Returns the client operations whose responses contradict each other: either none or at least two.
 fn conflicting_operations<'a>(session: &'a Session, violation: &Violation) -> Vec<&'a Operation> {
     let (conflicting, ordered) = conflict_and_order(violation);
     let mut before = ordered.first().copied();
     if violation.property == Property::Linearizability {
-        // A single answer contradicts what was settled before its request: most clearly the latest write.
+        // A lone response contradicts writes that completed before its request. The latest one shows that best.
         before = match conflicting {
             [id] => last_write_before(session, *id),
             _ => None,
@@ -244,13 +238,10 @@ fn conflicting_operations<'a>(session: &'a Session, violation: &Violation) -> Ve
     let ops: Vec<&Operation> = ids
         .filter_map(|id| find_operation(session.branch_operations(), *id))
         .collect();
-    match ops.len() {
-        1 => Vec::new(),
-        _ => ops,
-    }
+    if ops.len() == 1 { Vec::new() } else { ops }
 }
 
-/// The latest write of the same keys that was answered before an operation was called.
+/// Returns the latest write that shares a key with operation `id` and was acknowledged before `id` was invoked.
 #[doc(hidden)]
 pub fn last_write_before(session: &Session, id: OperationId) -> Option<OperationId> {
     let target = find_operation(session.branch_operations(), id)?;
@@ -263,7 +254,7 @@ pub fn last_write_before(session: &Session, id: OperationId) -> Option<Operation
     })
 }
 
-/// A client, its request and the answer, in one line.
+/// Formats a client operation on one line: `client A: get a → a old`.
 fn format_operation(operation: &Operation) -> String {
     let view = operation_view(operation);
     let response = match view.outcome {
@@ -276,18 +267,15 @@ fn format_operation(operation: &Operation) -> String {
     format!("{}: {}", client_name(operation.client), clipped(&line, 100))
 }
 
-/// The moment at which the answer came.
+/// Returns the timeline position at which the client received the operation's response.
 fn response_position(session: &Session, operation: &Operation) -> Position {
-    let time = operation
-        .returned
-        .as_ref()
-        .map_or(operation.called, |(at, _)| *at);
+    let returned = operation.returned.as_ref();
+    let time = returned.map_or(operation.called, |(at, _)| *at);
     let is_return = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Returned { operation: id, .. } if *id == operation.id);
     let trace = session.branch_trace();
     let mut events = trace.between(time, SimTime(time.0 + 1));
-    let step = events
-        .find(|event| is_return(&event.fact))
-        .map_or(0, |event| event.step);
+    let event = events.find(|event| is_return(&event.fact));
+    let step = event.map_or(0, |event| event.step);
     Position { step, time }
 }
 

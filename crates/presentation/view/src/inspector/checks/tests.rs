@@ -1,46 +1,33 @@
+//! Tests of the view model of the inspector's checks page.
+
 use super::*;
-use crate::test_support::{self, stale_read_session};
+use crate::test_support::{send, stale_read_session};
 use quorum_cluster::WorldOptions;
 use quorum_kv::Request;
-use quorum_raft::NodeId;
-
-fn send(session: &mut Session, member: NodeId, request: Request) {
-    test_support::send(session, 0, member, request);
-    session.advance(200_000);
-}
 
 fn find_row(view: &ChecksView, property: Property) -> &CheckRow {
-    view.rows
-        .iter()
-        .find(|row| row.property == property)
-        .unwrap()
+    let mut rows = view.rows.iter();
+    rows.find(|row| row.property == property).unwrap()
 }
 
 #[test]
 fn lists_every_property_with_its_check_count() {
     let mut session = Session::new(WorldOptions::with_members(3), 1).unwrap();
-    let before = checks(&session);
-    assert_eq!(
-        find_row(&before, Property::Linearizability).verdict,
-        CheckStatus::NotYet
-    );
+    let verdict = |view: &ChecksView| find_row(view, Property::Linearizability).verdict;
+    assert_eq!(verdict(&checks(&session)), CheckStatus::NotYet);
     session.advance(1_000_000);
     let leader = session.world().leader().unwrap().id();
-    send(&mut session, leader, Request::put("a", "1"));
+    send(&mut session, 0, leader, Request::put("a", "1"));
+    session.advance(200_000);
     let view = checks(&session);
     let listed: Vec<Property> = view.rows.iter().map(|row| row.property).collect();
     assert_eq!(listed, Property::ALL);
     assert_eq!((view.violated, view.rules.len()), (0, 0));
-    assert_eq!(
-        find_row(&view, Property::Linearizability).verdict,
-        CheckStatus::Holds
-    );
-    assert_eq!(
-        view.checked,
-        view.rows.iter().map(|row| row.checked).sum::<u64>()
-    );
+    assert_eq!(verdict(&view), CheckStatus::Holds);
+    let total: u64 = view.rows.iter().map(|row| row.checked).sum();
+    assert_eq!(view.checked, total);
     assert!(find_row(&view, Property::LogMatching).checked > 0);
-    // In the past it had been looked at less often.
+    // Seeking backward lowers the check count.
     session.seek_step(10);
     assert!(checks(&session).checked < view.checked);
 }
@@ -57,7 +44,7 @@ fn violation_lists_conflicting_operations_with_positions() {
         panic!("{:?}", row.violations[0]);
     };
     assert!(earlier.at < later.at);
-    // Each moment is that of an answer.
+    // Each position is that of a response.
     for evidence in [earlier, later] {
         let mut events = session.trace().iter();
         let found = events.find(|event| event.step == evidence.at.step).unwrap();

@@ -1,36 +1,36 @@
-//! Makes keys and values legible, whatever bytes they are.
+//! Formats arbitrary key and value bytes for display: escaped text, indented JSON, YAML or a hex dump.
 
 use super::json;
 use std::fmt::Write;
 
-/// How many bytes of a value are shown.
+/// The maximum number of bytes of a value to display. Indented JSON may be twice as long.
 pub const MAX_VALUE_BYTES: usize = 16_384;
-/// How many bytes of a binary value are shown in a line.
+/// The number of bytes per line of a hex dump.
 const BYTES_PER_LINE: usize = 8;
 
-/// The format of a value.
+/// The detected format of an etcd value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ValueFormat {
-    /// Plain text.
     Text,
-    /// JSON, shown with a line for each item.
+    /// JSON, shown indented.
     Json,
-    /// YAML, shown as it is.
+    /// YAML, shown unchanged.
     Yaml,
-    /// Anything else, shown as hexadecimal bytes.
+    /// Any other data, shown as a hex dump.
     Binary,
 }
 
-/// A value as legible text.
+/// An etcd value formatted for display.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FormattedValue {
     pub kind: ValueFormat,
     pub text: String,
-    /// How many bytes are left out at the end.
+    /// The number of bytes truncated from the end.
+    #[doc(alias = "truncated_bytes")]
     pub left_out: usize,
 }
 
-/// Bytes in one line: characters as they are, everything else as `\n` or `\xff`.
+/// Converts bytes to one line of text, with escapes such as `\n` and `\xff` for unprintable or invalid bytes.
 pub fn escape_bytes(bytes: &[u8]) -> String {
     let mut text = String::new();
     for chunk in bytes.utf8_chunks() {
@@ -39,33 +39,29 @@ pub fn escape_bytes(bytes: &[u8]) -> String {
                 '\n' => text.push_str("\\n"),
                 '\t' => text.push_str("\\t"),
                 '\\' => text.push_str("\\\\"),
-                c if is_unprintable(c) => c
-                    .to_string()
-                    .bytes()
-                    .for_each(|byte| push_hex_escape(&mut text, byte)),
+                c if is_unprintable(c) => push_hex_escapes(&mut text, c.to_string().as_bytes()),
                 c => text.push(c),
             }
         }
-        chunk
-            .invalid()
-            .iter()
-            .for_each(|byte| push_hex_escape(&mut text, *byte));
+        push_hex_escapes(&mut text, chunk.invalid());
     }
     text
 }
 
-/// Characters that nobody can see, or that turn the text around them.
+/// Returns whether `c` is a control character, a zero-width character or a bidirectional text control.
 fn is_unprintable(c: char) -> bool {
     c.is_control()
         || matches!(c, '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
 
-fn push_hex_escape(text: &mut String, byte: u8) {
-    // Writing to a string cannot fail.
-    let _ = write!(text, "\\x{byte:02x}");
+fn push_hex_escapes(text: &mut String, bytes: &[u8]) {
+    for byte in bytes {
+        // Writing to a string cannot fail.
+        let _ = write!(text, "\\x{byte:02x}");
+    }
 }
 
-/// A value as it is shown where there is room for it.
+/// Detects the format of a value and formats it for multi-line display, truncating it if it is too long.
 pub fn format_value(value: &[u8]) -> FormattedValue {
     let utf8 = std::str::from_utf8(value).ok().filter(|text| is_text(text));
     if let Some(text) = utf8.and_then(json::pretty_print) {
@@ -84,7 +80,7 @@ pub fn format_value(value: &[u8]) -> FormattedValue {
             } else {
                 ValueFormat::Text
             };
-            // A character that is cut in two is left out.
+            // Drops a multi-byte character that the truncation split.
             let shown = shown.utf8_chunks().next().map_or("", |chunk| chunk.valid());
             (kind, shown.to_owned())
         }
@@ -98,13 +94,12 @@ pub fn format_value(value: &[u8]) -> FormattedValue {
 }
 
 fn is_text(text: &str) -> bool {
-    !text
-        .chars()
-        .any(|c| is_unprintable(c) && !matches!(c, '\n' | '\t' | '\r'))
+    let is_allowed = |c| !is_unprintable(c) || matches!(c, '\n' | '\t' | '\r');
+    text.chars().all(is_allowed)
 }
 
-/// Whether it reads like YAML: several lines, each one at the margin a `key: value`, an item or a
-/// comment, and none indented with tabs.
+/// Returns whether `text` looks like YAML: it has several lines, none is indented with a tab, and every unindented line
+/// is a `key: value` pair, a list item or a comment.
 fn is_yaml(text: &str) -> bool {
     let lines = || text.lines().filter(|line| !line.trim().is_empty());
     let is_top_level = |line: &str| {
@@ -118,14 +113,11 @@ fn is_yaml(text: &str) -> bool {
     };
     lines().count() > 1
         && !text.contains("\n\t")
-        && lines().all(|line| match line.as_bytes()[0] {
-            b' ' => true,
-            _ => is_top_level(line),
-        })
+        && lines().all(|line| line.starts_with(' ') || is_top_level(line))
         && lines().next().is_some_and(is_top_level)
 }
 
-/// A hex dump: places, bytes and the characters that they stand for.
+/// Formats bytes as a hex dump with offset, hexadecimal and ASCII columns.
 fn hex_dump(bytes: &[u8]) -> String {
     let mut text = String::new();
     for (row, line) in bytes.chunks(BYTES_PER_LINE).enumerate() {
@@ -182,10 +174,8 @@ mod tests {
             "---\n- a\n- b: 1\n  c: 2",
             "# x\nspec:\n  image: a:b\n",
         ] {
-            assert_eq!(
-                kind_and_text(yaml.as_bytes()),
-                (ValueFormat::Yaml, yaml.to_owned())
-            );
+            let expected = (ValueFormat::Yaml, yaml.to_owned());
+            assert_eq!(kind_and_text(yaml.as_bytes()), expected);
         }
         for text in [
             "name: joe",
@@ -193,11 +183,8 @@ mod tests {
             "one\ntwo",
             "a:\n\tb: 1",
         ] {
-            assert_eq!(
-                kind_and_text(text.as_bytes()).0,
-                ValueFormat::Text,
-                "{text}"
-            );
+            let (kind, _) = kind_and_text(text.as_bytes());
+            assert_eq!(kind, ValueFormat::Text, "{text}");
         }
     }
 
@@ -205,14 +192,9 @@ mod tests {
     fn binary_data_is_hex_dumped_or_escaped() {
         let value = [0x00, 0xff, b'o', b'k', 1, 2, 3, 4, 5];
         let dump = "0000  00 ff 6f 6b 01 02 03 04  ··ok····\n0008  05                       ·\n";
-        assert_eq!(
-            kind_and_text(&value),
-            (ValueFormat::Binary, dump.to_owned())
-        );
-        assert_eq!(
-            escape_bytes(b"a\x00\xffb\n\\\xc3\xa9"),
-            "a\\x00\\xffb\\n\\\\é"
-        );
+        assert_eq!(kind_and_text(&value), (ValueFormat::Binary, dump.into()));
+        let escaped = escape_bytes(b"a\x00\xffb\n\\\xc3\xa9");
+        assert_eq!(escaped, "a\\x00\\xffb\\n\\\\é");
         assert_eq!(escape_bytes("a\u{202e}b".as_bytes()), "a\\xe2\\x80\\xaeb");
     }
 

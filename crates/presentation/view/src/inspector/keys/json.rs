@@ -1,12 +1,12 @@
-//! Indents JSON.
+//! JSON pretty-printer for etcd values.
 
 use serde::de::IgnoredAny;
 
-/// How deep lists and objects can be nested.
+/// The maximum nesting depth of arrays and objects.
 const MAX_DEPTH: usize = 100;
 
-/// The text with a line for each item, if it is a JSON object or list. Numbers, names and their order stay as they are
-/// written.
+/// Indents a JSON object or array, preserving key order and the spelling of numbers. Returns `None` for any other text,
+/// or if the nesting is too deep.
 pub(super) fn pretty_print(text: &str) -> Option<String> {
     if !text.trim_start().starts_with(['{', '[']) {
         return None;
@@ -25,7 +25,7 @@ pub(super) fn pretty_print(text: &str) -> Option<String> {
         if c.is_ascii_whitespace() {
             continue;
         }
-        // A string ends with a quotation mark, so this is no part of one.
+        // A string ends with a quotation mark, so a trailing bracket can't be part of one.
         let is_first = lines.ends_with(['{', '[']);
         let starts_line = match c {
             '}' | ']' => {

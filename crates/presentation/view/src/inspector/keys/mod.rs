@@ -1,7 +1,7 @@
-//! The keys of a member: a page of a list that may be long, one key with its history, the leases, and differences from
-//! the other members.
+//! View model of the inspector's key browser: a member's key list, one key's revision history, the leases, and
+//! differences from the other members' stores.
 //!
-//! [`list_keys`] reads the stores once; [`keys_view`] looks up only what is in sight.
+//! [`list_keys`] scans the stores once; [`keys_view`] then reads only the visible rows.
 
 mod format;
 mod json;
@@ -18,180 +18,180 @@ use quorum_cluster::{Member, World};
 use quorum_kv::{KeyValue, Store};
 use quorum_raft::{NodeId, Term};
 
-/// How many characters of a key or a value are in the list.
+/// The maximum number of characters of a key or value in the key list.
 const PREVIEW_CHARS: usize = 120;
-/// How many revisions of a key are listed: the latest ones.
+/// The maximum number of revisions listed for a key. The latest ones are listed.
 const MAX_REVISIONS: usize = 100;
-/// How many leases are listed.
 const MAX_LEASES: usize = 50;
 
-/// Which keys are listed.
+/// A filter for the key list.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Filter {
-    /// Keys that exist, at this member or at another one.
+    /// Keys that exist on at least one running member.
     #[default]
     Present,
-    /// Deleted keys, too, as long as some revision of them is kept.
+    /// Existing keys, plus deleted keys that have not been compacted yet.
     Deleted,
-    /// Keys of which members have different versions.
+    /// Keys whose latest version differs between members.
     Different,
 }
 
-/// The keys to show.
+/// The member, key prefix and filter that select the keys to list.
 #[derive(Clone, PartialEq, Debug)]
 pub struct KeyQuery {
     pub member: NodeId,
-    /// How the keys begin, as [`escape_bytes`] text.
+    /// The key prefix, either literal or escaped as by [`escape_bytes`].
     pub prefix: String,
     pub filter: Filter,
 }
 
-/// A member's keys.
+/// View model of one member's key-value store.
 #[derive(Clone, PartialEq, Debug)]
 pub struct KeysView {
     pub member: NodeId,
-    /// Whether the member runs. If it does not, its store is gone with its memory.
+    /// Whether the member is running. A stopped member has no store in memory.
     pub running: bool,
-    /// The revision of its store.
+    /// The current revision of the member's store.
     pub revision: u64,
-    /// The history before this revision is compacted; -1 if none is.
+    /// The revision before which the history is compacted, or -1 if it has never been compacted.
     pub compacted: i64,
-    /// How far the stores of all members are.
+    /// The store revision of every member.
     pub stores: Vec<StoreView>,
-    /// How many keys there are in the list.
+    /// The total number of keys in the list.
     pub total: usize,
-    /// The place of the first row in the list.
+    /// The list index of the first visible row.
     pub first: usize,
-    /// The rows that are in sight.
+    /// The visible rows.
     pub rows: Vec<KeyRow>,
-    /// The key that is open.
+    /// The details of the selected key, if any.
     pub open: Option<KeyPage>,
-    /// The leases in the order of their ids: the first ones.
+    /// The first leases, ordered by ID.
     pub leases: Vec<LeaseView>,
-    /// How many leases there are beside those.
+    /// The number of leases omitted from `leases`.
     pub more_leases: usize,
 }
 
-/// How far the store of a member is.
+/// The revision of a member's store, and its lag behind the other members.
 #[derive(Clone, PartialEq, Debug)]
 pub struct StoreView {
     pub member: NodeId,
-    /// Decides the hue of the member.
+    /// The member's term, which determines its colour.
     pub term: Term,
-    /// The revision of its store; `None` while it is down.
+    /// The store's revision, or `None` while the member is down.
     pub revision: Option<u64>,
-    /// How many revisions it is behind the one that is furthest.
+    /// The number of revisions by which the store lags behind the most up-to-date member.
     pub behind: u64,
 }
 
-/// A key in the list.
+/// A row of the key list.
 #[derive(Clone, PartialEq, Debug)]
 pub struct KeyRow {
     pub key: Bytes,
-    /// The key as legible text.
+    /// The key, escaped for display.
     pub name: String,
-    /// What the member has.
+    /// The key's state on the inspected member.
+    #[doc(alias = "local_state")]
     pub here: KeyState,
-    /// The members that have something else.
+    /// The other members on which the key's state differs.
+    #[doc(alias = "differing_replicas")]
     pub elsewhere: Vec<DifferingReplica>,
 }
 
-/// What a member has under a key.
+/// The state of a key in one member's store.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum KeyState {
-    /// The key with the beginning of its value in one line, and its numbers.
+    /// The key exists. `value` is a one-line preview of its value.
+    #[doc(alias = "Present")]
     There {
         value: String,
-        /// The revision that created it.
+        /// The revision that created the key.
         created: u64,
         /// The revision of the last put.
         modified: u64,
-        /// How many times it was put since it was created.
+        /// The number of puts since the key was created.
         version: u64,
-        /// The lease that it is attached to.
+        /// The ID of the lease that the key is attached to, if any.
         lease: Option<String>,
     },
     /// The key was deleted in this revision.
     Deleted(u64),
-    /// The member knows nothing of the key.
+    /// The store has no version of the key.
     Absent,
 }
 
-/// Why two members have different versions of a key.
+/// The reason why another member's version of a key differs from the inspected member's.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Lag {
-    /// The other one has not applied the change yet.
+    /// The other member has not applied the change yet.
     Behind,
-    /// The other one has applied a change that this one has not.
+    /// The other member has applied a change that the inspected member has not.
     Ahead,
-    /// Both have applied the same revisions, and yet they differ. This must never happen.
+    /// Replication lag doesn't explain the difference: the stores have diverged. This must never happen.
     Conflict,
 }
 
-/// What another member has under a key.
+/// Another member whose version of a key differs from the inspected member's.
 #[derive(Clone, PartialEq, Debug)]
 pub struct DifferingReplica {
     pub member: NodeId,
-    /// Decides the hue of the member.
+    /// The member's term, which determines its colour.
     pub term: Term,
-    /// Why it differs.
     pub lag: Lag,
+    #[doc(alias = "state")]
     pub there: KeyState,
 }
 
-/// A key with all that is known of it.
+/// The details of the key that is selected in the key browser.
 #[derive(Clone, PartialEq, Debug)]
 pub struct KeyPage {
-    /// Its row, whether that is in the list or not.
+    /// The key's row, even if the current filter excludes the key from the list.
     pub row: KeyRow,
-    /// Its place in the list.
+    /// The key's index in the key list, or `None` if it is not listed.
+    #[doc(alias = "index")]
     pub place: Option<usize>,
-    /// The whole value.
+    /// The formatted value, or `None` if the key does not currently exist.
     pub value: Option<FormattedValue>,
-    /// The revisions that are kept, the latest first.
+    /// The key's uncompacted revisions, latest first.
     pub history: Vec<KeyRevision>,
-    /// How many older revisions are kept but not listed.
+    /// The number of older uncompacted revisions omitted from `history`.
     pub older: usize,
-    /// How many puts before the oldest one that is kept are compacted; at least that many, if the
-    /// key was deleted before.
+    /// The number of puts to the key that have been compacted. A lower bound if the key was ever deleted.
     pub compacted: u64,
 }
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct KeyRevision {
     pub revision: u64,
-    /// How many times the key was put since it was created; 0 for a delete.
+    /// The number of puts since the key was created, or 0 for a delete.
     pub version: u64,
-    /// The value in one line; empty for a delete.
+    /// A one-line preview of the value; empty for a delete.
     pub value: String,
 }
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct LeaseView {
-    /// Its id as etcdctl shows it.
+    /// The lease ID in hexadecimal, as etcdctl prints it.
     pub id: String,
-    /// The time to live that was granted, in seconds.
+    /// The granted TTL, in seconds.
     pub granted: i64,
-    /// The seconds that are left by the leader's clock; `None` while there is no leader.
+    /// The remaining TTL in seconds by the leader's clock, or `None` while there is no leader.
     pub left: Option<u64>,
-    /// How many keys are attached to it.
+    /// The number of keys attached to the lease.
     pub keys: usize,
-    /// The first of them.
+    /// The first attached key, escaped and truncated; empty if there is none.
     pub first_key: String,
 }
 
 fn member_store(world: &World, id: NodeId) -> Option<&Store> {
-    let server = world.member(id).and_then(Member::server)?;
-    Some(server.store())
+    Some(world.member(id).and_then(Member::server)?.store())
 }
 
 fn running_stores(world: &World) -> impl Iterator<Item = (NodeId, &Store)> {
-    world
-        .members()
-        .filter_map(|member| Some((member.id(), member.server()?.store())))
+    let members = world.members();
+    members.filter_map(|member| Some((member.id(), member.server()?.store())))
 }
 
-/// The keys of the list, in order. Takes time in proportion to the number of keys.
+/// Returns the sorted keys that match `query` on any running member. Takes time linear in the number of keys.
 pub fn list_keys(world: &World, query: &KeyQuery) -> Vec<Bytes> {
     let Some(local) = member_store(world, query.member) else {
         return Vec::new();
@@ -201,7 +201,7 @@ pub fn list_keys(world: &World, query: &KeyQuery) -> Vec<Bytes> {
         |kv: &&KeyValue| (with_deleted || kv.version > 0) && has_prefix(&kv.key, &query.prefix);
     let all = running_stores(world).flat_map(|(_, store)| store.latest_versions().filter(listed));
     let mut keys: Vec<&Bytes> = all.map(|kv| &kv.key).collect();
-    // Each store has its keys in order, so that little is left to sort.
+    // Each store's keys are already sorted, so this sort is cheap.
     keys.shared_sort();
     keys.dedup();
     if query.filter == Filter::Different {
@@ -218,19 +218,20 @@ fn has_prefix(key: &[u8], prefix: &str) -> bool {
         || (prefix.contains('\\') && escape_bytes(key).starts_with(prefix))
 }
 
-/// The newest version that a store has of a key, deletes included.
+/// Returns the latest version of `key` in `store`, which may be a tombstone.
 fn latest_version<'a>(store: &'a Store, key: &[u8]) -> Option<&'a KeyValue> {
     store.history(key).next_back()
 }
 
-/// Whether two newest versions are the same to readers. A delete is the same as no version, since it may be compacted.
+/// Returns whether two versions of a key look the same to a reader. A tombstone equals no version, because compaction
+/// may have removed it.
 fn same_version(a: Option<&KeyValue>, b: Option<&KeyValue>) -> bool {
     let present = |kv: Option<&KeyValue>| kv.is_some_and(|kv| kv.version > 0);
     a == b || !(present(a) || present(b))
 }
 
-/// The rows of `listed` that are in sight, and everything else that is shown. `rows` is the place of the first row, and
-/// the number of rows.
+/// Builds the key browser's view model. `listed` is the result of [`list_keys`], `rows` is the index of the first
+/// visible row and the number of visible rows, and `open` is the selected key.
 pub fn keys_view(
     world: &World,
     query: &KeyQuery,
@@ -239,9 +240,8 @@ pub fn keys_view(
     open: Option<&Bytes>,
 ) -> KeysView {
     let local = member_store(world, query.member);
-    let highest = running_stores(world)
-        .map(|(_, store)| store.revision().0)
-        .max();
+    let revisions = running_stores(world).map(|(_, store)| store.revision().0);
+    let highest = revisions.max();
     let first = rows.0.min(listed.len());
     let last = first.saturating_add(rows.1).min(listed.len());
     let (leases, more_leases) =
@@ -297,7 +297,7 @@ fn key_row(world: &World, local: &Store, key: &Bytes) -> KeyRow {
     }
 }
 
-/// Why two members differ.
+/// Determines why the latest version of a key differs between two stores.
 fn classify_lag(local: (&Store, Option<&KeyValue>), remote: (&Store, Option<&KeyValue>)) -> Lag {
     let changed = |kv: Option<&KeyValue>| kv.map_or(0, |kv| kv.mod_revision.0);
     let (mine, theirs) = (changed(local.1), changed(remote.1));
@@ -308,7 +308,7 @@ fn classify_lag(local: (&Store, Option<&KeyValue>), remote: (&Store, Option<&Key
     } else if mine == theirs || local.0.revision() == remote.0.revision() {
         Lag::Conflict
     } else if theirs == 0 && remote.0.compact_revision() >= mine as i64 {
-        // The delete is compacted there.
+        // The remote store has deleted the key and compacted the tombstone.
         Lag::Ahead
     } else if mine == 0 && local.0.compact_revision() >= theirs as i64 {
         Lag::Behind
@@ -332,11 +332,9 @@ fn key_state(version: Option<&KeyValue>) -> KeyState {
 }
 
 fn value_preview(value: &[u8]) -> String {
-    // A character has at most four bytes.
-    clipped(
-        &escape_bytes(&value[..value.len().min(PREVIEW_CHARS * 4)]),
-        PREVIEW_CHARS,
-    )
+    // A UTF-8 character has at most four bytes.
+    let start = &value[..value.len().min(PREVIEW_CHARS * 4)];
+    clipped(&escape_bytes(start), PREVIEW_CHARS)
 }
 
 fn key_page(world: &World, local: &Store, key: &Bytes, listed: &[Bytes]) -> KeyPage {
@@ -361,7 +359,7 @@ fn key_page(world: &World, local: &Store, key: &Bytes, listed: &[Bytes]) -> KeyP
     }
 }
 
-/// The leases of a store that are listed, and how many others there are.
+/// Returns the first `MAX_LEASES` leases of a store, and the number of leases omitted.
 fn lease_views(world: &World, local: &Store) -> (Vec<LeaseView>, usize) {
     let shown = &local.leases()[..local.leases().len().min(MAX_LEASES)];
     let mut views: Vec<LeaseView> = shown

@@ -1,3 +1,5 @@
+//! Tests of the view model of the inspector's key browser.
+
 use super::*;
 use crate::test_support::{self, three_members};
 use quorum_cluster::Action;
@@ -10,11 +12,10 @@ fn send(session: &mut Session, member: NodeId, request: Request) {
 }
 
 fn key_query(member: NodeId) -> KeyQuery {
-    let (prefix, filter) = (String::new(), Filter::Present);
     KeyQuery {
         member,
-        prefix,
-        filter,
+        prefix: String::new(),
+        filter: Filter::Present,
     }
 }
 
@@ -35,10 +36,8 @@ fn key_shows_value_revisions_and_history() {
     send(&mut session, leader, Request::put("b", "x"));
     send(&mut session, leader, Request::put("a", "{\"n\":2}"));
     let view = build_view(&session, &key_query(leader), "a");
-    assert_eq!(
-        (key_names(&view), view.revision, view.compacted),
-        (vec!["a", "b"], 4, -1)
-    );
+    assert_eq!(key_names(&view), ["a", "b"]);
+    assert_eq!((view.revision, view.compacted), (4, -1));
     let expected = KeyState::There {
         value: "{\"n\":2}".to_owned(),
         created: 2,
@@ -51,11 +50,8 @@ fn key_shows_value_revisions_and_history() {
     let open = view.open.unwrap();
     assert_eq!((open.place, open.compacted, open.older), (Some(0), 0, 0));
     assert_eq!(open.value.unwrap().text, "{\n  \"n\": 2\n}");
-    let history: Vec<(u64, u64)> = open
-        .history
-        .iter()
-        .map(|r| (r.revision, r.version))
-        .collect();
+    let history = open.history.iter();
+    let history: Vec<(u64, u64)> = history.map(|r| (r.revision, r.version)).collect();
     assert_eq!(history, [(4, 2), (2, 1)]);
 }
 
@@ -95,36 +91,20 @@ fn lagging_member_is_flagged_from_both_sides() {
     send(&mut session, leader, Request::put("a", "new"));
     send(&mut session, leader, Request::put("c", "fresh"));
     let on_leader = build_view(&session, &key_query(leader), "a");
-    let lags = |view: &KeysView| -> Vec<(String, Option<(NodeId, Lag)>)> {
-        let lag = |row: &KeyRow| row.elsewhere.first().map(|other| (other.member, other.lag));
-        view.rows
-            .iter()
-            .map(|row| (row.name.clone(), lag(row)))
-            .collect()
-    };
+    let lag = |row: &KeyRow| row.elsewhere.first().map(|other| (other.member, other.lag));
+    let rows = on_leader.rows.iter();
+    let lags: Vec<_> = rows.map(|row| (&row.name[..], lag(row))).collect();
     let behind = Some((lagging, Lag::Behind));
-    let expected = [
-        ("a".to_owned(), behind),
-        ("b".to_owned(), None),
-        ("c".to_owned(), behind),
-    ];
-    assert_eq!(lags(&on_leader), expected);
-    let store = on_leader
-        .stores
-        .iter()
-        .find(|store| store.member == lagging)
-        .unwrap();
+    assert_eq!(lags, [("a", behind), ("b", None), ("c", behind)]);
+    let mut stores = on_leader.stores.iter();
+    let store = stores.find(|store| store.member == lagging).unwrap();
     assert_eq!((store.revision, store.behind), (Some(3), 2));
 
     let on_lagging = build_view(&session, &key_query(lagging), "c");
     assert_eq!(key_names(&on_lagging), ["a", "b", "c"]);
     assert_eq!(on_lagging.rows[2].here, KeyState::Absent);
-    assert!(
-        on_lagging.rows[2]
-            .elsewhere
-            .iter()
-            .all(|other| other.lag == Lag::Ahead)
-    );
+    let replicas = &on_lagging.rows[2].elsewhere;
+    assert!(replicas.iter().all(|other| other.lag == Lag::Ahead));
     let different = KeyQuery {
         filter: Filter::Different,
         ..key_query(leader)
@@ -139,11 +119,8 @@ fn a_crashed_member_has_no_keys_in_memory() {
     session.act(Action::Crash { member: leader }).unwrap();
     let view = build_view(&session, &key_query(leader), "a");
     assert!(!view.running && view.rows.is_empty() && view.open.is_none());
-    let others: Vec<_> = view.stores.iter().map(|store| store.revision).collect();
-    assert_eq!(
-        others.iter().filter(|revision| revision.is_none()).count(),
-        1
-    );
+    let down = view.stores.iter().filter(|store| store.revision.is_none());
+    assert_eq!(down.count(), 1);
 }
 
 #[test]
@@ -167,10 +144,7 @@ fn remaining_lease_ttl_comes_from_the_leader() {
     let lease = view_of(&session).leases[0].clone();
     assert_eq!((&lease.id[..], lease.granted), ("0000000000000010", 60));
     assert_eq!((lease.keys, &lease.first_key[..]), (1, "lock"));
-    assert!(
-        lease.left.is_some_and(|left| (48..=50).contains(&left)),
-        "{lease:?}"
-    );
+    assert!(matches!(lease.left, Some(48..=50)), "{lease:?}");
     session.act(Action::Crash { member: leader }).unwrap();
     session.advance(10_000);
     assert_eq!(view_of(&session).leases[0].left, None);
@@ -192,15 +166,10 @@ fn prefix_filters_and_paging_slices_the_key_list() {
     let all = list_keys(world, &prefix(""));
     assert_eq!(all.len(), 4);
     let part = keys_view(world, &prefix(""), &all, (2, 1), None);
-    assert_eq!(
-        (part.first, part.total, key_names(&part)),
-        (2, 4, vec!["a/2"])
-    );
-    assert!(
-        keys_view(world, &prefix(""), &all, (9, 5), None)
-            .rows
-            .is_empty()
-    );
+    assert_eq!((part.first, part.total), (2, 4));
+    assert_eq!(key_names(&part), ["a/2"]);
+    let past_end = keys_view(world, &prefix(""), &all, (9, 5), None);
+    assert!(past_end.rows.is_empty());
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Draws the bars of operations, with their labels and descriptions.
+//! Draws the bars of the client operation chart with their labels and descriptions, and builds an operation's details.
 
 use super::lanes::{Lane, OperationBar, is_indeterminate};
 use super::{
@@ -19,24 +19,25 @@ use quorum_timeline::{Position, Session};
 use quorum_words::{key, tr, tr_with};
 use std::collections::BTreeMap;
 
-/// The width of a character, in pixels.
+/// The approximate width of a label character, in pixels.
 const CHAR_WIDTH_PX: f64 = 6.1;
-/// How far before the visible time the trace is searched for writes that took effect, in microseconds.
+/// The length of trace to search for the event that applied a write, in microseconds.
 const APPLY_WINDOW_US: u64 = 2_000_000;
 
-/// What is needed to draw operations.
+/// Draws client operations as bars in the operation chart.
 pub(super) struct BarPainter<'a> {
     options: &'a OperationChartOptions,
     plot: &'a Plot,
     now: SimTime,
     names: Names,
     apply_times: BTreeMap<OperationId, SimTime>,
-    /// The operations that contradict each other, and the longest order in which the others make sense.
+    /// The operations that contradict each other in a safety violation.
     conflicting: Vec<OperationId>,
+    /// The longest valid linearization of the other operations.
     linearized: Vec<OperationId>,
 }
 
-/// When writes took effect: when the first member applied them.
+/// Returns the time at which each operation was first applied by any member, for the trace between `from` and `to`.
 fn first_apply_times(
     session: &Session,
     from: SimTime,
@@ -44,10 +45,8 @@ fn first_apply_times(
 ) -> BTreeMap<OperationId, SimTime> {
     let mut applied = BTreeMap::new();
     for event in session.branch_trace().between(from, to) {
-        if let TraceEventKind::Applied {
-            operation: Some(id),
-            ..
-        } = &event.fact
+        if let TraceEventKind::Applied { operation, .. } = &event.fact
+            && let Some(id) = operation
         {
             applied.entry(*id).or_insert(event.time);
         }
@@ -56,11 +55,7 @@ fn first_apply_times(
 }
 
 impl<'a> BarPainter<'a> {
-    pub fn new(
-        session: &'a Session,
-        options: &'a OperationChartOptions,
-        plot: &'a Plot,
-    ) -> BarPainter<'a> {
+    pub fn new(session: &'a Session, options: &'a OperationChartOptions, plot: &'a Plot) -> Self {
         let (mut conflicting, mut linearized) = (Vec::new(), Vec::new());
         for violation in session.branch_violations() {
             let (operations, order) = conflict_and_order(violation);
@@ -81,93 +76,80 @@ impl<'a> BarPainter<'a> {
         }
     }
 
-    pub fn draw(&self, picture: &mut Diagram, lanes: &[Lane]) {
+    pub fn draw(&self, diagram: &mut Diagram, lanes: &[Lane]) {
         for lane in lanes {
             for bar in &lane.operations {
                 let y = lane.y + bar.row as f64 * ROW_HEIGHT + (ROW_HEIGHT - BAR_HEIGHT) / 2.0;
-                self.draw_bar(picture, bar, y);
+                self.draw_bar(diagram, bar, y);
             }
         }
     }
 
-    /// When a write took effect. `None` if it was called before the part of the trace that was searched.
+    /// Returns when a write was first applied, or `None` if it was invoked before the searched part of the trace.
     fn applied_at(&self, operation: &Operation) -> Option<SimTime> {
         let at = *self.apply_times.get(&operation.id)?;
         let known = operation.called.0.saturating_add(APPLY_WINDOW_US) >= self.plot.view.start().0;
         (known && operation.call.is_write()).then_some(at)
     }
 
-    fn draw_bar(&self, picture: &mut Diagram, bar: &OperationBar, y: f64) {
+    fn draw_bar(&self, diagram: &mut Diagram, bar: &OperationBar, y: f64) {
         let (plot, operation) = (self.plot, &bar.operation);
         let returned = operation.returned.as_ref();
         let ended = returned.map_or(self.now, |(at, _)| *at);
         let left = plot.x_within(operation.called);
-        let right = plot
-            .x_within(ended)
-            .max(left + 3.0)
-            .min(bar.next_bar_x.max(left + 3.0));
+        let min_right = left + 3.0;
+        let max_right = bar.next_bar_x.max(min_right);
+        let right = plot.x_within(ended).max(min_right).min(max_right);
         let unknown = is_indeterminate(operation);
         let effect = self.applied_at(operation);
         let selected = self.options.chosen == Some(operation.id);
         let open = unknown || returned.is_none();
-        let look = match returned {
+        let style = match returned {
             _ if open => ShapeStyle::Open,
             Some((_, Outcome::Failed(_))) => ShapeStyle::Refused,
             _ if operation.call.is_write() => ShapeStyle::Write,
             _ => ShapeStyle::Operation,
         };
-        let form = match open {
-            false => Geometry::Rect(Point::new(left, y), right - left, BAR_HEIGHT),
-            // The bar ends where the write took effect. If nobody knows that, it has no end.
-            true => {
-                let tail = match effect {
-                    Some(at) if unknown => plot.x_within(at.max(ended)),
-                    _ if unknown => plot.width,
-                    _ => right,
-                };
-                let end = tail.max(right).min(bar.next_bar_x.max(right));
-                Geometry::Path(open_bar_path(left, end, y))
-            }
+        let geometry = if open {
+            // An indeterminate write's bar ends where it was applied or, failing that, at the edge of the plot.
+            let tail = match effect {
+                Some(at) if unknown => plot.x_within(at.max(ended)),
+                _ if unknown => plot.width,
+                _ => right,
+            };
+            let end = tail.max(right).min(bar.next_bar_x.max(right));
+            Geometry::Path(open_bar_path(left, end, y))
+        } else {
+            Geometry::Rect(Point::new(left, y), right - left, BAR_HEIGHT)
         };
-        picture.add_shape(look, form, None).selected = selected;
+        diagram.add_shape(style, geometry, None).selected = selected;
         if unknown {
             // Marks where the client gave up.
-            let line = format!(
-                "M{} {}V{}",
-                format_coord(right),
-                format_coord(y),
-                format_coord(y + BAR_HEIGHT)
-            );
-            picture.add_shape(look, Geometry::Path(line), None);
+            let [x, top, bottom] = [right, y, y + BAR_HEIGHT].map(format_coord);
+            diagram.add_shape(style, Geometry::Path(format!("M{x} {top}V{bottom}")), None);
         }
         if let Some(at) = effect.filter(|at| (plot.view.start()..=plot.view.to()).contains(at)) {
-            picture.add_shape(ShapeStyle::Effect, apply_marker(plot.x(at), y), None);
+            diagram.add_shape(ShapeStyle::Effect, apply_marker(plot.x(at), y), None);
         }
         let conflicts = self.conflicting.contains(&operation.id);
         if conflicts {
-            let frame = Geometry::Rect(
-                Point::new(left - 1.5, y - 1.5),
-                right - left + 3.0,
-                BAR_HEIGHT + 3.0,
-            );
-            picture.add_shape(ShapeStyle::Contradiction, frame, None);
+            let corner = Point::new(left - 1.5, y - 1.5);
+            let outline = Geometry::Rect(corner, right - left + 3.0, BAR_HEIGHT + 3.0);
+            diagram.add_shape(ShapeStyle::Contradiction, outline, None);
         }
         let order = self.linearized.iter().position(|id| *id == operation.id);
         let label = bar_label(operation, conflicts, order);
-        let at = fit_label(&label, left, right, bar.next_bar_x.min(plot.width));
-        if let Some((x, text)) = at {
-            let at = Point::new(x, y + BAR_HEIGHT - 3.5);
-            picture
-                .add_shape(ShapeStyle::Label, Geometry::Text(at, text), None)
-                .selected = selected;
+        if let Some((x, text)) = fit_label(&label, left, right, bar.next_bar_x.min(plot.width)) {
+            let text = Geometry::Text(Point::new(x, y + BAR_HEIGHT - 3.5), text);
+            diagram.add_shape(ShapeStyle::Label, text, None).selected = selected;
         }
-        let spot = HitTarget {
+        let target = HitTarget {
             thing: Selectable::Operation(operation.id),
             from: Point::new(left, y + BAR_HEIGHT / 2.0),
             to: Point::new(right, y + BAR_HEIGHT / 2.0),
             description: self.describe_operation(operation, effect, conflicts, order),
         };
-        add_hit_target(picture, spot);
+        add_hit_target(diagram, target);
     }
 
     fn describe_operation(
@@ -210,26 +192,21 @@ impl<'a> BarPainter<'a> {
     }
 }
 
-/// A bar without a right edge.
+/// Returns the SVG path of a bar without a right edge.
 fn open_bar_path(left: f64, right: f64, y: f64) -> String {
     let (left, right) = (format_coord(left), format_coord(right));
-    format!(
-        "M{right} {}H{left}V{}H{right}",
-        format_coord(y),
-        format_coord(y + BAR_HEIGHT)
-    )
+    let (top, bottom) = (format_coord(y), format_coord(y + BAR_HEIGHT));
+    format!("M{right} {top}H{left}V{bottom}H{right}")
 }
 
-/// The mark where a write took effect.
+/// Returns the diamond that marks the time at which a write was applied.
 fn apply_marker(x: f64, y: f64) -> Geometry {
-    Geometry::Path(format!(
-        "M{} {}l3.5 4l-3.5 4l-3.5 -4z",
-        format_coord(x),
-        format_coord(y + BAR_HEIGHT / 2.0 - 4.0)
-    ))
+    let (x, top) = (format_coord(x), format_coord(y + BAR_HEIGHT / 2.0 - 4.0));
+    Geometry::Path(format!("M{x} {top}l3.5 4l-3.5 4l-3.5 -4z"))
 }
 
-/// The middle and the text of a label: in its bar, after it, or shortened, depending on the room.
+/// Fits a label inside its bar, after the bar, or truncated inside the bar, in that order of preference. Returns the x
+/// coordinate of the label's centre and its text, or `None` if nothing fits.
 fn fit_label(label: &str, left: f64, right: f64, max_x: f64) -> Option<(f64, String)> {
     let width = label.chars().count() as f64 * CHAR_WIDTH_PX;
     if width + 4.0 <= right - left {
@@ -246,7 +223,7 @@ fn fit_label(label: &str, left: f64, right: f64, max_x: f64) -> Option<(f64, Str
     })
 }
 
-/// The label of a bar: `A put joe`, `B get → joe`.
+/// Returns the label of an operation's bar: `A put joe`, `B get → joe`.
 fn bar_label(operation: &Operation, conflicts: bool, order: Option<usize>) -> String {
     let client = client_letter(operation.client);
     let sign = match &operation.returned {
@@ -257,10 +234,8 @@ fn bar_label(operation: &Operation, conflicts: bool, order: Option<usize>) -> St
     };
     let order = order.map_or_else(String::new, |index| format!("#{} ", index + 1));
     let conflicts = if conflicts { "! " } else { "" };
-    format!(
-        "{conflicts}{order}{client} {}{sign}",
-        operation_summary(operation)
-    )
+    let summary = operation_summary(operation);
+    format!("{conflicts}{order}{client} {summary}{sign}")
 }
 
 fn operation_summary(operation: &Operation) -> String {
@@ -297,24 +272,27 @@ fn response_text(operation: &Operation) -> String {
     }
 }
 
-/// Everything that is known about an operation.
+/// The details of a client operation, as the inspector shows them.
 #[derive(Clone, PartialEq, Debug)]
 pub struct OperationPage {
     pub id: OperationId,
     pub client: String,
-    /// The command as one would type it.
+    /// The operation as a command line.
     pub command: String,
-    /// The member that was asked.
+    /// The name of the member that the client sent the request to.
     pub member: String,
     pub called: SimTime,
     pub returned: Option<SimTime>,
-    /// The answer, or the error.
+    /// The text of the response or error; empty while the operation is pending.
+    #[doc(alias = "response")]
     pub answer: String,
-    /// Whether nobody knows if it was carried out.
+    /// Whether the operation is an indeterminate write: it failed, but may still have taken effect.
     pub unknown: bool,
-    /// When the first member applied it.
+    /// The time at which the first member applied the write, if known.
+    #[doc(alias = "applied_at")]
     pub effect: Option<SimTime>,
-    /// Where it was found to contradict other operations, if it does.
+    /// The position of the safety violation that the operation is part of, if any.
+    #[doc(alias = "violation")]
     pub against: Option<Position>,
 }
 

@@ -1,4 +1,4 @@
-//! Sorts operations into lanes, one per key, and into rows within a lane.
+//! Layout of the operation chart: assigns client operations to lanes, one per key, and to rows within a lane.
 
 use super::OperationChartOptions;
 use crate::inspector::keys::escape_bytes;
@@ -10,52 +10,47 @@ use quorum_sim::SimTime;
 use quorum_timeline::Session;
 use std::collections::BTreeMap;
 
-/// The most operations that are drawn: the latest of those in sight.
+/// The maximum number of operations drawn. The latest visible ones are preferred.
 const MAX_OPERATIONS_DRAWN: usize = 400;
-/// How many operations are searched for those that are in sight but began earlier.
+/// The maximum number of operations to search for those that started before the visible time range and overlap it.
 const MAX_OPERATIONS_SCANNED: usize = 20_000;
-/// How many operations without a known result are drawn, although their clients gave up before the time in sight.
+/// The maximum number of indeterminate writes drawn even though their clients gave up before the visible time range.
 const MAX_OLD_UNKNOWN_WRITES: usize = 6;
-/// The most rows of a lane.
+/// The maximum number of rows per lane.
 const MAX_ROWS: usize = 12;
-/// The smallest distance between two bars of a row, in pixels.
 const MIN_BAR_GAP_PX: f64 = 1.5;
 
-/// What a lane is about: one key, a range of keys, or no key at all.
+/// The key or key range that a lane of the operation chart shows, or `None` for operations without a key.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum LaneKey {
-    /// The first key and the end of the range, as requests name them.
+    /// The `key` and `range_end` of an etcd request.
     Range(Bytes, Bytes),
     None,
 }
 
-/// The operations on a key.
+/// A horizontal band of the operation chart, with the operations on one key or key range.
 pub(super) struct Lane {
     pub key: LaneKey,
     pub operations: Vec<OperationBar>,
-    /// The upper edge, in pixels.
+    /// The y coordinate of the top edge, in pixels.
     pub y: f64,
 }
 
-/// An operation, and its row within the lane.
+/// A client operation and its row within a lane.
 pub(super) struct OperationBar {
     pub operation: Operation,
     pub row: usize,
-    /// Where the next bar of this row begins, in pixels.
+    /// The x coordinate in pixels that this bar must end by to stay clear of the next bar in its row.
     pub next_bar_x: f64,
 }
 
-/// Whether nobody knows if a write was carried out.
+/// Returns whether the operation is a write that failed but may still have taken effect.
 pub(super) fn is_indeterminate(operation: &Operation) -> bool {
-    match &operation.returned {
-        Some((_, Outcome::Failed(error))) => {
-            !error.is_definite_failure() && operation.call.is_write()
-        }
-        _ => false,
-    }
+    matches!(&operation.returned, Some((_, Outcome::Failed(error))) if !error.is_definite_failure())
+        && operation.call.is_write()
 }
 
-/// The keys that a call is about, each once.
+/// Returns the distinct keys and key ranges that a call accesses, or just `LaneKey::None` if it accesses none.
 pub(super) fn lane_keys(call: &Call) -> Vec<LaneKey> {
     let mut keys = Vec::new();
     let mut add = |key: &Bytes, end: &Bytes| {
@@ -78,16 +73,16 @@ pub(super) fn lane_keys(call: &Call) -> Vec<LaneKey> {
     keys
 }
 
-/// Whether two calls have a key in common.
+/// Returns whether two calls name the same key or the same key range.
 pub fn share_keys(a: &Call, b: &Call) -> bool {
     let keys = lane_keys(a);
     lane_keys(b).iter().any(|key| keys.contains(key))
 }
 
 fn visit_txn_keys(txn: &TxnRequest, add: &mut dyn FnMut(&Bytes, &Bytes)) {
-    txn.compare
-        .iter()
-        .for_each(|compare| add(&compare.key, &compare.range_end));
+    for compare in &txn.compare {
+        add(&compare.key, &compare.range_end);
+    }
     for op in txn.success.iter().chain(&txn.failure) {
         match op {
             RequestOp::Range(req) => add(&req.key, &req.range_end),
@@ -98,7 +93,8 @@ fn visit_txn_keys(txn: &TxnRequest, add: &mut dyn FnMut(&Bytes, &Bytes)) {
     }
 }
 
-/// The lanes with the operations that are at least partly in sight. `left_out` counts those that are too many.
+/// Groups the operations that overlap the visible time range into lanes. Adds the number of operations beyond
+/// `MAX_OPERATIONS_DRAWN` to `left_out`.
 pub(super) fn build_lanes(
     session: &Session,
     options: &OperationChartOptions,
@@ -140,14 +136,19 @@ pub(super) fn build_lanes(
     lanes.into_iter().map(lane).collect()
 }
 
-pub(super) fn has_prefix(key: &LaneKey, prefix: &str) -> bool {
+/// Returns whether a call accesses a key that starts with `prefix`.
+pub(super) fn touches_prefix(call: &Call, prefix: &str) -> bool {
+    lane_keys(call).iter().any(|key| has_prefix(key, prefix))
+}
+
+fn has_prefix(key: &LaneKey, prefix: &str) -> bool {
     match key {
         LaneKey::Range(key, _) => prefix.is_empty() || escape_bytes(key).starts_with(prefix),
         LaneKey::None => prefix.is_empty(),
     }
 }
 
-/// The operations of the branch that were called up to a moment, the latest first, as far back as they are searched.
+/// Returns up to `MAX_OPERATIONS_SCANNED` operations of the current branch that were invoked by `time`, latest first.
 pub(super) fn recent_operations(
     session: &Session,
     time: SimTime,
@@ -171,8 +172,8 @@ fn count_invoked_until(session: &Session, time: SimTime) -> usize {
 }
 
 impl Lane {
-    /// Puts the operations into rows in which no bar covers another, and returns the number of rows. Only the open end
-    /// of a bar is covered by the next one.
+    /// Assigns the lane's operations to rows so that bars don't overlap, and returns the number of rows. The open end
+    /// of an indeterminate write's bar may be cut short by the next bar.
     pub fn assign_rows(&mut self, plot: &Plot) -> usize {
         let mut ends: Vec<(f64, usize)> = Vec::new();
         for index in 0..self.operations.len() {
@@ -182,9 +183,8 @@ impl Lane {
                 Some((at, _)) => plot.x_within(*at).max(left + 3.0),
                 None => plot.width,
             };
-            let free = ends
-                .iter()
-                .position(|(end, _)| end + MIN_BAR_GAP_PX <= left);
+            let is_free = |(end, _): &(f64, usize)| end + MIN_BAR_GAP_PX <= left;
+            let free = ends.iter().position(is_free);
             let row = free.unwrap_or(ends.len().min(MAX_ROWS - 1));
             if let Some((end, before)) = ends.get_mut(row) {
                 self.operations[*before].next_bar_x = left - MIN_BAR_GAP_PX;

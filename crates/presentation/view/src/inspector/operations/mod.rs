@@ -1,10 +1,9 @@
-//! The operations of clients in lanes, one per key, with the faults on the same time axis, like the pictures of
-//! porcupine: a bar from the call to the return, open at its end if nobody knows the result, a mark where a write takes
-//! effect, and a frame around operations that contradict each other.
+//! The operation chart: a history of client operations in the style of Porcupine, with one lane per key and the faults
+//! on the same time axis. Each bar runs from invocation to completion and is open-ended if the outcome is unknown. A
+//! marker shows when a write was applied, and contradicting operations are outlined.
 //!
-//! It is a [`Diagram`] like that of the sequence view, with a row per member on top that shows who is leader and who is
-//! down. Unlike there, operations after the playhead are drawn too (under a veil), so that they stay in sight when
-//! somebody steps from one to the next.
+//! The chart is a [`Diagram`], like the sequence diagram, with a row per member that shows when it leads or is down.
+//! Operations after the playhead are drawn too, dimmed, so that they stay visible while the user steps through them.
 
 mod auto_range;
 mod bars;
@@ -15,11 +14,12 @@ mod tests;
 
 pub use auto_range::{MIN_SPAN_US, active_range};
 pub use bars::{OperationPage, operation_page};
-#[expect(deprecated, reason = "released names, for programs that use them")]
+#[expect(deprecated, reason = "re-exports for backward compatibility")]
 pub use slowest::{Cause, Slow, slowest};
 
 use super::keys::{clipped, escape_bytes};
 use crate::member_names::Names;
+use crate::members::term_of;
 use crate::packets::position_of;
 use crate::sequence::lanes::{TICK_LABEL_HALF_WIDTH, draw_background, draw_markers};
 use crate::sequence::{
@@ -38,40 +38,41 @@ use quorum_timeline::{MemberStatus, Position, Session};
 
 /// The height of a member's row, in pixels.
 const MEMBER_ROW_PX: f64 = 15.0;
-/// The height of a row of operations, and of a bar in it, in pixels.
+/// The heights of a row of operations and of a bar in that row, in pixels.
 const ROW_HEIGHT: f64 = 19.0;
 const BAR_HEIGHT: f64 = 14.0;
-/// The distance between two lanes, in pixels.
+/// The gap between two lanes, in pixels.
 const LANE_GAP: f64 = 9.0;
-/// If there are more members than this, those that are followers all the time are left out.
+/// The cluster size above which members that are followers throughout the visible time range get no row.
 const MAX_MEMBER_ROWS: usize = 7;
-/// The most characters of a key that fit beside its lane.
+/// The maximum number of characters in a lane's label.
 const KEY_CHARS: usize = 40;
 
-/// What is to be drawn.
+/// Options for drawing the chart of client operations.
 #[derive(Clone, PartialEq, Debug)]
 pub struct OperationChartOptions {
-    /// The time in sight.
+    /// The visible time range.
     pub view: TimeWindow,
-    /// Width and height of the picture, in pixels.
+    /// The width and height of the chart, in pixels.
     pub size: (f64, f64),
-    /// Only keys that begin with this are shown.
+    /// The prefix that a key must have to be shown.
     pub prefix: String,
-    /// The operation that is selected.
+    /// The selected operation.
+    #[doc(alias = "selected")]
     pub chosen: Option<OperationId>,
 }
 
 pub fn draw_chart(session: &Session, options: &OperationChartOptions) -> Diagram {
     let plot = Plot::new(options.view, options.size);
-    let mut picture = Diagram {
+    let mut chart = Diagram {
         playhead: plot.x(session.now()),
         ..Diagram::default()
     };
     let (names, (top, _)) = (Names::from_world(session.world()), plot.vertical_extent());
-    // Leaves room for the mark of an election above the row.
+    // Leaves space for an election marker above the first row.
     let mut y = top + 16.0;
     for (id, term) in shown_members(session, &plot) {
-        picture.lanes.push(LaneView {
+        chart.lanes.push(LaneView {
             of: Some(Address::Member(id)),
             name: names.member(id),
             y: y + MEMBER_ROW_PX / 2.0,
@@ -80,99 +81,70 @@ pub fn draw_chart(session: &Session, options: &OperationChartOptions) -> Diagram
         });
         y += MEMBER_ROW_PX;
     }
-    draw_action_markers(&mut picture, session, &plot, (top + 4.0, &names));
+    draw_action_markers(&mut chart, session, &plot, top + 4.0, &names);
     y += LANE_GAP;
-    let mut lanes = build_lanes(session, options, &plot, &mut picture.left_out);
+    let mut lanes = build_lanes(session, options, &plot, &mut chart.left_out);
     for lane in &mut lanes {
-        let rows = lane.assign_rows(&plot);
-        let height = rows as f64 * ROW_HEIGHT;
-        picture.lanes.push(LaneView {
+        let height = lane.assign_rows(&plot) as f64 * ROW_HEIGHT;
+        chart.lanes.push(LaneView {
             name: lane_label(&lane.key),
             y: y + height / 2.0,
             ..LaneView::default()
         });
-        let edge = Geometry::Path(format!(
-            "M0 {}H{}",
-            (y - LANE_GAP / 2.0) as i64,
-            plot.width as i64
-        ));
-        picture.add_shape(ShapeStyle::Grid, edge, None);
+        let edge = format!("M0 {}H{}", (y - LANE_GAP / 2.0) as i64, plot.width as i64);
+        chart.add_shape(ShapeStyle::Grid, Geometry::Path(edge), None);
         lane.y = y;
         y += height + LANE_GAP;
     }
-    picture.height = y + LANE_GAP;
-    // Lines that cross all lanes go down to the end of the last one.
-    let plot = Plot::new(
-        options.view,
-        (options.size.0, options.size.1.max(picture.height)),
-    );
+    chart.height = y + LANE_GAP;
+    // Lines that cross all lanes extend to the bottom of the last lane.
+    let (width, height) = options.size;
+    let plot = Plot::new(options.view, (width, height.max(chart.height)));
     let (summary, now) = (session.summary(), session.position());
-    picture.axis = plot.axis();
-    draw_background(
-        &mut picture,
-        summary,
-        now.time,
-        &plot,
-        TICK_LABEL_HALF_WIDTH,
-    );
-    draw_markers(&mut picture, summary, now, &plot, false);
-    BarPainter::new(session, options, &plot).draw(&mut picture, &lanes);
-    picture.sort_by_layer();
-    picture
+    chart.axis = plot.axis();
+    draw_background(&mut chart, summary, now.time, &plot, TICK_LABEL_HALF_WIDTH);
+    draw_markers(&mut chart, summary, now, &plot, false);
+    BarPainter::new(session, options, &plot).draw(&mut chart, &lanes);
+    chart.sort_by_layer();
+    chart
 }
 
 fn lane_label(key: &LaneKey) -> String {
-    match key {
-        LaneKey::Range(key, end) if end.is_empty() => clipped(&escape_bytes(key), KEY_CHARS),
-        LaneKey::Range(key, end) if *end == quorum_kv::prefix_end(key) && !key.is_empty() => {
-            format!("{}*", clipped(&escape_bytes(key), KEY_CHARS))
-        }
-        LaneKey::Range(key, end) if end[..] == [0] => {
-            format!("≥ {}", clipped(&escape_bytes(key), KEY_CHARS))
-        }
-        LaneKey::Range(key, end) => {
-            let (key, end) = (escape_bytes(key), escape_bytes(end));
-            format!(
-                "{}…{}",
-                clipped(&key, KEY_CHARS / 2),
-                clipped(&end, KEY_CHARS / 2)
-            )
-        }
-        LaneKey::None => "–".to_owned(),
+    let LaneKey::Range(key, end) = key else {
+        return "–".to_owned();
+    };
+    let text = |bytes: &[u8], max_chars| clipped(&escape_bytes(bytes), max_chars);
+    if end.is_empty() {
+        text(key, KEY_CHARS)
+    } else if *end == quorum_kv::prefix_end(key) && !key.is_empty() {
+        format!("{}*", text(key, KEY_CHARS))
+    } else if end[..] == [0] {
+        format!("≥ {}", text(key, KEY_CHARS))
+    } else {
+        format!("{}…{}", text(key, KEY_CHARS / 2), text(end, KEY_CHARS / 2))
     }
 }
 
-/// The members that have a row, with their terms.
+/// Returns the members that get a row in the operation chart, each with its term.
 fn shown_members(session: &Session, plot: &Plot) -> Vec<(NodeId, Term)> {
     let lanes = session.summary().member_timelines();
     let mut shown = Vec::new();
     for lane in lanes {
-        let first = lane
-            .stretches
-            .partition_point(|s| s.from.time <= plot.view.start());
-        let visible = lane.stretches[first.saturating_sub(1)..].iter();
+        let intervals = &lane.stretches;
+        let first = intervals.partition_point(|s| s.from.time <= plot.view.start());
+        let visible = intervals[first.saturating_sub(1)..].iter();
         let mut visible = visible.take_while(|s| s.from.time <= plot.view.to());
         if lanes.len() <= MAX_MEMBER_ROWS || visible.any(|s| s.standing != MemberStatus::Follower) {
-            shown.push((
-                lane.member,
-                crate::members::term_of(session.world(), lane.member),
-            ));
+            shown.push((lane.member, term_of(session.world(), lane.member)));
         }
     }
     shown
 }
 
-/// Marks the actions on the time axis, except for requests.
-fn draw_action_markers(
-    picture: &mut Diagram,
-    session: &Session,
-    plot: &Plot,
-    (y, names): (f64, &Names),
-) {
-    let events = session
-        .branch_trace()
-        .between(plot.view.start(), plot.view.to());
-    for event in events {
+/// Draws a marker on the time axis for each action, such as a fault, that is not a client request or command.
+fn draw_action_markers(chart: &mut Diagram, session: &Session, plot: &Plot, y: f64, names: &Names) {
+    let trace = session.branch_trace();
+    for event in trace.between(plot.view.start(), plot.view.to()) {
         let TraceEventKind::Acted(action) = &event.fact else {
             continue;
         };
@@ -187,27 +159,25 @@ fn draw_action_markers(
         }
         let point = Point::new(plot.x(event.time), y);
         let marker = Geometry::Text(point.moved(0.0, 4.0), "▾".to_owned());
-        picture.add_shape(ShapeStyle::Mark, marker, None);
-        let spot = HitTarget {
+        chart.add_shape(ShapeStyle::Mark, marker, None);
+        let target = HitTarget {
             thing: Selectable::Deed(position_of(event)),
             from: point,
             to: point,
             description: names.event_text(event).unwrap_or_default(),
         };
-        add_hit_target(picture, spot);
+        add_hit_target(chart, target);
     }
 }
 
-/// Adds something that can be pointed at. Spots are sorted from left to right. There are few, so inserting one is
-/// cheap.
-fn add_hit_target(picture: &mut Diagram, spot: HitTarget) {
-    let index = picture
-        .spots
-        .partition_point(|other| other.from.x <= spot.from.x);
-    picture.spots.insert(index, spot);
+/// Inserts a pointer hit target, keeping the targets sorted by x. There are few, so insertion is cheap.
+fn add_hit_target(chart: &mut Diagram, target: HitTarget) {
+    let targets = &mut chart.spots;
+    let index = targets.partition_point(|other| other.from.x <= target.from.x);
+    targets.insert(index, target);
 }
 
-/// The moment at which something was observed.
+/// Returns the timeline position at which the checker made an observation.
 pub(crate) fn observed_at(evidence: &Evidence) -> Position {
     Position {
         step: evidence.step,
@@ -215,14 +185,14 @@ pub(crate) fn observed_at(evidence: &Evidence) -> Position {
     }
 }
 
-/// The operations of a violation that contradict each other, and the others in an order that makes sense.
+/// Returns the operations that contradict each other in a violation, and a valid order of the operations before them.
 pub fn conflict_and_order(violation: &Violation) -> (&[OperationId], &[OperationId]) {
     fn operation_ids(claim: &Observation) -> &[OperationId] {
         match claim {
             Observation::Contradict { operations } | Observation::Ordered { operations } => {
                 operations
             }
-            // Two single answers contradict each other: the later one shows an older state.
+            // Two individual responses contradict each other: the later one shows an older state.
             Observation::Saw { operation, .. } => std::slice::from_ref(operation),
             _ => &[],
         }

@@ -1,3 +1,5 @@
+//! Tests of the client operation chart: lanes, bars and the automatic time range.
+
 use super::*;
 use crate::test_support::{send, stale_read_session, three_members};
 use quorum_kv::{Compare, CompareTarget, PutRequest, Request, RequestOp, TxnRequest, prefix_end};
@@ -11,7 +13,7 @@ fn chart_options(session: &Session) -> OperationChartOptions {
         span_us: 600_000,
     };
     let (to, now) = (view.to(), session.now());
-    assert!(now < to, "{now} is not in sight");
+    assert!(now < to, "{now} is outside the visible time range");
     OperationChartOptions {
         view,
         size: SIZE,
@@ -20,30 +22,21 @@ fn chart_options(session: &Session) -> OperationChartOptions {
     }
 }
 
-fn lane_names(picture: &Diagram) -> Vec<&str> {
-    let lanes = picture.lanes.iter().filter(|lane| lane.of.is_none());
+fn lane_names(chart: &Diagram) -> Vec<&str> {
+    let lanes = chart.lanes.iter().filter(|lane| lane.of.is_none());
     lanes.map(|lane| &lane.name[..]).collect()
 }
 
-fn labels(picture: &Diagram) -> Vec<&str> {
-    let texts = picture
-        .shapes
-        .iter()
-        .filter(|shape| shape.look == ShapeStyle::Label);
-    let texts = texts.filter_map(|shape| match &shape.form {
-        Geometry::Text(_, text) => Some(&text[..]),
-        _ => None,
-    });
-    texts.collect()
+#[track_caller]
+fn assert_has_label(chart: &Diagram, pred: impl Fn(&str) -> bool) {
+    let mut labels = chart.shapes.iter().filter(|s| s.look == ShapeStyle::Label);
+    let found = labels.any(|label| matches!(&label.form, Geometry::Text(_, text) if pred(text)));
+    assert!(found, "{chart:?}");
 }
 
-fn hit_target(picture: &Diagram, id: u64) -> &HitTarget {
+fn hit_target(chart: &Diagram, id: u64) -> &HitTarget {
     let thing = Selectable::Operation(OperationId(id));
-    picture
-        .spots
-        .iter()
-        .find(|spot| spot.thing == thing)
-        .unwrap()
+    chart.spots.iter().find(|spot| spot.thing == thing).unwrap()
 }
 
 #[test]
@@ -55,39 +48,21 @@ fn keys_get_lanes_and_concurrent_operations_get_separate_rows() {
     session.advance(200_000);
     send(&mut session, 0, leader, Request::get("b", false));
     session.advance(200_000);
-    let picture = draw_chart(&session, &chart_options(&session));
-    assert_eq!(lane_names(&picture), ["a", "b"]);
-    assert_eq!(
-        (
-            picture.count(ShapeStyle::Write),
-            picture.count(ShapeStyle::Operation)
-        ),
-        (3, 1)
-    );
-    assert_ne!(
-        hit_target(&picture, 1).from.y,
-        hit_target(&picture, 2).from.y
-    );
-    assert_eq!(
-        hit_target(&picture, 1).from.y,
-        hit_target(&picture, 4).from.y,
-        "there is room again"
-    );
-    assert_eq!(picture.count(ShapeStyle::Effect), 3);
-    let text = &hit_target(&picture, 4).description;
-    assert!(
-        text.contains("client A") && text.contains("get b"),
-        "{text}"
-    );
-    assert!(
-        labels(&picture)
-            .iter()
-            .any(|label| label.contains("get → ")),
-        "{picture:?}"
-    );
-    let members = picture.lanes.iter().filter(|lane| lane.of.is_some());
+    let chart = draw_chart(&session, &chart_options(&session));
+    assert_eq!(lane_names(&chart), ["a", "b"]);
+    assert_eq!(chart.count(ShapeStyle::Write), 3);
+    assert_eq!(chart.count(ShapeStyle::Operation), 1);
+    let y_of = |id| hit_target(&chart, id).from.y;
+    assert_ne!(y_of(1), y_of(2));
+    assert_eq!(y_of(1), y_of(4), "the first row is free again");
+    assert_eq!(chart.count(ShapeStyle::Effect), 3);
+    let text = &hit_target(&chart, 4).description;
+    assert!(text.contains("client A"), "{text}");
+    assert!(text.contains("get b"), "{text}");
+    assert_has_label(&chart, |label| label.contains("get → "));
+    let members = chart.lanes.iter().filter(|lane| lane.of.is_some());
     assert_eq!(members.count(), 3);
-    assert!(picture.height > 0.0);
+    assert!(chart.height > 0.0);
 }
 
 #[test]
@@ -125,57 +100,36 @@ fn transactions_and_ranges_are_in_the_lanes_of_their_keys() {
     };
     assert_eq!(spans(&call(range("a/", prefix_end(b"a/")))), ["a/*"]);
     assert_eq!(spans(&call(range("a", "c".into()))), ["a…c"]);
-    assert_eq!(
-        spans(&call(range("a", bytes::Bytes::from_static(&[0])))),
-        ["≥ a"]
-    );
+    assert_eq!(spans(&call(range("a", "\0".into()))), ["≥ a"]);
     assert_eq!(spans(&quorum_cluster::Call::Status), ["–"]);
 }
 
 #[test]
 fn pending_and_indeterminate_writes_have_open_ended_bars() {
     let (mut session, leader) = three_members();
-    let groups = vec![
-        vec![leader],
-        (1..=3).map(NodeId).filter(|id| *id != leader).collect(),
-    ];
+    let others = (1..=3).map(NodeId).filter(|id| *id != leader).collect();
+    let groups = vec![vec![leader], others];
     session.act(Action::Partition { groups }).unwrap();
     send(&mut session, 0, leader, Request::put("a", "1"));
     session.advance(100_000);
     let mut options = chart_options(&session);
     let pending = draw_chart(&session, &options);
-    assert_eq!(
-        (
-            pending.count(ShapeStyle::Open),
-            pending.count(ShapeStyle::Effect)
-        ),
-        (1, 0)
-    );
-    assert!(
-        labels(&pending).iter().any(|label| label.ends_with('…')),
-        "{:?}",
-        labels(&pending)
-    );
+    assert_eq!(pending.count(ShapeStyle::Open), 1);
+    assert_eq!(pending.count(ShapeStyle::Effect), 0);
+    assert_has_label(&pending, |label| label.ends_with('…'));
     assert_eq!(pending.count(ShapeStyle::Cut), 1);
-    let action = pending
-        .spots
-        .iter()
-        .find(|spot| matches!(spot.thing, Selectable::Deed(_)))
-        .unwrap();
-    assert!(!action.description.is_empty());
+    let mut targets = pending.spots.iter();
+    let action = targets.find(|target| matches!(target.thing, Selectable::Deed(_)));
+    assert!(!action.unwrap().description.is_empty());
 
     session.advance(12_000_000);
     options.view = TimeWindow {
         from: 900_000,
         span_us: 10_000_000,
     };
-    let unknown = draw_chart(&session, &options);
-    assert_eq!(
-        unknown.count(ShapeStyle::Open),
-        2,
-        "the bar, and where the client gave up"
-    );
-    // It is still open long after that.
+    let open_shapes = draw_chart(&session, &options).count(ShapeStyle::Open);
+    assert_eq!(open_shapes, 2, "the bar and the client's timeout marker");
+    // The bar is still drawn long after the client timed out.
     options.view.from = 11_000_000;
     options.view.span_us = 1_000_000;
     assert!(draw_chart(&session, &options).count(ShapeStyle::Open) > 0);
@@ -194,17 +148,13 @@ fn operations_after_playhead_stay_visible() {
     let live = draw_chart(&session, &options);
     session.seek(quorum_sim::SimTime(1_050_000));
     let past = draw_chart(&session, &options);
-    let operations = |picture: &Diagram| {
-        let spots = picture.spots.iter();
-        spots
-            .filter(|spot| matches!(spot.thing, Selectable::Operation(_)))
-            .count()
+    let operations = |chart: &Diagram| {
+        let is_operation = |target: &&HitTarget| matches!(target.thing, Selectable::Operation(_));
+        chart.spots.iter().filter(is_operation).count()
     };
     assert_eq!((operations(&live), operations(&past)), (2, 2));
-    assert_eq!(
-        hit_target(&live, 2).description,
-        hit_target(&past, 2).description
-    );
+    let (live_read, past_read) = (hit_target(&live, 2), hit_target(&past, 2));
+    assert_eq!(live_read.description, past_read.description);
     assert!(past.playhead < live.playhead);
     assert_eq!(past.count(ShapeStyle::Future), 1);
 }
@@ -214,13 +164,9 @@ fn conflicting_operations_are_highlighted() {
     let session = stale_read_session();
     assert!(!session.branch_violations().is_empty(), "the read is stale");
     let mut options = wide_options();
-    let picture = draw_chart(&session, &options);
-    assert!(picture.count(ShapeStyle::Contradiction) >= 1);
-    assert!(
-        labels(&picture).iter().any(|label| label.starts_with("! ")),
-        "{:?}",
-        labels(&picture)
-    );
+    let chart = draw_chart(&session, &options);
+    assert!(chart.count(ShapeStyle::Contradiction) >= 1);
+    assert_has_label(&chart, |label| label.starts_with("! "));
     let page = operation_page(&session, OperationId(3)).unwrap();
     assert!(page.against.is_some());
     options.prefix = "b".to_owned();
@@ -245,26 +191,16 @@ fn number_of_drawn_operations_is_capped() {
     let (mut session, leader) = three_members();
     for round in 0..60 {
         for client in 0..10 {
-            send(
-                &mut session,
-                client,
-                leader,
-                Request::put(format!("k{client}"), format!("{round}")),
-            );
+            let request = Request::put(format!("k{client}"), format!("{round}"));
+            send(&mut session, client, leader, request);
         }
         session.advance(5_000);
     }
-    let view = TimeWindow {
-        from: 900_000,
-        span_us: 1_000_000,
-    };
-    let options = OperationChartOptions {
-        view,
-        ..wide_options()
-    };
-    let picture = draw_chart(&session, &options);
-    assert_eq!(picture.left_out, 200);
-    assert!(picture.shapes.len() < 2_000, "{}", picture.shapes.len());
+    let mut options = wide_options();
+    options.view.span_us = 1_000_000;
+    let chart = draw_chart(&session, &options);
+    assert_eq!(chart.left_out, 200);
+    assert!(chart.shapes.len() < 2_000, "{}", chart.shapes.len());
 }
 
 #[test]
@@ -285,10 +221,8 @@ fn active_range_covers_operations_up_to_playhead() {
     let view = TimeWindow::around(start, session.now(), MIN_SPAN_US);
     assert!(view.start() < start && session.now() < view.to());
     session.seek(SimTime(second.0 - 1));
-    assert!(
-        active_range(&session, "").unwrap().1 < second,
-        "as far as the playhead"
-    );
+    let (_, end) = active_range(&session, "").unwrap();
+    assert!(end < second, "the range ends by the playhead");
     session.seek(SimTime(start.0 - 1));
     assert_eq!(active_range(&session, ""), None);
 }
@@ -302,16 +236,13 @@ fn active_range_excludes_long_idle_time() {
     let (from, to) = active_range(&session, "").unwrap();
     assert_eq!(from, start);
     assert!(to.0 - from.0 < 1_000_000, "{from} {to}");
-    // A request that still waits for its answer is not over.
+    // A pending request extends the range to the playhead.
     session.act(Action::Crash { member: leader }).unwrap();
     let sent_at = session.now();
     send(&mut session, 1, leader, Request::put("a", "2"));
     session.advance(1_000_000);
-    assert_eq!(
-        active_range(&session, ""),
-        Some((start, session.now())),
-        "{sent_at}"
-    );
+    let range = active_range(&session, "");
+    assert_eq!(range, Some((start, session.now())), "{sent_at}");
 }
 
 #[test]
@@ -320,16 +251,10 @@ fn active_range_covers_only_the_latest_operations() {
     let mut called = Vec::new();
     for number in 0..80 {
         called.push(session.now());
-        send(
-            &mut session,
-            0,
-            leader,
-            Request::put(format!("k{number}"), "v"),
-        );
+        let request = Request::put(format!("k{number}"), "v");
+        send(&mut session, 0, leader, request);
         session.advance(50_000);
     }
-    assert_eq!(
-        active_range(&session, ""),
-        Some((called[20], session.now()))
-    );
+    let range = active_range(&session, "");
+    assert_eq!(range, Some((called[20], session.now())));
 }

@@ -1,6 +1,5 @@
-//! Looks up facts of the past, and what stands between two members.
-//!
-//! All of `why` reads the trace through here.
+//! Shared helpers for *Why?* explanations: searches of the trace, construction of reasons, and the faults (crashes,
+//! partitions, pauses, stalled disks) that keep members from communicating.
 
 use super::{Explanation, Reason, RuleView, Topic};
 use crate::frame::TextSpan;
@@ -13,7 +12,7 @@ use quorum_cluster::{
     Action, Address, Operation, Outcome, Packet, TraceEvent, TraceEventKind, World,
 };
 use quorum_raft::rules::Rule;
-use quorum_raft::{Envelope, NodeId, Term};
+use quorum_raft::{Envelope, NodeId};
 use quorum_sim::{Flight, FlightId, SimTime};
 use quorum_timeline::{MarkerKind, MemberStatus, Position, Session};
 use quorum_words::{Key, key};
@@ -21,25 +20,25 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// How many facts [`Context::recent_event`] looks at: more than a busy second has.
+/// The maximum number of trace events that [`Context::recent_event`] scans: more than a busy second produces.
 pub(super) const MAX_SCAN_EVENTS: usize = 50_000;
 
-/// How many moments at which links were cut are looked at, to find out when a certain one was.
+/// The maximum number of network partitions to search for the one that cut a given link.
 const MAX_SCAN_PARTITIONS: usize = 100;
 
-/// How far back from a moment of the past is looked, in microseconds.
+/// The length of trace searched before a past position, in microseconds.
 const LOOKBACK_US: u64 = 30_000_000;
 
-/// Answers questions about a run up to the playhead.
+/// Read access to a simulation run up to the playhead, for building *Why?* explanations.
 pub(super) struct Context<'a> {
     pub session: &'a Session,
     pub world: &'a World,
     pub names: Rc<Names>,
-    /// Where looking back begins, if not at the playhead.
+    /// The time at which backward searches of the trace start, or `None` for the playhead.
     scan_end: Option<SimTime>,
 }
 
-// The past.
+// Searching the trace.
 
 impl<'a> Context<'a> {
     pub fn new(session: &'a Session) -> Context<'a> {
@@ -51,8 +50,8 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// The same, but what is looked up lies before this moment or in it, and not long before. The outline of the run knows many
-    /// moments, and a long run takes long to read.
+    /// Returns a context that searches only the `LOOKBACK_US` up to and including `at`. Scanning a long trace is slow,
+    /// so callers first find `at` in the run summary.
     pub fn ending_at(&self, at: Position) -> Context<'a> {
         Context {
             scan_end: Some(at.time),
@@ -61,7 +60,7 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// The same for the way of a request. If it was answered, all of that lies before the answer.
+    /// Returns a context whose searches start at the request's response, if it succeeded within `LOOKBACK_US`.
     pub fn for_request(&self, request: Option<&Operation>) -> Context<'a> {
         let answered = request.and_then(|request| match request.returned.as_ref()? {
             (at, Outcome::Answered(_)) if at.since(request.called) < LOOKBACK_US => Some(*at),
@@ -74,21 +73,18 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// When this happened for the last time, by the outline of the run.
+    /// Returns the position of the latest timeline marker up to the playhead that matches `pred`.
     pub fn last_marker_at(&self, pred: &dyn Fn(&MarkerKind) -> bool) -> Option<Position> {
         let (markers, now) = (self.session.summary().markers(), self.world.steps());
         let mut past = markers.iter().rev().filter(|marker| marker.at.step <= now);
-        past.find(|marker| pred(&marker.what))
-            .map(|marker| marker.at)
+        Some(past.find(|marker| pred(&marker.what))?.at)
     }
 
-    /// Since when nobody leads, by the outline of the run.
+    /// Returns the latest position, up to the playhead, at which a member stopped being leader.
     pub fn leaderless_since(&self) -> Option<Position> {
-        let (lanes, now) = (
-            self.session.summary().member_timelines(),
-            self.world.steps(),
-        );
-        let ends = lanes.iter().filter_map(|lane| {
+        let now = self.world.steps();
+        let timelines = self.session.summary().member_timelines();
+        let ends = timelines.iter().filter_map(|lane| {
             let past = lane.stretches.partition_point(|s| s.from.step <= now);
             let mut changes = lane.stretches[..past].windows(2).rev();
             let end = changes.find(|change| change[0].standing == MemberStatus::Leader);
@@ -97,7 +93,7 @@ impl<'a> Context<'a> {
         ends.max()
     }
 
-    /// When the link from one member to another was cut. The outline of the run knows when any link was.
+    /// Returns the position of the latest action that cut the link from `from` to `to`.
     fn link_cut_since(&self, from: NodeId, to: NodeId) -> Option<Position> {
         let (cuts_so_far, now) = (self.session.summary().partitions(), self.world.steps());
         let past = cuts_so_far.iter().rev().map(|cut| cut.from);
@@ -112,7 +108,8 @@ impl<'a> Context<'a> {
         })
     }
 
-    /// Finds the first partition during `span` that separates `from` from some of `others`. Returns its start, and those members.
+    /// Finds the first partition during `span` that separates `from` from some of `others`. Returns its start and the
+    /// separated members.
     pub fn find_partition(
         &self,
         from: NodeId,
@@ -123,22 +120,17 @@ impl<'a> Context<'a> {
         let during =
             all.filter(|cut| cut.from <= *span.end() && cut.to.is_none_or(|to| to > *span.start()));
         during.take(MAX_SCAN_PARTITIONS).find_map(|cut| {
-            let mut events = self
-                .session
-                .trace()
-                .between(cut.from.time, cut.from.time.after(1));
-            let event = events
-                .find(|event| event.step == cut.from.step && as_action(&event.fact).is_some())?;
-            let action = as_action(&event.fact)?;
-            let cut_off = others
-                .iter()
-                .copied()
-                .filter(|to| cuts_link(action, from, *to));
-            Some((cut.from, cut_off.collect::<Vec<_>>())).filter(|(_, cut_off)| !cut_off.is_empty())
+            let (start, trace) = (cut.from, self.session.trace());
+            let events = trace.between(start.time, start.time.after(1));
+            let mut in_step = events.filter(|event| event.step == start.step);
+            let action = in_step.find_map(|event| as_action(&event.fact))?;
+            let cut_off = others.iter().filter(|to| cuts_link(action, from, **to));
+            let cut_off: Vec<NodeId> = cut_off.copied().collect();
+            (!cut_off.is_empty()).then_some((start, cut_off))
         })
     }
 
-    /// The facts, the latest first.
+    /// Returns the trace events in this context's search range, latest first.
     pub fn events_rev(&self) -> impl Iterator<Item = &'a TraceEvent> + use<'a> {
         let trace = self.session.trace();
         let events = match self.scan_end {
@@ -151,26 +143,25 @@ impl<'a> Context<'a> {
         events.rev()
     }
 
-    /// The facts of a step, the latest first.
+    /// Returns the trace events of one simulation step, latest first.
     pub fn events_in_step(&self, step: u64) -> impl Iterator<Item = &'a TraceEvent> + use<'a> {
         let events = self.events_rev().skip_while(move |event| event.step > step);
         events.take_while(move |event| event.step == step)
     }
 
-    /// The latest fact of this kind.
+    /// Returns the latest trace event that matches `pred`.
     pub fn last_event(&self, pred: &dyn Fn(&TraceEventKind) -> bool) -> Option<&'a TraceEvent> {
         self.events_rev().find(|event| pred(&event.fact))
     }
 
-    /// The latest fact of this kind, if it happened not long ago. For facts that may never have happened, so that the
-    /// search does not read a whole run in vain.
+    /// Returns the latest trace event that matches `pred` among the last `MAX_SCAN_EVENTS`. The limit avoids scanning
+    /// the whole trace for an event that may never have happened.
     pub fn recent_event(&self, pred: &dyn Fn(&TraceEventKind) -> bool) -> Option<&'a TraceEvent> {
-        self.events_rev()
-            .take(MAX_SCAN_EVENTS)
-            .find(|event| pred(&event.fact))
+        let mut recent = self.events_rev().take(MAX_SCAN_EVENTS);
+        recent.find(|event| pred(&event.fact))
     }
 
-    /// The facts of this kind since the latest that is a `start`, that one included, oldest first.
+    /// Returns the latest trace event that matches `start` and all later ones that match `pred`, oldest first.
     pub fn events_since(
         &self,
         start: &dyn Fn(&TraceEventKind) -> bool,
@@ -190,7 +181,7 @@ impl<'a> Context<'a> {
         found
     }
 
-    /// A message in flight for which `pred` returns true.
+    /// Finds a Raft message in flight from `from` to `to` that matches `pred`.
     pub fn find_in_flight(
         &self,
         from: NodeId,
@@ -204,7 +195,7 @@ impl<'a> Context<'a> {
         })
     }
 
-    /// The latest loss of a message for which `pred` returns true.
+    /// Returns the latest recent loss of a Raft message from `from` to `to` that matches `pred`.
     pub fn last_message_loss(
         &self,
         from: NodeId,
@@ -221,7 +212,7 @@ impl<'a> Context<'a> {
     }
 }
 
-/// The Raft message in a packet; `None` for the traffic of clients.
+/// Returns the Raft message in a packet, or `None` for any other traffic.
 pub(super) fn raft_envelope(packet: &Packet) -> Option<&Envelope> {
     match packet {
         Packet::Raft(envelope) => Some(envelope),
@@ -229,19 +220,15 @@ pub(super) fn raft_envelope(packet: &Packet) -> Option<&Envelope> {
     }
 }
 
-// Words.
+// Building reasons.
 
 impl Context<'_> {
-    /// A member's name.
+    /// Returns a text span that shows a member's name in the colour of its term.
     pub fn name_span(&self, id: NodeId) -> TextSpan {
-        TextSpan::Member(id, self.member_term(id))
+        TextSpan::Member(id, term_of(self.world, id))
     }
 
-    fn member_term(&self, id: NodeId) -> Term {
-        term_of(self.world, id)
-    }
-
-    /// A fact as a link of the chain.
+    /// Describes a trace event as one reason in an explanation. Returns `None` if the event has no description.
     pub fn event_reason(&self, event: &TraceEvent) -> Option<Reason> {
         let described = self.names.describe_in_session(self.session, event)?;
         Some(Reason {
@@ -251,12 +238,12 @@ impl Context<'_> {
         })
     }
 
-    /// A link of the chain about one member.
+    /// Creates a reason from a catalogue message whose only placeholder is `member`.
     pub fn member_reason(&self, member: NodeId, at: Option<Position>, key: Key) -> Reason {
         new_reason(at, key, &[("member", self.name_span(member))])
     }
 
-    /// The rule as it is shown.
+    /// Returns the view model of a Raft rule. Always `Some`, so that it can be assigned to `Explanation::rule`.
     pub fn rule_view(&self, rule: Rule) -> Option<RuleView> {
         let off = !self.session.options().raft.rules.is_on(rule);
         Some(RuleView {
@@ -268,7 +255,7 @@ impl Context<'_> {
     }
 }
 
-/// A link of the chain, with a text of the catalogue.
+/// Creates a reason in an explanation from a catalogue message and its arguments.
 pub(super) fn new_reason(at: Option<Position>, key: Key, args: &[(&str, TextSpan)]) -> Reason {
     Reason {
         sentence: tr_spans(key, args),
@@ -278,7 +265,7 @@ pub(super) fn new_reason(at: Option<Position>, key: Key, args: &[(&str, TextSpan
 }
 
 impl Reason {
-    /// Adds a topic that people can ask about next.
+    /// Sets the follow-up question that the user can open from this reason.
     pub(super) fn with_topic(mut self, topic: Topic) -> Reason {
         self.topic = Some(topic);
         self
@@ -286,7 +273,7 @@ impl Reason {
 }
 
 impl Explanation {
-    /// Adds a link with a text of the catalogue, unless it is there already.
+    /// Appends a reason built from a catalogue message, unless the explanation already contains it.
     pub(super) fn add_text(
         &mut self,
         at: Option<Position>,
@@ -296,12 +283,12 @@ impl Explanation {
         self.add(Some(new_reason(at, key, args)))
     }
 
-    /// Adds a fact, unless it is there already.
+    /// Appends the description of a trace event, unless the explanation already contains it.
     pub(super) fn add_event(&mut self, ctx: &Context, event: Option<&TraceEvent>) -> &mut Self {
         self.add(event.and_then(|event| ctx.event_reason(event)))
     }
 
-    /// Adds a link, unless it is there already.
+    /// Appends a reason, unless the explanation already contains it.
     pub(super) fn add(&mut self, reason: Option<Reason>) -> &mut Self {
         if let Some(reason) = reason.filter(|reason| !self.chain.contains(reason)) {
             self.chain.push(reason);
@@ -310,10 +297,10 @@ impl Explanation {
     }
 }
 
-// Obstacles.
+// Faults.
 
 impl Context<'_> {
-    /// Why a member does not run: it crashed, or refuses to start.
+    /// Explains why a member is down: it crashed or failed to start. Returns `None` if it is running.
     pub fn down_reason(&self, id: NodeId) -> Option<Reason> {
         let member = self.world.member(id)?;
         if member.server().is_some() {
@@ -332,18 +319,16 @@ impl Context<'_> {
         )?)
     }
 
-    /// Why nothing that a member sends reaches another one, or has an effect there.
+    /// Explains why messages from `from` have no effect at `to`: the receiver is down or paused, the link is cut, or a
+    /// TLS certificate has expired. Returns `None` if none of these applies.
     pub fn unreachable_reason(&self, from: NodeId, to: NodeId) -> Option<Reason> {
         if let Some(down) = self.down_reason(to) {
             return Some(down);
         }
         let ends = [("from", self.name_span(from)), ("to", self.name_span(to))];
         if !self.world.connected(from, to) {
-            return Some(new_reason(
-                self.link_cut_since(from, to),
-                key!("why.cut"),
-                &ends,
-            ));
+            let since = self.link_cut_since(from, to);
+            return Some(new_reason(since, key!("why.cut"), &ends));
         }
         if !self.world.tls_allows_traffic(from, to) {
             return Some(new_reason(None, key!("why.expired"), &ends));
@@ -351,7 +336,7 @@ impl Context<'_> {
         self.paused_reason(to)
     }
 
-    /// Why a running member does nothing: its process is paused.
+    /// Returns a reason saying that the member's process is paused, or `None` if it isn't.
     pub fn paused_reason(&self, id: NodeId) -> Option<Reason> {
         if !self.world.member(id)?.settings().paused {
             return None;
@@ -364,7 +349,7 @@ impl Context<'_> {
         is_known.then(|| self.member_reason(id, Some(now.from), key!("why.paused")))
     }
 
-    /// Why a member receives messages but sends none: it waits for its disk.
+    /// Returns a reason saying that the member can't send messages until its disk write completes, if that is the case.
     pub fn disk_wait_reason(&self, id: NodeId) -> Option<Reason> {
         if !self.world.member(id)?.server()?.node().awaits_disk() {
             return None;
@@ -375,7 +360,7 @@ impl Context<'_> {
         Some(self.member_reason(id, write.map(position_of), key!("why.awaits-disk")))
     }
 
-    /// Why nothing becomes durable on a member's disk.
+    /// Returns a reason saying that the member's disk is stalled, or `None` if it isn't.
     pub fn disk_stall_reason(&self, id: NodeId) -> Option<Reason> {
         if !self.world.member(id)?.settings().stalled {
             return None;
@@ -387,7 +372,7 @@ impl Context<'_> {
     }
 }
 
-/// The action that a fact reports, without its timing.
+/// Returns the action that a trace event records, without any `Action::During` wrappers.
 pub(super) fn as_action(kind: &TraceEventKind) -> Option<&Action> {
     let TraceEventKind::Acted(action) = kind else {
         return None;
@@ -399,7 +384,7 @@ pub(super) fn as_action(kind: &TraceEventKind) -> Option<&Action> {
     Some(action)
 }
 
-/// Whether an action cuts the link between two members.
+/// Returns whether an action cuts the link from `from` to `to`.
 fn cuts_link(action: &Action, from: NodeId, to: NodeId) -> bool {
     match action {
         Action::Partition { groups } => {

@@ -1,4 +1,4 @@
-//! The cause of a discarded entry: too few members got it, usually because of a network partition.
+//! Explains why a log entry was discarded: too few members received it, usually because of a network partition.
 
 use super::Explanation;
 use super::context::{Context, raft_envelope};
@@ -47,23 +47,18 @@ impl Explanation {
     }
 }
 
-/// Returns the members that have ever had an entry. Their logs may have been truncated since, so this reads the messages: the
-/// leaders that sent the entry, and the followers that acknowledged it to one of those.
+/// Returns the members that have ever had an entry. Their logs may have been truncated since, so this reads the
+/// messages instead: it counts the leaders that sent the entry and the followers that acknowledged it to them.
 fn members_that_had_entry(
     ctx: &Context,
     history: &EntryHistory,
     leader: NodeId,
     proposed: Position,
 ) -> BTreeSet<NodeId> {
-    let (mut holders, mut terms) = (
-        BTreeSet::from([leader]),
-        BTreeSet::from([Some(history.term)]),
-    );
-    for event in ctx
-        .session
-        .trace()
-        .between(proposed.time, ctx.session.now().after(1))
-    {
+    let mut holders = BTreeSet::from([leader]);
+    let mut terms = BTreeSet::from([Some(history.term)]);
+    let end = ctx.session.now().after(1);
+    for event in ctx.session.trace().between(proposed.time, end) {
         let TraceEventKind::Sent { packet, .. } = &event.fact else {
             continue;
         };

@@ -1,4 +1,4 @@
-//! Why is an entry committed, or why not?
+//! The *Why?* explanation for a log entry: why it is committed, not committed yet, or discarded.
 
 use super::context::{Context, new_reason};
 use super::history::{
@@ -6,8 +6,9 @@ use super::history::{
 };
 use super::{Explanation, OutcomeTone, Reason, Topic, leader};
 use crate::frame::TextSpan;
-use crate::members;
+use crate::members::{self, log_entry};
 use crate::packets::{packet_of, position_of};
+use crate::wording::describe::format_us;
 use crate::wording::spans::text_span;
 use quorum_base::SharedSort;
 use quorum_cluster::{TraceEvent, TraceEventKind};
@@ -17,7 +18,7 @@ use quorum_raft::{Envelope, Event, Index, Message, Node, NodeId, ProgressState, 
 use quorum_timeline::{EntryOutcome, MarkerKind};
 use quorum_words::key;
 
-/// The question, which depends on how the entry stands.
+/// Returns an explanation without reasons, whose question asks why the entry is committed, uncommitted or discarded.
 pub(super) fn question(ctx: &Context, index: Index, term: Term) -> Explanation {
     let args = [("index", text_span(index))];
     if is_committed(ctx, index, term) {
@@ -42,7 +43,7 @@ pub(super) fn explain(ctx: &Context, index: Index, term: Term) -> Explanation {
 }
 
 impl Explanation {
-    /// Who asked for the entry, and who proposed it.
+    /// Adds the client request behind the entry, and the leader's proposal of it.
     fn explain_proposal(&mut self, ctx: &Context, history: &EntryHistory) {
         if let Some(id) = history.operation {
             let called = ctx
@@ -60,7 +61,7 @@ impl Explanation {
         }
     }
 
-    /// The acknowledgements up to the majority, and the commit.
+    /// Adds the acknowledgements that formed a majority, and the commit.
     fn explain_committed(&mut self, ctx: &Context, history: &EntryHistory) {
         self.rule = ctx.rule_view(Rule::MajorityQuorum);
         let Some((leader, committed)) = history.committed else {
@@ -89,16 +90,15 @@ impl Explanation {
             ];
             self.add_text(Some(*at), key, &args);
         }
-        // The entry up to which the leader committed in this step.
-        let up_to = ctx
-            .events_in_step(committed.step)
-            .find_map(|event| match event.fact {
-                TraceEventKind::Learned {
-                    member,
-                    event: Event::Committed { index },
-                } if member == leader => Some(index),
-                _ => None,
-            });
+        // The leader's new commit index in this step.
+        let mut events = ctx.events_in_step(committed.step);
+        let up_to = events.find_map(|event| match event.fact {
+            TraceEventKind::Learned {
+                member,
+                event: Event::Committed { index },
+            } if member == leader => Some(index),
+            _ => None,
+        });
         let index = up_to.unwrap_or(history.index);
         let args = [
             ("leader", ctx.name_span(leader)),
@@ -106,20 +106,18 @@ impl Explanation {
             ("voters", text_span(voters.len())),
             ("index", text_span(index)),
         ];
-        let last = ctx.world.members().find_map(|member| {
-            let node = member.server()?.node();
-            node.term_at(index)
-        });
-        if last.is_none_or(|last| last <= history.term) {
+        let mut members = ctx.world.members();
+        let last_term = members.find_map(|member| member.server()?.node().term_at(index));
+        if last_term.is_none_or(|term| term <= history.term) {
             self.add_text(Some(committed), key!("why.entry.majority"), &args);
         } else {
-            // The entry was committed together with one of the leader's own term.
+            // The entry was committed indirectly, through a later entry of the leader's own term.
             self.add_text(Some(committed), key!("why.entry.with-later"), &args);
             self.rule = ctx.rule_view(Rule::CommitOwnTerm);
         }
     }
 
-    /// Adds since when nothing can undo the entry any more, or another one that has its place.
+    /// Adds the position from which this entry, or a different one at its index, could no longer be lost.
     pub(super) fn explain_final_outcome(&mut self, ctx: &Context, history: &EntryHistory) {
         let (at, key) = match history.outcome(ctx.session) {
             EntryOutcome::Open => return,
@@ -129,13 +127,11 @@ impl Explanation {
         self.add_text(Some(at), key, &[("index", text_span(history.index))]);
     }
 
-    /// Adds whose entry has taken the place of one that no member has any more, and since when for good.
+    /// Explains how a discarded entry was replaced: too few members had it, and another leader's entry took its index.
     pub(super) fn explain_replaced(&mut self, ctx: &Context, history: &EntryHistory) {
         self.explain_too_few_copies(ctx, history);
-        let entries = ctx
-            .world
-            .members()
-            .filter_map(|member| members::log_entry(member, history.index));
+        let members = ctx.world.members();
+        let entries = members.filter_map(|member| log_entry(member, history.index));
         let other = entries.map(|entry| entry.term).max();
         let elected = ctx.last_marker_at(
             &|kind| matches!(kind, MarkerKind::Elected(_, term) if Some(*term) == other),
@@ -152,7 +148,7 @@ impl Explanation {
     /// Explains why no member has the entry any more.
     fn explain_discarded(&mut self, ctx: &Context, history: &EntryHistory) {
         self.explain_replaced(ctx, history);
-        // Whatever was dropped before the proposal was another entry.
+        // A truncation or crash before the proposal affected a different entry.
         let is_later =
             |event: &&TraceEvent| history.proposed.is_none_or(|(_, at)| at.step < event.step);
         let dropped = ctx.recent_event(&|kind| {
@@ -165,7 +161,7 @@ impl Explanation {
             let lost = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Crashed { lost_writes, .. } if *lost_writes > 0);
             self.add_event(ctx, ctx.recent_event(&lost).filter(is_later));
         }
-        // After a violation (a rule is off, or a disk was replaced), it may have been committed.
+        // After a safety violation (a rule is off, or a disk was replaced), the entry may have been committed.
         if !ctx.session.checker().is_violated() {
             self.add_text(None, key!("why.entry.never-committed"), &[]);
         }
@@ -186,17 +182,12 @@ impl Explanation {
             self.chain.extend(leader::explain(ctx).chain);
             return;
         };
-        let has_entry = history
-            .copy(node.id())
-            .is_some_and(|copy| copy.state.is_present());
-        if !has_entry {
+        let leader_copy = history.copy(node.id());
+        if !leader_copy.is_some_and(|copy| copy.state.is_present()) {
             return self.explain_leader_lacks_entry(ctx, history, node);
         }
-        let acked: Vec<NodeId> = voters(node)
-            .iter()
-            .copied()
-            .filter(|id| has_acked(node, *id, history.index))
-            .collect();
+        let mut acked = voters(node).to_vec();
+        acked.retain(|id| has_acked(node, *id, history.index));
         let needed = majority(voters(node).len());
         let args = [
             ("voters", text_span(voters(node).len())),
@@ -217,7 +208,7 @@ impl Explanation {
         }
     }
 
-    /// Explains why an entry is not committed although a majority has it: it is of an older term.
+    /// Explains why an entry is not committed although a majority has it: it is from an older term than the leader's.
     fn explain_older_term(
         &mut self,
         ctx: &Context,
@@ -238,27 +229,19 @@ impl Explanation {
         let Some(current) = entries.find(|entry| entry.term == leader.term()) else {
             return;
         };
-        let args = [
-            ("index", text_span(current.index)),
-            ("term", text_span(current.term)),
-        ];
+        let (index, term) = (current.index, current.term);
+        let args = [("index", text_span(index)), ("term", text_span(term))];
         let next = new_reason(None, key!("why.entry.will-follow"), &args);
-        self.add(Some(
-            next.with_topic(Topic::Entry(current.index, current.term)),
-        ));
+        self.add(Some(next.with_topic(Topic::Entry(index, term))));
         for id in voters(leader) {
-            if !has_acked(leader, *id, current.index) {
-                let copy = build_history(ctx, current.index, current.term)
-                    .copy(*id)
-                    .cloned();
-                self.add(
-                    copy.and_then(|copy| missing_ack_reason(ctx, leader, &copy, current.index)),
-                );
+            if !has_acked(leader, *id, index) {
+                let copy = build_history(ctx, index, term).copy(*id).cloned();
+                self.add(copy.and_then(|copy| missing_ack_reason(ctx, leader, &copy, index)));
             }
         }
     }
 
-    /// Explains that the leader has no such entry, so the members that have it will drop it.
+    /// Explains that the leader's log lacks the entry, so the members that have it will truncate it.
     fn explain_leader_lacks_entry(&mut self, ctx: &Context, history: &EntryHistory, leader: &Node) {
         self.rule = ctx.rule_view(Rule::TruncateOnConflict);
         let args = [
@@ -276,8 +259,8 @@ impl Explanation {
     }
 }
 
-/// The voters, as a leader knew them before a step. Ids are never used twice, so if the voters are the first members
-/// now, they always were.
+/// Returns the voters in `leader`'s configuration before `step`. Member IDs are never reused, so if the current voters
+/// are the initial members, they always were and no search is needed.
 pub(super) fn voters_at_step(ctx: &Context, leader: NodeId, step: u64) -> Vec<NodeId> {
     let first: Vec<NodeId> = ctx.world.options().member_ids().collect();
     if members::voters(ctx.world) == first {
@@ -298,23 +281,22 @@ fn voters(leader: &Node) -> &[NodeId] {
     &leader.conf().voters
 }
 
-/// Whether a leader knows that a member has everything up to this index on its disk.
+/// Returns whether the leader knows that member `id` has persisted the log up to `index`.
 fn has_acked(leader: &Node, id: NodeId, index: Index) -> bool {
     if id == leader.id() {
         return leader.persisted_index() >= index;
     }
-    leader
-        .progress(id)
-        .is_some_and(|progress| progress.match_index >= index)
+    let progress = leader.progress(id);
+    progress.is_some_and(|progress| progress.match_index >= index)
 }
 
-/// The election of a leader.
+/// Returns the trace event in which `leader` won the election for its current term.
 fn election_event<'a>(ctx: &Context<'a>, leader: &Node) -> Option<&'a TraceEvent> {
     let expected = Some((leader.id(), Role::Leader, leader.term()));
     ctx.last_event(&|kind| leader::as_role_change(kind) == expected)
 }
 
-/// Why a leader does not count a member's copy of an entry.
+/// Explains why the leader has no acknowledgement of the entry at `index` from the member that `copy` describes.
 fn missing_ack_reason(
     ctx: &Context,
     leader: &Node,
@@ -342,50 +324,39 @@ fn missing_ack_reason(
         Message::SnapshotRequest { snapshot } => snapshot.index >= index,
         _ => false,
     };
-    let (link, pred, in_flight, held, lost_key): (_, &dyn Fn(&Envelope) -> bool, _, _, _) =
-        if has_entry {
-            (
-                (to, from),
-                &is_ack,
-                key!("why.entry.ack-flies"),
-                key!("why.entry.ack-held"),
-                key!("why.entry.ack-lost"),
-            )
-        } else {
-            (
-                (from, to),
-                &has_copy,
-                key!("why.entry.copy-flies"),
-                key!("why.entry.copy-held"),
-                key!("why.entry.copy-lost"),
-            )
-        };
-    if let Some((id, flight)) = ctx.find_in_flight(link.0, link.1, pred) {
+    // The leader waits for the member's acknowledgement or, before that, the member waits for the entry.
+    let (sender, receiver) = if has_entry { (to, from) } else { (from, to) };
+    let pred: &dyn Fn(&Envelope) -> bool = if has_entry { &is_ack } else { &has_copy };
+    if let Some((id, flight)) = ctx.find_in_flight(sender, receiver, pred) {
         let left = flight.arrives.since(ctx.world.now());
-        let args = [
-            member,
-            ("time", text_span(crate::wording::describe::format_us(left))),
-        ];
-        let key = flight.held.map_or(in_flight, |_| held);
+        let args = [member, ("time", text_span(format_us(left)))];
+        let key = match flight.held {
+            None if has_entry => key!("why.entry.ack-flies"),
+            Some(_) if has_entry => key!("why.entry.ack-held"),
+            None => key!("why.entry.copy-flies"),
+            Some(_) => key!("why.entry.copy-held"),
+        };
         return Some(new_reason(None, key, &args).with_topic(Topic::Message(id)));
     }
     if has_entry && let Some(barrier) = ctx.unreachable_reason(to, from) {
         return Some(barrier);
     }
-    if let Some(lost) = ctx.last_message_loss(link.0, link.1, pred) {
-        let mut reason = new_reason(Some(position_of(lost)), lost_key, &[member]);
+    if let Some(lost) = ctx.last_message_loss(sender, receiver, pred) {
+        let key = if has_entry {
+            key!("why.entry.ack-lost")
+        } else {
+            key!("why.entry.copy-lost")
+        };
+        let mut reason = new_reason(Some(position_of(lost)), key, &[member]);
         reason.topic = packet_of(&lost.fact).map(|(id, _)| Topic::Message(id));
         return Some(reason);
     }
-    if let Some(reason) = ctx.disk_wait_reason(link.0) {
+    if let Some(reason) = ctx.disk_wait_reason(sender) {
         return Some(reason);
     }
-    let probing = leader.progress(to).is_some_and(|progress| {
-        matches!(progress.state, ProgressState::Probe { .. }) && !has_entry
-    });
-    let key = match (probing, has_entry) {
-        (true, _) => key!("why.entry.probing"),
-        (_, true) => key!("why.entry.ack-missing"),
+    let key = match leader.progress(to).map(|progress| &progress.state) {
+        _ if has_entry => key!("why.entry.ack-missing"),
+        Some(ProgressState::Probe { .. }) => key!("why.entry.probing"),
         _ => key!("why.entry.not-sent"),
     };
     Some(new_reason(None, key, &[member]))

@@ -1,4 +1,4 @@
-//! The life of an entry: proposed, stored where and when, committed, applied.
+//! Reconstructs a log entry's history from the trace: when it was proposed, persisted, committed and applied.
 
 use super::context::Context;
 use crate::members::{last_index, log_entry, persisted_index, term_of};
@@ -9,79 +9,80 @@ use quorum_cluster::{self as cluster, Member, Operation, OperationId, TraceEvent
 use quorum_raft::{Event, Index, NodeId, Payload, Role, Term};
 use quorum_timeline::{EntryOutcome, Position, Session};
 
-/// The life of an entry up to the playhead.
+/// The history of a Raft log entry up to the playhead.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct EntryHistory {
     pub index: Index,
-    /// Its term; 0 if it is only in snapshots.
+    /// The entry's term, or 0 if the entry survives only in snapshots.
     pub term: Term,
-    /// The request as a person would type it, or the label of an entry of Raft's own.
+    /// The client request as a command line, or a label if the entry is internal to Raft.
     pub command: String,
-    /// Whether it is the no-op with which a new leader begins its term.
+    /// Whether the entry is the no-op that starts a leader's term.
+    #[doc(alias = "is_noop")]
     pub is_empty: bool,
-    /// The operation of a client that it belongs to.
+    /// The client operation that the entry belongs to, if any.
     pub operation: Option<OperationId>,
-    /// The leader that first had it in its log, and since when.
+    /// The leader that proposed the entry, and the position of the proposal.
     pub proposed: Option<(NodeId, Position)>,
-    /// The member that first knew it to be committed, and since when.
+    /// The first member that knew the entry to be committed, and the position at which it learned that.
     pub committed: Option<(NodeId, Position)>,
-    /// Whether any member knows it to be committed.
+    /// Whether any member knows the entry to be committed.
     pub is_committed: bool,
-    /// The entry at each member, in the order of the ids.
+    /// The entry's state on each member, ordered by member ID.
     pub copies: Vec<EntryCopy>,
 }
 
-/// An entry at one member.
+/// The state and history of a log entry on one member.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct EntryCopy {
     pub member: NodeId,
-    /// Decides the hue of the member.
+    /// The member's current term, which determines its colour.
     pub term: Term,
     pub state: CopyState,
-    /// When it took the entry into its log.
+    /// The position at which the member appended the entry to its log.
     pub received: Option<Position>,
-    /// When it was durable on the member's disk.
+    /// The position at which the entry became durable on the member's disk.
+    #[doc(alias = "persisted")]
     pub stored: Option<Position>,
-    /// When a leader learned that it is durable there.
+    /// The position at which a leader learned that the member had persisted the entry.
     pub acked: Option<Position>,
-    /// When the member learned that it is committed.
+    /// The position at which the member learned that the entry is committed.
     pub committed: Option<Position>,
-    /// When the member applied it.
+    /// The position at which the member applied the entry.
     pub applied: Option<Position>,
 }
 
-/// Whether a member has an entry.
+/// The state of a log entry on one member.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum CopyState {
-    /// On its disk.
+    /// Persisted on the member's disk.
+    #[doc(alias = "Persisted")]
     Stored,
-    /// In its log, not durable yet.
+    /// Appended to the member's log, but not durable yet.
     Unsynced,
-    /// Inside its snapshot.
+    /// Covered by the member's snapshot.
     Snapshot,
-    /// Another entry is there, of this term.
+    /// The member has a conflicting entry, of the given term, at the same index.
     Other(Term),
-    /// Nothing is there.
+    /// The member has no entry at this index.
     #[default]
     Missing,
 }
 
 impl CopyState {
-    /// Whether the member has the entry in some form.
+    /// Returns whether the member has the entry, in its log or in its snapshot.
     pub fn is_present(self) -> bool {
-        matches!(
-            self,
-            CopyState::Stored | CopyState::Unsynced | CopyState::Snapshot
-        )
+        matches!(self, Self::Stored | Self::Unsynced | Self::Snapshot)
     }
 }
 
-/// The life of an entry up to the playhead.
+/// Reconstructs the history of a log entry up to the playhead.
 pub fn entry_history(session: &Session, index: Index, term: Term) -> EntryHistory {
     build_history(&Context::new(session), index, term)
 }
 
-/// The same, but only up to the answer to its request, if there is one. That is quick however long ago it was.
+/// Reconstructs a log entry's history only up to the response to `request`, if it has one. Unlike [`entry_history`],
+/// this is fast even for an old entry.
 pub(crate) fn entry_history_until_response(
     session: &Session,
     (index, term): (Index, Term),
@@ -115,7 +116,7 @@ pub(super) fn build_history(ctx: &Context, index: Index, term: Term) -> EntryHis
     history
 }
 
-/// Whether anybody knows the entry to be committed.
+/// Returns whether any member knows the entry to be committed.
 pub(super) fn is_committed(ctx: &Context, index: Index, term: Term) -> bool {
     let mut members = ctx.world.members();
     members.any(|member| {
@@ -123,22 +124,17 @@ pub(super) fn is_committed(ctx: &Context, index: Index, term: Term) -> bool {
     })
 }
 
-/// Whether anybody has the entry.
 pub(super) fn any_member_has(ctx: &Context, index: Index, term: Term) -> bool {
     let mut members = ctx.world.members();
     members.any(|member| copy_state(ctx, member, index, term).is_present())
 }
 
-/// Whether a member has the entry.
 fn copy_state(ctx: &Context, member: &Member, index: Index, term: Term) -> CopyState {
-    // A snapshot does not say which entries it stands for.
+    // A snapshot doesn't record the terms of the entries it covers, so ask the run summary.
     let is_gone = || {
         let (summary, now) = (ctx.session.summary(), ctx.session.position());
-        term > Term(0)
-            && matches!(
-                summary.entry_outcome((index, term), now, now),
-                EntryOutcome::Gone(_)
-            )
+        let outcome = || summary.entry_outcome((index, term), now, now);
+        term > Term(0) && matches!(outcome(), EntryOutcome::Gone(_))
     };
     match log_entry(member, index) {
         Some(held) if held.term != term => CopyState::Other(held.term),
@@ -151,12 +147,9 @@ fn copy_state(ctx: &Context, member: &Member, index: Index, term: Term) -> CopyS
 
 impl EntryHistory {
     fn fill_in_command(&mut self, ctx: &Context) {
-        let (index, term) = (self.index, self.term);
-        let mut entries = ctx
-            .world
-            .members()
-            .filter_map(|member| log_entry(member, index));
-        let Some(entry) = entries.find(|entry| entry.term == term) else {
+        let members = ctx.world.members();
+        let mut entries = members.filter_map(|member| log_entry(member, self.index));
+        let Some(entry) = entries.find(|entry| entry.term == self.term) else {
             return;
         };
         self.command = ctx.names.entry_label(entry);
@@ -167,19 +160,16 @@ impl EntryHistory {
             if let Some(request) = command.request() {
                 self.command = command_line(request);
             }
-            // The cluster's own commands belong to no client.
+            // The cluster's internal commands have operation ID 0.
             self.operation = Some(command.operation).filter(|id| id.0 > 0);
         }
     }
 
-    /// What has become of the entry until the playhead; open if the run does not tell when it was made.
+    /// Returns the entry's outcome as of the playhead, or `EntryOutcome::Open` if its proposal or term is unknown.
     pub(crate) fn outcome(&self, session: &Session) -> EntryOutcome {
+        let (summary, now) = (session.summary(), session.position());
         match self.proposed.filter(|_| self.term > Term(0)) {
-            Some((_, proposed)) => session.summary().entry_outcome(
-                (self.index, self.term),
-                proposed,
-                session.position(),
-            ),
+            Some((_, proposed)) => summary.entry_outcome((self.index, self.term), proposed, now),
             None => EntryOutcome::Open,
         }
     }
@@ -189,23 +179,21 @@ impl EntryHistory {
     }
 }
 
-/// Reads the trace backwards: what is seen last is what happened first.
+/// Fills in an [`EntryHistory`] by scanning the trace backward, so that earlier events overwrite later ones.
 struct TraceScanner<'a> {
     history: &'a mut EntryHistory,
-    /// Members whose earlier facts are about another entry at this index.
+    /// The members whose earlier trace events concern a different entry at the same index.
     other_entry_members: Vec<NodeId>,
-    /// Members that lost writes: what they appended before may have been another entry.
+    /// The members that lost writes in a crash. An entry that they appended before it may have been a different one.
     lost_write_members: Vec<NodeId>,
-    /// When a member last put an entry at this index into its log as a leader.
+    /// Each member's earliest append at this index as leader, among the events scanned so far.
     leader_appends: Vec<(NodeId, Position)>,
 }
 
 impl<'a> TraceScanner<'a> {
     fn new(history: &'a mut EntryHistory) -> Self {
-        let missing = history
-            .copies
-            .iter()
-            .filter(|copy| !copy.state.is_present());
+        let copies = history.copies.iter();
+        let missing = copies.filter(|copy| !copy.state.is_present());
         TraceScanner {
             other_entry_members: missing.map(|copy| copy.member).collect(),
             lost_write_members: Vec::new(),
@@ -245,20 +233,19 @@ impl<'a> TraceScanner<'a> {
                 _ => {}
             }
         }
-        // What was committed before this entry was proposed was another entry.
+        // Commits and acknowledgements from before the proposal concern a different entry.
         let since = self.history.proposed.map(|(_, at)| at);
         let is_late = |at: &Position| since.is_none_or(|since| *at >= since);
         for copy in &mut self.history.copies {
             copy.committed = copy.committed.filter(is_late);
             copy.acked = copy.acked.filter(is_late);
         }
-        let first = self.history.copies.iter();
-        self.history.committed = first
-            .filter_map(|copy| Some((copy.member, copy.committed?)))
-            .min_by_key(|(_, at)| *at);
+        let copies = self.history.copies.iter();
+        let commits = copies.filter_map(|copy| Some((copy.member, copy.committed?)));
+        self.history.committed = commits.min_by_key(|(_, at)| *at);
     }
 
-    /// Returns whether the proposal was found.
+    /// Records a Raft event in the entry's history. Returns `true` if the scan has reached the proposal and can stop.
     fn handle_raft_event(&mut self, member: NodeId, event: &Event, at: Position) -> bool {
         let index = self.history.index;
         match event {
@@ -277,11 +264,8 @@ impl<'a> TraceScanner<'a> {
                 term,
                 ..
             } if *term == self.history.term => {
-                let appended = self
-                    .leader_appends
-                    .iter()
-                    .find(|(other, _)| *other == member);
-                if let Some((_, at)) = appended.copied() {
+                let mut appends = self.leader_appends.iter();
+                if let Some(&(_, at)) = appends.find(|(other, _)| *other == member) {
                     self.record_proposal(member, at);
                 }
                 return true;
@@ -319,7 +303,7 @@ impl<'a> TraceScanner<'a> {
         });
     }
 
-    /// Notes a fact of a member that is about this entry only while the member holds it.
+    /// Updates a member's copy of the entry, unless the member held a different entry at this point in the trace.
     fn update_if_held(&mut self, member: NodeId, update: impl FnOnce(&mut EntryCopy)) {
         if !self.other_entry_members.contains(&member) {
             self.update_copy(member, update);

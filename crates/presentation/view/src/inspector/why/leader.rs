@@ -1,4 +1,4 @@
-//! Why is there no leader, or why does this one lead?
+//! The *Why?* explanation for leadership: how the current leader was elected, or why there is no leader.
 
 use super::context::{Context, MAX_SCAN_EVENTS, new_reason};
 use super::{Explanation, OutcomeTone, Reason, Topic};
@@ -22,7 +22,7 @@ pub(super) fn explain(ctx: &Context) -> Explanation {
     }
 }
 
-/// The question: why this one leads, or why nobody does.
+/// Returns an explanation without reasons, whose question asks why the current leader leads or why there is none.
 pub(super) fn question(ctx: &Context) -> Explanation {
     match leader_node(ctx.world) {
         Some(leader) => {
@@ -33,11 +33,11 @@ pub(super) fn question(ctx: &Context) -> Explanation {
     }
 }
 
-/// How the leader was elected.
+/// Explains how the leader was elected.
 fn explain_election(ctx: &Context, leader: &Node) -> Explanation {
     let (id, term) = (leader.id(), leader.term());
     let mut why = question(ctx);
-    // It may have been elected long ago.
+    // The election may have been long ago, so the search starts at its marker.
     let elected = ctx.last_marker_at(&|kind| *kind == MarkerKind::Elected(id, term));
     let ctx = &ctx.ending_at(elected.unwrap_or(ctx.session.position()));
     let campaign =
@@ -51,12 +51,9 @@ fn explain_election(ctx: &Context, leader: &Node) -> Explanation {
         _ => false,
     };
     let election = ctx.events_since(&campaign, &votes);
-    why.add(
-        election
-            .first()
-            .and_then(|first| old_leader_disk_reason(ctx, first)),
-    );
-    let start = election.first().filter(|first| campaign(&first.fact));
+    let first = election.first();
+    why.add(first.and_then(|first| old_leader_disk_reason(ctx, first)));
+    let start = first.filter(|first| campaign(&first.fact));
     why.add(start.and_then(|start| first_timeout_reason(ctx, id, start)));
     for event in &election {
         why.add_event(ctx, Some(event));
@@ -72,7 +69,8 @@ fn explain_election(ctx: &Context, leader: &Node) -> Explanation {
     why
 }
 
-/// Why it was this member that campaigned: its timer ran out before those of the others. `None` if it was told to.
+/// Explains that member `id` campaigned because its election timer fired first. Returns `None` if the campaign had
+/// another trigger, such as a leadership transfer.
 fn first_timeout_reason(ctx: &Context, id: NodeId, campaign: &TraceEvent) -> Option<Reason> {
     let timeout = ctx.last_event(&|kind| {
         matches!(kind, TraceEventKind::Learned { member, event: Event::RoleChanged { reason, .. } }
@@ -80,7 +78,7 @@ fn first_timeout_reason(ctx: &Context, id: NodeId, campaign: &TraceEvent) -> Opt
     })?;
     let raft = &ctx.world.options().raft;
     let longest_us = raft.election_timeout_max * TICK_US;
-    // Only a pre-vote lies between the timeout and the campaign, which takes less time than another timeout.
+    // Only a pre-vote can come between the timeout and the campaign, and it takes less than another timeout.
     if campaign.time.since(timeout.time) > longest_us {
         return None;
     }
@@ -93,7 +91,7 @@ fn first_timeout_reason(ctx: &Context, id: NodeId, campaign: &TraceEvent) -> Opt
     Some(new_reason(at, key!("why.leader.first-timer"), &args))
 }
 
-/// Why the others heard nothing of the last leader before this campaign: it was waiting for its disk.
+/// Explains that the previous leader sent no heartbeats before `campaign` because it was blocked on its disk, if so.
 fn old_leader_disk_reason(ctx: &Context, campaign: &TraceEvent) -> Option<Reason> {
     let raft = &ctx.world.options().raft;
     if raft.async_storage_writes {
@@ -112,7 +110,7 @@ fn old_leader_disk_reason(ctx: &Context, campaign: &TraceEvent) -> Option<Reason
     Some(ctx.member_reason(leader, Some(start), key!("why.leader.silent")))
 }
 
-/// The member, its new role and its term, if the fact is a change of role.
+/// Returns the member, its new role and its term if the trace event is a role change.
 pub(super) fn as_role_change(kind: &TraceEventKind) -> Option<(NodeId, Role, Term)> {
     match kind {
         TraceEventKind::Learned {
@@ -137,7 +135,7 @@ fn explain_no_leader(ctx: &Context) -> Explanation {
 }
 
 impl Explanation {
-    /// Adds who led before, and how that ended. The outline of the run knows when, since a long run takes long to read.
+    /// Adds the previous leader's election and the event that ended its leadership.
     fn explain_last_leader(&mut self, ctx: &Context) {
         let is_election = |kind: &MarkerKind| matches!(kind, MarkerKind::Elected(..));
         let Some(at) = ctx.last_marker_at(&is_election) else {
@@ -147,20 +145,18 @@ impl Explanation {
         let as_election = |kind: &TraceEventKind| {
             as_role_change(kind).filter(|(_, role, _)| *role == Role::Leader)
         };
-        let elected = ctx
-            .ending_at(at)
-            .last_event(&|kind| as_election(kind).is_some());
+        let election_ctx = ctx.ending_at(at);
+        let elected = election_ctx.last_event(&|kind| as_election(kind).is_some());
         let leader = elected.and_then(|event| as_election(&event.fact));
         self.add_event(ctx, elected);
         if let (Some((leader, ..)), Some(at)) = (leader, ctx.leaderless_since()) {
-            let ended = ctx
-                .ending_at(at)
-                .last_event(&|kind| ends_leadership(kind, leader));
+            let is_end = |kind: &TraceEventKind| ends_leadership(kind, leader);
+            let ended = ctx.ending_at(at).last_event(&is_end);
             self.add_event(ctx, ended);
         }
     }
 
-    /// Whether no side of the network has a running majority. If so, explains it.
+    /// Explains a quorum loss and returns `true` if no side of the network has a majority of running voters.
     fn explain_if_no_quorum(&mut self, ctx: &Context) -> bool {
         let voters = voters(ctx.world);
         let needed = majority(voters.len());
@@ -179,13 +175,12 @@ impl Explanation {
             self.add(ctx.down_reason(*id));
             self.add(ctx.paused_reason(*id));
         }
-        // Running voters that are cut off from these, in either direction.
+        // Adds one running voter that is cut off from the largest connected group, in either direction.
         if let Some(centre) = connected.first() {
             let is_running =
                 |id: NodeId| ctx.down_reason(id).is_none() && ctx.paused_reason(id).is_none();
-            let mut cut_off = voters
-                .iter()
-                .filter(|id| !connected.contains(id) && is_running(**id));
+            let outsiders = voters.iter().filter(|id| !connected.contains(id));
+            let mut cut_off = outsiders.filter(|id| is_running(**id));
             let cut = cut_off.find_map(|other| {
                 let outbound = ctx.unreachable_reason(*centre, *other);
                 outbound.or_else(|| ctx.unreachable_reason(*other, *centre))
@@ -196,7 +191,7 @@ impl Explanation {
         true
     }
 
-    /// Explains a campaign that is under way.
+    /// Explains an election or pre-vote in progress, with a reason for each vote that the candidate lacks.
     fn explain_campaign(&mut self, ctx: &Context, candidate: &Node) {
         let (id, pre) = (candidate.id(), candidate.role() == Role::PreCandidate);
         let start = ctx.last_event(&|kind| {
@@ -210,15 +205,11 @@ impl Explanation {
             ("votes", text_span(ballots.iter().filter(granted).count())),
             ("needed", text_span(majority(ballots.len()))),
         ];
-        let (key, rule) = if pre {
-            (key!("why.leader.pre-campaign"), Rule::PreVote)
+        let term = candidate.term();
+        let (key, rule, term) = if pre {
+            (key!("why.leader.pre-campaign"), Rule::PreVote, term.next())
         } else {
-            (key!("why.leader.campaign"), Rule::MajorityQuorum)
-        };
-        let term = if pre {
-            candidate.term().next()
-        } else {
-            candidate.term()
+            (key!("why.leader.campaign"), Rule::MajorityQuorum, term)
         };
         self.add_text(start.map(position_of), key, &args);
         self.rule = ctx.rule_view(rule);
@@ -254,7 +245,7 @@ impl Explanation {
         }
     }
 
-    /// Explains that nobody campaigns yet, since the election timers are still running.
+    /// Explains that no member is campaigning yet because the election timers are still running.
     fn explain_election_timers(&mut self, ctx: &Context) {
         let changed = ctx.last_event(&|kind| as_role_change(kind).is_some());
         let split = changed.filter(|event| {
@@ -270,7 +261,7 @@ impl Explanation {
     }
 }
 
-/// Whether a fact ends a leadership of this member.
+/// Returns whether a trace event is a crash or role change of `leader`, either of which ends its leadership.
 fn ends_leadership(kind: &TraceEventKind, leader: NodeId) -> bool {
     match kind {
         TraceEventKind::Crashed { member, .. } => *member == leader,
@@ -278,7 +269,7 @@ fn ends_leadership(kind: &TraceEventKind, leader: NodeId) -> bool {
     }
 }
 
-/// The refusal of a vote, and its reason.
+/// Finds the recent trace event in which `voter` rejected `candidate`'s vote request, and the reason it gave.
 pub(super) fn find_vote_refusal<'a>(
     ctx: &Context<'a>,
     (candidate, voter): (NodeId, NodeId),
@@ -301,6 +292,5 @@ pub(super) fn find_vote_refusal<'a>(
         _ => None,
     };
     let event = ctx.recent_event(&|kind| as_refusal(kind).is_some())?;
-    let reason = as_refusal(&event.fact)?;
-    Some((event, reason))
+    Some((event, as_refusal(&event.fact)?))
 }

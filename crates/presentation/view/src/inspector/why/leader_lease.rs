@@ -1,7 +1,7 @@
-//! Why could a leader answer by its lease although another one had been elected?
+//! Explains a stale lease-based read: why a leader relied on its leader lease after another leader was elected.
 //!
-//! Each voter promises to elect nobody else for an election timeout, by its own clock. The lease of the leader is shorter
-//! than that, by as much as clocks may differ (dissertation §6.4.1).
+//! Each voter refuses to elect another leader for one election timeout, by its own clock. The leader lease is shorter
+//! than that by the allowed clock drift (dissertation §6.4.1).
 
 use super::Reason;
 use super::context::{Context, MAX_SCAN_EVENTS, as_action, new_reason, raft_envelope};
@@ -19,7 +19,7 @@ use quorum_timeline::MarkerKind;
 use quorum_words::key;
 use std::cmp::Reverse;
 
-/// The rules on which leases rest.
+/// The Raft rules that the safety of leader leases depends on.
 const LEASE_RULES: [Rule; 4] = [
     Rule::BoundedLease,
     Rule::LeaseEndsOnTransfer,
@@ -27,17 +27,18 @@ const LEASE_RULES: [Rule; 4] = [
     Rule::LeaderStickiness,
 ];
 
-/// A read that was answered by lease.
+/// The reasons that explain a read served under a leader lease.
 pub(super) struct LeaseReadReasons {
-    /// What happened before: a clock was set, and another member was elected.
+    /// The events before the read: clock jumps, and the election of another leader.
     pub before_read: Vec<Reason>,
-    /// That the leader relied on its lease, and which clocks were too fast for that.
+    /// The leader's reliance on its lease, followed by the voters whose clocks ran too fast for it.
     pub during_read: Vec<Reason>,
-    /// What the lease would have needed: a rule that is off, if any is.
+    /// The first lease rule that is switched off, or `Rule::BoundedLease` if all are on.
     pub blamed_rule: Rule,
 }
 
-/// Explains a read that a leader answered by its lease; `None` if it did not. `called`: the step in which the client asked.
+/// Explains a read that a leader served under its leader lease, or returns `None` for any other read. `called` is the
+/// step in which the client sent the request.
 pub(super) fn explain(ctx: &Context, read: &Operation, called: u64) -> Option<LeaseReadReasons> {
     let raft = &ctx.world.options().raft;
     let is_linearizable =
@@ -45,7 +46,7 @@ pub(super) fn explain(ctx: &Context, read: &Operation, called: u64) -> Option<Le
     if raft.read_mode != ReadMode::LeaseBased || !is_linearizable {
         return None;
     }
-    // The leader confirms it first, and then perhaps the member that has asked the leader.
+    // The earliest confirmation is the leader's. A follower that forwarded the read confirms it later.
     let since = || ctx.events_rev().take_while(|event| event.step >= called);
     let confirmed = since().filter_map(|event| match &event.fact {
         TraceEventKind::Learned {
@@ -65,16 +66,12 @@ pub(super) fn explain(ctx: &Context, read: &Operation, called: u64) -> Option<Le
         return None;
     }
     let args = [("leader", ctx.name_span(leader)), ("time", text_span(ends))];
-    let mut relied = vec![new_reason(
-        Some(position_of(event)),
-        key!("why.lease.relied"),
-        &args,
-    )];
-    relied.extend(fast_clock_reasons(ctx, leader, event.time));
-    let off = LEASE_RULES
-        .into_iter()
-        .find(|rule| !raft.rules.is_on(*rule));
-    // Set forward, the clock of a voter ends its promise; set back, that of the leader prolongs the lease.
+    let at = Some(position_of(event));
+    let mut during_read = vec![new_reason(at, key!("why.lease.relied"), &args)];
+    during_read.extend(fast_clock_reasons(ctx, leader, event.time));
+    let mut lease_rules = LEASE_RULES.into_iter();
+    let off = lease_rules.find(|rule| !raft.rules.is_on(*rule));
+    // A forward jump of a voter's clock lets it vote early; a backward jump of the leader's clock extends the lease.
     let was_set = |event: &TraceEventKind| matches!(as_action(event), Some(Action::JumpClock { member, by_us }) if (*member == leader) == (*by_us < 0));
     let events = ctx.events_rev().skip_while(|event| event.step >= called);
     let during = events.take_while(|event| event.time >= start);
@@ -85,12 +82,12 @@ pub(super) fn explain(ctx: &Context, read: &Operation, called: u64) -> Option<Le
     before.extend(elected.and_then(|(_, reason)| reason));
     Some(LeaseReadReasons {
         before_read: before,
-        during_read: relied,
+        during_read,
         blamed_rule: off.unwrap_or(Rule::BoundedLease),
     })
 }
 
-/// The latest election before a step.
+/// Returns the winner of the latest election before `step`, and a reason that describes the election.
 fn last_election_before(ctx: &Context, step: u64) -> Option<(NodeId, Option<Reason>)> {
     let markers = ctx.session.summary().markers().iter().rev();
     let mut before = markers.filter(|marker| marker.at.step < step);
@@ -98,14 +95,13 @@ fn last_election_before(ctx: &Context, step: u64) -> Option<(NodeId, Option<Reas
         MarkerKind::Elected(member, term) => Some((marker.at, (member, Role::Leader, term))),
         _ => None,
     })?;
-    let fact = ctx
-        .ending_at(at)
-        .last_event(&|fact| as_role_change(fact) == Some(elected));
-    Some((elected.0, fact.and_then(|fact| ctx.event_reason(fact))))
+    let is_election = |kind: &TraceEventKind| as_role_change(kind) == Some(elected);
+    let event = ctx.ending_at(at).last_event(&is_election);
+    Some((elected.0, event.and_then(|event| ctx.event_reason(event))))
 }
 
-/// When the lease began and ended on which a leader relied in this event: it counts from the latest heartbeat that a
-/// majority had answered.
+/// Returns the start and end of the leader lease that `leader` held at `event`. The lease starts with the latest
+/// heartbeat that a majority has acknowledged.
 fn lease_interval(ctx: &Context, leader: NodeId, event: &TraceEvent) -> Option<(SimTime, SimTime)> {
     let voters = ctx.world.conf_state().voters;
     let before = || {
@@ -128,7 +124,7 @@ fn lease_interval(ctx: &Context, leader: NodeId, event: &TraceEvent) -> Option<(
         }
     }
     acks.shared_sort_by_key(|(_, sent_at)| Reverse(*sent_at));
-    // The leader itself is one of the majority.
+    // The leader itself counts toward the majority.
     let (_, since) = acks.get(majority(voters.len()).checked_sub(2)?)?;
     let is_heartbeat = |event: &&TraceEvent| {
         matches!(&event.fact, TraceEventKind::Sent { packet, .. } if raft_envelope(packet).is_some_and(|envelope| {
@@ -142,7 +138,7 @@ fn lease_interval(ctx: &Context, leader: NodeId, event: &TraceEvent) -> Option<(
     Some((sent, sent.after(lasts_us)))
 }
 
-/// The voters whose clocks were so much faster than that of the leader that they kept their promise for too short.
+/// Returns a reason for each voter whose clock ran faster than the leader's by more than the allowed drift.
 fn fast_clock_reasons(ctx: &Context, leader: NodeId, now: SimTime) -> Vec<Reason> {
     let drift = ctx.world.options().raft.clock_drift_permille;
     let leader_speed = clock_speed_ppm(ctx, leader, now);
@@ -161,15 +157,14 @@ fn fast_clock_reasons(ctx: &Context, leader: NodeId, now: SimTime) -> Vec<Reason
     reasons.collect()
 }
 
-/// How many millionths of a second a member's clock advanced in a second at this time.
+/// Returns the speed of a member's clock at `now`, in millionths of the true speed.
 fn clock_speed_ppm(ctx: &Context, member: NodeId, now: SimTime) -> u64 {
     let mut past = ctx.session.past_actions();
     let rate = past.find_map(|done| rate_set_by(&done.action, member, done.time, now));
-    PPM.saturating_add_signed(rate.map_or(0, |rate| rate.0))
-        .into()
+    u64::from(PPM.saturating_add_signed(rate.map_or(0, |rate| rate.0)))
 }
 
-/// The rate that an action of this time gives to a member's clock, if it was in force then.
+/// Returns the clock rate that an action taken at `since` sets for member `id`, if the action is in effect at `now`.
 fn rate_set_by(action: &Action, id: NodeId, since: SimTime, now: SimTime) -> Option<ClockRate> {
     match action {
         Action::SetClockRate { member, rate } => (*member == id && since <= now).then_some(*rate),

@@ -1,4 +1,4 @@
-//! What does a message say, and what became of it?
+//! The *Why?* explanation for a network message: its purpose, whether it was delivered, and its effects.
 
 use super::context::{Context, raft_envelope};
 use super::vote::MessageFate;
@@ -12,7 +12,7 @@ use quorum_raft::rules::Rule;
 use quorum_sim::FlightId;
 use quorum_words::key;
 
-/// How many facts of the step in which a message arrived are shown.
+/// The maximum number of trace events listed as effects of a message's delivery.
 const MAX_EFFECTS_SHOWN: usize = 6;
 
 pub(super) fn explain(ctx: &Context, flight: FlightId) -> Explanation {
@@ -23,11 +23,9 @@ pub(super) fn explain(ctx: &Context, flight: FlightId) -> Explanation {
     let Some(((from, to), (_, packet))) = message else {
         return Explanation::new(OutcomeTone::Open, key!("why.message.none"), &[]);
     };
+    let label = ctx.names.packet_label(packet).label;
     let args = [
-        (
-            "label",
-            TextSpan::Code(ctx.names.packet_label(packet).label),
-        ),
+        ("label", TextSpan::Code(label)),
         ("from", address_span(ctx, from)),
         ("to", address_span(ctx, to)),
     ];
@@ -64,7 +62,7 @@ fn address_span(ctx: &Context, address: Address) -> TextSpan {
     }
 }
 
-/// What the message is about.
+/// Returns the *Why?* topic that a packet relates to: a client operation, a log entry or a vote.
 fn packet_topic(packet: &Packet) -> Option<Topic> {
     let envelope = match packet {
         Packet::Request { operation, .. } | Packet::Response { operation, .. } => {
@@ -91,7 +89,7 @@ fn packet_topic(packet: &Packet) -> Option<Topic> {
 }
 
 impl Explanation {
-    /// Adds what happened in the step in which the message arrived.
+    /// Adds the trace events of the step in which the message was delivered.
     fn explain_effects(&mut self, ctx: &Context, arrival: &TraceEvent) {
         let events = ctx.events_in_step(arrival.step);
         let learned = events.filter(|e| {
@@ -111,7 +109,7 @@ impl Explanation {
     }
 }
 
-/// The rule that the message serves.
+/// Returns the Raft rule that is most relevant to a message.
 fn related_rule(message: &Message) -> Rule {
     match message {
         Message::AppendRequest { .. } | Message::AppendRejected { .. } => Rule::ConsistencyCheck,

@@ -1,7 +1,7 @@
-//! Answers to the question "why?": a chain of facts of the run, each with its moment, that ends in a rule of Raft.
+//! *Why?* explanations: chains of timestamped reasons from a simulation run that end in a Raft rule.
 //!
-//! Everything is read from the trace and from the state at the playhead. One module per kind of
-//! question; `case` looks up facts and names what stands between two members.
+//! Everything is derived from the trace and the state at the playhead. There is one module per [`Topic`]; `context` has
+//! the trace searches that they share.
 
 mod context;
 mod discarded;
@@ -30,78 +30,79 @@ use quorum_sim::FlightId;
 use quorum_timeline::{Position, Session};
 use quorum_words::Key;
 
-/// Something that a person can ask about.
+/// The subject of a *Why?* question.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Topic {
-    /// An entry: why it is committed, or not. Term 0 for one that is only in snapshots.
+    /// A log entry: why it is or isn't committed. The term is 0 if the entry survives only in snapshots.
     Entry(Index, Term),
-    /// A message: what it says, and what became of it.
+    /// A network message: its purpose and whether it was delivered.
     Message(FlightId),
-    /// A vote: why it was refused, or is missing.
+    /// A vote: why it was rejected or is missing.
     Vote {
         candidate: NodeId,
         voter: NodeId,
-        /// The term of the campaign.
+        /// The term that the candidate campaigns for.
         term: Term,
-        /// Whether it is a pre-vote.
+        /// Whether the vote is a pre-vote.
         pre: bool,
     },
-    /// The leader: why there is none, or why it leads.
+    /// Leadership: why the current leader was elected, or why there is none.
     Leader,
-    /// A command of a client: why it waits, failed, or shows an old state.
+    /// A client operation: why it is pending, failed or returned a stale value.
     Operation(OperationId),
-    /// Why a member refuses to start.
+    /// A member that fails to start.
     Start(NodeId),
-    /// The violation that was found in this step.
+    /// The safety violation that was detected in the given step.
     Violation(u64),
 }
 
-/// The answer to a question.
+/// The answer to a *Why?* question about a simulation run.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Explanation {
     pub question: Vec<TextSpan>,
     pub tone: OutcomeTone,
-    /// The facts, each the reason of the next.
+    /// The reasons in causal order, each leading to the next.
     pub chain: Vec<Reason>,
-    /// The rule behind it.
+    /// The Raft rule or safety property that underlies the explanation, if any.
     pub rule: Option<RuleView>,
 }
 
-/// Whether something goes well.
+/// The kind of outcome that an explanation describes: good, pending or bad.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum OutcomeTone {
-    /// Committed, granted, answered.
+    /// A success, such as a committed entry or a granted vote.
     Good,
-    /// Waiting, or unknown.
+    /// A pending or unknown outcome.
     Open,
-    /// Refused, lost, or violated.
+    /// A failure, such as a rejected vote, a lost message or a safety violation.
     Bad,
 }
 
-/// A link of the chain in an answer.
+/// One link in the causal chain of a *Why?* explanation.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Reason {
     pub sentence: Vec<TextSpan>,
-    /// When it happened; `None` for a conclusion.
+    /// The timeline position of the event described, or `None` for a conclusion.
     pub at: Option<Position>,
-    /// What people can ask about next.
+    /// A follow-up question that the user can open from this reason.
     pub topic: Option<Topic>,
 }
 
-/// A rule or a property, as it is shown below a chain.
+/// The Raft rule or safety property that is shown below a *Why?* explanation.
 #[derive(Clone, PartialEq, Debug)]
 pub struct RuleView {
-    /// The rule in one sentence.
+    /// A one-sentence statement of the rule.
+    #[doc(alias = "description")]
     pub sentence: &'static str,
-    /// The property that it protects.
+    /// The name of the safety property that the rule protects.
     pub property: &'static str,
-    /// Where the rule comes from, such as a section of the paper.
+    /// The source of the rule, such as a section of the Raft paper.
     pub section: &'static str,
-    /// What goes wrong without it, if it is switched off in this run.
+    /// A description of what can go wrong without the rule, or `None` if the rule is on in this simulation run.
     pub off: Option<&'static str>,
 }
 
-/// Answers a question about the state at the playhead.
+/// Answers a *Why?* question about the state at the playhead.
 pub fn explain(session: &Session, topic: Topic) -> Explanation {
     let ctx = Context::new(session);
     match topic {
@@ -121,7 +122,7 @@ pub fn explain(session: &Session, topic: Topic) -> Explanation {
 }
 
 impl Explanation {
-    /// An answer without any facts yet.
+    /// Creates an explanation with a question but no reasons yet.
     fn new(tone: OutcomeTone, question: Key, args: &[(&str, TextSpan)]) -> Explanation {
         Explanation {
             question: tr_spans(question, args),

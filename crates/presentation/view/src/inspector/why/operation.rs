@@ -1,4 +1,4 @@
-//! Why does a command wait, why did it fail, and why is its answer old?
+//! The *Why?* explanation for a client operation: why it is pending, failed, was lost or returned a stale value.
 
 use super::context::{Context, MAX_SCAN_EVENTS, as_action, new_reason, raft_envelope};
 use super::history::{CopyState, EntryCopy, EntryHistory, any_member_has, build_history};
@@ -21,12 +21,13 @@ use quorum_raft::{Event, NodeId};
 use quorum_timeline::{EntryOutcome, Position};
 use quorum_words::key;
 
-/// A disk that takes longer for a write is slow, in microseconds.
+/// The write latency from which a disk counts as slow, in microseconds.
 const SLOW_DISK_US: u64 = 10_000;
-/// So many operations before a read are looked at for what clients knew.
+/// The number of operations before a read to search for a response with a newer revision.
 const MAX_SCAN_OPERATIONS: usize = 200;
 
-/// The question. `is_stale`: the answer shows an older state than there was.
+/// Returns an explanation without reasons, whose question depends on the operation's outcome. `is_stale` is whether the
+/// operation is a read that missed an earlier write.
 fn question_for(ctx: &Context, operation: &Operation, is_stale: bool) -> Explanation {
     let outcome = operation.returned.as_ref().map(|(_, outcome)| outcome);
     let command = [("command", TextSpan::Code(format_call(&operation.call)))];
@@ -45,7 +46,8 @@ fn question_for(ctx: &Context, operation: &Operation, is_stale: bool) -> Explana
     Explanation::new(tone, key, &command)
 }
 
-/// The question, as far as the clients themselves know what to ask.
+/// Returns an explanation with only the question about an operation. To avoid searching the trace, a read counts as
+/// stale only if a client had already seen a newer revision.
 pub(super) fn question(ctx: &Context, id: OperationId) -> Explanation {
     match find_operation(ctx.session.operations(), id) {
         Some(operation) => question_for(ctx, operation, is_known_stale(ctx, operation)),
@@ -53,7 +55,7 @@ pub(super) fn question(ctx: &Context, id: OperationId) -> Explanation {
     }
 }
 
-/// Whether a client had been told of a newer state before this was asked.
+/// Returns whether `operation` is a read that returned an older revision than a client had seen before it was invoked.
 fn is_known_stale(ctx: &Context, operation: &Operation) -> bool {
     let revision = |operation: &Operation| match &operation.returned {
         Some((at, Outcome::Answered(response))) => Some((*at, response.revision())),
@@ -78,24 +80,21 @@ pub(super) fn explain(ctx: &Context, id: OperationId) -> Explanation {
     let events = operation_events(ctx, id);
     let outcome = operation.returned.as_ref().map(|(_, outcome)| outcome);
     let history = write_entry_history(ctx, id);
-    let old = explain_stale_read(ctx, operation, &events);
-    let mut why = question_for(ctx, operation, old.is_some());
-    if let Some(stale) = &old {
+    let stale = explain_stale_read(ctx, operation, &events);
+    let mut why = question_for(ctx, operation, stale.is_some());
+    if let Some(stale) = &stale {
         why.chain.extend(stale.before_read.iter().cloned());
     }
     let find =
         |pred: fn(&TraceEventKind) -> bool| events.iter().copied().find(|event| pred(&event.fact));
-    why.add_event(
-        ctx,
-        find(|kind| matches!(kind, TraceEventKind::Called { .. })),
-    );
+    let called = find(|kind| matches!(kind, TraceEventKind::Called { .. }));
+    let held = find(|kind| matches!(kind, TraceEventKind::Held { .. }));
+    let returned = find(|kind| matches!(kind, TraceEventKind::Returned { .. }));
+    why.add_event(ctx, called);
     let arrived =
         why.explain_unless_delivered(ctx, &events, |p| matches!(p, Packet::Request { .. }));
-    why.add_event(
-        ctx,
-        find(|kind| matches!(kind, TraceEventKind::Held { .. })),
-    );
-    if let Some(stale) = old {
+    why.add_event(ctx, held);
+    if let Some(stale) = stale {
         why.chain.extend(stale.during_read);
         why.rule = stale.rule.and_then(|rule| ctx.rule_view(rule));
     } else if arrived {
@@ -111,10 +110,7 @@ pub(super) fn explain(ctx: &Context, id: OperationId) -> Explanation {
         let args = [("member", member), ("time", text_span(time))];
         why.add_text(None, key!("why.operation.again"), &args);
     }
-    why.add_event(
-        ctx,
-        find(|kind| matches!(kind, TraceEventKind::Returned { .. })),
-    );
+    why.add_event(ctx, returned);
     if is_retried(ctx.session, operation) {
         why.explain_retry(ctx, operation);
     } else if let Some(Outcome::Failed(error)) = outcome {
@@ -125,12 +121,12 @@ pub(super) fn explain(ctx: &Context, id: OperationId) -> Explanation {
     why
 }
 
-/// Whether an operation is a read that the member answers by itself.
+/// Returns whether an operation is a serializable read, which a member serves from its own store.
 fn is_serializable(operation: &Operation) -> bool {
     matches!(operation.request(), Some(Request::Range(range)) if range.serializable)
 }
 
-/// The facts that name the operation, oldest first.
+/// Returns the trace events that concern a client operation, oldest first.
 fn operation_events<'a>(ctx: &Context<'a>, id: OperationId) -> Vec<&'a TraceEvent> {
     let called = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Called { operation, .. } if *operation == id);
     let about = |kind: &TraceEventKind| match kind {
@@ -143,7 +139,7 @@ fn operation_events<'a>(ctx: &Context<'a>, id: OperationId) -> Vec<&'a TraceEven
     ctx.events_since(&called, &about)
 }
 
-/// The latest message among these facts for which `pred` returns true, and what became of it.
+/// Returns the delivery status of the latest message sent in `events` that matches `pred`.
 fn last_message_fate<'a>(
     ctx: &Context<'a>,
     events: &[&'a TraceEvent],
@@ -156,7 +152,7 @@ fn last_message_fate<'a>(
 }
 
 impl Explanation {
-    /// Explains what became of the latest message of this kind, if it did not arrive. Returns whether it did.
+    /// Returns whether the latest message that matches `pred` was delivered. If it wasn't, adds the reason.
     fn explain_unless_delivered(
         &mut self,
         ctx: &Context,
@@ -172,7 +168,7 @@ impl Explanation {
         has_arrived
     }
 
-    /// Explains a write, which has to be in the log, committed and applied.
+    /// Explains how far a write got in being appended, committed and applied.
     fn explain_write(
         &mut self,
         ctx: &Context,
@@ -204,22 +200,22 @@ impl Explanation {
             let copies = history.copies.iter();
             let stored_until =
                 |at| copies.filter(move |copy| copy.stored.is_some() && copy.stored <= at);
-            // The copy that was durable last before that completed the majority.
+            // The last copy persisted before the commit completed the majority.
             let last = stored_until(committed).max_by_key(|copy| copy.stored);
             self.explain_slow_disk(ctx, history, last);
             self.add_text(committed, key!("why.operation.committed"), &args);
             let local = history.copy(operation.member);
-            // A member applies what is on its own disk.
+            // A member applies an entry only after it has persisted the entry itself.
             self.explain_slow_disk(ctx, history, local.filter(|copy| copy.stored > committed));
             let applied = local.and_then(|copy| copy.applied);
-            if applied.is_some() {
-                let key = key!("why.operation.applied");
-                self.chain
-                    .push(ctx.member_reason(operation.member, applied, key));
+            let key = if applied.is_some() {
+                key!("why.operation.applied")
             } else {
-                let key = key!("why.operation.not-applied");
-                self.chain
-                    .push(ctx.member_reason(operation.member, None, key));
+                key!("why.operation.not-applied")
+            };
+            let reason = ctx.member_reason(operation.member, applied, key);
+            self.chain.push(reason);
+            if applied.is_none() {
                 self.add(ctx.down_reason(operation.member));
                 self.add(ctx.disk_wait_reason(operation.member));
             }
@@ -240,7 +236,7 @@ impl Explanation {
         }
     }
 
-    /// Adds that the write has waited for this copy to be durable, if that was most of its time.
+    /// Adds that the write waited for a slow disk to persist `copy`, if that took most of the time since the proposal.
     fn explain_slow_disk(
         &mut self,
         ctx: &Context,
@@ -262,7 +258,7 @@ impl Explanation {
         }
     }
 
-    /// Adds that the member that was asked forwarded the write to the leader.
+    /// Adds that the client's endpoint forwarded the write to the leader, if it did.
     fn explain_forwarding(&mut self, ctx: &Context, proposed: MessageFate) {
         let found = proposed.sent.and_then(|sent| {
             let (_, packet) = packet_of(&sent.fact)?;
@@ -277,7 +273,7 @@ impl Explanation {
         }
     }
 
-    /// Explains a read, which a majority has to confirm.
+    /// Explains a read: a serializable read is served locally, and a linearizable one waits for a quorum.
     fn explain_read(&mut self, ctx: &Context, operation: &Operation) {
         if is_serializable(operation) {
             let local = ctx.member_reason(operation.member, None, key!("why.operation.local"));
@@ -321,27 +317,20 @@ impl Explanation {
         let command = [("command", TextSpan::Code(format_call(&operation.call)))];
         self.question = tr_spans(key!("why.operation.lost?"), &command);
         self.tone = OutcomeTone::Bad;
-        // The loss follows the answer, where `ctx` stops looking.
+        // The loss happens after the response, which is outside the search range of `ctx`.
         let ctx = &Context::new(ctx.session);
         self.explain_replaced(ctx, history);
         let commits = |event: &&TraceEvent| {
             matches!(event.fact, TraceEventKind::Learned { member: id, event: Event::Committed { index } }
                 if id == member && index >= history.index)
         };
-        let committed = ctx
-            .events_rev()
-            .take(MAX_SCAN_EVENTS)
-            .filter(commits)
-            .last();
+        let recent = ctx.events_rev().take(MAX_SCAN_EVENTS);
+        let committed = recent.filter(commits).last().map(position_of);
         let args = [
             ("member", ctx.name_span(member)),
             ("index", text_span(history.index)),
         ];
-        self.add_text(
-            committed.map(position_of),
-            key!("why.operation.overwritten"),
-            &args,
-        );
+        self.add_text(committed, key!("why.operation.overwritten"), &args);
         let rules = ctx.session.options().raft.rules;
         let off = Rule::ALL.into_iter().find(|rule| !rules.is_on(*rule));
         self.rule = off.and_then(|rule| ctx.rule_view(rule));
@@ -349,7 +338,7 @@ impl Explanation {
 
     /// Explains an attempt that the client retries: the request's outcome is that of its last attempt.
     fn explain_retry(&mut self, ctx: &Context, attempt: &Operation) {
-        // Retries after the playhead are not among the operations.
+        // `session.operations()` excludes retries after the playhead.
         let retries = ctx.session.summary().retries_of_request(attempt.id);
         let retries = retries.map_while(|id| find_operation(ctx.session.operations(), id));
         let Some(last) = retries.last() else {
@@ -361,10 +350,8 @@ impl Explanation {
             Some(_) if !is_retried(ctx.session, last) => key!("why.operation.retry-failed"),
             _ => key!("why.operation.retry-open"),
         };
-        let mut events = ctx
-            .session
-            .trace()
-            .between(last.called, last.called.after(1));
+        let trace = ctx.session.trace();
+        let mut events = trace.between(last.called, last.called.after(1));
         let called = events.find(
             |event| matches!(event.fact, TraceEventKind::Called { operation, .. } if operation == last.id),
         );
@@ -372,7 +359,8 @@ impl Explanation {
         self.add(Some(retry.with_topic(Topic::Operation(last.id))));
     }
 
-    /// Explains an error: whether the write was executed all the same, or may still be. Its client cannot know that.
+    /// Explains a failed operation, including whether a write was applied anyway or still can be, which the client
+    /// can't know.
     fn explain_failure(
         &mut self,
         ctx: &Context,
@@ -380,14 +368,11 @@ impl Explanation {
         error: ClientError,
         events: &[&TraceEvent],
     ) {
-        let was_applied = events
-            .iter()
-            .any(|event| matches!(event.fact, TraceEventKind::Applied { .. }));
-        let fate = ctx
-            .session
-            .summary()
-            .write_outcome(operation.id, ctx.session.position());
-        // These never become entries.
+        let is_apply = |event: &&TraceEvent| matches!(event.fact, TraceEventKind::Applied { .. });
+        let was_applied = events.iter().any(is_apply);
+        let (summary, now) = (ctx.session.summary(), ctx.session.position());
+        let fate = summary.write_outcome(operation.id, now);
+        // Defragmentation and leadership transfer don't go through the Raft log.
         let is_logged = !matches!(*operation.call, Call::Defragment | Call::MoveLeader(_));
         let key = match fate {
             _ if error.is_definite_failure() => Some(key!("why.operation.certain")),
@@ -418,43 +403,40 @@ impl Explanation {
     }
 }
 
-/// Returns a member that has committed another entry in the place of an acknowledged write. That takes a safety violation.
+/// Returns a member that has committed a different entry at the index of an acknowledged write. This can happen only
+/// after a safety violation.
 fn overwriting_member(ctx: &Context, write: &Operation, history: &EntryHistory) -> Option<NodeId> {
     if !matches!(write.returned, Some((_, Outcome::Answered(_)))) {
         return None;
     }
-    let mut others = history
-        .copies
-        .iter()
-        .filter(|copy| matches!(copy.state, CopyState::Other(_)));
-    let has_committed = |id| {
-        ctx.world
-            .member(id)
-            .is_some_and(|member| member.commit_index() >= history.index)
-    };
-    others
-        .find(|copy| has_committed(copy.member))
-        .map(|copy| copy.member)
+    let copies = history.copies.iter();
+    let conflicting = copies.filter(|copy| matches!(copy.state, CopyState::Other(_)));
+    conflicting.map(|copy| copy.member).find(|id| {
+        let member = ctx.world.member(*id);
+        member.is_some_and(|member| member.commit_index() >= history.index)
+    })
 }
 
-/// The life of the entry of a write, as soon as a leader has put it into its log. No log need have it any more.
+/// Returns the history of a write's log entry, even if it has been discarded since. Returns `None` if no leader has
+/// appended it by the playhead.
 fn write_entry_history(ctx: &Context, write: OperationId) -> Option<EntryHistory> {
     let (index, term) = ctx.session.summary().entry_for_write(write)?;
-    // The outline of the run knows the future as well.
+    // The run summary also covers writes that are proposed after the playhead.
     let history = build_history(ctx, index, term);
     history.proposed.is_some().then_some(history)
 }
 
-/// Why the answer to a read shows an older state than there was when the client asked.
+/// The reasons why a read returned a stale value.
 struct StaleReadReasons {
-    /// What happened before the client asked.
+    /// The events before the read was invoked.
     before_read: Vec<Reason>,
-    /// How the member answered.
+    /// The reasons that describe how the member served the read.
     during_read: Vec<Reason>,
     rule: Option<Rule>,
 }
 
-/// `None` if the answer to an operation shows no older state than there was when the client asked.
+/// Explains a stale read. Returns `None` unless `operation` is a read that returned an older revision than some member
+/// had applied before it was invoked.
 fn explain_stale_read(
     ctx: &Context,
     operation: &Operation,
@@ -475,11 +457,8 @@ fn explain_stale_read(
         ]
     };
     let newer = args_for(member, revision);
-    let mut before = vec![new_reason(
-        Some(newer_at),
-        key!("why.operation.newer"),
-        &newer,
-    )];
+    let newer = new_reason(Some(newer_at), key!("why.operation.newer"), &newer);
+    let mut before = vec![newer];
     let cut = ctx.recent_event(&|kind| {
         matches!(
             as_action(kind),
@@ -496,14 +475,12 @@ fn explain_stale_read(
     let answered = answered.map(|event| position_of(event));
     let scoped = answered.map(|at| ctx.ending_at(at));
     let lease = scoped.and_then(|scoped| leader_lease::explain(&scoped, operation, called));
-    before.extend(
-        lease
-            .iter()
-            .flat_map(|lease| lease.before_read.iter().cloned()),
-    );
+    if let Some(lease) = &lease {
+        before.extend(lease.before_read.iter().cloned());
+    }
     before.shared_sort_by_key(|reason| reason.at);
     let args = args_for(operation.member, response.revision());
-    // A local read promises nothing that a rule could protect.
+    // A serializable read doesn't guarantee freshness, so no rule applies.
     let (mut during, rule) = match lease {
         _ if is_serializable(operation) => {
             let reason = new_reason(None, key!("why.operation.local"), &args[..1]);
@@ -523,7 +500,8 @@ fn explain_stale_read(
     })
 }
 
-/// The latest application of an entry before a step that led to a newer revision than this one.
+/// Finds the latest entry applied before `step` that produced a revision newer than `than`. Returns the position, the
+/// member that applied it and the revision.
 fn find_newer_revision(
     ctx: &Context,
     step: u64,

@@ -1,4 +1,4 @@
-//! Why does a member refuse to start?
+//! The *Why?* explanation for a member that fails to start, for example because its disk is corrupt or wiped.
 
 use super::context::{Context, as_action};
 use super::{Explanation, OutcomeTone};

@@ -1,10 +1,7 @@
-//! The questions that can be asked about the current moment.
+//! Suggests *Why?* questions for the state at the playhead.
 
 use super::context::Context;
-use super::{
-    Topic, entry as of_entry, leader, message, operation, start_failure, violation as broken,
-    vote as of_vote,
-};
+use super::{Topic, entry, leader, message, operation, start_failure, violation, vote};
 use crate::frame::TextSpan;
 use crate::members::{leader_node, running_nodes};
 use crate::wording::describe::HEADLINE_VISIBLE_US;
@@ -12,17 +9,17 @@ use quorum_cluster::{Member, Outcome, TraceEvent, TraceEventKind};
 use quorum_raft::{Ballot, Event, Index, Role};
 use quorum_timeline::{MarkerKind, Session};
 
-/// A question that makes sense now.
+/// A *Why?* question that is relevant at the playhead.
 #[derive(Clone, PartialEq, Debug)]
 pub struct SuggestedQuestion {
     pub topic: Topic,
     pub question: Vec<TextSpan>,
 }
 
-/// How many of the latest operations get a question.
+/// The number of most recent client operations that are considered for a suggested question.
 const MAX_OPERATIONS: usize = 4;
 
-/// The questions about the current moment, the most important first.
+/// Returns the *Why?* questions that are relevant at the playhead, most important first.
 pub fn suggest_questions(session: &Session) -> Vec<SuggestedQuestion> {
     let ctx = Context::new(session);
     let mut topics = Vec::new();
@@ -33,36 +30,34 @@ pub fn suggest_questions(session: &Session) -> Vec<SuggestedQuestion> {
     topics.extend(entry_topic(&ctx));
     topics.extend(operation_topics(session));
     topics.extend(missing_vote_topic(&ctx));
-    topics
-        .into_iter()
-        .map(|topic| SuggestedQuestion {
-            topic,
-            question: question_text(&ctx, topic),
-        })
-        .collect()
+    let suggest = |topic| SuggestedQuestion {
+        topic,
+        question: question_text(&ctx, topic),
+    };
+    topics.into_iter().map(suggest).collect()
 }
 
-/// The question alone. The work is done when somebody chooses it.
+/// Returns only the question for a topic. The costly explanation is built when the user selects it.
 fn question_text(ctx: &Context, topic: Topic) -> Vec<TextSpan> {
     let why = match topic {
-        Topic::Entry(index, term) => of_entry::question(ctx, index, term),
+        Topic::Entry(index, term) => entry::question(ctx, index, term),
         Topic::Message(flight) => message::explain(ctx, flight),
         Topic::Vote {
             candidate,
             voter,
             term,
             pre,
-        } => of_vote::question(ctx, (candidate, voter), term, pre),
+        } => vote::question(ctx, (candidate, voter), term, pre),
         Topic::Leader => leader::question(ctx),
         Topic::Operation(id) => operation::question(ctx, id),
         Topic::Start(member) => start_failure::question(ctx, member),
-        Topic::Violation(step) => broken::question(ctx, step),
+        Topic::Violation(step) => violation::question(ctx, step),
     };
     why.question
 }
 
-/// The topic of the sentence below the stage, more or less. This is what people mean if they ask why without saying
-/// what.
+/// Returns the topic to explain when the user opens *Why?* without selecting anything. It roughly matches the subject
+/// of the status line.
 pub fn default_topic(session: &Session) -> Topic {
     let ctx = Context::new(session);
     let failed = |member: &Member| member.failure().map(|_| Topic::Start(member.id()));
@@ -78,7 +73,7 @@ pub fn default_topic(session: &Session) -> Topic {
         .unwrap_or(Topic::Leader)
 }
 
-/// The latest violation.
+/// Returns the topic for the latest safety violation, if any.
 fn violation_topic(ctx: &Context) -> Option<Topic> {
     if !ctx.session.checker().is_violated() {
         return None;
@@ -87,7 +82,8 @@ fn violation_topic(ctx: &Context) -> Option<Topic> {
     Some(Topic::Violation(found.step))
 }
 
-/// A vote that a current candidate has not got, preferably a refused one. All others are missing for the same reasons.
+/// Returns one vote that a current candidate lacks, preferably a rejected one. One is enough, because the others are
+/// missing for the same reasons.
 fn missing_vote_topic(ctx: &Context) -> Option<Topic> {
     let candidates = running_nodes(ctx.world).filter_map(|node| match node.role() {
         Role::PreCandidate => Some((node, node.term().next(), true)),
@@ -111,7 +107,7 @@ fn missing_vote_topic(ctx: &Context) -> Option<Topic> {
     Some(vote)
 }
 
-/// The first entry that is not committed, else the last one that is.
+/// Returns the topic for the first uncommitted log entry or, if all are committed, the last entry.
 fn entry_topic(ctx: &Context) -> Option<Topic> {
     let furthest = || running_nodes(ctx.world).max_by_key(|node| node.last_index());
     let node = leader_node(ctx.world).or_else(furthest)?;
@@ -121,7 +117,7 @@ fn entry_topic(ctx: &Context) -> Option<Topic> {
     (index > Index(0)).then_some(Topic::Entry(index, term))
 }
 
-/// The latest operations that wait or failed, and reads: their answers may be old.
+/// Returns topics for the latest operations that are pending, failed, or reads (which may be stale).
 fn operation_topics(session: &Session) -> Vec<Topic> {
     let latest = session.operations().iter().rev().take(MAX_OPERATIONS);
     latest

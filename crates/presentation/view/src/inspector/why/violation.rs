@@ -1,4 +1,4 @@
-//! Why was a property violated?
+//! The *Why?* explanation for a safety violation: the contradicting observations and the likely causes.
 
 use super::context::{Context, as_action, new_reason};
 use super::leader_lease::{self, LeaseReadReasons};
@@ -12,7 +12,7 @@ use quorum_cluster::{Action, TraceEventKind, Violation};
 use quorum_timeline::{Marker, MarkerKind};
 use quorum_words::key;
 
-/// What was found violated in this step.
+/// Returns the first safety violation that was detected in `step`.
 fn violation_at_step(ctx: &Context, step: u64) -> Option<Violation> {
     let of_step = |marker: &&Marker| marker.at.step == step && marker.what == MarkerKind::Violated;
     let marker = ctx.session.summary().markers().iter().find(of_step)?;
@@ -24,7 +24,7 @@ fn violation_at_step(ctx: &Context, step: u64) -> Option<Violation> {
     violations.last()
 }
 
-/// Whether the last answer was given by a lease that was wrong.
+/// Explains the last operation of the evidence if it is a read that was served under a leader lease.
 fn explain_lease_read(ctx: &Context, evidence: &[EvidenceView]) -> Option<LeaseReadReasons> {
     let read = find_operation(ctx.session.operations(), evidence.last()?.operation?)?;
     let is_call = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Called { operation, .. } if *operation == read.id);
@@ -35,11 +35,9 @@ pub(super) fn question(ctx: &Context, step: u64) -> Explanation {
     match violation_at_step(ctx, step) {
         None => Explanation::new(OutcomeTone::Good, key!("why.violation.none"), &[]),
         Some(violation) => {
-            let name = [(
-                "property",
-                text_span(rules::property_name(violation.property)),
-            )];
-            Explanation::new(OutcomeTone::Bad, key!("why.violation?"), &name)
+            let name = text_span(rules::property_name(violation.property));
+            let args = [("property", name)];
+            Explanation::new(OutcomeTone::Bad, key!("why.violation?"), &args)
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Why was a vote refused, or why is it missing?
+//! The *Why?* explanation for a vote or pre-vote: why it was granted, rejected or is missing.
 
 use super::context::{Context, new_reason, raft_envelope};
 use super::leader::find_vote_refusal;
@@ -12,7 +12,7 @@ use quorum_raft::rules::Rule;
 use quorum_raft::{Ballot, Event, Message, NodeId, Term, VoteRefusal};
 use quorum_words::key;
 
-/// The question about a campaign that is under way.
+/// Returns an explanation with only the question about a vote that is rejected or missing in an ongoing election.
 pub(super) fn question(
     ctx: &Context,
     (candidate, voter): (NodeId, NodeId),
@@ -28,11 +28,8 @@ pub(super) fn question(
         (Some(Ballot::Refused), true) => key!("why.vote.pre-refused?"),
         _ => key!("why.vote.missing?"),
     };
-    Explanation::new(
-        OutcomeTone::Open,
-        key,
-        &vote_args(ctx, (candidate, voter), term),
-    )
+    let args = vote_args(ctx, (candidate, voter), term);
+    Explanation::new(OutcomeTone::Open, key, &args)
 }
 
 fn vote_args(
@@ -88,7 +85,7 @@ pub(super) fn explain(
     let response = vote_message_fate(ctx, voter, candidate, term, (false, pre));
     why.add_message_fate(ctx, response);
     if response.sent.is_none() && !pre {
-        // A vote is sent only when it is durable.
+        // A voter responds only after its vote is durable.
         why.rule = ctx.rule_view(Rule::DurableVote);
         let storing = new_reason(None, key!("why.vote.not-durable"), &args);
         why.add(Some(ctx.disk_stall_reason(voter).unwrap_or(storing)));
@@ -96,11 +93,11 @@ pub(super) fn explain(
     why
 }
 
-/// A message, and what became of it.
+/// The trace events that record a network message's sending and its delivery status.
 #[derive(Clone, Copy)]
 pub(super) struct MessageFate<'a> {
     pub sent: Option<&'a TraceEvent>,
-    /// The latest fact about the message: its delivery, its loss, or what it waits for. `None` if it is still in flight.
+    /// The message's latest trace event: its delivery, its loss, or a wait. `None` while it is in flight.
     pub last_event: Option<&'a TraceEvent>,
 }
 
@@ -122,7 +119,8 @@ impl<'a> MessageFate<'a> {
     }
 }
 
-/// The latest message about votes ([`classify_vote_message`]) of a campaign from one member to another, and what became of it.
+/// Returns the delivery status of the latest vote message from `from` to `to` in `term`. `vote` is
+/// `(is_request, is_pre_vote)`, as returned by [`classify_vote_message`].
 fn vote_message_fate<'a>(
     ctx: &Context<'a>,
     from: NodeId,
@@ -143,7 +141,7 @@ fn vote_message_fate<'a>(
 }
 
 impl Explanation {
-    /// Says where the candidate's log ends, according to its request.
+    /// Adds the last index and term of the candidate's log, as given in its vote request.
     fn explain_candidate_log(&mut self, ctx: &Context, fate: MessageFate) {
         let request = fate.sent.and_then(|sent| packet_of(&sent.fact));
         let Some(request) = request.and_then(|(_, packet)| raft_envelope(packet)) else {
@@ -168,7 +166,7 @@ impl Explanation {
         }
     }
 
-    /// Explains why the voter refused.
+    /// Explains why the voter rejected the vote request, and sets the Raft rule that required it.
     fn explain_refusal(
         &mut self,
         ctx: &Context,
@@ -260,7 +258,7 @@ impl Explanation {
         self.rule = ctx.rule_view(rule);
     }
 
-    /// Explains why there is no answer.
+    /// Explains why the voter has not responded to the vote request.
     fn explain_no_response(
         mut self,
         ctx: &Context,
@@ -289,7 +287,7 @@ impl Explanation {
         self
     }
 
-    /// Adds what became of a message.
+    /// Adds a message's delivery status: delivered, lost, waiting or still in flight.
     pub(super) fn add_message_fate(&mut self, ctx: &Context, fate: MessageFate) {
         let Some(sent) = fate.sent else {
             return;
@@ -302,11 +300,8 @@ impl Explanation {
             self.add(reason);
         } else if let TraceEventKind::Sent { arrives, .. } = sent.fact {
             let left = format_us(arrives.since(ctx.world.now()));
-            self.add_text(
-                None,
-                key!("why.message.flies"),
-                &[("time", text_span(left))],
-            );
+            let args = [("time", text_span(left))];
+            self.add_text(None, key!("why.message.flies"), &args);
         }
     }
 }

@@ -1,12 +1,12 @@
-//! Divides time among causes.
+//! Latency breakdown: divides a request's duration among causes.
 
 use super::Cause;
 use quorum_sim::SimTime;
 
-/// The time of a request. Each moment of it goes to one cause: the first that claims it.
+/// A request's latency, divided among causes. Each instant is attributed to the first cause that claims it.
 #[derive(Debug)]
 pub(super) struct LatencyBreakdown {
-    /// The time that no cause has claimed yet, in order.
+    /// The time ranges that no cause has claimed yet, in chronological order.
     unattributed: Vec<(SimTime, SimTime)>,
     us_by_cause: Vec<(Cause, u64)>,
 }
@@ -19,7 +19,7 @@ impl LatencyBreakdown {
         }
     }
 
-    /// Gives a cause the time between two moments, as far as it is free.
+    /// Attributes to `cause` the part of `from..to` that no other cause has claimed.
     pub fn attribute(&mut self, from: SimTime, to: SimTime, cause: Cause) {
         let mut us = 0;
         let mut remaining = Vec::new();
@@ -34,18 +34,15 @@ impl LatencyBreakdown {
             remaining.extend(rests.into_iter().filter(|(start, end)| start < end));
         }
         self.unattributed = remaining;
-        match self
-            .us_by_cause
-            .iter_mut()
-            .find(|(other, _)| *other == cause)
-        {
+        let mut totals = self.us_by_cause.iter_mut();
+        match totals.find(|(other, _)| *other == cause) {
             _ if us == 0 => {}
             Some((_, sum)) => *sum += us,
             None => self.us_by_cause.push((cause, us)),
         }
     }
 
-    /// How much time each cause got, in microseconds.
+    /// Returns the time attributed to each cause, in microseconds.
     pub fn into_totals(self) -> Vec<(Cause, u64)> {
         self.us_by_cause
     }

@@ -1,8 +1,8 @@
-//! Finds out from the trace what a request waited for.
+//! Critical path analysis: attributes a request's latency to causes by following the trace backward.
 //!
-//! A member only acts in steps, and each step has one cause: a message arrived, a write became durable, or a timer ran
-//! out. So an answer can be followed back from cause to cause. The time between two of them went to a message or to a
-//! disk. This ends where the request arrived, or at a timer: before that, nothing was under way that would have helped.
+//! Each step of a member has one trigger: a message arrived, a write became durable, or a timer fired. A response can
+//! therefore be traced back from trigger to trigger, charging the time between two of them to the network or a disk.
+//! The walk ends at the request's arrival or at a timer, before which nothing in progress would have helped.
 
 use super::Cause;
 use super::breakdown::LatencyBreakdown;
@@ -13,7 +13,7 @@ use quorum_raft::{Event, NodeId};
 use quorum_sim::{FlightId, SimTime};
 use quorum_timeline::{MarkerKind, Session};
 
-/// Divides the time of an operation, up to `until`, among its causes.
+/// Splits an operation's latency, up to `until`, by cause. Durations are in microseconds.
 pub(super) fn latency_by_cause(
     session: &Session,
     operation: &Operation,
@@ -41,17 +41,18 @@ pub(super) fn latency_by_cause(
 struct CriticalPath<'a> {
     operation: &'a Operation,
     end_time: SimTime,
-    /// The part of the trace during the operation.
+    /// The trace events between the operation's invocation and `end_time`.
     events: &'a [&'a TraceEvent],
     breakdown: LatencyBreakdown,
 }
 
 impl CriticalPath<'_> {
-    /// Follows the request and its repetitions. Returns when it first reached a member.
+    /// Attributes the time that the request and its retries spent in transit or waiting. Returns when the request first
+    /// reached a member.
     fn attribute_attempts(&mut self) -> Option<SimTime> {
         let (id, endpoint) = (self.operation.id, self.operation.member);
         let mut arrived = None;
-        // What it waits for, and since when. `None` while members work on it.
+        // The current cause of delay and its start time. The cause is `None` while members process the request.
         let (mut since, mut pending) = (self.operation.called, Some(Cause::Network));
         for event in self.events {
             let next = match &event.fact {
@@ -73,7 +74,7 @@ impl CriticalPath<'_> {
                             arrived = arrived.or(Some(event.time));
                             None
                         }
-                        // If the client goes on waiting, this was no answer that helped.
+                        // If the operation is still pending after this response, the client retried.
                         Address::Client(_) => Some(Cause::Retry),
                     }
                 }
@@ -98,7 +99,7 @@ impl CriticalPath<'_> {
         arrived
     }
 
-    /// Whether a member sends the answer here.
+    /// Returns whether the trace event is the sending of this operation's response.
     fn is_response_sent(&self, kind: &TraceEventKind) -> bool {
         let TraceEventKind::Sent { packet, .. } = kind else {
             return false;
@@ -106,7 +107,7 @@ impl CriticalPath<'_> {
         matches!(&**packet, Packet::Response { operation, .. } if *operation == self.operation.id)
     }
 
-    /// Follows the causes of the answer that is sent at `index` back in time.
+    /// Walks back through the triggers of the response sent at `events[index]`, attributing the time between them.
     fn attribute_response(&mut self, mut index: usize) {
         let mut member = self.operation.member;
         let events = self.events;
@@ -114,10 +115,8 @@ impl CriticalPath<'_> {
             let (step, now) = (events[index].step, events[index].time);
             let before = events[..index].iter().rev();
             let first = index - before.take_while(|event| event.step == step).count();
-            let of_step = events[first..]
-                .iter()
-                .take_while(|event| event.step == step);
-            let cause = { of_step }.find(|event| is_step_trigger(&event.fact, member));
+            let mut in_step = events[first..].iter().take_while(|e| e.step == step);
+            let cause = in_step.find(|event| is_step_trigger(&event.fact, member));
             let start = match cause.map(|event| &event.fact) {
                 Some(TraceEventKind::Delivered {
                     flight, from, sent, ..
@@ -141,10 +140,11 @@ impl CriticalPath<'_> {
                     self.breakdown.attribute(since, now, Cause::Disk(member));
                     start
                 }
-                // A slow process learns later that its disk is done.
+                // A slow process handles the completion of its disk write late.
                 _ if let Some((since, until)) = self.last_busy_interval(first, member) => {
+                    let until = until.min(now);
                     self.breakdown
-                        .attribute(since, until.min(now), Cause::Process(member));
+                        .attribute(since, until, Cause::Process(member));
                     self.rposition(
                         first,
                         |kind| matches!(kind, TraceEventKind::Synced { member: id, .. } if *id == member),
@@ -159,14 +159,13 @@ impl CriticalPath<'_> {
         }
     }
 
-    /// The index of the last fact before `before` for which `pred` is true.
+    /// Returns the index of the last trace event before index `before` that matches `pred`.
     fn rposition(&self, before: usize, pred: impl Fn(&TraceEventKind) -> bool) -> Option<usize> {
-        self.events[..before]
-            .iter()
-            .rposition(|event| pred(&event.fact))
+        let events = &self.events[..before];
+        events.iter().rposition(|event| pred(&event.fact))
     }
 
-    /// When a message arrived at a process that was paused or busy.
+    /// Returns when message `id` was queued at a paused or busy process, if it was.
     fn queued_at(&self, before: usize, id: FlightId) -> Option<SimTime> {
         let at = self.rposition(before, |kind| {
             matches!(kind, TraceEventKind::Waiting { flight, reason: WaitReason::Paused | WaitReason::Busy, .. }
@@ -175,7 +174,7 @@ impl CriticalPath<'_> {
         at.map(|at| self.events[at].time)
     }
 
-    /// From when until when the latest message waited for this process, because it was paused or busy.
+    /// Returns the start and end of the latest wait of a message for `member` while its process was paused or busy.
     fn last_busy_interval(&self, before: usize, member: NodeId) -> Option<(SimTime, SimTime)> {
         let at = self.rposition(before, |kind| {
             matches!(kind, TraceEventKind::Waiting { to, reason: WaitReason::Paused | WaitReason::Busy, .. }
@@ -192,8 +191,8 @@ impl CriticalPath<'_> {
         Some((self.events[at].time, until))
     }
 
-    /// When a disk was writing what a member got at this moment: the write that was under way then, and the next one,
-    /// which has everything that came in the meantime.
+    /// Returns the time ranges of the disk writes that delay data that `member` received at `at`: the write in progress
+    /// at that time, and the next one, which batches everything received in the meantime.
     fn blocking_disk_writes(
         &self,
         session: &Session,
@@ -224,28 +223,25 @@ impl CriticalPath<'_> {
         writes
     }
 
-    /// Explains the time that is left, in which nothing that was under way helped.
+    /// Attributes the remaining time to a missing leader, retries, disks, the majority or the network, in that order.
     fn attribute_remainder(&mut self, session: &Session, arrived: Option<SimTime>) {
         let (start, until) = (self.operation.called, self.end_time);
         let Some(arrived) = arrived else {
             return self.breakdown.attribute(start, until, Cause::Network);
         };
         for vacancy in session.summary().vacancies() {
-            let to = vacancy.to.map_or(until, |to| to.time);
-            self.breakdown
-                .attribute(vacancy.from.time, to, Cause::Leader);
-            // What a member has asked a leader that is gone, it asks the next one after a while.
-            let overlaps = arrived < to && vacancy.from.time < until;
+            let (from, to) = (vacancy.from.time, vacancy.to.map_or(until, |to| to.time));
+            self.breakdown.attribute(from, to, Cause::Leader);
+            // After a timeout, a member resends to the new leader a read that it had sent to the old one.
+            let overlaps = arrived < to && from < until;
             if overlaps && !self.operation.call.is_write() {
                 self.breakdown.attribute(arrived, until, Cause::Retry);
             }
         }
-        // The member that was asked and the leaders answer nothing before their disks have written it.
+        // The endpoint and the leaders don't respond until their disks have persisted the entry.
         let endpoint = (arrived, self.operation.member);
-        for (since, member) in [endpoint]
-            .into_iter()
-            .chain(leaders_between(session, arrived, until))
-        {
+        let leaders = leaders_between(session, arrived, until);
+        for (since, member) in [endpoint].into_iter().chain(leaders) {
             for (from, to) in self.blocking_disk_writes(session, member, since.max(arrived)) {
                 self.breakdown.attribute(from, to, Cause::Disk(member));
             }
@@ -255,7 +251,7 @@ impl CriticalPath<'_> {
     }
 }
 
-/// Who led at a moment, and who was elected from then until another one, each with the time of the election.
+/// Returns the election time and ID of the leader at `from` and of each leader elected between `from` and `until`.
 fn leaders_between(session: &Session, from: SimTime, until: SimTime) -> Vec<(SimTime, NodeId)> {
     let mut leaders = Vec::new();
     let markers = session.summary().markers().iter();
@@ -270,7 +266,7 @@ fn leaders_between(session: &Session, from: SimTime, until: SimTime) -> Vec<(Sim
     leaders
 }
 
-/// Whether a fact is the cause of a member's step: a message that arrived, or a write that became durable.
+/// Returns whether a trace event triggers a step of `member`: a message delivery or a completed fsync.
 fn is_step_trigger(kind: &TraceEventKind, member: NodeId) -> bool {
     match kind {
         TraceEventKind::Delivered { to, .. } => *to == Address::Member(member),
@@ -279,7 +275,7 @@ fn is_step_trigger(kind: &TraceEventKind, member: NodeId) -> bool {
     }
 }
 
-/// Whether this message, or a copy of it, is sent here.
+/// Returns whether a trace event is the sending or duplication that created message `id`.
 fn is_send_of(kind: &TraceEventKind, id: FlightId) -> bool {
     matches!(kind, TraceEventKind::Sent { flight, .. } | TraceEventKind::Duplicated { flight, .. } if *flight == id)
 }

@@ -1,10 +1,10 @@
-//! The slowest requests in the chart, and what they waited for. Released names: the page has the marks of the timeline instead.
-#![allow(deprecated, reason = "the released names use each other")]
+//! Deprecated API that lists the slowest requests with a breakdown of their latency. The app no longer uses it.
+#![allow(deprecated, reason = "the deprecated items use each other")]
 
 mod breakdown;
 mod critical_path;
 
-use super::lanes::{has_prefix, lane_keys, recent_operations};
+use super::lanes::{recent_operations, touches_prefix};
 use crate::member_names::Names;
 use crate::sequence::TimeWindow;
 use crate::wording::labels::{client_name, format_call};
@@ -15,9 +15,8 @@ use quorum_raft::NodeId;
 use quorum_timeline::Session;
 use quorum_words::tr;
 
-/// The most requests that are listed.
 const MAX_LISTED: usize = 8;
-/// A cause is left out if its part of the time is smaller than one divided by this.
+/// A cause is omitted if it accounts for less than `1 / MIN_SHARE_DIVISOR` of a request's latency.
 const MIN_SHARE_DIVISOR: u64 = 40;
 
 /// What a request waited for.
@@ -41,7 +40,7 @@ pub enum Cause {
 }
 
 impl Cause {
-    /// The CSS class.
+    /// Returns the CSS class for the cause.
     pub fn class(self) -> &'static str {
         match self {
             Cause::Retry => "retry",
@@ -95,10 +94,7 @@ pub fn slowest(session: &Session, view: TimeWindow, prefix: &str, explained: boo
     let visible = all.filter(|operation| ended(operation) >= view.start());
     let matching = visible.filter(|operation| {
         let is_watch = matches!(*operation.call, quorum_cluster::Call::Watch(_));
-        !is_watch
-            && lane_keys(&operation.call)
-                .iter()
-                .any(|key| has_prefix(key, prefix))
+        !is_watch && touches_prefix(&operation.call, prefix)
     });
     let mut slowest: Vec<&Operation> = matching.collect();
     slowest.shared_sort_by_key(|operation| {

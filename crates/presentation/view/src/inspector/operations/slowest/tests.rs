@@ -1,11 +1,18 @@
+//! Tests of the latency breakdown of the slowest requests.
+
 use super::*;
+use crate::test_support::{send, three_members};
 use quorum_cluster::{Action, Address, ClientId, Links, TraceEventKind, WorldOptions};
 use quorum_kv::Request;
 use quorum_sim::{DiskOptions, SimTime};
 
 const SECOND: u64 = 1_000_000;
+const WHOLE_RUN: TimeWindow = TimeWindow {
+    from: 0,
+    span_us: 10 * SECOND,
+};
 
-/// Three members, and who leads them.
+/// Starts a three-member cluster with long timeouts. Returns the session and the leader.
 fn start_cluster() -> (Session, NodeId) {
     let options = WorldOptions {
         client_timeout_us: 5 * SECOND,
@@ -21,22 +28,11 @@ fn start_cluster() -> (Session, NodeId) {
 fn slowest_after(setup: impl FnOnce(&mut Session, NodeId)) -> Vec<Slow> {
     let (mut session, leader) = start_cluster();
     setup(&mut session, leader);
-    let others = session.world().members().map(|member| member.id());
-    let member = { others }.find(|id| *id != leader).unwrap();
-    let (client, request) = (ClientId(0), Request::put("name", "joe"));
-    session
-        .act(Action::Request {
-            client,
-            member,
-            request,
-        })
-        .unwrap();
+    let ids = session.world().members().map(|member| member.id());
+    let follower = { ids }.find(|id| *id != leader).unwrap();
+    send(&mut session, 0, follower, Request::put("name", "joe"));
     session.advance(4 * SECOND);
-    let view = TimeWindow {
-        from: 0,
-        span_us: 10 * SECOND,
-    };
-    slowest(&session, view, "", true)
+    slowest(&session, WHOLE_RUN, "", true)
 }
 
 fn main_cause(slow: &[Slow]) -> (Cause, u64) {
@@ -57,7 +53,7 @@ fn latency_without_faults_is_attributed_to_network() {
 fn latency_during_election_is_attributed_to_missing_leader() {
     let slow = slowest_after(|session, leader| {
         session.act(Action::Crash { member: leader }).unwrap();
-        // Wait until the others have noticed.
+        // Waits until no member still follows the crashed leader.
         while session.world().members().any(|member| {
             let node = member.server().map(|server| server.node());
             node.is_some_and(|node| node.leader() == Some(leader))
@@ -65,7 +61,7 @@ fn latency_during_election_is_attributed_to_missing_leader() {
             session.step();
         }
     });
-    // An election takes at least as long as a message to another member and back.
+    // An election takes at least one round trip.
     let mut parts = slow[0].parts.iter();
     let waited = parts.find(|(cause, ..)| *cause == Cause::Leader);
     assert!(waited.is_some_and(|(_, us, _)| *us > 1_000), "{slow:?}");
@@ -84,14 +80,8 @@ fn write_forwarded_to_crashed_leader_is_attributed_to_loss() {
 #[test]
 fn read_is_retried_after_leader_crash() {
     let slow = slowest_after(|session, leader| {
-        let request = Request::get("name", false);
-        let (client, member) = (ClientId(1), NodeId(leader.0 % 3 + 1));
-        let action = Action::Request {
-            client,
-            member,
-            request,
-        };
-        session.act(action).unwrap();
+        let follower = NodeId(leader.0 % 3 + 1);
+        send(session, 1, follower, Request::get("name", false));
         session.advance(25_000);
         session.act(Action::Crash { member: leader }).unwrap();
     });
@@ -105,17 +95,9 @@ fn read_is_retried_after_leader_crash() {
 #[test]
 fn slow_follower_disk_is_the_main_cause() {
     let slow = slowest_after(|session, leader| {
-        let disk = DiskOptions {
-            write_us: 1_000,
-            sync_us: 70_000,
-            jitter_us: 0,
-        };
-        let ids: Vec<NodeId> = session
-            .world()
-            .members()
-            .map(|member| member.id())
-            .collect();
-        for member in ids.iter().copied().filter(|id| *id != leader) {
+        let disk = slow_disk(70_000);
+        let ids: Vec<NodeId> = session.world().members().map(|m| m.id()).collect();
+        for member in ids.into_iter().filter(|id| *id != leader) {
             session.act(Action::SetDisk { member, disk }).unwrap();
         }
     });
@@ -128,15 +110,7 @@ fn write_to_isolated_leader_waits_for_quorum() {
     let slow = slowest_after(|session, leader| {
         let links = Links::Of(leader);
         session.act(Action::CutLinks { links }).unwrap();
-        let member = leader;
-        let (client, request) = (ClientId(1), Request::put("name", "ann"));
-        session
-            .act(Action::Request {
-                client,
-                member,
-                request,
-            })
-            .unwrap();
+        send(session, 1, leader, Request::put("name", "ann"));
     });
     let lost = slow.iter().find(|slow| slow.words.contains("ann")).unwrap();
     assert_eq!(lost.answered, None);
@@ -147,9 +121,9 @@ fn write_to_isolated_leader_waits_for_quorum() {
 
 #[test]
 fn request_overlapping_the_visible_range_is_listed() {
-    let (mut session, leader) = crate::test_support::three_members();
+    let (mut session, leader) = three_members();
     let called = session.now().0;
-    crate::test_support::send(&mut session, 0, leader, Request::put("name", "joe"));
+    send(&mut session, 0, leader, Request::put("name", "joe"));
     session.advance(SECOND);
     let returned = session.operations().get(0).unwrap().returned.as_ref();
     let returned = returned.unwrap().0.0;
@@ -163,7 +137,7 @@ fn request_overlapping_the_visible_range_is_listed() {
     assert_eq!([called + 1, returned + 1].map(listed), [1, 0]);
 }
 
-/// A disk that takes this long for a write.
+/// Returns the options of a disk whose fsync takes `sync_us`.
 fn slow_disk(sync_us: u64) -> DiskOptions {
     DiskOptions {
         write_us: 1_000,
@@ -183,8 +157,8 @@ fn slow_leader_disk_is_the_main_cause() {
     assert!(us > 95_000, "{slow:?}");
 }
 
-/// How long the disk of a member was writing, and how long messages waited for its process, between two moments. It is
-/// counted from the trace without following any causes.
+/// Returns how long a member's disk was writing and how long messages waited for its process, between `from` and `to`.
+/// Counts directly from the trace, independently of the critical path analysis.
 fn disk_and_busy_us(session: &Session, member: NodeId, from: SimTime, to: SimTime) -> [u64; 2] {
     let (mut writing, mut waiting) = (None, Vec::new());
     let (mut wrote_us, mut busy_us) = (0, 0);
@@ -249,7 +223,7 @@ fn attributed_time_never_exceeds_traced_time_in_random_runs() {
                     jitter_us: 0,
                 },
             };
-            // Actions that are impossible now are skipped.
+            // Actions that are invalid in the current state are skipped.
             let _ = session.act(action);
             session.advance(200_000 + random(600_000));
         }
@@ -269,10 +243,10 @@ fn attributed_time_never_exceeds_traced_time_in_random_runs() {
                     Cause::Process(member) => (*member, 1),
                     _ => continue,
                 };
-                let most = disk_and_busy_us(&session, member, operation.called, until)[which];
+                let max = disk_and_busy_us(&session, member, operation.called, until)[which];
                 assert!(
-                    *us <= most,
-                    "seed {seed}: {operation:?}: {parts:?}, but {most}"
+                    *us <= max,
+                    "seed {seed}: {operation:?}: {parts:?}, max {max}"
                 );
             }
             let most = parts.iter().max_by_key(|(_, us)| *us);
@@ -288,7 +262,7 @@ fn attributed_time_never_exceeds_traced_time_in_random_runs() {
             counts[index] += 1;
         }
     }
-    // Each cause, except for repeated requests, was the main one of some request.
+    // Every cause except `Retry` was the main cause of some request.
     assert!(counts[1..].iter().all(|count| *count > 0), "{counts:?}");
 }
 
@@ -296,7 +270,7 @@ fn attributed_time_never_exceeds_traced_time_in_random_runs() {
 fn stalled_disk_of_deposed_leader_is_a_cause() {
     let (mut session, leader) = start_cluster();
     let put = |session: &mut Session, value: &'static str| {
-        crate::test_support::send(session, 0, leader, Request::put("name", value));
+        send(session, 0, leader, Request::put("name", value));
         session.advance(1_000);
     };
     put(&mut session, "joe");
@@ -307,22 +281,14 @@ fn stalled_disk_of_deposed_leader_is_a_cause() {
     assert_ne!(session.world().leader().map(|node| node.id()), Some(leader));
     session.act(Action::ResumeDisk { member: leader }).unwrap();
     session.advance(4 * SECOND);
-    let view = TimeWindow {
-        from: 0,
-        span_us: 10 * SECOND,
-    };
-    let slow = slowest(&session, view, "", true);
+    let slow = slowest(&session, WHOLE_RUN, "", true);
     let of_disk = |value: &str| {
         let slow = slow.iter().find(|slow| slow.words.ends_with(value));
         let parts = &slow.unwrap().parts;
         let part = parts.iter().find(|part| part.0 == Cause::Disk(leader));
         part.map(|(_, us, _)| us / 100_000)
     };
-    // The first write is with the new leader already; the others came while the disk stood still, and are lost.
-    let [first, lost, also_lost] = ["joe", "ann", "eve"].map(of_disk);
-    assert_eq!(
-        [first, lost, also_lost],
-        [Some(20), Some(19), Some(19)],
-        "{slow:?}"
-    );
+    // The first write reached the new leader. The other two arrived while the disk was stalled, and are lost.
+    let waits = ["joe", "ann", "eve"].map(of_disk);
+    assert_eq!(waits, [Some(20), Some(19), Some(19)], "{slow:?}");
 }
