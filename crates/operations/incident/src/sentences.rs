@@ -84,7 +84,7 @@ fn are_alike(a: &Finding, b: &Finding) -> bool {
 }
 
 /// What to say if there is no finding.
-#[deprecated(note = "now `sentences::answer`")]
+#[deprecated(note = "now `sentences::summarize`")]
 pub fn quiet(incident: &Incident) -> String {
     let answer = summarize(incident);
     answer.quiet + &answer.unknown
