@@ -1,4 +1,4 @@
-//! What is shown of a shop.
+//! Tests of the Kubernetes demo's view model and status texts.
 
 use quorum_cluster::kubernetes::{Controllers, Kubectl, Resource, Timings};
 use quorum_cluster::{Action, ClientId, WorldOptions};
@@ -13,7 +13,7 @@ use quorum_view::timeline::{Window, timeline};
 use quorum_view::{Scene, client_views};
 use std::collections::BTreeSet;
 
-/// Client A asks infra1.
+/// Sends a request from client A to infra1.
 fn send_request(session: &mut Session, request: Request) {
     let (client, member) = (ClientId(0), NodeId(1));
     session
@@ -35,7 +35,7 @@ fn three_member_demo() -> Session {
     demo_session(WorldOptions::with_members(3))
 }
 
-/// Presses the first button of a member or a worker, which has to be this one.
+/// Presses the first action button of a member or worker node, asserting that it is `command`.
 fn press_button(session: &mut Session, target: CommandTarget, command: Command) {
     let world = session.world();
     assert_eq!(commands(world, target, Direction::Both)[0].command, command);
@@ -52,16 +52,15 @@ fn run_kubectl(session: &mut Session, command: Kubectl) {
     session.act(action).unwrap();
 }
 
-/// The sentence, the border and the two cards after a while.
+/// Advances the run, then returns the status line and the texts of the API server, kubectl and controllers.
 fn texts_after(session: &mut Session, after_ms: u64) -> [String; 4] {
     session.advance(after_ms * 1_000);
-    let (frame, shop) = (session.frame(), kubernetes_view(session).unwrap());
-    let sentence = frame.names.plain_text(&frame.sentence);
+    let (frame, view) = (session.frame(), kubernetes_view(session).unwrap());
     [
-        sentence,
-        shop.api_server.text,
-        shop.kubectl.text,
-        shop.controllers.text,
+        frame.names.plain_text(&frame.sentence),
+        view.api_server.text,
+        view.kubectl.text,
+        view.controllers.text,
     ]
 }
 
@@ -71,21 +70,15 @@ const WORKER3: CommandTarget = CommandTarget::Client(ClientId::worker(3));
 fn demo_starts_with_every_preset_and_survives_election() {
     for preset in Preset::ALL {
         let mut session = demo_session(preset.with_members(5));
-        assert_eq!(
-            session.world().kubernetes_status().unwrap().serving_pods(),
-            6,
-            "{preset:?}"
-        );
+        let status = session.world().kubernetes_status().unwrap();
+        assert_eq!(status.serving_pods(), 6, "{preset:?}");
         let member = session.world().leader().unwrap().id();
         session.act(Action::Crash { member }).unwrap();
         for _ in 0..100 {
             session.advance(Timings::from_options(session.options()).silent_us / 50);
-            let shop = session.world().kubernetes_status().unwrap();
-            assert_eq!(
-                (shop.serving_pods(), shop.controllers),
-                (6, Controllers::Act),
-                "{preset:?}"
-            );
+            let status = session.world().kubernetes_status().unwrap();
+            assert_eq!(status.serving_pods(), 6, "{preset:?}");
+            assert_eq!(status.controllers, Controllers::Act, "{preset:?}");
         }
     }
 }
@@ -104,14 +97,12 @@ fn status_texts_track_quorum_loss_and_recovery() {
     for id in [2, 3] {
         press_button(session, CommandTarget::Member(NodeId(id)), Command::Crash);
     }
-    let (sells, waits) = (
-        "The shop is still up, but Kubernetes can't make any changes.",
-        "API server: no response from etcd",
-    );
+    let still_up = "The shop is still up, but Kubernetes can't make any changes.";
+    let waits = "API server: no response from etcd";
     for _ in 0..200 {
         assert_eq!(
             texts_after(session, 13),
-            [sells, waits, "idle", "no updates"]
+            [still_up, waits, "idle", "no updates"]
         );
     }
     run_kubectl(session, Kubectl::Get(Resource::Pods));
@@ -169,13 +160,13 @@ fn exceeded_quota_is_not_reported_as_quorum_loss() {
         ..WorldOptions::with_members(3)
     });
     send_request(&mut session, Request::put("big", vec![b'.'; 300_000]));
-    let [sentence, border, _, controllers] = texts_after(&mut session, 3_000);
+    let [sentence, api_server, _, controllers] = texts_after(&mut session, 3_000);
     assert_eq!(
         sentence,
         "The shop is still up, but Kubernetes can't make any changes."
     );
     assert_eq!(
-        [border, controllers],
+        [api_server, controllers],
         ["API server: etcd rejects writes", "can't write"]
     );
 }
@@ -241,10 +232,8 @@ fn kubernetes_traffic_does_not_hide_user_clients() {
 #[test]
 fn demo_startup_is_bounded_in_steps() {
     let mut options = WorldOptions::with_members(3);
-    (
-        options.raft.election_timeout,
-        options.raft.election_timeout_max,
-    ) = (1_000_000, 2_000_000);
+    options.raft.election_timeout = 1_000_000;
+    options.raft.election_timeout_max = 2_000_000;
     options.raft.heartbeat_interval = 1;
     options.network.loss_ppm = 990_000;
     assert!(demo_session(options).steps() < 50_000);

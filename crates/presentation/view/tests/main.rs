@@ -1,4 +1,5 @@
-//! Tests what the page shows and says about whole runs: each fault, a moment, and the answers to "why?".
+//! Integration tests of the view models on complete simulation runs: faults, frames, the Kubernetes demo and *Why?*
+//! explanations.
 
 mod faults;
 mod kubernetes;
@@ -6,7 +7,7 @@ mod view;
 mod why;
 
 #[path = "../../../../tests/support"]
-#[allow(dead_code, reason = "each program needs some of it")]
+#[allow(dead_code, reason = "each test binary uses only some of the helpers")]
 mod support {
     pub mod sessions;
 }

@@ -1,4 +1,4 @@
-//! What the page shows of a run.
+//! Tests of `Frame`, the view model of one moment of a run: status line, members, logs, vitals and messages.
 
 use crate::support::sessions::*;
 use quorum_cluster::{Action, ClientId, Launch, default_peer_url};
@@ -10,7 +10,7 @@ use quorum_view::{
     BallotView, CellState, Frame, MessageShape, Names, OutcomeView, RoleView, frame,
 };
 
-/// Steps until the frame is as wanted.
+/// Steps the simulation until its frame satisfies `predicate`. `label` names the condition in the panic message.
 fn step_until(session: &mut Session, label: &str, predicate: impl Fn(&Frame) -> bool) -> Frame {
     for _ in 0..2_000 {
         let frame = frame(session);
@@ -63,7 +63,10 @@ fn look_ahead_predicts_messages_without_moving_session() {
     assert_eq!((session.position(), session.trace_hash()), before);
     assert!(ahead.flights.len() > 10);
     let ids: Vec<_> = ahead.flights.iter().map(|flight| flight.id).collect();
-    assert!(ids.is_sorted_by(|a, b| a < b), "each once: {ids:?}");
+    assert!(
+        ids.is_sorted_by(|a, b| a < b),
+        "not strictly sorted: {ids:?}"
+    );
     let mut coming = ahead.flights.iter();
     let mut next = coming.next();
     while let Some(flight) = next {
@@ -73,7 +76,7 @@ fn look_ahead_predicts_messages_without_moving_session() {
             next = coming.next();
         }
         if session.now() > flight.sent {
-            assert_ne!(next, Some(flight), "sent at its time");
+            assert_ne!(next, Some(flight), "not sent at the predicted time");
         }
     }
     assert!(ahead.turn.is_some_and(|turn| turn < session.now()));
@@ -134,9 +137,9 @@ fn candidate_shows_one_ballot_per_voter() {
     assert_eq!(ballots.len(), 3);
     assert!(
         ballots.iter().all(|(_, b)| *b != BallotView::Granted),
-        "its own is not durable yet"
+        "the candidate's own vote isn't durable yet"
     );
-    step_until(&mut session, "a vote that came in", |frame| {
+    step_until(&mut session, "a granted vote", |frame| {
         candidate(frame).is_some_and(|c| c.ballots.iter().any(|(_, b)| *b == BallotView::Granted))
     });
 }
@@ -153,25 +156,19 @@ fn late_pre_vote_responses_do_not_count_as_votes() {
         .flights
         .iter()
         .any(|flight| flight.label == "✓ pre-vote");
-    assert!(late, "an answer about the pre-vote is still on its way");
-    let others = candidate
-        .ballots
-        .iter()
-        .filter(|(id, _)| *id != candidate.id);
-    // It writes its own vote to its disk before it asks anybody.
-    assert!(
-        others
-            .clone()
-            .all(|(_, ballot)| *ballot == BallotView::NotAsked)
-    );
+    assert!(late, "a pre-vote response must still be in flight");
+    let ballots = candidate.ballots.iter();
+    let mut others = ballots.filter(|(id, _)| *id != candidate.id);
+    // The candidate persists its own vote before it sends any vote request.
+    assert!(others.all(|(_, ballot)| *ballot == BallotView::NotAsked));
 }
 
 #[test]
 fn equal_length_logs_match_only_with_same_last_term() {
     let mut session = cluster(5, 7);
     let old = leader(&session);
-    let fellow = NodeId(old.0 % 5 + 1);
-    let groups = vec![vec![old, fellow]];
+    let follower = NodeId(old.0 % 5 + 1);
+    let groups = vec![vec![old, follower]];
     session.act(Action::Partition { groups }).unwrap();
     put(&mut session, old, "joe");
     session.advance(3 * SECOND);
@@ -227,12 +224,8 @@ fn leader_entry_goes_from_unsynced_to_stored_to_committed() {
         });
         assert_eq!(cell(&frame, leader).unwrap().1, "name=joe");
         if state != CellState::Committed {
-            let others = frame.log.rows.iter().filter(|row| row.member != leader);
-            assert!(
-                others
-                    .clone()
-                    .all(|row| row.cells[1].state != CellState::Committed)
-            );
+            let mut others = frame.log.rows.iter().filter(|row| row.member != leader);
+            assert!(others.all(|row| row.cells[1].state != CellState::Committed));
         }
     }
     session.advance(SECOND);
@@ -311,11 +304,8 @@ fn partition_shows_groups_and_lost_messages() {
     let other = NodeId(if leader == NodeId(1) { 2 } else { 1 });
     let mut small = vec![leader, other];
     small.sort();
-    session
-        .act(Action::Partition {
-            groups: vec![small.clone()],
-        })
-        .unwrap();
+    let groups = vec![small.clone()];
+    session.act(Action::Partition { groups }).unwrap();
     assert_eq!(frame(&session).groups[1], small);
     assert!(
         Names::default()
@@ -326,14 +316,12 @@ fn partition_shows_groups_and_lost_messages() {
         !frame.losses.is_empty()
     });
     assert_eq!(lost.losses[0].reason, "link cut");
-    // A write after a heartbeat, on the same way.
+    // Lose a write on a link that has already lost a heartbeat.
     put(&mut session, leader, "joe");
-    let twice = step_until(&mut session, "two lost on one way", |frame| {
+    let twice = step_until(&mut session, "two losses on one link", |frame| {
         let link = |index: usize| {
-            (
-                frame.losses[index].flight.from,
-                frame.losses[index].flight.to,
-            )
+            let flight = &frame.losses[index].flight;
+            (flight.from, flight.to)
         };
         let last = frame.losses.len().saturating_sub(1);
         (0..last).any(|index| link(index) == link(last))
@@ -345,7 +333,7 @@ fn partition_shows_groups_and_lost_messages() {
         assert_eq!(
             !name.is_empty(),
             first,
-            "only the latest of a way is named: {name}"
+            "only the latest loss on a link has a label: {name}"
         );
     }
     let two = step_until(&mut session, "two leaders", |frame| {
@@ -399,7 +387,7 @@ fn timed_out_write_is_unknown_and_timed_out_read_fails() {
 #[test]
 fn granted_vote_has_its_own_message_shape() {
     let mut session = session(3, 1);
-    let votes = step_until(&mut session, "a vote on its way", |frame| {
+    let votes = step_until(&mut session, "a vote in flight", |frame| {
         frame.flights.iter().any(|flight| flight.label == "✓ vote")
     });
     let vote = votes.flights.iter().find(|f| f.label == "✓ vote").unwrap();
@@ -407,8 +395,8 @@ fn granted_vote_has_its_own_message_shape() {
     assert!(vote.sent <= votes.time && votes.time <= vote.arrives);
 }
 
-/// Founds a cluster of one on the machine of a member that has crashed, restarts it until its term is high, and writes
-/// to it.
+/// Crashes a member and bootstraps a separate single-member cluster on its machine. Then repeatedly writes to the new
+/// cluster and restarts it, to raise its revision and term.
 fn start_separate_cluster(session: &mut Session, machine: NodeId) {
     act(session, Action::Crash { member: machine });
     let default = Launch::for_machine(machine, session.options());
@@ -443,7 +431,7 @@ fn vitals_describe_the_largest_cluster() {
     let lone = after.members.iter().find(|view| view.id == lone).unwrap();
     assert!(lone.term > before.term && lone.revision > before.revision);
     assert_eq!(lone.role, RoleView::Leader);
-    assert_eq!(lone.note, "leader", "of its own cluster");
+    assert_eq!(lone.note, "leader", "the leader of its own cluster");
     let vitals = after.vitals;
     assert_eq!((vitals.term, vitals.leader), (before.term, Some(leader)));
     assert_eq!(vitals.revision, before.revision);

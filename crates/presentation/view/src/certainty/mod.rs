@@ -1,4 +1,5 @@
-//! The line of certainty: the moment from which nothing can undo a write. The leader learns of it later, and the client last.
+//! The view model of the certainty diagram, which shows when a write becomes *certain*: impossible to lose (the Raft
+//! paper's "committed"). The leader learns this only later, and the client last.
 
 mod scenarios;
 #[cfg(test)]
@@ -20,34 +21,40 @@ use quorum_sim::SimTime;
 use quorum_timeline::{EntryOutcome, Position, Session};
 use quorum_words::{key, tr};
 
-/// What has become of an entry until the playhead, and how.
+/// The durability of one log entry up to the playhead: whether it can still be lost, and the events that decided that.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Certainty {
-    /// The entry as a command: `put name joe`.
+    /// The entry formatted as a command, e.g. `put name joe`.
     pub command: String,
-    /// Whether it is the no-op with which a new leader begins its term.
+    /// Whether the entry is the no-op that starts a leader's term.
+    #[doc(alias = "is_noop")]
     pub is_empty: bool,
-    /// `client A through infra1 at 2.863 s · entry 48`
+    /// The origin of the entry, e.g. `client A through infra1 at 2.863 s · entry 48`.
     pub about: String,
     pub verdict: CertaintyStatus,
-    /// The verdict in words: `Certain after 20 ms`.
+    /// The status as a headline, e.g. `Certain after 20 ms`.
+    #[doc(alias = "headline")]
     pub answer: String,
-    /// Who learned of it, and when.
+    /// A sentence on when the leader and client learned that the entry is certain, or on how it could be lost.
     pub remark: String,
-    /// A row for each future; none if there are too many, or if the voters change meanwhile.
+    /// The failure scenarios. Empty if there are too many to list, or if the set of voters changes in the meantime.
+    #[doc(alias = "failure_scenarios")]
     pub futures: Vec<FailureScenario>,
-    /// In how many futures the entry stays, oldest first.
+    /// The number of failure scenarios that the entry survives, after each change, oldest first.
+    #[doc(alias = "survival_counts")]
     pub shares: Vec<SurvivalCount>,
-    /// The moments that the picture names, oldest first.
+    /// The labelled points on the diagram's time axis, oldest first.
+    #[doc(alias = "milestones")]
     pub marks: Vec<Milestone>,
     pub axis: LogTimeAxis,
-    /// What happened, oldest first.
+    /// The events in the entry's history, oldest first.
+    #[doc(alias = "events")]
     pub told: Vec<EntryEvent>,
-    /// Whether nothing more will be told, however the run goes on.
+    /// Whether the entry's history is complete, so that continuing the run adds no more events.
     pub is_over: bool,
 }
 
-/// What becomes of an entry.
+/// Whether a log entry can no longer be lost (`Certain`), is undecided (`Open`) or has been overwritten (`Gone`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CertaintyStatus {
     Certain,
@@ -55,43 +62,43 @@ pub enum CertaintyStatus {
     Gone,
 }
 
-/// A moment that the picture names.
+/// A labelled point on the certainty diagram's time axis.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Milestone {
     pub at_us: u64,
-    /// Whether it is the moment from which the entry is certain.
+    /// Whether the entry becomes certain (impossible to lose) at this point.
     pub is_certain: bool,
-    /// Who learns of it then, or `certain`.
+    /// The label: `certain`, or the name of the member or client that learns of the commit at this point.
     pub name: String,
 }
 
-/// Something that happened to the entry.
+/// An event in the history of a log entry, such as a member persisting it.
 #[derive(Clone, PartialEq, Debug)]
 pub struct EntryEvent {
     pub at: SimTime,
-    /// The milliseconds since the beginning: `19.7`.
+    /// The time since the write began, formatted in milliseconds, e.g. `19.7`.
     pub ms: String,
     pub sentence: Vec<TextSpan>,
 }
 
-/// The time of the picture. What happens until the entry is certain takes much of it, although the leader may learn of that
-/// seconds later.
+/// The logarithmic time axis of the certainty diagram. It gives much of the width to the time before the entry is
+/// certain, even if the leader learns of the commit seconds later.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct LogTimeAxis {
     pub begin: SimTime,
     pub span_us: u64,
-    /// Times that are shorter than this are nearly to scale.
+    /// The duration up to which the axis is roughly linear.
     linear_range_us: u64,
 }
 
 impl LogTimeAxis {
-    /// The place of a time after the beginning, from 0 to 1.
+    /// Returns the position on the axis, from 0 to 1, of the time `us` microseconds after `begin`.
     pub fn fraction_at(&self, us: u64) -> f64 {
         let stretched = |us: u64| (1.0 + us as f64 / self.linear_range_us as f64).ln();
         (stretched(us) / stretched(self.span_us)).min(1.0)
     }
 
-    /// The time at a place.
+    /// Returns the time at a position on the axis, from 0 to 1.
     pub fn time_at(&self, fraction: f64) -> SimTime {
         let total = (1.0 + self.span_us as f64 / self.linear_range_us as f64).ln();
         let us = ((fraction.clamp(0.0, 1.0) * total).exp() - 1.0) * self.linear_range_us as f64;
@@ -99,28 +106,28 @@ impl LogTimeAxis {
     }
 }
 
-/// The entry of the latest write that a leader has put into its log until the playhead.
+/// Returns the index and term of the latest write that a leader has appended, as of the playhead.
 pub fn latest_write(session: &Session) -> Option<(Index, Term)> {
     let summary = session.summary();
-    let mut writes = (1..=session.operations().len() as u64)
-        .rev()
-        .map(OperationId);
+    let count = session.operations().len() as u64;
+    let mut writes = (1..=count).rev().map(OperationId);
     let is_logged = |id: &OperationId| summary.write_outcome(*id, session.position()).is_some();
     summary.entry_for_write(writes.find(is_logged)?)
 }
 
-/// `None` if the run no longer tells when the entry was made, or if there is none.
+/// Builds the certainty diagram for a log entry. Returns `None` if the entry doesn't exist or the run no longer records
+/// when it was proposed.
 pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certainty> {
     let write = session.summary().write_for_entry(index, term);
     let request = write.and_then(|id| find_operation(session.operations(), id));
-    let mut life = entry_history_until_response(session, (index, term), request);
-    // Of an entry in a snapshot nobody knows the term.
-    let (leader, proposed) = life.proposed.filter(|_| term > Term(0))?;
+    let mut history = entry_history_until_response(session, (index, term), request);
+    // Term 0 stands for an entry in a snapshot, whose term is unknown.
+    let (leader, proposed) = history.proposed.filter(|_| term > Term(0))?;
     if let Some(request) = request {
-        life.command = format_call(&request.call);
+        history.command = format_call(&request.call);
     }
     let start = request.map_or(proposed.time, |request| request.called);
-    let fate = life.outcome(session);
+    let outcome = history.outcome(session);
     let answered = request.and_then(|request| match request.returned.as_ref()? {
         (at, Outcome::Answered(_)) => Some(*at),
         _ => None,
@@ -135,53 +142,46 @@ pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certaint
             name,
         });
     };
-    if let EntryOutcome::Certain(at) = fate {
+    if let EntryOutcome::Certain(at) = outcome {
         mark(at.time, true, tr!("certain.mark").to_owned());
     }
-    if let Some((member, at)) = life.committed {
+    if let Some((member, at)) = history.committed {
         mark(at.time, false, names.member(member));
     }
     if let (Some(request), Some(at)) = (request, answered) {
         mark(at, false, client_name(request.client));
     }
     marks.shared_sort_by_key(|mark| mark.at_us);
-    // While it is open, the picture goes on to the present moment.
-    let end = match fate {
+    // While the outcome is undecided, the diagram extends to the playhead.
+    let end = match outcome {
         EntryOutcome::Open => session.position(),
         EntryOutcome::Certain(at) | EntryOutcome::Gone(at) => at,
     };
     let last = marks.last().map_or(0, |mark| mark.at_us);
     let span_us = (end.time.since(start).max(last) * 5 / 4).max(1_000);
-    let certain_us = marks.iter().find(|mark| mark.is_certain);
-    let near_us = certain_us.map_or(span_us / 4, |mark| mark.at_us).max(1_000);
+    let certain = marks.iter().find(|mark| mark.is_certain);
+    let linear_range_us = certain.map_or(span_us / 4, |mark| mark.at_us).max(1_000);
     let from = Position {
         time: start,
         ..proposed
     };
     let analysis = scenarios::analyze(session, (index, term), [from, end]);
-    let share = analysis.survival_counts.last().copied().unwrap_or_default();
-    let (verdict, answer) = describe_outcome(fate, start, share);
-    let is_over = match fate {
+    let survival = analysis.survival_counts.last().copied().unwrap_or_default();
+    let (verdict, answer) = describe_outcome(outcome, start, survival);
+    let has_returned = request.is_none_or(|request| request.returned.is_some());
+    let is_over = match outcome {
         EntryOutcome::Open => false,
         EntryOutcome::Gone(_) => true,
-        EntryOutcome::Certain(_) => {
-            let returned = request.is_none_or(|request| request.returned.is_some());
-            life.committed.is_some() && returned
-        }
+        EntryOutcome::Certain(_) => history.committed.is_some() && has_returned,
     };
+    let persisted = &analysis.persisted_at;
     Some(Certainty {
         is_over,
-        about: describe_origin(session, &life, request, &names, leader),
-        remark: describe_knowledge(&marks, verdict, share),
-        told: entry_events(
-            &life,
-            fate,
-            &analysis.persisted_at,
-            (request, answered),
-            start,
-        ),
-        command: life.command,
-        is_empty: life.is_empty,
+        about: describe_origin(&history, request, &names, leader),
+        remark: describe_knowledge(&marks, verdict, survival),
+        told: entry_events(&history, outcome, persisted, (request, answered), start),
+        command: history.command,
+        is_empty: history.is_empty,
         verdict,
         answer,
         futures: analysis.scenarios,
@@ -190,26 +190,24 @@ pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certaint
         axis: LogTimeAxis {
             begin: start,
             span_us,
-            linear_range_us: near_us,
+            linear_range_us,
         },
     })
 }
 
 fn describe_origin(
-    session: &Session,
-    life: &EntryHistory,
+    history: &EntryHistory,
     request: Option<&Operation>,
     names: &Names,
     leader: NodeId,
 ) -> String {
-    let called = request.map_or_else(|| session.now(), |request| request.called);
-    let (index, term) = (life.index, life.term);
+    let (index, term) = (history.index, history.term);
     match request {
         Some(request) => tr!(
             "certain.about",
             client = client_name(request.client),
             member = names.member(request.member),
-            time = seconds(called),
+            time = seconds(request.called),
             index = index
         ),
         None => tr!(
@@ -222,11 +220,11 @@ fn describe_origin(
 }
 
 fn describe_outcome(
-    fate: EntryOutcome,
+    outcome: EntryOutcome,
     start: SimTime,
-    share: SurvivalCount,
+    survival: SurvivalCount,
 ) -> (CertaintyStatus, String) {
-    match fate {
+    match outcome {
         EntryOutcome::Certain(at) => {
             let after = duration(at.time.since(start));
             (CertaintyStatus::Certain, tr!("certain.after", time = after))
@@ -236,35 +234,32 @@ fn describe_outcome(
             (CertaintyStatus::Gone, tr!("certain.gone", time = after))
         }
         EntryOutcome::Open => {
-            let text = tr!("certain.open", kept = share.kept, all = share.all);
+            let text = tr!("certain.open", kept = survival.kept, all = survival.all);
             (CertaintyStatus::Open, text)
         }
     }
 }
 
-/// Who learned of it, and how much later: `infra1 knew it 10 ms later, client B 15 ms later.`
+/// Describes when the leader and client learned that the entry is certain
+/// (`infra1 knew it 10 ms later, client B 15 ms later.`), or why it isn't certain.
 fn describe_knowledge(
     marks: &[Milestone],
-    verdict: CertaintyStatus,
-    share: SurvivalCount,
+    status: CertaintyStatus,
+    count: SurvivalCount,
 ) -> String {
     let certain = marks.iter().find(|mark| mark.is_certain);
     let since = certain.map_or(u64::MAX, |mark| mark.at_us);
-    // Only without a rule of Raft somebody relies on a write that can still be lost.
-    let early = marks.iter().find(|mark| mark.at_us < since);
-    if let Some(early) = early {
-        return tr!(
-            "certain.early",
-            who = early.name,
-            time = duration(early.at_us)
-        );
+    // An entry that can still be lost is committed or acknowledged only if a Raft rule is switched off.
+    if let Some(early) = marks.iter().find(|mark| mark.at_us < since) {
+        let time = duration(early.at_us);
+        return tr!("certain.early", who = early.name, time = time);
     }
     let mut later = marks.iter().filter(|mark| !mark.is_certain);
     let after = |mark: &Milestone| duration(mark.at_us - since);
-    match (verdict, later.next(), later.next()) {
+    match (status, later.next(), later.next()) {
         (CertaintyStatus::Gone, ..) => tr!("certain.never").to_owned(),
-        (CertaintyStatus::Open, ..) if share.kept == 0 => tr!("certain.would-be-lost").to_owned(),
-        (CertaintyStatus::Open, ..) if share.kept == share.all => {
+        (CertaintyStatus::Open, ..) if count.kept == 0 => tr!("certain.would-be-lost").to_owned(),
+        (CertaintyStatus::Open, ..) if count.kept == count.all => {
             tr!("certain.may-be-replaced").to_owned()
         }
         (CertaintyStatus::Open, ..) => tr!("certain.may-be-lost").to_owned(),
@@ -280,43 +275,43 @@ fn describe_knowledge(
     }
 }
 
-/// What happened until the client heard of it.
+/// Lists the events in the entry's history, from the client's request to the response, in time order.
 fn entry_events(
-    life: &EntryHistory,
-    fate: EntryOutcome,
-    stored: &[(NodeId, Position)],
+    history: &EntryHistory,
+    outcome: EntryOutcome,
+    persisted: &[(NodeId, Position)],
     (request, answered): (Option<&Operation>, Option<SimTime>),
     start: SimTime,
 ) -> Vec<EntryEvent> {
-    let member = |id: NodeId| [("member", TextSpan::Member(id, life.term))];
+    let member = |id: NodeId| [("member", TextSpan::Member(id, history.term))];
     let mut events: Vec<(SimTime, Vec<TextSpan>)> = Vec::new();
     if let Some(request) = request {
         let args = [
             ("client", text_span(client_name(request.client))),
-            ("member", TextSpan::Member(request.member, life.term)),
+            ("member", TextSpan::Member(request.member, history.term)),
         ];
         events.push((request.called, tr_spans(key!("certain.sends"), &args)));
-    } else if let Some((leader, at)) = life.proposed {
+    } else if let Some((leader, at)) = history.proposed {
         events.push((at.time, tr_spans(key!("certain.writes"), &member(leader))));
     }
-    for (id, at) in stored {
-        let key = if fate == EntryOutcome::Certain(*at) {
+    for (id, at) in persisted {
+        let key = if outcome == EntryOutcome::Certain(*at) {
             key!("certain.stores-last")
         } else {
             key!("certain.stores")
         };
         events.push((at.time, tr_spans(key, &member(*id))));
     }
-    let is_persist_step = |at: Position| stored.iter().any(|(_, stored)| *stored == at);
-    if let EntryOutcome::Certain(at) = fate
+    let is_persist_step = |at: Position| persisted.iter().any(|(_, position)| *position == at);
+    if let EntryOutcome::Certain(at) = outcome
         && !is_persist_step(at)
     {
         events.push((at.time, tr_spans(key!("certain.with-later"), &[])));
     }
-    if let EntryOutcome::Gone(at) = fate {
+    if let EntryOutcome::Gone(at) = outcome {
         events.push((at.time, tr_spans(key!("certain.replaced"), &[])));
     }
-    if let Some((leader, at)) = life.committed {
+    if let Some((leader, at)) = history.committed {
         events.push((at.time, tr_spans(key!("certain.commits"), &member(leader))));
     }
     if let (Some(request), Some(at)) = (request, answered) {
@@ -326,11 +321,8 @@ fn entry_events(
     events.shared_sort_by_key(|(at, _)| *at);
     let events = events.into_iter().map(|(at, sentence)| {
         let us = at.since(start);
-        EntryEvent {
-            at,
-            ms: format!("{}.{}", us / 1_000, us / 100 % 10),
-            sentence,
-        }
+        let ms = format!("{}.{}", us / 1_000, us / 100 % 10);
+        EntryEvent { at, ms, sentence }
     });
     events.collect()
 }

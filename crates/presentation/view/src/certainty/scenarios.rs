@@ -1,6 +1,7 @@
-//! The futures of an entry: the power fails everywhere, just enough members for a majority start again, and the others
-//! never return. All who are left have to vote, so only the newest log can win: the entry stays if that one has it. So no
-//! future has to be played: it is enough to compare the ends of the logs on the disks.
+//! Failure scenarios for a log entry: every member loses power, a bare majority restarts, and the rest never return.
+//!
+//! A candidate then needs every survivor's vote, so only the most up-to-date log can win, and the entry survives if
+//! that log contains it. Comparing the last persisted entries is therefore enough; no scenario has to be simulated.
 
 use quorum_base::SharedSort;
 use quorum_cluster::{Action, Member, World};
@@ -8,105 +9,97 @@ use quorum_raft::quorum::majority;
 use quorum_raft::{Index, NodeId, Term};
 use quorum_timeline::{Position, Session};
 
-/// The most futures that are shown each in a row of its own: those of five members.
+/// The maximum number of failure scenarios that are listed individually. A five-member cluster has ten.
 const MAX_ROWS: u64 = 10;
 
-/// What a disk has at some moment.
+/// A summary of one member's persisted log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct DiskState {
     member: NodeId,
-    /// The term and the index of its last entry.
+    /// The term and index of the last persisted entry.
     last_entry: (Term, Index),
     has_entry: bool,
 }
 
-/// The disks since a moment, in microseconds after the first one.
+/// The state of all disks after each change, with the time in microseconds since the start of the analysis.
 type DiskHistory = Vec<(u64, Vec<DiskState>)>;
 
-/// One future, and when the entry stays in it.
+/// A set of members that fail permanently in a power outage, and the times at which a log entry would survive that.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FailureScenario {
     /// The members that never return.
+    #[doc(alias = "failed_members")]
     pub without: Vec<NodeId>,
-    /// From when to when the entry stays if the power fails then, in microseconds; the last one may have no end.
+    /// The `(start, end)` intervals in which the entry survives an outage, in microseconds since the write began. The
+    /// last interval may be open-ended.
+    #[doc(alias = "survival_intervals")]
     pub kept: Vec<(u64, Option<u64>)>,
 }
 
-/// In how many of all futures the entry stays.
+/// The number of failure scenarios that a log entry survives (`kept`), out of the total (`all`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct SurvivalCount {
-    /// Since when, in microseconds.
+    /// The time from which the count applies, in microseconds since the write began.
     pub from_us: u64,
+    #[doc(alias = "survived")]
     pub kept: u64,
     pub all: u64,
 }
 
-/// What the disks say of an entry.
+/// The durability of a log entry over time, derived from the members' disks.
 #[derive(Debug, Default)]
 pub(super) struct ScenarioAnalysis {
-    /// A row for each future; none if there are too many, or if the voters change meanwhile.
+    /// Empty if there are more than `MAX_ROWS` scenarios, or if the set of voters changes during the analysis.
     pub scenarios: Vec<FailureScenario>,
     pub survival_counts: Vec<SurvivalCount>,
-    /// When it came to the disk of a member, oldest first.
+    /// The position at which each member persisted the entry, oldest first.
     pub persisted_at: Vec<(NodeId, Position)>,
 }
 
-/// Looks at the disks from one position to another. Times count from that of the first one.
+/// Analyzes the members' disks between two positions of the run. Times in the result are relative to `from`.
 pub(super) fn analyze(
     session: &Session,
     entry: (Index, Term),
     [from, to]: [Position; 2],
 ) -> ScenarioAnalysis {
-    let (mut analysis, mut history) = (ScenarioAnalysis::default(), DiskHistory::new());
+    let (mut history, mut persisted_at) = (DiskHistory::new(), Vec::new());
+    let mut survival_counts = Vec::new();
     let mut all_voters: Vec<Vec<NodeId>> = Vec::new();
     session.visit_range(from, to, &mut |world: &World| {
-        let disks: Vec<DiskState> = world
-            .members()
-            .map(|member| disk_state(member, entry))
-            .collect();
+        let disks = world.members().map(|member| disk_state(member, entry));
+        let disks: Vec<DiskState> = disks.collect();
         let (voters, time) = (world.conf_state().voters, world.now());
         let before = history.last().map_or(&[][..], |(_, before)| before);
         if before == disks && all_voters.last() == Some(&voters) {
             return;
         }
-        let had_entry = |id: NodeId| {
-            before
-                .iter()
-                .any(|disk| disk.member == id && disk.has_entry)
-        };
-        let new = disks
-            .iter()
-            .filter(|disk| disk.has_entry && !had_entry(disk.member));
-        let step = world.steps();
-        analysis
-            .persisted_at
-            .extend(new.map(|disk| (disk.member, Position { step, time })));
-        analysis
-            .survival_counts
-            .push(count_survivals(&disks, &voters, time.since(from.time)));
+        let had_entry = |id| before.iter().any(|old| old.member == id && old.has_entry);
+        let is_new = |disk: &&DiskState| disk.has_entry && !had_entry(disk.member);
+        let (new, step) = (disks.iter().filter(is_new), world.steps());
+        persisted_at.extend(new.map(|disk| (disk.member, Position { step, time })));
+        survival_counts.push(count_survivals(&disks, &voters, time.since(from.time)));
         history.push((time.since(from.time), disks));
         all_voters.push(voters);
         all_voters.dedup();
     });
-    analysis
-        .survival_counts
-        .dedup_by_key(|share| (share.kept, share.all));
-    let is_few = analysis
-        .survival_counts
-        .iter()
-        .all(|share| share.all <= MAX_ROWS);
+    survival_counts.dedup_by_key(|count| (count.kept, count.all));
+    let is_few = survival_counts.iter().all(|count| count.all <= MAX_ROWS);
+    let mut scenarios = Vec::new();
     if let ([voters], true) = (&all_voters[..], is_few) {
-        let groups = combinations(voters, majority(voters.len()));
-        analysis.scenarios = groups
+        scenarios = combinations(voters, majority(voters.len()))
             .iter()
             .map(|group| evaluate_scenario(group, voters, &history))
             .collect();
-        analysis.scenarios.shared_sort_by_key(|row| {
+        scenarios.shared_sort_by_key(|row: &FailureScenario| {
             let since = row.kept.last().map_or(u64::MAX, |(from, _)| *from);
             (since, row.without.clone())
         });
     }
-    analysis
+    ScenarioAnalysis {
+        scenarios,
+        survival_counts,
+        persisted_at,
+    }
 }
 
 fn disk_state(member: &Member, (index, term): (Index, Term)) -> DiskState {
@@ -115,7 +108,7 @@ fn disk_state(member: &Member, (index, term): (Index, Term)) -> DiskState {
         Some(entry) => (entry.term, entry.index),
         None => (stored.snapshot.term, stored.snapshot.index),
     };
-    // No snapshot has it yet, since only what is certain comes into one.
+    // The entry can't be in a snapshot yet, because snapshots only contain entries that can no longer be lost.
     let has_entry = stored.entry(index).is_some_and(|entry| entry.term == term);
     DiskState {
         member: member.id(),
@@ -148,8 +141,8 @@ fn evaluate_scenario(
     }
 }
 
-/// Counts the futures without listing them: those whose newest log is that of the nth voter are as many as there are ways to
-/// choose the rest from those behind it.
+/// Counts failure scenarios without enumerating them. With the voters sorted by last entry, each voter has the most
+/// up-to-date log in as many majorities as there are ways to choose the other survivors from the voters before it.
 fn count_survivals(disks: &[DiskState], voters: &[NodeId], from_us: u64) -> SurvivalCount {
     let mut disks: Vec<&DiskState> = disks
         .iter()
@@ -157,39 +150,31 @@ fn count_survivals(disks: &[DiskState], voters: &[NodeId], from_us: u64) -> Surv
         .collect();
     disks.shared_sort_by_key(|disk| disk.last_entry);
     let others = (majority(voters.len()) - 1) as u64;
-    let ways = disks
-        .iter()
-        .zip(0..)
-        .map(|(disk, rank)| (disk.has_entry, binomial(rank, others)));
-    let ways: Vec<(bool, u64)> = ways.collect();
-    SurvivalCount {
+    let mut count = SurvivalCount {
         from_us,
-        kept: ways
-            .iter()
-            .filter(|(has_entry, _)| *has_entry)
-            .map(|(_, ways)| ways)
-            .sum(),
-        all: ways.iter().map(|(_, ways)| ways).sum(),
+        ..SurvivalCount::default()
+    };
+    for (disk, rank) in disks.iter().zip(0..) {
+        let ways = binomial(rank, others);
+        count.all += ways;
+        count.kept += if disk.has_entry { ways } else { 0 };
     }
+    count
 }
 
-/// In how many ways `k` can be chosen of so many.
 fn binomial(n: u64, k: u64) -> u64 {
     if k > n {
-        0
-    } else {
-        (0..k).fold(1, |ways, i| ways * (n - i) / (i + 1))
+        return 0;
     }
+    (0..k).fold(1, |ways, i| ways * (n - i) / (i + 1))
 }
 
-/// All groups of this size.
 fn combinations(members: &[NodeId], size: usize) -> Vec<Vec<NodeId>> {
-    let Some((first, rest)) = members.split_first().filter(|_| size > 0) else {
-        return if size == 0 {
-            vec![Vec::new()]
-        } else {
-            Vec::new()
-        };
+    if size == 0 {
+        return vec![Vec::new()];
+    }
+    let Some((first, rest)) = members.split_first() else {
+        return Vec::new();
     };
     let mut with = combinations(rest, size - 1);
     with.iter_mut().for_each(|group| group.insert(0, *first));
@@ -197,7 +182,7 @@ fn combinations(members: &[NodeId], size: usize) -> Vec<Vec<NodeId>> {
     with
 }
 
-/// What has to be done for a future to happen now.
+/// Returns the actions that trigger a failure scenario: crash every member, then restart the voters not in `without`.
 pub fn scenario_actions(world: &World, without: &[NodeId]) -> Vec<Action> {
     let members = || world.members().map(|member| member.id());
     let running = members().filter(|id| world.member(*id).is_some_and(|m| m.server().is_some()));
@@ -207,12 +192,11 @@ pub fn scenario_actions(world: &World, without: &[NodeId]) -> Vec<Action> {
     for member in members().filter(|id| voters.contains(id) && !without.contains(id)) {
         actions.push(Action::Resume { member });
         actions.push(Action::ResumeDisk { member });
-        // With slow disks the rest may never elect a leader, which is another question.
+        // Restore the default disk: slow disks could keep the survivors from electing a leader, regardless of their
+        // logs.
         let disk = world.options().disk;
-        if world
-            .member(member)
-            .is_some_and(|m| m.settings().disk != disk)
-        {
+        let member_disk = world.member(member).map(|m| m.settings().disk);
+        if member_disk.is_some_and(|member_disk| member_disk != disk) {
             actions.push(Action::SetDisk { member, disk });
         }
         actions.push(Action::Restart { member });
@@ -229,17 +213,10 @@ mod tests {
         let ids = [1, 2, 3, 4, 5].map(NodeId);
         let groups = combinations(&ids, 3);
         assert_eq!(groups.len(), 10);
-        assert_eq!(
-            groups
-                .iter()
-                .collect::<std::collections::BTreeSet<_>>()
-                .len(),
-            10
-        );
+        let distinct: std::collections::BTreeSet<_> = groups.iter().collect();
+        assert_eq!(distinct.len(), 10);
         assert!(groups.iter().all(|group| group.len() == 3));
-        assert_eq!(
-            (binomial(4, 2), binomial(1, 2), binomial(24, 12)),
-            (6, 0, 2_704_156)
-        );
+        assert_eq!((binomial(4, 2), binomial(1, 2)), (6, 0));
+        assert_eq!(binomial(24, 12), 2_704_156);
     }
 }

@@ -1,11 +1,12 @@
+//! Tests of the certainty diagram and its failure scenarios.
+
 use super::*;
 use crate::test_support::{send, three_members};
 use quorum_cluster::{Action, OperationId, World, WorldOptions};
 use quorum_kv::Request;
 use quorum_script::{Runner, SCENARIOS, Script};
-use quorum_sim::DiskOptions;
 
-/// Five members with a leader, and a write that has just been sent to it.
+/// Returns a session in which a write has just been sent to the leader.
 fn session_with_write(options: WorldOptions) -> Session {
     let mut session = Session::new(options, 6).unwrap();
     while session.world().leader().is_none() {
@@ -32,23 +33,18 @@ fn write_is_certain_before_leader_and_client_know() {
     assert_eq!(view.command, "put colour red");
     let marks: Vec<bool> = view.marks.iter().map(|mark| mark.is_certain).collect();
     assert_eq!(marks, [true, false, false]);
-    assert!(
-        view.marks
-            .is_sorted_by(|one, other| one.at_us < other.at_us)
-    );
+    assert!(view.marks.is_sorted_by(|a, b| a.at_us < b.at_us));
     assert_eq!(view.futures.len(), 10);
     let certain = view.marks[0].at_us;
-    assert!(view.futures.iter().all(|row| {
-        row.kept
-            .last()
-            .is_some_and(|(from, to)| *from <= certain && to.is_none())
-    }));
+    for scenario in &view.futures {
+        let (from, to) = scenario.kept.last().unwrap();
+        assert!(*from <= certain && to.is_none());
+    }
     let last = view.shares.last().unwrap();
     assert_eq!((last.kept, last.all, last.from_us), (10, 10, certain));
     assert!(view.is_over);
 }
 
-/// The most thorough check of the picture: the futures are played.
 #[test]
 fn predicted_survival_matches_simulated_scenario() {
     let mut session = session_with_write(WorldOptions::with_members(5));
@@ -61,23 +57,21 @@ fn predicted_survival_matches_simulated_scenario() {
         is_current.then(|| leader.term_at(index) == Some(term))
     };
     let mut outcomes = [0, 0];
-    for future in &view.futures {
+    for scenario in &view.futures {
         for us in (2_000..view.axis.span_us).step_by(4_000) {
             let mut fork = session.clone();
             fork.seek(view.axis.begin.after(us));
-            for action in scenario_actions(fork.world(), &future.without) {
+            for action in scenario_actions(fork.world(), &scenario.without) {
                 let _ = fork.act(action);
             }
             let mut left = 200_000;
             while has_entry(fork.world()).is_none() {
-                assert!(fork.step() && left > 0, "{future:?} finds no leader");
+                assert!(fork.step() && left > 0, "no leader elected in {scenario:?}");
                 left -= 1;
             }
-            let kept = future
-                .kept
-                .iter()
-                .any(|(from, to)| *from <= us && to.is_none_or(|to| us < to));
-            assert_eq!(has_entry(fork.world()), Some(kept), "{us} µs, {future:?}");
+            let mut intervals = scenario.kept.iter();
+            let kept = intervals.any(|(from, to)| *from <= us && to.is_none_or(|to| us < to));
+            assert_eq!(has_entry(fork.world()), Some(kept), "{us} µs, {scenario:?}");
             outcomes[usize::from(kept)] += 1;
         }
     }
@@ -101,16 +95,11 @@ fn write_stays_open_until_certain_or_overwritten() {
     session.advance(3_000_000);
     let gone = certainty(&session, index, term).unwrap();
     assert_eq!(gone.verdict, CertaintyStatus::Gone);
-    assert_eq!(
-        gone.command, "put name lost",
-        "although no log has it any more"
-    );
+    // The command is known although no log contains the entry any more.
+    assert_eq!(gone.command, "put name lost");
     session.seek(then);
-    assert_eq!(
-        certainty(&session, index, term).as_ref(),
-        Some(&open),
-        "the future is not known"
-    );
+    let rewound = certainty(&session, index, term);
+    assert_eq!(rewound, Some(open), "later events must be ignored");
 }
 
 #[test]
@@ -127,7 +116,7 @@ fn log_axis_gives_early_events_space_and_is_invertible() {
     }
 }
 
-/// Figure 8 of the Raft paper: a new leader brings an old entry to a majority, and then one of its own.
+/// Figure 8 of the Raft paper: a new leader replicates an old entry to a majority, then an entry of its own term.
 #[test]
 fn old_term_entry_becomes_certain_with_later_entry() {
     let mut scenarios = SCENARIOS.iter();
@@ -136,17 +125,15 @@ fn old_term_entry_becomes_certain_with_later_entry() {
     let script = format!("{copied}put v 1 via infra1\nwait until entry 3 is committed at infra1");
     let script = Script::parse(&script).unwrap();
     let mut session = script.session(None).unwrap();
-    assert_eq!(
-        Runner::new(script).run(&mut session),
-        quorum_script::Verdict::Passed
-    );
+    let verdict = Runner::new(script).run(&mut session);
+    assert_eq!(verdict, quorum_script::Verdict::Passed);
     let view = certainty(&session, Index(2), Term(2)).unwrap();
     assert_eq!(view.verdict, CertaintyStatus::Certain);
     let names = Names::from_world(session.world());
-    let view = view.told.iter().map(|it| names.plain_text(&it.sentence));
-    let view: Vec<String> = view.collect();
+    let events = view.told.iter().map(|it| names.plain_text(&it.sentence));
+    let events: Vec<String> = events.collect();
     let later = "a quorum persists a later entry, which makes this one durable";
-    assert!(view.iter().any(|it| it == later), "{view:?}");
+    assert!(events.iter().any(|text| text == later), "{events:?}");
 }
 
 #[test]
@@ -160,23 +147,15 @@ fn later_faults_do_not_change_certainty() {
     }
     session.advance(100_000);
     let later = latest_certainty(&session);
-    assert_eq!(
-        (later.futures, later.shares, later.told),
-        (then.futures, then.shares, then.told)
-    );
+    assert_eq!((later.futures, later.shares), (then.futures, then.shares));
+    assert_eq!(later.told, then.told);
 }
 
 #[test]
 fn scenario_actions_restore_default_disks() {
     let mut session = session_with_write(WorldOptions::with_members(3));
-    let default = session.options().disk;
-    let (member, disk) = (
-        NodeId(1),
-        DiskOptions {
-            sync_us: 5_000_000,
-            ..default
-        },
-    );
+    let (member, mut disk) = (NodeId(1), session.options().disk);
+    disk.sync_us = 5_000_000;
     session.act(Action::SetDisk { member, disk }).unwrap();
     for action in scenario_actions(session.world(), &[NodeId(3)]) {
         let _ = session.act(action);

@@ -1,5 +1,5 @@
-//! Pictures for slides, handouts and chats. The page copies them from the stage; this module chooses their moments, and puts them
-//! into files.
+//! Image export for slides, handouts and chats. The app copies the SVG of the stage (cluster diagram); this module
+//! chooses the times that a storyboard shows and assembles the SVG files.
 
 mod storyboard;
 mod svg;

@@ -1,4 +1,4 @@
-//! The moments that tell a stretch of a run.
+//! Chooses the times and captions of a storyboard: four images that summarize a time range of a simulation run.
 
 use crate::frame_builder::frame;
 use crate::timeline::Window;
@@ -7,19 +7,19 @@ use quorum_base::SharedSort;
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, MemberStatus, Position, Session};
 
-/// The first stretch begins this long before the first action, in microseconds.
+/// The time by which the default storyboard range starts before the user's first action.
 const LEAD_IN_US: u64 = 20_000;
-/// How many actions of one moment a caption tells.
+/// The maximum number of recent user actions that one caption mentions.
 const MAX_CAPTION_ACTIONS: usize = 3;
 
-/// A part of a run. `from` is not after `to`.
+/// A time range of a simulation run, with `from <= to`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct TimeRange {
     pub from: SimTime,
     pub to: SimTime,
 }
 
-/// What can happen in a stretch.
+/// The kinds of event that a storyboard can show, most important first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 enum KeyEventKind {
     Violation,
@@ -28,14 +28,11 @@ enum KeyEventKind {
     Commit,
 }
 
-/// What is in sight on the timeline, from just before the first action to the playhead.
+/// Returns the default range of a storyboard: from just before the first visible action to the playhead, limited to the
+/// timeline's `window`.
 pub fn default_time_range(session: &Session, window: Window) -> TimeRange {
-    let ends = [session.now(), session.end().time].map(|end| end.min(window.to()));
-    let to = if ends[0] > window.from {
-        ends[0]
-    } else {
-        ends[1]
-    };
+    let [now, end] = [session.now(), session.end().time].map(|at| at.min(window.to()));
+    let to = if now > window.from { now } else { end };
     let visible = TimeRange {
         from: window.from.min(to),
         to,
@@ -50,7 +47,8 @@ pub fn default_time_range(session: &Session, window: Window) -> TimeRange {
     }
 }
 
-/// What happens after the beginning of a stretch and before its end, in order.
+/// Returns the actions and timeline markers strictly inside `range`, in time order. Of simultaneous events, only the
+/// most important is kept.
 fn key_events(session: &Session, range: TimeRange) -> Vec<(SimTime, KeyEventKind)> {
     let actions = action_positions(session).map(|at| (at.time, KeyEventKind::Action));
     let marks = session.summary().markers().iter().map(|mark| {
@@ -58,7 +56,7 @@ fn key_events(session: &Session, range: TimeRange) -> Vec<(SimTime, KeyEventKind
             MarkerKind::Violated => KeyEventKind::Violation,
             MarkerKind::Elected(..) => KeyEventKind::Election,
             MarkerKind::Committed(_) => KeyEventKind::Commit,
-            // Some faults end by themselves.
+            // A timed fault ends without a recorded action, so these markers count as actions too.
             MarkerKind::Crashed(_) | MarkerKind::Restarted(_) => KeyEventKind::Action,
         };
         (mark.at.time, kind)
@@ -72,15 +70,12 @@ fn key_events(session: &Session, range: TimeRange) -> Vec<(SimTime, KeyEventKind
     all
 }
 
-/// Where somebody acted or was elected, or a promise broke, up to the playhead: the last `limit` of these places.
+/// Returns the positions of the last `limit` user actions, elections, crashes, restarts and safety violations up to the
+/// playhead.
 pub fn key_positions(session: &Session, limit: usize) -> Vec<Position> {
-    let marks = session
-        .summary()
-        .non_commit_markers()
-        .iter()
-        .map(|mark| mark.at);
+    let markers = session.summary().non_commit_markers();
     let mut all: Vec<Position> = action_positions(session)
-        .chain(marks)
+        .chain(markers.iter().map(|marker| marker.at))
         .filter(|at| *at <= session.position())
         .collect();
     all.shared_sort();
@@ -88,7 +83,7 @@ pub fn key_positions(session: &Session, limit: usize) -> Vec<Position> {
     all.split_off(all.len().saturating_sub(limit))
 }
 
-/// The position after each action.
+/// Returns the position in the run just after each recorded action.
 fn action_positions(session: &Session) -> impl Iterator<Item = Position> {
     let actions = session.recording().actions.into_iter();
     actions.map(|action| Position {
@@ -97,8 +92,8 @@ fn action_positions(session: &Session) -> impl Iterator<Item = Position> {
     })
 }
 
-/// The sentence of the page at the playhead. Somebody who has paused does several things at one moment, and the page tells only the
-/// last: the others come before it.
+/// Returns the caption for an image of the playhead: the status line, preceded by the status lines of recent actions. A
+/// user can make several actions while paused, and the status line alone would mention only the last.
 pub fn caption(session: &Session) -> String {
     let now = session.position();
     let fresh = action_positions(session)
@@ -107,19 +102,16 @@ pub fn caption(session: &Session) -> String {
         let mut then = session.clone();
         then.seek_position(at);
         let frame = frame(&then);
-        frame
-            .names
-            .plain_text(&frame.sentence)
-            .trim_end_matches('.')
-            .to_owned()
+        let text = frame.names.plain_text(&frame.sentence);
+        text.trim_end_matches('.').to_owned()
     });
     let mut texts: Vec<String> = texts.collect();
     texts.dedup();
     texts.join(". ") + "."
 }
 
-/// Four moments of a stretch: its beginning, something that somebody does, what matters most after that, and its end. Where
-/// nothing happens, they have equal distances.
+/// Chooses the times of a storyboard's four panels: the start of `range`, a user action, the most important event after
+/// that action, and the end of `range`. If nothing happens, the times are evenly spaced.
 pub fn storyboard_times(session: &Session, range: TimeRange) -> [SimTime; 4] {
     let TimeRange { from, to } = range;
     let all = key_events(session, range);
@@ -132,46 +124,36 @@ pub fn storyboard_times(session: &Session, range: TimeRange) -> [SimTime; 4] {
         .filter(|(at, _)| cause.is_none_or(|cause| *at > cause));
     let between = |a: SimTime, b: SimTime| SimTime(a.0.midpoint(b.0));
     let effect = later.min_by_key(|(at, kind)| (*kind, *at));
-    // An election or a violation comes of the last action before it, rather than of the first.
+    // An election or violation is more likely caused by the last action before it than by the first.
     let start = effect
         .filter(|(_, kind)| *kind < KeyEventKind::Action)
         .map(|(at, _)| campaign_start(session, *at));
     let last = all
         .iter()
         .rfind(|(at, kind)| *kind == KeyEventKind::Action && Some(*at) < start);
+    let only_commits_after = |time: &SimTime| {
+        all.iter()
+            .all(|(at, kind)| at <= time || *kind == KeyEventKind::Commit)
+    };
+    let a_third = to.since(from) / 3;
     let (second, third) = match (last.map(|(at, _)| *at).or(cause), effect) {
-        (None, None) => (
-            from.after(to.since(from) / 3),
-            from.after(to.since(from) / 3 * 2),
-        ),
+        (None, None) => (from.after(a_third), from.after(a_third * 2)),
         (Some(cause), None) => (cause, between(cause, to)),
         (None, Some((at, KeyEventKind::Election))) => (campaign_start(session, *at).max(from), *at),
         (None, Some((at, _))) => (between(from, *at), *at),
-        // If nothing follows, the last picture shows who was elected, and this one how.
-        (Some(cause), Some((at, KeyEventKind::Election)))
-            if all
-                .iter()
-                .all(|(later, kind)| later <= at || *kind == KeyEventKind::Commit) =>
-        {
-            (
-                cause,
-                Some(campaign_start(session, *at))
-                    .filter(|start| *start > cause)
-                    .unwrap_or(*at),
-            )
+        // The last panel will show the new leader, so the third can show its campaign.
+        (Some(cause), Some((at, KeyEventKind::Election))) if only_commits_after(at) => {
+            let start = campaign_start(session, *at);
+            (cause, if start > cause { start } else { *at })
         }
         (Some(cause), Some((at, _))) => (cause, *at),
     };
     let third = advance_to_mid_flight(session, third).min(to);
-    [
-        from,
-        advance_to_mid_flight(session, second).min(third),
-        third,
-        to,
-    ]
+    let second = advance_to_mid_flight(session, second).min(third);
+    [from, second, third, to]
 }
 
-/// When the member that was elected at this moment asked for its votes.
+/// Returns the time at which the leader elected at `elected` became a candidate, or `elected` if there is none.
 fn campaign_start(session: &Session, elected: SimTime) -> SimTime {
     let lanes = session.summary().member_timelines().iter();
     let mut pairs = lanes.flat_map(|lane| lane.stretches.windows(2));
@@ -180,7 +162,8 @@ fn campaign_start(session: &Session, elected: SimTime) -> SimTime {
     won.map_or(elected, |pair| pair[0].from.time)
 }
 
-/// A little after a moment, if messages are sent then: at first they hide behind their sender. The sentence is still about it.
+/// Advances `at` until the messages sent at that time are mid-flight, since at first their sender hides them. The
+/// result is early enough for the status line to still describe the same event.
 fn advance_to_mid_flight(session: &Session, at: SimTime) -> SimTime {
     let mut then = session.clone();
     then.seek(at);
@@ -193,7 +176,9 @@ fn advance_to_mid_flight(session: &Session, at: SimTime) -> SimTime {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::test_support::send;
     use quorum_cluster::{Action, WorldOptions};
+    use quorum_kv::Request;
 
     fn captions_at(session: &Session, moments: &[SimTime]) -> Vec<String> {
         let caption_at = |at: &SimTime| {
@@ -204,7 +189,7 @@ mod tests {
         moments.iter().map(caption_at).collect()
     }
 
-    /// Five members, whose leader crashes after a second. Returns its name, too.
+    /// Returns a five-member run whose leader crashes after one second, and the name of that leader.
     fn session_with_leader_crash() -> (Session, String) {
         let mut session = Session::new(WorldOptions::with_members(5), 7).unwrap();
         session.advance(1_000_000);
@@ -219,13 +204,7 @@ mod tests {
         let (session, old) = session_with_leader_crash();
         let new = format!("infra{}", session.world().leader().unwrap().id());
         let range = default_time_range(&session, Window::whole(session.now()));
-        assert_eq!(
-            range,
-            TimeRange {
-                from: SimTime(980_000),
-                to: session.now()
-            }
-        );
+        assert_eq!((range.from, range.to), (SimTime(980_000), session.now()));
         let moments = storyboard_times(&session, range);
         let text = captions_at(&session, &moments);
         for (text, (name, phrase)) in text.iter().zip([
@@ -250,27 +229,15 @@ mod tests {
         session.advance(2_000_000);
         let range = default_time_range(&session, Window::whole(session.now()));
         let text = captions_at(&session, &storyboard_times(&session, range));
-        assert!(
-            text[1].contains(&format!("infra{member} crashed")),
-            "{text:#?}"
-        );
+        let expected = format!("infra{member} crashed");
+        assert!(text[1].contains(&expected), "{text:#?}");
     }
 
     #[test]
     fn request_is_shown_in_flight() {
         let (mut session, _) = session_with_leader_crash();
         let (sent, member) = (session.now(), session.world().leader().unwrap().id());
-        let (client, request) = (
-            quorum_cluster::ClientId(0),
-            quorum_kv::Request::put("name".to_owned(), "joe".to_owned()),
-        );
-        session
-            .act(Action::Request {
-                client,
-                member,
-                request,
-            })
-            .unwrap();
+        send(&mut session, 0, member, Request::put("name", "joe"));
         session.advance(200_000);
         let range = TimeRange {
             from: SimTime(sent.0 - 1_000),
@@ -278,11 +245,10 @@ mod tests {
         };
         session.seek(storyboard_times(&session, range)[1]);
         let flights = frame(&session).flights;
+        assert!(flights.iter().any(|flight| flight.sent == sent));
         assert!(
-            flights
-                .iter()
-                .any(|flight| flight.sent == sent && sent < session.now()),
-            "it has left its sender"
+            sent < session.now(),
+            "the request must have left its sender"
         );
     }
 
@@ -303,17 +269,12 @@ mod tests {
     fn storyboard_times_are_sorted_and_span_the_range() {
         let (session, _) = session_with_leader_crash();
         let times = (0..=19).map(|tenth| SimTime(tenth * 100_000));
-        for (from, to) in times.clone().flat_map(|from| {
-            times
-                .clone()
-                .filter(move |to| *to >= from)
-                .map(move |to| (from, to))
-        }) {
-            let moments = storyboard_times(&session, TimeRange { from, to });
-            assert!(
-                moments.is_sorted() && (moments[0], moments[3]) == (from, to),
-                "{moments:?}"
-            );
+        for from in times.clone() {
+            for to in times.clone().filter(|to| *to >= from) {
+                let panels = storyboard_times(&session, TimeRange { from, to });
+                assert!(panels.is_sorted(), "{panels:?}");
+                assert_eq!((panels[0], panels[3]), (from, to));
+            }
         }
     }
 
@@ -330,20 +291,14 @@ mod tests {
     fn caption_lists_all_actions_made_while_paused() {
         let (mut session, old) = session_with_leader_crash();
         let member = session.world().leader().unwrap().id();
-        let back = session
-            .world()
-            .members()
-            .find(|m| m.server().is_none())
-            .unwrap()
-            .id();
+        let crashed = session.world().members().find(|m| m.server().is_none());
+        let back = crashed.unwrap().id();
         session.act(Action::Crash { member }).unwrap();
         session.act(Action::Restart { member: back }).unwrap();
         let text = caption(&session);
         let (first, second) = text.split_once(". ").unwrap();
-        assert!(
-            first.contains(&format!("infra{member}")) && second.contains(&old),
-            "{text}"
-        );
+        assert!(first.contains(&format!("infra{member}")), "{text}");
+        assert!(second.contains(&old), "{text}");
         assert_eq!(key_positions(&session, 9).len(), 5);
     }
 }

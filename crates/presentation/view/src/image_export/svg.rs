@@ -1,14 +1,13 @@
-//! Puts drawings into SVG files: one alone, or four with a sentence each.
+//! Builds standalone SVG files: a single image, or a storyboard of four captioned panels.
 
 use crate::stage::geometry::format_coord;
 use quorum_base::escape_markup;
 
-/// The room around a drawing, in pixels.
 const MARGIN_PX: f64 = 24.0;
-/// The size of the letters below a picture of a strip, and the distance between their lines.
+/// The font size of a storyboard caption, in pixels.
 const FONT_SIZE: f64 = 17.0;
 const LINE_HEIGHT: f64 = 24.0;
-/// The width of an average letter in a wide face, as a share of its size. Other programs may have other faces than the page.
+/// The average character width of a wide font, in em. An SVG viewer may substitute a wider font than the app's.
 const CHAR_WIDTH_EM: f64 = 0.56;
 
 /// A rectangle, in pixels.
@@ -20,49 +19,45 @@ pub struct BoundingBox {
     pub bottom: f64,
 }
 
-/// A copy of a part of the page, which needs none of its styles.
+/// A self-contained SVG copy of part of the app, which doesn't depend on the app's style sheets.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct SvgFragment {
-    /// Elements of SVG.
+    /// The SVG elements, as markup.
     pub content: String,
-    /// The size of the part, and the area that has something in it.
+    /// The width and height, in pixels.
     pub size: (f64, f64),
+    /// The area that contains visible content.
     pub used: BoundingBox,
-    /// The colours of the page, and its face.
+    /// The background colour, as a CSS value.
+    #[doc(alias = "background")]
     pub ground: String,
+    /// The text colour, as a CSS value.
+    #[doc(alias = "foreground")]
     pub ink: String,
+    #[doc(alias = "font_family")]
     pub face: String,
 }
 
-/// A picture of a strip.
+/// One captioned image of a storyboard.
 pub struct StoryboardPanel {
     pub drawing: SvgFragment,
-    /// The moment, as a clock shows it.
+    /// The formatted simulation time that the panel shows.
     pub time: String,
+    #[doc(alias = "caption")]
     pub sentence: String,
 }
 
-/// A drawing without the empty room around it. `title` is for people who cannot see it.
+/// Returns an SVG file of `drawing`, cropped to its content plus a margin. `title` is the text for screen readers.
 pub fn single_image_svg(drawing: &SvgFragment, title: &str) -> String {
-    let BoundingBox {
-        left,
-        top,
-        right,
-        bottom,
-    } = drawing.used;
-    let size = (
-        right - left + 2.0 * MARGIN_PX,
-        bottom - top + 2.0 * MARGIN_PX,
-    );
-    svg_document(
-        size,
-        drawing,
-        title,
-        &translate(MARGIN_PX - left, MARGIN_PX - top, &drawing.content),
-    )
+    let used = drawing.used;
+    let width = used.right - used.left + 2.0 * MARGIN_PX;
+    let height = used.bottom - used.top + 2.0 * MARGIN_PX;
+    let (x, y) = (MARGIN_PX - used.left, MARGIN_PX - used.top);
+    let content = translate(x, y, &drawing.content);
+    svg_document((width, height), drawing, title, &content)
 }
 
-/// The panels in rows of two. All drawings have the same size.
+/// Returns an SVG file with two panels per row, or `None` if there are no panels. All drawings must have the same size.
 pub fn storyboard_svg(panels: &[StoryboardPanel]) -> Option<String> {
     let first = &panels.first()?.drawing;
     let (width, height) = first.size;
@@ -74,55 +69,37 @@ pub fn storyboard_svg(panels: &[StoryboardPanel]) -> Option<String> {
         let row_height = height + MARGIN_PX + LINE_HEIGHT * (1 + lines.max().unwrap_or(0)) as f64;
         for (column, panel) in pair.iter().enumerate() {
             let left = MARGIN_PX + column as f64 * (width + MARGIN_PX);
-            content += &translate(
-                left,
-                top,
-                &render_panel(panel, 2 * row + column + 1, row_height),
-            );
+            let rendered = render_panel(panel, 2 * row + column + 1, row_height);
+            content += &translate(left, top, &rendered);
         }
         top += row_height + MARGIN_PX;
     }
     let sentences: Vec<&str> = panels.iter().map(|panel| &panel.sentence[..]).collect();
-    Some(svg_document(
-        (2.0 * width + 3.0 * MARGIN_PX, top),
-        first,
-        &sentences.join(" "),
-        &content,
-    ))
+    let size = (2.0 * width + 3.0 * MARGIN_PX, top);
+    Some(svg_document(size, first, &sentences.join(" "), &content))
 }
 
-fn render_panel(
-    StoryboardPanel {
-        drawing,
-        time,
-        sentence,
-    }: &StoryboardPanel,
-    number: usize,
-    bottom: f64,
-) -> String {
+fn render_panel(panel: &StoryboardPanel, number: usize, bottom: f64) -> String {
+    let drawing = &panel.drawing;
     let ((width, height), ink) = (drawing.size, &drawing.ink);
     let (inset, head) = (MARGIN_PX / 2.0, height + LINE_HEIGHT + 2.0);
-    let lines = wrap_text(sentence, width - MARGIN_PX)
-        .into_iter()
-        .enumerate()
-        .map(|(row, line)| {
-            let y = height + LINE_HEIGHT * (row + 2) as f64 + 4.0;
-            format!(
-                r#"<text x="{inset}" y="{y}">{}</text>"#,
-                escape_markup(&line)
-            )
-        });
+    let lines = wrap_text(&panel.sentence, width - MARGIN_PX);
+    let lines = lines.into_iter().enumerate().map(|(row, line)| {
+        let y = height + LINE_HEIGHT * (row + 2) as f64 + 4.0;
+        let line = escape_markup(&line);
+        format!(r#"<text x="{inset}" y="{y}">{line}</text>"#)
+    });
     format!(
         r#"{}<path d="M0 {height}H{width}M0 0H{width}V{bottom}H0Z" fill="none" stroke="{ink}" stroke-opacity="0.25"/><g fill="{ink}" font-family="{}" font-size="{FONT_SIZE}"><text x="{inset}" y="{head}" font-weight="700">{number}</text><text x="{}" y="{head}" font-size="13" text-anchor="end" opacity="0.7">{}</text>{}</g>"#,
         drawing.content,
         escape_markup(&drawing.face),
         width - inset,
-        escape_markup(time),
+        escape_markup(&panel.time),
         lines.collect::<String>()
     )
 }
 
-/// Breaks a sentence into lines of this width. SVG does not.
+/// Wraps a caption into lines of at most `width` pixels, because SVG doesn't wrap text.
 fn wrap_text(sentence: &str, width: f64) -> Vec<String> {
     let max_chars = (width / (FONT_SIZE * CHAR_WIDTH_EM)).max(1.0) as usize;
     let mut lines: Vec<String> = Vec::new();
@@ -140,11 +117,8 @@ fn wrap_text(sentence: &str, width: f64) -> Vec<String> {
 }
 
 fn translate(x: f64, y: f64, content: &str) -> String {
-    format!(
-        r#"<g transform="translate({} {})">{content}</g>"#,
-        format_coord(x),
-        format_coord(y)
-    )
+    let (x, y) = (format_coord(x), format_coord(y));
+    format!(r#"<g transform="translate({x} {y})">{content}</g>"#)
 }
 
 fn svg_document(size: (f64, f64), style: &SvgFragment, title: &str, content: &str) -> String {
@@ -182,11 +156,8 @@ mod tests {
     fn single_image_is_cropped_to_content_plus_margin() {
         let file = single_image_svg(&sample_fragment(), "a < b");
         assert_eq!(svg_size(&file), [248, 148]);
-        assert!(
-            file.contains("translate(-76 -26)") && file.contains("<title>a &lt; b</title>"),
-            "{}",
-            file
-        );
+        assert!(file.contains("translate(-76 -26)"), "{file}");
+        assert!(file.contains("<title>a &lt; b</title>"), "{file}");
     }
 
     #[test]
@@ -201,10 +172,8 @@ mod tests {
         };
         let long = format!("{} <end> {}", "word ".repeat(30), "x".repeat(90));
         let (short, grown) = (render("Short."), render(&long));
-        assert!(
-            svg_size(&grown)[0] == svg_size(&short)[0]
-                && svg_size(&grown)[1] > svg_size(&short)[1] + 6 * LINE_HEIGHT as u32
-        );
+        assert_eq!(svg_size(&grown)[0], svg_size(&short)[0]);
+        assert!(svg_size(&grown)[1] > svg_size(&short)[1] + 6 * LINE_HEIGHT as u32);
         assert!(grown.contains("&lt;end&gt;") && !grown.contains("<end>"));
         let lines = wrap_text(&long, 376.0);
         assert_eq!(lines.concat().replace(' ', ""), long.replace(' ', ""));

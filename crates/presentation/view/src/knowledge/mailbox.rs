@@ -1,4 +1,4 @@
-//! The messages that a member has got, and what it did then.
+//! [`MessageHistory`]: the messages that a member has received, and its latest reaction, read from the trace.
 
 use quorum_cluster::{Address, Packet, TraceEvent, TraceEventKind};
 use quorum_raft::{Envelope, Event, Message, NodeId, Term};
@@ -6,29 +6,29 @@ use quorum_sim::SimTime;
 use quorum_timeline::Session;
 use std::collections::BTreeMap;
 
-/// How far back messages count, in microseconds. So nobody has to read all of a long run.
+/// The age beyond which messages are ignored, so that a long trace never has to be read in full.
 pub(super) const LOOKBACK_US: u64 = 10_000_000;
-/// How far somebody can step back before all of that is read again, in microseconds.
+/// The distance that the playhead can move back before the history has to be rebuilt from the trace.
 const CHECKPOINT_AGE_US: u64 = 300_000;
 
-/// What a member remembers of its messages. It follows one branch of a run.
+/// A summary of the messages that one member has received, on one branch of a simulation run.
 #[derive(Clone, Debug)]
 pub struct MessageHistory {
     pub(super) member: NodeId,
-    /// How many facts of the trace it has read.
+    /// The number of trace events processed so far.
     events_read: usize,
-    /// The same a little earlier, from which a step back goes on.
+    /// A slightly earlier copy of the history, used as the starting point when the playhead moves back.
     checkpoint: Option<Box<MessageHistory>>,
-    /// When the process began, if that was read.
+    /// The time of the member's last start or crash, if that is among the events read.
     started_at: Option<SimTime>,
     pub(super) contacts: BTreeMap<NodeId, PeerContact>,
-    /// The arrival of the last message.
+    /// The trace event that delivered the member's latest message.
     pub(super) last_delivery: Option<TraceEvent>,
-    /// What the member has decided since.
+    /// The member's latest decision (a vote, append, commit and so on) since `last_delivery`.
     pub(super) last_decision: Option<TraceEvent>,
 }
 
-/// What the messages of another member have told.
+/// The time of the latest message from a peer, and the term and leadership that its messages revealed.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct PeerContact {
     pub(super) at: SimTime,
@@ -37,19 +37,14 @@ pub(super) struct PeerContact {
 }
 
 impl MessageHistory {
-    /// The mailbox of a member at the playhead.
+    /// Builds the member's message history as of the playhead.
     pub fn new(session: &Session, member: NodeId) -> MessageHistory {
         let trace = session.trace();
         let before = |us: u64| SimTime(session.now().0.saturating_sub(us));
-        let read = trace.len()
-            - trace
-                .between(before(CHECKPOINT_AGE_US), SimTime(u64::MAX))
-                .count();
+        let checkpoint_at = before(CHECKPOINT_AGE_US);
+        let read = trace.len() - trace.between(checkpoint_at, SimTime(u64::MAX)).count();
         let mut checkpoint = MessageHistory::empty(member, read);
-        let older = trace.between(
-            before(CHECKPOINT_AGE_US + LOOKBACK_US),
-            before(CHECKPOINT_AGE_US),
-        );
+        let older = trace.between(before(CHECKPOINT_AGE_US + LOOKBACK_US), checkpoint_at);
         older.for_each(|event| checkpoint.record_event(event));
         MessageHistory::from_checkpoint(checkpoint, session)
     }
@@ -73,7 +68,7 @@ impl MessageHistory {
         }
     }
 
-    /// Goes to the playhead, which is on the same branch as before. On a short way it reads only a few facts.
+    /// Updates the history to the playhead, which must be on the same branch as before. Short moves are cheap.
     pub fn sync_to_playhead(&mut self, session: &Session) {
         let is_shortly_before = |history: &MessageHistory| {
             let last = session.trace().get(history.events_read.saturating_sub(1));
@@ -94,15 +89,14 @@ impl MessageHistory {
         self.events_read = session.trace().len();
     }
 
-    /// Whether it has all messages since the process began.
+    /// Returns whether the history covers every message since the member's process started.
     pub(super) fn is_complete(&self, now: SimTime) -> bool {
-        self.started_at
-            .is_some_and(|at| now.since(at) <= LOOKBACK_US)
+        matches!(self.started_at, Some(at) if now.since(at) <= LOOKBACK_US)
     }
 
     pub(super) fn record_event(&mut self, event: &TraceEvent) {
         match &event.fact {
-            // Messages are not on the disk.
+            // Received messages aren't persisted, so a crash or restart clears the history.
             TraceEventKind::Started { member } | TraceEventKind::Crashed { member, .. }
                 if *member == self.member =>
             {
@@ -135,10 +129,10 @@ impl MessageHistory {
 impl PeerContact {
     fn update_from(&mut self, Envelope { term, message, .. }: &Envelope) {
         match message {
-            // A pre-vote is about a term that has not begun.
+            // A pre-vote carries a term that hasn't started yet.
             Message::PreVoteRequest { .. } => self.was_leader = false,
             Message::PreVoteResponse { .. } => {}
-            // These go both ways, or come from anybody.
+            // These messages reveal nothing about whether their sender is the leader.
             Message::Propose { .. }
             | Message::TransferLeader { .. }
             | Message::Committed { .. } => {}
@@ -148,7 +142,7 @@ impl PeerContact {
     }
 }
 
-/// Whether a member decides something, and does not only take note.
+/// Returns whether a Raft event is a decision by the member (a vote, append, commit…) rather than bookkeeping.
 pub(super) fn is_decision(event: &Event) -> bool {
     matches!(
         event,

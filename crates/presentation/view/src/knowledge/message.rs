@@ -1,4 +1,4 @@
-//! A message in the voice of its sender.
+//! Describes a received message in the first person, as if its sender were speaking.
 
 use crate::frame::MessageShape;
 use crate::member_names::Names;
@@ -9,19 +9,19 @@ use quorum_raft::{Envelope, Index, Message, Payload, Term, VoteVerdict};
 use quorum_sim::SimTime;
 use quorum_words::{Key, key, tr, tr_with};
 
-/// A message that has come.
+/// A message that a member has received, described for display.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ReceivedMessage {
     pub from: Address,
     pub sender: String,
-    /// What kind of message it is; and its age, unless it has come just now.
+    /// The kind of message, followed by its age unless it has only just arrived.
     pub label: String,
-    /// The term that it carries.
+    /// The Raft term that the message carries, if any.
     pub term: Option<Term>,
     pub lines: Vec<TermSentence>,
 }
 
-/// A sentence, in three pieces. The one in the middle names a term, and has its hue.
+/// A sentence split around its mention of a Raft term, so that the mention can be shown in the term's colour.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct TermSentence {
     pub before: String,
@@ -30,14 +30,12 @@ pub struct TermSentence {
 }
 
 impl TermSentence {
-    /// A sentence of the catalogue, in which `{term}` stands for `term 3`, and `{what}` for something else.
+    /// Translates `key`, replacing `{term}` with a label such as `term 3` and `{what}` with `arg`.
     pub(super) fn from_key(key: Key, term: Term, arg: &dyn std::fmt::Display) -> TermSentence {
         const TERM_PLACEHOLDER: char = '\0';
         let text = tr_with(key, &[("term", &TERM_PLACEHOLDER), ("what", arg)]);
-        match text
-            .rsplit_once(TERM_PLACEHOLDER)
-            .filter(|_| tr(key).contains("{term}"))
-        {
+        let parts = text.rsplit_once(TERM_PLACEHOLDER);
+        match parts.filter(|_| tr(key).contains("{term}")) {
             Some((before, after)) => TermSentence {
                 before: before.to_owned(),
                 term: Some((term, tr!("know.term", n = term))),
@@ -97,38 +95,30 @@ pub(super) fn describe_delivery(
     })
 }
 
-/// What the messages of the paper say. The others have no words here.
+/// Describes a vote, append or heartbeat message in the first person. Returns no sentences for other messages.
 fn describe_raft_message(envelope: &Envelope, names: &Names) -> Vec<TermSentence> {
     let term = envelope.term.unwrap_or_default();
     let in_term = |key: Key| TermSentence::from_key(key, term, &"");
-    let log = |last: Index, last_term: Term| match last {
+    let with_index = |key: Key, index: &Index| TermSentence::from_key(key, term, index);
+    let log = |last: &Index, last_term: &Term| match last {
         Index(0) => in_term(key!("know.says.empty")),
-        _ => TermSentence::from_key(key!("know.says.last"), last_term, &last),
+        _ => TermSentence::from_key(key!("know.says.last"), *last_term, last),
     };
-    let (leads, is_term) = (
-        in_term(key!("know.says.lead")),
-        in_term(key!("know.says.term")),
-    );
+    let leads = in_term(key!("know.says.lead"));
+    let my_term = in_term(key!("know.says.term"));
     match &envelope.message {
         Message::VoteRequest {
             last_index,
             last_term,
             ..
-        } => {
-            vec![
-                in_term(key!("know.says.vote")),
-                log(*last_index, *last_term),
-            ]
-        }
+        } => vec![in_term(key!("know.says.vote")), log(last_index, last_term)],
         Message::PreVoteRequest {
             last_index,
             last_term,
-        } => {
-            vec![
-                in_term(key!("know.says.pre-vote")),
-                log(*last_index, *last_term),
-            ]
-        }
+        } => vec![
+            in_term(key!("know.says.pre-vote")),
+            log(last_index, last_term),
+        ],
         Message::VoteResponse { verdict } => vec![in_term(match verdict {
             VoteVerdict::Granted => key!("know.says.granted"),
             VoteVerdict::Refused(_) => key!("know.says.refused"),
@@ -140,7 +130,7 @@ fn describe_raft_message(envelope: &Envelope, names: &Names) -> Vec<TermSentence
             commit,
         } => {
             let store = match &entries[..] {
-                [] => TermSentence::from_key(key!("know.says.commit"), term, commit),
+                [] => with_index(key!("know.says.commit"), commit),
                 [entry] => {
                     let label = match entry.payload {
                         Payload::Noop => tr!("value.no-op").to_owned(),
@@ -163,30 +153,21 @@ fn describe_raft_message(envelope: &Envelope, names: &Names) -> Vec<TermSentence
             commit: Index(0), ..
         } => vec![leads],
         Message::Heartbeat { commit, .. } => {
-            vec![
-                leads,
-                TermSentence::from_key(key!("know.says.commit"), term, commit),
-            ]
+            vec![leads, with_index(key!("know.says.commit"), commit)]
         }
         Message::AppendAccepted {
             match_index: Index(0),
         }
-        | Message::HeartbeatResponse { .. } => vec![is_term],
+        | Message::HeartbeatResponse { .. } => vec![my_term],
         Message::AppendAccepted { match_index } => {
-            vec![
-                is_term,
-                TermSentence::from_key(key!("know.says.stored"), term, match_index),
-            ]
+            vec![my_term, with_index(key!("know.says.stored"), match_index)]
         }
         Message::AppendRejected {
             prev_index: Index(0),
             ..
-        } => vec![is_term],
+        } => vec![my_term],
         Message::AppendRejected { prev_index, .. } => {
-            vec![
-                is_term,
-                TermSentence::from_key(key!("know.says.misfit"), term, prev_index),
-            ]
+            vec![my_term, with_index(key!("know.says.misfit"), prev_index)]
         }
         _ => Vec::new(),
     }

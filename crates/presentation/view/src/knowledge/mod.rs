@@ -1,7 +1,7 @@
-//! What one member knows: its own state, and of the others only their messages.
+//! The cluster from one member's point of view: its own state, plus whatever received messages reveal about its peers.
 //!
-//! Nothing here looks at another member or at the network. So two runs that differ only in what the member cannot know
-//! give the same [`Knowledge`].
+//! This module never reads another member's state or the network, so two runs that differ only in ways that the member
+//! can't observe produce the same [`Knowledge`].
 
 mod mailbox;
 mod message;
@@ -28,58 +28,66 @@ use quorum_timeline::Session;
 use quorum_words::tr;
 use std::collections::BTreeSet;
 
-/// How many entries of the log are shown: the latest ones.
+/// The number of entries shown from the end of the member's log.
 const MAX_LOG_ENTRIES: u64 = 4;
-/// For how many heartbeats the last message is news. After that the silence is.
+/// The number of heartbeat intervals for which the last message is shown. After that, the time since it arrived is
+/// shown.
 const MAX_MESSAGE_AGE_HEARTBEATS: u64 = 3;
 
-/// One moment, as one member knows it.
+/// The state of the cluster as one member knows it at a point in time.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Knowledge {
     pub member: NodeId,
-    /// What it takes itself for. A leader that has been replaced is a leader here.
+    /// The role that the member believes it has. A stale leader still counts as a leader.
     pub role: RoleView,
     pub term: Term,
     pub timer: Option<TimerView>,
-    /// The members that it knows of and itself, in the order of their ids.
+    /// The member itself and all peers that it knows of, sorted by ID.
+    #[doc(alias = "peers")]
     pub ring: Vec<Peer>,
-    /// The message that has just come, or else a sentence about the silence.
+    /// The message that has just arrived, or else a sentence saying that none has.
     pub message: Result<ReceivedMessage, String>,
-    /// The latest entries of its log.
+    /// The latest entries of the member's log.
     pub log: Vec<(Index, LogCell)>,
-    /// Its role, its log, its vote and its timer, in words.
+    /// Descriptions of the member's role, log, vote and election timer.
+    #[doc(alias = "own_state")]
     pub facts: Vec<OwnStateRow>,
-    /// What it has done since that message came.
+    /// A description of the member's latest decision since its last message arrived, such as granting a vote.
+    #[doc(alias = "last_decision")]
     pub deed: Option<String>,
 }
 
-/// A member as it was when its last message came.
+/// A cluster member, as another member knows it from the messages that it has received.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Peer {
     pub id: NodeId,
     pub name: String,
-    /// What stands in its circle.
+    /// The abbreviated name shown in the peer's circle.
+    #[doc(alias = "monogram")]
     pub sign: String,
-    /// `None` if no message has told it.
+    /// The peer's term, or `None` if no recent message has revealed it.
     pub term: Option<Term>,
+    /// Whether the peer was the leader according to its latest messages.
+    #[doc(alias = "was_leader")]
     pub led: bool,
-    /// When it was heard: `heard 45 ms ago`.
+    /// The age of the peer's last message as text, e.g. `heard 45 ms ago`.
     pub heard: String,
-    /// Up to which entry it has told the leader that it has the log. Only the leader knows that.
+    /// The peer's match index. `None` if it is 0, or if the observing member isn't the leader.
+    #[doc(alias = "match_index")]
     pub stored: Option<Index>,
 }
 
-/// Something that a member knows of itself.
+/// A labelled row that describes a member's own role, log, vote or election timer.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct OwnStateRow {
     pub name: &'static str,
     pub line: TermSentence,
-    /// If this is about its vote: whether it has given one.
+    /// Whether the member has voted in its current term. `None` in all rows but the one about the vote.
     pub has_voted: Option<bool>,
 }
 
-/// What the owner of a mailbox knows at the playhead. `arrival`: a message that is at its door, and that it has not acted on.
-/// `None` if there is no such member now.
+/// Returns the knowledge of `history`'s member at the playhead, or `None` if the member doesn't exist at that time.
+/// `arrival` is the delivery of a message that the member should see but hasn't processed yet.
 pub fn knowledge(
     session: &Session,
     history: &MessageHistory,
@@ -90,9 +98,9 @@ pub fn knowledge(
         .visible_members()
         .find(|member| member.id() == history.member)?;
     let mut history = history.clone();
-    arrival
-        .into_iter()
-        .for_each(|event| history.record_event(event));
+    if let Some(event) = arrival {
+        history.record_event(event);
+    }
     let names = Names::from_world(world);
     let node = member.server().map(Server::node);
     let role = match node.map(Node::role) {
@@ -107,24 +115,24 @@ pub fn knowledge(
         .filter(|_| role != RoleView::Leader && !member.settings().paused);
     let timer = waiting.and_then(|server| election_timer_view(world, member, server));
     let max_age_us = MAX_MESSAGE_AGE_HEARTBEATS * world.options().raft.heartbeat_interval * TICK_US;
-    let last = history
-        .last_delivery
-        .as_ref()
-        .filter(|last| now.since(last.time) <= LOOKBACK_US);
-    let recent = last.filter(|last| now.since(last.time) <= max_age_us);
+    let age_us = |event: &TraceEvent| now.since(event.time);
+    let last = history.last_delivery.as_ref();
+    let last = last.filter(|last| age_us(last) <= LOOKBACK_US);
+    let recent = last.filter(|last| age_us(last) <= max_age_us);
     let silence = || match (node, last) {
         (None, _) => tr!("know.down").to_owned(),
-        (_, Some(last)) => tr!("know.silence", time = duration(now.since(last.time))),
+        (_, Some(last)) => tr!("know.silence", time = duration(age_us(last))),
         _ if history.is_complete(now) => tr!("know.no-message").to_owned(),
         _ => tr!("know.long-silence", n = LOOKBACK_US / 1_000_000),
     };
     let end = last_index(member).0;
     let log = (end.saturating_sub(MAX_LOG_ENTRIES) + 1..=end).map(Index);
-    let decision = history
-        .last_decision
-        .as_ref()
-        .filter(|decision| now.since(decision.time) <= max_age_us);
+    // The labels omit the remaining time of leases, which only the leader knows.
+    let cell = |index| build_cell(member, index, |entry| names.entry_label(entry));
+    let decision = history.last_decision.as_ref();
+    let decision = decision.filter(|decision| age_us(decision) <= max_age_us);
     let decision = decision.and_then(|decision| names.describe(decision, &|_| Term(0)));
+    let timer_us = timer.map(|timer| timer.fires.since(now));
     Some(Knowledge {
         member: member.id(),
         role,
@@ -134,20 +142,8 @@ pub fn knowledge(
         message: recent
             .and_then(|last| message::describe_delivery(last, now, &names))
             .ok_or_else(silence),
-        // Only the leader knows how long a lease lives.
-        log: log
-            .map(|index| {
-                (
-                    index,
-                    build_cell(member, index, |entry| names.entry_label(entry)),
-                )
-            })
-            .collect(),
-        facts: own_state::describe_own_state(
-            member,
-            timer.map(|timer| timer.fires.since(now)),
-            &names,
-        ),
+        log: log.map(|index| (index, cell(index))).collect(),
+        facts: own_state::describe_own_state(member, timer_us, &names),
         deed: decision.map(|decision| names.plain_text(&decision.sentence)),
     })
 }
@@ -160,20 +156,13 @@ fn known_peers(
 ) -> Vec<Peer> {
     let (now, node) = (session.now(), member.server().map(Server::node));
     let conf = node.map_or(&member.persistent_state().snapshot.conf, Node::conf);
-    let heard = |id: &NodeId| {
-        history
-            .contacts
-            .get(id)
-            .filter(|heard| now.since(heard.at) <= LOOKBACK_US)
+    let contact = |id: &NodeId| {
+        let contact = history.contacts.get(id);
+        contact.filter(|contact| now.since(contact.at) <= LOOKBACK_US)
     };
-    let senders = history.contacts.keys().filter(|id| heard(id).is_some());
-    let mut ids: BTreeSet<NodeId> = conf
-        .voters
-        .iter()
-        .chain(&conf.learners)
-        .chain(senders)
-        .copied()
-        .collect_by_insert();
+    let senders = history.contacts.keys().filter(|id| contact(id).is_some());
+    let configured = conf.voters.iter().chain(&conf.learners);
+    let mut ids: BTreeSet<NodeId> = configured.chain(senders).copied().collect_by_insert();
     ids.insert(member.id());
     let labels: Vec<String> = ids.iter().map(|id| names.member(*id)).collect();
     let signs = names::monograms(&labels.iter().map(String::as_str).collect::<Vec<&str>>());
@@ -181,9 +170,9 @@ fn known_peers(
         id,
         name,
         sign,
-        term: heard(&id).and_then(|heard| heard.term),
-        led: heard(&id).is_some_and(|heard| heard.was_leader),
-        heard: match heard(&id).map(|heard| (now.since(heard.at), heard.was_leader)) {
+        term: contact(&id).and_then(|contact| contact.term),
+        led: contact(&id).is_some_and(|contact| contact.was_leader),
+        heard: match contact(&id).map(|contact| (now.since(contact.at), contact.was_leader)) {
             Some((..500, true)) => tr!("know.leads-now").to_owned(),
             Some((..500, false)) => tr!("know.heard-now").to_owned(),
             Some((us, true)) => tr!("know.led-ago", time = duration(us)),

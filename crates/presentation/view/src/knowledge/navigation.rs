@@ -1,4 +1,4 @@
-//! The moments at which something happens to one member.
+//! Moves the playhead between the trace events that involve one member, and finds the position of its vote.
 
 use super::mailbox::is_decision;
 use crate::packets::{CastVote, position_of};
@@ -6,10 +6,10 @@ use quorum_cluster::{Address, Server, TraceEvent, TraceEventKind};
 use quorum_raft::{Node, NodeId};
 use quorum_timeline::{Position, Session};
 
-/// How many steps are played to find the next moment: about a minute of an idle cluster.
+/// The maximum number of steps simulated in search of a member's next event: about a minute of an idle cluster.
 const MAX_LOOKAHEAD_STEPS: usize = 20_000;
 
-/// Whether a member gets a message, decides something, starts or stops.
+/// Returns whether, in `event`, the member receives a message, makes a decision, starts or crashes.
 fn involves_member(event: &TraceEvent, id: NodeId) -> bool {
     match &event.fact {
         TraceEventKind::Delivered { to, .. } => *to == Address::Member(id),
@@ -21,17 +21,15 @@ fn involves_member(event: &TraceEvent, id: NodeId) -> bool {
     }
 }
 
-/// Goes to the next such moment, or to the one before. Returns `false`, and stays, if there is none.
+/// Seeks to the next (or previous) event in which the member receives a message, makes a decision, starts or crashes.
+/// Returns `false` and leaves the playhead unchanged if there is none.
 pub fn seek_member_event(session: &mut Session, member: NodeId, forward: bool) -> bool {
     let (position, read) = (session.position(), session.trace().len());
     let is_match =
         |event: &&TraceEvent| involves_member(event, member) && position_of(event) != position;
     let find = |session: &Session, from: usize| {
-        session
-            .branch_trace()
-            .iter_from(from)
-            .find(is_match)
-            .map(position_of)
+        let mut events = session.branch_trace().iter_from(from);
+        events.find(is_match).map(position_of)
     };
     let mut found = if forward {
         find(session, read)
@@ -39,7 +37,7 @@ pub fn seek_member_event(session: &mut Session, member: NodeId, forward: bool) -
         session.trace().iter().rev().find(is_match).map(position_of)
     };
     if forward && found.is_none() {
-        // The run goes on only if that leads somewhere.
+        // Simulate on a copy, so that the run is extended only if an event is found.
         let mut future = session.clone();
         future.go_live();
         for _ in 0..MAX_LOOKAHEAD_STEPS {
@@ -57,17 +55,15 @@ pub fn seek_member_event(session: &mut Session, member: NodeId, forward: bool) -
     found.inspect(|to| session.seek_step(to.step)).is_some()
 }
 
-/// Returns the moment of a member's current vote. If it has none in its term, returns that of its last vote.
+/// Returns the position in the run of a member's vote in its current term or, if it has none, of its latest vote.
 pub fn vote_position(session: &Session, id: NodeId) -> Option<Position> {
     let member = session.world().member(id)?;
     let node = member.server().map(Server::node);
     // A crash can lose a later vote that was not durable yet.
     let state = node.map_or(member.persistent_state().hard_state, Node::hard_state);
     let is_current = |cast: CastVote| {
-        cast.voter == id
-            && state
-                .vote
-                .is_none_or(|vote| (vote, state.term) == (cast.candidate, cast.term))
+        let is_same = |vote| (vote, state.term) == (cast.candidate, cast.term);
+        cast.voter == id && state.vote.is_none_or(is_same)
     };
     let mut past = session.trace().iter().rev();
     past.find(|event| CastVote::from_event(&event.fact).is_some_and(is_current))

@@ -1,4 +1,4 @@
-//! What a member knows of itself, in words.
+//! Text rows that describe a member's own state: role, log, vote and election timer.
 
 use super::OwnStateRow;
 use super::message::TermSentence;
@@ -7,9 +7,9 @@ use crate::members::{last_index, log_entry};
 use crate::wording::names::duration;
 use quorum_cluster::{Member, Server};
 use quorum_raft::{Ballot, Index, Node, Role};
-use quorum_words::{key, tr};
+use quorum_words::{Key, key, tr};
 
-/// `timer_us`: when its election timer runs out.
+/// Describes a member's role, log, vote and election timer. `timer_us` is the time left until the election timeout.
 pub(super) fn describe_own_state(
     member: &Member,
     timer_us: Option<u64>,
@@ -18,12 +18,11 @@ pub(super) fn describe_own_state(
     let node = member.server().map(Server::node);
     let state = node.map_or(member.persistent_state().hard_state, Node::hard_state);
     let (term, vote) = (state.term, state.vote);
+    let in_term = |key: Key| TermSentence::from_key(key, term, &"");
     let role = match node.map(|node| (node.role(), node.leader(), node)) {
-        None => TermSentence::from_key(key!("know.role.down"), term, &""),
-        Some(_) if member.settings().paused => {
-            TermSentence::from_key(key!("know.role.paused"), term, &"")
-        }
-        Some((Role::Leader, ..)) => TermSentence::from_key(key!("know.role.leader"), term, &""),
+        None => in_term(key!("know.role.down")),
+        Some(_) if member.settings().paused => in_term(key!("know.role.paused")),
+        Some((Role::Leader, ..)) => in_term(key!("know.role.leader")),
         Some((Role::PreCandidate, ..)) => {
             TermSentence::from_key(key!("know.role.pre-candidate"), term.next(), &"")
         }
@@ -35,52 +34,43 @@ pub(super) fn describe_own_state(
         Some((Role::Follower, Some(leader), _)) => {
             TermSentence::from_key(key!("know.role.follower"), term, &names.member(leader))
         }
-        Some((Role::Follower, None, _)) => {
-            TermSentence::from_key(key!("know.role.no-leader"), term, &"")
-        }
+        Some((Role::Follower, None, _)) => in_term(key!("know.role.no-leader")),
     };
     let voted = match vote {
-        None => TermSentence::from_key(key!("know.vote.none"), term, &""),
-        Some(id) if id == member.id() => TermSentence::from_key(key!("know.vote.own"), term, &""),
+        None => in_term(key!("know.vote.none")),
+        Some(id) if id == member.id() => in_term(key!("know.vote.own")),
         Some(id) => TermSentence::from_key(key!("know.vote.given"), term, &names.member(id)),
     };
-    let fact = |name: &'static str, line: TermSentence| OwnStateRow {
+    let row = |name: &'static str, line: TermSentence| OwnStateRow {
         name,
         line,
         has_voted: None,
     };
     let timer = timer_us.map(|us| TermSentence::plain(tr!("know.timer.left", time = duration(us))));
-    let facts = [
-        fact(tr!("know.role"), role),
-        fact(tr!("know.log"), describe_log(member)),
+    let rows = [
+        row(tr!("know.role"), role),
+        row(tr!("know.log"), describe_log(member)),
         OwnStateRow {
             has_voted: Some(vote.is_some()),
-            ..fact(tr!("know.vote"), voted)
+            ..row(tr!("know.vote"), voted)
         },
     ];
-    facts
-        .into_iter()
-        .chain(timer.map(|line| fact(tr!("know.timer"), line)))
-        .collect()
+    let timer = timer.map(|line| row(tr!("know.timer"), line));
+    rows.into_iter().chain(timer).collect()
 }
 
-/// How its log ends, and how much of it is committed.
+/// Describes the last entry of a member's log and how much of the log is committed.
 fn describe_log(member: &Member) -> TermSentence {
     let (last, commit) = (last_index(member), member.commit_index());
     if last == Index(0) {
         return TermSentence::plain(tr!("know.log.empty").to_owned());
     }
-    let in_snapshot = member
-        .server()
-        .and_then(|server| server.node().term_at(last));
+    let node = member.server().map(Server::node);
     let term = log_entry(member, last)
         .map(|entry| entry.term)
-        .or(in_snapshot);
-    let mut line = TermSentence::from_key(
-        key!("know.log.last"),
-        term.unwrap_or(member.persistent_state().snapshot.term),
-        &last,
-    );
+        .or(node.and_then(|node| node.term_at(last)))
+        .unwrap_or(member.persistent_state().snapshot.term);
+    let mut line = TermSentence::from_key(key!("know.log.last"), term, &last);
     let committed = match commit {
         _ if commit >= last => tr!("know.log.all").to_owned(),
         Index(0) => tr!("know.log.none").to_owned(),

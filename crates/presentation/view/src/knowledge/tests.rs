@@ -1,3 +1,5 @@
+//! Tests of the cluster as one member knows it.
+
 use super::*;
 use crate::test_support::{run_with_leader, send, three_members};
 use quorum_chaos::{Case, Profile};
@@ -11,14 +13,11 @@ fn knowledge_of(session: &Session, member: NodeId) -> Knowledge {
 }
 
 fn own_state_lines(known: &Knowledge) -> Vec<String> {
-    known
-        .facts
-        .iter()
-        .map(|fact| fact.line.to_string())
-        .collect()
+    let lines = known.facts.iter().map(|row| row.line.to_string());
+    lines.collect()
 }
 
-/// The sender of the last message, and what it says.
+/// Returns the sender and text of the last message, or the sentence shown when there is none.
 fn message_text(known: &Knowledge) -> String {
     match &known.message {
         Ok(message) => {
@@ -33,7 +32,7 @@ fn follower_of(leader: NodeId) -> NodeId {
     NodeId(leader.0 % 3 + 1)
 }
 
-/// Random runs of five members with all kinds of faults, each at its beginning.
+/// Returns one randomized five-member run per fault profile, each rewound to its start.
 fn chaos_sessions() -> impl Iterator<Item = Session> {
     let profiles = Profile::ALL.into_iter().zip(1..);
     profiles.map(|(profile, seed)| {
@@ -45,10 +44,8 @@ fn chaos_sessions() -> impl Iterator<Item = Session> {
             profile,
             rules,
         };
-        let mut session = quorum_chaos::play(&case, |_| ())
-            .recording
-            .replay()
-            .unwrap();
+        let recording = quorum_chaos::play(&case, |_| ()).recording;
+        let mut session = recording.replay().unwrap();
         session.seek_step(0);
         session
     })
@@ -66,7 +63,7 @@ fn faults_of_peers_do_not_change_knowledge() {
             let groups = ids.iter().map(|id| vec![*id]).collect();
             other.act(Action::Partition { groups }).unwrap();
             for member in ids.iter().copied().filter(|id| *id != me) {
-                // Some of this is impossible now.
+                // Some of these actions are invalid in the member's current state.
                 let _ = other.act(Action::TimeOutNow { member });
                 let _ = other.act(match member.0 % 2 {
                     0 => Action::Crash { member },
@@ -74,11 +71,8 @@ fn faults_of_peers_do_not_change_knowledge() {
                 });
             }
             assert_ne!(crate::frame(&other).links, []);
-            assert_eq!(
-                knowledge_of(&other, me),
-                knowledge_of(&session, me),
-                "step {step}"
-            );
+            let expected = knowledge_of(&session, me);
+            assert_eq!(knowledge_of(&other, me), expected, "step {step}");
             compared += 1;
         }
     }
@@ -91,11 +85,8 @@ fn synced_history_matches_rebuilt_history() {
         let me = NodeId(2);
         let mut history = MessageHistory::new(&session, me);
         let end = session.end().step;
-        for step in
-            (0..end)
-                .step_by(13)
-                .chain([end / 2, end / 2 - 1, end / 2 - 20, 3, end, end - 5])
-        {
+        let jumps = [end / 2, end / 2 - 1, end / 2 - 20, 3, end, end - 5];
+        for step in (0..end).step_by(13).chain(jumps) {
             session.seek_step(step);
             history.sync_to_playhead(&session);
             let new = knowledge(&session, &MessageHistory::new(&session, me), None);
@@ -110,36 +101,23 @@ fn isolated_leader_only_observes_silence() {
     options.raft.check_quorum = false;
     let (mut session, old) = run_with_leader(options);
     let term = knowledge_of(&session, old).term;
-    session
-        .act(Action::Partition {
-            groups: vec![
-                vec![old],
-                vec![follower_of(old), follower_of(follower_of(old))],
-            ],
-        })
-        .unwrap();
+    let followers = vec![follower_of(old), follower_of(follower_of(old))];
+    let groups = vec![vec![old], followers];
+    session.act(Action::Partition { groups }).unwrap();
     session.advance(2_000_000);
     assert_ne!(session.world().leader().unwrap().id(), old);
     let isolated = knowledge_of(&session, old);
-    assert_eq!(
-        (isolated.role, &own_state_lines(&isolated)[0]),
-        (
-            RoleView::Leader,
-            &format!("You are the leader of term {term}.")
-        )
-    );
+    assert_eq!(isolated.role, RoleView::Leader);
+    let expected = format!("You are the leader of term {term}.");
+    assert_eq!(own_state_lines(&isolated)[0], expected);
     assert_eq!(message_text(&isolated), "No messages for 2.0 s.");
     let other = isolated.ring.iter().find(|peer| peer.id != old).unwrap();
-    assert_eq!(
-        (other.term, other.led, &other.heard[..]),
-        (Some(term), false, "last contact 2.0 s ago")
-    );
+    assert_eq!((other.term, other.led), (Some(term), false));
+    assert_eq!(other.heard, "last contact 2.0 s ago");
     assert_eq!(other.stored, Some(Index(1)));
     session.advance(LOOKBACK_US);
-    assert_eq!(
-        message_text(&knowledge_of(&session, old)),
-        "No messages for over 10 s."
-    );
+    let later = knowledge_of(&session, old);
+    assert_eq!(message_text(&later), "No messages for over 10 s.");
 }
 
 #[test]
@@ -166,22 +144,14 @@ fn crash_clears_messages_but_keeps_persistent_state() {
     let before = knowledge_of(&session, member);
     session.act(Action::Crash { member }).unwrap();
     let down = knowledge_of(&session, member);
-    assert_eq!(
-        (down.role, down.timer, down.ring.len()),
-        (RoleView::Crashed, None, 3)
-    );
-    assert_eq!(
-        (down.log.len(), &own_state_lines(&down)[2]),
-        (1, &own_state_lines(&before)[2])
-    );
+    assert_eq!((down.role, down.timer), (RoleView::Crashed, None));
+    assert_eq!((down.ring.len(), down.log.len()), (3, 1));
+    assert_eq!(own_state_lines(&down)[2], own_state_lines(&before)[2]);
     assert_eq!(message_text(&down), "You are down and receive no messages.");
     session.act(Action::Restart { member }).unwrap();
     let back = knowledge_of(&session, member);
-    assert!(
-        back.ring
-            .iter()
-            .all(|peer| !peer.led && peer.heard == "no contact yet")
-    );
+    let is_unknown = |peer: &Peer| !peer.led && peer.heard == "no contact yet";
+    assert!(back.ring.iter().all(is_unknown));
     assert_eq!(message_text(&back), "No messages since you started.");
 }
 
@@ -189,20 +159,12 @@ fn crash_clears_messages_but_keeps_persistent_state() {
 fn follower_does_not_know_remaining_lease_ttl() {
     let (mut session, leader) = three_members();
     let (ttl, id) = (5, LeaseId(7));
-    send(
-        &mut session,
-        0,
-        leader,
-        Request::LeaseGrant(LeaseGrantRequest { ttl, id }),
-    );
+    let grant = Request::LeaseGrant(LeaseGrantRequest { ttl, id });
+    send(&mut session, 0, leader, grant);
     session.advance(1_000_000);
     let label = |session: &Session| {
-        knowledge_of(session, follower_of(leader))
-            .log
-            .pop()
-            .unwrap()
-            .1
-            .label
+        let mut log = knowledge_of(session, follower_of(leader)).log;
+        log.pop().unwrap().1.label
     };
     let early = label(&session);
     session.advance(2_000_000);
@@ -219,19 +181,12 @@ fn vote_position_shows_request_and_log_at_that_time() {
     let vote = vote_position(&session, me).unwrap();
     session.seek_position(vote);
     let then = knowledge_of(&session, me);
-    assert_eq!(
-        message_text(&then),
-        format!(
-            "infra{leader}: Vote for me in term {}. My log is empty.",
-            then.term
-        )
-    );
+    let term = then.term;
+    let request = format!("infra{leader}: Vote for me in term {term}. My log is empty.");
+    assert_eq!(message_text(&then), request);
     assert_eq!(own_state_lines(&then)[1], "Your log is empty.");
-    assert!(
-        then.deed
-            .unwrap()
-            .starts_with(&format!("infra{me} votes for infra{leader}"))
-    );
+    let decision = format!("infra{me} votes for infra{leader}");
+    assert!(then.deed.unwrap().starts_with(&decision));
     session.seek(SimTime::ZERO);
     assert_eq!(vote_position(&session, me), None);
 }
@@ -245,13 +200,13 @@ fn vote_link_leads_to_the_vote_that_is_shown() {
             session.seek_step(step);
             for member in session.world().visible_members().map(Member::id) {
                 let shown = own_state_lines(&knowledge_of(&session, member))[2].clone();
-                let moment = vote_position(&session, member);
-                let Some(moment) = moment.filter(|_| shown.starts_with("You voted")) else {
+                let position = vote_position(&session, member);
+                let Some(position) = position.filter(|_| shown.starts_with("You voted")) else {
                     assert!(!shown.contains("yourself"), "{shown}");
                     continue;
                 };
                 let mut then = session.clone();
-                then.seek_position(moment);
+                then.seek_position(position);
                 assert_eq!(own_state_lines(&knowledge_of(&then, member))[2], shown);
                 own_votes += usize::from(shown.contains("yourself"));
             }
@@ -264,21 +219,19 @@ fn vote_link_leads_to_the_vote_that_is_shown() {
 fn seeking_steps_between_member_messages() {
     let (mut session, leader) = three_members();
     let (me, end) = (follower_of(leader), session.position());
-    let mut moments = Vec::new();
+    let mut stops = Vec::new();
     for _ in 0..3 {
         assert!(seek_member_event(&mut session, me, true));
-        assert_eq!(
-            knowledge_of(&session, me).message.unwrap().label,
-            "heartbeat"
-        );
-        moments.push(session.position());
+        let message = knowledge_of(&session, me).message.unwrap();
+        assert_eq!(message.label, "heartbeat");
+        stops.push(session.position());
     }
-    assert!(end < moments[0] && moments[0].step + 1 < moments[1].step);
+    assert!(end < stops[0] && stops[0].step + 1 < stops[1].step);
     assert!(seek_member_event(&mut session, me, false));
-    assert_eq!(session.position(), moments[1]);
+    assert_eq!(session.position(), stops[1]);
     assert!(seek_member_event(&mut session, me, true));
-    assert_eq!(session.position(), moments[2]);
-    // Nothing will ever come, so the run does not go on.
+    assert_eq!(session.position(), stops[2]);
+    // A crashed member has no further events, so the run must not be extended.
     session.act(Action::Crash { member: me }).unwrap();
     let crashed = session.position();
     assert!(!seek_member_event(&mut session, me, true));

@@ -1,4 +1,4 @@
-//! Labels that thin out: where there is no room, the less important one is left out.
+//! Label placement for the sequence diagram: when two labels would overlap, the one with lower priority is omitted.
 
 use super::plot::{GUTTER, Plot};
 use super::{Diagram, Geometry, ShapeStyle};
@@ -6,25 +6,23 @@ use crate::stage::geometry::{Point, Rect};
 use quorum_base::SharedSort;
 use quorum_raft::Term;
 
-/// The width of a character and the height of a line.
+/// The character width and line height of a label, in pixels.
 const CHAR_SIZE: (f64, f64) = (6.1, 12.0);
 
-/// The least important labels need this much room without any other label: one heartbeat is labelled for its whole
-/// round.
+/// The width and height in pixels that must be free around a minor label, so that a round of heartbeats gets one label.
 const MINOR_CLEARANCE: (f64, f64) = (120.0, 2_000.0);
 
-/// How important a label is; the first one wins.
+/// The priority of a label in the sequence diagram, highest first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum LabelPriority {
     /// The selected message, or one that carries the selected entry.
     Selected,
-    /// What happened on a lane.
+    /// An event on a lane, such as an election, a commit or a client operation.
     Marker,
-    /// A message that was lost.
     Lost,
-    /// Votes, entries, requests of clients.
+    /// Votes, log entries and client requests.
     Major,
-    /// Everything else.
+    /// Heartbeats, empty appends and append acknowledgements.
     Minor,
 }
 
@@ -35,14 +33,14 @@ struct Label {
     term: Option<Term>,
 }
 
-/// The labels of one kind.
+/// Collects candidate labels of one style, then draws those that don't overlap.
 #[derive(Default)]
 pub struct LabelPlacer {
     candidates: Vec<Label>,
 }
 
 impl LabelPlacer {
-    /// Asks for a label around a point, if that is in sight.
+    /// Adds a candidate label centred on `at`, unless it would extend beyond the plot's left or right edge.
     pub fn propose(
         &mut self,
         priority: LabelPriority,
@@ -62,7 +60,7 @@ impl LabelPlacer {
         }
     }
 
-    /// Draws the labels for which there is room.
+    /// Draws the candidates in order of priority, skipping any that would overlap text already in the diagram.
     pub fn draw(mut self, diagram: &mut Diagram, style: ShapeStyle) {
         let texts = diagram.shapes.iter().filter_map(|shape| match &shape.form {
             Geometry::Text(at, text) => Some(text_bounds(*at, text)),
@@ -87,7 +85,6 @@ impl LabelPlacer {
     }
 }
 
-/// The room that a label takes.
 pub(super) fn text_bounds(at: Point, text: &str) -> Rect {
     let width = text.chars().count() as f64 * CHAR_SIZE.0 + 2.0;
     Rect::around(at.moved(0.0, -CHAR_SIZE.1 / 3.0), width, CHAR_SIZE.1)

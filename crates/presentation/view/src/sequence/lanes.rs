@@ -1,4 +1,4 @@
-//! The lanes with what happens on them, the cuts, the axis and the playhead.
+//! Draws the sequence diagram's lanes, event markers, network partitions, grid lines and playhead.
 
 use super::labels::{LabelPlacer, LabelPriority};
 use super::plot::Plot;
@@ -14,10 +14,10 @@ use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, MemberStatus, Position, RunSummary, Session};
 use std::collections::BTreeSet;
 
-/// How far lines without an end reach beyond the right edge, so that the picture can move to the left for a while
-/// before it has to be drawn again.
+/// The distance that open-ended lines extend beyond the right edge, so that the diagram can scroll for a while before
+/// it has to be redrawn.
 pub(crate) const OVERSCAN_PX: f64 = 400.0;
-/// Half the width of a moment on the axis: seconds since the beginning of a run.
+/// Half the width of a time axis label that shows the seconds since the start of the run, in pixels.
 pub(crate) const TICK_LABEL_HALF_WIDTH: f64 = 24.0;
 
 pub(super) fn draw(
@@ -33,8 +33,9 @@ pub(super) fn draw(
     draw_markers(diagram, summary, session.position(), plot, true);
 }
 
-/// What every picture has: lines for the moments of its axis, the cuts, the lanes of the members, and the playhead. A
-/// moment is written only if half of it (`half_label`) has room at the left edge: of 6.0 s that might leave 0 s.
+/// Draws the grid lines, network partitions, member lanes and playhead.
+///
+/// Also removes axis labels less than `half_label` pixels from the left edge, where `6.0 s` could be clipped to `0 s`.
 pub fn draw_background(
     diagram: &mut Diagram,
     summary: &RunSummary,
@@ -52,39 +53,29 @@ pub fn draw_background(
     draw_playhead(diagram, plot);
 }
 
-/// The playhead, and what has not happened yet.
+/// Draws the playhead and shades the time after it.
 fn draw_playhead(diagram: &mut Diagram, plot: &Plot) {
     let (top, bottom) = plot.vertical_extent();
     let x = diagram.playhead;
     if x <= plot.width {
         let left = x.max(GUTTER);
-        let future = Geometry::Rect(
-            Point::new(left, top),
-            plot.width + OVERSCAN_PX - left,
-            bottom - top,
-        );
+        let width = plot.width + OVERSCAN_PX - left;
+        let future = Geometry::Rect(Point::new(left, top), width, bottom - top);
         diagram.add_shape(ShapeStyle::Future, future, None);
         diagram.add_shape(ShapeStyle::Playhead, vertical_line(x, top, bottom), None);
     }
 }
 
 fn vertical_line(x: f64, top: f64, bottom: f64) -> Geometry {
-    Geometry::Path(format!(
-        "M{} {}V{}",
-        format_coord(x),
-        format_coord(top),
-        format_coord(bottom)
-    ))
+    let (x, top, bottom) = (format_coord(x), format_coord(top), format_coord(bottom));
+    Geometry::Path(format!("M{x} {top}V{bottom}"))
 }
 
-/// Clients above members, each in the order of their ids.
+/// Lays out the lanes: clients above members, each group sorted by ID.
 fn lay_out_lanes(session: &Session, options: &DiagramOptions, plot: &Plot) -> Vec<LaneView> {
     let world = session.world();
-    let clients: BTreeSet<ClientId> = session
-        .operations()
-        .iter()
-        .map(|op| op.client)
-        .collect_by_insert();
+    let clients = session.operations().iter().map(|op| op.client);
+    let clients: BTreeSet<ClientId> = clients.collect_by_insert();
     let members: Vec<NodeId> = world.visible_members().map(|member| member.id()).collect();
     let names = Names::from_world(world).abbreviated(&members, MAX_LANE_NAME_CHARS);
     let clients = clients
@@ -106,7 +97,7 @@ fn lay_out_lanes(session: &Session, options: &DiagramOptions, plot: &Plot) -> Ve
     all.into_iter().enumerate().map(lane).collect()
 }
 
-/// Where something that is in sight ends. If it has not ended by now, it goes on beyond the right edge.
+/// Returns the x coordinate of the end of an interval, or a point beyond the right edge if it hasn't ended by `now`.
 fn end_x(now: SimTime, plot: &Plot, to: Option<SimTime>) -> f64 {
     match to.filter(|to| *to <= now) {
         Some(to) => plot.x_within(to),
@@ -114,7 +105,7 @@ fn end_x(now: SimTime, plot: &Plot, to: Option<SimTime>) -> f64 {
     }
 }
 
-/// Whether something has begun by now and can be seen.
+/// Returns whether an interval has started by `now` and overlaps the visible time range.
 fn is_visible(now: SimTime, plot: &Plot, from: SimTime, to: Option<SimTime>) -> bool {
     let ended_before = to.is_some_and(|to| to < plot.view.start());
     from <= plot.view.to().min(now) && !ended_before
@@ -133,7 +124,7 @@ fn draw_partitions(diagram: &mut Diagram, summary: &RunSummary, now: SimTime, pl
     }
 }
 
-/// The stretches of a member's lane.
+/// Draws each member's lane as line segments styled by role and term.
 fn draw_member_lanes(diagram: &mut Diagram, summary: &RunSummary, now: SimTime, plot: &Plot) {
     for lane in summary.member_timelines() {
         let Some(y) = member_lane_y(diagram, lane.member) else {
@@ -165,25 +156,17 @@ fn draw_member_lanes(diagram: &mut Diagram, summary: &RunSummary, now: SimTime, 
 }
 
 pub(crate) fn horizontal_line(left: f64, right: f64, y: f64) -> Geometry {
-    Geometry::Path(format!(
-        "M{} {}H{}",
-        format_coord(left),
-        format_coord(y),
-        format_coord(right)
-    ))
+    let (left, right, y) = (format_coord(left), format_coord(right), format_coord(y));
+    Geometry::Path(format!("M{left} {y}H{right}"))
 }
 
-/// The lanes of clients: a line, and a bar for each operation while it waits.
+/// Draws each client's lane: a line, with a bar from the invocation to the completion of each operation.
 fn draw_client_lanes(diagram: &mut Diagram, session: &Session, plot: &Plot) {
     let mut labels = LabelPlacer::default();
     for lane in diagram.lanes.clone() {
         if let Some(Address::Client(_)) = lane.of {
-            let end = plot.width + OVERSCAN_PX;
-            diagram.add_shape(
-                ShapeStyle::Client,
-                horizontal_line(GUTTER, end, lane.y),
-                None,
-            );
+            let line = horizontal_line(GUTTER, plot.width + OVERSCAN_PX, lane.y);
+            diagram.add_shape(ShapeStyle::Client, line, None);
         }
     }
     let (operations, now) = (session.operations(), session.now());
@@ -213,7 +196,7 @@ fn draw_client_lanes(diagram: &mut Diagram, session: &Session, plot: &Plot) {
     labels.draw(diagram, ShapeStyle::Mark);
 }
 
-/// Elections, crashes and violations, and commits if they are wanted.
+/// Draws the markers for elections, crashes and safety violations, and for commits if `commits` is set.
 pub fn draw_markers(
     diagram: &mut Diagram,
     summary: &RunSummary,
@@ -226,7 +209,7 @@ pub fn draw_markers(
     let mut labels = LabelPlacer::default();
     let (top, bottom) = plot.vertical_extent();
     let known = |mark: &&quorum_timeline::Marker| mark.at.time <= plot.view.to() && mark.at <= now;
-    // Who led at the left edge, and then who leads at each mark.
+    // The leader at the left edge, updated at each election below.
     let mut before = marks[..first].iter().rev();
     let mut leader = before.find_map(|mark| match mark.what {
         MarkerKind::Elected(member, term) => Some((member, term)),
@@ -275,7 +258,7 @@ fn member_lane_y(diagram: &Diagram, member: NodeId) -> Option<f64> {
     diagram.lane(Address::Member(member)).map(|lane| lane.y)
 }
 
-/// A cross around a point.
+/// Returns an X-shaped cross that extends `r` pixels from its centre `(x, y)` along each axis.
 pub(super) fn cross_path(x: f64, y: f64, r: f64) -> Geometry {
     let (left, right) = (format_coord(x - r), format_coord(x + r));
     let (up, down) = (format_coord(y - r), format_coord(y + r));
@@ -290,9 +273,6 @@ fn crown_path(x: f64, y: f64) -> Geometry {
 }
 
 pub(super) fn diamond_path(x: f64, y: f64) -> Geometry {
-    Geometry::Path(format!(
-        "M{} {}l5 5l-5 5l-5 -5z",
-        format_coord(x),
-        format_coord(y - 5.0)
-    ))
+    let (x, y) = (format_coord(x), format_coord(y - 5.0));
+    Geometry::Path(format!("M{x} {y}l5 5l-5 5l-5 -5z"))
 }

@@ -1,4 +1,4 @@
-//! Messages as slanted lines.
+//! Draws messages as slanted arrows between the lanes of the sequence diagram.
 
 use super::labels::{LabelPlacer, LabelPriority};
 use super::lanes::cross_path;
@@ -18,13 +18,12 @@ use quorum_timeline::Session;
 use quorum_words::{key, tr_with};
 use std::sync::Arc;
 
-/// How many messages are drawn: the most important ones.
+/// The maximum number of messages drawn. Those with the lowest priority are omitted first.
 const MAX_MESSAGES: usize = 500;
-/// How far beyond the time in sight the arrival of a message is looked for at most, in microseconds: a message may be
-/// sent before the time in sight and arrive after it.
+/// The limit on how far past the visible time range the trace is searched for deliveries. A message can cross the
+/// visible range and arrive after it.
 const MAX_LATENCY_US: u64 = 2_000_000;
 
-/// How a message ended.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum DeliveryStatus {
     Delivered,
@@ -32,7 +31,7 @@ pub enum DeliveryStatus {
     InFlight,
 }
 
-/// A message in sight.
+/// A message that is at least partly within the sequence diagram's visible time range.
 pub struct MessageArrow {
     pub flight: FlightId,
     pub from: Address,
@@ -50,7 +49,7 @@ pub(super) fn draw(
 ) {
     let arrows = visible_messages(session, plot);
     diagram.left_out = arrows.len().saturating_sub(MAX_MESSAGES);
-    // For each priority, how many messages come before its next one: all that matter more, and its own so far.
+    // For each priority, the rank of its next message: all higher-priority messages, plus its own drawn so far.
     let mut before = [0; LabelPriority::Minor as usize + 1];
     for (arrow, packet) in &arrows {
         let less = label_priority(arrow, packet, options) as usize + 1;
@@ -69,7 +68,7 @@ pub(super) fn draw(
     labels.draw(diagram, ShapeStyle::Label);
 }
 
-/// The messages of which a part is in sight, in the order of sending.
+/// Returns the messages that overlap the visible time range, in the order in which they were sent.
 fn visible_messages(session: &Session, plot: &Plot) -> Vec<(MessageArrow, Arc<Packet>)> {
     let world = session.world();
     let (start, to) = (plot.view.start(), plot.view.to());
@@ -83,13 +82,12 @@ fn visible_messages(session: &Session, plot: &Plot) -> Vec<(MessageArrow, Arc<Pa
         };
         let message = endpoints_of(&event.fact).zip(packet_of(&event.fact));
         arrows.extend(message.map(|((from, to), (flight, packet))| {
-            let end = event.time;
             let arrow = MessageArrow {
                 flight,
                 from,
                 to,
                 sent_at: sent,
-                ended_at: end,
+                ended_at: event.time,
                 status,
             };
             (arrow, packet.clone())
@@ -111,7 +109,7 @@ fn visible_messages(session: &Session, plot: &Plot) -> Vec<(MessageArrow, Arc<Pa
     arrows
 }
 
-/// The longest time that a message may need now.
+/// Returns the highest current latency of any link, including jitter, capped at `MAX_LATENCY_US`.
 fn max_latency_us(world: &World) -> u64 {
     let times = world.links().map(|(_, link)| {
         let options = &link.settings().options;
@@ -120,17 +118,13 @@ fn max_latency_us(world: &World) -> u64 {
     times.max().unwrap_or(0).min(MAX_LATENCY_US)
 }
 
-/// How important a message is.
 fn label_priority(
     arrow: &MessageArrow,
     packet: &Packet,
     options: &DiagramOptions,
 ) -> LabelPriority {
-    if options.message == Some(arrow.flight)
-        || options
-            .entry
-            .is_some_and(|e| carries_or_acks_entry(packet, e))
-    {
+    let has_entry = |index| carries_or_acks_entry(packet, index);
+    if options.message == Some(arrow.flight) || options.entry.is_some_and(has_entry) {
         return LabelPriority::Selected;
     }
     if arrow.status == DeliveryStatus::Lost {
@@ -147,7 +141,6 @@ fn label_priority(
     }
 }
 
-/// Whether a message brings an entry, or acknowledges it.
 fn carries_or_acks_entry(packet: &Packet, index: Index) -> bool {
     let Packet::Raft(envelope) = packet else {
         return false;
@@ -161,7 +154,7 @@ fn carries_or_acks_entry(packet: &Packet, index: Index) -> bool {
 }
 
 impl MessageArrow {
-    /// Draws it, and asks for its label.
+    /// Draws the arrow, adds its hit target and proposes its label. Does nothing if either endpoint has no lane.
     pub fn draw(
         &self,
         diagram: &mut Diagram,
@@ -176,7 +169,7 @@ impl MessageArrow {
         };
         let start = Point::new(plot.x(self.sent_at), from.y);
         let arrival = Point::new(plot.x(self.ended_at), to.y);
-        // A cross on the lane of the receiver would look as if that had crashed.
+        // Stop short: a cross on the receiver's lane would look like a crash.
         let end = match self.status {
             DeliveryStatus::Lost => start.towards(arrival, 0.88),
             _ => arrival,
@@ -186,7 +179,7 @@ impl MessageArrow {
             (_, MessageShape::Request) => ShapeStyle::Request,
             _ => ShapeStyle::Reply,
         };
-        let fate = match self.status {
+        let description_key = match self.status {
             DeliveryStatus::Delivered => key!("sequence.delivered"),
             DeliveryStatus::Lost => key!("sequence.lost"),
             DeliveryStatus::InFlight => key!("sequence.flying"),
@@ -197,7 +190,7 @@ impl MessageArrow {
             ("what", &label.description),
             ("time", &self.ended_at),
         ];
-        let description = tr_with(fate, &args);
+        let description = tr_with(description_key, &args);
         let (left, right) = clip_to_plot(start, end, plot);
         let selected = priority == LabelPriority::Selected;
         let has_head = self.status == DeliveryStatus::Delivered;
@@ -206,7 +199,7 @@ impl MessageArrow {
         if self.status == DeliveryStatus::Lost && (GUTTER..=plot.width).contains(&end.x) {
             diagram.add_shape(ShapeStyle::Lost, cross_path(end.x, end.y, 4.5), None);
         }
-        // Near the sender, so that the labels of one round stand apart.
+        // Place the label near the sender, so that the labels of one broadcast are spread apart.
         let at = left.towards(right, 0.36).moved(0.0, -3.0);
         labels.propose(priority, at, label.label, label.term, plot);
         diagram.spots.push(HitTarget {
@@ -218,7 +211,7 @@ impl MessageArrow {
     }
 }
 
-/// The part of a line that is in sight.
+/// Clips a line segment to the left and right edges of the plot.
 fn clip_to_plot(start: Point, end: Point, plot: &Plot) -> (Point, Point) {
     let cut = |x: f64| {
         let width = (end.x - start.x).max(1e-9);
@@ -233,7 +226,7 @@ fn clip_to_plot(start: Point, end: Point, plot: &Plot) -> (Point, Point) {
     (left, right)
 }
 
-/// A line, with a head if it ends there.
+/// Returns the SVG path data of a line, with an arrowhead at `to` if `head` is set.
 fn arrow_path(from: Point, to: Point, head: bool) -> String {
     let path = polyline(&[from, to]);
     let length = from.distance(to);

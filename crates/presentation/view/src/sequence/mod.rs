@@ -1,11 +1,10 @@
-//! The sequence view: a space-time diagram. Time runs to the right, every client and every member
-//! has a lane, and a message is a slanted line from the lane of its sender to that of its receiver.
+//! The sequence diagram (space-time diagram). Time runs to the right, each client and member has a lane, and a message
+//! is a slanted arrow from the sender's lane to the receiver's.
 //!
-//! [`sequence`] makes a [`Diagram`] of the part of the run that is in sight: plain shapes with
-//! places, each with the look that it has on the page ([`ShapeStyle`]) and on paper (module `paper`).
-//! Only what is in sight becomes a shape; labels thin out until none covers another.
+//! [`sequence`] lays out the visible time range of a run as a [`Diagram`] of plain shapes. Each shape has a
+//! [`ShapeStyle`], which maps to a CSS class in the app and to inline attributes in an exported SVG file ([`svg`]).
 //!
-//! Units are CSS pixels, moments are microseconds.
+//! Lengths are in CSS pixels and times in microseconds.
 
 pub(super) mod labels;
 pub(super) mod lanes;
@@ -29,112 +28,119 @@ use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::FlightId;
 use quorum_timeline::{Position, Session};
 
-/// What the picture shows.
+/// The visible time range, size and selection of a sequence diagram.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct DiagramOptions {
-    /// The time in sight.
     pub view: TimeWindow,
-    /// The size of the picture.
+    /// The width and height of the diagram, in pixels.
     pub size: (f64, f64),
     /// The selected member.
     pub member: Option<NodeId>,
     /// The selected message.
     pub message: Option<FlightId>,
-    /// The selected entry. Messages that carry it stand out.
+    /// The selected log entry. Messages that carry or acknowledge it are highlighted.
     pub entry: Option<Index>,
 }
 
-/// The part of a run that is in sight, as shapes.
+/// A laid-out sequence diagram: the shapes for the visible time range of a run.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Diagram {
-    /// The lanes from the top.
+    /// The lanes, from top to bottom.
     pub lanes: Vec<LaneView>,
-    /// The marks of the axis: place and time.
+    /// The ticks of the time axis, as x coordinate and label.
     pub axis: Vec<(f64, String)>,
-    /// The shapes, from the back to the front.
+    /// The shapes in drawing order, from back to front.
     pub shapes: Vec<Shape>,
-    /// Everything that can be selected, in order of time.
+    /// The elements that the user can select, in time order.
+    #[doc(alias = "hit_targets")]
     pub spots: Vec<HitTarget>,
-    /// How many messages in sight are not drawn.
+    /// The number of messages in the visible time range that are omitted because there are too many to draw.
+    #[doc(alias = "omitted")]
     pub left_out: usize,
-    /// Where the playhead is.
+    /// The x coordinate of the playhead.
     pub playhead: f64,
-    /// The height that it needs; 0 if it fits into any.
+    /// The height that the diagram needs, in pixels, or 0 if it adapts to any height.
     pub height: f64,
 }
 
 #[cfg(test)]
 impl Diagram {
-    /// For tests: how many shapes look like this.
+    /// Returns the number of shapes with the given style.
     pub fn count(&self, look: ShapeStyle) -> usize {
         let shapes = self.shapes.iter();
         shapes.filter(|shape| shape.look == look).count()
     }
 }
 
+/// A horizontal lane of a sequence diagram.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct LaneView {
-    /// A client or a member; `None` for the lane of a key.
+    /// The client or member that the lane represents, or `None` if it represents a key.
+    #[doc(alias = "address")]
     pub of: Option<Address>,
     pub name: String,
-    /// The vertical position.
     pub y: f64,
-    /// The hue of its name: the term at the right end.
+    /// The member's current Raft term, which determines the colour of the lane's name.
     pub term: Term,
-    /// Whether it is the lane of the selected member.
+    /// Whether the lane belongs to the selected member.
     pub selected: bool,
 }
 
-/// Something in a picture that can be selected.
+/// An element of a sequence diagram that the user can select.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Selectable {
     Message(FlightId),
     Operation(OperationId),
-    /// An action on the world. The variant has its released name, since a variant cannot have two.
+    /// A user action, such as a crash or partition, identified by its position in the run.
+    #[doc(alias = "Action")]
     Deed(Position),
 }
 
-/// Something that can be pointed at, as a line.
+/// A selectable element of a sequence diagram, with the line segment used for hit testing.
 #[derive(Clone, PartialEq, Debug)]
 pub struct HitTarget {
+    #[doc(alias = "target")]
     pub thing: Selectable,
     pub from: Point,
-    /// Where it ends; for a lost message, where it was lost.
+    /// The end of the line segment. For a lost message, this is short of the receiver's lane.
     pub to: Point,
-    /// A whole phrase: who, what, and what became of it.
+    /// A text description of the element, such as a message's sender, receiver, content and delivery status.
     pub description: String,
 }
 
-/// Something that is drawn.
+/// A styled path, rectangle or text in a sequence diagram.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Shape {
+    #[doc(alias = "style")]
     pub look: ShapeStyle,
+    #[doc(alias = "geometry")]
     pub form: Geometry,
-    /// The term that gives it its hue.
+    /// The Raft term that determines the shape's colour, if any.
     pub term: Option<Term>,
-    /// Whether it is selected, or carries the selected entry.
+    /// Whether the shape is highlighted, because it is selected or its message carries the selected log entry.
     pub selected: bool,
 }
 
-/// Where something is, and its outline.
+/// The position and outline of a [`Shape`].
 #[derive(Clone, PartialEq, Debug)]
 pub enum Geometry {
-    /// The `d` of a path.
+    /// An SVG path, given by its `d` attribute.
     Path(String),
-    /// The left upper corner, width and height.
+    /// A rectangle, given by its top-left corner, width and height.
     Rect(Point, f64, f64),
-    /// The middle of the base line, and the words.
+    /// A text, centred horizontally on a point of its baseline.
     Text(Point, String),
 }
 
 enum_table! {
-    /// How something looks. The page has this CSS class for each, the paper a style. The number is that of its layer: higher
-    /// ones are drawn over lower ones.
+    /// The visual style of a shape in a sequence diagram. Each style has a CSS class and a layer; higher layers are
+    /// drawn on top of lower ones.
     #[derive(PartialOrd, Ord)]
     enum ShapeStyle, row: (&'static str, u8) {
-        /// The time in which the network is cut.
+        /// A band for the duration of a network partition.
+        #[doc(alias = "Partition")]
         Cut: ("sq-cut", 0);
-        /// A line of the axis.
+        /// A vertical grid line at a tick of the time axis.
         Grid: ("sq-grid", 1);
         /// A client's lane.
         Client: ("sq-client", 2);
@@ -148,37 +154,40 @@ enum_table! {
         Paused: ("sq-paused", 2);
         /// The lane of a crashed member.
         Crashed: ("sq-crashed", 2);
-        /// An operation of a client while it waits; where writes have a look of their own, a read.
+        /// The bar of a client operation. Diagrams that use `Write` for writes use this style only for reads.
         Operation: ("sq-operation", 2);
-        /// A write of a client while it waits.
+        /// The bar of a client's write operation.
         Write: ("sq-write", 2);
-        /// An operation that was refused.
+        /// The bar of an operation that definitely failed.
+        #[doc(alias = "Failed")]
         Refused: ("sq-refused", 2);
-        /// An operation of which nobody knows whether it takes effect.
+        /// The bar of an operation that is pending or whose outcome is unknown.
+        #[doc(alias = "Indeterminate")]
         Open: ("sq-open", 2);
-        /// Where a write takes effect.
+        /// The marker for the time at which a write takes effect.
         Effect: ("sq-effect", 4);
-        /// An operation that contradicts others.
+        /// The outline of an operation whose result contradicts those of other operations.
         Contradiction: ("sq-contradiction", 4);
         Request: ("sq-request", 3);
         Reply: ("sq-reply", 3);
-        /// A message that has not arrived.
+        /// The arrow of a message that is still in flight.
+        #[doc(alias = "InFlight")]
         Flying: ("sq-flying", 3);
-        /// Where a message was lost.
+        /// The cross at the end of a lost message's arrow.
         Lost: ("sq-lost", 5);
-        /// Where a member crashed.
+        /// The cross that marks a member's crash.
         Crash: ("sq-crash", 5);
-        /// Where a leader was elected.
+        /// The crown that marks the election of a leader.
         Elected: ("sq-elected", 5);
-        /// Where an entry was committed.
+        /// The diamond that marks a commit.
         Commit: ("sq-commit", 5);
-        /// Where a violation was found.
+        /// The vertical line that marks a safety violation.
         Violation: ("sq-violation", 5);
         /// The label of a message.
         Label: ("sq-label", 6);
-        /// The label of a mark.
+        /// The label of an event marker or client operation.
         Mark: ("sq-mark", 6);
-        /// The time after the playhead.
+        /// The shading over the time after the playhead.
         Future: ("sq-future", 7);
         Playhead: ("sq-playhead", 8);
     }
@@ -189,13 +198,13 @@ impl ShapeStyle {
         self.row().0
     }
 
-    /// Whether it belongs to the playhead, and not to a moment.
+    /// Returns whether shapes of this style move with the playhead instead of staying at a fixed time.
     pub fn follows_playhead(self) -> bool {
         matches!(self, ShapeStyle::Future | ShapeStyle::Playhead)
     }
 }
 
-/// Draws the part of the run that is in sight.
+/// Lays out the sequence diagram for the visible time range of a run.
 pub fn sequence(session: &Session, options: &DiagramOptions) -> Diagram {
     let plot = Plot::new(options.view, options.size);
     let mut diagram = Diagram {
@@ -226,34 +235,29 @@ impl Diagram {
         &mut self.shapes[last]
     }
 
-    /// The lane of an actor.
     fn lane(&self, address: Address) -> Option<&LaneView> {
         self.lanes.iter().find(|lane| lane.of == Some(address))
     }
 
-    /// Sorts the shapes, the lowest layer first.
+    /// Sorts the shapes into drawing order, lowest layer first.
     #[doc(hidden)]
     pub fn sort_by_layer(&mut self) {
         self.shapes.shared_sort_by_key(|shape| shape.look.row().1);
     }
 
-    /// The nearest spot to a point, if it is within `reach`.
+    /// Returns the selectable element nearest to `at`, if it is within `reach` pixels.
     pub fn hit_test(&self, at: Point, reach: f64) -> Option<&HitTarget> {
         let distance = |target: &&HitTarget| distance_to_segment(at, target.from, target.to);
-        let nearest = self
-            .spots
-            .iter()
-            .min_by(|a, b| distance(a).total_cmp(&distance(b)))?;
+        let targets = self.spots.iter();
+        let nearest = targets.min_by(|a, b| distance(a).total_cmp(&distance(b)))?;
         (distance(&nearest) <= reach).then_some(nearest)
     }
 
-    /// The spot after `from`, or before it. Without `from`, the first one.
+    /// Returns the selectable element after (or before) `from`, or the first one if `from` is `None` or not in the
+    /// diagram.
     pub fn next_target(&self, from: Option<Selectable>, forward: bool) -> Option<&HitTarget> {
-        let index = self
-            .spots
-            .iter()
-            .position(|target| Some(target.thing) == from);
-        let next = match (index, forward) {
+        let is_current = |target: &HitTarget| Some(target.thing) == from;
+        let next = match (self.spots.iter().position(is_current), forward) {
             (None, _) => 0,
             (Some(index), true) => index + 1,
             (Some(index), false) => index.checked_sub(1)?,

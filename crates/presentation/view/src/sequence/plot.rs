@@ -1,32 +1,27 @@
-//! Converts moments to positions.
+//! The coordinate system of the sequence diagram: the visible time range, and conversion between times and pixels.
 
 use crate::timeline::{nice_tick_step, tick_times};
 use quorum_sim::SimTime;
 
-/// The room on the left for the names of the lanes.
+/// The width of the column of lane names at the left of the sequence diagram, in pixels.
 pub const GUTTER: f64 = 78.0;
-/// As many letters of a name fit there.
+/// The number of characters of a lane name that fit in the gutter.
 pub const MAX_LANE_NAME_CHARS: usize = 10;
-/// The room above the lanes for the axis.
+/// The height reserved for the time axis above the lanes, in pixels.
 const TOP_MARGIN: f64 = 26.0;
-/// The room below the lanes.
 const BOTTOM_MARGIN: f64 = 12.0;
-/// The share of the view between the playhead, while the view follows it, and the right edge.
+/// The fraction of the visible time range that lies to the right of the playhead while the diagram follows it.
 const LOOKAHEAD_FRACTION: f64 = 0.15;
-/// The smallest distance between two marks of the axis.
 const MIN_TICK_GAP_PX: f64 = 84.0;
-/// The shortest time in sight, in microseconds.
+/// The shortest time range that the user can zoom in to.
 const MIN_SPAN_US: u64 = 1_000;
-/// The time in sight at first, in microseconds.
 const DEFAULT_SPAN_US: u64 = 160_000;
 
-/// The time in sight.
+/// The visible time range of a sequence diagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct TimeWindow {
-    /// The moment at the left edge, in microseconds; a run begins at 0, and a view may begin
-    /// before it.
+    /// The time at the left edge, in microseconds. Negative if the window begins before the start of the run.
     pub from: i64,
-    /// How long it is, in microseconds.
     pub span_us: u64,
 }
 
@@ -40,7 +35,7 @@ impl Default for TimeWindow {
 }
 
 impl TimeWindow {
-    /// The same time span with the playhead near its right edge.
+    /// Returns a window of the same length with the playhead (`now`) near its right edge.
     pub fn following(self, now: SimTime) -> TimeWindow {
         let ahead = (self.span_us as f64 * LOOKAHEAD_FRACTION) as i64;
         let to = saturating_i64(now.0) + ahead;
@@ -50,17 +45,17 @@ impl TimeWindow {
         }
     }
 
-    /// The moment at the right edge.
+    /// Returns the time at the right edge.
     pub fn to(self) -> SimTime {
         SimTime(u64::try_from(self.from.saturating_add(saturating_i64(self.span_us))).unwrap_or(0))
     }
 
-    /// The moment at the left edge, not before the run.
+    /// Returns the time at the left edge, clamped to the start of the run.
     pub fn start(self) -> SimTime {
         SimTime(u64::try_from(self.from).unwrap_or(0))
     }
 
-    /// A view of this time, at least `min_us` long, with room on both sides.
+    /// Returns a window that covers `from..to`, extended to at least `min_us`, with a margin on both sides.
     pub fn around(from: SimTime, to: SimTime, min_us: u64) -> TimeWindow {
         let span = to.0.saturating_sub(from.0).max(min_us);
         TimeWindow {
@@ -69,8 +64,8 @@ impl TimeWindow {
         }
     }
 
-    /// The view with its length scaled by thousandths, up to `max_us`. The moment at `fraction` of its width stays
-    /// where it is.
+    /// Zooms the window by scaling its length by `thousandths / 1000`, up to `max_us`. The time at `fraction` of the
+    /// window's width stays in place.
     pub fn scaled(self, thousandths: u64, fraction: f64, max_us: u64) -> TimeWindow {
         let span = self.span_us.saturating_mul(thousandths) / 1_000;
         let span_us = span.clamp(MIN_SPAN_US, max_us.max(MIN_SPAN_US));
@@ -81,7 +76,7 @@ impl TimeWindow {
         }
     }
 
-    /// The view, moved to the right by this share of its width, but not so far that nothing of the run is in sight.
+    /// Pans the window right by `fraction` of its width, keeping its centre within the run, which ends at `end`.
     pub fn moved(self, fraction: f64, end: SimTime) -> TimeWindow {
         let half = saturating_i64(self.span_us) / 2;
         let from = self.from + (fraction * self.span_us as f64) as i64;
@@ -96,18 +91,16 @@ fn saturating_i64(value: u64) -> i64 {
     i64::try_from(value).unwrap_or(i64::MAX)
 }
 
-/// Where moments and lanes are.
+/// The mapping from times and lane indices to pixel coordinates in a sequence diagram.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Plot {
-    /// The time in sight.
     pub view: TimeWindow,
-    /// The width of the whole picture.
+    /// The width of the diagram in pixels, including the column of lane names.
     pub width: f64,
     pub height: f64,
 }
 
 impl Plot {
-    /// A picture of this size.
     pub fn new(view: TimeWindow, (width, height): (f64, f64)) -> Plot {
         Plot {
             view,
@@ -116,45 +109,45 @@ impl Plot {
         }
     }
 
-    /// How many pixels a microsecond is.
+    /// Returns the horizontal scale, in pixels per microsecond.
     pub fn scale(&self) -> f64 {
         (self.width - GUTTER).max(1.0) / self.view.span_us as f64
     }
 
-    /// The position of a moment.
+    /// Returns the x coordinate of a time.
     pub fn x(&self, time: SimTime) -> f64 {
         GUTTER + (time.0 as f64 - self.view.from as f64) * self.scale()
     }
 
-    /// The position of a moment, or the edge beyond which it lies.
+    /// Returns the x coordinate of a time, clamped to the edges of the plot area.
     pub fn x_within(&self, time: SimTime) -> f64 {
         self.x(time).clamp(GUTTER, self.width.max(GUTTER))
     }
 
-    /// The moment at a position.
+    /// Returns the time at an x coordinate.
     pub fn time_at(&self, x: f64) -> SimTime {
         let us = self.view.from as f64 + (x - GUTTER) / self.scale();
         SimTime(us.max(0.0) as u64)
     }
 
-    /// The share of the time in sight that lies left of a position.
+    /// Returns the fraction of the visible time range, from 0 to 1, that lies to the left of `x`.
     pub fn fraction_at(&self, x: f64) -> f64 {
         ((x - GUTTER) / (self.width - GUTTER).max(1.0)).clamp(0.0, 1.0)
     }
 
-    /// The vertical position of a lane.
+    /// Returns the y coordinate of lane `index`, out of `lanes` evenly spaced lanes.
     pub fn y(&self, index: usize, lanes: usize) -> f64 {
         let height = (self.height - TOP_MARGIN - BOTTOM_MARGIN).max(1.0);
         let pitch = height / lanes.max(1) as f64;
         TOP_MARGIN + pitch * (index as f64 + 0.5)
     }
 
-    /// The upper and the lower edge of the lanes.
+    /// Returns the y coordinates of the top and bottom of the area that contains the lanes.
     pub fn vertical_extent(&self) -> (f64, f64) {
         (TOP_MARGIN - 4.0, self.height - BOTTOM_MARGIN / 2.0)
     }
 
-    /// The marks of the axis: position and time.
+    /// Returns the ticks of the time axis, as x coordinate and label.
     pub fn axis(&self) -> Vec<(f64, String)> {
         let step = nice_tick_step((MIN_TICK_GAP_PX / self.scale()).ceil() as u64);
         let ticks = tick_times(self.view.start(), self.view.to(), step);
@@ -164,7 +157,7 @@ impl Plot {
     }
 }
 
-/// A moment with as many digits as its neighbours need to differ.
+/// Formats a time in microseconds as seconds, with enough decimals to distinguish ticks that are `step` apart.
 fn format_tick(time: u64, step: u64) -> String {
     let (seconds, us) = (time / 1_000_000, time % 1_000_000);
     match step {

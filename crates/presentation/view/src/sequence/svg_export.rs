@@ -1,5 +1,5 @@
-//! The picture as a standalone SVG file: every style inline, in the colours of the light theme,
-//! with title and legend, so that it looks the same in print and in every program.
+//! Exports the sequence diagram as a standalone SVG file with a title and legend. All styles are inline and use the
+//! light theme, so that the file looks the same in print and in any viewer.
 
 use super::{Diagram, GUTTER, Geometry, Shape, ShapeStyle};
 use crate::stage::geometry::{Point, format_coord};
@@ -7,12 +7,11 @@ use quorum_base::escape_markup;
 use quorum_raft::Term;
 use quorum_words::{key, tr};
 
-/// The room above the picture for the title.
 const TITLE_HEIGHT: f64 = 46.0;
-/// The room below it for the legend.
 const LEGEND_HEIGHT: f64 = 34.0;
 
-/// The hues of the light theme, for term 0 and then in a cycle; `styles/tokens.css` has the same.
+/// The light theme's term colours: the first is for term 0, and later terms cycle through the rest. They must match
+/// `styles/tokens.css`.
 const TERM_COLOURS: [&str; 8] = [
     "#666c74", "#3b6fd4", "#a23b9b", "#0d7d6a", "#5b55c9", "#b33a5b", "#7c6a00", "#b25d00",
 ];
@@ -31,7 +30,7 @@ pub(crate) fn term_colour(term: Option<Term>) -> &'static str {
     }
 }
 
-/// The whole file. `size` is that of the picture, `name` says which run it shows.
+/// Returns the diagram as a standalone SVG file. `size` excludes the title and legend; `name` identifies the run.
 pub fn svg(diagram: &Diagram, size: (f64, f64), name: &str) -> String {
     let (width, height) = (size.0, size.1 + TITLE_HEIGHT + LEGEND_HEIGHT);
     let title = tr!("sequence.paper.title");
@@ -65,13 +64,8 @@ pub fn svg(diagram: &Diagram, size: (f64, f64), name: &str) -> String {
     }
     if diagram.left_out > 0 {
         let text = tr!("sequence.left-out", n = diagram.left_out);
-        file.write_text(
-            Point::new(width - 8.0, 4.0),
-            &text,
-            MUTED_COLOUR,
-            "end",
-            "10",
-        );
+        let at = Point::new(width - 8.0, 4.0);
+        file.write_text(at, &text, MUTED_COLOUR, "end", "10");
     }
     file.write_line("</g>");
     file.write_legend(size.1 + TITLE_HEIGHT + 14.0);
@@ -117,7 +111,7 @@ impl SvgWriter {
         }
     }
 
-    /// A sample of each look with its name, in a row.
+    /// Writes the legend: a row of sample shapes with their names.
     fn write_legend(&mut self, y: f64) {
         let samples = [
             (ShapeStyle::Request, key!("sequence.legend.request")),
@@ -151,7 +145,7 @@ impl SvgWriter {
     }
 }
 
-/// The style of a shape: the same look as its class has in `styles/sequence.css`.
+/// Returns a shape's SVG presentation attributes, which mirror its CSS class in `styles/sequence.css`.
 fn style_attributes(shape: &Shape) -> String {
     let hue = term_colour(shape.term);
     let wide = |width: &'static str, selected: &'static str| {

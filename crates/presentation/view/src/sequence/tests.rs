@@ -1,3 +1,5 @@
+//! Tests of the sequence diagram's layout, hit testing and SVG export.
+
 use super::super::test_support::{send, three_members};
 use super::*;
 use quorum_cluster::Action;
@@ -60,14 +62,8 @@ fn panning_keeps_part_of_the_run_visible() {
 #[test]
 fn axis_ticks_are_spaced_and_distinct() {
     for span_us in [1_000, 3_000, 70_000, 160_000, 2_000_000, 10_000_000] {
-        let plot = Plot::new(
-            TimeWindow {
-                from: 1_234_567,
-                span_us,
-            },
-            SIZE,
-        );
-        let axis = plot.axis();
+        let from = 1_234_567;
+        let axis = Plot::new(TimeWindow { from, span_us }, SIZE).axis();
         assert!((2..=12).contains(&axis.len()), "{span_us}: {axis:?}");
         for pair in axis.windows(2) {
             assert!(pair[1].0 - pair[0].0 >= 83.9);
@@ -95,12 +91,8 @@ fn client_lanes_are_above_member_lanes_and_spaced() {
     let diagram = sequence(&session, &default_options(&session));
     let names: Vec<&str> = diagram.lanes.iter().map(|lane| &lane.name[..]).collect();
     assert_eq!(names, ["client A", "infra1", "infra2", "infra3"]);
-    assert!(
-        diagram
-            .lanes
-            .windows(2)
-            .all(|two| two[1].y - two[0].y > 40.0)
-    );
+    let mut pairs = diagram.lanes.windows(2);
+    assert!(pairs.all(|pair| pair[1].y - pair[0].y > 40.0));
 }
 
 #[test]
@@ -120,11 +112,8 @@ fn message_line_spans_send_to_arrival() {
         else {
             continue;
         };
-        let Some(line) = diagram
-            .spots
-            .iter()
-            .find(|line| line.thing == Selectable::Message(*flight))
-        else {
+        let message = Selectable::Message(*flight);
+        let Some(line) = diagram.spots.iter().find(|line| line.thing == message) else {
             continue;
         };
         seen += 1;
@@ -163,16 +152,10 @@ fn arrivals_after_playhead_are_hidden() {
     options.view.span_us = 1_000_000;
     let plot = Plot::new(options.view, SIZE);
     let diagram = sequence(&session, &options);
-    let delivered = diagram
-        .spots
-        .iter()
-        .filter(|m| m.description.contains("arrived"));
-    assert!(delivered.count() > 3);
-    let arrivals = diagram
-        .spots
-        .iter()
-        .filter(|m| m.description.contains("arrived"));
-    arrivals.for_each(|line| assert!(line.to.x <= plot.x(then) + 0.1));
+    let is_delivered = |line: &&HitTarget| line.description.contains("arrived");
+    let mut delivered = diagram.spots.iter().filter(is_delivered);
+    assert!(delivered.clone().count() > 3);
+    assert!(delivered.all(|line| line.to.x <= plot.x(then) + 0.1));
 }
 
 #[test]
@@ -188,13 +171,10 @@ fn lost_messages_end_in_a_cross_and_cuts_and_crashes_are_drawn() {
     assert_eq!(diagram.count(ShapeStyle::Cut), 1);
     assert_eq!(diagram.count(ShapeStyle::Crash), 1);
     assert!(diagram.count(ShapeStyle::Crashed) >= 1);
-    let lost = diagram
-        .spots
-        .iter()
-        .find(|m| m.description.contains("lost"))
-        .unwrap();
+    let is_lost = |line: &&HitTarget| line.description.contains("lost");
+    let lost = diagram.spots.iter().find(is_lost).unwrap();
     let lane_ys: Vec<f64> = diagram.lanes.iter().map(|lane| lane.y).collect();
-    assert!(!lane_ys.contains(&lost.to.y), "it ends before the lane");
+    assert!(!lane_ys.contains(&lost.to.y), "must stop short of the lane");
 }
 
 #[test]
@@ -206,11 +186,8 @@ fn labels_do_not_overlap() {
     }
     for span_us in [20_000, 160_000, 2_000_000] {
         let mut options = default_options(&session);
-        options.view = TimeWindow {
-            span_us,
-            ..options.view
-        }
-        .following(session.now());
+        options.view.span_us = span_us;
+        options.view = options.view.following(session.now());
         let diagram = sequence(&session, &options);
         let areas: Vec<_> = diagram
             .shapes
@@ -249,14 +226,8 @@ fn messages_with_selected_entry_are_highlighted() {
     let (mut session, leader) = three_members();
     put(&mut session, leader);
     session.advance(40_000);
-    let node = session
-        .world()
-        .member(leader)
-        .unwrap()
-        .server()
-        .unwrap()
-        .node();
-    let entry = Some(node.last_index());
+    let server = session.world().member(leader).unwrap().server().unwrap();
+    let entry = Some(server.node().last_index());
     let options = DiagramOptions {
         entry,
         ..default_options(&session)
@@ -268,12 +239,9 @@ fn messages_with_selected_entry_are_highlighted() {
             .filter(|shape| shape.selected && shape.look == look)
             .count()
     };
-    assert_eq!(selected(ShapeStyle::Request), 2, "the two copies");
-    assert!(
-        selected(ShapeStyle::Reply) >= 2,
-        "and their acknowledgements"
-    );
-    assert!(diagram.count(ShapeStyle::Request) > 2, "others do not");
+    assert_eq!(selected(ShapeStyle::Request), 2, "one append per follower");
+    assert!(selected(ShapeStyle::Reply) >= 2, "one ack per follower");
+    assert!(diagram.count(ShapeStyle::Request) > 2, "not all selected");
 }
 
 #[test]
@@ -286,14 +254,14 @@ fn exported_svg_is_self_contained() {
     assert!(file.starts_with("<svg xmlns=\"http://www.w3.org/2000/svg\""));
     assert!(file.trim_end().ends_with("</svg>"));
     assert!(file.contains("3 members &amp; &lt;more&gt;"));
-    for without in ["class=", "var(", "style="] {
-        assert!(!file.contains(without), "the file needs nothing: {without}");
+    for needs_css in ["class=", "var(", "style="] {
+        assert!(!file.contains(needs_css), "found {needs_css}");
     }
     for lane in ["client A", "infra1", "infra2", "infra3"] {
         assert!(file.contains(&format!(">{lane}</text>")));
     }
     assert_eq!(file.matches("<g").count(), file.matches("</g>").count());
-    assert!(file.contains("links cut"), "the legend");
+    assert!(file.contains("links cut"), "the legend is missing");
 }
 
 #[test]

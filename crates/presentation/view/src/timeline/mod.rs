@@ -1,7 +1,7 @@
-//! The timeline as plain data: where each part of a run is in a picture of some width.
+//! The view model of the timeline: member lanes, event markers, partitions, outages and branches, laid out in pixels.
 //!
-//! A run can be long and a picture is not, so everything is gathered by pixels: whatever the run,
-//! a picture of `w` pixels has at most `w / 2` bars in a lane and `w / 3` ticks of a kind in a row.
+//! Nearby items are merged, so the size of the result doesn't depend on the length of the run: a timeline `w` pixels
+//! wide has at most `w / 2` bars per lane and `w / 3` ticks per kind and lane.
 
 mod deprecated;
 mod outages;
@@ -31,125 +31,126 @@ use quorum_timeline::{
     StatusInterval,
 };
 
-/// Narrower bars than this, in pixels, are swallowed by the next one.
+/// The minimum width of a bar in a member's lane. A narrower bar is absorbed by the next one.
 const MIN_BAR_WIDTH_PX: u32 = 2;
 
-/// Ticks of a kind and lane that are nearer to each other than this, in pixels, become one.
+/// The distance below which ticks of the same kind in the same lane are merged.
 const MIN_TICK_GAP_PX: u32 = 3;
 
-/// As near as this to the pointer counts as under it, in pixels.
+/// The maximum distance from the pointer at which a marker counts as hovered.
 const HIT_RADIUS_PX: u32 = 5;
 
-/// Labels of the axis are at least this far apart, in pixels.
+/// The minimum distance between two labels of the time axis.
 const MIN_LABEL_GAP_PX: u64 = 90;
 
-/// A part of a run as it is drawn in a picture of some width.
+/// The timeline of a simulation run, laid out for a given time range and pixel width.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct TimelineView {
-    /// The part of the run.
+    /// The visible time range.
     pub window: Window,
-    /// The width of the picture in pixels.
+    /// The width of the timeline, in pixels.
     pub width: u32,
-    /// One lane per member, in the order of the ids. One that is gone has none.
+    /// One lane per member, sorted by ID. Members that are absent throughout the visible range have none.
     pub lanes: Vec<LaneView>,
-    /// What happened, by lane and time.
+    /// The markers for elections, crashes, restarts and safety violations, in time order.
     pub ticks: Vec<TickView>,
-    /// Where the network was cut: left and right edges in pixels. An open cut reaches the edge.
+    /// The left and right edges of each network partition, in pixels. An ongoing partition extends to the right edge.
+    #[doc(alias = "partitions")]
     pub cuts: Vec<(u32, u32)>,
-    /// Where nobody could write.
+    /// The periods in which the cluster was unavailable for writes.
     pub outages: Vec<OutageView>,
     /// Where nobody led.
     #[deprecated(
         note = "use `outages`: with a leader, too, there are times in which nobody can write"
     )]
     pub vacancies: Vec<OutageView>,
-    /// Whether the run has so many requests that their marks tell something.
+    /// Whether request latency marks are shown, which they are only if the run has enough client requests.
     pub has_marks: bool,
-    /// The requests of clients.
+    /// The latency marks of client requests.
     pub requests: Vec<RequestMark>,
-    /// Where the lane of a member shows what is concluded, and not known: from here to there.
+    /// The parts of members' lanes that are inferred from etcd log lines, as `(member, left, right)` in pixels.
+    #[doc(alias = "inferred")]
     pub concluded: Vec<(NodeId, u32, u32)>,
-    /// Labels of moments: their places in pixels, and their texts.
+    /// The labels of the time axis, as x coordinate and text.
     pub axis: Vec<(u32, String)>,
-    /// All branches in the order in which they were opened; empty if there is one only.
+    /// All branches of the run in order of creation, or empty if there is only one.
     pub branches: Vec<BranchView>,
 }
 
-/// A member's lane.
+/// A member's lane on the timeline.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LaneView {
     pub member: NodeId,
-    /// From left to right, without gaps except while the member was removed and not running. The last bar reaches into
-    /// the future.
+    /// The member's status over time, from left to right. There are gaps only where the member was removed and not
+    /// running. The last bar extends to the right edge.
     pub bars: Vec<BarView>,
 }
 
-/// A bar of a lane.
+/// A segment of a member's timeline lane, during which its status and term don't change.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct BarView {
-    /// Its left edge in pixels.
+    /// The left edge, in pixels.
     pub from: u32,
-    /// Its right edge.
+    /// The right edge, in pixels.
     pub to: u32,
-    /// Decides the hue.
+    /// The member's Raft term, which determines the bar's colour.
     pub term: Term,
-    /// Decides the shape.
+    /// The member's role or process state, which determines the bar's shape.
+    #[doc(alias = "status")]
     pub standing: MemberStatus,
 }
 
-/// What happened, the most important first.
+/// The kind of event that a timeline tick marks, in order of decreasing importance.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum TickKind {
-    /// A property was found violated.
+    /// A safety property was violated.
     Violated,
-    /// A member was elected.
+    /// A member was elected leader.
     Elected,
-    /// A member crashed.
     Crashed,
-    /// A member started again.
     Restarted,
-    /// Entries were committed.
+    /// Log entries were committed.
     Committed,
 }
 
-/// One or more things that happened at about one place.
+/// A tick on the timeline, which marks one event or several nearby events of the same kind.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct TickView {
-    /// Its place in pixels: that of the first of them.
+    /// The x coordinate of the tick's first event, in pixels.
     pub x: u32,
-    /// The lane that it belongs to, as a position in the list of lanes; `None` if it concerns all.
+    /// The index of the tick's lane in [`TimelineView::lanes`], or `None` for an event of the whole cluster.
     pub lane: Option<usize>,
     pub kind: TickKind,
-    /// How many things happened here.
+    /// The number of events merged into this tick.
     pub count: u32,
 }
 
-/// A branch on the picture.
+/// A branch (alternative history) of a run, as drawn on the timeline.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct BranchView {
     pub id: BranchId,
     pub name: String,
-    /// Where it left the branch before; 0 for the first.
+    /// The x coordinate at which the branch forks from its parent, or 0 for the first branch.
     pub from: u32,
-    /// Where it ends.
+    /// The x coordinate at which the branch ends.
     pub to: u32,
-    /// Whether the playhead is on it.
+    /// Whether the playhead is on this branch.
     pub current: bool,
-    /// When it begins.
+    /// The time at which the branch forks from its parent.
     pub fork: SimTime,
-    /// When it ends.
+    /// The time at which the branch ends.
     pub end: SimTime,
-    /// Its actions, those before the fork included.
+    /// The number of user actions on the branch, including those before the fork.
     pub actions: usize,
 }
 
-/// The part of the session's branch that lies in the window, in a picture of this width.
+/// Lays out the part of the session's current branch that lies in `window`, for a timeline `width` pixels wide.
 pub fn timeline(session: &Session, window: Window, width: u32) -> TimelineView {
     let end = session.end().time;
-    let names = |outage: &Outage| outage_labels(outage, end);
+    let labels = |outage: &Outage| outage_labels(outage, end);
     let mut view = TimelineView {
         branches: branches(session, window, width),
-        ..lay_out(session.summary(), window, width, end, &names)
+        ..lay_out(session.summary(), window, width, end, &labels)
     };
     if view.has_marks && requests::is_mostly_kubernetes_traffic(session) {
         (view.has_marks, view.requests) = (false, Vec::new());
@@ -157,14 +158,15 @@ pub fn timeline(session: &Session, window: Window, width: u32) -> TimelineView {
     view
 }
 
-/// The same of an outline, whoever has written it. `end`: how far it goes. `names`: what an outage is called.
+/// Lays out a timeline from the summary of a simulation run or a real incident, which ends at `end`. `labels` returns
+/// the candidate labels of an outage.
 #[doc(hidden)]
 pub fn lay_out(
     summary: &RunSummary,
     window: Window,
     width: u32,
     end: SimTime,
-    names: OutageLabelsFn,
+    labels: OutageLabelsFn,
 ) -> TimelineView {
     let x_at = |time| window.x_at(time, width);
     let until = |to: Option<Position>| to.map_or(width, |to| x_at(to.time));
@@ -190,7 +192,7 @@ pub fn lay_out(
         cuts: cuts
             .map(|cut| (x_at(cut.from.time), until(cut.to)))
             .fold(Vec::new(), merge_band),
-        outages: outages::outage_bands(summary.outages(), window, width, end, names),
+        outages: outages::outage_bands(summary.outages(), window, width, end, labels),
         has_marks: requests::has_enough_requests(summary),
         requests: requests::request_marks(summary, window, width, end),
         axis: axis_labels(window, width),
@@ -219,7 +221,7 @@ fn status_bars(intervals: &[StatusInterval], window: Window, width: u32) -> Vec<
     bars
 }
 
-/// The bars without what lies between these places.
+/// Returns `bars` with the pixel range `from..to` cut out.
 fn subtract_range(bars: &[BarView], from: u32, to: u32) -> Vec<BarView> {
     let parts = bars.iter().flat_map(|bar| {
         let before = BarView {
@@ -279,14 +281,14 @@ fn tick_kind_and_member(kind: MarkerKind) -> (TickKind, Option<NodeId>) {
     }
 }
 
-/// The marks from a moment to another, both included.
+/// Returns the markers in the time range `from..=to`.
 fn markers_between(marks: &[Marker], from: SimTime, to: SimTime) -> &[Marker] {
     let first = marks.partition_point(|mark| mark.at.time < from);
     let after = marks.partition_point(|mark| mark.at.time <= to);
     &marks[first..after.max(first)]
 }
 
-/// Adds a band. Bands that touch become one.
+/// Appends a `(left, right)` band, merging it with the previous band if they touch.
 fn merge_band(mut bands: Vec<(u32, u32)>, band: (u32, u32)) -> Vec<(u32, u32)> {
     match bands.last_mut().filter(|last| last.1 >= band.0) {
         Some(last) => last.1 = last.1.max(band.1),
@@ -304,7 +306,7 @@ fn axis_labels(window: Window, width: u32) -> Vec<(u32, String)> {
         .collect()
 }
 
-/// The first of 1, 2, 5, 10, 20, … that is not less than this.
+/// Returns the smallest number of the sequence 1, 2, 5, 10, 20, … that is at least `min`.
 pub(crate) fn nice_tick_step(min: u64) -> u64 {
     let mut step: u64 = 1;
     while step < min {
@@ -314,13 +316,13 @@ pub(crate) fn nice_tick_step(min: u64) -> u64 {
     step
 }
 
-/// The moments on an axis that are multiples of `step` microseconds.
+/// Returns the times in `from..=to` that are multiples of `step` microseconds.
 #[doc(hidden)]
 pub fn tick_times(from: SimTime, to: SimTime, step: u64) -> impl Iterator<Item = SimTime> {
     (from.0.div_ceil(step)..=to.0 / step).map(move |n| SimTime(n * step))
 }
 
-/// All branches in the order in which they were opened; none if there is one only.
+/// Lays out all branches of the run in order of creation. Returns an empty list if there is only one.
 pub fn branches(session: &Session, window: Window, width: u32) -> Vec<BranchView> {
     let current = session.current_branch();
     let views = session.branches().map(|branch| BranchView {
@@ -337,7 +339,8 @@ pub fn branches(session: &Session, window: Window, width: u32) -> Vec<BranchView
     if views.len() > 1 { views } else { Vec::new() }
 }
 
-/// The marks near a place of the picture, the most important kind first. Commits have none: their writes do.
+/// Returns up to three timeline markers near `x`, most important first. Commits are excluded, because the latency marks
+/// of the writes represent them.
 pub fn markers_near(summary: &RunSummary, window: Window, width: u32, x: u32) -> Vec<Marker> {
     let from = window.time_at(x.saturating_sub(HIT_RADIUS_PX), width);
     let to = window.time_at(x.saturating_add(HIT_RADIUS_PX), width);
@@ -347,13 +350,14 @@ pub fn markers_near(summary: &RunSummary, window: Window, width: u32, x: u32) ->
     found
 }
 
-/// Whether links were cut at a moment.
+/// Returns whether any network link was cut at `time`.
 pub fn is_partitioned(summary: &RunSummary, time: SimTime) -> bool {
     let mut cuts = summary.partitions().iter();
     cuts.any(|cut| cut.from.time <= time && cut.to.is_none_or(|to| time < to.time))
 }
 
-/// Where the playhead goes after a click: to the mark under the pointer, if there is one.
+/// Returns the seek target of a click on the timeline at `x`: `Ok` with the position of the marker under the pointer,
+/// or `Err` with the time at `x` if there is no marker.
 pub fn seek_target(
     summary: &RunSummary,
     window: Window,

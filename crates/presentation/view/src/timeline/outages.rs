@@ -1,4 +1,4 @@
-//! The times in which nobody could write, as bands.
+//! Write outages (periods in which the cluster can't commit writes) as labelled bands on the timeline.
 
 use super::{Window, leaderless_text};
 use crate::wording::names::duration;
@@ -6,27 +6,26 @@ use quorum_sim::SimTime;
 use quorum_timeline::{Outage, RunSummary};
 use quorum_words::tr;
 
-/// The width of a letter in a band, in pixels.
+/// The estimated width of one character of a band's label.
 const CHAR_WIDTH_PX: u32 = 7;
 
-/// Bands are at least this wide, in pixels.
 const MIN_BAND_WIDTH_PX: u32 = 2;
 
-/// A time in which nobody could write.
+/// A band on the timeline for a period in which the cluster was unavailable for writes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct OutageView {
-    /// Its left edge in pixels.
+    /// The left edge, in pixels.
     pub from: u32,
-    /// Its right edge. If nobody can write yet, that of the picture.
+    /// The right edge, in pixels. An ongoing outage extends to the right edge of the timeline.
     pub to: u32,
-    /// What it was and how long it took, or as much of that as there is room for.
+    /// The longest description of the outage that fits in the band, or empty if none fits.
     pub label: String,
 }
 
-/// What an outage is called: the longest name first.
+/// A function that returns the candidate labels of an outage, longest first.
 pub(crate) type OutageLabelsFn<'a> = &'a dyn Fn(&Outage) -> Vec<String>;
 
-/// The bands in the window. `end`: how far the run goes.
+/// Lays out the outages that overlap `window`. `end` is the end of the run.
 pub(super) fn outage_bands(
     all: &[Outage],
     window: Window,
@@ -39,11 +38,9 @@ pub(super) fn outage_bands(
     let mut views: Vec<OutageView> = Vec::new();
     for outage in visible.take_while(|it| it.from.time <= window.to()) {
         let x_at = |time| window.x_at(time, width);
-        let (from, to) = (
-            x_at(outage.from.time),
-            outage.to.map_or(width, |to| x_at(to.time)),
-        );
-        // However short it was, it is seen. Of many narrow ones, each widens the band that it touches.
+        let from = x_at(outage.from.time);
+        let to = outage.to.map_or(width, |to| x_at(to.time));
+        // Even the shortest outage stays visible. A narrow band that touches the previous one is merged into it.
         let is_narrow = to < from + MIN_BAND_WIDTH_PX;
         let to = to.max(from + MIN_BAND_WIDTH_PX);
         match views.last_mut() {
@@ -61,7 +58,8 @@ pub(super) fn outage_bands(
     views
 }
 
-/// The names of an outage of a run that goes on until `end`: `nobody could write · 1.6 s`, then `1.6 s`.
+/// Returns the candidate labels of an outage, longest first: `write outage · 1.6 s`, `1.6 s`. An ongoing outage is
+/// measured up to `end`.
 pub fn outage_labels(outage: &Outage, end: SimTime) -> Vec<String> {
     let time = duration(outage.duration_us(end));
     if outage.is_startup() {
@@ -74,8 +72,8 @@ pub fn outage_labels(outage: &Outage, end: SimTime) -> Vec<String> {
     }
 }
 
-/// What a time without a leader is called: `no leader for 1.6 s`, then `1.6 s`. If no line tells of the next leader, it is
-/// not known how long it took.
+/// Returns the candidate labels of a leaderless period, longest first: `no leader for 1.6 s`, `1.6 s`. The duration is
+/// omitted if the etcd logs don't show the next leader.
 pub(crate) fn leaderless_labels(outage: &Outage) -> Vec<String> {
     match outage.to {
         Some(to) => {
@@ -86,25 +84,18 @@ pub(crate) fn leaderless_labels(outage: &Outage) -> Vec<String> {
     }
 }
 
-/// How long nobody could write since the first leader: `Nobody could write: 3.5 s of 11.0 s`. `None` if somebody always
-/// could.
+/// Summarizes the total write downtime after startup, e.g. `Writes unavailable for 3.5 s out of 11.0 s`. Returns `None`
+/// if there was none.
 pub fn outage_summary(summary: &RunSummary, end: SimTime) -> Option<String> {
-    let (starts, outages): (Vec<&Outage>, Vec<&Outage>) = summary
-        .outages()
-        .iter()
-        .partition(|outage| outage.is_startup());
-    let sum = |all: &[&Outage]| {
-        all.iter()
-            .map(|outage| outage.duration_us(end))
-            .sum::<u64>()
+    let sum = |is_startup: bool| -> u64 {
+        let outages = summary.outages().iter();
+        let matching = outages.filter(|outage| outage.is_startup() == is_startup);
+        matching.map(|outage| outage.duration_us(end)).sum()
     };
-    let (start, lasted) = (sum(&starts), sum(&outages));
-    let total = end.0.saturating_sub(start);
-    (lasted > 0).then(|| {
-        tr!(
-            "time.outages",
-            time = duration(lasted),
-            whole = duration(total)
-        )
+    let (startup, downtime) = (sum(true), sum(false));
+    let total = end.0.saturating_sub(startup);
+    (downtime > 0).then(|| {
+        let (time, whole) = (duration(downtime), duration(total));
+        tr!("time.outages", time = time, whole = whole)
     })
 }

@@ -1,5 +1,5 @@
-//! The requests of clients as marks, each as high as it took. They are gathered by pixels: a column has its highest
-//! answered request, the one that has waited longest, and every failure.
+//! Client requests as marks on the timeline, with height showing latency. Each pixel column shows its slowest
+//! successful request, its oldest pending request and every failure.
 
 use super::{TimelineView, Window};
 use crate::wording::labels::{client_name, format_call};
@@ -12,33 +12,35 @@ use quorum_timeline::{
 use quorum_words::tr;
 use std::ops::Range;
 
-/// Marks of the same sign and height that are nearer to each other than this, in pixels, become one.
+/// The distance below which marks of the same request class and height are merged.
 const MIN_MARK_GAP_PX: u32 = 3;
 
-/// With fewer requests, their marks tell nothing.
+/// The number of client requests that a run needs before the timeline shows their marks.
 const MIN_REQUESTS: usize = 10;
 
-/// A request without an answer has a mark from this time on, in microseconds. Most are answered earlier.
+/// The time that a pending request must have waited before it gets a mark. Most requests complete sooner.
 const MIN_PENDING_US: u64 = 200_000;
 
-/// How many of the latest requests are looked at to find the one that has waited longest.
+/// The number of recent requests that are searched for the oldest pending one.
 const MAX_REQUESTS_SCANNED: usize = 5_000;
 
-/// The mark of a request.
+/// A mark on the timeline that shows a client request's send time and latency.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct RequestMark {
-    /// When the client sent it, in pixels.
+    /// The x coordinate of the time at which the request was sent, in pixels.
     pub x: u32,
-    /// How long it took, or has waited.
+    /// The request's latency or, if it is pending, the time that it has waited so far.
     pub height: LatencyBucket,
+    /// The request's outcome: a successful read or write, failed, unknown or pending.
+    #[doc(alias = "class")]
     pub sign: RequestClass,
 }
 
-/// Draws each mark once, where many are at about one place.
+/// Collects request marks, dropping any that is too close to an earlier mark of the same class and height.
 struct MarkDeduplicator {
-    /// For each sign and height, the place of the last mark, and 1 more.
+    /// The x coordinate plus 1 of the last mark kept, or 0 if there is none, indexed by request class and height.
     last_x: [[u32; 64]; 5],
-    /// The same for retried attempts, which must not hide a final failure next to them.
+    /// Like `last_x`, for retried attempts. They are tracked separately so that they can't hide a nearby final failure.
     last_retried_x: [[u32; 64]; 5],
     kept: Vec<RequestMark>,
 }
@@ -59,23 +61,22 @@ impl MarkDeduplicator {
     }
 }
 
-/// Whether the marks of the requests tell something. A visitor who tries a first write sees none.
+/// Returns whether the run has enough requests for latency marks to be useful. A user's first few writes show none.
 pub(super) fn has_enough_requests(summary: &RunSummary) -> bool {
-    let marked = summary
-        .requests()
-        .iter()
-        .filter(|request| request.class().is_some());
+    let requests = summary.requests().iter();
+    let marked = requests.filter(|request| request.class().is_some());
     marked.take(MIN_REQUESTS).count() == MIN_REQUESTS
 }
 
-/// Whether the requests are only many because a shop says "I am alive". Its picture needs the room more than they do.
+/// Returns whether too few requests remain for latency marks once those of Kubernetes components (liveness updates) are
+/// excluded. The Kubernetes demo then needs the screen space more than the marks do.
 pub(super) fn is_mostly_kubernetes_traffic(session: &Session) -> bool {
     let all = session.branch_operations().iter();
     let others = all.filter(|operation| !operation.client.is_kube_component());
     others.take(MIN_REQUESTS).count() < MIN_REQUESTS
 }
 
-/// The marks of the requests in the window. `end`: until when those without an answer have waited.
+/// Returns the marks of the requests sent within `window`. Pending requests count as having waited until `end`.
 pub(super) fn request_marks(
     summary: &RunSummary,
     window: Window,
@@ -120,57 +121,50 @@ pub(super) fn request_marks(
     marks.kept
 }
 
-/// Returns whether a mark stands only for attempts that were retried. `buckets` are those of its column.
+/// Returns whether a mark represents only attempts that were retried. `buckets` describes the mark's pixel column.
 fn is_retried(mark: RequestMark, buckets: &OccupiedLatencyBuckets) -> bool {
     let retried = buckets.bucket_mask(mark.sign) & !buckets.last_attempt_bucket_mask(mark.sign);
     retried & (1 << mark.height.0) != 0
 }
 
-/// The place of the first request after a column of pixels.
+/// Returns the index of the first request after pixel column `x`.
 fn column_end(summary: &RunSummary, window: Window, width: u32, x: u32) -> usize {
-    match x < width {
-        // The first moment of the next column.
-        true => {
-            let after = u64::from(x + 1) * window.span_us;
-            summary.count_requests_before(window.from.after(after.div_ceil(u64::from(width))))
-        }
-        false => summary.requests().len(),
+    if x >= width {
+        return summary.requests().len();
     }
+    let next_column_us = (u64::from(x + 1) * window.span_us).div_ceil(u64::from(width));
+    summary.count_requests_before(window.from.after(next_column_us))
 }
 
-/// Whether time alone changes the picture: how long nobody can write yet, or how long a request has waited. `end`: until
-/// when.
+/// Returns whether the timeline changes as time passes even without new events, because an outage is ongoing or a
+/// request has been pending long enough at `end` to have a mark.
 pub fn changes_with_time(summary: &RunSummary, end: SimTime) -> bool {
     let all = 0..summary.requests().len();
-    let is_open = summary
-        .outages()
-        .last()
-        .is_some_and(|last| last.to.is_none());
+    let last_outage = summary.outages().last();
+    let is_open = last_outage.is_some_and(|outage| outage.to.is_none());
     let oldest = summary.pending_requests_in_range(all).next();
     let latency = oldest.map(|index| summary.requests()[index].latency_us(end));
     is_open || latency.is_some_and(|latency| latency >= MIN_PENDING_US)
 }
 
 impl TimelineView {
-    /// The nearest mark to this place that is not further away than `reach`, which is in pixels and in heights.
+    /// Returns the request mark nearest to `(x, height)`, if it is within `reach`, given as
+    /// `(pixels, latency buckets)`.
     pub fn request_near(&self, x: u32, height: i32, reach: (u32, u32)) -> Option<RequestMark> {
         let distance = |mark: &RequestMark| {
-            let (across, up) = (
-                mark.x.abs_diff(x),
-                i32::from(mark.height.0).abs_diff(height),
-            );
+            let across = mark.x.abs_diff(x);
+            let up = i32::from(mark.height.0).abs_diff(height);
             let is_near = across <= reach.0 && up <= reach.1;
             is_near.then_some(across * reach.1.max(1) + up * reach.0.max(1))
         };
-        let near = self
-            .requests
-            .iter()
-            .filter_map(|mark| Some((distance(mark)?, *mark)));
+        let marks = self.requests.iter();
+        let near = marks.filter_map(|mark| Some((distance(mark)?, *mark)));
         near.min_by_key(|(distance, _)| *distance)
             .map(|(_, mark)| mark)
     }
 
-    /// The mark of a request, even if another one is drawn in its place; `None` if it is out of sight.
+    /// Returns the mark for a request, even if it was merged into a nearby mark. Returns `None` if marks are hidden or
+    /// the request is outside the visible time range.
     pub fn mark_of(
         &self,
         summary: &RunSummary,
@@ -178,29 +172,27 @@ impl TimelineView {
         end: SimTime,
     ) -> Option<RequestMark> {
         let request = summary.request(id).filter(|_| self.has_marks)?;
-        let in_sight = (self.window.from..=self.window.to()).contains(&request.called);
-        in_sight.then_some(RequestMark {
+        let is_visible = (self.window.from..=self.window.to()).contains(&request.called);
+        is_visible.then_some(RequestMark {
             x: self.window.x_at(request.called, self.width),
             height: LatencyBucket::from_micros(request.latency_us(end)),
             sign: request.class()?,
         })
     }
 
-    /// Returns those of [`TimelineView::requests`] that stand only for attempts that were retried.
+    /// Returns the marks in [`TimelineView::requests`] that represent only attempts that were retried.
     pub fn retried_marks(&self, summary: &RunSummary) -> Vec<RequestMark> {
         let failures = self.requests.iter().copied();
         failures
             .filter(|mark| matches!(mark.sign, RequestClass::Failed | RequestClass::Unknown))
             .filter(|mark| {
-                is_retried(
-                    *mark,
-                    &summary.occupied_latency_buckets(self.requests_in_column(summary, mark.x)),
-                )
+                let column = self.requests_in_column(summary, mark.x);
+                is_retried(*mark, &summary.occupied_latency_buckets(column))
             })
             .collect()
     }
 
-    /// Returns the places of the requests in a column of pixels.
+    /// Returns the indices of the requests in pixel column `x`.
     fn requests_in_column(&self, summary: &RunSummary, x: u32) -> Range<usize> {
         let (window, width) = (self.window, self.width);
         let start = match x {
@@ -210,7 +202,8 @@ impl TimelineView {
         start..column_end(summary, window, width, x)
     }
 
-    /// The request that a mark stands for: of several, the first one that was not retried, or else the first one.
+    /// Returns the request that a mark represents. Of several, returns the first that wasn't retried, or else the
+    /// first.
     pub fn request_of(&self, summary: &RunSummary, mark: RequestMark) -> Option<OperationId> {
         let is_match = |request: &Request| {
             let height = request
@@ -227,7 +220,7 @@ impl TimelineView {
     }
 }
 
-/// Which request has waited longest at a moment.
+/// Returns the request that has been pending longest at `now`, among the last `MAX_REQUESTS_SCANNED` sent.
 pub(crate) fn oldest_pending_request(summary: &RunSummary, now: SimTime) -> Option<OperationId> {
     let sent = summary.count_requests_before(now.after(1));
     let latest = sent.saturating_sub(MAX_REQUESTS_SCANNED)..sent;
@@ -238,15 +231,13 @@ pub(crate) fn oldest_pending_request(summary: &RunSummary, now: SimTime) -> Opti
     latest.next().map(|index| OperationId(index as u64 + 1))
 }
 
-/// A request, and how long it took or has waited at a moment: `client B: put name joe · 34 ms`.
+/// Describes a request and its latency or, if it is pending at `now`, its wait so far:
+/// `client B: put name joe · 34 ms`.
 pub(crate) fn describe_request(session: &Session, id: OperationId, now: SimTime) -> Option<String> {
     let operation = crate::retries::find_operation(session.branch_operations(), id)?;
     let request = session.summary().request(id)?;
-    let label = format!(
-        "{}: {}",
-        client_name(operation.client),
-        format_call(&operation.call)
-    );
+    let client = client_name(operation.client);
+    let label = format!("{client}: {}", format_call(&operation.call));
     let ended = request.returned.filter(|returned| *returned <= now);
     let time = duration(ended.unwrap_or(now).since(request.called));
     Some(match request.class().filter(|_| ended.is_some()) {
@@ -268,7 +259,7 @@ mod tests {
     use super::*;
     use crate::test_support::{send, three_members};
     use quorum_cluster::{Action, ClientId, Links, Workload};
-    use quorum_kv::Request as Stored;
+    use quorum_kv::Request as KvRequest;
     use quorum_timeline::RequestEnd;
 
     const WIDTH: u32 = 1_000;
@@ -282,7 +273,7 @@ mod tests {
         session.act(Action::SetLoad { client, load }).unwrap();
     }
 
-    /// A run in which the leader gets no answers for a while, under this many requests a second.
+    /// Returns a run with a load of `per_second` requests per second, whose leader is isolated after two seconds.
     fn session_with_isolated_leader(per_second: u64) -> Session {
         let (mut session, leader) = three_members();
         set_load(&mut session, per_second);
@@ -301,13 +292,11 @@ mod tests {
     fn marks_appear_from_the_tenth_request() {
         let (mut session, leader) = three_members();
         for n in 1..=10 {
-            send(&mut session, 0, leader, Stored::put("name", "joe"));
+            send(&mut session, 0, leader, KvRequest::put("name", "joe"));
             session.advance(200_000);
             let view = full_timeline(&session);
-            assert_eq!(
-                (view.has_marks, view.requests.len()),
-                (n == 10, if n == 10 { 10 } else { 0 })
-            );
+            assert_eq!(view.has_marks, n == 10);
+            assert_eq!(view.requests.len(), if n == 10 { 10 } else { 0 });
         }
     }
 
@@ -316,8 +305,8 @@ mod tests {
         let (mut session, leader) = three_members();
         for n in 0..30 {
             let request = match n % 3 {
-                0 => Stored::get("name", false),
-                _ => Stored::put("name", "joe"),
+                0 => KvRequest::get("name", false),
+                _ => KvRequest::put("name", "joe"),
             };
             send(&mut session, n % 4, leader, request);
             session.advance(100_000);
@@ -354,6 +343,7 @@ mod tests {
         assert!(requests.len() > 8_000 && view.requests.len() < 2 * WIDTH as usize);
         let end = session.end().time;
         let x = |request: &Request| view.window.x_at(request.called, WIDTH);
+        let bucket = |request: &Request| LatencyBucket::from_micros(request.latency_us(end));
         let has = |sign: RequestClass, height: LatencyBucket, x: u32| {
             let mut marks = view.requests.iter();
             marks.any(|mark| {
@@ -363,18 +353,12 @@ mod tests {
         for column in requests.chunk_by(|a, b| x(a) == x(b)) {
             let x = x(&column[0]);
             let answered = column.iter().filter(|it| it.end == RequestEnd::Answered);
-            if let Some(height) = answered
-                .map(|it| LatencyBucket::from_micros(it.latency_us(end)))
-                .max()
-            {
+            if let Some(height) = answered.map(bucket).max() {
                 let signs = [RequestClass::Write, RequestClass::Read];
                 assert!(signs.into_iter().any(|sign| has(sign, height, x)), "at {x}");
             }
             for failure in column.iter().filter(|it| it.end != RequestEnd::Answered) {
-                let (sign, height) = (
-                    failure.class().unwrap(),
-                    LatencyBucket::from_micros(failure.latency_us(end)),
-                );
+                let (sign, height) = (failure.class().unwrap(), bucket(failure));
                 assert!(
                     sign == RequestClass::Waiting || has(sign, height, x),
                     "{failure:?} at {x}"
@@ -411,12 +395,12 @@ mod tests {
             assert!(!failures.is_empty());
             for failure in failures {
                 let x = view.window.x_at(failure.called, WIDTH);
-                let is_its_mark = |mark: &RequestMark| {
+                let is_own_mark = |mark: &RequestMark| {
                     mark.sign == RequestClass::Failed
                         && mark.x.abs_diff(x) < MIN_MARK_GAP_PX
                         && !retried.contains(mark)
                 };
-                assert!(view.requests.iter().any(is_its_mark), "{failure:?}");
+                assert!(view.requests.iter().any(is_own_mark), "{failure:?}");
             }
         }
     }
@@ -428,7 +412,7 @@ mod tests {
             let (view, summary) = (full_timeline(&session), session.summary());
             for mark in &view.requests {
                 let near = view.request_near(mark.x, mark.height.0.into(), (4, 4));
-                // Two marks may be at the same place.
+                // Two marks may have the same position.
                 let position = |mark: RequestMark| (mark.x, mark.height);
                 assert_eq!(near.map(position), Some(position(*mark)));
                 let id = view.request_of(summary, *mark).unwrap();
@@ -444,18 +428,16 @@ mod tests {
     #[test]
     fn request_description_has_client_and_latency() {
         let (mut session, leader) = three_members();
-        send(&mut session, 0, leader, Stored::put("name", "joe"));
+        send(&mut session, 0, leader, KvRequest::put("name", "joe"));
         session.advance(1_000_000);
         let links = Links::Of(leader);
         session.act(Action::CutLinks { links }).unwrap();
-        send(&mut session, 1, leader, Stored::put("name", "ann"));
+        send(&mut session, 1, leader, KvRequest::put("name", "ann"));
         session.advance(1_200_000);
         let describe = |id, now| describe_request(&session, OperationId(id), now).unwrap();
         let took = session.summary().requests()[0].latency_us(session.now());
-        assert_eq!(
-            describe(1, session.now()),
-            format!("client A: put name joe · {}", duration(took))
-        );
+        let expected = format!("client A: put name joe · {}", duration(took));
+        assert_eq!(describe(1, session.now()), expected);
         let waits = "client B: put name ann · pending for 1.2 s";
         assert_eq!(describe(2, session.now()), waits);
         let text = crate::Scene::playhead_words(&session);
@@ -467,17 +449,10 @@ mod tests {
             "{unknown}"
         );
         let then = SimTime(session.now().0 - 6_000_000);
-        assert_eq!(
-            describe_request(&session, OperationId(2), then).unwrap(),
-            waits
-        );
-        assert_eq!(
-            oldest_pending_request(session.summary(), then),
-            Some(OperationId(2))
-        );
-        assert_eq!(
-            oldest_pending_request(session.summary(), session.now()),
-            None
-        );
+        let describe = |now| describe_request(&session, OperationId(2), now).unwrap();
+        assert_eq!(describe(then), waits);
+        let oldest = |now| oldest_pending_request(session.summary(), now);
+        assert_eq!(oldest(then), Some(OperationId(2)));
+        assert_eq!(oldest(session.now()), None);
     }
 }

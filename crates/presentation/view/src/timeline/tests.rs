@@ -1,3 +1,5 @@
+//! Tests of the timeline's layout, texts and zooming.
+
 use super::*;
 use crate::member_names::Names;
 use crate::wording::names::duration;
@@ -11,7 +13,7 @@ fn session() -> Session {
     Session::new(WorldOptions::with_members(5), 7).unwrap()
 }
 
-/// What is said of a run with the usual names.
+/// Calls `describe` with a formatter that uses the default member names.
 fn with_formatter(session: &Session, describe: &dyn Fn(&TimelineFormatter) -> String) -> String {
     let end = session.end().time;
     describe(&TimelineFormatter {
@@ -22,13 +24,11 @@ fn with_formatter(session: &Session, describe: &dyn Fn(&TimelineFormatter) -> St
     })
 }
 
-/// What is said of a place of the picture.
 fn hover_text(session: &Session, view: &TimelineView, x: u32) -> String {
     let summary = session.summary();
     with_formatter(session, &|fmt| describe_hover(summary, fmt, view, x))
 }
 
-/// What is said of the playhead.
 fn playhead_text(session: &Session) -> String {
     let (summary, now) = (session.summary(), session.now());
     with_formatter(session, &|fmt| describe_playhead(summary, fmt, now))
@@ -39,7 +39,7 @@ fn full_timeline(session: &Session) -> TimelineView {
     timeline(session, window, WIDTH)
 }
 
-/// A run with an election, a crash and a restart of the leader, and a cut that is healed.
+/// Returns a run with an election, a crash and restart of the leader, and a partition that heals.
 fn eventful_session() -> Session {
     let mut session = session();
     assert!(session.step_forward(StepFilter::Election));
@@ -89,11 +89,8 @@ fn elections_crashes_and_restarts_have_ticks_in_their_lanes() {
     assert_eq!(ticks(TickKind::Restarted).count(), 1);
     let first_leader = ticks(TickKind::Elected).next().unwrap().lane;
     assert_eq!(ticks(TickKind::Crashed).next().unwrap().lane, first_leader);
-    assert_eq!(
-        ticks(TickKind::Committed).count(),
-        0,
-        "the marks of the writes are enough"
-    );
+    // Commits have no ticks, because the latency marks of the writes represent them.
+    assert_eq!(ticks(TickKind::Committed).count(), 0);
     assert_eq!(ticks(TickKind::Violated).count(), 0);
 }
 
@@ -135,7 +132,7 @@ fn ongoing_outage_is_labelled_with_duration_so_far() {
     let mut session = session();
     session.advance(3_000_000);
     let summary = |session: &Session| outage_summary(session.summary(), session.end().time);
-    assert_eq!(summary(&session), None, "starting is none");
+    assert_eq!(summary(&session), None, "startup is not an outage");
     assert!(!changes_with_time(session.summary(), session.now()));
     let leader = session.world().leader().unwrap().id();
     let links = Links::Of(leader);
@@ -146,7 +143,7 @@ fn ongoing_outage_is_labelled_with_duration_so_far() {
     session.act(Action::CutLinks { links }).unwrap();
     session.advance(2_000);
     let last = timeline(&session, window, WIDTH).outages.pop().unwrap();
-    assert_eq!((last.to, &*last.label), (WIDTH, ""), "there is no room yet");
+    assert_eq!((last.to, &*last.label), (WIDTH, ""), "no label fits yet");
     assert!(changes_with_time(session.summary(), session.now()));
     session.advance(98_000);
     let (from, end) = (session.summary().outages()[1].from, session.end().time);
@@ -154,7 +151,7 @@ fn ongoing_outage_is_labelled_with_duration_so_far() {
     let name = format!("write outage · {lasted}");
     assert_eq!(timeline(&session, window, WIDTH).outages[0].label, name);
     let later = hover_text(&session, &full_timeline(&session), WIDTH - 1);
-    assert!(!later.contains("outage"), "that is not known yet: {later}");
+    assert!(!later.contains("outage"), "after the run's end: {later}");
     let summary = summary(&session).unwrap();
     let prefix = format!("Writes unavailable for {lasted} out of ");
     assert!(summary.starts_with(&prefix), "{summary}");
@@ -167,7 +164,7 @@ fn partition_band_ends_at_heal() {
     let session = eventful_session();
     let view = full_timeline(&session);
     let [(from, to)] = view.cuts[..] else {
-        panic!("one band: {:?}", view.cuts);
+        panic!("expected one band: {:?}", view.cuts);
     };
     let cut = view.window.time_at(from, WIDTH);
     let healed = view.window.time_at(to, WIDTH);
@@ -208,7 +205,7 @@ fn bar_and_tick_counts_are_bounded_by_width() {
         .filter(|tick| tick.kind == TickKind::Crashed);
     let counted: u32 = view.ticks.iter().map(|tick| tick.count).sum();
     assert!(crashes.count() <= 5 * 67);
-    assert_eq!(counted as usize, marks, "nothing is left out");
+    assert_eq!(counted as usize, marks, "every marker must be counted");
 }
 
 #[test]
@@ -250,16 +247,16 @@ fn hover_text_describes_marker_and_partition() {
     let (from, to) = view.cuts[0];
     let text = hover_text(&session, &view, from.midpoint(to));
     assert!(text.contains(tr!("time.cut")), "{text}");
-    let landing = seek_target(session.summary(), view.window, WIDTH, tick.x + 2);
-    assert!(landing.is_ok());
+    let target = seek_target(session.summary(), view.window, WIDTH, tick.x + 2);
+    assert!(target.is_ok());
 }
 
 #[test]
 fn click_away_from_markers_seeks_to_its_time() {
     let session = session();
     let window = Window::whole(SimTime::ZERO);
-    let landing = seek_target(session.summary(), window, WIDTH, 900);
-    assert_eq!(landing, Err(window.time_at(900, WIDTH)));
+    let target = seek_target(session.summary(), window, WIDTH, 900);
+    assert_eq!(target, Err(window.time_at(900, WIDTH)));
 }
 
 #[test]
@@ -272,17 +269,15 @@ fn branches_are_drawn_once_there_are_two() {
     session.act(Action::Partition { groups }).unwrap();
     let view = full_timeline(&session);
     let [main, new] = &view.branches[..] else {
-        panic!("two branches");
+        panic!("expected two branches");
     };
     assert!(!main.current && new.current);
     assert_eq!(new.from, view.window.x_at(SimTime(1_000_000), WIDTH));
     assert!(main.to > new.to);
-    let commits = |view: &TimelineView| {
-        let ticks = view.ticks.iter();
-        ticks.filter(|tick| tick.kind == TickKind::Crashed).count()
-    };
-    assert!(commits(&view) <= 1, "only what happened on this branch");
-    assert!(view.cuts.len() == 1, "the cut of the new branch");
+    let ticks = view.ticks.iter();
+    let crashes = ticks.filter(|tick| tick.kind == TickKind::Crashed);
+    assert!(crashes.count() <= 1, "only this branch's crashes");
+    assert!(view.cuts.len() == 1, "only this branch's partition");
 }
 
 #[test]
@@ -298,23 +293,13 @@ fn comparison_lists_divergence_and_differences() {
     let lines = Names::default().describe_comparison(&comparison, "main", "branch 2", at);
     assert!(lines[0].contains("1.0"), "{lines:?}");
     assert!(lines[1].starts_with("main: "), "{lines:?}");
-    assert!(
-        lines[2].starts_with("branch 2: ") && lines[2].contains("infra5"),
-        "{lines:?}"
-    );
-    assert!(
-        lines
-            .iter()
-            .any(|line| line.contains("crashed in branch 2")),
-        "{lines:?}"
-    );
+    assert!(lines[2].starts_with("branch 2: "), "{lines:?}");
+    assert!(lines[2].contains("infra5"), "{lines:?}");
+    let is_crash = |line: &String| line.contains("crashed in branch 2");
+    assert!(lines.iter().any(is_crash), "{lines:?}");
     let same = session.compare_branches(main, main, at).unwrap();
-    assert_eq!(
-        Names::default()
-            .describe_comparison(&same, "main", "main", at)
-            .len(),
-        1
-    );
+    let lines = Names::default().describe_comparison(&same, "main", "main", at);
+    assert_eq!(lines.len(), 1);
 }
 
 #[test]

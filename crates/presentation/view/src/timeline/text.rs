@@ -1,4 +1,4 @@
-//! The texts of the timeline.
+//! Text for the timeline: hover and playhead descriptions, axis labels and branch comparisons.
 
 use super::{OutageLabelsFn, TimelineView, is_partitioned, markers_near};
 use crate::member_names::Names;
@@ -12,49 +12,41 @@ use quorum_timeline::{
 use quorum_words::tr;
 
 impl Names {
-    /// What happened, as a clause: `infra4 is elected leader of term 3`.
+    /// Describes a timeline marker as a clause, e.g. `infra4 is elected leader of term 3`.
     pub fn describe_marker(&self, kind: MarkerKind) -> String {
         match kind {
             MarkerKind::Elected(member, term) => {
                 tr!("time.elected", member = self.member(member), term = term)
             }
-            MarkerKind::Crashed(member) => {
-                tr!("time.crashed", member = self.member(member))
-            }
-            MarkerKind::Restarted(member) => {
-                tr!("time.restarted", member = self.member(member))
-            }
+            MarkerKind::Crashed(member) => tr!("time.crashed", member = self.member(member)),
+            MarkerKind::Restarted(member) => tr!("time.restarted", member = self.member(member)),
             MarkerKind::Committed(index) => tr!("time.committed", index = index),
             MarkerKind::Violated => tr!("time.violated").to_owned(),
         }
     }
 }
 
-/// How long nobody led: `no leader for 1.6 s`.
+/// Returns the label of a leaderless period, e.g. `no leader for 1.6 s`.
 pub fn leaderless_text(duration_us: u64) -> String {
     tr!("time.vacant-for", time = duration(duration_us))
 }
 
-/// How a scene tells what its timeline shows.
+/// The formatting functions for a timeline's text, which differ between a simulation run and a real incident.
 pub(crate) struct TimelineFormatter<'a> {
-    /// A moment, as a clock shows it.
     pub format_time: &'a dyn Fn(SimTime) -> String,
     pub describe_marker: &'a dyn Fn(MarkerKind) -> String,
     pub outage_labels: OutageLabelsFn<'a>,
-    /// How far the scene goes.
+    /// The time at which the run or incident ends.
     pub end: SimTime,
 }
 
 impl TimelineFormatter<'_> {
-    /// That the network was cut at a moment, and that nobody could write.
+    /// Describes the network partition and the write outage in effect at `time`, if any.
     fn describe_faults_at(&self, summary: &RunSummary, time: SimTime) -> Vec<String> {
         let is_over = |outage: &&Outage| outage.to.is_some_and(|to| to.time <= time);
-        let started = summary
-            .outages()
-            .partition_point(|outage| outage.from.time <= time);
-        let outage = summary.outages()[..started]
-            .last()
-            .filter(|outage| !is_over(outage));
+        let outages = summary.outages();
+        let started = outages.partition_point(|outage| outage.from.time <= time);
+        let outage = outages[..started].last().filter(|outage| !is_over(outage));
         let cut = is_partitioned(summary, time).then(|| tr!("time.cut").to_owned());
         let outage = outage.filter(|it| it.to.is_some() || time <= self.end);
         let longest = outage.and_then(|it| (self.outage_labels)(it).into_iter().next());
@@ -62,7 +54,7 @@ impl TimelineFormatter<'_> {
     }
 }
 
-/// Describes a place of the picture: its moment, then what happened there.
+/// Returns the timeline's hover text at `x`: the time, followed by nearby markers and any partition or outage.
 pub(crate) fn describe_hover(
     summary: &RunSummary,
     formatter: &TimelineFormatter,
@@ -75,16 +67,14 @@ pub(crate) fn describe_hover(
         .first()
         .map_or(window.time_at(x, width), |mark| mark.at.time);
     let mut parts = vec![(formatter.format_time)(time)];
-    parts.extend(
-        marks
-            .iter()
-            .map(|mark| (formatter.describe_marker)(mark.what)),
-    );
+    for mark in &marks {
+        parts.push((formatter.describe_marker)(mark.what));
+    }
     parts.extend(formatter.describe_faults_at(summary, time));
     parts.join(" · ")
 }
 
-/// What happened before a moment, and what was so then.
+/// Describes the playhead: its time, the latest marker up to it, and any partition or outage in effect.
 pub(crate) fn describe_playhead(
     summary: &RunSummary,
     formatter: &TimelineFormatter,
@@ -99,7 +89,7 @@ pub(crate) fn describe_playhead(
     [vec![text], state].concat().join(" · ")
 }
 
-/// The last action before the playhead, which undo takes back: `infra2 crashed`.
+/// Describes the last user action before the playhead, which is the one that undo reverts, e.g. `infra2 crashed`.
 pub fn describe_last_action(session: &Session) -> Option<String> {
     let action = session.last_action()?;
     let trace = session.branch_trace();
@@ -107,22 +97,19 @@ pub fn describe_last_action(session: &Session) -> Option<String> {
         .between(action.time, action.time.after(1))
         .filter(|event| event.step == action.step);
     let names = Names::from_world(session.world());
-    Some(
-        events
-            .find_map(|event| names.event_text(event))
-            .unwrap_or_default(),
-    )
+    let text = events.find_map(|event| names.event_text(event));
+    Some(text.unwrap_or_default())
 }
 
 impl Names {
-    /// A fact as plain text.
+    /// Describes a trace event as plain text.
     pub(crate) fn event_text(&self, event: &TraceEvent) -> Option<String> {
         let described = self.describe(event, &|_| Term(0))?;
         Some(self.plain_text(&described.sentence))
     }
 
-    /// The differences between two branches, a sentence per line. `first` and `second` are their names, `differences` are
-    /// of the moment `at`.
+    /// Describes the differences between two branches of a run, one sentence per line. `first` and `second` are the
+    /// branches' names, and `at` is the time at which they were compared.
     pub fn describe_comparison(
         &self,
         comparison: &Comparison,
@@ -144,7 +131,7 @@ impl Names {
             return lines;
         }
         lines.push(tr!("time.differ", time = at));
-        // If a member runs in one of the branches only, the rest cannot be compared.
+        // If a member is running in only one branch, its other attributes can't be compared.
         let is_running = |it: &Difference| it.aspect == MemberAttribute::Running;
         let all = &comparison.differences;
         let apart = |member| all.iter().any(|it| is_running(it) && it.member == member);
@@ -153,7 +140,7 @@ impl Names {
             lines.push(tr!(
                 "time.difference",
                 member = self.member(difference.member),
-                aspect = attribute(difference.aspect),
+                aspect = attribute_label(difference.aspect),
                 first = first,
                 here = translate_value(difference.first.as_deref()),
                 second = second,
@@ -164,7 +151,7 @@ impl Names {
     }
 }
 
-/// A value of a branch, in the language of the page.
+/// Translates an attribute value from a branch comparison into the UI language.
 fn translate_value(value: Option<&str>) -> &str {
     match value.unwrap_or_default() {
         "" => tr!("time.nothing"),
@@ -178,7 +165,7 @@ fn translate_value(value: Option<&str>) -> &str {
     }
 }
 
-fn attribute(aspect: MemberAttribute) -> &'static str {
+fn attribute_label(aspect: MemberAttribute) -> &'static str {
     match aspect {
         MemberAttribute::Running => tr!("time.aspect.running"),
         MemberAttribute::Role => tr!("time.aspect.role"),
@@ -191,13 +178,13 @@ fn attribute(aspect: MemberAttribute) -> &'static str {
     }
 }
 
-/// How many decimals of a second differ between moments that are `step` microseconds apart.
+/// Returns the number of decimal places needed to show multiples of `step` microseconds exactly, in seconds.
 pub fn decimal_places(step: u64) -> usize {
     let mut enough = (0..6).filter(|digits| step.is_multiple_of(10_u64.pow(6 - digits)));
     enough.next().unwrap_or(6) as usize
 }
 
-/// A moment on an axis whose labels are `step` microseconds apart: as many digits as it takes.
+/// Formats an axis label in seconds, with enough decimals for labels that are `step` microseconds apart.
 pub(super) fn format_seconds(us: u64, step: u64) -> String {
     let (whole, fraction) = (us / 1_000_000, format!("{:06}", us % 1_000_000));
     match decimal_places(step) {

@@ -1,19 +1,19 @@
-//! The part of a run that is in sight.
+//! [`Window`]: the visible time range of the timeline, with zooming and panning.
 
 use quorum_sim::SimTime;
 
-/// The shortest window, in microseconds.
+/// The shortest time range that the user can zoom in to.
 const MIN_SPAN_US: u64 = 1_000;
 
-/// The window of a run that has just begun, in microseconds.
+/// The length of the window at the start of a run.
 const INITIAL_SPAN_US: u64 = 2_000_000;
 
-/// A part of a run.
+/// The visible time range of the timeline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Window {
-    /// The moment at the left edge.
+    /// The time at the left edge.
     pub from: SimTime,
-    /// How long it is, in microseconds; never 0.
+    /// The length of the time range, in microseconds. Never 0.
     pub span_us: u64,
 }
 
@@ -24,8 +24,8 @@ impl Default for Window {
 }
 
 impl Window {
-    /// From the beginning to a little after the end. It grows in leaps, so that a run that goes on
-    /// is drawn at another scale only now and then.
+    /// Returns a window from time 0 to a little after `end`. Its length grows in steps of 25%, so that the timeline of
+    /// a running simulation is rescaled only occasionally.
     pub fn whole(end: SimTime) -> Window {
         let mut span_us = INITIAL_SPAN_US;
         while span_us <= end.0 {
@@ -37,27 +37,27 @@ impl Window {
         }
     }
 
-    /// The moment at the right edge.
+    /// Returns the time at the right edge.
     pub fn to(self) -> SimTime {
         self.from.after(self.span_us)
     }
 
-    /// Where a moment is in a picture of this width, in pixels; at an edge if it is outside.
+    /// Returns the x coordinate of `time` on a timeline `width` pixels wide, clamped to its edges.
     pub fn x_at(self, time: SimTime, width: u32) -> u32 {
         let since = time.since(self.from).min(self.span_us);
         let x = since.saturating_mul(u64::from(width)) / self.span_us;
         u32::try_from(x).unwrap_or(width)
     }
 
-    /// The moment at a place of a picture of this width.
+    /// Returns the time at `x` on a timeline `width` pixels wide.
     pub fn time_at(self, x: u32, width: u32) -> SimTime {
         let width = width.max(1);
         let since = self.span_us.saturating_mul(u64::from(x.min(width))) / u64::from(width);
         self.from.after(since)
     }
 
-    /// Zooms in by this many notches, or out if the number is negative. The moment `around` stays where it is. `None`
-    /// if all of `full` is in sight.
+    /// Zooms in by `notches` steps, or out if negative, keeping the time `around` in place. Returns `None` if the
+    /// result would show all of `full`.
     pub fn zoomed(self, notches: i32, around: SimTime, full: Window) -> Option<Window> {
         let mut span_us = self.span_us;
         for _ in 0..notches.unsigned_abs().min(64) {
@@ -70,7 +70,8 @@ impl Window {
         self.scaled(span_us, around, full)
     }
 
-    /// A window of this length. The moment `around` stays where it is. `None` if all of `full` is in sight.
+    /// Zooms to a length of `span_us`, keeping the time `around` in place. Returns `None` if the result would show all
+    /// of `full`.
     pub fn scaled(self, span_us: u64, around: SimTime, full: Window) -> Option<Window> {
         let span_us = span_us.max(MIN_SPAN_US);
         if span_us >= full.span_us {
@@ -82,7 +83,7 @@ impl Window {
         Some(Window { from, span_us }.clamp_to(full))
     }
 
-    /// The window, moved to the right by this share of its width, in thousandths.
+    /// Pans the window right by `thousandths / 1000` of its width, or left if negative, staying within `full`.
     pub fn moved(self, thousandths: i64, full: Window) -> Window {
         let by = (self.span_us / 1000).saturating_mul(thousandths.unsigned_abs());
         let from = if thousandths < 0 {
@@ -90,15 +91,12 @@ impl Window {
         } else {
             self.from.0.saturating_add(by)
         };
-        Window {
-            from: SimTime(from),
-            ..self
-        }
-        .clamp_to(full)
+        let from = SimTime(from);
+        Window { from, ..self }.clamp_to(full)
     }
 
-    /// The same window or, if the moment is not in sight, one that shows it: near the left edge if the run goes on to
-    /// the right.
+    /// Returns the window unchanged if it contains `time`. Otherwise pans it so that `time` is near the left edge, as
+    /// far as `full` allows.
     pub fn showing(self, time: SimTime, full: Window) -> Window {
         if (self.from..=self.to()).contains(&time) {
             return self;

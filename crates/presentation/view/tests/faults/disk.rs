@@ -1,4 +1,4 @@
-//! Disks.
+//! Tests of disk faults: lost and torn writes, corrupt records, and wiped, stalled and slow disks.
 
 use super::*;
 use quorum_cluster::{
@@ -9,7 +9,7 @@ use quorum_sim::{DiskOptions, SimTime};
 use quorum_timeline::Session;
 use quorum_view as view;
 
-/// A cluster in which all members have an entry, and the disk of a follower has not synced the next write yet.
+/// Returns a cluster with one fully replicated write, and a follower that hasn't yet fsynced a second one.
 fn session_with_unsynced_write() -> (Session, NodeId) {
     let mut session = cluster(3, 11);
     let (l, f) = (leader(&session), followers(&session)[0]);
@@ -49,20 +49,14 @@ fn crash_loses_unsynced_writes() {
         let (mut session, f) = session_with_unsynced_write();
         let before = durable_index(&session, f);
         session.advance(MS);
-        assert_eq!(
-            member(&session, f)
-                .disk()
-                .written_unsynced_count(session.now()),
-            1
-        );
-        act(
-            &mut session,
-            if torn {
-                Action::TearWrite { member: f }
-            } else {
-                Action::Crash { member: f }
-            },
-        );
+        let disk = member(&session, f).disk();
+        assert_eq!(disk.written_unsynced_count(session.now()), 1);
+        let crash = if torn {
+            Action::TearWrite { member: f }
+        } else {
+            Action::Crash { member: f }
+        };
+        act(&mut session, crash);
         assert_eq!(durable_index(&session, f), before);
         let crashed = session.now();
         restart(&mut session, f);
@@ -70,13 +64,10 @@ fn crash_loses_unsynced_writes() {
             |(_, kind): &(SimTime, TraceEventKind)| matches!(kind, TraceEventKind::Repaired { .. });
         assert_eq!(events_since(&session, crashed).iter().any(repaired), torn);
         let log = member(&session, f).server().unwrap().node();
-        assert_eq!(log.last_index(), before, "as the disk said");
+        assert_eq!(log.last_index(), before, "must match the persisted log");
         session.advance(SECOND);
-        assert_eq!(
-            stored_value(&session, f).as_deref(),
-            Some("john"),
-            "caught up"
-        );
+        let value = stored_value(&session, f);
+        assert_eq!(value.as_deref(), Some("john"), "must catch up");
     }
 }
 
@@ -96,21 +87,18 @@ fn corrupt_record_prevents_restart() {
         let (mut session, f) = session_with_unsynced_write();
         act(&mut session, Action::DamageDisk { member: f, back });
         session.advance(SECOND);
-        assert_eq!(
-            stored_value(&session, f).as_deref(),
-            Some("john"),
-            "unnoticed"
-        );
+        let value = stored_value(&session, f);
+        assert_eq!(value.as_deref(), Some("john"), "unaffected until a restart");
         act(&mut session, Action::Crash { member: f });
         restart(&mut session, f);
-        let failure = member(&session, f).failure().expect("it refuses");
+        let failure = member(&session, f).failure().expect("startup must fail");
         assert_eq!(failure, "discovery failed: walpb: crc mismatch");
         let shown = &view::frame(&session).members[f.0 as usize - 1];
         assert_eq!(shown.role, view::RoleView::Crashed);
         assert_eq!(shown.note, "refuses to start");
         assert_eq!(shown.machine.failure.as_deref(), Some(failure));
         restart(&mut session, f);
-        assert!(member(&session, f).server().is_none(), "again and again");
+        assert!(member(&session, f).server().is_none(), "must fail again");
     }
 }
 
@@ -126,7 +114,7 @@ fn corrupting_a_missing_record_is_rejected() {
     act(&mut session, damage(records - 1));
 }
 
-/// A follower crashes and gets an empty disk.
+/// Crashes a follower and wipes its disk, checking that a disk can't be wiped while in use or already empty.
 fn crash_and_wipe(session: &mut Session, f: NodeId) {
     let wipe = Action::WipeDisk { member: f };
     assert_eq!(
@@ -138,7 +126,7 @@ fn crash_and_wipe(session: &mut Session, f: NodeId) {
     assert_eq!(expect_error(session, wipe), ActionError::DiskIsEmpty(f));
 }
 
-/// `wiped-follower-new.session` of the recordings.
+/// Matches the recording of real etcd in `wiped-follower-new.session`.
 #[test]
 fn wiped_member_known_to_peers_refuses_to_start() {
     let (mut session, f) = session_with_unsynced_write();
@@ -154,27 +142,24 @@ fn wiped_member_known_to_peers_refuses_to_start() {
     }
 }
 
-/// etcd behaves in the same way: no other member can say that this one existed before, so it has forgotten the writes
-/// that it had acknowledged.
+/// Real etcd behaves the same: no peer can tell the isolated member that it was already bootstrapped, so it starts
+/// without the writes that it had acknowledged.
 #[test]
 fn isolated_wiped_member_starts_without_log_or_vote() {
     let (mut session, f) = session_with_unsynced_write();
     session.advance(SECOND);
     crash_and_wipe(&mut session, f);
-    let rest = session
-        .world()
-        .members()
-        .map(Member::id)
-        .filter(|id| *id != f);
+    let ids = session.world().members().map(Member::id);
+    let rest = ids.filter(|id| *id != f);
     let groups = vec![rest.collect(), vec![f]];
     act(&mut session, Action::Partition { groups });
     restart(&mut session, f);
     let node = member(&session, f).server().unwrap().node();
     assert_eq!((node.last_index(), node.vote()), (Index(0), None));
-    // The leader still knows how much it had.
+    // The leader still has the member's old match index.
     act(&mut session, Action::Heal);
     session.advance(SECOND);
-    let failure = member(&session, f).failure().expect("it ends");
+    let failure = member(&session, f).failure().expect("the member must exit");
     assert!(failure.starts_with("tocommit("), "{failure}");
     assert!(failure.ends_with("Was the raft log corrupted, truncated, or lost?"));
 }
@@ -191,10 +176,7 @@ fn wiped_member_rejoins_in_edition_1() {
     crash_and_wipe(&mut session, f);
     restart(&mut session, f);
     session.advance(SECOND);
-    assert!(
-        member(&session, f).server().is_some(),
-        "as if nothing had happened"
-    );
+    assert!(member(&session, f).server().is_some(), "must keep running");
 }
 
 #[test]
@@ -209,7 +191,7 @@ fn stalled_disks_block_commit_until_resumed() {
     let write = put(&mut session, l, "jane");
     let since = session.now();
     session.advance(60 * MS);
-    assert!(!answered(&session, write), "no majority has it durable");
+    assert!(!answered(&session, write), "not persisted by a majority");
     assert_eq!(durable_index(&session, f), before);
     assert_eq!(
         expect_error(&mut session, Action::StallDisk { member: f }),
@@ -224,11 +206,11 @@ fn stalled_disks_block_commit_until_resumed() {
     let synced = events_since(&session, since).into_iter().filter(
         |(_, kind)| matches!(kind, TraceEventKind::Synced { member, .. } if *member == other),
     );
-    assert_eq!(synced.count(), 0, "the other one still stands still");
+    assert_eq!(synced.count(), 0, "the other disk is still stalled");
     expect_error(&mut session, Action::ResumeDisk { member: f });
 }
 
-/// etcd warns of it: "leader failed to send out heartbeat on time [...] likely from slow disk".
+/// Real etcd logs a warning for this case: "leader failed to send out heartbeat on time [...] likely from slow disk".
 #[test]
 fn leader_with_stalled_disk_stops_heartbeats_and_is_replaced() {
     let mut session = cluster(3, 12);
@@ -236,11 +218,7 @@ fn leader_with_stalled_disk_stops_heartbeats_and_is_replaced() {
     let stall = Action::StallDisk { member: l };
     act(&mut session, stall);
     session.advance(2 * SECOND);
-    assert_eq!(
-        leader(&session),
-        l,
-        "who has nothing to write needs no disk"
-    );
+    assert_eq!(leader(&session), l, "an idle leader doesn't need its disk");
     put(&mut session, l, "joe");
     let since = session.now();
     session.advance(SECOND);
@@ -249,11 +227,11 @@ fn leader_with_stalled_disk_stops_heartbeats_and_is_replaced() {
         matches!(kind, TraceEventKind::Sent { from, packet, .. } if *from == Address::Member(l)
             && matches!(&**packet, Packet::Raft(Envelope { message: Message::Heartbeat { .. }, .. })))
     });
-    assert!(heartbeats.count() <= 2, "the last ones before the write");
+    assert!(heartbeats.count() <= 2, "heartbeats must stop at the write");
     act(&mut session, Action::ResumeDisk { member: l });
     session.advance(SECOND);
     let node = member(&session, l).server().unwrap().node();
-    assert_eq!(node.leader(), Some(leader(&session)), "it follows");
+    assert_eq!(node.leader(), Some(leader(&session)), "must step down");
 }
 
 #[test]
@@ -294,7 +272,7 @@ fn slow_disk_batches_pending_entries() {
         }
     }
     assert_eq!(wrote, [(0, 0), (1, 3)], "two writes for four entries");
-    assert_eq!(acked, [0, 3], "the leader hears once of each");
+    assert_eq!(acked, [0, 3], "one acknowledgement per disk write");
 }
 
 #[test]
@@ -324,21 +302,13 @@ fn disk_latency_matches_its_options() {
             } if member == f => Some((written_at.since(time), synced_at.since(time), synced_at)),
             _ => None,
         });
-    let (written, synced, at) = wrote.expect("it wrote");
+    let (written, synced, at) = wrote.expect("the follower must write to its disk");
     assert_eq!((written, synced), (5 * MS, 75 * MS));
     let durable = events_since(&session, at).into_iter().any(|(time, kind)| {
         time == at && matches!(kind, TraceEventKind::Synced { member, .. } if member == f)
     });
-    assert!(durable, "then, and not before");
-    let too_slow = DiskOptions {
-        sync_us: u64::MAX,
-        ..disk
-    };
-    expect_error(
-        &mut session,
-        Action::SetDisk {
-            member: f,
-            disk: too_slow,
-        },
-    );
+    assert!(durable, "the fsync must complete at `synced_at`");
+    let mut disk = disk;
+    disk.sync_us = u64::MAX;
+    expect_error(&mut session, Action::SetDisk { member: f, disk });
 }

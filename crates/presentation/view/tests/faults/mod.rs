@@ -1,4 +1,4 @@
-//! What each fault means, in the world that the page and the scripts use: one test per meaning.
+//! Fault injection tests: the effect of each network, disk, process and clock fault on the simulated cluster.
 
 mod disk;
 mod network;
@@ -11,9 +11,10 @@ use quorum_raft::{NodeId, Role};
 use quorum_sim::{FlightId, SimTime};
 use quorum_timeline::Session;
 
+/// Performs an action that must be rejected, checks that the session doesn't advance, and returns the error.
 pub fn expect_error(session: &mut Session, action: Action) -> ActionError {
     let before = (session.steps(), session.now());
-    let error = session.act(action).expect_err("it is impossible");
+    let error = session.act(action).expect_err("the action must fail");
     assert!(error.to_string().len() > 10, "{error}");
     assert_eq!((session.steps(), session.now()), before);
     error
@@ -33,7 +34,7 @@ pub fn stored_value(session: &Session, id: NodeId) -> Option<String> {
     Some(String::from_utf8_lossy(&kv.value).into_owned())
 }
 
-/// The facts from this moment on.
+/// Returns the trace events at or after `since`.
 pub fn events_since(session: &Session, since: SimTime) -> Vec<(SimTime, TraceEventKind)> {
     let events = session.trace().iter().filter(|event| event.time >= since);
     events
@@ -45,8 +46,7 @@ pub fn link(from: NodeId, to: NodeId) -> (Address, Address) {
     (Address::Member(from), Address::Member(to))
 }
 
-/// Of the messages sent from one to the other since then: how many were delivered, and how many
-/// were lost for this reason.
+/// Counts the messages sent on a link at or after `since` that were delivered, and those lost for the reason `why`.
 pub fn delivered_and_lost(
     session: &Session,
     since: SimTime,
@@ -74,7 +74,7 @@ pub fn delivered_and_lost(
     counts
 }
 
-/// Lets events happen until a message from one to the other is on its way.
+/// Steps the simulation until a message that isn't held is in flight on the link, and returns its ID.
 pub fn next_in_flight(session: &mut Session, ends: (Address, Address)) -> FlightId {
     for _ in 0..10_000 {
         let flight = session
@@ -87,10 +87,9 @@ pub fn next_in_flight(session: &mut Session, ends: (Address, Address)) -> Flight
             None => assert!(session.step()),
         }
     }
-    panic!("nothing is ever sent");
+    panic!("no message was sent on the link");
 }
 
-/// When a message was delivered, if it was.
 pub fn delivered_at(session: &Session, id: FlightId) -> Option<SimTime> {
     let events = events_since(session, SimTime::ZERO);
     events.into_iter().find_map(|(time, kind)| match kind {
@@ -99,7 +98,6 @@ pub fn delivered_at(session: &Session, id: FlightId) -> Option<SimTime> {
     })
 }
 
-/// Why a message was lost, if it was.
 pub fn loss_reason(session: &Session, id: FlightId) -> Option<LossReason> {
     let events = events_since(session, SimTime::ZERO);
     events.into_iter().find_map(|(_, kind)| match kind {

@@ -1,4 +1,4 @@
-//! Links, and single messages.
+//! Tests of network faults on links and on single messages: delay, loss, duplication, cuts, holds and partitions.
 
 use super::*;
 use quorum_cluster::{Action, ActionError, Address, ClientId, Links, LossReason, TraceEventKind};
@@ -60,17 +60,17 @@ fn link_drops_and_duplicates_at_configured_rates() {
     );
     let since = session.now();
     session.advance(20 * SECOND);
-    let (arrived, gone) = delivered_and_lost(&session, since, link(l, f), LossReason::Chance);
+    let (arrived, lost) = delivered_and_lost(&session, since, link(l, f), LossReason::Chance);
     assert!(
-        arrived > 200 && gone > 200,
-        "{arrived} arrived, {gone} lost"
+        arrived > 200 && lost > 200,
+        "{arrived} arrived, {lost} lost"
     );
     let doubled = events_since(&session, since).into_iter().filter(|(_, kind)| {
         matches!(kind, TraceEventKind::Duplicated { from, to, .. } if (*from, *to) == link(l, f))
     });
     assert!(doubled.count() > 150);
     let back = delivered_and_lost(&session, since, link(f, l), LossReason::Chance);
-    assert_eq!(back.1, 0, "the way back loses nothing");
+    assert_eq!(back.1, 0, "the reverse link must lose nothing");
 }
 
 #[test]
@@ -128,13 +128,8 @@ fn cut_drops_in_flight_messages_in_one_direction() {
     let (l, f) = (leader(&session), followers(&session)[0]);
     let ends = link(l, f);
     let caught = next_in_flight(&mut session, ends);
-    let links = Links::List(vec![ends]);
-    act(
-        &mut session,
-        Action::CutLinks {
-            links: links.clone(),
-        },
-    );
+    let links = || Links::List(vec![ends]);
+    act(&mut session, Action::CutLinks { links: links() });
     let since = session.now();
     session.advance(100 * MS);
     assert_eq!(loss_reason(&session, caught), Some(LossReason::Cut));
@@ -146,47 +141,32 @@ fn cut_drops_in_flight_messages_in_one_direction() {
     let frame = view::frame(&session);
     assert_eq!(frame.links.len(), 1);
     assert!(frame.links[0].cut && frame.links[0].label == "cut");
-    assert_eq!(frame.groups.len(), 1, "there is a way around");
     assert_eq!(
-        expect_error(
-            &mut session,
-            Action::CutLinks {
-                links: links.clone()
-            }
-        ),
-        ActionError::AlreadyCut
+        frame.groups.len(),
+        1,
+        "still connected via the third member"
     );
-    act(
-        &mut session,
-        Action::MendLinks {
-            links: links.clone(),
-        },
-    );
+    let error = expect_error(&mut session, Action::CutLinks { links: links() });
+    assert_eq!(error, ActionError::AlreadyCut);
+    act(&mut session, Action::MendLinks { links: links() });
     let since = session.now();
     session.advance(500 * MS);
     assert!(delivered_and_lost(&session, since, ends, LossReason::Cut).0 > 0);
-    assert_eq!(
-        expect_error(&mut session, Action::MendLinks { links }),
-        ActionError::NotCut
-    );
+    let error = expect_error(&mut session, Action::MendLinks { links: links() });
+    assert_eq!(error, ActionError::NotCut);
 }
 
 #[test]
 fn member_without_inbound_links_is_its_own_group() {
     let mut session = cluster(5, 4);
     let id = followers(&session)[1];
-    let links = Links::To(id);
-    act(
-        &mut session,
-        Action::CutLinks {
-            links: links.clone(),
-        },
-    );
+    let links = || Links::To(id);
+    act(&mut session, Action::CutLinks { links: links() });
     let groups = view::frame(&session).groups;
     assert_eq!((groups.len(), &groups[1][..]), (2, &[id][..]));
     assert_eq!(view::frame(&session).links.len(), 4);
     session.advance(SECOND);
-    act(&mut session, Action::MendLinks { links });
+    act(&mut session, Action::MendLinks { links: links() });
     assert_eq!(view::frame(&session).groups.len(), 1);
 }
 
@@ -194,12 +174,8 @@ fn member_without_inbound_links_is_its_own_group() {
 fn an_isolated_member_is_replaced_and_catches_up_when_it_rejoins() {
     let mut session = cluster(5, 5);
     let old = leader(&session);
-    act(
-        &mut session,
-        Action::CutLinks {
-            links: Links::Of(old),
-        },
-    );
+    let links = || Links::Of(old);
+    act(&mut session, Action::CutLinks { links: links() });
     session.advance(3 * SECOND);
     let new = leader(&session);
     assert_ne!(new, old);
@@ -207,12 +183,7 @@ fn an_isolated_member_is_replaced_and_catches_up_when_it_rejoins() {
     session.advance(SECOND);
     assert!(answered(&session, write));
     assert_eq!(stored_value(&session, old), None);
-    act(
-        &mut session,
-        Action::MendLinks {
-            links: Links::Of(old),
-        },
-    );
+    act(&mut session, Action::MendLinks { links: links() });
     session.advance(SECOND);
     assert_eq!(stored_value(&session, old).as_deref(), Some("joe"));
 }
@@ -222,13 +193,8 @@ fn held_link_delivers_in_order_on_release() {
     let mut session = cluster(3, 6);
     let (l, f) = (leader(&session), followers(&session)[0]);
     let ends = link(l, f);
-    let links = Links::List(vec![ends]);
-    act(
-        &mut session,
-        Action::HoldLinks {
-            links: links.clone(),
-        },
-    );
+    let links = || Links::List(vec![ends]);
+    act(&mut session, Action::HoldLinks { links: links() });
     let since = session.now();
     session.advance(120 * MS);
     let held: Vec<FlightId> = session
@@ -237,7 +203,7 @@ fn held_link_delivers_in_order_on_release() {
         .filter(|(_, flight)| flight.held.is_some())
         .map(|(id, _)| id)
         .collect();
-    assert!(held.len() >= 2, "{} wait", held.len());
+    assert!(held.len() >= 2, "only {} held", held.len());
     let shown = view::frame(&session).flights;
     let stopped = shown.iter().filter(|flight| flight.stopped.is_some());
     assert_eq!(stopped.count(), held.len());
@@ -246,7 +212,7 @@ fn held_link_delivers_in_order_on_release() {
         (0, 0)
     );
     let released = session.now();
-    act(&mut session, Action::ReleaseLinks { links });
+    act(&mut session, Action::ReleaseLinks { links: links() });
     session.advance(1);
     let mut order = Vec::new();
     for (time, kind) in events_since(&session, released) {
@@ -270,11 +236,11 @@ fn client_links_can_be_cut_and_healed() {
     let write = put(&mut session, l, "joe");
     session.advance(SECOND);
     assert_eq!(stored_value(&session, l).as_deref(), Some("joe"));
-    assert!(!answered(&session, write), "the answer does not arrive");
+    assert!(!answered(&session, write), "the response must be lost");
     act(&mut session, Action::Heal);
     let write = put(&mut session, l, "joe");
     session.advance(SECOND);
-    assert!(answered(&session, write), "clients' links heal as well");
+    assert!(answered(&session, write), "client links must heal too");
 }
 
 #[test]
@@ -314,12 +280,8 @@ fn manual_delivery_fails_on_cut_link_or_crashed_member() {
     let mut session = cluster(3, 8);
     let (l, f) = (leader(&session), followers(&session)[0]);
     let flight = next_in_flight(&mut session, link(l, f));
-    act(
-        &mut session,
-        Action::CutLinks {
-            links: Links::Of(f),
-        },
-    );
+    let links = Links::Of(f);
+    act(&mut session, Action::CutLinks { links });
     let (from, to) = link(l, f);
     let deliver = Action::DeliverMessage { flight };
     assert_eq!(

@@ -1,4 +1,4 @@
-//! Processes and clocks.
+//! Tests of process and clock faults: pauses, slowdowns, clock drift and clock jumps.
 
 use super::*;
 use quorum_cluster::{Action, ActionError, LossReason, TraceEventKind, WaitReason};
@@ -24,7 +24,7 @@ fn paused_process_is_idle_but_its_disk_syncs() {
         expect_error(&mut session, Action::Pause { member: f }),
         ActionError::IsPaused(f)
     );
-    // What happened at this moment happened before the pause.
+    // Skip the events at the current time, which preceded the pause.
     let since = session.now().after(1);
     session.advance(SECOND);
     let mut synced = 0;
@@ -38,13 +38,13 @@ fn paused_process_is_idle_but_its_disk_syncs() {
             _ => {}
         }
     }
-    assert_eq!(synced, 1, "the disk has not stopped");
-    assert_eq!(role(&session, f), Some(Role::Follower), "no timer ran out");
+    assert_eq!(synced, 1, "the disk must keep running");
+    assert_eq!(role(&session, f), Some(Role::Follower), "no timer may fire");
     let frame = view::frame(&session);
     let shown = &frame.members[f.0 as usize - 1];
     assert!(shown.machine.paused && shown.machine.inbox > 10);
     assert_eq!((shown.note, &shown.timer), ("paused", &None));
-    assert_eq!(frame.vitals.fault_tolerance(), Some(1), "it does not count");
+    assert_eq!(frame.vitals.fault_tolerance(), Some(1), "paused is down");
 }
 
 #[test]
@@ -66,13 +66,13 @@ fn timers_fire_before_inbox_is_read_on_resume() {
     );
     assert!(
         campaigns.unwrap() < reads.unwrap(),
-        "its timer ran out first"
+        "the election timer must fire first"
     );
     let read = events.iter().filter(|(time, kind)| {
         *time == resumed
             && matches!(kind, TraceEventKind::Delivered { to, .. } if *to == link(f, f).0)
     });
-    assert!(read.count() * 2 > waiting, "then it takes in what waited");
+    assert!(read.count() * 2 > waiting, "the inbox must be read at once");
     assert_eq!(member(&session, f).server().unwrap().inbox_len(), 0);
     expect_error(&mut session, Action::Resume { member: f });
 }
@@ -107,7 +107,7 @@ fn crash_drops_inbox_of_paused_process() {
     });
     assert_eq!(lost.count(), waiting);
     act(&mut session, Action::Restart { member: f });
-    assert!(!member(&session, f).settings().paused, "a new process");
+    assert!(!member(&session, f).settings().paused, "a restart unpauses");
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn slow_process_handles_messages_one_at_a_time() {
     for (time, kind) in events_since(&session, since) {
         match kind {
             TraceEventKind::Delivered { to, .. } if to == link(f, f).0 => {
-                assert!(time.since(last) >= delay_us, "not two at a time");
+                assert!(time.since(last) >= delay_us, "one message per delay");
                 last = time;
                 taken += 1;
             }
@@ -152,7 +152,7 @@ fn slow_process_handles_messages_one_at_a_time() {
     assert_eq!(member(&session, f).server().unwrap().inbox_len(), 0);
 }
 
-/// How often the leader's clock makes it send heartbeats to one follower in ten seconds.
+/// Runs for ten seconds and returns the number of heartbeats that one follower receives from the leader.
 fn count_heartbeats(session: &mut Session) -> usize {
     let ends = link(leader(session), followers(session)[0]);
     let since = session.now();
@@ -218,7 +218,7 @@ fn clock_jump_forward_fires_timers_and_backward_delays_them() {
         },
     );
     session.advance(SECOND);
-    assert_ne!(leader(&session), l, "it has sent no heartbeat");
+    assert_ne!(leader(&session), l, "the leader's heartbeats must stop");
     expect_error(
         &mut session,
         Action::JumpClock {

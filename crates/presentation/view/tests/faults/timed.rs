@@ -1,4 +1,4 @@
-//! Faults for a while, and plans.
+//! Tests of faults with a limited duration, and of scheduled actions.
 
 use super::*;
 use quorum_cluster::{Action, ActionError, Links, TraceEventKind};
@@ -7,7 +7,7 @@ use quorum_sim::{ClockRate, DiskOptions, SimTime};
 use quorum_timeline::Session;
 use quorum_view as view;
 
-/// How a machine and the network are set: everything that a fault can change.
+/// Formats everything that a fault can change: whether the member is running, its settings and all link settings.
 fn fault_state(session: &Session, id: NodeId) -> String {
     let member = member(session, id);
     let links: Vec<_> = session
@@ -71,17 +71,11 @@ fn timed_faults_end_exactly_on_time() {
         assert_eq!(shown.len(), 1, "{action:?}");
         assert_eq!((shown[0].at, shown[0].planned), (ends, false));
         session.advance(70 * MS - 1);
-        assert_eq!(
-            fault_state(&session, member),
-            during,
-            "{action:?} ends too early"
-        );
+        let state = fault_state(&session, member);
+        assert_eq!(state, during, "{action:?} ends too early");
         session.advance(1);
-        assert_eq!(
-            fault_state(&session, member),
-            before,
-            "{action:?} does not end"
-        );
+        let state = fault_state(&session, member);
+        assert_eq!(state, before, "{action:?} does not end");
         let ended = events_since(&session, ends)
             .into_iter()
             .any(|(_, kind)| matches!(kind, TraceEventKind::Ended { action: of } if *of == action));
@@ -101,7 +95,7 @@ fn manually_reverted_fault_is_not_reverted_again() {
     act(&mut session, Action::Crash { member });
     let since = session.now();
     session.advance(2 * SECOND);
-    assert_eq!(role(&session, member), None, "the second crash is for good");
+    assert_eq!(role(&session, member), None, "the crash is permanent");
     let ended = |(_, kind): (SimTime, TraceEventKind)| matches!(kind, TraceEventKind::Ended { .. });
     assert!(!events_since(&session, since).into_iter().any(ended));
 }
@@ -116,7 +110,7 @@ fn faults_of_one_kind_overlap_and_each_ends_at_its_own_time() {
     act(&mut session, cut(Links::Of(id), 100));
     assert_eq!(cuts(&session), 4);
     session.advance(100 * MS);
-    assert_eq!(cuts(&session), 2, "the longer one goes on");
+    assert_eq!(cuts(&session), 2, "the longer cut is still active");
     session.advance(200 * MS);
     assert_eq!(cuts(&session), 0);
     let rate = |ppm| Action::SetClockRate {
@@ -137,23 +131,18 @@ fn timed_hold_releases_message() {
     let mut session = cluster(3, 34);
     let ends = link(leader(&session), followers(&session)[0]);
     let flight = next_in_flight(&mut session, ends);
-    act(
-        &mut session,
-        Action::HoldMessage { flight }.during(500 * MS),
-    );
+    let timed_hold = |flight| Action::HoldMessage { flight }.during(500 * MS);
+    act(&mut session, timed_hold(flight));
     session.advance(499 * MS);
     assert_eq!(delivered_at(&session, flight), None);
     session.advance(20 * MS);
     assert!(delivered_at(&session, flight).is_some());
     let flight = next_in_flight(&mut session, ends);
-    act(
-        &mut session,
-        Action::HoldMessage { flight }.during(500 * MS),
-    );
+    act(&mut session, timed_hold(flight));
     act(&mut session, Action::ReleaseMessage { flight });
     act(&mut session, Action::HoldMessage { flight });
     session.advance(SECOND);
-    assert_eq!(delivered_at(&session, flight), None, "held anew, for good");
+    assert_eq!(delivered_at(&session, flight), None, "held indefinitely");
 }
 
 #[test]
@@ -176,9 +165,9 @@ fn scheduled_action_runs_on_time_or_reports_error() {
             TraceEventKind::Refused { reason, .. } => Some(reason),
             _ => None,
         });
-    // The trace keeps the released wording of an error.
+    // The trace keeps the wording that the error had when it was released.
     let expected = format!("infra{member} has crashed already; restart it first");
-    assert_eq!(refused, Some(expected), "the second one comes too late");
+    assert_eq!(refused, Some(expected), "the second crash must fail");
 }
 
 #[test]
