@@ -1,42 +1,37 @@
-//! What a command is, once its words are known.
+//! The kinds of shell command after word expansion: simple command, `for` loop and subshell.
 
 use quorum_shell::filter::FILTERS;
 use quorum_shell::grammar::CommandList;
 
-/// What a command does.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum CommandKind {
-    /// A program with its arguments, or only assignments; and whether it runs without the variables of the shell.
+    /// A simple command: its words (possibly only assignments), and whether it runs with an empty environment.
     Simple(Vec<String>, bool),
-    /// A `for` loop: its variable, the values, and its body.
+    /// A `for` loop: its variable name, values and body.
     For(String, Vec<String>, CommandList),
-    /// A subshell: `( … )` with all variables, or `sh -c` with only these.
+    /// A subshell: `( … )`, which inherits all variables (`None`), or `sh -c`, which gets its own environment.
     Subshell(CommandList, Option<ChildEnvironment>),
 }
 
-/// The variables that a `sh -c` begins with: the exported ones, and those assigned in front of it.
+/// The initial variables of an `sh -c` child shell: the exported ones, plus the assignments that precede `sh`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct ChildEnvironment {
-    /// Without the exported ones, as after `sudo`.
+    /// Whether the exported variables are dropped, as under `sudo`.
     pub clean_env: bool,
-    /// `NAME=value`.
+    /// The `NAME=value` words that precede `sh`.
     pub assignments: Vec<String>,
-    /// `$0`, `$1` and so on.
+    /// The values of `$0`, `$1` and so on.
     pub args: Vec<String>,
 }
 
 impl CommandKind {
-    /// Whether it is a filter, which can read the output of another command as it comes.
+    /// Returns whether the command is a text filter such as `grep`, which can consume piped output as it arrives.
     pub fn is_filter(&self) -> bool {
-        match self {
-            CommandKind::Simple(words, _) => words
-                .first()
-                .is_some_and(|name| FILTERS.contains(&&name[..])),
-            _ => false,
-        }
+        matches!(self, CommandKind::Simple(words, _)
+            if words.first().is_some_and(|name| FILTERS.contains(&&name[..])))
     }
 
-    /// Whether it consists of other commands. Then filters get its output only when all of them have ended.
+    /// Returns whether the command runs other commands. Its output then reaches a pipe only after all have exited.
     pub fn is_compound(&self) -> bool {
         match self {
             CommandKind::Simple(words, _) => words.first().is_some_and(|name| name == "xargs"),

@@ -1,4 +1,4 @@
-//! Tab completion for the last word of a line.
+//! Tab completion for the last word of a command line.
 
 use super::containers::{ENGINES, exec_args};
 use super::programs::PROGRAMS;
@@ -11,14 +11,16 @@ use quorum_shell::filter::FILTERS;
 
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Completion {
-    /// Where the word begins in the line, in bytes.
+    /// The byte offset in the line at which the word being completed starts.
+    #[doc(alias = "start")]
     pub from: usize,
-    /// The candidates, sorted.
+    /// The completion candidates, sorted.
+    #[doc(alias = "candidates")]
     pub words: Vec<String>,
 }
 
 impl Completion {
-    /// The longest prefix that all candidates share.
+    /// Returns the longest common prefix of the candidates.
     pub fn common(&self) -> &str {
         let Some((first, others)) = self.words.split_first() else {
             return "";
@@ -37,15 +39,8 @@ pub(super) fn complete(line: &str, keys: &[String]) -> Completion {
     let last = line.rsplit(char::is_whitespace).next().unwrap_or_default();
     let from = line.len() - last.len();
     let mut before: Vec<String> = line[..from].split_whitespace().map(str::to_owned).collect();
-    let leading = before
-        .iter()
-        .take_while(|word| super::parse_assignment(word).is_some());
-    before.drain(..leading.count());
-    let is_engine = |before: &[String]| {
-        before
-            .first()
-            .is_some_and(|name| ENGINES.contains(&&name[..]))
-    };
+    before.drain(..super::count_assignments(&before));
+    let is_engine = |words: &[String]| matches!(words, [name, ..] if ENGINES.contains(&&name[..]));
     if is_engine(&before)
         && exec_args(&before[1..]).is_some()
         && let Some(inner) = before.iter().position(|word| word == "etcdctl")

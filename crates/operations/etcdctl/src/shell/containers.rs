@@ -1,4 +1,4 @@
-//! `docker` and `crictl`, as far as runbooks use them: to find the container of a member, and to run a command in it.
+//! The `ps` and `exec` subcommands of `docker` and `crictl`, which runbooks use to run commands in etcd's container.
 
 use crate::env::{CONTAINER_ENV_VAR, Env};
 use crate::version::VERSION;
@@ -6,7 +6,7 @@ use quorum_cluster::Member;
 use quorum_raft::NodeId;
 use quorum_shell::options::OptionSpec;
 
-/// The programs that run containers.
+/// The names of the supported container CLIs.
 pub(super) const ENGINES: [&str; 5] = ["docker", "crictl", "podman", "nerdctl", "docker-compose"];
 
 const EXEC_OPTIONS: OptionSpec = OptionSpec {
@@ -35,7 +35,7 @@ const PS_OPTIONS: OptionSpec = OptionSpec {
     ],
 };
 
-/// The subcommand and its arguments, without `compose`, `container`, or the socket that `crictl` is given.
+/// Returns the subcommand and its arguments, skipping `compose`, `container` and `crictl`'s `--runtime-endpoint`.
 fn split_subcommand(args: &[String]) -> Option<(&str, &[String])> {
     let (first, rest) = args.split_first()?;
     match first.as_str() {
@@ -46,29 +46,26 @@ fn split_subcommand(args: &[String]) -> Option<(&str, &[String])> {
     }
 }
 
-/// The arguments after `exec`; `None` for any other subcommand.
+/// Returns the arguments after `exec`, or `None` for any other subcommand.
 pub(super) fn exec_args(args: &[String]) -> Option<&[String]> {
     split_subcommand(args).and_then(|(name, rest)| (name == "exec").then_some(rest))
 }
 
-/// The command that `exec` runs, after the assignments of the variables that it gets. `host_var` gives the value of a
-/// variable for `-e NAME`.
+/// Parses the arguments of `docker exec` into the inner command, prefixed with its environment as `NAME=value` words.
+/// `host_var` looks up the value for `-e NAME`.
 pub(super) fn parse_exec(
     engine: &str,
     args: &[String],
     env: &Env,
     host_var: impl Fn(&str) -> Option<String>,
 ) -> Result<Vec<String>, String> {
-    // The options end at the container: those after it belong to the command.
+    // Options end at the container name; any later ones belong to the inner command.
     let mut end = 0;
     while let Some(option) = args.get(end).filter(|word| word.starts_with('-')) {
         let is_short =
             !option.starts_with("--") && option.find(['e', 'u']) == Some(option.len() - 1);
-        end += if is_short || option == "--env" || option == "--user" {
-            2
-        } else {
-            1
-        };
+        let takes_value = is_short || option == "--env" || option == "--user";
+        end += if takes_value { 2 } else { 1 };
     }
     let (options, rest) = args.split_at(end.min(args.len()));
     let options = EXEC_OPTIONS.parse(&format!("{engine} exec"), options)?;
@@ -77,7 +74,7 @@ pub(super) fn parse_exec(
         [container, command @ ..] => (container.as_str(), command),
         [] => ("", rest),
     };
-    // A `$(…)` that has found no container leaves the command in its place.
+    // If a `$(…)` that should name the container expands to nothing, the command name takes its position.
     if command.is_empty() || ["", "etcdctl", "etcdutl", "sh", "bash"].contains(&container) {
         return Err(format!(
             "{engine} exec: specify a container and a command, as in {engine} exec etcd etcdctl member list; `{engine} ps` lists running containers"
@@ -107,8 +104,8 @@ pub(super) fn parse_exec(
     Ok([&words, command].concat())
 }
 
-/// The member in a container: the one with this name or id, the one on the second machine for `etcd2` or `etcd-2`, and
-/// for any other name the one that the console talks to. `None` without a cluster.
+/// Resolves a container name to a member: by member name or container ID, or by machine number (`etcd2`, `etcd-2`). Any
+/// other name means the member that the console is connected to. Returns `Ok(None)` if there is no cluster.
 fn find_member<'a>(container: &str, env: &'a Env) -> Result<Option<&'a Member>, String> {
     let is_match =
         |member: &&Member| member.name() == container || container_id(member) == container;
@@ -129,13 +126,12 @@ fn find_member<'a>(container: &str, env: &'a Env) -> Result<Option<&'a Member>, 
     })
 }
 
-/// The id of a member's container.
 fn container_id(member: &Member) -> String {
     format!("{:012x}", member.data_dir_owner().member >> 16)
 }
 
-/// Runs a subcommand other than `exec`, and returns its output. `ps` lists the container on the machine that the console
-/// talks to, or that of the member which a filter names.
+/// Runs `docker ps` and returns its output; other subcommands are errors. Lists the container on the console's current
+/// machine, or that of the member named by a filter.
 pub(super) fn run_ps(engine: &str, args: &[String], env: &Env) -> Result<String, String> {
     let Some(("ps" | "ls", args)) = split_subcommand(args) else {
         return Err(format!(
@@ -181,12 +177,8 @@ pub(super) fn run_ps(engine: &str, args: &[String], env: &Env) -> Result<String,
         } else {
             member.name()
         };
-        line(
-            &container_id(member),
-            &format!("etcd:{VERSION}"),
-            state,
-            &name,
-        )
+        let image = format!("etcd:{VERSION}");
+        line(&container_id(member), &image, state, &name)
     });
     Ok(header.into_iter().chain(row).collect())
 }

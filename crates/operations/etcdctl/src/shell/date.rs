@@ -1,4 +1,4 @@
-//! `date`, as that of GNU prints it on a machine whose time zone is UTC.
+//! The `date` utility, matching GNU `date` on a machine whose time zone is UTC.
 
 use quorum_base::calendar::{self, DAY, SECOND, Timestamp};
 use quorum_shell::options::OptionSpec;
@@ -41,7 +41,7 @@ const WEEKDAYS: [&str; 7] = [
     "Saturday",
 ];
 
-/// The line that `date` prints at the moment `now`. `zone` is the variable `TZ`.
+/// Returns the output of `date` at time `now`. `zone` is the value of the `TZ` environment variable.
 pub(super) fn date(args: &[String], now: Timestamp, zone: Option<&str>) -> Result<String, String> {
     let mut formats = Vec::new();
     let mut others = Vec::new();
@@ -106,7 +106,7 @@ fn rfc_3339_format(precision: &str) -> Result<&'static str, String> {
     }
 }
 
-/// The moment that the value of `-d` means, if it is in the years 1000 to 9999.
+/// Parses the value of `date -d` relative to `now`. Returns `None` if unsupported or outside the years 1000–9999.
 fn parse_date(text: &str, now: Timestamp) -> Option<Timestamp> {
     let span = |number: &str, unit: &str| {
         let unit = match unit.strip_suffix('s').unwrap_or(unit) {
@@ -131,7 +131,7 @@ fn parse_date(text: &str, now: Timestamp) -> Option<Timestamp> {
     (1000..=9999).contains(&calendar::year(at)).then_some(at)
 }
 
-/// Replaces each `%…` of a format.
+/// Formats a timestamp by expanding each conversion specification (such as `%F`) in `format`.
 fn strftime(format: &str, at: Timestamp) -> Result<String, String> {
     let mut text = String::new();
     let mut rest = format;
@@ -149,22 +149,22 @@ fn strftime(format: &str, at: Timestamp) -> Result<String, String> {
     Ok(text + rest)
 }
 
-/// What `%` stands for with these flags and this letter.
+/// Expands one `strftime` conversion, such as `%-d` (flags `-`, letter `d`). Returns `None` if it is unsupported.
 fn format_specifier(flags: &str, letter: char, at: Timestamp) -> Option<String> {
     let (year, month, day) = calendar::date(at);
     let seconds = at.rem_euclid(DAY) / SECOND;
     let hour = seconds / 3_600;
-    // The first day of 1970 was a Thursday.
-    let weekday = (at.div_euclid(DAY) + 4).rem_euclid(7);
-    let number = |number: i64, width: usize, default: &str| match if flags.is_empty() {
-        default
-    } else {
-        flags
-    } {
-        "0" => Some(format!("{number:0width$}")),
-        "_" => Some(format!("{number:width$}")),
-        "-" => Some(number.to_string()),
-        _ => None,
+    let days = at.div_euclid(DAY);
+    // 1 January 1970 was a Thursday.
+    let weekday = (days + 4).rem_euclid(7);
+    let number = |number: i64, width: usize, default: &str| {
+        let padding = if flags.is_empty() { default } else { flags };
+        match padding {
+            "0" => Some(format!("{number:0width$}")),
+            "_" => Some(format!("{number:width$}")),
+            "-" => Some(number.to_string()),
+            _ => None,
+        }
     };
     let word = |word: &str| flags.is_empty().then(|| word.to_owned());
     let alias = |format: &str| word(&strftime(format, at).ok()?);
@@ -175,11 +175,7 @@ fn format_specifier(flags: &str, letter: char, at: Timestamp) -> Option<String> 
         'm' => number(month, 2, "0"),
         'd' => number(day, 2, "0"),
         'e' => number(day, 2, "_"),
-        'j' => number(
-            at.div_euclid(DAY) - calendar::days_since_epoch(year, 1, 0),
-            3,
-            "0",
-        ),
+        'j' => number(days - calendar::days_since_epoch(year, 1, 0), 3, "0"),
         'H' => number(hour, 2, "0"),
         'k' => number(hour, 2, "_"),
         'I' => number((hour + 11) % 12 + 1, 2, "0"),
@@ -189,17 +185,14 @@ fn format_specifier(flags: &str, letter: char, at: Timestamp) -> Option<String> 
         's' => number(at.div_euclid(SECOND), 1, "0"),
         'u' => number((weekday + 6) % 7 + 1, 1, "0"),
         'w' => number(weekday, 1, "0"),
-        // A week belongs to the year of its Thursday.
+        // An ISO 8601 week belongs to the year that contains its Thursday.
         'G' | 'V' => {
-            let thursday = at.div_euclid(DAY) - (weekday + 6) % 7 + 3;
+            let thursday = days - (weekday + 6) % 7 + 3;
             let year = calendar::year(thursday * DAY);
+            let week = (thursday - calendar::days_since_epoch(year, 1, 1)) / 7 + 1;
             match letter {
                 'G' => number(year, 4, "0"),
-                _ => number(
-                    (thursday - calendar::days_since_epoch(year, 1, 1)) / 7 + 1,
-                    2,
-                    "0",
-                ),
+                _ => number(week, 2, "0"),
             }
         }
         'N' => {

@@ -1,4 +1,4 @@
-//! Runs a single command: a program, a loop or a subshell.
+//! Executes one expanded shell command: a built-in, a utility, a `for` loop or a subshell.
 
 use super::command_kind::CommandKind;
 use super::containers::{self, ENGINES};
@@ -10,7 +10,8 @@ use super::pipe::Pipe;
 use super::process::Process;
 use super::programs::{self, HELP, PROGRAMS, echo};
 use super::reaction::Reaction;
-use super::{EXIT_NOT_FOUND, LineResult, MAX_WORDS, Shell, job, parse_assignment};
+use super::{EXIT_NOT_FOUND, LineResult, MAX_WORDS, Shell, job};
+use super::{assignments, count_assignments, parse_assignment};
 use crate::certificates;
 use crate::env::Env;
 use crate::etcd_flags::{self, EtcdCommand, Exit};
@@ -19,7 +20,7 @@ use crate::v3;
 use quorum_cluster::DataChange;
 
 impl Shell {
-    /// Starts a command, whose output goes through `filters` as it comes.
+    /// Starts `first` and streams its output through `filters`. Returns `None` if it only pushed a scope to run next.
     pub(super) fn start_command(
         &mut self,
         mut first: ExpandedCommand,
@@ -28,16 +29,16 @@ impl Shell {
         let (streams, outer) = (first.streams, self.effective_streams());
         let input = first.stdin.take();
         if first.kind.is_compound() && input.is_some() {
-            // The first of its commands that reads standard input gets all of it.
+            // The first inner command that reads standard input consumes all of it.
             self.stdin = input.clone().map(|input| (input, false));
         }
         let is_filter = first.kind.is_filter();
         let (words, clean_env) = match first.kind {
             CommandKind::Simple(words, clean_env) => (words, clean_env),
             CommandKind::For(name, values, body) => {
-                let todo = [ScopeStep::ForLoop(name, values.into(), body)].into();
+                let steps = [ScopeStep::ForLoop(name, values.into(), body)].into();
                 return self.push_scope(Scope {
-                    steps: todo,
+                    steps,
                     streams,
                     ..Scope::default()
                 });
@@ -46,11 +47,7 @@ impl Shell {
                 let variables = Some(self.env.variables.clone());
                 if let Some(child) = child {
                     self.env.clear_uninherited_vars(child.clean_env);
-                    for (name, value) in child
-                        .assignments
-                        .iter()
-                        .filter_map(|word| parse_assignment(word))
-                    {
+                    for (name, value) in assignments(&child.assignments) {
                         self.env.export(name, value);
                     }
                     for (index, value) in child.args.iter().enumerate() {
@@ -80,15 +77,12 @@ impl Shell {
                 Err(why) => Some(self.fail_unsupported(&why, 1)),
             };
         }
+        let mut source = streams;
         if is_filter {
             let kind = CommandKind::Simple(words.clone(), clean_env);
             filters.insert(0, ExpandedCommand { kind, ..first });
+            source = Default::default();
         }
-        let source = if is_filter {
-            Default::default()
-        } else {
-            streams
-        };
         let mut pipe = match Pipe::new(source, &filters, outer, &self.env) {
             Ok(pipe) => pipe,
             Err((code, why)) => return Some(self.fail_unsupported(&why, code)),
@@ -121,26 +115,20 @@ impl Shell {
         })
     }
 
-    /// What a program sees: the variables, unless `sudo` or `kubectl` hide them, and those `assigned` before its name.
-    fn child_env<'a>(
-        &self,
-        clean_env: bool,
-        assigned: impl Iterator<Item = (&'a str, &'a str)>,
-    ) -> Env {
+    /// Returns a command's environment: the shell's variables (none if `clean_env`), plus the `NAME=value` words.
+    fn child_env(&self, clean_env: bool, assigned: &[String]) -> Env {
         let mut env = self.env.clone();
         if clean_env {
             env.clear_uninherited_vars(true);
         }
-        for (name, value) in assigned {
+        for (name, value) in assignments(assigned) {
             env.export(name, value);
         }
         env
     }
 
-    /// Runs a program.
-    ///
-    /// # Errors
-    /// The exit code and the error message, if there is nothing else to print.
+    /// Runs a simple command with `input` as its standard input; `open` means that more input may follow. An error
+    /// holds the exit status and message of a command that printed nothing else.
     fn run_simple_command(
         &mut self,
         words: Vec<String>,
@@ -149,14 +137,9 @@ impl Shell {
         open: bool,
     ) -> Result<LineResult, Exit> {
         let failed = |why: String| (1, why);
-        let leading = words
-            .iter()
-            .map_while(|word| parse_assignment(word))
-            .count();
-        let (assigned, words) = words.split_at(leading);
-        let assigned = assigned.iter().filter_map(|word| parse_assignment(word));
+        let (assigned, words) = words.split_at(count_assignments(&words));
         let [program, args @ ..] = words else {
-            for (name, value) in assigned {
+            for (name, value) in assignments(assigned) {
                 self.env.assign(name, value);
             }
             return Ok(self.finish(Output::default(), self.status));
@@ -225,7 +208,7 @@ impl Shell {
                     sleeps: Some(programs::parse_sleep_us(args).map_err(failed)?),
                     ..Reaction::default()
                 };
-                // It ends when the caller says that the time is over.
+                // The caller ends the process once the time has elapsed.
                 return Ok(LineResult::Begun(Box::default(), reaction));
             }
             "jobs" | "fg" | "bg" | "kill" => {
@@ -281,7 +264,7 @@ impl Shell {
         Ok(self.finish(out, 0))
     }
 
-    /// A command has ended that changes data directories or certificates, if there are changes.
+    /// Finishes a command, first handing its `changes` to data directories or certificates (if any) to the caller.
     fn finish_with_changes(
         &mut self,
         output: Output,
@@ -318,11 +301,8 @@ impl Shell {
     }
 }
 
-/// A command that ends as soon as the caller has carried out its reaction.
+/// Returns the result for a command that exits with `code` as soon as the caller has applied `reaction`.
 fn exit_after_reaction(reaction: Reaction, code: u8) -> LineResult {
-    let exit = Some(code);
-    LineResult::Begun(
-        Box::new(Process::ended(code)),
-        Reaction { exit, ..reaction },
-    )
+    let (process, exit) = (Box::new(Process::ended(code)), Some(code));
+    LineResult::Begun(process, Reaction { exit, ..reaction })
 }

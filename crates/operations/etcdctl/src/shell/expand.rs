@@ -1,48 +1,47 @@
-//! Expands words as bash does: variables, `$(…)`, braces such as `{a,b}`, and patterns for file names such as `*.db`.
+//! Word expansion as in bash: parameters, command substitution, field splitting, braces (`{a,b}`) and globs (`*.db`).
 
 use super::MAX_WORDS;
 use crate::env::Env;
 use crate::paths::HOME;
 use quorum_shell::grammar::{CommandList, Word, WordPart, is_name, unsupported_parameter};
 
-/// Why words cannot be expanded.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum ExpandError {
-    /// The commands of a `$(…)` have to run first, for their output.
+    /// A command substitution (`$(…)`) must run first; expansion is then retried with its output.
     NeedsSubstitution(CommandList),
-    /// An error message.
+    /// An unsupported parameter, a bad redirection or too many words, with the error message.
     Invalid(String),
-    /// Why the command behind `docker exec` or the like cannot be run.
+    /// The command inside a wrapper such as `docker exec` cannot be run, with the error message.
     CannotRun(String),
 }
 
 pub(super) struct Expander<'a> {
     pub env: &'a Env,
-    /// The output of each `$(…)` that has run, in order.
+    /// The outputs of the command substitutions (`$(…)`) that have already run, in order.
     pub substitutions: std::slice::Iter<'a, String>,
 }
 
-/// A character of a word, and which special meaning it may have.
+/// A character of a shell word, with the quoting that decides whether it is special in globs and braces.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct WordChar(char, Quoting);
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Quoting {
-    /// No special meaning: it was in quotes.
+    /// Inside quotes, and therefore always literal.
     Quoted,
-    /// It may be part of a pattern for file names: it comes from a variable or `$(…)` without quotes.
+    /// The result of an unquoted variable or `$(…)`: special in globs, but not in brace expansion.
     FromExpansion,
-    /// It may be part of a pattern, or of braces to expand: it was typed without quotes.
+    /// Typed without quotes: special in both globs and brace expansion.
     Unquoted,
 }
 
 type Field = Vec<WordChar>;
 
 impl Expander<'_> {
-    /// Expands the words of a command. Each may become several words, or none.
+    /// Expands the words of a command. Each word yields zero or more fields.
     pub fn expand_words(&mut self, words: &[Word]) -> Result<Vec<String>, ExpandError> {
         let mut all = Vec::new();
-        // Assignments come first, or after `export`. Their values are not split into words.
+        // Assignments precede the command name or follow `export`. Their values undergo no field splitting.
         let (mut assigns, mut exports) = (true, false);
         for word in words {
             if assigns && let Some(WordPart::Unquoted(prefix)) = word.first() {
@@ -57,12 +56,11 @@ impl Expander<'_> {
             let mut fields = Vec::new();
             self.split_fields(word, &mut fields)?;
             for field in fields {
-                let mut each = Vec::new();
-                expand_braces(&field, &mut each)?;
-                all.extend(
-                    each.iter()
-                        .flat_map(|chars| expand_pathname(chars, self.env)),
-                );
+                let mut variants = Vec::new();
+                expand_braces(&field, &mut variants)?;
+                for variant in &variants {
+                    all.extend(expand_pathname(variant, self.env));
+                }
             }
             if all.len() > MAX_WORDS {
                 return Err(too_many_words());
@@ -71,16 +69,11 @@ impl Expander<'_> {
         Ok(all)
     }
 
-    /// Expands only variables and `$(…)`. The result stays one word.
+    /// Performs only parameter expansion and command substitution, without field splitting or globbing.
     pub fn expand_unsplit(&mut self, word: &Word) -> Result<String, ExpandError> {
         let mut text = String::new();
         for part in word {
-            match part {
-                WordPart::Unquoted(plain) | WordPart::Quoted(plain) => text.push_str(plain),
-                WordPart::Parameter(..) | WordPart::CommandSubstitution(..) => {
-                    text.push_str(&self.expand_part(part)?)
-                }
-            }
+            text.push_str(&self.expand_part(part)?);
         }
         Ok(text)
     }
@@ -102,7 +95,7 @@ impl Expander<'_> {
         })
     }
 
-    /// Splits a word at blanks in the values of variables and `$(…)`, unless those are in quotes.
+    /// Expands a word and appends its fields, splitting at whitespace in the results of unquoted variables and `$(…)`.
     fn split_fields(&mut self, word: &Word, fields: &mut Vec<Field>) -> Result<(), ExpandError> {
         let mut field: Option<Field> = None;
         for part in word {
@@ -138,7 +131,7 @@ fn too_many_words() -> ExpandError {
     ))
 }
 
-/// Brace expansion: `k{1..3}` becomes `k1`, `k2` and `k3`, and `{a,b}` becomes `a` and `b`.
+/// Performs brace expansion, appending the results to `all`: `k{1..3}` yields `k1 k2 k3`, and `{a,b}` yields `a b`.
 fn expand_braces(word: &[WordChar], all: &mut Vec<Field>) -> Result<(), ExpandError> {
     let is_bare = |letter: &WordChar, c: char| *letter == WordChar(c, Quoting::Unquoted);
     for (open, _) in word.iter().enumerate().filter(|(_, l)| is_bare(l, '{')) {
@@ -164,10 +157,8 @@ fn expand_braces(word: &[WordChar], all: &mut Vec<Field>) -> Result<(), ExpandEr
             },
             _ => {
                 let ends = splits[1..].iter().chain([&close]);
-                let parts = splits.iter().zip(ends);
-                parts
-                    .map(|(from, to)| word[from + 1..*to].to_vec())
-                    .collect()
+                let choice = |(from, to): (&usize, &usize)| word[from + 1..*to].to_vec();
+                splits.iter().zip(ends).map(choice).collect()
             }
         };
         for choice in choices {
@@ -183,10 +174,10 @@ fn expand_braces(word: &[WordChar], all: &mut Vec<Field>) -> Result<(), ExpandEr
     Ok(())
 }
 
-/// The longest numbers of a range such as `{01..10}`.
+/// The maximum width of the zero-padded numbers in a brace range such as `{01..10}`.
 const MAX_RANGE_DIGITS: usize = 100;
 
-/// The words of `{1..3}`, `{01..10..3}` or `{a..c}`; `None` if it is no such range.
+/// Expands the inside of a brace range such as `{1..3}`, `{01..10..3}` or `{a..c}`. Returns `None` if it isn't a range.
 fn expand_range(inside: &[WordChar]) -> Result<Option<Vec<Field>>, ExpandError> {
     let text: String = inside.iter().map(|letter| letter.0).collect();
     let parts: Vec<&str> = text.split("..").collect();
@@ -202,19 +193,17 @@ fn expand_range(inside: &[WordChar]) -> Result<Option<Vec<Field>>, ExpandError> 
     let Some(((from, to), step)) = ends.zip(step) else {
         return Ok(None);
     };
-    // The sign of the step says nothing, and 0 is 1.
+    // The sign of the step is ignored, and a step of 0 means 1.
     let step = step.unsigned_abs().max(1);
     let count = from.abs_diff(to) / step;
-    // With a zero in front of one end, all numbers are as long as the longer one.
+    // If either bound has a leading zero, all numbers are padded to the width of the longer bound.
     let has_zeros = |end: &str| {
         let digits = end.trim_start_matches('-');
         digits.len() > 1 && digits.starts_with('0')
     };
-    let width = if has_zeros(first) || has_zeros(last) {
-        first.len().max(last.len())
-    } else {
-        0
-    };
+    let is_padded = has_zeros(first) || has_zeros(last);
+    let longest = first.len().max(last.len());
+    let width = if is_padded { longest } else { 0 };
     if count > MAX_WORDS as u64 || width > MAX_RANGE_DIGITS {
         return Err(too_many_words());
     }
@@ -233,14 +222,14 @@ fn expand_range(inside: &[WordChar]) -> Result<Option<Vec<Field>>, ExpandError> 
     Ok(Some((0..=count).map(word).collect()))
 }
 
-/// The files that match a pattern. If there are none, or the word is not a pattern, the word itself.
+/// Returns the paths that match a glob pattern, or the word itself if it isn't a pattern or nothing matches.
 fn expand_pathname(word: &[WordChar], env: &Env) -> Vec<String> {
     let text: String = word.iter().map(|letter| letter.0).collect();
     let is_pattern = |letter: &WordChar| letter.1 != Quoting::Quoted && "*?[".contains(letter.0);
     if !word.iter().any(is_pattern) {
         return vec![text];
     }
-    // Names in the home directory are matched without it.
+    // Relative patterns are matched against paths relative to the home directory.
     let (prefix, base) = match text.starts_with('/') {
         true => ("/", "/".to_owned()),
         false if text.starts_with("./") => ("./", format!("{HOME}/")),
@@ -256,15 +245,14 @@ fn expand_pathname(word: &[WordChar], env: &Env) -> Vec<String> {
     if found.is_empty() { vec![text] } else { found }
 }
 
-/// Whether a file name matches a pattern. `at_start`: at the start of a name, or after a `/`, no wildcard matches a dot.
+/// Returns whether a path matches a glob. At the start of a path component (`at_start`), wildcards don't match a dot.
 fn glob_matches(pattern: &[WordChar], name: &[char], at_start: bool) -> bool {
     let Some((WordChar(symbol, quoting), rest)) = pattern.split_first() else {
         return name.is_empty();
     };
     let special = *quoting != Quoting::Quoted;
-    let matchable = name
-        .first()
-        .filter(|c| **c != '/' && !(at_start && **c == '.'));
+    let is_matchable = |c: &&char| **c != '/' && !(at_start && **c == '.');
+    let matchable = name.first().filter(is_matchable);
     match symbol {
         '*' if special => {
             glob_matches(rest, name, at_start)
@@ -278,11 +266,11 @@ fn glob_matches(pattern: &[WordChar], name: &[char], at_start: bool) -> bool {
     }
 }
 
-/// Parses `[…]` after its first bracket: the test for a character, and the rest of the pattern.
+/// Parses a glob's bracket expression after its `[`. Returns a predicate for one character, and the remaining pattern.
 fn parse_bracket_expr(pattern: &[WordChar]) -> Option<(impl Fn(char) -> bool + '_, &[WordChar])> {
     let negated = matches!(pattern.first(), Some(WordChar('!' | '^', _)));
     let inside = &pattern[usize::from(negated)..];
-    // A `]` that comes first is an ordinary character.
+    // A leading `]` is literal.
     let end = inside.iter().skip(1).position(|letter| letter.0 == ']')? + 1;
     let (inside, rest) = inside.split_at(end);
     let contains = move |c: char| {

@@ -1,4 +1,4 @@
-//! Commands after the expansion of their words.
+//! Shell commands after word expansion, with their redirections resolved.
 
 use super::command_kind::CommandKind;
 use super::expand::{ExpandError, Expander};
@@ -7,21 +7,21 @@ use super::wrappers::strip_wrappers;
 use crate::env::Env;
 use quorum_shell::grammar::{Redirect, ShellCommand, ShellCommandKind};
 
-/// A command whose words and redirections are known.
+/// A shell command whose words are expanded and whose redirections are resolved.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct ExpandedCommand {
     pub kind: CommandKind,
-    /// Redirections, except that to a file.
+    /// The destinations of stdout and stderr, apart from a redirection to a file.
     pub streams: Streams,
-    /// The file of `> FILE`, and whether to append to it (`>>`).
+    /// The target of `> FILE`, and whether to append to it (`>>`).
     pub output_file: Option<(String, bool)>,
-    /// Standard input, if it is redirected or comes through a pipe.
+    /// The contents of standard input, if it is redirected or piped.
     pub stdin: Option<String>,
-    /// See [`Shell::command_text`](super::Shell::command_text).
+    /// The command as the console displays it; see [`Shell::command_text`](super::Shell::command_text).
     pub text: String,
 }
 
-/// Expands the words of a command, and resolves its redirections.
+/// Expands the words of a command and resolves its redirections.
 pub(super) fn expand_command(
     command: &ShellCommand,
     expander: &mut Expander<'_>,
@@ -38,8 +38,8 @@ pub(super) fn expand_command(
         }
         ShellCommandKind::Subshell(list) => CommandKind::Subshell(list.clone(), None),
     };
-    let typed = match &kind {
-        // The values of variables say more than their names, and a `sudo` in front says nothing here.
+    let text = match &kind {
+        // Show expanded values, which are more informative than variable names, and omit wrappers such as `sudo`.
         CommandKind::Simple(words, _)
             if command.text.contains(['$', '`', '*', '{']) || words.len() < word_count =>
         {
@@ -53,7 +53,7 @@ pub(super) fn expand_command(
         streams: Streams::default(),
         output_file: None,
         stdin: None,
-        text: typed,
+        text,
     };
     for redirect in &command.redirects {
         expanded.apply_redirect(redirect, expander)?;
@@ -108,7 +108,7 @@ impl ExpandedCommand {
     }
 }
 
-/// Reads a text file.
+/// Reads a text file from the simulated file system.
 pub(super) fn read_file(path: &str, env: &Env) -> Result<String, String> {
     match env.read_file(path) {
         _ if path == "/dev/null" => Ok(String::new()),

@@ -1,4 +1,4 @@
-//! `ls`, `mkdir`, `cp`, `mv` and `rm`, for data directories, snapshots and text files.
+//! The file utilities `ls`, `mkdir`, `cp`, `mv` and `rm`, for simulated data directories, snapshots and text files.
 
 use crate::env::Env;
 use crate::output::{Output, Stream};
@@ -7,27 +7,21 @@ use quorum_base::SharedSort;
 use quorum_cluster::{DataChange, DataCopy};
 use quorum_shell::options::{OptionSpec, ParsedArgs, flags_only};
 
-/// The tools, with the options that they know.
+const CP_RM_LONG_OPTIONS: &[(&str, char)] = &[("recursive", 'r'), ("force", 'f')];
+
+/// The name and supported options of each file utility.
 pub(super) const FILE_UTILITIES: [(&str, OptionSpec); 5] = [
     ("ls", flags_only("1a", &[("all", 'a')])),
     ("mkdir", flags_only("p", &[("parents", 'p')])),
-    (
-        "cp",
-        flags_only("rRafp", &[("recursive", 'r'), ("force", 'f')]),
-    ),
+    ("cp", flags_only("rRafp", CP_RM_LONG_OPTIONS)),
     ("mv", flags_only("f", &[("force", 'f')])),
-    (
-        "rm",
-        flags_only("rRf", &[("recursive", 'r'), ("force", 'f')]),
-    ),
+    ("rm", flags_only("rRf", CP_RM_LONG_OPTIONS)),
 ];
 
 const NO_SUCH_FILE: &str = "No such file or directory";
 
-/// Runs a tool. Returns its output, its exit code, and the changes to data directories, which the caller makes.
-///
-/// # Errors
-/// Why an option is refused.
+/// Runs a file utility. Returns its output, its exit status, and the data directory changes for the caller to apply.
+/// Fails only on an unsupported option.
 pub(super) fn run(
     program: &str,
     spec: &OptionSpec,
@@ -65,13 +59,13 @@ pub(super) fn run(
     Ok((tool.out, code, tool.changes))
 }
 
-/// A tool that runs.
+/// One invocation of `ls`, `mkdir`, `cp`, `mv` or `rm`.
 struct FileUtility<'a> {
     program: &'a str,
     options: &'a ParsedArgs<'a>,
     env: &'a mut Env,
     out: Output,
-    /// What it does to data directories.
+    /// The changes to members' data directories, for the caller to apply.
     changes: Vec<DataChange>,
 }
 
@@ -81,9 +75,7 @@ impl FileUtility<'_> {
     }
 
     fn is_recursive(&self) -> bool {
-        ['r', 'R', 'a']
-            .iter()
-            .any(|letter| self.options.has(*letter))
+        "rRa".chars().any(|letter| self.options.has(letter))
     }
 
     fn list(&mut self, names: &[&str]) {
@@ -141,29 +133,25 @@ impl FileUtility<'_> {
                 let is_kept = data.is_empty() && self.env.path_exists(name);
                 self.changes
                     .extend(data.into_iter().map(DataChange::Remove));
-                if is_kept {
-                    "this console cannot remove system files or part of a member's data"
-                } else {
+                if !is_kept {
                     return;
                 }
+                "this console cannot remove system files or part of a member's data"
             }
         };
         self.print_error(&format!("cannot remove '{name}': {why}"));
     }
 
-    /// Copies or moves a file or a directory: into `to`, if that is a directory.
+    /// Copies or moves `from` to `to`, or into `to` if that is a directory.
     fn copy_or_move(&mut self, from: &str, to: &str) {
         let (mut source, mut target) = (absolute(from), absolute(to));
-        // `old/.` is only what `old` contains.
+        // A source such as `old/.` means the contents of `old`.
         if self.env.is_directory(to) && !from.ends_with("/.") {
             target = absolute(&format!("{target}/{}", split_parent(&source).1));
         }
-        // A data directory contains nothing but `member`.
-        let ends = (
-            source.strip_suffix("/member"),
-            target.strip_suffix("/member"),
-        );
-        if let (Some(data), Some(copy)) = ends
+        // A data directory contains only `member`, so copying that copies the data directory.
+        if let Some(data) = source.strip_suffix("/member")
+            && let Some(copy) = target.strip_suffix("/member")
             && self.env.is_data_dir_locked(data).is_some()
         {
             (source, target) = (data.to_owned(), copy.to_owned());
@@ -196,7 +184,7 @@ impl FileUtility<'_> {
         self.print_error(&why);
     }
 
-    /// Returns whether there is anything that can be copied.
+    /// Copies `source` to `target`, then removes `source` for `mv`. Returns `false` if there was nothing to copy.
     fn try_copy(&mut self, source: &str, target: &str) -> bool {
         let data = self.env.data_dirs_within(source);
         let copied = self.env.copy_path(source, target) || !data.is_empty();

@@ -1,7 +1,7 @@
-//! What `!` stands for in a line that is typed.
+//! History expansion as in bash: `!!` and `!$`.
 
-/// Replaces `!!` with the last line, and `!$` with its last word. `pending`: the lines typed before of the same command,
-/// which may have opened a quote.
+/// Replaces `!!` in `line` with the previous command (`last`), and `!$` with its last word. `pending` holds the earlier
+/// lines of a multi-line command, which may have left a quote open.
 pub(super) fn expand(pending: &str, line: &str, last: Option<&str>) -> Result<String, String> {
     let mut text = String::new();
     let mut quote = None;
@@ -17,7 +17,7 @@ pub(super) fn expand(pending: &str, line: &str, last: Option<&str>) -> Result<St
             None => true,
             Some(next) => next.is_whitespace() || "=(".contains(next) || quote == Some(next),
         };
-        // `[!a]` and `$!` mean something else.
+        // The `!` in `[!a]` and `$!` is not a history expansion.
         let is_plain = is_plain || matches!(prev, Some('\\' | '[' | '$' | '{'));
         if c != '!' || is_plain || quote == Some('\'') {
             quote = next_quote_state(quote, prev, c);
@@ -44,7 +44,7 @@ fn event_not_found(event: Option<char>) -> String {
     )
 }
 
-/// The quote that is open after this character.
+/// Returns the quote character that is open after `c`, given the one that was `open` before it.
 fn next_quote_state(open: Option<char>, prev: Option<char>, c: char) -> Option<char> {
     match (open, c) {
         (Some('\''), '\'') => None,
@@ -56,11 +56,11 @@ fn next_quote_state(open: Option<char>, prev: Option<char>, c: char) -> Option<c
     }
 }
 
-/// The last word of a line as it was typed, with its quotes.
+/// Returns the last word of a command line as typed, including its quotes.
 fn last_word(line: &str) -> &str {
     let line = line.trim_end();
     let (mut quote, mut prev, mut from) = (None, None, 0);
-    // Signs such as `;` and `&&` are words of their own.
+    // Operators such as `;` and `&&` count as separate words.
     let mut kind = ' ';
     for (at, c) in line.char_indices() {
         let class = match (quote, c) {

@@ -1,4 +1,4 @@
-//! Runs a parsed line step by step, with a stack of scopes for what has to end first.
+//! The shell interpreter: runs a parsed command line step by step, with a stack of scopes for nested constructs.
 
 use super::command_kind::CommandKind;
 use super::expand::{ExpandError, Expander};
@@ -11,54 +11,53 @@ use crate::output::{Output, Stream};
 use quorum_shell::grammar::{CommandList, Pipeline, RunWhen};
 use std::collections::VecDeque;
 
-/// How deep `$(…)`, subshells and loops may be nested.
+/// The maximum nesting depth of command substitutions, subshells and loops.
 const MAX_SCOPE_DEPTH: usize = 50;
-/// The exit code of `xargs` if a command has failed.
+/// The exit status of `xargs` if any of its commands failed.
 const EXIT_XARGS_FAILED: u8 = 123;
 
-/// An entry of the shell's stack: steps that run one after the other.
+/// A frame of the shell's execution stack: the remaining steps of a command line, subshell, loop or `$(…)`.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub(super) struct Scope {
     pub steps: VecDeque<ScopeStep>,
-    /// The output of each `$(…)` of the next command that has run.
+    /// The outputs of the command substitutions that have already run for the next pipeline.
     pub substitutions: Vec<String>,
     pub capture: Capture,
     pub output: String,
-    /// Redirections of all its commands, as in `( … ) 2>&1`.
+    /// The redirections that apply to all commands in the scope, as in `( … ) 2>&1`.
     pub streams: Streams,
-    /// The variables to restore when it ends, as after a subshell.
+    /// The variables to restore when the scope ends; set for subshells and `$(…)`.
     pub saved_variables: Option<Variables>,
-    /// In a `$(…)`: why the console could not run one of its commands, and the exit code.
+    /// The error message and exit status of the first unsupported command, if the scope is a `$(…)`.
     pub unsupported_command: Option<(String, u8)>,
 }
 
-/// Where the output of a scope goes.
+/// The destination of a shell scope's standard output.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub(super) enum Capture {
-    /// Where the output of the scope around it goes.
+    /// Output goes to the destination of the enclosing scope.
     #[default]
     Inherit,
-    /// A `$(…)`.
+    /// Output becomes the value of a command substitution (`$(…)`).
     Substitution,
-    /// The rest of a pipeline, which runs next.
+    /// Output is piped to the remaining commands of a pipeline, which run next.
     Pipe(Vec<ExpandedCommand>),
-    /// A file, and whether to append to it.
+    /// Output is written to a file: its path, and whether to append.
     File(String, bool),
 }
 
-/// A step of a scope.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum ScopeStep {
     Pipeline(Pipeline),
-    /// A `for` loop that has begun: its variable, the values that are left, and its body.
+    /// A running `for` loop: its variable name, remaining values and body.
     ForLoop(String, VecDeque<String>, CommandList),
-    /// A pipeline after expansion.
+    /// A pipeline whose words are already expanded.
     Expanded(Vec<ExpandedCommand>),
-    /// The commands that are left of an `xargs`, and whether one has failed; `None` before the first.
+    /// A running `xargs`: its remaining commands, and whether any has failed (`None` before the first has run).
     Xargs(VecDeque<Vec<String>>, Option<bool>),
-    /// A remark on the line, for standard error.
+    /// A warning about the command line, to print to standard error.
     Warning(String),
-    /// Only the caller of the shell can do these.
+    /// A `clear` command, deferred (like `Job`) until the caller has received the earlier output.
     Clear,
     Job(JobCommand),
 }
@@ -71,14 +70,14 @@ impl Scope {
         }
     }
 
-    /// Whether it has no steps left, no output to hand on and no variables to restore.
+    /// Returns whether the scope has no remaining steps, captures no output and has no variables to restore.
     pub fn is_finished(&self) -> bool {
         self.steps.is_empty() && self.capture == Capture::Inherit && self.saved_variables.is_none()
     }
 }
 
 impl Shell {
-    /// Runs the line until the caller has something to do, or nothing is left.
+    /// Runs the command line until it ends or the caller must act, for example to drive a process.
     pub(super) fn run_steps(&mut self) -> LineResult {
         let mut out = Output::default();
         loop {
@@ -116,7 +115,7 @@ impl Shell {
                     reaction.output = out;
                     return LineResult::Begun(process, reaction);
                 }
-                // The output so far is shown first. This step runs again after it.
+                // Return the output so far first, and requeue this step.
                 Some(LineResult::Clear) if !out.texts.is_empty() => {
                     self.prepend_step(ScopeStep::Clear);
                     return LineResult::Done(out, self.status);
@@ -130,7 +129,7 @@ impl Shell {
         }
     }
 
-    /// Removes the innermost scope, whose steps have run: restores variables, and hands on its output.
+    /// Pops the finished innermost scope, restores its saved variables and delivers its captured output.
     fn pop_scope(&mut self) {
         let Some(scope) = self.scopes.pop() else {
             return;
@@ -157,32 +156,30 @@ impl Shell {
         }
     }
 
-    /// Refuses a command that this console does not have, or not in this form. In a `$(…)` that stops the line: on a real
-    /// machine the command would print something, and without that the line would mean something else.
+    /// Fails a command that the console doesn't support. Inside `$(…)`, this also aborts the command line: on a real
+    /// machine the command would print something, and without that output the line would mean something else.
     pub(super) fn fail_unsupported(&mut self, why: &str, code: u8) -> LineResult {
         if let Some(scope) = self.substitution_scope() {
-            let first = why.split(". ").next().unwrap_or(why);
-            scope
-                .unsupported_command
-                .get_or_insert((first.to_owned(), code));
+            let summary = why.split(". ").next().unwrap_or(why).to_owned();
+            scope.unsupported_command.get_or_insert((summary, code));
         }
         self.fail(why, code)
     }
 
-    /// The innermost `$(…)` that runs.
+    /// Returns the scope of the innermost running command substitution (`$(…)`).
     fn substitution_scope(&mut self) -> Option<&mut Scope> {
         let mut scopes = self.scopes.iter_mut();
         scopes.rfind(|scope| scope.capture == Capture::Substitution)
     }
 
-    /// Adds a step before all others.
+    /// Queues `step` to run next in the innermost scope.
     pub(super) fn prepend_step(&mut self, step: ScopeStep) {
         if let Some(scope) = self.scopes.last_mut() {
             scope.steps.push_front(step);
         }
     }
 
-    /// Adds a scope, which runs before anything else. `Some`: an error, since too many are nested.
+    /// Pushes a scope to run next. Returns `None`, or a failed result if the nesting limit is exceeded.
     pub(super) fn push_scope(&mut self, scope: Scope) -> Option<LineResult> {
         if self.scopes.len() >= MAX_SCOPE_DEPTH {
             self.abandon();
@@ -192,14 +189,13 @@ impl Shell {
         None
     }
 
-    /// Whether output is captured now, for a `$(…)`, a pipeline or a file.
+    /// Returns whether stdout is being captured for a `$(…)`, a pipe or a file.
     pub(super) fn is_capturing(&self) -> bool {
-        self.scopes
-            .iter()
-            .any(|scope| scope.capture != Capture::Inherit)
+        let captures = |scope: &Scope| scope.capture != Capture::Inherit;
+        self.scopes.iter().any(captures)
     }
 
-    /// Adds to the output of the innermost scope that captures it.
+    /// Appends `text` to the output of the innermost capturing scope.
     pub(super) fn capture_output(&mut self, text: &str) {
         let mut readers = self.scopes.iter_mut().rev();
         if let Some(scope) = readers.find(|scope| scope.capture != Capture::Inherit) {
@@ -207,7 +203,7 @@ impl Shell {
         }
     }
 
-    /// The redirections of all scopes up to the one that captures output.
+    /// Returns the combined redirections of the enclosing scopes, up to the innermost one that captures output.
     pub(super) fn effective_streams(&self) -> Streams {
         let mut streams = Streams::default();
         for scope in self.scopes.iter().rev() {
@@ -219,7 +215,7 @@ impl Shell {
         streams
     }
 
-    /// Runs a step. `None`: the caller has nothing to do, and the next step follows.
+    /// Runs one step. Returns `None` if there is nothing to report and the next step can run.
     fn run_step(&mut self, step: ScopeStep) -> Option<LineResult> {
         match step {
             ScopeStep::Pipeline(pipeline) => self.expand_and_run(pipeline),
@@ -231,22 +227,18 @@ impl Shell {
                 let value = left.pop_front()?;
                 self.env.assign(&name, &value);
                 self.prepend_step(ScopeStep::ForLoop(name, left, body.clone()));
-                body.iter()
-                    .rev()
-                    .for_each(|pipeline| self.prepend_step(ScopeStep::Pipeline(pipeline.clone())));
+                for pipeline in body.iter().rev() {
+                    self.prepend_step(ScopeStep::Pipeline(pipeline.clone()));
+                }
                 None
             }
             ScopeStep::Xargs(mut left, failed) => {
-                let failed = failed.map(|failed| failed || self.status != 0);
+                let failed = failed.is_some_and(|failed| failed || self.status != 0);
                 let Some(words) = left.pop_front() else {
-                    self.status = if failed == Some(true) {
-                        EXIT_XARGS_FAILED
-                    } else {
-                        0
-                    };
+                    self.status = if failed { EXIT_XARGS_FAILED } else { 0 };
                     return None;
                 };
-                self.prepend_step(ScopeStep::Xargs(left, failed.or(Some(false))));
+                self.prepend_step(ScopeStep::Xargs(left, Some(failed)));
                 let kind = match strip_wrappers(words, &self.env) {
                     Ok(kind) => kind,
                     Err(why) => return Some(self.fail_unsupported(&why, EXIT_USAGE)),
@@ -269,7 +261,7 @@ impl Shell {
         }
     }
 
-    /// Expands the words of a pipeline and runs it, if its `&&` or `||` allows that.
+    /// Expands and runs a pipeline, unless the preceding `&&` or `||` short-circuits it.
     fn expand_and_run(&mut self, pipeline: Pipeline) -> Option<LineResult> {
         let should_run = match pipeline.when {
             RunWhen::Always => true,
@@ -279,17 +271,14 @@ impl Shell {
         if !should_run {
             return None;
         }
-        let failed = self.status;
+        let last = self.status;
         if pipeline.when == RunWhen::Failure
             && let Some(scope) = self.substitution_scope()
         {
-            // `$(hostname || echo here)` provides for it.
-            scope
-                .unsupported_command
-                .take_if(|(_, code)| *code == failed);
+            // `||` handles the failure of an unsupported command, as in `$(hostname || echo here)`.
+            scope.unsupported_command.take_if(|(_, code)| *code == last);
         }
-        let status = self.status.to_string();
-        self.env.assign("?", &status);
+        self.env.assign("?", &last.to_string());
         let values = std::mem::take(&mut self.scopes.last_mut()?.substitutions);
         let mut expander = Expander {
             env: &self.env,
@@ -301,20 +290,17 @@ impl Shell {
             .collect();
         match commands {
             Ok(commands) => {
-                // `A=$(false)` keeps the exit code of the `$(…)`, as in bash.
+                // `A=$(false)` keeps the exit status of the command substitution, as in bash.
                 self.status = if values.is_empty() { 0 } else { self.status };
                 self.run_pipeline(commands, pipeline.background)
             }
             Err(ExpandError::Invalid(why)) => Some(self.fail(&why, 1)),
             Err(ExpandError::CannotRun(why)) => Some(self.fail_unsupported(&why, 1)),
             Err(ExpandError::NeedsSubstitution(list)) => {
-                let scope = self.scopes.last_mut()?;
-                scope.substitutions = values;
-                // `&&` and `||` have been checked: the exit code of the `$(…)` must not count for them.
+                self.scopes.last_mut()?.substitutions = values;
+                // `&&` and `||` are already evaluated; the exit status of the `$(…)` must not affect the retry.
                 let when = RunWhen::Always;
-                scope
-                    .steps
-                    .push_front(ScopeStep::Pipeline(Pipeline { when, ..pipeline }));
+                self.prepend_step(ScopeStep::Pipeline(Pipeline { when, ..pipeline }));
                 self.push_scope(Scope {
                     capture: Capture::Substitution,
                     saved_variables: Some(self.env.variables.clone()),
@@ -324,8 +310,8 @@ impl Shell {
         }
     }
 
-    /// Runs a pipeline. Filters read the output of the command before them as it comes. Any other command starts only
-    /// when everything before it has ended.
+    /// Runs a pipeline. Text filters consume the preceding command's output as it arrives; any other command starts
+    /// only after all earlier stages have exited.
     fn run_pipeline(
         &mut self,
         mut commands: Vec<ExpandedCommand>,

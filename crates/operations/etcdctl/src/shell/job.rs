@@ -1,35 +1,38 @@
-//! Job control: `jobs`, `fg`, `bg`, `kill`.
+//! Job control: the `jobs`, `fg`, `bg` and `kill` built-ins.
 
-/// A request to the caller of the shell, which keeps the jobs. They are numbered from 1; 0 is the latest.
+/// A job control request for the shell's caller, which owns the job table. Jobs count from 1; 0 is the current job.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum JobCommand {
-    /// `jobs`: list them.
+    /// `jobs`: lists the jobs.
     List,
-    /// `fg`: bring a job to the foreground.
+    /// `fg`: moves a job to the foreground.
+    #[doc(alias = "Foreground")]
     Front(usize),
-    /// `bg`: let a stopped job continue in the background.
+    /// `bg`: resumes a stopped job in the background.
+    #[doc(alias = "Background")]
     Back(usize),
-    /// `kill`: send a signal to a job.
+    /// `kill`: sends a signal to a job.
     Signal(usize, JobSignal),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum JobSignal {
-    /// SIGTERM: the process may clean up first (`kill %1`).
+    /// SIGTERM (`kill %1`): terminates the process, which may clean up first.
+    #[doc(alias = "Terminate")]
     End,
-    /// SIGINT: the same (`kill -INT %1`).
+    /// SIGINT (`kill -INT %1`): terminates the process, which may clean up first.
     Interrupt,
-    /// SIGHUP: the same (`kill -HUP %1`).
+    /// SIGHUP (`kill -HUP %1`): terminates the process, which may clean up first.
     HangUp,
-    /// SIGKILL: the process ends at once (`kill -9 %1`).
+    /// SIGKILL (`kill -9 %1`): terminates the process immediately.
     Kill,
-    /// SIGSTOP or SIGTSTP: the process pauses (`kill -STOP %1`).
+    /// SIGSTOP or SIGTSTP (`kill -STOP %1`): suspends the process.
     Stop,
-    /// SIGCONT: the process continues (`kill -CONT %1`).
+    /// SIGCONT (`kill -CONT %1`): resumes a suspended process.
     Continue,
 }
 
-/// The signals with their numbers and names, and what `jobs` says of a process that one has ended.
+/// Each signal with its number, its name, and the state that `jobs` prints for a job it terminated (empty if it can't).
 const SIGNALS: [(JobSignal, u8, &str, &str); 7] = [
     (JobSignal::HangUp, 1, "HUP", "Hangup"),
     (JobSignal::Interrupt, 2, "INT", "Interrupt"),
@@ -40,7 +43,7 @@ const SIGNALS: [(JobSignal, u8, &str, &str); 7] = [
     (JobSignal::Stop, 20, "TSTP", ""),
 ];
 
-/// Parses `jobs`, `fg`, `bg` and `kill`. An error says how to use the command.
+/// Parses a `jobs`, `fg`, `bg` or `kill` command. The error is a usage message.
 pub(super) fn parse(program: &str, args: &[String]) -> Result<JobCommand, String> {
     let job = |text: Option<&String>| match text.map(|text| text.trim_start_matches('%')) {
         None | Some("" | "%" | "+") => Ok(0),
@@ -56,10 +59,8 @@ pub(super) fn parse(program: &str, args: &[String]) -> Result<JobCommand, String
             Ok(JobCommand::Signal(job(Some(job_id))?, JobSignal::End))
         }
         (_, [signal, job_id]) => {
-            let name = signal
-                .trim_start_matches("-s")
-                .trim_start_matches('-')
-                .trim_start_matches("SIG");
+            let name = signal.trim_start_matches("-s").trim_start_matches('-');
+            let name = name.trim_start_matches("SIG");
             let mut signals = SIGNALS.iter();
             let found =
                 signals.find(|(_, number, known, _)| name == *known || name == number.to_string());
@@ -77,14 +78,15 @@ pub(super) fn parse(program: &str, args: &[String]) -> Result<JobCommand, String
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum JobState {
     Running,
-    /// Paused, by Ctrl-Z or `kill -STOP`.
+    /// Suspended by Ctrl-Z or `kill -STOP`.
     Stopped,
-    /// With this exit code.
+    /// Terminated with the given exit status.
+    #[doc(alias = "Exited")]
     Ended(u8),
 }
 
 impl JobSignal {
-    /// The exit code of a process that ends by this signal; `None` if the signal ends none.
+    /// Returns the exit status of a process terminated by this signal, or `None` if the signal doesn't terminate.
     pub fn exit_code(self) -> Option<u8> {
         let found = SIGNALS.iter().find(|(signal, ..)| *signal == self);
         let ends = found.filter(|(.., label)| !label.is_empty());
@@ -92,10 +94,9 @@ impl JobSignal {
     }
 }
 
-/// The exit code of a process that SIGKILL has ended.
 pub const SIGKILL_EXIT_CODE: u8 = 128 + 9;
 
-/// A job as `jobs` prints it in bash. `latest`: `fg` without a number means this one.
+/// Formats one line of `jobs` output as bash does. `latest` marks the current job (`+`), the default for `fg`.
 pub fn job_line(number: usize, latest: bool, state: JobState, line: &str) -> String {
     let state = match state {
         JobState::Running => "Running".to_owned(),

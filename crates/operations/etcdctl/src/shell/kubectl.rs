@@ -1,4 +1,4 @@
-//! Starts `kubectl`, or says why there is nothing for it to ask.
+//! The shell's `kubectl` command, which works only while the Kubernetes demo is running.
 
 use crate::command::NextStep;
 use crate::env::Env;
@@ -15,7 +15,7 @@ const NO_DEMO_ERROR: &str = "kubectl: the Kubernetes demo is not running. Select
 
 const EXEC_ONLY_ERROR: &str = "kubectl: Kubernetes itself is not simulated; you can only run commands in etcd's container: kubectl exec etcd-controlplane -- etcdctl …";
 
-/// Runs `kubectl` with these arguments.
+/// Parses `kubectl`'s arguments. Returns the immediate output (help or an error) and the client to run, if any.
 pub(super) fn run(args: &[String], env: &Env) -> (Output, Result<NextStep, Stop>) {
     let mut out = Output::default();
     let is_help = |word: &String| ["help", "--help", "-h"].contains(&word.as_str());

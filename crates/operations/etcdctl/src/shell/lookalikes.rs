@@ -1,9 +1,10 @@
-//! Finds characters that web pages and word processors put in the place of spaces, quotes and dashes.
+//! Warnings about Unicode lookalikes in pasted commands: non-breaking spaces, curly quotes and long dashes.
 
 use quorum_base::pasted::is_odd_space;
 use quorum_shell::grammar::{CommandList, ShellCommandKind, WordPart};
 
-/// A note about the first such character outside quotes. The line runs as it would in bash, to which they are letters.
+/// Returns a warning about the first unquoted lookalike space, quote or dash. The command still runs, treating the
+/// character as literal text like bash does.
 pub(super) fn find_warning(list: &CommandList) -> Option<String> {
     let mut commands = list.iter().flat_map(|pipeline| &pipeline.commands);
     commands.find_map(|command| match &command.kind {

@@ -1,4 +1,4 @@
-//! A small shell like bash around etcdctl: runs lines, and keeps variables and the history.
+//! The console's bash-like shell: runs command lines, and holds the variables and the command history.
 
 mod command_kind;
 mod complete;
@@ -32,46 +32,47 @@ use interpreter::{Scope, ScopeStep};
 use quorum_shell::EXIT_USAGE;
 use quorum_shell::grammar::{self, CommandList, ShellCommandKind, SyntaxError};
 
-/// A subset of bash: etcdctl, and the tools that people use around it.
+/// An interpreter for a subset of bash, with etcdctl and the utilities commonly used alongside it.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Shell {
-    /// The variables, and the files that were saved.
+    /// The shell variables and the simulated file system.
     pub env: Env,
     history: Vec<String>,
-    /// The exit code of the last command.
+    /// The exit status of the last command (`$?`).
     status: u8,
-    /// The commands still to run, as a stack: the line at the bottom, above it what has to end first, such as a `$(…)`.
+    /// The execution stack: the command line at the bottom, and nested constructs such as `$(…)` above it.
     scopes: Vec<Scope>,
-    /// Standard input, if it is known already, and whether more may follow. `None`: commands read the lines typed next.
+    /// The supplied standard input, and whether more may follow. If `None`, commands read the lines typed next.
     stdin: Option<(String, bool)>,
     command_text: String,
-    /// Whether the latest command runs in the background (`&`).
+    /// Whether the most recent command runs in the background (`&`).
     is_background: bool,
-    /// The lines typed so far of a command that is not complete.
+    /// The lines typed so far of an incomplete multi-line command.
     pending_lines: String,
 }
 
-/// What came of a line, or of its next part, and what the caller has to do.
+/// The result of running a command line up to the next point at which the shell's caller must act.
 #[derive(Debug)]
 pub enum LineResult {
-    /// This part has ended: its output and exit code.
+    /// The commands so far have finished, with this output and exit status. [`Shell::advance`] runs any that remain.
     Done(Output, u8),
-    /// `clear`: the caller clears the screen.
+    /// The `clear` command: the caller must clear the screen.
     Clear,
-    /// A command for the caller to run, and its first reaction.
+    /// A process has started, and the caller must drive it. Holds the process and its initial output and effects.
+    #[doc(alias = "Started")]
     Begun(Box<Process>, Reaction),
-    /// The command is not complete: it continues on the next line.
+    /// The command is incomplete and continues on the next line.
+    #[doc(alias = "Incomplete")]
     More,
-    /// `jobs`, `fg`, `bg` or `kill`: the caller keeps the jobs.
+    /// A `jobs`, `fg`, `bg` or `kill` command for the caller, which owns the job table.
     Job(JobCommand),
 }
 
-/// How many lines the history keeps.
 const MAX_HISTORY_LINES: usize = 500;
-/// The most words in a command, and so the most iterations of a loop.
+/// The maximum number of words in an expanded command, which also bounds the iterations of a `for` loop.
 const MAX_WORDS: usize = 100_000;
 
-/// The exit code for a program that does not exist, as in bash.
+/// The exit status for "command not found", as in bash.
 const EXIT_NOT_FOUND: u8 = 127;
 
 impl Shell {
@@ -79,7 +80,7 @@ impl Shell {
         Shell::default()
     }
 
-    /// What remains in a new terminal: the history and the files, but no variables.
+    /// Returns the shell for a newly opened terminal, which keeps the history and the files but no variables.
     pub fn reopened(mut self) -> Shell {
         self.env.clear_uninherited_vars(true);
         Shell {
@@ -89,7 +90,7 @@ impl Shell {
         }
     }
 
-    /// `> ` while a command continues on the next line, like bash's `PS2`.
+    /// Returns the prompt: `$ `, or `> ` (bash's `PS2`) while a multi-line command is incomplete.
     pub fn prompt(&self) -> &'static str {
         if self.pending_lines.is_empty() {
             "$ "
@@ -98,28 +99,27 @@ impl Shell {
         }
     }
 
-    /// Oldest first.
+    /// Returns the command history, oldest first.
     pub fn history(&self) -> &[String] {
         &self.history
     }
 
-    /// The latest command as the console lists it: expanded if it has variables, otherwise as typed, with its
-    /// here-document.
+    /// Returns the last command for display: expanded if it has variables, else as typed, with its here-document.
     pub fn command_text(&self) -> &str {
         &self.command_text
     }
 
-    /// Whether the latest command runs in the background (`&`).
+    /// Returns whether the most recent command runs in the background (`&`).
     pub fn is_background(&self) -> bool {
         self.is_background
     }
 
-    /// The exit code of the last command (`$?`).
+    /// Returns the exit status of the last command (`$?`).
     pub fn status(&self) -> u8 {
         self.status
     }
 
-    /// Records a reaction of a command from [`LineResult::Begun`]: its files, its captured output, and its exit code.
+    /// Stores the snapshot files, captured output and exit status that a foreground process reports in `reaction`.
     pub fn record_reaction(&mut self, reaction: &Reaction) {
         self.save_files(reaction);
         if let Some(text) = &reaction.captured {
@@ -130,24 +130,24 @@ impl Shell {
         }
     }
 
-    /// Like [`Shell::record_reaction`], for a command in the background: only the files count.
+    /// Stores only the snapshot files in `reaction`. Use it instead of [`Shell::record_reaction`] for background jobs.
     pub fn save_files(&mut self, reaction: &Reaction) {
         for (path, file) in &reaction.files {
             self.env.save_snapshot(path, file.clone());
         }
     }
 
-    /// Sets the exit code of the last command, for the caller that ran it.
+    /// Sets `$?`, for a command that the caller ran itself.
     pub fn set_status(&mut self, code: u8) {
         self.status = code;
     }
 
-    /// Tab completion for the last word of a line. `keys` are the etcd keys to suggest.
+    /// Returns the tab completions for the last word of `line`. `keys` are the etcd keys to suggest.
     pub fn complete(&self, line: &str, keys: &[String]) -> Completion {
         complete::complete(line, keys)
     }
 
-    /// Ctrl-C: discards what was typed and what is still to run, and restores variables that a subshell changed.
+    /// Handles Ctrl-C: discards incomplete input and queued commands, and restores variables that a subshell changed.
     pub fn abandon(&mut self) {
         self.pending_lines.clear();
         while let Some(scope) = self.scopes.pop() {
@@ -157,19 +157,16 @@ impl Shell {
         }
     }
 
-    /// Replaces `!!` with the last line of the history, and `!$` with the last word of that line.
+    /// Performs history expansion: replaces `!!` with the previous command, and `!$` with its last word.
     ///
     /// # Errors
-    /// What else `!` stands for in bash, which this console does not do.
+    /// Returns an "event not found" message for bash's other `!` forms, or if the history is empty.
     pub fn expand_history(&self, line: &str) -> Result<String, String> {
-        history::expand(
-            &self.pending_lines,
-            line,
-            self.history.last().map(String::as_str),
-        )
+        let last = self.history.last().map(String::as_str);
+        history::expand(&self.pending_lines, line, last)
     }
 
-    /// Runs a line that was typed. Its commands read standard input from the lines typed next.
+    /// Runs a typed line and adds it to the history. Its commands read standard input from the lines typed next.
     pub fn enter(&mut self, line: &str) -> LineResult {
         let pending = std::mem::take(&mut self.pending_lines);
         let text = if pending.is_empty() {
@@ -192,7 +189,7 @@ impl Shell {
         self.run_parsed(list)
     }
 
-    /// Runs a line with this standard input. `open`: more input may follow.
+    /// Runs a line with `input` as its standard input. `open` means that more input may follow.
     pub fn enter_with_input(&mut self, line: &str, input: &str, open: bool) -> LineResult {
         self.stdin = Some((input.to_owned(), open));
         self.run_parsed(grammar::parse(line))
@@ -212,7 +209,7 @@ impl Shell {
         }
     }
 
-    /// Continues the line after a command has ended; `None` if nothing is left to run.
+    /// Runs the rest of the command line after a command has finished. Returns `None` if nothing is left to run.
     pub fn advance(&mut self) -> Option<LineResult> {
         let is_finished = self.scopes.iter().all(Scope::is_finished);
         (!is_finished).then(|| self.run_steps())
@@ -230,7 +227,7 @@ impl Shell {
     }
 }
 
-/// Joins the lines of one command for the history. With quotes or a here-document it keeps its line breaks.
+/// Joins a multi-line command into one history entry. Keeps the line breaks if it has quotes or a here-document.
 fn join_lines(text: &str) -> String {
     let text = text.replace("\\\n", "");
     if text.contains(['\'', '"', '<']) {
@@ -242,37 +239,43 @@ fn join_lines(text: &str) -> String {
             part.clone_into(&mut line);
             continue;
         }
-        let mut open = ["&&", "||", "|", "do", ";"].into_iter();
-        line += if open.any(|end| line.ends_with(end)) {
-            " "
-        } else {
-            "; "
-        };
+        let mut connectors = ["&&", "||", "|", "do", ";"].into_iter();
+        let continues = connectors.any(|end| line.ends_with(end));
+        line += if continues { " " } else { "; " };
         line += part.trim_start();
     }
     line
 }
 
-/// Splits a command into words, with no variables set; `None` if it is not valid.
+/// Expands the first simple command of `line` into words, with no variables set. Returns `None` if it is invalid.
 pub(super) fn split_words(line: &str) -> Option<Vec<String>> {
     let list = grammar::parse(line).ok()?;
-    let Some(ShellCommandKind::Simple(words)) =
-        list.first().map(|pipeline| &pipeline.commands[0].kind)
-    else {
+    let first = list.first().map(|pipeline| &pipeline.commands[0].kind);
+    let Some(ShellCommandKind::Simple(words)) = first else {
         return Some(Vec::new());
     };
-    let (env, substitutions) = (Env::default(), [].iter());
     let mut expander = Expander {
-        env: &env,
-        substitutions,
+        env: &Env::default(),
+        substitutions: [].iter(),
     };
     expander.expand_words(words).ok()
 }
 
-/// Splits `NAME=value`.
+/// Splits a `NAME=value` word into its name and value.
 pub(super) fn parse_assignment(word: &str) -> Option<(&str, &str)> {
     word.split_once('=')
         .filter(|(name, _)| grammar::is_name(name))
+}
+
+/// Returns the name and value of each `NAME=value` word.
+fn assignments(words: &[String]) -> impl DoubleEndedIterator<Item = (&str, &str)> {
+    words.iter().filter_map(|word| parse_assignment(word))
+}
+
+/// Returns the number of `NAME=value` words that precede the command name.
+fn count_assignments(words: &[String]) -> usize {
+    let leading = words.iter().map_while(|word| parse_assignment(word));
+    leading.count()
 }
 
 #[cfg(test)]

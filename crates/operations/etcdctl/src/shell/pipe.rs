@@ -1,4 +1,4 @@
-//! Passes a command's output through the filters of its pipeline, and applies the redirections.
+//! Pipelines: streams a command's output through text filters and applies the redirections.
 
 use super::command_kind::CommandKind;
 use super::expanded_command::{ExpandedCommand, read_file};
@@ -9,7 +9,7 @@ use crate::output::{Output, Stream};
 use quorum_shell::EXIT_USAGE;
 use quorum_shell::filter::{self, FilterProcess};
 
-/// The filters of a pipeline, and where the output of each of its commands goes.
+/// The running filters of a shell pipeline, with the stdout and stderr redirections of each stage.
 #[derive(Debug, Default)]
 pub(crate) struct Pipe {
     source_streams: Streams,
@@ -18,7 +18,8 @@ pub(crate) struct Pipe {
 }
 
 impl Pipe {
-    /// `source`: the redirections of the command before the filters. `outer`: those around the whole pipeline.
+    /// Starts the filters in `commands`. `source` holds the redirections of the command that feeds them, and `outer`
+    /// those of the whole pipeline.
     pub(super) fn new(
         source: Streams,
         commands: &[ExpandedCommand],
@@ -40,19 +41,20 @@ impl Pipe {
         })
     }
 
-    /// Whether output passes through unchanged.
+    /// Returns whether there are no filters or redirections, so that output passes through unchanged.
     pub fn is_passthrough(&self) -> bool {
         let all = [self.source_streams, self.outer_streams];
         self.filters.is_empty() && all == [Streams::default(); 2]
     }
 
-    /// Whether its first filter reads standard input.
+    /// Returns whether the first filter reads standard input.
     pub(super) fn awaits_input(&self) -> bool {
         let first = self.filters.first();
         first.is_some_and(|(filter, _)| filter.awaits_input())
     }
 
-    /// Passes on what the command prints. `exit` is its exit code if it has ended: the last filter replaces it.
+    /// Passes a command's output through the filters. If the command has exited (`exit` is `Some`), also flushes them
+    /// and replaces `exit` with the last filter's exit status.
     pub fn filter_output(&mut self, output: Output, exit: &mut Option<u8>) -> Output {
         let mut out = Output::default();
         for (stream, text) in output.texts {
@@ -76,7 +78,7 @@ impl Pipe {
         out
     }
 
-    /// Passes a text on to the filter at `index`, or out of the pipeline if that is its end. Errors skip the filters.
+    /// Writes `text` to the filter at `index`, or to `out` past the last filter. Text for stderr bypasses the filters.
     fn feed(&mut self, index: usize, to: Sink, text: &str, out: &mut Output) {
         let to = match (to, self.filters.get_mut(index)) {
             _ if text.is_empty() => return,

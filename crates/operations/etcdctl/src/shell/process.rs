@@ -1,4 +1,4 @@
-//! A running command: what it receives and what it prints.
+//! A running `etcdctl`, `etcdutl` or `kubectl` process: its standard input, output, child processes and exit status.
 
 use super::kubectl;
 use super::pipe::Pipe;
@@ -21,58 +21,53 @@ use std::collections::VecDeque;
 use std::mem::take;
 use std::slice::from_ref;
 
-/// A running command. The owner of the world starts its programs, passes their events to it, and
-/// prints its output.
+/// A running `etcdctl`, `etcdutl` or `kubectl` command. The caller starts the simulated client programs that the
+/// process requests, forwards their events to it, and prints its output.
 #[derive(Default, Debug)]
 pub struct Process {
     argv: Vec<String>,
     env: Env,
-    /// Standard input so far, and whether more may come.
+    /// The standard input received so far.
     stdin: String,
     is_stdin_open: bool,
-    /// How many bytes of the output are already shown. While a command waits for standard input, it
-    /// runs again from the beginning for each new line, and prints the same again.
+    /// The number of output bytes already shown. A command that waits for standard input is rerun from the start for
+    /// each new line, so this much of its output is skipped.
     printed_bytes: usize,
     printer: Option<Printer>,
-    /// The members that its own program asks, as the cluster is told.
+    /// The etcd endpoints that the process's client program connects to.
     endpoints: Vec<String>,
-    /// The number of its own program, and the number of the next one.
+    /// The ID of the process's own client program, as used in [`Reaction`].
     program_id: usize,
     next_program_id: usize,
-    /// Events that wait until the commands of the previous event have ended.
+    /// Client program events, queued until the child commands of the previous event have exited.
     pending_events: VecDeque<ProgramEvent>,
     pending_commands: VecDeque<ChildCommand>,
     child: Option<Box<Process>>,
-    /// The shell that runs the child, and the command with which it was started.
+    /// The nested shell that runs the child command, and the child command's argv.
     subshell: Option<(Box<Shell>, Vec<String>)>,
-    /// How deep it is nested: `watch` and `lock` can start other commands.
+    /// The process's nesting depth: `etcdctl watch` and `etcdctl lock` can spawn child commands.
     depth: usize,
-    /// Whether its own program has been told to end.
+    /// Whether the process's client program has been told to stop.
     is_stopping: bool,
     program_ended: bool,
-    /// How the command exits once its own program has ended.
+    /// The exit to report once the client program has finished cleaning up.
     pending_stop: Option<Stop>,
     exit_code: Option<u8>,
-    /// The tools behind `|` that read its output.
+    /// The pipeline filters that consume the process's output.
     pipe: Pipe,
-    /// Whether the shell reads its output: the command is in a `$(…)`.
+    /// Whether the shell captures the process's stdout, as in `$(…)`.
     is_captured: bool,
 }
 
-/// How deep commands that start other commands may be nested.
+/// The maximum nesting depth of child commands spawned by `etcdctl watch` and `etcdctl lock`.
 const MAX_SPAWN_DEPTH: usize = 8;
 
 impl Process {
-    /// Starts a command. `words` begin with the name of the program, `etcdctl`, `etcdutl` or `kubectl`.
-    /// `input` is what standard input has so far; `open`: more may come.
-    pub(crate) fn start(
-        words: Vec<String>,
-        env: Env,
-        input: &str,
-        open: bool,
-    ) -> (Process, Reaction) {
+    /// Starts `etcdctl`, `etcdutl` or `kubectl`, as named by `argv[0]`. `input` is the standard input so far, and
+    /// `open` means that more may follow.
+    pub(crate) fn start(argv: Vec<String>, env: Env, input: &str, open: bool) -> (Self, Reaction) {
         let mut process = Process {
-            argv: words,
+            argv,
             env,
             stdin: input.to_owned(),
             is_stdin_open: open,
@@ -82,19 +77,19 @@ impl Process {
         (process, reaction)
     }
 
-    /// Passes its output to these tools from now on, including the output in `reaction`.
+    /// Routes all further output through `pipe`, starting with the output in `reaction`.
     pub(super) fn pipe_into(&mut self, pipe: Pipe, reaction: Reaction) -> Reaction {
         self.pipe = pipe;
         self.route_output(reaction)
     }
 
-    /// Keeps its output for the shell from now on, including the output in `reaction`.
+    /// Captures all further stdout for the shell, starting with the output in `reaction`.
     pub(super) fn capture_output(&mut self, reaction: Reaction) -> Reaction {
         self.is_captured = true;
         reaction.capture_stdout()
     }
 
-    /// Passes the output to the tools that read it, or to the shell.
+    /// Passes the output in `reaction` through the pipeline, then captures stdout if the shell reads it.
     fn route_output(&mut self, mut reaction: Reaction) -> Reaction {
         if !self.pipe.is_passthrough() {
             let output = take(&mut reaction.output);
@@ -107,7 +102,7 @@ impl Process {
         }
     }
 
-    /// A command that has ended already.
+    /// Creates a process that has already exited with `code`.
     pub fn ended(code: u8) -> Process {
         Process {
             exit_code: Some(code),
@@ -115,7 +110,7 @@ impl Process {
         }
     }
 
-    /// Whether it waits for standard input.
+    /// Returns whether the process is waiting for standard input.
     pub fn awaits_input(&self) -> bool {
         let reads = match self.subcommand() {
             Some(Subcommand::Watch { interactive, .. }) => *interactive,
@@ -124,7 +119,7 @@ impl Process {
         self.is_stdin_open && self.exit_code.is_none() && reads
     }
 
-    /// Runs the command from the beginning, with what standard input has so far.
+    /// Runs the command from the start with the standard input received so far, skipping output already shown.
     fn run_from_start(&mut self) -> Reaction {
         let mut reaction = Reaction::default();
         let mut env = self.env.clone();
@@ -147,11 +142,8 @@ impl Process {
                 (out, Err(Stop::Exit(exit::ERROR)))
             }
         };
-        let total = output.len();
-        reaction
-            .output
-            .append(output.skip_bytes(self.printed_bytes));
-        self.printed_bytes = total;
+        let printed = std::mem::replace(&mut self.printed_bytes, output.len());
+        reaction.output.append(output.skip_bytes(printed));
         match result {
             Ok(NextStep::Done) => self.record_exit(Stop::Exit(0), &mut reaction),
             Ok(NextStep::ChangeDataDir(change, stop)) => {
@@ -162,11 +154,9 @@ impl Process {
                 self.endpoints.clone_from(&program.endpoints);
                 self.next_program_id = self.program_id + 1;
                 self.stdin.clear();
-                let feed = printer
-                    .initial_inputs
-                    .drain(..)
-                    .map(|input| (self.program_id, input));
-                reaction.feed.extend(feed);
+                for input in printer.initial_inputs.drain(..) {
+                    reaction.feed.push((self.program_id, input));
+                }
                 reaction.start.push(*program);
                 self.printer = Some(*printer);
             }
@@ -177,7 +167,7 @@ impl Process {
         reaction
     }
 
-    /// Passes more of standard input to it: whole lines.
+    /// Writes one or more complete lines to the process's standard input.
     pub fn input(&mut self, text: &str) -> Reaction {
         self.with_reaction(|process, reaction| {
             if !process.awaits_input() {
@@ -206,7 +196,7 @@ impl Process {
         })
     }
 
-    /// Ends its standard input (Ctrl-D).
+    /// Closes the process's standard input (Ctrl-D).
     pub fn close_input(&mut self) -> Reaction {
         self.with_reaction(|process, reaction| {
             if !process.awaits_input() {
@@ -222,7 +212,7 @@ impl Process {
         })
     }
 
-    /// Interrupts it (Ctrl-C).
+    /// Interrupts the process and its child (Ctrl-C).
     pub fn interrupt(&mut self) -> Reaction {
         self.with_reaction(|process, reaction| {
             if process.exit_code.is_some() {
@@ -242,7 +232,7 @@ impl Process {
         })
     }
 
-    /// Passes an event of one of its programs to it.
+    /// Delivers an event from the client program with ID `program` to this process or to its child.
     pub fn event(&mut self, program: usize, event: &ProgramEvent) -> Reaction {
         self.with_reaction(|process, reaction| {
             if program == process.program_id {
@@ -254,7 +244,7 @@ impl Process {
         })
     }
 
-    /// Does something with it, and what follows from that. The output goes where it is read.
+    /// Runs `work`, processes the queued events and child commands, and routes the resulting output.
     fn with_reaction(&mut self, work: impl FnOnce(&mut Process, &mut Reaction)) -> Reaction {
         let mut reaction = Reaction::default();
         work(self, &mut reaction);
@@ -262,7 +252,7 @@ impl Process {
         self.route_output(reaction)
     }
 
-    /// Adds the reaction of a command that it has started to its own.
+    /// Merges a child process's output and effects (`inner`) into `reaction`, and handles the child's exit.
     fn merge_child_reaction(&mut self, inner: Reaction, reaction: &mut Reaction) {
         reaction.output.append(inner.output);
         reaction.start.extend(inner.start);
@@ -287,7 +277,7 @@ impl Process {
         }
     }
 
-    /// Goes on with the shell that it has started, until that has to wait for a command, or ends.
+    /// Runs the nested shell until it has to wait for a child process or has finished.
     fn drive_subshell(&mut self, mut next: Option<LineResult>, reaction: &mut Reaction) {
         while let Some((shell, _)) = &mut self.subshell {
             let reason = match next {
@@ -321,16 +311,12 @@ impl Process {
                     exit::ERROR
                 }
             };
-            let words = self
-                .subshell
-                .take()
-                .map(|(_, words)| words)
-                .unwrap_or_default();
-            return self.on_child_exit(code, &words, reaction);
+            let argv = self.subshell.take().map(|(_, argv)| argv);
+            return self.on_child_exit(code, &argv.unwrap_or_default(), reaction);
         }
     }
 
-    /// Gives other numbers to the programs of a process that has just begun: they follow those of the one around it.
+    /// Adds `first` to the client program IDs of a new child process, so that they follow those of its parent.
     fn offset_program_ids(&mut self, first: usize, inner: &mut Reaction) {
         self.program_id += first;
         self.next_program_id += first;
@@ -339,8 +325,7 @@ impl Process {
         numbers.for_each(|number| *number += first);
     }
 
-    /// Runs waiting commands and handles waiting events, until it has to wait for a command that it
-    /// has started.
+    /// Spawns queued child commands and handles queued events, stopping while a child is running.
     fn drain_pending(&mut self, reaction: &mut Reaction) {
         while self.child.is_none() && self.exit_code.is_none() {
             if let Some(spawn) = self.pending_commands.pop_front() {
@@ -359,7 +344,7 @@ impl Process {
                 (Some(printer), None) => printer.handle_event(&event),
                 (_, Some(pending)) if ends => Err(pending),
                 (_, pending) => {
-                    // The command is over: its program only cleans up.
+                    // The command has finished; its client program is only cleaning up.
                     self.pending_stop = pending;
                     Ok(())
                 }
@@ -381,7 +366,7 @@ impl Process {
         }
     }
 
-    /// Whether an event says that time was over, and a certificate that has expired is the reason.
+    /// Returns whether `event` is a request timeout caused by an expired TLS certificate.
     fn is_expired_cert_timeout(&self, event: &ProgramEvent) -> bool {
         let is_timeout = |error: &ProgramError| match error {
             ProgramError::Call(error) | ProgramError::Members(error) => {
@@ -399,18 +384,16 @@ impl Process {
             ProgramEvent::Ended(ProgramExit::Failed(error)) if is_timeout(error) => &self.endpoints,
             _ => return false,
         };
-        // Only requests with one answer are logged like this.
+        // Only unary RPCs log the certificate error.
         let is_logged = !matches!(
             self.subcommand(),
             Some(Subcommand::SnapshotSave { .. } | Subcommand::V2(_))
         );
-        is_logged
-            && endpoints
-                .iter()
-                .any(|end| self.env.has_expired_certs_at(end))
+        let has_expired = |endpoint: &String| self.env.has_expired_certs_at(endpoint);
+        is_logged && endpoints.iter().any(has_expired)
     }
 
-    /// Runs a command that an event asks for.
+    /// Spawns a child command, such as the one that `etcdctl watch` runs for each event.
     fn spawn(&mut self, spawn: ChildCommand, reaction: &mut Reaction) {
         let mut env = self.env.without_clock();
         for (name, value) in &spawn.env {
@@ -455,7 +438,7 @@ impl Process {
         }
     }
 
-    /// A command that it has started has ended.
+    /// Handles the exit of a child command: reports a failure, or ends `etcdctl lock` after a success.
     fn on_child_exit(&mut self, code: u8, words: &[String], reaction: &mut Reaction) {
         if code != 0 {
             self.on_child_failure(&format!("exit status {code}"), code, words, reaction);
@@ -487,12 +470,12 @@ impl Process {
         matches!(self.subcommand(), Some(Subcommand::Lock { .. }))
     }
 
-    /// What it does; `None` before it has read its arguments.
+    /// Returns the running subcommand, or `None` if no client program has started yet.
     fn subcommand(&self) -> Option<&Subcommand> {
         self.printer.as_ref().map(|printer| &printer.subcommand)
     }
 
-    /// Ends the command. `lock` waits until its program has released the lock.
+    /// Stops the client program and exits. `etcdctl lock` exits only after its lock has been released.
     fn shut_down(&mut self, stop: Stop, reaction: &mut Reaction) {
         if self.exit_code.is_some() {
             return;
@@ -507,7 +490,7 @@ impl Process {
             reaction.feed.push((self.program_id, cluster::Input::Exit));
             return self.record_exit(stop, reaction);
         }
-        // A lock is released before the command ends. Everything else ends with it.
+        // `lock` must release its lock before it exits; every other command exits immediately.
         if !self.is_stopping {
             self.is_stopping = true;
             reaction.interrupt.push(self.program_id);
@@ -533,12 +516,12 @@ impl Process {
     }
 }
 
-/// Whether an event says that a program is set up or has ended, so that others may go on.
+/// Returns whether `event` reports that a client program is ready or has exited, so that the next command may start.
 pub fn is_ready_or_ended(event: &ProgramEvent) -> bool {
     matches!(event, ProgramEvent::Ready | ProgramEvent::Ended(_))
 }
 
-/// Whether this exit code means that Ctrl-C has killed the command.
+/// Returns whether an exit status means that the command was killed by Ctrl-C.
 pub fn was_interrupted(code: u8) -> bool {
     code == exit::KILLED
 }

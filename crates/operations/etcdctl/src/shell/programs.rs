@@ -1,10 +1,10 @@
-//! The names of the programs, and small ones such as `echo`, `printf`, `seq` and `xargs`.
+//! The shell's command list and help text, and the utilities `echo`, `printf`, `seq`, `sleep` and `xargs`.
 
 use crate::output::{Output, Stream};
 use quorum_shell::filter::FILTERS;
 use std::collections::VecDeque;
 
-/// The programs that Tab completes, and that are listed when a command is not found.
+/// The command names offered by tab completion and listed in the "command not found" message.
 pub(super) const PROGRAMS: [&str; 29] = [
     "etcdctl", "etcdutl", "etcd", "kubectl", "docker", "crictl", "ls", "mkdir", "cp", "mv", "rm",
     "cat", "tee", "xargs", "echo", "printf", "seq", "sleep", "date", "export", "unset", "env",
@@ -30,7 +30,7 @@ date +%F-%H%M%S      print the simulated time, in UTC
 echo, printf, seq, sleep, env, unset, history, clear
 Ctrl-C interrupts a command. Tab completes a word.";
 
-/// Whether there is a file of this name on the path, as other programs look for it.
+/// Returns whether `name` is an executable on the simulated `PATH`, as opposed to a built-in or an unknown command.
 pub(super) fn is_on_path(name: &str) -> bool {
     let is_builtin = ["export", "unset", "jobs", "fg", "bg", "history", "help"].contains(&name);
     let others = ["true", "false", "kubeadm"];
@@ -39,7 +39,7 @@ pub(super) fn is_on_path(name: &str) -> bool {
     !is_builtin && known.any(|known| *known == name)
 }
 
-/// `echo [-n] [-e | -E] TEXT …`, as in bash.
+/// Runs `echo [-n] [-e | -E] TEXT …` as bash does.
 pub(crate) fn echo(args: &[String], out: &mut Output) {
     let is_option = |word: &&String| {
         let letters = word.strip_prefix('-').unwrap_or_default();
@@ -49,7 +49,7 @@ pub(crate) fn echo(args: &[String], out: &mut Output) {
     let (options, args) = args.split_at(options);
     let mut letters = options.iter().flat_map(|word| word.chars());
     let newline = !letters.clone().any(|c| c == 'n');
-    // The last of `-e` and `-E` counts.
+    // The last of `-e` and `-E` wins.
     let escapes = letters.rfind(|c| "eE".contains(*c)) == Some('e');
     let mut text = args.join(" ");
     if escapes {
@@ -59,7 +59,7 @@ pub(crate) fn echo(args: &[String], out: &mut Output) {
     out.print(Stream::Out, &text);
 }
 
-/// Replaces `\n`, `\t`, `\r` and `\\`. Other escape sequences stay as they are.
+/// Expands the escape sequences `\n`, `\t`, `\r` and `\\`, and leaves others unchanged.
 fn unescape(text: &str) -> String {
     let mut plain = String::new();
     let mut rest = text.chars();
@@ -76,7 +76,7 @@ fn unescape(text: &str) -> String {
     plain
 }
 
-/// `printf FORMAT VALUE …`, with `%s`, `%d` and `%%`.
+/// Returns the output of `printf FORMAT VALUE …`. Supports `%s`, `%d` and `%%`.
 pub(super) fn printf(args: &[String]) -> Result<String, String> {
     let args = match args {
         [dashes, args @ ..] if dashes == "--" => args,
@@ -118,14 +118,14 @@ pub(super) fn printf(args: &[String]) -> Result<String, String> {
             }
             text += &part[1..];
         }
-        // The format is used again as long as there are values for it.
+        // The format is reused until all values are consumed.
         if values.peek().is_none() || values.len() == before {
             return Ok(text);
         }
     }
 }
 
-/// `seq [FIRST [STEP]] LAST`, for whole numbers.
+/// Returns the integers that `seq [FIRST [STEP]] LAST` prints.
 pub(super) fn seq(args: &[String]) -> Result<impl Iterator<Item = i64> + use<>, String> {
     let numbers = args.iter().map(|arg| arg.parse().ok());
     let numbers: Vec<i64> = numbers.collect::<Option<_>>().unwrap_or_default();
@@ -140,7 +140,7 @@ pub(super) fn seq(args: &[String]) -> Result<impl Iterator<Item = i64> + use<>, 
     Ok(std::iter::successors(Some(first), next).take_while(in_range))
 }
 
-/// `sleep SECONDS`, also `0.5` or `2m`. Returns the time in microseconds.
+/// Parses the operand of `sleep`, such as `5`, `0.5` or `2m`, into microseconds.
 pub(super) fn parse_sleep_us(args: &[String]) -> Result<u64, String> {
     let [time] = args else {
         return Err("usage: sleep SECONDS".to_owned());
@@ -157,7 +157,7 @@ pub(super) fn parse_sleep_us(args: &[String]) -> Result<u64, String> {
     }
 }
 
-/// The commands that `xargs` runs: `xargs [-r] [-n NUMBER | -L LINES | -I TEXT] COMMAND`.
+/// Returns the argv of each command that `xargs [-r] [-n NUMBER | -L LINES | -I TEXT] COMMAND` runs for `input`.
 pub(super) fn xargs_commands(
     args: &[String],
     input: &str,
@@ -175,9 +175,8 @@ pub(super) fn xargs_commands(
         }
         let mut value = || match attached {
             "" => {
-                let (value, after) = rest
-                    .split_first()
-                    .ok_or_else(|| format!("xargs: {name} requires a value"))?;
+                let missing = || format!("xargs: {name} requires a value");
+                let (value, after) = rest.split_first().ok_or_else(missing)?;
                 rest = after;
                 Ok::<&str, String>(value)
             }
@@ -190,31 +189,24 @@ pub(super) fn xargs_commands(
                 by_lines = name == "-L";
             }
             "-I" => marker = Some(value()?.to_owned()),
-            _ => {
-                return Err(format!("xargs: this console does not support {option}"));
-            }
+            _ => return Err(format!("xargs: this console does not support {option}")),
         }
     }
     let echo = ["echo".to_owned()];
     let command = if rest.is_empty() { &echo } else { rest };
     if let Some(marker) = marker {
-        let lines = input
-            .lines()
-            .map(str::trim_start)
-            .filter(|line| !line.is_empty());
+        let lines = input.lines().map(str::trim_start);
         let build = |line: &str| {
-            command
-                .iter()
-                .map(|word| word.replace(&marker, line))
-                .collect()
+            let words = command.iter().map(|word| word.replace(&marker, line));
+            words.collect()
         };
-        return Ok(lines.map(build).collect());
+        return Ok(lines.filter(|line| !line.is_empty()).map(build).collect());
     }
     let split = |text: &str| {
         let words = shlex::split(&text.replace('#', "\\#"));
         words.ok_or("xargs: unmatched quote; use -I {} to pass whole lines")
     };
-    // What is not divided: words, or lines with their words. A line that ends with a blank goes on in the next one.
+    // The units that `limit` counts: words, or lines for `-L`. A line that ends in a blank continues on the next.
     let mut parts: Vec<Vec<String>> = Vec::new();
     if by_lines {
         let mut continues = false;

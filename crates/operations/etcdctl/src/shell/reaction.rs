@@ -1,4 +1,4 @@
-//! What a running command asks of its caller.
+//! `Reaction`: the output and effects that a running shell process hands to its caller.
 
 use crate::output::{Output, Stream};
 use crate::snapshot_file::SavedFile;
@@ -8,33 +8,36 @@ use quorum_cluster::{
 use quorum_raft::NodeId;
 use std::mem::take;
 
-/// What a process does after an event or an input.
+/// The output of a shell process after one event or input, and the effects that the caller must apply.
 #[derive(Default, Debug)]
 pub struct Reaction {
     pub output: Output,
-    /// Programs to start, in order. They are numbered from 0 as they are started.
+    /// The simulated client programs to start, in order. They get consecutive IDs, counted from 0 for each command.
     pub start: Vec<Program>,
-    /// Inputs for programs, each with the number of the program.
+    /// Inputs to send to client programs, each with the program's ID.
+    #[doc(alias = "inputs")]
     pub feed: Vec<(usize, cluster::Input)>,
-    /// The numbers of the programs to interrupt.
+    /// The IDs of the client programs to interrupt.
     pub interrupt: Vec<usize>,
-    /// Snapshot files that it has written, with their paths.
+    /// The snapshot files that the process has written, with their paths.
     pub files: Vec<(String, SavedFile)>,
-    /// Changes of data directories and certificates.
+    /// The changes to apply to members' data directories and certificates.
     pub changes: Vec<DataChange>,
-    /// A member to start, and the machine on which it runs.
+    /// A request to start an etcd member: the machine and the launch configuration.
     pub launch: Option<(NodeId, Box<Launch>)>,
-    /// Its output if it is in a `$(…)`, for [`Shell::record_reaction`](super::Shell::record_reaction).
+    /// The stdout captured for a `$(…)`, pipe or file; stored by
+    /// [`Shell::record_reaction`](super::Shell::record_reaction).
     pub captured: Option<String>,
-    /// It ends after this time, in microseconds.
+    /// The duration of a `sleep` command in microseconds, after which the caller ends the process.
+    #[doc(alias = "sleep_us")]
     pub sleeps: Option<u64>,
-    /// The exit code, if it has ended.
+    /// The exit status, if the process has exited.
     pub exit: Option<u8>,
 }
 
 impl Reaction {
-    /// Does all of this that concerns the cluster, except for the launch, and returns why something was refused.
-    /// `programs`: those that the command has started. The next one gets the id `next`.
+    /// Applies every effect on the cluster except `launch` by calling `act`, and returns the errors of rejected
+    /// actions. `programs` lists the command's client programs so far; new ones are appended with IDs from `next`.
     pub fn apply(
         &mut self,
         programs: &mut Vec<ProcessId>,
@@ -55,29 +58,27 @@ impl Reaction {
         for change in take(&mut self.changes).into_iter().map(Box::new) {
             errors.extend(act(Action::Data { change }).err());
         }
-        let fed = take(&mut self.feed)
-            .into_iter()
-            .filter_map(|(number, input)| {
-                let run = *programs.get(number)?;
-                Some(Action::Feed { run, input })
-            });
+        let fed = self.feed.drain(..).filter_map(|(number, input)| {
+            let run = *programs.get(number)?;
+            Some(Action::Feed { run, input })
+        });
         let stopped = self.interrupt.iter().filter_map(|number| {
             let run = *programs.get(*number)?;
             Some(Action::Interrupt { run })
         });
         for action in fed.chain(stopped) {
-            // Fails if the program has ended meanwhile. Then there is nothing left to do.
+            // This fails only if the program has already exited, which is harmless.
             let _ = act(action);
         }
         errors
     }
 
-    /// Moves standard output to `captured`, for the shell.
+    /// Moves the standard output into `captured`, leaving only standard error in `output`.
     pub(super) fn capture_stdout(mut self) -> Reaction {
         let output = take(&mut self.output);
         self.captured = Some(output.stream_text(Stream::Out));
-        self.output
-            .print(Stream::Err, &output.stream_text(Stream::Err));
+        let stderr = output.stream_text(Stream::Err);
+        self.output.print(Stream::Err, &stderr);
         self
     }
 }

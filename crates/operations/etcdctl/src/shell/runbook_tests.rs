@@ -1,11 +1,11 @@
-//! What backup scripts and runbooks have around etcdctl: `date`, containers, `$(…)`, and characters from web pages.
+//! Tests of the shell features that runbooks and backup scripts use: `date`, containers, `$(…)` and pasted characters.
 
 use super::tests::run;
 use super::{LineResult, Shell};
 use quorum_cluster::{Action, World, WorldOptions};
 use quorum_raft::NodeId;
 
-/// A shell that talks to the second of three members, 65.25 seconds after they began. The third is down.
+/// Returns a shell connected to member 2 of a three-member cluster, 65.25 s into the run. Member 3 has crashed.
 fn cluster_shell() -> Shell {
     let mut world = World::new(WorldOptions::with_members(3), 1).unwrap();
     world.act(Action::Crash { member: NodeId(3) }).unwrap();

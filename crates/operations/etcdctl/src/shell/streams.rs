@@ -1,8 +1,8 @@
-//! Where output and errors go.
+//! Redirections of standard output and standard error.
 
 use crate::output::Stream;
 
-/// Where a command's output or errors go: to standard output, standard error, or `/dev/null`.
+/// The destination of a command's stdout or stderr.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Sink {
     Stdout,
@@ -33,7 +33,7 @@ impl Streams {
         }
     }
 
-    /// Where they go if the command runs inside another one that has the redirections `outer`.
+    /// Returns the effective redirections of a command nested in a compound command with the redirections `outer`.
     pub fn nested_in(self, outer: Streams) -> Streams {
         let resolve = |to: Sink| match to {
             Sink::Stdout => outer.out,

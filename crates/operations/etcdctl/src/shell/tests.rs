@@ -1,3 +1,5 @@
+//! Tests of the shell, including golden files that are checked against real bash.
+
 use super::super::output::Stream;
 use super::*;
 
@@ -7,13 +9,13 @@ fn trailing_backslash_continues_line() {
     assert!(matches!(shell.enter("echo one \\"), LineResult::More));
     assert_eq!(shell.prompt(), "> ");
     let LineResult::Done(out, 0) = shell.enter("  two") else {
-        panic!("it is whole");
+        panic!("the second line should complete the command");
     };
     assert_eq!(out.stream_text(Stream::Out), "one two\n");
     assert_eq!(shell.history(), ["echo one   two"]);
 }
 
-/// Runs lines that need no cluster. Returns their output, their errors, and the last exit code.
+/// Runs command lines that need no cluster. Returns their stdout, their stderr and the last exit status.
 pub(super) fn run(shell: &mut Shell, text: &str) -> (String, String, u8) {
     let (mut out, mut err) = (String::new(), String::new());
     for line in text.split('\n') {
@@ -36,14 +38,14 @@ mod bash_parity {
     use std::path::{Path, PathBuf};
     use std::process::{Command, Stdio};
 
-    /// The tables, each with a test for the tools that it was recorded with.
+    /// Each golden file, with a shell command that succeeds if the tools used to record it are installed.
     const GOLDEN_FILES: [(&str, &str); 3] = [
         ("shell.txt", "test $(jq --version) = jq-1.6 && type hexdump"),
         ("jq.txt", "test $(jq --version) = jq-1.6"),
         ("runbooks.txt", "true"),
     ];
 
-    /// A command that succeeds with bash 5 and GNU tools. macOS has bash 3.2 and BSD tools, which print other things.
+    /// A command that succeeds only with bash 5 and GNU tools. The output of macOS's bash 3.2 and BSD tools differs.
     const GNU_CHECK_COMMAND: &str =
         "((BASH_VERSINFO >= 5)) && date --version | grep GNU && sed --version | grep GNU";
 
@@ -52,7 +54,7 @@ mod bash_parity {
         folder.join(table)
     }
 
-    /// The commands of the table, each with the output that it has to have.
+    /// Parses a golden file into pairs of a command and its expected output.
     fn parse_golden(table: &str) -> Vec<(String, String)> {
         let mut entries: Vec<(String, String)> = Vec::new();
         for line in table.lines().filter(|line| !line.starts_with('#')) {
@@ -82,16 +84,12 @@ mod bash_parity {
         let mut report = String::new();
         for (table, _) in GOLDEN_FILES {
             let mut shell = Shell::new();
-            for (command, expected) in
-                parse_golden(&std::fs::read_to_string(golden_path(table)).unwrap())
-            {
+            let text = std::fs::read_to_string(golden_path(table)).unwrap();
+            for (command, expected) in parse_golden(&text) {
                 let (out, err, code) = run(&mut shell, &command);
                 let found = format_result(out, &code.to_string());
                 if found != expected {
-                    let _ = writeln!(
-                        report,
-                        "$ {command}\nexpected:\n{expected}found:\n{found}{err}"
-                    );
+                    report += &format!("$ {command}\nexpected:\n{expected}found:\n{found}{err}\n");
                 }
             }
         }
@@ -105,7 +103,7 @@ mod bash_parity {
         }
     }
 
-    /// Compares a table with what bash prints. `UPDATE_GOLDEN=1` writes that to the table, also for new `$ ` lines.
+    /// Compares a golden file with real bash's output. `UPDATE_GOLDEN=1` rewrites the file, filling in new `$ ` lines.
     fn compare_with_bash(table: &str, tools: &str) {
         let mut text = std::fs::read_to_string(golden_path(table)).unwrap();
         let entries = parse_golden(&text);
@@ -138,11 +136,8 @@ mod bash_parity {
         let found: Vec<String> = found.collect();
         assert_eq!(found.len(), entries.len(), "{stdout}");
         if std::env::var_os("UPDATE_GOLDEN").is_some() {
-            text = text
-                .lines()
-                .take_while(|line| line.starts_with('#'))
-                .map(|line| format!("{line}\n"))
-                .collect();
+            let header = text.lines().take_while(|line| line.starts_with('#'));
+            text = header.map(|line| format!("{line}\n")).collect();
             for ((command, _), found) in entries.iter().zip(&found) {
                 let _ = write!(text, "$ {}\n{found}", command.replace('\n', "\n> "));
             }
@@ -215,7 +210,7 @@ fn unsupported_input_fails_with_error_message() {
     }
 }
 
-/// `sudo` is not on every machine, so this is not in the table.
+/// Not in a golden file, because `sudo` isn't installed everywhere.
 #[test]
 fn xargs_runs_command_after_sudo() {
     let line = "echo a b | xargs -n1 sudo -u root echo got";
@@ -223,16 +218,14 @@ fn xargs_runs_command_after_sudo() {
     assert_eq!(run(&mut Shell::new(), line), done);
 }
 
-/// Where it is depends on the machine, so this is not in the table.
+/// Not in a golden file, because the home directory differs between machines.
 #[test]
 fn working_directory_and_tilde_are_home() {
     let mut shell = Shell::new();
     let line = "echo a > ~/a.txt; A=~/a.txt; cat a.txt; echo ~ $A '~' b~ ~b; ls /root /root/*.txt";
     let printed = "a\n/root /root/a.txt ~ b~ ~b\n/root/a.txt\n\n/root:\na.txt\n";
-    assert_eq!(
-        run(&mut shell, line),
-        (printed.to_owned(), String::new(), 0)
-    );
+    let expected = (printed.to_owned(), String::new(), 0);
+    assert_eq!(run(&mut shell, line), expected);
 }
 
 #[test]
@@ -264,15 +257,11 @@ fn incomplete_command_waits_for_more_lines() {
 #[test]
 fn job_commands_are_returned_to_caller() {
     let mut shell = Shell::new();
-    assert!(matches!(
-        shell.enter("jobs"),
-        LineResult::Job(JobCommand::List)
-    ));
-    // The output of `echo` comes before the job.
-    assert!(matches!(
-        shell.enter("echo a; false || kill -9 %2"),
-        LineResult::Done(_, _)
-    ));
+    let result = shell.enter("jobs");
+    assert!(matches!(result, LineResult::Job(JobCommand::List)));
+    // The output of `echo` is returned before the job command.
+    let result = shell.enter("echo a; false || kill -9 %2");
+    assert!(matches!(result, LineResult::Done(_, _)));
     let killed = JobCommand::Signal(2, JobSignal::Kill);
     assert!(matches!(shell.advance(), Some(LineResult::Job(job)) if job == killed));
     assert!(shell.advance().is_none());
@@ -282,10 +271,8 @@ fn job_commands_are_returned_to_caller() {
 fn ctrl_c_in_subshell_restores_variables() {
     let mut shell = Shell::new();
     run(&mut shell, "A=1");
-    assert!(matches!(
-        shell.enter("(A=2; sleep 5)"),
-        LineResult::Begun(..)
-    ));
+    let result = shell.enter("(A=2; sleep 5)");
+    assert!(matches!(result, LineResult::Begun(..)));
     shell.abandon();
     assert_eq!(run(&mut shell, "echo $A").0, "1\n");
 }

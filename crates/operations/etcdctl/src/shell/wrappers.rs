@@ -1,36 +1,30 @@
-//! Finds the command behind `sudo`, `env`, `sh -c`, `docker exec` and `kubectl exec`.
+//! Unwraps commands that are run through `sudo`, `env`, `sh -c`, `docker exec` or `kubectl exec`.
 
 use super::command_kind::{ChildEnvironment, CommandKind};
 use super::containers::{self, ENGINES, exec_args};
-use super::parse_assignment;
 use super::programs::is_on_path;
+use super::{assignments, count_assignments};
 use crate::env::Env;
 use quorum_shell::filter::FILTERS;
 use quorum_shell::grammar::{SyntaxError, parse};
 
-/// Options of `sudo` that have a value.
+/// The `sudo` options that take a value.
 const SUDO_VALUE_OPTIONS: [&str; 6] = ["-u", "-g", "-h", "-p", "-C", "-D"];
 
-/// The directories in which runbooks name programs.
+/// The directories that are stripped from absolute command names such as `/usr/bin/etcdctl`.
 const PATH_DIRS: [&str; 3] = ["/usr/local/bin/", "/usr/bin/", "/bin/"];
 
-/// Removes what only says where a command runs, as in runbooks: `sudo`, `env`, `sh -c`, `docker exec`, and
-/// `kubectl exec … --` in a cluster that kubeadm has set up. Neither `sudo` (without `-E`) nor a container passes on the
-/// variables of the shell.
+/// Returns the command inside any `sudo`, `env`, `sh -c`, `docker exec` and (on a kubeadm cluster) `kubectl exec … --`
+/// wrappers. Containers and `sudo` without `-E` don't inherit the shell's variables.
 pub(super) fn strip_wrappers(mut words: Vec<String>, env: &Env) -> Result<CommandKind, String> {
     let mut clean_env = false;
     loop {
-        let leading = words
-            .iter()
-            .map_while(|word| parse_assignment(word))
-            .count();
+        let leading = count_assignments(&words);
         let rest = &words[leading..];
         let Some(program) = rest.first() else {
             return Ok(CommandKind::Simple(words, clean_env));
         };
-        let mut names = PATH_DIRS
-            .iter()
-            .filter_map(|path| program.strip_prefix(path));
+        let mut names = PATH_DIRS.iter().filter_map(|dir| program.strip_prefix(dir));
         if let Some(name) = names.find(|name| is_on_path(name) || *name == "sudo") {
             words[leading] = name.to_owned();
             continue;
@@ -41,21 +35,16 @@ pub(super) fn strip_wrappers(mut words: Vec<String>, env: &Env) -> Result<Comman
                     && let Some(args) = exec_args(&rest[1..]) =>
             {
                 let host_var = |name: &str| {
-                    let mut assigned = words[..leading]
-                        .iter()
-                        .filter_map(|word| parse_assignment(word));
-                    let assigned = assigned.rfind(|(other, _)| *other == name);
+                    let assigned = assignments(&words[..leading]).rfind(|(key, _)| *key == name);
                     let exported = env.getenv(name).filter(|_| !clean_env);
-                    assigned
-                        .map(|(_, value)| value)
-                        .or(exported)
-                        .map(str::to_owned)
+                    let value = assigned.map(|(_, value)| value).or(exported);
+                    value.map(str::to_owned)
                 };
                 words = containers::parse_exec(engine, args, env, host_var)?;
                 clean_env = true;
                 continue;
             }
-            // No variable changes what a filter does here.
+            // The simulated filters ignore environment variables, so the assignments are dropped.
             filter if leading > 0 && FILTERS.contains(&filter) => {
                 return Ok(CommandKind::Simple(rest.to_vec(), clean_env));
             }
@@ -63,11 +52,8 @@ pub(super) fn strip_wrappers(mut words: Vec<String>, env: &Env) -> Result<Comman
                 let (mut inner, mut keeps_env) = (1, false);
                 while let Some(option) = rest.get(inner).filter(|word| word.starts_with('-')) {
                     keeps_env |= option.contains('E') || option == "--preserve-env";
-                    inner += if SUDO_VALUE_OPTIONS.contains(&&option[..]) {
-                        2
-                    } else {
-                        1
-                    };
+                    let takes_value = SUDO_VALUE_OPTIONS.contains(&&option[..]);
+                    inner += if takes_value { 2 } else { 1 };
                 }
                 (inner.min(rest.len()), keeps_env)
             }
