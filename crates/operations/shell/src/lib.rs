@@ -12,5 +12,5 @@ pub mod options;
 /// The home directory, which is also the working directory.
 pub const HOME: &str = "/root";
 
-/// The exit code for a syntax or usage error, as in bash.
+/// The exit status for a syntax or usage error, as in bash.
 pub const EXIT_USAGE: u8 = 2;

@@ -1,15 +1,15 @@
-//! Parses the options of filters and other small programs.
+//! A `getopt`-style parser for the command-line options of filters and other utilities.
 
 pub struct OptionSpec {
-    /// The letters of options without a value.
+    /// The letters of the short options that take no value.
     pub flags: &'static str,
-    /// The letters of options with a value, which is the rest of the word (`-n3`) or the next one (`-n 3`).
+    /// The letters of the short options that take a value, either attached (`-n3`) or as the next argument (`-n 3`).
     pub with_value: &'static str,
-    /// Long names, each with its letter.
+    /// Each long option's name, with the letter of the equivalent short option.
     pub long: &'static [(&'static str, char)],
 }
 
-/// Options without a value.
+/// Returns the specification for a utility whose options all take no value.
 pub const fn flags_only(flags: &'static str, long: &'static [(&'static str, char)]) -> OptionSpec {
     OptionSpec {
         flags,
@@ -20,12 +20,12 @@ pub const fn flags_only(flags: &'static str, long: &'static [(&'static str, char
 
 pub struct ParsedArgs<'a> {
     options: Vec<(char, &'a str)>,
-    /// The arguments that are not options.
+    /// The non-option arguments, such as file names.
     pub operands: Vec<&'a str>,
 }
 
 impl OptionSpec {
-    /// Parses the arguments of a command. Options may come after other arguments.
+    /// Parses a utility's arguments. Options may follow operands, as with GNU `getopt`.
     pub fn parse<'a>(&self, utility: &str, args: &'a [String]) -> Result<ParsedArgs<'a>, String> {
         let mut options = ParsedArgs {
             options: Vec::new(),
@@ -51,9 +51,8 @@ impl OptionSpec {
                 let known = self.long.iter().find(|(known, _)| *known == name);
                 let (_, letter) = known.ok_or_else(unknown)?;
                 let value = if self.with_value.contains(*letter) {
-                    attached
-                        .or_else(|| args.next())
-                        .ok_or_else(|| missing(word))?
+                    let value = attached.or_else(|| args.next());
+                    value.ok_or_else(|| missing(word))?
                 } else {
                     ""
                 };
@@ -84,16 +83,13 @@ impl<'a> ParsedArgs<'a> {
         self.options.iter().any(|(given, _)| *given == letter)
     }
 
-    /// The values of an option that may be given several times.
+    /// Returns every value of a repeatable option, in order.
     pub fn values(&self, letter: char) -> impl Iterator<Item = &'a str> {
-        let given = self
-            .options
-            .iter()
-            .filter(move |(given, _)| *given == letter);
-        given.map(|(_, value)| *value)
+        let options = self.options.iter();
+        options.filter_map(move |(given, value)| (*given == letter).then_some(*value))
     }
 
-    /// The value of an option. If it was given several times, the last one counts.
+    /// Returns the value of an option; if it was given several times, the last one wins.
     pub fn value(&self, letter: char) -> Option<&'a str> {
         self.values(letter).last()
     }

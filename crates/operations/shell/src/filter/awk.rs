@@ -1,4 +1,4 @@
-//! `awk`, as far as it selects lines and prints fields: `awk -F, '$3 ~ /infra1/ {print $1, $NF}'`
+//! A subset of `awk` that selects lines and prints fields, as in `awk -F, '$3 ~ /infra1/ {print $1, $NF}'`.
 
 use super::regex::{Syntax, compile_regex};
 use super::{Filter, FilterProcess, print_line, spawn};
@@ -12,37 +12,37 @@ const OPTIONS: OptionSpec = OptionSpec {
     long: &[("field-separator", 'F')],
 };
 
-/// An expression, which has a value for each line.
+/// An awk expression, evaluated for each input line.
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum Expr {
-    /// `$3`; `$0` is the whole line.
+    /// A field reference such as `$3`; `$0` is the whole line.
     Field(usize),
     /// A field counted from the end: 0 is `$NF`, 1 is `$(NF-1)`.
     FieldFromEnd(usize),
-    /// `NR`: the number of the line.
+    /// `NR`: the current line number.
     LineNumber,
     /// `NF`: the number of fields.
     FieldCount,
-    /// `"text"` or a number.
+    /// A string or number literal.
     Literal(String),
 }
 
-/// Which lines are printed.
+/// The pattern of an awk rule, which selects the lines to print.
 enum Condition {
     Always,
-    /// `/PATTERN/` or `$2 ~ /PATTERN/`; with `false` the lines that do not match (`!~`).
+    /// A regex match, `/PATTERN/` or `$2 ~ /PATTERN/`. The flag is `false` for a negated match (`!~`).
     Matches(Expr, Regex, bool),
-    /// `NR > 1`, `$2 == "started"`
+    /// A comparison such as `NR > 1` or `$2 == "started"`.
     Comparison(Expr, &'static str, Expr),
-    /// `NF`: lines for which it is neither 0 nor empty.
+    /// A bare expression such as `NF`, which selects the lines where its value is neither 0 nor empty.
     Truthy(Expr),
 }
 
 struct Awk {
     condition: Condition,
-    /// What `print` is given, split at the commas; values without one between them are joined. Empty: the whole line.
+    /// The comma-separated arguments of `print`, each a concatenation of expressions. Empty for the whole line.
     print_args: Vec<Vec<Expr>>,
-    /// `END {…}`: prints once, after the last line, whose fields are still there.
+    /// Whether the action is `END {…}`, which runs once, with the fields of the last line.
     is_end_action: bool,
     separator: Option<Regex>,
     line_number: u64,
@@ -93,7 +93,7 @@ pub(super) fn awk(args: &[String]) -> Result<FilterProcess, String> {
     let separator = options.value('F').map(|text| text.replace("\\t", "\t"));
     let separator = match separator.as_deref() {
         None | Some(" ") => None,
-        // A single character is plain text, anything longer is a pattern.
+        // A single-character separator is literal; a longer one is an extended regex.
         Some(single) if single.chars().count() == 1 => {
             Some(compile_regex("awk", single, Syntax::Fixed, false, false)?)
         }
@@ -110,7 +110,7 @@ pub(super) fn awk(args: &[String]) -> Result<FilterProcess, String> {
     spawn(awk, files)
 }
 
-/// The part of the program that is not parsed yet.
+/// A parser for awk programs, holding the unparsed rest of the source.
 struct Parser<'a>(&'a str);
 
 impl Parser<'_> {
@@ -169,11 +169,8 @@ impl Parser<'_> {
     fn parse_condition(&mut self) -> Result<Condition, String> {
         let negated = self.eat("!");
         if self.0.starts_with('/') {
-            return Ok(Condition::Matches(
-                Expr::Field(0),
-                self.parse_regex()?,
-                !negated,
-            ));
+            let regex = self.parse_regex()?;
+            return Ok(Condition::Matches(Expr::Field(0), regex, !negated));
         }
         if negated {
             return Err(usage());
@@ -200,7 +197,7 @@ impl Awk {
             Expr::Field(number) => fields.get(number - 1).map_or("", |field| field).to_owned(),
             Expr::FieldFromEnd(before) => {
                 let index = fields.len().checked_sub(before + 1);
-                // One before the first field is `$0`, the whole line.
+                // Counting back past the first field gives `$0`, the whole line.
                 index.map_or(line, |index| fields[index]).to_owned()
             }
             Expr::LineNumber => self.line_number.to_string(),
@@ -237,12 +234,10 @@ impl Awk {
             }
             Condition::Truthy(value) => !matches!(&self.eval(value, line, fields)[..], "" | "0"),
             Condition::Comparison(left, op, right) => {
-                let (left, right) = (
-                    self.eval(left, line, fields),
-                    self.eval(right, line, fields),
-                );
+                let left = self.eval(left, line, fields);
+                let right = self.eval(right, line, fields);
                 let number = |text: &str| text.trim().parse::<f64>().ok();
-                // As numbers, if both are numbers.
+                // Compare numerically if both sides are numbers, otherwise as strings.
                 let order = match (number(&left), number(&right)) {
                     (Some(left), Some(right)) => left.total_cmp(&right),
                     _ => left.cmp(&right),

@@ -1,4 +1,4 @@
-//! Filters that do not work line by line: `cat`, `wc`, `tr`, `base64`, `hexdump`.
+//! Filters that aren't line-based: `cat`, `wc`, `tr`, `base64` and `hexdump`.
 
 use super::{ExitStatus, Filter, FilterProcess, spawn};
 use crate::options::{OptionSpec, flags_only};
@@ -20,7 +20,7 @@ impl Filter for Cat {
     }
 }
 
-/// A filter that runs once, when all of its input is there.
+/// A filter that buffers all of its input and processes it at end of file.
 struct Buffered {
     input: String,
     run: Box<FilterFn>,
@@ -73,7 +73,7 @@ pub(super) fn wc(args: &[String]) -> Result<FilterProcess, String> {
     } else {
         [true, true, false, true]
     };
-    // A file's name stands behind its numbers, which are as wide as its size.
+    // For a file operand, counts are padded to the number of digits in the file's size, and followed by its name.
     let file = options.operands.first().map(|name| (*name).to_owned());
     buffered(&options.operands, move |text, out| {
         let counts = [
@@ -95,7 +95,7 @@ pub(super) fn wc(args: &[String]) -> Result<FilterProcess, String> {
     })
 }
 
-/// Parses a set of `tr`, such as `a-z` or `[:digit:]`, into its characters.
+/// Expands a `tr` character set, such as `a-z` or `[:digit:]`, into its characters.
 fn parse_tr_set(text: &str) -> Result<Vec<char>, String> {
     let classes = [
         ("[:lower:]", "a-z"),
@@ -106,15 +106,14 @@ fn parse_tr_set(text: &str) -> Result<Vec<char>, String> {
         ("[:space:]", "\\t-\\r "),
         ("[:blank:]", "\\t "),
     ];
-    let text = classes
-        .iter()
-        .fold(text.to_owned(), |text, (class, range)| {
-            text.replace(class, range)
-        });
+    let mut text = text.to_owned();
+    for (class, range) in classes {
+        text = text.replace(class, range);
+    }
     if text.contains("[:") {
         return Err(format!("tr: this console does not support {text}"));
     }
-    // Each character, and whether a backslash stood before it: then `-` means itself.
+    // Each character, and whether it was escaped; an escaped `-` is literal.
     let mut letters = Vec::new();
     let mut rest = text.chars();
     while let Some(c) = rest.next() {
@@ -144,7 +143,7 @@ fn parse_tr_set(text: &str) -> Result<Vec<char>, String> {
     Ok(all)
 }
 
-/// `tr a-z A-Z`, `tr -d ,`, `tr -s ' '`.
+/// Starts `tr`, which translates (`tr a-z A-Z`), deletes (`-d`) or squeezes (`-s`) characters.
 pub(super) fn tr(args: &[String]) -> Result<FilterProcess, String> {
     let long = &[
         ("delete", 'd'),
@@ -177,11 +176,7 @@ pub(super) fn tr(args: &[String]) -> Result<FilterProcess, String> {
                 (true, None) => second[second.len() - 1],
                 (false, _) => c,
             };
-            let repeats = if second.is_empty() {
-                in_set
-            } else {
-                second.contains(&c)
-            };
+            let repeats = second.is_empty() && in_set || second.contains(&c);
             if !(squeezes && repeats && prev == Some(c)) {
                 out.push(c);
             }
@@ -191,14 +186,12 @@ pub(super) fn tr(args: &[String]) -> Result<FilterProcess, String> {
     })
 }
 
-/// `base64`, `base64 -d`.
+/// Starts `base64`, which encodes its input, or decodes it with `-d`.
 pub(super) fn base64(args: &[String]) -> Result<FilterProcess, String> {
     const BASE64: OptionSpec = OptionSpec {
+        flags: "diD",
         with_value: "w",
-        ..flags_only(
-            "diD",
-            &[("decode", 'd'), ("wrap", 'w'), ("ignore-garbage", 'i')],
-        )
+        long: &[("decode", 'd'), ("wrap", 'w'), ("ignore-garbage", 'i')],
     };
     let options = BASE64.parse("base64", args)?;
     let width = options.value('w').unwrap_or("76").parse::<usize>();
@@ -206,7 +199,7 @@ pub(super) fn base64(args: &[String]) -> Result<FilterProcess, String> {
     if options.has('d') || options.has('D') {
         return buffered(&options.operands, |text, out| {
             let text: String = text.split_whitespace().collect();
-            // One value may follow another, and what comes before an error is printed.
+            // Decode four characters at a time: padded values may be concatenated, and output before an error is kept.
             let quads = text.as_bytes().chunks(4);
             let values = quads.map(|quad| Base64::decode_vec(std::str::from_utf8(quad).ok()?).ok());
             let good: Vec<Vec<u8>> = values.clone().map_while(|value| value).collect();
@@ -230,7 +223,7 @@ pub(super) fn base64(args: &[String]) -> Result<FilterProcess, String> {
     })
 }
 
-/// `hexdump -C`, with which the documentation of Kubernetes checks whether a secret is encrypted.
+/// Starts `hexdump -C`, which the Kubernetes documentation uses to check that a Secret is encrypted at rest.
 pub(super) fn hexdump(args: &[String]) -> Result<FilterProcess, String> {
     let options = flags_only("C", &[]).parse("hexdump", args)?;
     if !options.has('C') {
@@ -239,7 +232,7 @@ pub(super) fn hexdump(args: &[String]) -> Result<FilterProcess, String> {
     buffered(&options.operands, |text, dump| {
         let (mut prev, mut starred) = (None, false);
         for (number, row) in text.as_bytes().chunks(16).enumerate() {
-            // Rows that repeat the one before are shown as one `*`.
+            // A run of rows identical to the previous row is shown as a single `*`.
             let same = row.len() == 16 && prev == Some(row);
             prev = Some(row);
             if same {

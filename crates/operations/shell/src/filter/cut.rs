@@ -1,4 +1,4 @@
-//! `cut`.
+//! The `cut` filter, which selects fields or characters from each line.
 
 use super::{Filter, FilterProcess, print_line, spawn};
 use crate::options::OptionSpec;
@@ -16,15 +16,15 @@ const OPTIONS: OptionSpec = OptionSpec {
 };
 
 struct Cut {
-    /// The fields or characters to print: the first and the last of each range, counted from 1.
+    /// The inclusive, one-based ranges of fields or characters to print.
     ranges: Vec<(usize, usize)>,
-    /// The delimiter of fields (`-d`); `None` if characters are counted (`-c`).
+    /// The field delimiter (`-d`), or `None` when selecting characters (`-c`).
     delimiter: Option<char>,
-    /// Whether to leave out lines without a delimiter (`-s`).
+    /// Whether to omit lines that contain no delimiter (`-s`).
     only_delimited: bool,
 }
 
-/// Parses `1`, `2-3`, `4-` and lists of them.
+/// Parses a comma-separated list of ranges, such as `1,2-3,4-`, into inclusive bounds.
 fn parse_ranges(text: &str) -> Option<Vec<(usize, usize)>> {
     let range = |part: &str| {
         let (first, last) = part.split_once('-').unwrap_or((part, part));

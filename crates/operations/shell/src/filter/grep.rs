@@ -1,4 +1,4 @@
-//! `grep`, `egrep`, `fgrep`.
+//! The `grep`, `egrep` and `fgrep` filters.
 
 use super::regex::{Syntax, compile_regex};
 use super::{ExitStatus, Filter, FilterProcess, print_line, spawn};
@@ -34,23 +34,24 @@ const OPTIONS: OptionSpec = OptionSpec {
 #[derive(Default)]
 struct Grep {
     patterns: Vec<Regex>,
-    /// The options `-v`, `-c`, `-o`, `-q`, `-n` and `-w`, in this order.
     invert_match: bool,
     count_only: bool,
     only_matching: bool,
     quiet: bool,
     line_numbers: bool,
     whole_words: bool,
-    /// How many lines to find at most (`-m`).
+    /// The maximum number of matching lines (`-m`).
     max_count: usize,
-    /// How many lines to print before and after each match (`-B`, `-A`).
-    context: (usize, usize),
+    /// The number of context lines to print before each match (`-B`).
+    lines_before: usize,
+    /// The number of context lines to print after each match (`-A`).
+    lines_after: usize,
     match_count: usize,
     line_number: u64,
-    /// The latest lines that were not printed, for `-B`, and how many lines are still to be printed for `-A`.
+    /// The most recent unprinted lines with their line numbers, buffered for `-B`.
     before_context: VecDeque<(u64, String)>,
     after_remaining: usize,
-    /// The number of the last line that was printed.
+    /// The line number of the last printed line, or 0 if there is none.
     last_printed: u64,
 }
 
@@ -90,23 +91,21 @@ pub(super) fn grep(name: &str, args: &[String]) -> Result<FilterProcess, String>
         line_numbers: options.has('n'),
         whole_words: options.has('w'),
         max_count: number('m')?.unwrap_or(usize::MAX),
-        context: (
-            number('B')?.unwrap_or(context),
-            number('A')?.unwrap_or(context),
-        ),
+        lines_before: number('B')?.unwrap_or(context),
+        lines_after: number('A')?.unwrap_or(context),
         ..Grep::default()
     };
     spawn(grep, &options.operands)
 }
 
 impl Grep {
-    /// All matches in a line, from left to right.
+    /// Returns the non-overlapping matches in a line, from left to right.
     fn find_matches<'l>(&self, line: &'l str) -> Vec<&'l str> {
         let mut found = Vec::new();
         let mut from = 0;
         while from <= line.len() {
             let all = self.patterns.iter().filter_map(|m| m.find_at(line, from));
-            // The leftmost match, and the longest of those that begin there.
+            // Take the leftmost-longest match among the patterns.
             let Some(next) = all.min_by_key(|m| (m.start(), usize::MAX - m.end())) else {
                 break;
             };
@@ -128,7 +127,8 @@ impl Grep {
     }
 
     fn print_match(&mut self, number: u64, line: &str, separator: char, out: &mut String) {
-        if self.context != (0, 0) && self.last_printed > 0 && number > self.last_printed + 1 {
+        let has_context = self.lines_before > 0 || self.lines_after > 0;
+        if has_context && self.last_printed > 0 && number > self.last_printed + 1 {
             print_line("--", out);
         }
         self.last_printed = number;
@@ -148,10 +148,10 @@ impl Filter for Grep {
             if self.after_remaining > 0 && !silent && !self.only_matching {
                 self.after_remaining -= 1;
                 self.print_match(self.line_number, line, '-', out);
-            } else if self.context.0 > 0 && self.match_count < self.max_count {
+            } else if self.lines_before > 0 && self.match_count < self.max_count {
                 self.before_context
                     .push_back((self.line_number, line.to_owned()));
-                if self.before_context.len() > self.context.0 {
+                if self.before_context.len() > self.lines_before {
                     self.before_context.pop_front();
                 }
             }
@@ -162,9 +162,8 @@ impl Filter for Grep {
             return;
         }
         if self.only_matching {
-            let number = self.line_number;
             for found in found.into_iter().filter(|found| !found.is_empty()) {
-                self.print_match(number, found, ':', out);
+                self.print_match(self.line_number, found, ':', out);
             }
             return;
         }
@@ -172,7 +171,7 @@ impl Filter for Grep {
             self.print_match(number, &line, '-', out);
         }
         self.print_match(self.line_number, line, ':', out);
-        self.after_remaining = self.context.1;
+        self.after_remaining = self.lines_after;
     }
 
     fn finish(&mut self, out: &mut String) {

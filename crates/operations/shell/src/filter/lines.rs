@@ -1,8 +1,8 @@
-//! Filters that work line by line: `head`, `tail`, `sort`, `uniq`.
+//! The line-based filters `head`, `tail`, `sort` and `uniq`.
 
 use super::bytes::buffered;
 use super::{Filter, FilterProcess, print_line, spawn};
-use crate::options::OptionSpec;
+use crate::options::{OptionSpec, flags_only};
 use quorum_base::SharedSort;
 use std::cmp::Ordering;
 use std::collections::VecDeque;
@@ -13,18 +13,18 @@ const HEAD_TAIL_OPTIONS: OptionSpec = OptionSpec {
     long: &[("lines", 'n'), ("quiet", 'q')],
 };
 
-/// Which lines `head` and `tail` print as they come.
+/// The state of a `head` or `tail` filter that can print lines as they arrive.
 enum HeadTail {
-    /// `head -n 3`: this many more.
+    /// `head -n 3`: the number of lines still to print.
     First(usize),
-    /// `head -n -3`: all but this many at the end, and the lines that may be among those.
+    /// `head -n -3`: the number of trailing lines to omit, and a buffer of the most recent lines.
     AllButLast(usize, VecDeque<String>),
-    /// `tail -n +3`: all from this line on, counted from the next one.
+    /// `tail -n +3`: the first line to print, counting the next input line as 1.
     FromLine(usize),
 }
 
 pub(super) fn head_or_tail(name: &str, args: &[String]) -> Result<FilterProcess, String> {
-    // `-3` is `-n 3`.
+    // `-3` is short for `-n 3`.
     let mut args = args.to_vec();
     if let Some(first) = args.first_mut()
         && let Some(number) = first.strip_prefix('-')
@@ -66,10 +66,10 @@ impl Filter for HeadTail {
             }
             HeadTail::AllButLast(number, kept) => {
                 kept.push_back(line.to_owned());
-                if kept.len() > *number {
-                    kept.pop_front()
-                        .iter()
-                        .for_each(|line| print_line(line, out));
+                if kept.len() > *number
+                    && let Some(oldest) = kept.pop_front()
+                {
+                    print_line(&oldest, out);
                 }
             }
             HeadTail::FromLine(0 | 1) => print_line(line, out),
@@ -91,12 +91,12 @@ const SORT_OPTIONS: OptionSpec = OptionSpec {
 };
 
 struct Sort {
-    /// `-r`, which also reverses the order of lines whose keys are equal, and the `r` of a key, which does not.
+    /// Whether `-r` is given. Unlike a key's `r` modifier, it also reverses lines whose keys are equal.
     reversed: bool,
     key_reversed: bool,
     numeric: bool,
     unique: bool,
-    /// The first and the last field to compare (`-k`).
+    /// The first and last field of the sort key (`-k`), counted from 1.
     key_fields: Option<(usize, usize)>,
     separator: Option<char>,
 }
@@ -128,7 +128,7 @@ pub(super) fn sort(args: &[String]) -> Result<FilterProcess, String> {
     });
     let sort = Sort {
         reversed: options.has('r'),
-        // A key with letters of its own does not take over the options.
+        // A key with its own modifiers ignores the global `-r` and `-n`.
         key_reversed: letters.contains('r') || letters.is_empty() && options.has('r'),
         numeric: letters.contains('n') || letters.is_empty() && options.has('n'),
         unique: options.has('u'),
@@ -140,7 +140,7 @@ pub(super) fn sort(args: &[String]) -> Result<FilterProcess, String> {
     };
     buffered(&options.operands, move |text, out| {
         let mut lines: Vec<&str> = text.split_terminator('\n').collect();
-        // If the keys are equal, the whole lines are compared, except with `-u`, which keeps one line for each key.
+        // Ties are broken by comparing whole lines, except with `-u`, which keeps one line per key.
         lines.shared_sort_by(|a, b| {
             if sort.unique {
                 sort.compare(a, b)
@@ -161,7 +161,7 @@ impl Sort {
         let Some((first, last)) = self.key_fields else {
             return line;
         };
-        // Where each field ends. Without a separator the blanks before a field are part of it.
+        // The end offset of each field. Without `-t`, a field includes its leading blanks.
         let mut ends = Vec::new();
         let mut inside = false;
         for (at, c) in line.char_indices() {
@@ -201,7 +201,7 @@ fn reverse_if(reversed: bool, order: Ordering) -> Ordering {
     if reversed { order.reverse() } else { order }
 }
 
-/// The number at the beginning of a text, or 0.
+/// Parses the number at the start of `text`, or returns 0 if there is none.
 fn leading_number(text: &str) -> f64 {
     let text = text.trim_start();
     let end = text
@@ -211,37 +211,36 @@ fn leading_number(text: &str) -> f64 {
     text[..end].parse().unwrap_or(0.0)
 }
 
-const UNIQ_OPTIONS: OptionSpec = OptionSpec {
-    flags: "cdu",
-    with_value: "",
-    long: &[("count", 'c'), ("repeated", 'd'), ("unique", 'u')],
-};
-
-/// The latest line, how often it came in a row, and which of `-c`, `-d` and `-u` are given.
-struct Uniq(Option<(String, u64)>, [bool; 3]);
+struct Uniq {
+    /// The most recent line, and its number of consecutive occurrences.
+    current: Option<(String, u64)>,
+    /// Whether each of `-c`, `-d` and `-u` is given.
+    flags: [bool; 3],
+}
 
 pub(super) fn uniq(args: &[String]) -> Result<FilterProcess, String> {
-    let options = UNIQ_OPTIONS.parse("uniq", args)?;
-    let given = ['c', 'd', 'u'].map(|letter| options.has(letter));
-    spawn(Uniq(None, given), &options.operands)
+    let long = &[("count", 'c'), ("repeated", 'd'), ("unique", 'u')];
+    let options = flags_only("cdu", long).parse("uniq", args)?;
+    let (current, flags) = (None, ['c', 'd', 'u'].map(|letter| options.has(letter)));
+    spawn(Uniq { current, flags }, &options.operands)
 }
 
 impl Filter for Uniq {
     fn feed(&mut self, line: &str, out: &mut String) {
-        match &mut self.0 {
+        match &mut self.current {
             Some((prev, count)) if prev == line => *count += 1,
             _ => {
                 self.finish(out);
-                self.0 = Some((line.to_owned(), 1));
+                self.current = Some((line.to_owned(), 1));
             }
         }
     }
 
     fn finish(&mut self, out: &mut String) {
-        let Some((line, count)) = self.0.take() else {
+        let Some((line, count)) = self.current.take() else {
             return;
         };
-        let [counts, repeated, single] = self.1;
+        let [counts, repeated, single] = self.flags;
         match (repeated && count == 1) || (single && count > 1) {
             true => {}
             false if counts => print_line(&format!("{count:>7} {line}"), out),

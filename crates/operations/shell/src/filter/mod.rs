@@ -1,5 +1,5 @@
 //! Text filters. Each behaves like the Linux tool of the same name, and rejects options that it doesn't support.
-//! `shell.txt` and `jq.txt` in `tests/etcdctl` contain commands whose output is the same in bash.
+//! The golden files `shell.txt` and `jq.txt` in `tests/etcdctl` check their output against bash.
 
 mod awk;
 mod bytes;
@@ -16,31 +16,31 @@ use crate::EXIT_USAGE;
 pub use process::FilterProcess;
 use process::spawn;
 
-/// The programs that can read the output of another one.
+/// The names of the text filters, which can read from a pipe.
 pub const FILTERS: [&str; 17] = [
     "grep", "egrep", "fgrep", "head", "tail", "wc", "sort", "uniq", "cat", "cut", "awk", "sed",
     "tr", "base64", "hexdump", "jq", "paste",
 ];
 
-/// Reads a text file. The error is a message such as "a.txt: No such file or directory".
+/// A callback that reads a text file. Its error is a message such as "a.txt: No such file or directory".
 pub type ReadFile<'a> = &'a dyn Fn(&str) -> Result<String, String>;
 
-/// The exit code and error message of a filter that can't start.
+/// The exit status and error message of a filter that failed to start.
 type StartError = (u8, String);
 
-/// A tool behind a `|`, which gets its input piece by piece.
+/// A text utility in a pipeline, such as `grep`, that consumes its input incrementally.
 trait Filter {
-    /// A line has arrived, without its `\n`; or any piece of text, if the filter does not work by line.
+    /// Processes one line without its `\n`, or an arbitrary chunk of text if the filter isn't line-based.
     fn feed(&mut self, text: &str, out: &mut String);
 
     fn is_line_based(&self) -> bool {
         true
     }
 
-    /// A file has ended, and another one follows.
+    /// Marks the boundary between two input files.
     fn next_file(&mut self) {}
 
-    /// The input has ended.
+    /// Handles the end of input, writing any remaining output.
     fn finish(&mut self, _out: &mut String) {}
 
     fn exit_status(&self) -> ExitStatus {
@@ -48,7 +48,7 @@ trait Filter {
     }
 }
 
-/// The exit code of a filter, and an error message, if there is one.
+/// A filter's exit status and optional error message.
 type ExitStatus = (u8, Option<String>);
 
 fn print_line(line: &str, out: &mut String) {
@@ -56,13 +56,13 @@ fn print_line(line: &str, out: &mut String) {
     out.push('\n');
 }
 
-/// Starts the filter that `words` names, with the remaining words as its arguments.
+/// Starts the filter named by `words[0]`, with the remaining words as its arguments.
 pub fn start(words: &[String], read: ReadFile) -> Result<FilterProcess, StartError> {
     let usage_error = |why| (EXIT_USAGE, why);
     let [name, rest @ ..] = words else {
         return Err(usage_error("expected a command after |".to_owned()));
     };
-    let tool = match name.as_str() {
+    let process = match name.as_str() {
         "grep" | "egrep" | "fgrep" => grep::grep(name, rest),
         "head" | "tail" => lines::head_or_tail(name, rest),
         "wc" => bytes::wc(rest),
@@ -82,6 +82,6 @@ pub fn start(words: &[String], read: ReadFile) -> Result<FilterProcess, StartErr
             FILTERS.join(", ")
         )),
     };
-    let opened = tool.and_then(|tool| tool.open_files(name, read));
+    let opened = process.and_then(|process| process.open_files(name, read));
     opened.map_err(usage_error)
 }

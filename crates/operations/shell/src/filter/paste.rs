@@ -1,4 +1,4 @@
-//! `paste`.
+//! The `paste` filter, which merges the lines of its input files.
 
 use super::{Filter, FilterProcess, print_line, spawn};
 use crate::options::OptionSpec;
@@ -10,13 +10,13 @@ const OPTIONS: OptionSpec = OptionSpec {
 };
 
 struct Paste {
-    /// Whether each file becomes a line (`-s`), and not a column.
+    /// Whether each file becomes one output line (`-s`) instead of a column.
     serial: bool,
-    /// What stands between two parts of a line, used in turn. At least one.
+    /// The column delimiters (`-d`), used cyclically. Never empty.
     delimiters: Vec<String>,
-    /// For each column, its place in `files`. Those that read standard input share the first of them.
+    /// Each column's index into `file_lines`. All columns that read standard input share the index of the first `-`.
     column_files: Vec<usize>,
-    /// The lines of each file that has ended, and of the one that is being read.
+    /// The lines read so far from each input file.
     file_lines: Vec<Vec<String>>,
 }
 

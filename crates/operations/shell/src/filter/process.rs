@@ -1,14 +1,14 @@
-//! A filter that runs, and what it reads: standard input, or files as in `grep x FILE`.
+//! `FilterProcess`: a running text filter and its input, which is standard input or files as in `grep x FILE`.
 
 use super::{ExitStatus, Filter, ReadFile};
 use std::fmt;
 
-/// Filters that print something else for several files than for all their lines together, such as the names.
+/// Filters limited to one file here, because the real tools don't just concatenate several (`grep` adds file names).
 const SINGLE_FILE_FILTERS: [&str; 9] = [
     "grep", "egrep", "fgrep", "head", "tail", "wc", "uniq", "base64", "hexdump",
 ];
 
-/// Filters whose exit code is 2 if a file cannot be read.
+/// Filters that exit with status 2 instead of 1 if a file can't be read.
 const EXIT_2_ON_READ_ERROR: [&str; 7] = ["grep", "egrep", "fgrep", "sort", "sed", "awk", "jq"];
 
 /// Filters that print nothing if one of their files cannot be read.
@@ -17,15 +17,15 @@ const ABORT_ON_READ_ERROR: [&str; 2] = ["sort", "paste"];
 pub struct FilterProcess {
     name: String,
     filter: Box<dyn Filter>,
-    /// The names of its files. Without any but `-` it reads standard input as it comes.
+    /// The file operands. If there are none other than `-`, standard input is processed as it arrives.
     file_names: Vec<String>,
-    /// The texts of its files, or why one cannot be read; `None` is standard input.
+    /// The contents or read error of each file operand; `None` stands for standard input (`-`).
     files: Vec<Option<Result<String, String>>>,
-    /// Standard input, if there are files.
+    /// Standard input, buffered until it closes if there are file operands.
     stdin: String,
-    /// The beginning of a line whose end has not arrived.
+    /// The start of an input line whose newline hasn't arrived yet.
     partial_line: String,
-    /// What could not be read.
+    /// The error messages for files that couldn't be read.
     read_errors: Vec<String>,
 }
 
@@ -51,12 +51,8 @@ pub(super) fn spawn(
 }
 
 impl FilterProcess {
-    /// Opens its files, if it was given any.
-    pub(super) fn open_files(
-        mut self,
-        name: &str,
-        read: ReadFile,
-    ) -> Result<FilterProcess, String> {
+    /// Sets the filter's name and reads its file operands, if any.
+    pub(super) fn open_files(mut self, name: &str, read: ReadFile) -> Result<Self, String> {
         name.clone_into(&mut self.name);
         if self.file_names.iter().all(|file| file == "-") {
             return Ok(self);
@@ -73,12 +69,12 @@ impl FilterProcess {
         Ok(self)
     }
 
-    /// Whether it reads standard input, and not only files.
+    /// Returns whether the filter reads standard input, rather than only files.
     pub fn awaits_input(&self) -> bool {
         self.files.is_empty() || self.files.contains(&None)
     }
 
-    /// More of standard input has arrived.
+    /// Writes `text` to the filter's standard input, and appends any resulting output to `out`.
     pub fn write_stdin(&mut self, text: &str, out: &mut String) {
         if self.files.is_empty() {
             self.feed(text, out)
@@ -98,7 +94,7 @@ impl FilterProcess {
         }
     }
 
-    /// Standard input has ended.
+    /// Closes standard input, processes any file operands, and appends the remaining output to `out`.
     pub fn close_stdin(&mut self, out: &mut String) {
         let mut texts = Vec::new();
         for file in std::mem::take(&mut self.files) {
@@ -108,9 +104,8 @@ impl FilterProcess {
                 None => texts.push(self.stdin.clone()),
             }
         }
-        if !self.read_errors.is_empty()
-            && (texts.is_empty() || ABORT_ON_READ_ERROR.contains(&&self.name[..]))
-        {
+        let aborts = texts.is_empty() || ABORT_ON_READ_ERROR.contains(&&self.name[..]);
+        if aborts && !self.read_errors.is_empty() {
             return;
         }
         for (index, text) in texts.iter().enumerate() {
@@ -118,15 +113,15 @@ impl FilterProcess {
                 self.filter.next_file();
             }
             self.feed(text, out);
-            // A line ends where its file ends.
+            // Except in `cat`, the end of a file also ends its last line.
             let is_open = !text.is_empty() && !text.ends_with('\n');
             if is_open && index + 1 < texts.len() && self.name != "cat" {
                 self.feed("\n", out);
             }
         }
         if !self.partial_line.is_empty() {
-            self.filter
-                .feed(&std::mem::take(&mut self.partial_line), out);
+            let line = std::mem::take(&mut self.partial_line);
+            self.filter.feed(&line, out);
         }
         self.filter.finish(out);
     }

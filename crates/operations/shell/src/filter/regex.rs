@@ -1,4 +1,4 @@
-//! Regular expressions as grep and sed read them.
+//! Compiles the regular expression dialects of `grep`, `sed` and `awk` by translating them to `regex_lite` syntax.
 
 use regex_lite::{Regex, RegexBuilder};
 
@@ -6,15 +6,15 @@ use regex_lite::{Regex, RegexBuilder};
 pub(super) enum Syntax {
     /// POSIX basic: `+?|(){}` are special only after a backslash.
     Basic,
-    /// POSIX extended (`-E`): `+?|(){}` are special, unless a backslash stands before them.
+    /// POSIX extended (`-E`): `+?|(){}` are special unless escaped with a backslash.
     Extended,
-    /// Like Perl's (`-P`).
+    /// Perl-compatible (`-P`).
     Perl,
-    /// Plain text (`-F`): nothing is special.
+    /// A fixed string (`-F`): no character is special.
     Fixed,
 }
 
-/// Compiles a pattern. `whole_line`: it has to match the whole line.
+/// Compiles a pattern, anchored at both ends if `whole_line` is set. `utility` is the prefix of error messages.
 pub(super) fn compile_regex(
     utility: &str,
     text: &str,
@@ -22,18 +22,15 @@ pub(super) fn compile_regex(
     ignore_case: bool,
     whole_line: bool,
 ) -> Result<Regex, String> {
-    let translated = match syntax {
+    let mut translated = match syntax {
         Syntax::Fixed => regex_lite::escape(text),
         Syntax::Perl => text.to_owned(),
-        Syntax::Basic | Syntax::Extended => {
-            translate_posix(utility, text, syntax == Syntax::Basic)?
-        }
+        Syntax::Basic => translate_posix(utility, text, true)?,
+        Syntax::Extended => translate_posix(utility, text, false)?,
     };
-    let translated = if whole_line {
-        format!("^(?:{translated})$")
-    } else {
-        translated
-    };
+    if whole_line {
+        translated = format!("^(?:{translated})$");
+    }
     let built = RegexBuilder::new(&translated)
         .case_insensitive(ignore_case)
         .build();
@@ -43,8 +40,8 @@ pub(super) fn compile_regex(
 fn translate_posix(utility: &str, pattern: &str, basic: bool) -> Result<String, String> {
     let mut text = String::new();
     let mut rest = pattern.chars().peekable();
-    // Whether the expression, a group or an alternative begins here. In basic syntax `^` has its meaning only there, `$`
-    // only at their end, and `*` only behind what it repeats.
+    // Whether the next character starts the pattern, a group or an alternative. In basic syntax, `^` is an anchor only
+    // at such a start, where `*` is literal, and `$` is an anchor only at the corresponding end.
     let mut at_start = true;
     while let Some(c) = rest.next() {
         let special = "+?|(){}".contains(c);
@@ -71,7 +68,7 @@ fn translate_posix(utility: &str, pattern: &str, basic: bool) -> Result<String, 
             '[' => {
                 text.push('[');
                 text.extend(rest.next_if_eq(&'^'));
-                // A `]` that comes first is an ordinary character.
+                // A leading `]` is literal.
                 if rest.next_if_eq(&']').is_some() {
                     text.push_str("\\]");
                 }
@@ -82,7 +79,7 @@ fn translate_posix(utility: &str, pattern: &str, basic: bool) -> Result<String, 
                             break;
                         }
                         '[' if rest.peek() == Some(&':') => {
-                            // `[:alpha:]`
+                            // A character class such as `[:alpha:]`.
                             text.push('[');
                             for c in rest.by_ref() {
                                 text.push(c);
@@ -112,7 +109,7 @@ fn translate_posix(utility: &str, pattern: &str, basic: bool) -> Result<String, 
     Ok(text)
 }
 
-/// Whether the expression, a group or an alternative ends here, in basic syntax.
+/// Returns whether `rest` of a basic regex is empty or starts with `\)` or `\|`, so that a preceding `$` is an anchor.
 fn at_branch_end(mut rest: impl Iterator<Item = char>) -> bool {
     match rest.next() {
         None => true,

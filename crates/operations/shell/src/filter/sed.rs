@@ -1,4 +1,4 @@
-//! `sed` with the commands `s`, `d`, `p` and `q`.
+//! A subset of `sed`, with the commands `s`, `d`, `p` and `q`.
 
 use super::regex::{Syntax, compile_regex};
 use super::{Filter, FilterProcess, print_line, spawn};
@@ -17,7 +17,7 @@ const OPTIONS: OptionSpec = OptionSpec {
     ],
 };
 
-/// Selects the lines for a command.
+/// A sed address, which selects the lines that a command applies to.
 enum Address {
     Line(usize),
     LastLine,
@@ -31,37 +31,37 @@ enum Function {
     Quit,
 }
 
-/// `s/PATTERN/TEXT/`
+/// The arguments of sed's `s/PATTERN/REPLACEMENT/FLAGS` command.
 struct Substitution {
     pattern: Regex,
-    /// The text as [`Captures::expand`](regex_lite::Captures::expand) reads it.
+    /// The replacement, in the syntax of [`Captures::expand`](regex_lite::Captures::expand).
     replacement: String,
-    /// The first occurrence to replace, from 1.
+    /// The first occurrence to replace, counted from 1.
     first_occurrence: usize,
-    /// The flag `g`.
+    /// Whether to replace all later occurrences too (the `g` flag).
     is_global: bool,
-    /// The flag `p`.
+    /// Whether to print the line if a replacement was made (the `p` flag).
     prints: bool,
 }
 
 struct EditingCommand {
-    /// `2,5`: the first and the last line of a range. Without `to` it is one address, without both it is every line.
+    /// The first address, as in `2,5`. Without `to`, it selects lines on its own; if `None`, every line is selected.
     from: Option<Address>,
     to: Option<Address>,
-    /// `!`: the command is for all other lines.
+    /// Whether the command applies to the lines that its addresses don't select (`!`).
     is_negated: bool,
     function: Function,
-    /// Whether the range has begun and not ended yet.
+    /// Whether the current line is inside the address range.
     in_range: bool,
 }
 
 #[derive(Default)]
 struct Sed {
     commands: Vec<EditingCommand>,
-    /// `-n`: lines are printed only by the command `p`.
+    /// Whether automatic printing of each line is suppressed (`-n`).
     quiet: bool,
     line_number: usize,
-    /// The latest line, held back for the address `$`: only the next one shows that it is not the last.
+    /// The most recent line, held back until it is known whether it is the last one (the `$` address).
     pending_line: Option<String>,
     has_quit: bool,
 }
@@ -127,7 +127,7 @@ impl Parser<'_> {
         found.is_some()
     }
 
-    /// Consumes the text up to the next `end` without a backslash, and returns it. A backslash before `end` is removed.
+    /// Consumes and returns the text up to the next unescaped `end`, removing the backslash from any escaped `end`.
     fn take_until(&mut self, end: char) -> Result<String, String> {
         let mut text = String::new();
         loop {
@@ -244,7 +244,7 @@ impl Address {
 }
 
 impl EditingCommand {
-    /// Whether the command is for this line. Keeps track of ranges.
+    /// Returns whether the command applies to this line, and updates the state of its address range.
     fn selects(&mut self, line: &str, number: usize, last: bool) -> bool {
         let found = match (&self.from, &self.to) {
             (None, _) => true,
@@ -254,12 +254,12 @@ impl EditingCommand {
                     Address::Line(end) => number < *end,
                     to => !to.matches(line, number, last),
                 };
-                // `d` has skipped the end of the range for this command.
+                // An earlier `d` may have deleted the range's last line before this command saw it.
                 !matches!(to, Address::Line(end) if number > *end)
             }
             (Some(from), Some(to)) => {
                 let begins = from.matches(line, number, last);
-                // In `5,2` the range is only line 5.
+                // A reversed range such as `5,2` selects only line 5.
                 self.in_range = begins && !matches!(to, Address::Line(end) if *end <= number);
                 begins
             }
@@ -269,7 +269,7 @@ impl EditingCommand {
 }
 
 impl Substitution {
-    /// Replaces the matches in a line; `None` if there are none.
+    /// Returns the line with the substitution applied, or `None` if nothing was replaced.
     fn apply(&self, line: &str) -> Option<String> {
         let (mut text, mut end, mut changed) = (String::new(), 0, false);
         for (number, found) in (1..).zip(self.pattern.captures_iter(line)) {
@@ -320,12 +320,10 @@ impl Sed {
 
 impl Filter for Sed {
     fn feed(&mut self, line: &str, out: &mut String) {
-        // A line has to wait for the next one only if there is a `$`.
-        let waits = self.commands.iter().any(|command| {
-            let ends = [&command.from, &command.to];
-            ends.into_iter()
-                .any(|end| matches!(end, Some(Address::LastLine)))
-        });
+        // Lines need to be held back only if a command uses the `$` address.
+        let is_last = |address: &Option<Address>| matches!(address, Some(Address::LastLine));
+        let uses_last = |command: &EditingCommand| is_last(&command.from) || is_last(&command.to);
+        let waits = self.commands.iter().any(uses_last);
         let line = if waits {
             self.pending_line.replace(line.to_owned())
         } else {

@@ -1,5 +1,5 @@
-//! Parses lines: commands joined by `|`, `&&`, `||`, `;` and `&`, subshells, and `for` loops. The grammar is that of
-//! `sh`. What is not supported is refused by name, and never parsed as something else.
+//! The parser for a subset of the POSIX shell grammar: pipelines, lists (`&&`, `||`, `;`, `&`), subshells and `for`
+//! loops. Unsupported syntax is rejected with an error that names it, and is never misparsed.
 
 mod redirects;
 mod words;
@@ -7,20 +7,20 @@ mod words;
 use std::sync::Arc;
 pub use words::{is_name, unsupported_parameter};
 
-/// Pipelines that run one after the other.
+/// A list of pipelines that run in sequence.
 pub type CommandList = Arc<[Pipeline]>;
 
-/// A pipeline: commands joined by `|`.
+/// A sequence of commands joined by `|`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Pipeline {
     pub when: RunWhen,
-    /// At least one.
+    /// The commands, from left to right. Never empty.
     pub commands: Vec<ShellCommand>,
-    /// Whether it runs in the background (`&`).
+    /// Whether the pipeline runs in the background (`&`).
     pub background: bool,
 }
 
-/// A pipeline runs after any exit code (`;`), only after a success (`&&`), or only after a failure (`||`).
+/// The condition for running a pipeline: always (`;`), if the previous one succeeded (`&&`), or if it failed (`||`).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RunWhen {
     Always,
@@ -31,17 +31,17 @@ pub enum RunWhen {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ShellCommand {
     pub kind: ShellCommandKind,
-    /// In the order in which they were typed, which matters for `> FILE 2>&1`.
+    /// The redirections in source order, which matters for `> FILE 2>&1`.
     pub redirects: Vec<Redirect>,
-    /// As it was typed, with its here-documents.
+    /// The command's source text, including its here-documents.
     pub text: String,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ShellCommandKind {
-    /// A program with its arguments, or only assignments.
+    /// A simple command: optional variable assignments, then an optional command name and arguments.
     Simple(Vec<Word>),
-    /// `for NAME in WORDS; do …; done`.
+    /// A loop, `for NAME in WORDS; do …; done`.
     For(String, Vec<Word>, CommandList),
     /// A subshell, `( … )`: its changes to variables are lost when it ends.
     Subshell(CommandList),
@@ -49,48 +49,47 @@ pub enum ShellCommandKind {
 
 pub type Word = Vec<WordPart>;
 
-/// A piece of a word. The `bool` says whether it was in double quotes: then its value is not split into words.
+/// A segment of a shell word. The `bool` is `true` inside double quotes, where no field splitting occurs.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum WordPart {
-    /// Text without quotes: `*` and `{a,b}` are expanded.
+    /// Unquoted text, subject to brace expansion (`{a,b}`) and pathname expansion (`*`).
     Unquoted(String),
-    /// Text in quotes, or after a backslash: nothing in it is expanded.
+    /// Quoted or backslash-escaped text, which is taken literally.
     Quoted(String),
-    /// `$NAME` or `${NAME}`.
+    /// A parameter expansion, `$NAME` or `${NAME}`.
     Parameter(String, bool),
-    /// `$(…)` or `` `…` ``: the output of these commands.
+    /// A command substitution, `$(…)` or `` `…` ``.
     CommandSubstitution(CommandList, bool),
 }
 
-/// A redirection. The numbers are file descriptors: 1 for output, 2 for errors.
+/// A shell redirection. The numbers are file descriptors: 1 for stdout and 2 for stderr.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Redirect {
-    /// `2>&1`: the first goes to where the second goes now.
+    /// `2>&1`: makes the first file descriptor a copy of the second.
     Duplicate(u8, u8),
-    /// `> FILE`, and whether to append (`>>`).
+    /// `> FILE`: the file descriptor, the file name, and whether to append (`>>`).
     Output(u8, Word, bool),
-    /// `< FILE`.
+    /// `< FILE`: reads standard input from the file.
     Input(Word),
-    /// `<<EOF` or `<<< WORD`: standard input is this text.
+    /// A here-document (`<<EOF`) or here-string (`<<< WORD`), whose text becomes standard input.
     HereDoc(Word),
 }
 
-/// Why a text cannot be parsed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum SyntaxError {
-    /// It is not complete: more lines have to follow.
+    /// The input ends in the middle of a command, so more lines are needed.
     Incomplete,
-    /// A syntax error, or something that is not supported, as a message.
+    /// Invalid or unsupported syntax, with the error message.
     Invalid(String),
 }
 
-/// Reserved words of bash that begin something this shell does not support.
+/// The reserved words of bash that start an unsupported construct.
 const UNSUPPORTED_KEYWORDS: [&str; 11] = [
     "while", "until", "if", "case", "function", "select", "{", "!", "[[", "time", "coproc",
 ];
-/// Reserved words that can only continue or end something, such as a loop.
+/// The reserved words that can only continue or close a compound command.
 const CONTINUATION_KEYWORDS: [&str; 8] = ["do", "done", "then", "elif", "else", "fi", "esac", "}"];
-/// The characters that end a word, unless they are in quotes.
+/// The characters that end a word unless they are quoted.
 const METACHARS: &str = " \t\n;&|<>()";
 
 pub fn parse(text: &str) -> Result<CommandList, SyntaxError> {
@@ -101,13 +100,13 @@ pub fn parse(text: &str) -> Result<CommandList, SyntaxError> {
 struct Parser<'a> {
     text: &'a str,
     pos: usize,
-    /// Where the latest line with here-documents ends, and where its here-documents end.
+    /// The byte offsets of the end of the line with pending here-documents, and of the end of their bodies.
     heredoc_span: Option<(usize, usize)>,
-    /// The here-documents of the command that is being parsed, as they were typed.
+    /// The source text of the current command's here-documents.
     heredoc_text: String,
 }
 
-/// What ends a list.
+/// The token that terminates a command list.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ListEnd {
     Eof,
@@ -119,7 +118,7 @@ fn invalid<T>(why: impl Into<String>) -> Result<T, SyntaxError> {
     Err(SyntaxError::Invalid(why.into()))
 }
 
-// Characters.
+// Scanning.
 
 impl<'a> Parser<'a> {
     fn new(text: &'a str) -> Parser<'a> {
@@ -137,7 +136,7 @@ impl<'a> Parser<'a> {
         self.rest().chars().next()
     }
 
-    /// Consumes the next character.
+    /// Consumes the next character, or fails with `Incomplete` at the end of the input.
     fn next_char(&mut self) -> Result<char, SyntaxError> {
         let next = self.peek().ok_or(SyntaxError::Incomplete)?;
         self.pos += next.len_utf8();
@@ -150,20 +149,20 @@ impl<'a> Parser<'a> {
         found
     }
 
-    /// Consumes the text up to and including `end`, and returns what is before it.
+    /// Consumes the input up to and including `end`, and returns the text before `end`.
     fn take_until(&mut self, end: char) -> Result<&'a str, SyntaxError> {
         let (found, _) = self.rest().split_once(end).ok_or(SyntaxError::Incomplete)?;
         self.pos += found.len() + end.len_utf8();
         Ok(found)
     }
 
-    /// The next word as it was typed, for comparison with reserved words. It is not consumed.
+    /// Returns the raw text of the next word without consuming it, for matching reserved words.
     fn peek_word(&self) -> &'a str {
         let end = self.rest().find(|c| METACHARS.contains(c));
         &self.rest()[..end.unwrap_or(self.rest().len())]
     }
 
-    /// Skips blanks, comments, and a backslash at the end of a line.
+    /// Skips blanks, comments and line continuations (backslash-newline).
     fn skip_blanks(&mut self) {
         loop {
             match self.peek() {
@@ -175,7 +174,7 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// Like `blanks`, and also skips ends of lines with the here-documents after them.
+    /// Skips blanks, comments, newlines and the here-document bodies that follow a newline.
     fn skip_newlines(&mut self) {
         self.skip_blanks();
         while self.peek() == Some('\n') {
@@ -276,10 +275,8 @@ impl Parser<'_> {
         if matches!(&kind, ShellCommandKind::Simple(words) if words.is_empty())
             && redirects.is_empty()
         {
-            let suffix = self
-                .peek()
-                .map_or(String::new(), |suffix| format!(" before `{suffix}`"));
-            return invalid(format!("expected a command{suffix}"));
+            let suffix = self.peek().map(|next| format!(" before `{next}`"));
+            return invalid(format!("expected a command{}", suffix.unwrap_or_default()));
         }
         let heredocs = std::mem::replace(&mut self.heredoc_text, outer);
         let text = self.text[start..self.pos].trim_end().to_owned() + &heredocs;
@@ -290,7 +287,7 @@ impl Parser<'_> {
         })
     }
 
-    /// The commands of a `( … )` or `$(…)`, after its first bracket.
+    /// Parses the commands of a `( … )` or `$(…)` after its opening parenthesis, and consumes the closing one.
     fn parse_subshell(&mut self) -> Result<CommandList, SyntaxError> {
         let list = self.parse_list(ListEnd::CloseParen)?;
         self.pos += 1;
@@ -331,9 +328,8 @@ impl Parser<'_> {
         let body = self.parse_list(ListEnd::DoneKeyword)?;
         self.pos += "done".len();
         if body.is_empty() {
-            invalid("expected a command between `do` and `done`")
-        } else {
-            Ok(ShellCommandKind::For(name, words, body))
+            return invalid("expected a command between `do` and `done`");
         }
+        Ok(ShellCommandKind::For(name, words, body))
     }
 }

@@ -3,7 +3,7 @@
 use super::{Parser, Redirect, SyntaxError, Word, WordPart, invalid};
 
 impl Parser<'_> {
-    /// Parses a redirection, if there is one here.
+    /// Parses a redirection at the current position and appends it to `all`. Returns whether there was one.
     pub(super) fn parse_redirect(&mut self, all: &mut Vec<Redirect>) -> Result<bool, SyntaxError> {
         let digits = self.rest().bytes().take_while(u8::is_ascii_digit).count();
         let (number, op) = self.rest().split_at(digits);
@@ -52,18 +52,17 @@ impl Parser<'_> {
         Ok(true)
     }
 
-    /// The word after `<`, `>` or `<<<`.
+    /// Parses the word after `<`, `>` or `<<<`.
     fn parse_redirect_target(&mut self) -> Result<Word, SyntaxError> {
         self.skip_blanks();
         let word = self.parse_word()?;
         if word.is_empty() {
-            invalid("expected a file name after < or >")
-        } else {
-            Ok(word)
+            return invalid("expected a file name after < or >");
         }
+        Ok(word)
     }
 
-    /// The here-document of a `<<EOF`, which begins on the next line.
+    /// Parses the delimiter after `<<`, and returns the here-document's body, which starts on the next line.
     fn parse_heredoc(&mut self) -> Result<Word, SyntaxError> {
         let strip_tabs = self.eat("-");
         self.skip_blanks();
@@ -78,13 +77,11 @@ impl Parser<'_> {
         let mut text = String::new();
         loop {
             let rest = self.text.get(at..).ok_or(SyntaxError::Incomplete)?;
-            let found = rest.split('\n').next().unwrap_or_default();
+            let mut found = rest.split('\n').next().unwrap_or_default();
             at += found.len() + 1;
-            let found = if strip_tabs {
-                found.trim_start_matches('\t')
-            } else {
-                found
-            };
+            if strip_tabs {
+                found = found.trim_start_matches('\t');
+            }
             if found == end {
                 break;
             }

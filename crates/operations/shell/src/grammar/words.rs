@@ -1,4 +1,4 @@
-//! Parses words: quotes, variables, and `$(…)`.
+//! Parses shell words: quoting, tilde prefixes, parameter expansions and command substitutions.
 
 use super::{METACHARS, Parser, SyntaxError, Word, WordPart, invalid, parse};
 use crate::HOME;
@@ -29,7 +29,7 @@ impl Parser<'_> {
         Ok(word)
     }
 
-    /// Whether the `~` that comes next is the home directory: at the beginning of a word, or of the value in `NAME=~/a`.
+    /// Returns whether the next `~` is the home directory: at the start of a word, or of the value in `NAME=~/a`.
     fn is_tilde_prefix(&self, before: &Word) -> bool {
         let at_start = match &before[..] {
             [] => true,
@@ -40,14 +40,15 @@ impl Parser<'_> {
         at_start && next.is_none_or(|c| c == '/' || METACHARS.contains(c))
     }
 
-    /// The rest of a `"…"`; or, unless it `closes`, a whole here-document, where the same is expanded.
+    /// Parses the rest of a double-quoted string into `word`. If `closes` is `false`, parses a here-document body
+    /// instead, which has the same expansions but no closing quote.
     pub(super) fn parse_double_quoted(
         &mut self,
         word: &mut Word,
         closes: bool,
     ) -> Result<(), SyntaxError> {
         let mut text = String::new();
-        // `""` is a word too, an empty one.
+        // `""` must still produce an empty word.
         word.push(WordPart::Quoted(String::new()));
         while let Some(c) = self.peek() {
             if "$`".contains(c) {
@@ -76,7 +77,7 @@ impl Parser<'_> {
         }
     }
 
-    /// Parses a variable, `$(…)` or `` `…` ``.
+    /// Parses a parameter expansion (`$NAME`) or a command substitution (`$(…)` or `` `…` ``) into `word`.
     fn parse_expansion(&mut self, word: &mut Word, quoted: bool) -> Result<(), SyntaxError> {
         if self.eat("`") {
             let (mut text, mut escaped) = (String::new(), false);
@@ -119,7 +120,7 @@ impl Parser<'_> {
                 }
                 name
             }
-            // The exit code, or an argument of `sh -c`.
+            // `$?` is the last exit status, and `$0` to `$9` are the arguments of `sh -c`.
             Some('?' | '0'..='9') => {
                 self.pos += 1;
                 &rest[..1]
@@ -143,12 +144,12 @@ impl Parser<'_> {
     }
 }
 
-/// Why a variable with this name cannot be used.
+/// Returns the error message for an unsupported shell parameter, such as `$@`.
 pub fn unsupported_parameter(name: &str) -> String {
     format!("this console does not support ${name}; write '$' for a literal $")
 }
 
-/// Whether a variable can have this name.
+/// Returns whether `name` is a valid shell variable name.
 pub fn is_name(name: &str) -> bool {
     let valid = name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
     valid && name.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_')
