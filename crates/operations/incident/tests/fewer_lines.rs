@@ -1,28 +1,27 @@
-//! Reads the recorded incidents as people have them: one member's log, two of three, only the running container, the last
-//! lines, only warnings, or a night that is not over. Whoever knows less may say less, and less exactly, but nothing
-//! false. And what the lines do show still has to be told.
+//! Tests incident analysis on partial logs: some members only, the current process only, the last lines, warnings only,
+//! or an ongoing incident. Findings may be fewer and vaguer, but must be true and cover what the lines show.
 
 mod support;
 
-use quorum_incident::{Finding, FindingKind, Incident, stamp};
+use quorum_incident::{Finding, FindingKind, Incident, sentences, stamp};
 use stamp::{SECOND, Timestamp};
-use support::{TruthEvent, load_truth};
+use support::{TruthEvent, contradicted_claims, false_outage_claims, load_truth};
 
-/// A time in which something was done to a member, or to all if it is `None`.
+/// The time range of a fault injected into one member, or into the whole cluster if `member` is `None`.
 struct Interval {
     member: Option<usize>,
     from: Timestamp,
     to: Option<Timestamp>,
 }
 
-/// What was done, as stretches of time. Members are numbered from 0, as their names are from 1.
+/// The faults injected during a recorded incident. Members are indexed from 0, so `infra1` is 0.
 #[derive(Default)]
 struct GroundTruth {
     start: Timestamp,
     down: Vec<Interval>,
     paused: Vec<Interval>,
     slow_disk: Vec<Interval>,
-    /// Each with the links that were cut.
+    /// The network partitions, each with its cut links as (sender, receiver).
     partitions: Vec<(Interval, Vec<(usize, usize)>)>,
     leader_transfers: Vec<Timestamp>,
     quota_exceeded_at: Option<Timestamp>,
@@ -30,7 +29,7 @@ struct GroundTruth {
     removed: Vec<usize>,
 }
 
-/// How far a time can be off: nobody logs a thing at once.
+/// The allowed error in a finding's time, since members log a fault only after a delay.
 const TOLERANCE_US: i64 = 5 * SECOND / 2;
 
 impl GroundTruth {
@@ -70,9 +69,9 @@ impl GroundTruth {
     }
 
     fn affects(&self, spans: &[Interval], member: usize, from: Timestamp, to: Timestamp) -> bool {
-        spans
-            .iter()
-            .any(|span| span.member == Some(member) && span.overlaps(from, to, TOLERANCE_US))
+        let overlaps = |span: &&Interval| span.overlaps(from, to, TOLERANCE_US);
+        let mut spans = spans.iter().filter(overlaps);
+        spans.any(|span| span.member == Some(member))
     }
 
     fn is_partitioned(&self, member: usize, from: Timestamp, to: Timestamp) -> bool {
@@ -84,31 +83,27 @@ impl GroundTruth {
     }
 
     fn has_fault(&self, member: usize, from: Timestamp, to: Timestamp) -> bool {
-        let lists = [&self.down, &self.paused, &self.slow_disk];
-        lists
-            .iter()
-            .any(|list| self.affects(list, member, from, to))
+        let mut lists = [&self.down, &self.paused, &self.slow_disk].into_iter();
+        lists.any(|list| self.affects(list, member, from, to))
             || self.is_partitioned(member, from, to)
             || self.added.contains(&member)
             || self.removed.contains(&member)
     }
 
-    /// Whether some members reached each other at this moment and were a majority of all.
+    /// Returns whether a majority of the members were running and fully connected to each other at time `at`.
     fn had_quorum(&self, members: usize, at: Timestamp) -> bool {
         let is_in = |list: &[Interval], member| {
             let mut list = list.iter().filter(|span| span.member == Some(member));
             list.any(|span| span.overlaps(at, at, 0))
         };
         let runs = |member: usize| !is_in(&self.down, member) && !is_in(&self.paused, member);
-        let now = self
-            .partitions
-            .iter()
-            .filter(|(span, _)| span.overlaps(at, at, 0));
-        let lost: Vec<(usize, usize)> = now.flat_map(|(_, links)| links.clone()).collect();
+        let partitions = self.partitions.iter();
+        let active = partitions.filter(|(span, _)| span.overlaps(at, at, 0));
+        let lost: Vec<(usize, usize)> = active.flat_map(|(_, links)| links.clone()).collect();
         (0..1_u32 << members).any(|group| {
-            let mut inside = (0..members).filter(|member| group & 1 << member != 0);
+            let inside = (0..members).filter(|member| group & 1 << member != 0);
             let reaches = |(a, b)| a == b || !lost.contains(&(a, b));
-            let all: Vec<usize> = inside.by_ref().collect();
+            let all: Vec<usize> = inside.collect();
             let mut pairs = all.iter().flat_map(|a| all.iter().map(move |b| (*a, *b)));
             all.len() > members / 2 && all.iter().all(|member| runs(*member)) && pairs.all(reaches)
         })
@@ -121,8 +116,8 @@ impl Interval {
     }
 }
 
-/// Whether the finding says nothing that did not happen. `members`: for each member of the incident its number in the truth.
-/// `elections`: when leaders were elected, by the complete logs. `last`: when the lines end.
+/// Returns whether a finding agrees with the injected faults. `members` maps the incident's member indices to those of
+/// `truth`, `elections` holds the election times from the complete logs, and `last` is the end of the logs.
 fn matches_truth(
     finding: &Finding,
     truth: &GroundTruth,
@@ -132,15 +127,11 @@ fn matches_truth(
     last: Timestamp,
 ) -> bool {
     let (at, until) = (finding.from, finding.until.unwrap_or(finding.from));
-    let affected: Vec<usize> = finding
-        .members
-        .iter()
-        .map(|index| members[*index])
-        .collect();
+    let affected: Vec<usize> = finding.members.iter().map(|i| members[*i]).collect();
     let all =
         |list: &[Interval], until| affected.iter().all(|a| truth.affects(list, *a, at, until));
     let is_real = match finding.what {
-        // Before the first moment that is known, the members start.
+        // Before the first ground truth event, the members are still starting up.
         _ if at < truth.start - SECOND => return true,
         FindingKind::Killed
         | FindingKind::Failed { .. }
@@ -167,10 +158,8 @@ fn matches_truth(
         FindingKind::SlowDisk { .. } => all(&truth.slow_disk, until),
         FindingKind::NoMajority => {
             let stop = finding.until.unwrap_or(last).min(last);
-            let shares = [3, 5, 7].map(|tenths| at + (stop - at) * tenths / 10);
-            !shares
-                .iter()
-                .any(|moment| truth.had_quorum(voters, *moment))
+            let samples = [3, 5, 7].map(|tenths| at + (stop - at) * tenths / 10);
+            !samples.iter().any(|time| truth.had_quorum(voters, *time))
         }
         FindingKind::NoSpace => truth
             .quota_exceeded_at
@@ -183,10 +172,7 @@ fn matches_truth(
         FindingKind::Removed => affected.iter().all(|a| truth.removed.contains(a)),
         FindingKind::Moved { .. } => {
             let mut moved = truth.leader_transfers.iter();
-            moved.any(|moved| (moved - at).abs() < TOLERANCE_US)
-                || affected
-                    .iter()
-                    .all(|a| truth.affects(&truth.down, *a, at, at))
+            moved.any(|moved| (moved - at).abs() < TOLERANCE_US) || all(&truth.down, at)
         }
         _ => true,
     };
@@ -199,13 +185,12 @@ fn matches_truth(
     is_real
         && change.is_none_or(|change| {
             let elected = finding.from_latest + change.without;
-            elections
-                .iter()
-                .any(|a| (a - elected).abs() < 3 * SECOND / 2)
+            let is_near = |time: &Timestamp| (time - elected).abs() < 3 * SECOND / 2;
+            elections.iter().any(is_near)
         })
 }
 
-/// The lines of some members, by name.
+/// Each member's name with its log lines.
 type Logs = Vec<(String, Vec<String>)>;
 
 fn line_timestamp(line: &str) -> Option<Timestamp> {
@@ -215,7 +200,7 @@ fn line_timestamp(line: &str) -> Option<Timestamp> {
     stamp::parse_datetime(rest).map(|(stamp, _)| stamp.at)
 }
 
-/// What somebody might have of these logs, with a name for it.
+/// Returns labelled subsets of `logs` that a user might have, such as one member's log or only the warnings.
 fn log_subsets(logs: &Logs, events: &[TruthEvent]) -> Vec<(String, Logs)> {
     let count = logs.len();
     let groups = (1..1_u32 << count).filter(|group| {
@@ -248,16 +233,12 @@ fn log_subsets(logs: &Logs, events: &[TruthEvent]) -> Vec<(String, Logs)> {
             });
         }
         add(", warnings only".to_owned(), &|lines| {
-            let warnings = lines
-                .iter()
-                .filter(|line| !line.contains("\"level\":\"info\""));
-            warnings.cloned().collect()
+            let is_warning = |line: &&String| !line.contains("\"level\":\"info\"");
+            lines.iter().filter(is_warning).cloned().collect()
         });
         add(", running process only".to_owned(), &|lines| {
-            let start = lines
-                .iter()
-                .rposition(|line| line.contains("\"msg\":\"Running: \""));
-            lines[start.unwrap_or(0)..].to_vec()
+            let is_start = |line: &String| line.contains("\"msg\":\"Running: \"");
+            lines[lines.iter().rposition(is_start).unwrap_or(0)..].to_vec()
         });
         for event in &events[1..events.len() - 1] {
             add(format!(", 6 s after “{}”", event.kind), &|lines| {
@@ -278,22 +259,21 @@ fn analyze(logs: &Logs) -> Incident {
     support::analyze(&files, 1 << 16)
 }
 
-/// The members with a line that misses or loses another one, or a leader, in this time: writer, and whom it misses.
+/// Returns the indices of the members that a log line between `from` and `to` reports as unreachable.
 fn unreachable_peers(
     logs: &Logs,
     ids: &[(String, usize)],
     from: Timestamp,
     to: Timestamp,
 ) -> Vec<usize> {
+    const PEER_ERRORS: [&str; 3] = [
+        "peer became inactive",
+        "lost TCP streaming",
+        "failed to reach",
+    ];
     let mut missed = Vec::new();
     for line in logs.iter().flat_map(|(_, lines)| lines) {
-        let is_peer_error = [
-            "peer became inactive",
-            "lost TCP streaming",
-            "failed to reach",
-        ]
-        .iter()
-        .any(|text| line.contains(text));
+        let is_peer_error = PEER_ERRORS.iter().any(|text| line.contains(text));
         if is_peer_error && line_timestamp(line).is_some_and(|at| (from..to).contains(&at)) {
             let peer = ids.iter().find(|(id, _)| {
                 line.contains(&format!("peer-id\":\"{id}"))
@@ -311,95 +291,65 @@ fn partial_logs_give_no_false_or_missing_findings() {
     for name in support::incident_names() {
         let events = load_truth(&name);
         let truth = GroundTruth::new(&events);
-        let logs: Logs = support::plain_logs(&name)
-            .into_iter()
-            .map(|(name, text)| {
-                (
-                    name.replace(".log", ""),
-                    text.lines().map(str::to_owned).collect(),
-                )
-            })
-            .collect();
+        let mut logs = Logs::new();
+        for (file, text) in support::plain_logs(&name) {
+            let lines = text.lines().map(str::to_owned).collect();
+            logs.push((file.replace(".log", ""), lines));
+        }
         let complete = analyze(&logs);
         let elections: Vec<Timestamp> = complete.reigns.iter().map(|reign| reign.from).collect();
         let number = |name: &str| name.trim_start_matches("infra").parse::<usize>().unwrap() - 1;
-        let ids: Vec<(String, usize)> = complete
-            .members
-            .iter()
-            .map(|member| (member.id.clone(), number(&member.name)))
-            .collect();
+        let members = complete.members.iter();
+        let ids = Vec::from_iter(members.map(|member| (member.id.clone(), number(&member.name))));
         let voters = ids.len() - truth.added.len();
         let outages = support::true_outages(&events, &elections);
         for (label, lines) in log_subsets(&logs, &events) {
             let incident = analyze(&lines);
-            let texts = quorum_incident::sentences::describe_findings(&incident);
-            let members: Vec<usize> = incident
-                .members
-                .iter()
-                .map(|member| {
-                    // Without any id the file tells whose lines they are.
-                    let known = ids.iter().find(|(id, _)| *id == member.id);
-                    known.map_or_else(|| number(&member.name), |known| known.1)
-                })
-                .collect();
+            let texts = sentences::describe_findings(&incident);
+            let members = Vec::from_iter(incident.members.iter().map(|member| {
+                // A member whose ID is missing from the logs is identified by its file name.
+                let known = ids.iter().find(|(id, _)| *id == member.id);
+                known.map_or_else(|| number(&member.name), |known| known.1)
+            }));
             count += 1;
             let mut report = |message: String| errors.push(format!("{name} ({label}): {message}"));
             for member in &incident.members {
                 if member.clock_ahead_us.abs() > SECOND.max(2 * member.clock_unsure_us) {
-                    report(format!("the clock of {} was right", member.name));
+                    report(format!("false clock skew on {}", member.name));
                 }
             }
-            let all: Vec<&str> = lines
-                .iter()
-                .flat_map(|(_, lines)| lines)
-                .map(String::as_str)
-                .collect();
-            support::contradicted_claims(&incident, &all)
-                .into_iter()
-                .for_each(&mut report);
-            support::false_outage_claims(&incident, &outages)
-                .into_iter()
-                .for_each(&mut report);
+            let all = lines.iter().flat_map(|(_, lines)| lines);
+            let all: Vec<&str> = all.map(String::as_str).collect();
+            let mut claims = contradicted_claims(&incident, &all);
+            claims.extend(false_outage_claims(&incident, &outages));
+            claims.into_iter().for_each(&mut report);
             let last = incident.span.1;
-            for (finding, texts) in incident.findings.iter().zip(&texts) {
+            for (finding, text) in incident.findings.iter().zip(&texts) {
                 if !matches_truth(finding, &truth, &members, &elections, voters, last) {
-                    report(format!(
-                        "false: {}: {}",
-                        finding.what.name(),
-                        texts.full_text()
-                    ));
+                    let kind = finding.what.name();
+                    report(format!("false finding: {kind}: {}", text.full_text()));
                 }
             }
-            let spans = [&truth.down, &truth.paused].into_iter().flatten();
-            for span in spans {
+            for span in truth.down.iter().chain(&truth.paused) {
                 let member = span.member.unwrap();
                 let to = span.to.unwrap_or(last).min(last - 4 * SECOND);
                 if !unreachable_peers(&lines, &ids, span.from, to).contains(&member) {
                     continue;
                 }
                 let is_reported = incident.findings.iter().any(|finding| {
-                    let affected = finding
-                        .members
-                        .iter()
-                        .chain(finding.change.iter().map(|change| &change.before));
-                    { affected }.any(|index| members[*index] == member)
+                    let old_leader = finding.change.iter().map(|change| &change.before);
+                    let mut affected = finding.members.iter().chain(old_leader);
+                    affected.any(|index| members[*index] == member)
                         && span.overlaps(finding.from, finding.until.unwrap_or(last), TOLERANCE_US)
                         && finding.what != FindingKind::Began
                 });
                 if !is_reported {
-                    report(format!(
-                        "it does not tell what happened to infra{}",
-                        member + 1
-                    ));
+                    report(format!("no finding for the fault on infra{}", member + 1));
                 }
             }
         }
     }
     assert!(count > 500, "{count}");
-    assert!(
-        errors.is_empty(),
-        "{} of {count} readings:\n{}",
-        errors.len(),
-        errors.join("\n")
-    );
+    let (failed, details) = (errors.len(), errors.join("\n"));
+    assert_eq!(failed, 0, "errors in {count} log subsets:\n{details}");
 }

@@ -1,5 +1,4 @@
-//! Logs in all formats that people have give the same findings as the files that etcd wrote. The other formats are
-//! generated from these files here.
+//! Tests that etcd's logs give the same findings after conversion to each supported format (journald, Docker, CSV, …).
 
 mod support;
 
@@ -8,7 +7,7 @@ use serde_json::{Value, json};
 
 type Files = Vec<(String, String)>;
 
-/// The findings as text, without line numbers.
+/// Formats each finding as text for comparison, omitting log line numbers.
 fn format_findings(incident: &Incident) -> Vec<String> {
     let name = |member: &usize| &incident.members[*member].name[..];
     let findings = incident.findings.iter().map(|finding| {
@@ -25,7 +24,7 @@ fn format_findings(incident: &Incident) -> Vec<String> {
     findings.collect()
 }
 
-/// Checks that all incidents give the same findings if `write` has changed the format of their lines.
+/// Asserts that every recorded incident gives the same findings after `write(member, time, line)` reformats each line.
 fn check_line_format(label: &str, write: impl Fn(&str, &str, &str) -> String) {
     check_file_format(label, |files| {
         let all = files.iter().map(|(name, text)| {
@@ -47,13 +46,12 @@ fn check_file_format<T: AsRef<[u8]>>(label: &str, write: impl Fn(&Files) -> Vec<
     }
 }
 
-/// The lines with their times. A line that has none was written just after the one before.
+/// Pairs each log line with the latest timestamp so far, so a line without one inherits that of the previous line.
 fn timestamped_lines(text: &str) -> impl Iterator<Item = (String, &str)> {
     text.lines().scan(String::new(), |time, line| {
         let value: Value = serde_json::from_str(line).unwrap_or_default();
-        *time = time
-            .clone()
-            .max(value["ts"].as_str().unwrap_or_default().to_owned());
+        let logged = value["ts"].as_str().unwrap_or_default();
+        *time = logged.max(time.as_str()).to_owned();
         Some((time.clone(), line))
     })
 }
@@ -92,11 +90,8 @@ fn json_and_csv_wrappers_do_not_change_findings() {
     });
     check_file_format("list, newest first", |files| {
         let all = files.iter().map(|(name, text)| {
-            let lines: Vec<Value> = text
-                .lines()
-                .rev()
-                .map(|line| json!({ "line": line, "timestamp": "1" }))
-                .collect();
+            let wrap = |line: &str| json!({ "line": line, "timestamp": "1" });
+            let lines: Vec<Value> = text.lines().rev().map(wrap).collect();
             (name.clone(), serde_json::to_string_pretty(&lines).unwrap())
         });
         all.collect()
@@ -121,14 +116,9 @@ fn split_docker_lines_are_reassembled() {
 fn utf16_logs_give_same_findings() {
     check_file_format("UTF-16", |files| {
         let all = files.iter().map(|(name, text)| {
-            let units = format!("\u{feff}{text}").replace('\n', "\r\n");
-            (
-                name.clone(),
-                units
-                    .encode_utf16()
-                    .flat_map(u16::to_le_bytes)
-                    .collect::<Vec<u8>>(),
-            )
+            let text = format!("\u{feff}{text}").replace('\n', "\r\n");
+            let bytes: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+            (name.clone(), bytes)
         });
         all.collect()
     });
@@ -150,7 +140,8 @@ fn concatenated_logs_give_same_findings() {
     check_merged_format("put in order with labels", labelled, |all| all.join("\n"));
 }
 
-/// The lines of all members in one file, by time, each written by `write`, which gets the name of its member and its time.
+/// Asserts that the findings are unchanged when all members' logs are merged into one file, sorted by time.
+/// `write(member, time, line)` formats each line, and `join` assembles the file.
 fn check_merged_format(
     label: &str,
     write: impl Fn(&str, &str, &str) -> String,
@@ -160,16 +151,13 @@ fn check_merged_format(
         let mut lines: Vec<(String, String)> = Vec::new();
         for (name, text) in files {
             let name = name.trim_end_matches(".log");
-            lines.extend(
-                timestamped_lines(text)
-                    .map(|(time, line)| (time.clone(), write(name, &time, line))),
-            );
+            for (time, line) in timestamped_lines(text) {
+                lines.push((time.clone(), write(name, &time, line)));
+            }
         }
         lines.sort_by(|a, b| a.0.cmp(&b.0));
-        vec![(
-            "export.txt".to_owned(),
-            join(lines.into_iter().map(|(_, line)| line).collect()),
-        )]
+        let text = join(lines.into_iter().map(|(_, line)| line).collect());
+        vec![("export.txt".to_owned(), text)]
     });
 }
 
@@ -177,10 +165,8 @@ fn check_merged_format(
 fn log_aggregator_exports_give_same_findings() {
     let lines = |all: Vec<String>| all.join("\n");
     let list = |all: Vec<String>| {
-        format!(
-            "[\n{}\n]",
-            Vec::from_iter(all.into_iter().rev()).join(",\n")
-        )
+        let newest_first = Vec::from_iter(all.into_iter().rev());
+        format!("[\n{}\n]", newest_first.join(",\n"))
     };
     let fluent_bit = |pod: &str, time: &str, line: &str| {
         json!({ "time": time, "_p": "F", "log": line, "kubernetes": { "host": "node", "pod_name": pod, "labels": { "tier": "x" } } }).to_string()
@@ -209,18 +195,13 @@ fn log_aggregator_exports_give_same_findings() {
     };
     check_merged_format("Google Cloud", google, list);
     let grafana = |pod: &str, time: &str, line: &str| {
-        format!(
-            "{:#}",
-            json!({ "line": line, "date": time, "fields": { "app": "etcd", "pod": pod } })
-        )
+        let entry = json!({ "line": line, "date": time, "fields": { "app": "etcd", "pod": pod } });
+        format!("{entry:#}")
     };
     check_merged_format("Grafana", grafana, list);
     let journal = |host: &str, time: &str, line: &str| {
-        format!(
-            "Sun {} {} UTC {host} etcd[7]: {line}",
-            &time[..10],
-            &time[11..19]
-        )
+        let (date, time) = (&time[..10], &time[11..19]);
+        format!("Sun {date} {time} UTC {host} etcd[7]: {line}")
     };
     check_merged_format("short-full, with old Mac line ends", journal, |all| {
         all.join("\r")
@@ -231,10 +212,8 @@ fn log_aggregator_exports_give_same_findings() {
 fn unattributed_lines_are_quoted_not_dropped() {
     let mixed = |name: &str| {
         let texts = support::plain_logs(name);
-        let mut lines: Vec<(String, &str)> = texts
-            .iter()
-            .flat_map(|(_, text)| timestamped_lines(text))
-            .collect();
+        let lines = texts.iter().flat_map(|(_, text)| timestamped_lines(text));
+        let mut lines: Vec<(String, &str)> = lines.collect();
         lines.sort_by(|a, b| a.0.cmp(&b.0));
         let lines: Vec<&str> = lines.into_iter().map(|(_, line)| line).collect();
         support::analyze(&[("export.txt".to_owned(), lines.join("\n"))], 1 << 12)
@@ -248,40 +227,29 @@ fn unattributed_lines_are_quoted_not_dropped() {
 #[test]
 fn kubelet_log_paths_identify_members() {
     let names = |path: fn(&str) -> String| {
-        let ends = support::plain_logs("leader-cut-off")
-            .into_iter()
-            .map(|(name, text)| {
-                let lines = timestamped_lines(&text)
-                    .filter(|(time, _)| time[..] > *"2026-12-20T20:16:55")
-                    .map(|(_, line)| line);
-                (
-                    path(name.trim_end_matches(".log")),
-                    lines.collect::<Vec<_>>().join("\n"),
-                )
-            });
-        let incident = support::analyze(&ends.collect::<Vec<_>>(), 1 << 12);
-        assert!(matches!(
-            incident.findings[0].what,
-            FindingKind::CutOff { .. }
-        ));
+        let mut files = Files::new();
+        for (name, text) in support::plain_logs("leader-cut-off") {
+            let lines: Vec<&str> = timestamped_lines(&text)
+                .filter(|(time, _)| time[..] > *"2026-12-20T20:16:55")
+                .map(|(_, line)| line)
+                .collect();
+            files.push((path(name.trim_end_matches(".log")), lines.join("\n")));
+        }
+        let incident = support::analyze(&files, 1 << 12);
+        let kind = &incident.findings[0].what;
+        assert!(matches!(kind, FindingKind::CutOff { .. }));
         Vec::from_iter(incident.members.into_iter().map(|member| member.name))
     };
     let pods = names(|name| {
-        format!(
-            "/var/log/pods/kube-system_etcd-{name}_{}/etcd/0.log",
-            "a".repeat(32)
-        )
+        let uid = "a".repeat(32);
+        format!("/var/log/pods/kube-system_etcd-{name}_{uid}/etcd/0.log")
     });
     assert_eq!(pods, ["etcd-infra1", "etcd-infra2", "etcd-infra3"]);
-    assert_eq!(
-        names(|name| format!("{name}/etcd.log")),
-        ["infra1", "infra2", "infra3"]
-    );
-    // A browser does not tell the folder.
-    assert_eq!(
-        names(|_| "0.log".to_owned()),
-        ["56e07ef9", "64dc1671", "3946eed0"]
-    );
+    let by_folder = names(|name| format!("{name}/etcd.log"));
+    assert_eq!(by_folder, ["infra1", "infra2", "infra3"]);
+    // A browser's file picker omits the directory, so the members are named by ID.
+    let by_id = names(|_| "0.log".to_owned());
+    assert_eq!(by_id, ["56e07ef9", "64dc1671", "3946eed0"]);
 }
 
 #[test]
@@ -300,7 +268,7 @@ Oct 06 14:20:13 node-b etcd[900]: 9d44e6b01c7fa2e3 received MsgVoteResp rejectio
     assert_eq!(incident.span.0, incident.span.1);
 }
 
-/// A line of a later version as version 3.3 writes it, if it has such a line.
+/// Converts a JSON log line to the text format of etcd 3.3. Returns `None` if 3.3 has no equivalent message.
 fn to_v3_3_line(line: &str) -> Option<String> {
     let value: Value = serde_json::from_str(line).ok()?;
     let text = |name: &str| value[name].as_str().unwrap_or_default().to_owned();
@@ -315,11 +283,8 @@ fn to_v3_3_line(line: &str) -> Option<String> {
                 format!("embed: election = {}", text("election-timeout")),
                 format!("embed: initial cluster = {cluster}"),
             ];
-            lines
-                .into_iter()
-                .filter(|line| !line.ends_with("= "))
-                .collect::<Vec<_>>()
-                .join("\n")
+            let lines = lines.into_iter().filter(|line| !line.ends_with("= "));
+            lines.collect::<Vec<_>>().join("\n")
         }
         "restarting local member" => format!(
             "etcdserver: restarting member {local_id} in cluster a at commit index {}",
@@ -382,11 +347,8 @@ fn to_v3_3_line(line: &str) -> Option<String> {
         _ => return None,
     };
     let time = text("ts").replace('T', " ").replace('Z', "");
-    Some(
-        body.lines()
-            .map(|body| format!("{time} I | {body}\n"))
-            .collect(),
-    )
+    let lines = body.lines().map(|body| format!("{time} I | {body}\n"));
+    Some(lines.collect())
 }
 
 #[test]
@@ -397,23 +359,17 @@ fn v3_3_logs_give_same_findings() {
             let lines: String = text.lines().filter_map(to_v3_3_line).collect();
             (name.clone(), lines)
         });
-        let (old, new) = (
-            support::analyze(&old.collect::<Vec<_>>(), 1 << 12),
-            support::analyze(&plain, 1 << 12),
-        );
-        // The findings are the same, except that 3.3 does not log when exactly a process stopped.
+        let old = support::analyze(&old.collect::<Vec<_>>(), 1 << 12);
+        let new = support::analyze(&plain, 1 << 12);
+        // Times aren't compared, because etcd 3.3 doesn't log exactly when a process stopped.
         let kinds = |incident: &Incident| {
-            let mut kinds: Vec<String> = incident
-                .findings
-                .iter()
-                .map(|finding| {
-                    let kind = match &finding.what {
-                        FindingKind::Stopped { .. } => "stopped",
-                        kind => kind.name(),
-                    };
-                    format!("{kind} {:?} {:?}", finding.members, finding.caught_up)
-                })
-                .collect();
+            let mut kinds = Vec::from_iter(incident.findings.iter().map(|finding| {
+                let kind = match &finding.what {
+                    FindingKind::Stopped { .. } => "stopped",
+                    kind => kind.name(),
+                };
+                format!("{kind} {:?} {:?}", finding.members, finding.caught_up)
+            }));
             kinds.sort();
             kinds
         };
@@ -427,7 +383,7 @@ fn missing_year_is_inferred_as_latest_possible() {
 Jan  1 00:00:01 node-a etcd[1]: 8e9e05c52164694d became follower at term 3
 ";
     let mut reader = Reader::default();
-    // The 2nd of January 2027.
+    // 2 January 2027.
     reader.now = Some(1798848000 * stamp::SECOND);
     reader.begin_file("journal").unwrap();
     reader.feed(log.as_bytes()).unwrap();

@@ -1,10 +1,10 @@
-//! What is saved, shared and printed has the whole answer. Links that a released version made still open.
+//! Tests that saved files, shared links and reports hold the full analysis, and that released links still open.
 
 mod support;
 
 use quorum_incident::{Incident, json_report, mask, sentences, ticket};
 
-/// The first sentence of the answer, and the worst finding.
+/// Returns the summary of write availability, followed by the text of the most severe finding.
 fn summary(incident: &Incident) -> String {
     let worst = sentences::describe_findings(incident)[0].full_text();
     format!("{} {worst}", sentences::summarize(incident).writes)
@@ -12,7 +12,7 @@ fn summary(incident: &Incident) -> String {
 
 #[test]
 fn released_links_still_report_write_availability() {
-    // Commit a792744a has made them, of quorum-lost, leader-cut-off and posted/led-again-after-18-seconds.log.
+    // Generated at commit a792744a from quorum-lost, leader-cut-off and posted/led-again-after-18-seconds.log.
     let links = include_str!("released-links.txt").lines();
     let actual: Vec<String> = links
         .map(|link| summary(&Incident::from_link(link).unwrap()))
@@ -20,7 +20,7 @@ fn released_links_still_report_write_availability() {
     let expected = [
         "Writes were unavailable for 15.1 s, starting at 20:18:17.3. From 20:18:17.3 to 20:18:32.4, the cluster had no quorum.",
         "Writes were unavailable for between 1.0 s and 2.0 s, starting at 20:16:57.6. At 20:16:57.6, a network partition separated infra1",
-        // That version has not seen the outage, so its link has no lines about it.
+        // The version that generated this link missed the outage, so the link contains no log lines about it.
         "The logs don't show whether writes were available. By 10:00:28.0",
     ];
     for (actual, expected) in actual.iter().zip(expected) {
@@ -28,7 +28,7 @@ fn released_links_still_report_write_availability() {
     }
 }
 
-/// An incident with an outage, and with 25 kinds of errors that are not understood, each twice.
+/// Returns an incident with a write outage and 25 distinct unrecognised error messages, each logged twice.
 fn incident_with_errors() -> Incident {
     let mut files = support::plain_logs("leader-killed");
     for kind in ('a'..='y').chain('a'..='y') {
@@ -63,28 +63,20 @@ fn unrecognised_lines_are_counted_and_shared_masked() {
 fn json_report_has_outages_and_unrecognised_lines() {
     let json = json_report(&incident_with_errors());
     let writes = &json["writes"];
-    assert_eq!(
-        writes["none_at_least_ms"],
-        json["findings"][0]["lead"]["without_leader_ms"]
-    );
+    let leaderless_ms = &json["findings"][0]["lead"]["without_leader_ms"];
+    assert_eq!(&writes["none_at_least_ms"], leaderless_ms);
     assert_eq!(writes["none_at_most_ms"], writes["none_at_least_ms"]);
     assert_eq!(writes["certain"][0]["from"], json["findings"][0]["at"]);
     assert_eq!(json["unknown"][0]["times"], 2);
-    assert!(
-        json["unknown"][0]["text"]
-            .as_str()
-            .unwrap()
-            .contains("a failed")
-    );
+    let text = json["unknown"][0]["text"].as_str().unwrap();
+    assert!(text.contains("a failed"));
 }
 
 #[test]
 fn file_with_impossible_times_is_rejected() {
     let mut incident = incident_with_errors();
-    assert_eq!(
-        Incident::from_file(&incident.to_file()).as_ref(),
-        Some(&incident)
-    );
+    let reloaded = Incident::from_file(&incident.to_file());
+    assert_eq!(reloaded.as_ref(), Some(&incident));
     incident.findings[0].change.as_mut().unwrap().without = i64::MIN;
     assert_eq!(Incident::from_file(&incident.to_file()), None);
 }

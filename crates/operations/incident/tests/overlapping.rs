@@ -1,5 +1,5 @@
-//! Faults that overlap can look like others. With any of the logs, "at least" and "at most" hold against what a client has
-//! measured, and nobody is said to be cut off, paused or killed at a time when nobody was.
+//! Tests overlapping faults, which can resemble other faults. For any subset of the logs, the downtime bounds must
+//! agree with a client's measurements, and each reported partition, pause or kill must have happened.
 
 mod support;
 
@@ -7,16 +7,14 @@ use quorum_incident::stamp::{self, SECOND, Timestamp};
 use quorum_incident::{FindingKind, Incident, sentences};
 use support::TruthEvent;
 
-/// Version 3.4 logs its elections in whole seconds.
+/// The allowed timing error; etcd 3.4 logs elections with one-second resolution.
 const TOLERANCE_US: i64 = 6 * SECOND / 5;
 
 fn false_claims(incident: &Incident, events: &[TruthEvent]) -> Vec<String> {
     let of_kind = |kind: &'static str| events.iter().filter(move |event| event.kind == kind);
     let until = |event: &TruthEvent| {
-        stamp::parse_datetime(event.json["until"].as_str().unwrap())
-            .unwrap()
-            .0
-            .at
+        let text = event.json["until"].as_str().unwrap();
+        stamp::parse_datetime(text).unwrap().0.at
     };
     let real: Vec<(Timestamp, Timestamp)> = of_kind("no write")
         .map(|event| (event.at, until(event)))
@@ -26,19 +24,14 @@ fn false_claims(incident: &Incident, events: &[TruthEvent]) -> Vec<String> {
         real.iter()
             .any(|real| real.0 - TOLERANCE_US <= *from && *to <= real.1 + TOLERANCE_US)
     };
-    // The client tries again after half a second.
+    // Subtract the client's retry interval of half a second.
     let lasted: i64 = real.iter().map(|(from, to)| to - from - SECOND / 2).sum();
+    let max_downtime = outages.max_downtime_us();
     let is_right = outages.certain.iter().all(is_real)
-        && outages
-            .max_downtime_us()
-            .is_none_or(|most| most + TOLERANCE_US >= lasted);
-    let mut errors: Vec<String> =
-        Vec::from_iter((!is_right).then(|| sentences::summarize(incident).writes));
-    for (finding, text) in incident
-        .findings
-        .iter()
-        .zip(sentences::describe_findings(incident))
-    {
+        && max_downtime.is_none_or(|most| most + TOLERANCE_US >= lasted);
+    let mut errors = Vec::from_iter((!is_right).then(|| sentences::summarize(incident).writes));
+    let texts = sentences::describe_findings(incident);
+    for (finding, text) in incident.findings.iter().zip(texts) {
         let began = finding.from - 2 * TOLERANCE_US..=finding.from_latest + TOLERANCE_US;
         let is_true = match finding.what {
             FindingKind::CutOff { .. } => of_kind("cut").any(|event| began.contains(&event.at)),
@@ -67,34 +60,28 @@ fn one_unavailable_member_does_not_explain_quorum_loss() {
 
 #[test]
 fn overlapping_faults_are_not_misdiagnosed() {
-    let entries =
-        std::fs::read_dir(support::incidents_dir().with_file_name("overlapping")).unwrap();
-    let folders = entries
-        .map(|entry| entry.unwrap().path())
-        .filter(|path| path.is_dir());
+    let root = support::incidents_dir().with_file_name("overlapping");
+    let entries = std::fs::read_dir(root).unwrap();
+    let paths = entries.map(|entry| entry.unwrap().path());
     let (mut all, mut count): (Vec<String>, u32) = (Vec::new(), 0);
-    for folder in folders {
+    for folder in paths.filter(|path| path.is_dir()) {
         let name = folder.to_str().unwrap();
         let (files, events) = (support::gzipped_logs(name), support::load_truth(name));
         for group in 1..8 {
             let subset = (0..3).filter(|member| group & 1 << member != 0);
-            let subset: Vec<(String, Vec<u8>)> =
-                subset.map(|member| files[member].clone()).collect();
+            let subset: Vec<_> = subset.map(|member| files[member].clone()).collect();
             let incident = support::analyze(&subset, 1 << 16);
             assert!(
                 group < 7 || incident.outages().min_downtime_us() > 4 * SECOND,
                 "{name}"
             );
-            let mut missing = incident
-                .findings
-                .iter()
-                .filter(|finding| finding.what == FindingKind::NoMajority);
-            assert!(
-                missing.all(|finding| finding.members.len() < 3),
-                "{name}: one member was always there"
-            );
+            for finding in &incident.findings {
+                let blames_all =
+                    finding.what == FindingKind::NoMajority && finding.members.len() >= 3;
+                assert!(!blames_all, "{name}: one member was always available");
+            }
             let errors = false_claims(&incident, &events).into_iter();
-            all.extend(errors.map(|errors| format!("{name}, logs {group:03b}: {errors}")));
+            all.extend(errors.map(|error| format!("{name}, logs {group:03b}: {error}")));
             count += 1;
         }
     }

@@ -1,6 +1,6 @@
-//! Small logs such as people post, each with what has to be said of it: one fault or one form each.
+//! Golden test of the summaries of short log excerpts like those that users post, each with one fault or log format.
 //!
-//! `UPDATE_GOLDEN=1` writes `posted/said.txt` again. Check that you can explain each change.
+//! `UPDATE_GOLDEN=1` regenerates `posted/said.txt`. Check that you can explain each change.
 
 mod support;
 
@@ -21,11 +21,8 @@ fn posted_logs_match_golden_summaries() {
         let text = fs::read(folder.join(&name)).unwrap();
         let incident = support::analyze(&[(name.clone(), &text)], 1 << 12);
         let lines: Vec<&str> = str::from_utf8(&text).unwrap().lines().collect();
-        assert_eq!(
-            support::contradicted_claims(&incident, &lines),
-            [""; 0],
-            "{name}"
-        );
+        let contradictions = support::contradicted_claims(&incident, &lines);
+        assert_eq!(contradictions, [""; 0], "{name}");
         actual += &format!("{}\n", name.trim_end_matches(".log"));
         let answer = sentences::summarize(&incident);
         actual += &format!("  {}\n  {}\n", answer.seen, answer.writes);

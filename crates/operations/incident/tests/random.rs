@@ -1,4 +1,4 @@
-//! The findings do not depend on how files are cut and sorted, or on whose clock is wrong. Damaged logs cause no panic.
+//! Property tests: log rotation, file order and clock skew don't change the findings, and corrupt logs cause no panic.
 
 mod support;
 
@@ -6,23 +6,18 @@ use proptest::prelude::*;
 use quorum_incident::{Incident, Reader, sentences, stamp};
 use stamp::{SECOND, Timestamp};
 
-/// What happened to which members, and when. The times are by a clock that is ahead by `ahead`, which is subtracted.
+/// Returns the kind, members and start time of each finding, sorted. The clock offset `ahead` is subtracted from times.
 fn finding_keys(incident: &Incident, ahead: i64) -> Vec<(&'static str, Vec<usize>, Timestamp)> {
-    let findings = incident.findings.iter();
-    let mut keys: Vec<_> = findings
-        .map(|finding| {
-            (
-                finding.what.name(),
-                finding.members.clone(),
-                finding.from - ahead,
-            )
-        })
-        .collect();
+    let mut keys = Vec::new();
+    for finding in &incident.findings {
+        let start = finding.from - ahead;
+        keys.push((finding.what.name(), finding.members.clone(), start));
+    }
     keys.sort();
     keys
 }
 
-/// Checks that the findings are the same, and no time differs by more than a second.
+/// Checks that two incidents have the same findings, with start times within a second after subtracting `ahead`.
 fn compare_findings(found: &Incident, ahead: i64, expected: &Incident) -> Result<(), String> {
     let (found, expected) = (finding_keys(found, ahead), finding_keys(expected, 0));
     let same =
@@ -36,20 +31,17 @@ fn compare_findings(found: &Incident, ahead: i64, expected: &Incident) -> Result
     }
 }
 
-/// Shifts all times in a log.
+/// Adds `by` microseconds to every timestamp in a JSON log.
 fn shift_timestamps(text: &str, by: i64) -> String {
     let mut shifted = String::with_capacity(text.len());
     for line in text.lines() {
-        match line
+        let parsed = line
             .split_once("\"ts\":\"")
-            .and_then(|(head, rest)| Some((head, rest, stamp::parse_datetime(rest)?)))
-        {
+            .and_then(|(head, rest)| Some((head, rest, stamp::parse_datetime(rest)?)));
+        match parsed {
             Some((head, rest, (stamp, length))) => {
-                shifted += &format!(
-                    "{head}\"ts\":\"{}{}\n",
-                    stamp::rfc_3339(stamp.at + by),
-                    &rest[length..]
-                );
+                let time = stamp::rfc_3339(stamp.at + by);
+                shifted += &format!("{head}\"ts\":\"{time}{}\n", &rest[length..]);
             }
             None => shifted += &format!("{line}\n"),
         }
@@ -66,7 +58,7 @@ proptest! {
 
     #[test]
     fn rotated_logs_in_any_order_give_same_findings(name in any_incident_name(), cuts in prop::collection::vec(0.0..1.0_f64, 0..6), seed: u64) {
-        // These have times in milliseconds, and nothing tells the order of parts that begin in the same one.
+        // These logs have millisecond timestamps, so files that start in the same millisecond can't be ordered.
         prop_assume!(!["followers-paused", "higher-term"].contains(&&name[..]));
         let plain = support::plain_logs(&name);
         let mut parts = Vec::new();
@@ -75,11 +67,11 @@ proptest! {
             let mut ends: Vec<usize> = cuts.iter().map(|cut| (cut * lines.len() as f64) as usize).collect();
             ends.extend([0, lines.len()]);
             ends.sort_unstable();
-            for (place, ends) in ends.windows(2).enumerate() {
-                parts.push((format!("{file}.{}", 9 - place), lines[ends[0]..ends[1]].join("\n") + "\n"));
+            for (index, ends) in ends.windows(2).enumerate() {
+                parts.push((format!("{file}.{}", 9 - index), lines[ends[0]..ends[1]].join("\n") + "\n"));
             }
         }
-        // One part is there twice.
+        // Duplicate one file.
         parts.push(parts[seed as usize % parts.len()].clone());
         let count = parts.len();
         parts.sort_by_key(|(name, _)| seed.wrapping_mul(name.len() as u64 + 7 * name.bytes().map(u64::from).sum::<u64>()) % count as u64);
@@ -89,24 +81,24 @@ proptest! {
 
     #[test]
     fn clock_skew_up_to_a_minute_gives_same_findings(name in any_incident_name(), shifts in prop::collection::vec(-60 * SECOND..60 * SECOND, 5)) {
-        // There are too few votes to compare all clocks.
+        // These incidents have too few vote messages to compare all members' clocks.
         prop_assume!(!["leader-half-cut", "member-replaced", "store-full"].contains(&&name[..]));
         let plain = support::plain_logs(&name);
         let expected = support::analyze(&plain, 1 << 16);
         let files: Vec<(String, String)> = plain.iter().zip(&shifts).map(|((name, text), by)| (name.clone(), shift_timestamps(text, *by))).collect();
         let found = support::analyze(&files, 1 << 16);
-        // The times are by the clock of the member that was not corrected.
-        let whose = found.members.iter().position(|member| member.clock_ahead_us == 0).unwrap();
-        prop_assert_eq!(compare_findings(&found, shifts[whose], &expected), Ok(()));
+        // Reported times follow the clock of the reference member, which is the one left uncorrected.
+        let reference = found.members.iter().position(|member| member.clock_ahead_us == 0).unwrap();
+        prop_assert_eq!(compare_findings(&found, shifts[reference], &expected), Ok(()));
     }
 
     #[test]
     fn corrupted_logs_do_not_panic(name in any_incident_name(), at in prop::collection::vec((0.0..1.0_f64, any::<u8>()), 1..40), step in 1..5_000_usize) {
         let mut files = support::plain_logs(&name).into_iter().map(|(name, text)| (name, text.into_bytes())).collect::<Vec<_>>();
-        for (place, byte) in at {
+        for (fraction, byte) in at {
             for (_, text) in &mut files {
-                let place = (place * text.len() as f64) as usize;
-                text[place] = byte;
+                let index = (fraction * text.len() as f64) as usize;
+                text[index] = byte;
             }
         }
         let incident = support::analyze(&files, step);
@@ -124,7 +116,7 @@ proptest! {
         }
         let incident = support::analyze(&files, 1 << 16);
         let report = quorum_incident::ticket::markdown(&incident) + &quorum_incident::ticket::html(&incident);
-        prop_assert!(incident.findings.iter().all(|one| one.until.is_none_or(|until| until >= one.from)), "{}", report);
+        prop_assert!(incident.findings.iter().all(|finding| finding.until.is_none_or(|until| until >= finding.from)), "{}", report);
     }
 
     #[test]

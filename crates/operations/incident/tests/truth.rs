@@ -1,5 +1,4 @@
-//! Checks the findings for the recorded incidents: all that was done to the cluster is found, with the right members
-//! and times, and nothing else.
+//! Tests that each recorded incident's findings match the injected faults exactly, with the right members and times.
 
 mod support;
 
@@ -7,38 +6,29 @@ use quorum_incident::{Finding, FindingKind, Incident, sentences, stamp};
 use stamp::{SECOND, Timestamp};
 use support::{TruthEvent, load_truth};
 
-/// Whether the finding reports that this was done.
+/// Returns whether `finding` reports the ground truth `event`, with the right kind, members and time.
 fn is_reported_by(event: &TruthEvent, finding: &Finding) -> bool {
     let begins = (finding.from - SECOND..=finding.from_latest + SECOND).contains(&event.at);
     let ends = finding.until.is_some_and(|until| {
         (finding.until_earliest.unwrap_or(until) - SECOND..=until + SECOND).contains(&event.at)
     });
     let is_only = |member: usize| finding.members == [member];
+    let involves = |member: usize| finding.members.contains(&member);
+    let is_killed = finding.what == FindingKind::Killed;
+    let is_stopped = matches!(finding.what, FindingKind::Stopped { .. });
+    let is_slow_disk = matches!(finding.what, FindingKind::SlowDisk { .. });
+    let is_slow_requests = matches!(finding.what, FindingKind::SlowRequests { .. });
     match &event.kind[..] {
-        "killed" => {
-            begins
-                && finding.what == FindingKind::Killed
-                && finding.members.contains(&event.member())
-        }
+        "killed" => begins && is_killed && involves(event.member()),
         "full" => begins && finding.what == FindingKind::NoSpace,
-        "stopped" => {
-            begins && matches!(finding.what, FindingKind::Stopped { .. }) && is_only(event.member())
-        }
-        "restarted" => {
-            let was_away = finding.members.contains(&event.member());
-            ends && matches!(
-                finding.what,
-                FindingKind::Killed | FindingKind::Stopped { .. }
-            ) && was_away
-        }
+        "stopped" => begins && is_stopped && is_only(event.member()),
+        "restarted" => ends && (is_killed || is_stopped) && involves(event.member()),
         "paused" => begins && finding.what == FindingKind::Paused && is_only(event.member()),
         "resumed" => ends && finding.what == FindingKind::Paused && is_only(event.member()),
         "cut" => {
             let (cut, others) = (event.cut_links(), finding.what.other_members());
-            let mut links = finding
-                .members
-                .iter()
-                .flat_map(|a| others.iter().map(move |b| (*a, *b)));
+            let members = finding.members.iter();
+            let mut links = members.flat_map(|a| others.iter().map(move |b| (*a, *b)));
             let is_found = |(a, b): &(usize, usize)| {
                 let separates = |a, b| finding.members.contains(a) && others.contains(b);
                 separates(a, b) || separates(b, a)
@@ -48,22 +38,15 @@ fn is_reported_by(event: &TruthEvent, finding: &Finding) -> bool {
                 && cut.iter().all(is_found)
                 && links.all(|link| cut.contains(&link))
         }
-        // No line of leader-half-cut shows that: its members had not connected again when they were stopped.
+        // The logs of leader-half-cut don't show the heal: its members were stopped before they reconnected.
         "mended" if finding.what.other_members().len() == 1 => finding.until.is_none(),
         "mended" => ends && matches!(finding.what, FindingKind::CutOff { .. }),
         "slow disk" => {
-            // A follower writes nothing about its disk, only that requests took long.
-            let is_slow = matches!(finding.what, FindingKind::SlowRequests { .. })
-                && (event.at..event.at + 3 * SECOND).contains(&finding.from);
-            let is_found = begins && matches!(finding.what, FindingKind::SlowDisk { .. });
-            (is_slow || is_found) && is_only(event.member())
+            // A follower logs nothing about its disk, only slow requests.
+            let follows = (event.at..event.at + 3 * SECOND).contains(&finding.from);
+            (follows && is_slow_requests || begins && is_slow_disk) && is_only(event.member())
         }
-        "disk as before" => {
-            ends && matches!(
-                finding.what,
-                FindingKind::SlowDisk { .. } | FindingKind::SlowRequests { .. }
-            )
-        }
+        "disk as before" => ends && (is_slow_disk || is_slow_requests),
         "added" => begins && finding.what == FindingKind::Added && is_only(event.member()),
         "removed" => begins && finding.what == FindingKind::Removed && is_only(event.member()),
         "moved the lead" => begins && finding.what == FindingKind::Moved { to: event.member() },
@@ -72,11 +55,11 @@ fn is_reported_by(event: &TruthEvent, finding: &Finding) -> bool {
             .caught_up
             .is_some_and(|missed| missed.entries > 9_000),
         "looked" | "started new" | "end" => false,
-        b => panic!("{b}"),
+        kind => panic!("unknown ground truth event: {kind}"),
     }
 }
 
-/// Who was leader at a moment, according to the logs.
+/// Returns the index of the member most recently elected leader at time `at`, according to the logs.
 fn leader_at(incident: &Incident, at: Timestamp) -> Option<usize> {
     let before = incident.reigns.iter().rev().find(|reign| reign.from <= at);
     before.map(|reign| reign.leader)
@@ -91,10 +74,8 @@ fn findings_match_injected_faults_exactly() {
         let text: Vec<&str> = texts.iter().map(|texts| &texts.what[..]).collect();
         let text = format!("{name}:\n{}", text.join("\n"));
         for event in &events {
-            let is_found = incident
-                .findings
-                .iter()
-                .any(|finding| is_reported_by(event, finding));
+            let mut findings = incident.findings.iter();
+            let is_found = findings.any(|finding| is_reported_by(event, finding));
             assert!(
                 is_found || ["looked", "started new", "end"].contains(&&event.kind[..]),
                 "{} at {}\n{text}",
@@ -102,41 +83,29 @@ fn findings_match_injected_faults_exactly() {
                 stamp::format_time(event.at, 3)
             );
             if let Some(expected) = event.json["leader"].as_u64() {
-                assert_eq!(
-                    leader_at(&incident, event.at),
-                    Some(expected as usize - 1),
-                    "{}\n{text}",
-                    event.kind
-                );
+                let (leader, kind) = (leader_at(&incident, event.at), &event.kind);
+                assert_eq!(leader, Some(expected as usize - 1), "{kind}\n{text}");
             }
         }
         for (finding, texts) in incident.findings.iter().zip(&texts) {
-            // These follow from the members that were away. The next test looks at the reasons of a leader.
+            // Quorum loss and leader loss follow from other faults. The next test checks the step-down reasons.
             let has_reason = finding.until.is_some() || finding.members.len() > 1;
             let happened = events.iter().any(|event| is_reported_by(event, finding))
                 || finding.what == FindingKind::NoMajority
                 || finding.what == FindingKind::LeaderLost
                     && finding.change.is_some()
                     && has_reason;
-            assert!(happened, "it did not happen: {}\n{text}", texts.what);
-            assert!(
-                !finding.lines.is_empty(),
-                "it rests on nothing: {}",
-                texts.what
-            );
+            assert!(happened, "false finding: {}\n{text}", texts.what);
+            assert!(!finding.lines.is_empty(), "no evidence: {}", texts.what);
             for line in &finding.lines {
-                assert!(
-                    incident
-                        .quote(*line)
-                        .is_some_and(|line| line.starts_with('{')),
-                    "{line:?}"
-                );
+                let quoted = incident.quote(*line);
+                assert!(quoted.is_some_and(|text| text.starts_with('{')), "{line:?}");
             }
         }
     }
 }
 
-/// The answer about writes and the worst finding, from the logs of these members.
+/// Analyses the logs of `members`. Returns the summary (log coverage, write availability) and the text of all findings.
 fn summarize(name: &str, members: &[&str]) -> (String, String) {
     let mut files = support::gzipped_logs(name);
     files.retain(|(name, _)| members.iter().any(|part| name.contains(part)));
@@ -146,10 +115,8 @@ fn summarize(name: &str, members: &[&str]) -> (String, String) {
         .map(|text| format!("{} {}", text.full_text(), text.next))
         .collect();
     let answer = sentences::summarize(&incident);
-    (
-        format!("{}. {}", answer.seen, answer.writes),
-        text.join(" "),
-    )
+    let summary = format!("{}. {}", answer.seen, answer.writes);
+    (summary, text.join(" "))
 }
 
 #[test]
@@ -272,10 +239,8 @@ fn advice_covers_full_possible_time_range() {
 fn repeated_findings_are_grouped_in_one_sentence() {
     let incident = support::analyze(&support::gzipped_logs("flapping-link"), 1 << 16);
     let groups = sentences::group_findings(&incident);
-    let cuts: Vec<_> = groups
-        .iter()
-        .filter(|group| group.findings.len() > 1)
-        .collect();
+    let repeated = groups.iter().filter(|group| group.findings.len() > 1);
+    let cuts: Vec<_> = repeated.collect();
     assert_eq!(cuts.len(), 1);
     assert_eq!(cuts[0].findings.len(), 4);
     let text = cuts[0].told.full_text();
@@ -293,12 +258,12 @@ fn downtime_is_reported_only_if_exit_time_is_known() {
         let incident = support::analyze(&files, 1 << 16);
         sentences::describe_findings(&incident)[0].full_text()
     };
-    // Its own log does not tell when, so 13.8 s after its last line would be wrong: it was away for 3 s.
+    // infra1's own log doesn't show when it exited. It was down for 3 s, not the 13.8 s since its last line.
     let alone = describe(&["infra1"]);
     assert!(alone.contains("infra1 restarted at 09:42:09.3."), "{alone}");
-    let beside_another = describe(&["infra1", "infra2"]);
+    let with_peer = describe(&["infra1", "infra2"]);
     assert!(
-        beside_another.contains("09:42:09.3, 3.0 s later."),
-        "{beside_another}"
+        with_peer.contains("09:42:09.3, 3.0 s later."),
+        "{with_peer}"
     );
 }

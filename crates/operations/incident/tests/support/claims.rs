@@ -1,11 +1,11 @@
-//! Checks what an answer claims and denies against the raw lines and against what was done, without the reader's help.
+//! Test oracles that check an incident report against the raw log lines and injected faults, independently of `Reader`.
 
 use super::TruthEvent;
 use quorum_incident::stamp::{self, SECOND, Timestamp};
 use quorum_incident::{Incident, sentences};
 
-/// Words of a sentence that denies something, and words of lines that would say it. For a finding only the lines count
-/// that come more than a second after its beginning.
+/// Pairs of a report phrase that denies something and the log substrings that would contradict it. A finding can be
+/// contradicted only by lines logged more than a second after it starts.
 const CONTRADICTIONS: [(&str, &[&str]); 4] = [
     (
         "no problems",
@@ -43,7 +43,7 @@ const CONTRADICTIONS: [(&str, &[&str]); 4] = [
     ),
 ];
 
-/// The warnings of the recorded incidents that a healthy member writes, as when it closes a connection itself.
+/// Substrings of warnings that healthy members log too, for example when they close a connection themselves.
 const HARMLESS_WARNINGS: [&str; 5] = [
     "context canceled",
     "simple token",
@@ -57,17 +57,17 @@ fn line_timestamp(line: &str) -> Option<Timestamp> {
     stamp::parse_datetime(stamp).map(|(stamp, _)| stamp.at)
 }
 
-/// The sentences that deny what one of the lines says, each with that line.
+/// Returns an error message for each statement in the incident report that one of the log `lines` contradicts.
 pub fn contradicted_claims(incident: &Incident, lines: &[&str]) -> Vec<String> {
     let mut errors: Vec<String> = Vec::new();
     let mut deny = |claim: &str, refutes: &dyn Fn(&str) -> bool| {
         let line = lines.iter().find(|line| refutes(line));
-        errors.extend(line.map(|line| format!("“{claim}” denies {line}")));
+        errors.extend(line.map(|line| format!("“{claim}” is contradicted by {line}")));
     };
     let has = |line: &str, all: &[&str]| all.iter().any(|part| line.contains(part));
     let answer = sentences::summarize(incident);
     if answer.quiet.contains(CONTRADICTIONS[0].0) {
-        // While the members start, they have no leader and do not reach each other yet.
+        // During startup, the members have no leader and can't reach each other yet.
         let began = incident.findings.iter().find_map(|began| began.change);
         let counts =
             began.map_or(Timestamp::MIN, |began| began.at + SECOND)..incident.span.1 - 3 * SECOND;
@@ -81,11 +81,8 @@ pub fn contradicted_claims(incident: &Incident, lines: &[&str]) -> Vec<String> {
             is_warning && line_timestamp(line).is_none_or(|at| counts.contains(&at))
         });
     }
-    for (finding, text) in incident
-        .findings
-        .iter()
-        .zip(sentences::describe_findings(incident))
-    {
+    let texts = sentences::describe_findings(incident);
+    for (finding, text) in incident.findings.iter().zip(texts) {
         let claim = text.full_text();
         let is_later =
             |line: &str| line_timestamp(line).is_none_or(|at| at > finding.from_latest + SECOND);
@@ -109,9 +106,8 @@ pub fn contradicted_claims(incident: &Incident, lines: &[&str]) -> Vec<String> {
             });
         }
         if claim.contains("don't show how long the cluster had no leader") {
-            let lost = lines
-                .iter()
-                .position(|line| line.contains(&format!("{id} lost leader {id}")));
+            let lost_leader = format!("{id} lost leader {id}");
+            let lost = lines.iter().position(|line| line.contains(&lost_leader));
             let after = lost.map_or(&[][..], |lost| &lines[lost..]);
             deny(&claim, &|line| {
                 line.contains(&format!("{id} became leader")) && after.contains(&line)
@@ -121,8 +117,8 @@ pub fn contradicted_claims(incident: &Incident, lines: &[&str]) -> Vec<String> {
     errors
 }
 
-/// From when to when nobody could write: from a fault that was followed by an election until that election, and while the
-/// store was full. `elections`: when leaders were elected.
+/// Returns the actual write outages as (start, end): from each unplanned fault to the election that followed it, and
+/// from the moment the storage quota was exceeded. `elections` holds the times at which leaders were elected.
 pub fn true_outages(events: &[TruthEvent], elections: &[Timestamp]) -> Vec<(Timestamp, Timestamp)> {
     let mut all: Vec<(Timestamp, Timestamp)> = Vec::new();
     for elected in elections.iter().skip(1) {
@@ -144,47 +140,36 @@ pub fn true_outages(events: &[TruthEvent], elections: &[Timestamp]) -> Vec<(Time
     all
 }
 
-/// What the answer says about writes that is not so. `real`: see [`outages`].
+/// Returns an error message for each false claim about write availability. `real` is the result of [`true_outages`].
 pub fn false_outage_claims(incident: &Incident, real: &[(Timestamp, Timestamp)]) -> Vec<String> {
-    // Old versions log whole seconds.
+    // Old etcd versions log with one-second resolution.
     const TOLERANCE_US: i64 = SECOND;
     let (outages, summary) = (incident.outages(), sentences::summarize(incident).writes);
     let within = |(from, to): (Timestamp, Timestamp), (first, last): (Timestamp, Timestamp)| {
         first - TOLERANCE_US <= from && to <= last + TOLERANCE_US
     };
     let mut errors: Vec<&str> = Vec::new();
-    if !outages
-        .certain
-        .iter()
-        .all(|outage| real.iter().any(|real| within(*outage, *real)))
-    {
-        errors.push("somebody could write");
+    let is_real = |outage: &(Timestamp, Timestamp)| real.iter().any(|real| within(*outage, *real));
+    if !outages.certain.iter().all(is_real) {
+        errors.push("reported an outage while writes were available");
     }
-    // A follower notices within two seconds.
-    let seen = real
-        .iter()
-        .map(|(from, to)| (*from, incident.span.1.min(*to)));
-    let mut seen =
-        seen.filter(|(from, _)| (incident.span.0..incident.span.1 - 3 * SECOND).contains(from));
+    // A follower detects an outage within two seconds, so outages at the very end may go unnoticed.
+    let (start, end) = incident.span;
+    let seen = real.iter().map(|(from, to)| (*from, end.min(*to)));
+    let mut seen = seen.filter(|(from, _)| (start..end - 3 * SECOND).contains(from));
     let led = incident.reigns.first().map_or(0, |first| first.from);
     if summary.contains("No write outage was detected")
         && seen.clone().any(|(_, to)| to > led + TOLERANCE_US)
     {
-        errors.push("for a while nobody could write");
+        errors.push("missed a write outage");
     }
     let is_longer = |real: (Timestamp, Timestamp)| {
-        let mut near = outages
-            .possible
-            .iter()
-            .filter(|(from, to)| *from <= real.1 && real.0 <= *to)
-            .peekable();
+        let overlaps = |(from, to): &&(Timestamp, Timestamp)| *from <= real.1 && real.0 <= *to;
+        let mut near = outages.possible.iter().filter(overlaps).peekable();
         near.peek().is_some() && !near.any(|outage| within(real, *outage))
     };
     if outages.max_downtime_us().is_some() && seen.any(is_longer) {
-        errors.push("it took longer");
+        errors.push("an outage exceeded the reported upper bound");
     }
-    errors
-        .iter()
-        .map(|errors| format!("{errors}: {summary}"))
-        .collect()
+    Vec::from_iter(errors.iter().map(|error| format!("{error}: {summary}")))
 }

@@ -1,9 +1,10 @@
-//! Loads the recorded incidents.
+//! Test fixtures: loads the logs and the ground truth of the recorded incidents.
 
-#[allow(dead_code, reason = "not every program of this folder needs it")]
+#![allow(dead_code, reason = "each test binary uses only some helpers")]
+
 mod claims;
 
-#[allow(unused_imports, reason = "not every program of this folder needs it")]
+#[allow(unused_imports, reason = "each test binary uses only some helpers")]
 pub use claims::{contradicted_claims, false_outage_claims, true_outages};
 
 use quorum_incident::{Incident, Reader, stamp};
@@ -15,12 +16,9 @@ pub fn incidents_dir() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/incidents")
 }
 
-#[allow(dead_code, reason = "not every program of this folder needs it")]
 pub fn incident_names() -> Vec<String> {
-    let entries = fs::read_dir(incidents_dir()).expect("the incidents are there");
-    let folders = entries
-        .filter_map(Result::ok)
-        .filter(|entry| entry.path().is_dir());
+    let entries = fs::read_dir(incidents_dir()).expect("tests/incidents should exist");
+    let folders = entries.flatten().filter(|entry| entry.path().is_dir());
     let mut names: Vec<String> = folders
         .map(|entry| entry.file_name().to_string_lossy().into_owned())
         .collect();
@@ -28,66 +26,60 @@ pub fn incident_names() -> Vec<String> {
     names
 }
 
-/// The compressed files of an incident, with their names.
+/// Returns the name and gzipped contents of each log file of a recorded incident, sorted by name.
 pub fn gzipped_logs(name: &str) -> Vec<(String, Vec<u8>)> {
-    let entries = fs::read_dir(incidents_dir().join(name)).expect("the incident is there");
+    let entries = fs::read_dir(incidents_dir().join(name)).expect("the incident should exist");
     let paths = entries.filter_map(|entry| Some(entry.ok()?.path()));
     let mut paths: Vec<PathBuf> = paths
         .filter(|path| path.extension().is_some_and(|end| end == "gz"))
         .collect();
     paths.sort();
     let read = |path: &PathBuf| {
-        let name = path
-            .file_name()
-            .expect("it is a file")
-            .to_string_lossy()
-            .into_owned();
-        (name, fs::read(path).expect("it can be read"))
+        let name = path.file_name().expect("a log should have a file name");
+        let bytes = fs::read(path).expect("the log should be readable");
+        (name.to_string_lossy().into_owned(), bytes)
     };
     paths.iter().map(read).collect()
 }
 
-/// The same files, decompressed.
-#[allow(dead_code, reason = "not every program of this folder needs it")]
+/// Returns the name and decompressed text of each log file of a recorded incident.
 pub fn plain_logs(name: &str) -> Vec<(String, String)> {
     use std::io::Read;
     let unpacked = gzipped_logs(name).into_iter().map(|(name, bytes)| {
         let mut text = String::new();
         flate2::read::GzDecoder::new(&bytes[..])
             .read_to_string(&mut text)
-            .expect("it is text");
+            .expect("the log should be gzipped UTF-8");
         (name.trim_end_matches(".gz").to_owned(), text)
     });
     unpacked.collect()
 }
 
-/// Reads the files in pieces of `chunk_len` bytes.
+/// Analyses log files, feeding them to the reader in chunks of `chunk_len` bytes.
 pub fn analyze<T: AsRef<[u8]>>(files: &[(String, T)], chunk_len: usize) -> Incident {
     let mut reader = Reader::default();
     for (name, bytes) in files {
-        reader.begin_file(name).expect("there are few files");
+        reader.begin_file(name).expect("too many files");
         for part in bytes.as_ref().chunks(chunk_len) {
-            reader.feed(part).expect("it is no damaged file");
+            reader.feed(part).expect("corrupt log file");
         }
-        reader.end_file().expect("it is no damaged file");
+        reader.end_file().expect("corrupt log file");
     }
     reader.finish()
 }
 
-/// Something that was done to the cluster: a line of `truth.jsonl`.
-#[allow(dead_code, reason = "not every program of this folder needs it")]
+/// A line of `truth.jsonl`: a fault or other action applied to the cluster while the incident was recorded.
 pub struct TruthEvent {
     pub at: stamp::Timestamp,
     pub kind: String,
     pub json: Value,
 }
 
-#[allow(dead_code, reason = "not every program of this folder needs it")]
 pub fn load_truth(name: &str) -> Vec<TruthEvent> {
     let text = fs::read_to_string(incidents_dir().join(name).join("truth.jsonl"))
-        .expect("it says what happened");
+        .expect("the incident should have a truth.jsonl");
     let events = text.lines().map(|line| {
-        let value: Value = serde_json::from_str(line).expect("an object a line");
+        let value: Value = serde_json::from_str(line).expect("each line should be JSON");
         let (stamp, _) = stamp::parse_datetime(value["at"].as_str().unwrap()).unwrap();
         TruthEvent {
             at: stamp.at,
@@ -98,13 +90,12 @@ pub fn load_truth(name: &str) -> Vec<TruthEvent> {
     events.collect()
 }
 
-#[allow(dead_code, reason = "not every program of this folder needs it")]
 impl TruthEvent {
     pub fn member(&self) -> usize {
         self.json["member"].as_u64().unwrap() as usize - 1
     }
 
-    /// The links that were cut, by sender and receiver.
+    /// Returns the links that the event cut, as zero-based (sender, receiver) member indices.
     pub fn cut_links(&self) -> Vec<(usize, usize)> {
         let pairs = self.json["from_to"].as_array().unwrap().iter();
         let end = |pair: &Value, index: usize| pair[index].as_u64().unwrap() as usize - 1;
