@@ -1,4 +1,4 @@
-//! `quorum-headless bench`: measures how fast the simulator is.
+//! `quorum-headless bench`: throughput benchmarks of the Raft core, the simulator, search and what-if comparisons.
 
 use super::ExitResult;
 #[cfg(feature = "comparison")]
@@ -29,14 +29,13 @@ pub(super) struct BenchOptions {
     filter: String,
 }
 
-/// Something to measure.
 struct Benchmark {
     name: String,
-    /// Does some work, and returns how much, in each unit.
+    /// Runs one iteration and returns the amount of work done.
     work: Box<dyn FnMut() -> WorkCounts>,
 }
 
-/// Amounts of work with their units, which are rates per second.
+/// Work done in one iteration, as `(unit, count)` pairs. The unit names the resulting rate, such as `writes/s`.
 type WorkCounts = Vec<(&'static str, u64)>;
 
 impl Benchmark {
@@ -49,10 +48,8 @@ impl Benchmark {
 pub(super) fn run(options: &BenchOptions, out: &mut impl Write) -> ExitResult {
     for in_flight in [1, 64] {
         for members in [3, 5, 7, 9] {
-            options.measure(
-                out,
-                cluster_benchmarks(members, in_flight, options.deliveries),
-            )?;
+            let benchmarks = cluster_benchmarks(members, in_flight, options.deliveries);
+            options.measure(out, benchmarks)?;
         }
     }
     #[cfg_attr(not(feature = "comparison"), expect(unused_mut))]
@@ -68,7 +65,7 @@ pub(super) fn run(options: &BenchOptions, out: &mut impl Write) -> ExitResult {
     Ok(0)
 }
 
-/// TiKV's Raft library, to compare with.
+/// Returns the benchmark of TiKV's `raft` crate, the baseline for Quorum's own Raft core.
 #[cfg(feature = "comparison")]
 fn tikv_benchmark(members: u64, in_flight: u64, deliveries: u64) -> Benchmark {
     let mut load = TikvLoad::new(members, in_flight);
@@ -79,17 +76,17 @@ fn tikv_benchmark(members: u64, in_flight: u64, deliveries: u64) -> Benchmark {
     })
 }
 
-/// The searches and comparisons that people wait for in the page: docs/asking.md.
+/// Returns benchmarks of the web app's counterexample search and what-if comparison (see `docs/asking.md`).
 fn analysis_benchmarks() -> Vec<Benchmark> {
     const SEARCH_RUNS: u64 = 100;
     const WHAT_IF_SEEDS: usize = 5;
-    let wanted = SearchQuery {
+    let query = SearchQuery {
         profile: Profile::Everything,
         members: 3,
         without: None,
         condition: None,
     };
-    let mut shard = SearchShard::new(wanted, 0, 1);
+    let mut shard = SearchShard::new(query, 0, 1);
     let search = move || {
         for _ in 0..SEARCH_RUNS {
             shard.advance();
@@ -113,23 +110,24 @@ fn analysis_benchmarks() -> Vec<Benchmark> {
     ]
 }
 
-/// A session of one simulated minute, and other settings to compare it with.
+/// Returns a session of one simulated minute, and options with tripled election timeouts to compare it with.
 fn what_if_fixture() -> (Session, WorldOptions) {
     let options = WorldOptions::with_members(5);
     let mut variant = options.clone();
     variant.raft.election_timeout *= 3;
     variant.raft.election_timeout_max *= 3;
-    let mut session = Session::new(options, 1).expect("the options make sense");
+    let mut session = Session::new(options, 1).expect("the options are valid");
     let load = Action::SetLoad {
         client: ClientId(0),
         load: Some(Workload::default()),
     };
-    session.act(load).expect("a client can ask");
+    session.act(load).expect("the workload is valid");
     session.advance(60_000_000);
     (session, variant)
 }
 
-/// The bare core, and the world with and without checkers. `in_flight` writes are in flight at any time.
+/// Returns benchmarks of the Raft core alone and of the full simulation, with and without checkers. Each keeps
+/// `in_flight` writes in flight.
 fn cluster_benchmarks(members: u64, in_flight: u64, deliveries: u64) -> Vec<Benchmark> {
     let label = format!("{members} members, {in_flight} under way");
     let mut benchmarks = Vec::new();
@@ -157,15 +155,15 @@ fn cluster_benchmarks(members: u64, in_flight: u64, deliveries: u64) -> Vec<Benc
 }
 
 impl BenchOptions {
-    /// Measures the loads in turns: they are compared with each other, so a busy moment of the machine has to affect
-    /// all of them.
+    /// Runs the benchmarks that match the filter and prints their rates. Iterations are interleaved, so that other load
+    /// on the machine affects all benchmarks alike.
     fn measure(&self, out: &mut impl Write, mut benchmarks: Vec<Benchmark>) -> io::Result<()> {
         benchmarks.retain(|bench| bench.name.contains(&self.filter));
-        // Once to warm up.
+        // Warm up.
         for bench in &mut benchmarks {
             (bench.work)();
         }
-        // By place in `benchmarks` and unit.
+        // Rates, keyed by benchmark index and unit.
         let mut results: Vec<((usize, &str), Vec<u64>)> = Vec::new();
         for _ in 0..self.runs.max(1) {
             for (index, bench) in benchmarks.iter_mut().enumerate() {

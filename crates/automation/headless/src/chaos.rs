@@ -1,4 +1,4 @@
-//! `quorum-headless chaos`: random runs under all checkers.
+//! `quorum-headless chaos`: randomized testing with fault injection and all checkers enabled.
 
 use super::ExitResult;
 use indicatif::{ProgressBar, ProgressStyle};
@@ -64,10 +64,10 @@ Exit status:
 const EXIT_PASSED: u8 = 0;
 const EXIT_FAILED: u8 = 1;
 
-/// How many failures are printed in full.
+/// Maximum number of failing seeds per cluster size that are shrunk and printed in full.
 const MAX_PRINTED_FAILURES: usize = 3;
 
-/// Runs the campaigns, and prints what they found.
+/// Runs one campaign of random runs per cluster size, and prints the summaries and counterexamples.
 pub(super) fn run(options: &ChaosOptions, out: &mut impl Write) -> ExitResult {
     let mut failed = false;
     for members in &options.members {
@@ -85,9 +85,8 @@ pub(super) fn run(options: &ChaosOptions, out: &mut impl Write) -> ExitResult {
 
 impl ChaosOptions {
     fn build_campaign(&self, members: usize) -> Campaign {
-        let rules = self
-            .without
-            .map_or(Rules::all(), |rule| Rules::all().without(rule));
+        let all = Rules::all();
+        let rules = self.without.map_or(all, |rule| all.without(rule));
         Campaign {
             case: Case {
                 seed: 0,
@@ -103,17 +102,16 @@ impl ChaosOptions {
     }
 }
 
-/// As many threads as there are cores.
 pub(super) fn core_count() -> usize {
     available_parallelism().map_or(1, |cores| cores.get())
 }
 
-/// Runs a campaign behind a progress bar (drawn on a terminal only).
+/// Runs a campaign, showing a progress bar if the output is a terminal.
 fn run_with_progress(campaign: &Campaign) -> CampaignResults {
     let seeds = campaign.seeds.end.saturating_sub(campaign.seeds.start);
     let bar = ProgressBar::new(seeds);
     let style = ProgressStyle::with_template("{bar:40} {pos}/{len} seeds, {per_sec}, {eta} left");
-    bar.set_style(style.expect("the template is one"));
+    bar.set_style(style.expect("the template is valid"));
     let results = campaign.run(|_| bar.inc(1));
     bar.finish_and_clear();
     results
@@ -125,9 +123,7 @@ fn print_summary(
     elapsed: Duration,
     out: &mut impl Write,
 ) -> io::Result<()> {
-    let Case {
-        members, profile, ..
-    } = campaign.case;
+    let (members, profile) = (campaign.case.members, campaign.case.profile);
     let seconds = elapsed.as_secs_f64().max(1e-9);
     writeln!(
         out,
@@ -140,7 +136,7 @@ fn print_summary(
     )
 }
 
-/// Prints a failure, the command that reproduces it, and the shortest run that fails in the same way.
+/// Prints a failing seed, the command that reproduces it, and the shrunk counterexample with its replay link.
 fn print_finding(finding: &Finding, app_url: &str, out: &mut impl Write) -> io::Result<()> {
     let case = &finding.case;
     writeln!(out, "\nseed {} fails: {}", case.seed, finding.failure)?;
@@ -166,7 +162,7 @@ fn print_finding(finding: &Finding, app_url: &str, out: &mut impl Write) -> io::
     }
 }
 
-/// The command that plays one case.
+/// Returns the `quorum-headless chaos` command line that reruns `case`.
 pub(super) fn repro_command(case: &Case) -> String {
     let Case {
         seed,

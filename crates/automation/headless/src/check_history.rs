@@ -1,4 +1,4 @@
-//! `quorum-headless check-history`: whether recorded operations of clients are linearizable.
+//! `quorum-headless check-history`: checks whether a recorded history of client operations is linearizable.
 
 use super::{ExitResult, display_name, read_text};
 use clap::ValueEnum;
@@ -55,7 +55,6 @@ const EXIT_LINEARIZABLE: u8 = 0;
 const EXIT_NOT_LINEARIZABLE: u8 = 1;
 const EXIT_UNKNOWN: u8 = 2;
 
-/// The largest history, in bytes.
 const MAX_HISTORY_BYTES: usize = 256 << 20;
 
 pub(super) fn run(

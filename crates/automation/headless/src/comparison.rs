@@ -1,29 +1,29 @@
-//! The same load as `benchmark::CoreLoad` for the crate `raft` 0.7 (TiKV), so that both can be
-//! measured in the same run.
+//! The workload of `benchmark::CoreLoad` on TiKV's `raft` crate (0.7), so that one benchmark run can measure both Raft
+//! implementations.
 
-use ::raft::eraftpb::Message;
+use ::raft::eraftpb::{Entry, Message};
 use ::raft::storage::MemStorage;
 use ::raft::{Config, RawNode, StateRole};
 use std::collections::VecDeque;
 
-/// A cluster of TiKV's nodes, whose messages go through one queue.
+/// A cluster of `raft-rs` nodes that exchange messages through a single FIFO queue.
 pub struct TikvLoad {
     nodes: Vec<RawNode<MemStorage>>,
     queue: VecDeque<Message>,
-    under_way: u64,
+    in_flight: u64,
     proposed: u64,
     committed: u64,
 }
 
-/// The place of the leader in `nodes`.
-const LEADER: usize = 0;
+/// Index of the leader in `TikvLoad::nodes`.
+const LEADER_INDEX: usize = 0;
 
 impl TikvLoad {
-    /// A cluster whose first member leads. `advance_to_mid_flight` writes are in flight at any time.
+    /// Creates a cluster and elects its first member. The benchmark keeps `in_flight` writes in flight.
     ///
     /// # Panics
-    /// Without a member, or if that crate refuses what its documentation allows.
-    pub fn new(members: u64, under_way: u64) -> TikvLoad {
+    /// Panics if `members` is 0, or if `raft-rs` rejects a call that its documentation allows.
+    pub fn new(members: u64, in_flight: u64) -> TikvLoad {
         let logger = slog::Logger::root(slog::Discard, slog::o!());
         let ids: Vec<u64> = (1..=members).collect();
         let node = |id: &u64| {
@@ -41,59 +41,59 @@ impl TikvLoad {
         let mut load = TikvLoad {
             nodes: ids.iter().map(node).collect(),
             queue: VecDeque::new(),
-            under_way,
+            in_flight,
             proposed: 0,
             committed: 0,
         };
-        load.nodes[LEADER].campaign().expect("it may campaign");
-        load.drain(LEADER);
+        let campaigned = load.nodes[LEADER_INDEX].campaign();
+        campaigned.expect("a voter can start an election");
+        load.handle_ready(LEADER_INDEX);
         while load.deliver() {}
-        assert_eq!(load.nodes[LEADER].raft.state, StateRole::Leader);
+        assert_eq!(load.nodes[LEADER_INDEX].raft.state, StateRole::Leader);
         load
     }
 
-    /// Delivers this many messages. Returns how many writes were committed meanwhile.
+    /// Delivers `deliveries` messages, and returns the number of writes committed meanwhile.
     pub fn run(&mut self, deliveries: u64) -> u64 {
         let before = self.committed;
         for _ in 0..deliveries {
-            self.refill();
+            self.refill_proposals();
             let delivered = self.deliver();
-            assert!(delivered, "a write under way means a message under way");
+            assert!(delivered, "a write in flight implies a queued message");
         }
         self.committed - before
     }
 
-    fn refill(&mut self) {
-        if self.proposed - self.committed >= self.under_way {
+    fn refill_proposals(&mut self) {
+        if self.proposed - self.committed >= self.in_flight {
             return;
         }
-        while self.proposed - self.committed < self.under_way {
-            let proposed = self.nodes[LEADER].propose(vec![], vec![7; 32]);
-            proposed.expect("the leader takes all proposals");
+        while self.proposed - self.committed < self.in_flight {
+            let proposed = self.nodes[LEADER_INDEX].propose(vec![], vec![7; 32]);
+            proposed.expect("the leader accepts all proposals");
             self.proposed += 1;
         }
-        self.drain(LEADER);
+        self.handle_ready(LEADER_INDEX);
     }
 
     fn deliver(&mut self) -> bool {
         let Some(message) = self.queue.pop_front() else {
             return false;
         };
-        let place = message.to as usize - 1;
-        self.nodes[place]
-            .step(message)
-            .expect("the message is an honest one");
-        self.drain(place);
+        let index = message.to as usize - 1;
+        let stepped = self.nodes[index].step(message);
+        stepped.expect("the message is valid");
+        self.handle_ready(index);
         true
     }
 
-    /// Carries out what a node asks for, in the order of that crate's documentation.
-    fn drain(&mut self, place: usize) {
-        while self.nodes[place].has_ready() {
-            let node = &mut self.nodes[place];
+    /// Processes a node's `Ready` batches, in the order that the `raft-rs` documentation prescribes.
+    fn handle_ready(&mut self, index: usize) {
+        while self.nodes[index].has_ready() {
+            let node = &mut self.nodes[index];
             let mut ready = node.ready();
             self.queue.extend(ready.take_messages());
-            let mut committed = commands(&ready.take_committed_entries());
+            let mut committed = count_commands(&ready.take_committed_entries());
             let store = node.store().clone();
             if !ready.entries().is_empty() {
                 let appended = store.wl().append(ready.entries());
@@ -105,19 +105,17 @@ impl TikvLoad {
             self.queue.extend(ready.take_persisted_messages());
             let mut light = node.advance(ready);
             self.queue.extend(light.take_messages());
-            committed += commands(&light.take_committed_entries());
+            committed += count_commands(&light.take_committed_entries());
             node.advance_apply();
-            if place == LEADER {
+            if index == LEADER_INDEX {
                 self.committed += committed;
             }
         }
     }
 }
 
-/// How many of the entries are commands. A leader's first entry has no data.
-fn commands(entries: &[::raft::eraftpb::Entry]) -> u64 {
-    entries
-        .iter()
-        .filter(|entry| !entry.data.is_empty())
-        .count() as u64
+/// Counts the entries that carry data, which excludes a leader's no-op entry.
+fn count_commands(entries: &[Entry]) -> u64 {
+    let commands = entries.iter().filter(|entry| !entry.data.is_empty());
+    commands.count() as u64
 }

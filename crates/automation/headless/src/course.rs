@@ -1,4 +1,4 @@
-//! Checks a course as a whole: a folder of lessons whose order is given by `course.json`.
+//! Checks the order of glossary terms across a course: a folder of lessons that `course.json` orders.
 
 use quorum_lesson_view::premature_terms;
 use quorum_lessons::Lint;
@@ -16,7 +16,7 @@ struct LessonGroup {
 /// `course.json` has no notes.
 ///
 /// # Errors
-/// A message if `course.json` is invalid.
+/// Returns a message if `course.json` is invalid.
 pub(super) fn check_term_order(folder: &Path) -> Result<Vec<String>, String> {
     let index = folder.join("course.json");
     let Ok(json) = fs::read_to_string(&index) else {

@@ -1,18 +1,19 @@
-//! Checks of questions, and their optional `story.txt`.
+//! Lints FAQ pages, and checks or updates `story.txt`, the optional golden file of a page's animation.
 
 use quorum_lesson_view::{SCENE_HEADER, animation_rows, lint_faq};
 use quorum_lessons::{Lesson, Lint};
 use std::path::Path;
 
-/// Checks a lesson as a question if it is in the FAQ's folder, has a `story.txt` beside it, or gets one because of `update`.
+/// Lints a lesson file as an FAQ page if it is in the FAQ folder, has a `story.txt` next to it, or `update` is set.
+/// `update` rewrites `story.txt`; otherwise an outdated one is reported.
 pub(super) fn check_page(lesson: &Lesson, path: &Path, update: bool) -> Vec<Lint> {
-    // Standard input has no place for the file.
+    // Standard input has no folder for a `story.txt`.
     if path == Path::new("-") {
         return Vec::new();
     }
     let file = path.with_file_name("story.txt");
     let saved = std::fs::read_to_string(&file).ok();
-    // Git may have changed the ends of its lines.
+    // Git may have converted the line endings.
     let saved = saved.map(|text| text.replace("\r\n", "\n"));
     let saved = saved.filter(|text| text.starts_with(SCENE_HEADER));
     if saved.is_none() && !update {
@@ -24,12 +25,11 @@ pub(super) fn check_page(lesson: &Lesson, path: &Path, update: bool) -> Vec<Lint
         };
     }
     let mut lints = lint_faq(lesson);
-    // The other checks say why a story fails.
+    // If the page's script fails, the general lesson checks report it.
     if let (true, Ok(scenes)) = (lints.is_empty(), animation_rows(lesson)) {
         let message = if update {
-            std::fs::write(&file, &scenes)
-                .err()
-                .map(|error| error.to_string())
+            let written = std::fs::write(&file, &scenes);
+            written.err().map(|error| error.to_string())
         } else {
             (saved.as_ref() != Some(&scenes))
                 .then(|| "out of date; delete it, or regenerate it with --story".to_owned())

@@ -1,4 +1,4 @@
-//! `quorum-headless incident`: what happened to a real cluster, from the logs of its members.
+//! `quorum-headless incident`: analyses the server logs of a real etcd cluster and reports the findings.
 
 use super::{ExitResult, STDIN_PATH};
 use clap::ValueEnum;
@@ -45,7 +45,7 @@ enum ReportFormat {
     Html,
 }
 
-/// Reads the logs and tells what happened.
+/// Analyses the log files and prints the findings as text, JSON or a report.
 pub(super) fn run(
     options: &IncidentOptions,
     input: &mut impl Read,
@@ -74,7 +74,7 @@ pub(super) fn run(
     }
 }
 
-/// Reads one file. An error is a sentence.
+/// Streams a log file, or standard input for `-`, into `reader`. Errors are messages for the user.
 fn read_log(reader: &mut Reader, path: &PathBuf, input: &mut impl Read) -> Result<(), String> {
     const BUFFER_BYTES: usize = 1 << 20;
     let name = path.display().to_string();
@@ -104,7 +104,7 @@ fn describe_error(error: ReadError) -> String {
     }
 }
 
-/// The sentences, the worst first, each with the lines on which it rests.
+/// Prints a summary, then the findings, most severe first, each with references to its supporting log lines.
 fn print_findings(incident: &Incident, out: &mut impl Write) -> io::Result<()> {
     let summary = sentences::summarize(incident);
     if !incident.is_empty() {
@@ -139,12 +139,12 @@ fn print_findings(incident: &Incident, out: &mut impl Write) -> io::Result<()> {
         let (file, number) = (incident.file(line), line.number);
         writeln!(out, "  {count}× {message} ({file}:{number})")?;
     }
-    let remarks = sentences::log_caveats(incident);
-    if !remarks.is_empty() {
+    let caveats = sentences::log_caveats(incident);
+    if !caveats.is_empty() {
         writeln!(out)?;
     }
-    for remark in remarks {
-        writeln!(out, "{remark}")?;
+    for caveat in caveats {
+        writeln!(out, "{caveat}")?;
     }
     Ok(())
 }
@@ -159,11 +159,9 @@ mod tests {
             env!("CARGO_MANIFEST_DIR"),
             "/../../operations/incident/tests/incidents/"
         );
+        let path = |file: &&str| PathBuf::from(format!("{folder}{file}"));
         let options = IncidentOptions {
-            files: files
-                .iter()
-                .map(|file| PathBuf::from(format!("{folder}{file}")))
-                .collect(),
+            files: files.iter().map(path).collect(),
             json,
             report: None,
         };
@@ -214,10 +212,8 @@ mod tests {
         let (_, out, _) = run_on_fixtures(&LEADER_KILLED_LOGS, true);
         let report: serde_json::Value = serde_json::from_str(&out).unwrap();
         let worst = &report["findings"][0];
-        assert_eq!(
-            (worst["what"].as_str(), worst["members"][0].as_str()),
-            (Some("killed"), Some("infra3"))
-        );
+        assert_eq!(worst["what"], "killed");
+        assert_eq!(worst["members"][0], "infra3");
         assert_eq!(worst["lead"]["next"], "infra2");
         assert!(worst["lines"][0]["text"].as_str().unwrap().starts_with('{'));
     }

@@ -1,4 +1,4 @@
-//! `quorum-headless lesson`: checks that lessons can be played and that their tasks can be done.
+//! `quorum-headless lesson`: lints lessons by playing them through and comparing their translations.
 
 use super::{EXIT_UNREADABLE, ExitResult, course, display_name, faq, read_text};
 use quorum_base::pasted;
@@ -44,6 +44,7 @@ Exit status:
 
 const EXIT_OK: u8 = 0;
 const EXIT_LINT_ERRORS: u8 = 1;
+
 pub(super) fn run(
     options: &LessonOptions,
     input: &mut impl Read,
@@ -71,8 +72,8 @@ pub(super) fn run(
     Ok(worst)
 }
 
-/// The files of each lesson at a path: a single file, a folder with a file for each language, or a folder of such
-/// folders.
+/// Returns the Markdown files at `path`, grouped by lesson. `path` is a single file, a lesson folder with one file per
+/// language, or a folder of lesson folders.
 fn find_lesson_files(path: &Path) -> Result<Vec<Vec<PathBuf>>, String> {
     if !path.is_dir() {
         return Ok(vec![vec![path.to_owned()]]);
@@ -96,15 +97,16 @@ fn find_lesson_files(path: &Path) -> Result<Vec<Vec<PathBuf>>, String> {
     }
     lessons.retain(|files| !files.is_empty());
     if lessons.is_empty() {
-        let path = path.display();
-        return Err(format!(
-            "no lessons found in {path}: lesson files end in .md"
-        ));
+        let message = format!(
+            "no lessons found in {}: lesson files end in .md",
+            path.display()
+        );
+        return Err(message);
     }
     Ok(lessons)
 }
 
-/// Checks a lesson in all its languages.
+/// Lints each language's file of one lesson and compares it with the first. Returns the worst exit status.
 fn check_translations(
     files: &[PathBuf],
     options: &LessonOptions,
@@ -130,7 +132,7 @@ fn check_translations(
                 continue;
             }
         };
-        // What fails by today's rules may be a lesson of an earlier release.
+        // A lesson that fails in the current edition may have been written for an older one.
         let mut lints = Vec::new();
         if lessons::play_with_edition_fallback(&mut lesson, &text).is_ok()
             && let older @ 0..EDITION = lesson.script.start.options.edition
@@ -144,7 +146,7 @@ fn check_translations(
         lints.extend(lessons::check_file(&lesson, &text));
         lints.extend(check_lesson_links(&lesson, path));
         match &first {
-            // In another language it is the same puzzle.
+            // These checks don't depend on the language, so only the first file needs them.
             None => {
                 lints.extend(check_shorter_solutions(&lesson, &text, options.search));
                 lints.extend(faq::check_page(&lesson, path, options.story));
@@ -176,14 +178,13 @@ fn check_translations(
     Ok(worst)
 }
 
-/// Finds puzzles that can be solved with fewer moves than their story has.
+/// Searches `runs` random runs per puzzle, and reports solutions with fewer moves than the puzzle's script.
 fn check_shorter_solutions(lesson: &Lesson, text: &str, runs: usize) -> Vec<Lint> {
     let puzzles = lessons::puzzle_flags(text).into_iter().enumerate();
     let puzzles = puzzles.filter(|(_, is_puzzle)| *is_puzzle && runs > 0);
     let lint = |(step, _)| {
-        let moves = lessons::find_shorter_solution(lesson, step, runs)
-            .ok()?
-            .moves?;
+        let search = lessons::find_shorter_solution(lesson, step, runs).ok()?;
+        let moves = search.moves?;
         Some(Lint {
             line: lesson.steps[step].line,
             message: format!(
@@ -195,7 +196,7 @@ fn check_shorter_solutions(lesson: &Lesson, text: &str, runs: usize) -> Vec<Lint
     puzzles.filter_map(lint).collect()
 }
 
-/// Finds links to lessons that do not exist.
+/// Reports links to lessons that have no folder next to the folder of the lesson at `path`.
 fn check_lesson_links(lesson: &Lesson, path: &Path) -> Vec<Lint> {
     let course = path.parent().and_then(Path::parent);
     let broken = lesson.linked_lessons().into_iter().filter(|(_, name)| {

@@ -1,12 +1,11 @@
-//! The command line program `quorum-headless`: Quorum without a browser.
+//! The `quorum-headless` CLI: Quorum without a browser.
 //!
-//! Internal: what is new here may change at any time. The head of the package `quorum` says more.
+//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
 //!
-//! The program itself is a thin shell around [`execute`], which gets its input and output as arguments, so that it can
-//! be tested without a process. Results go to `out`, complaints to `err`.
+//! The binary is a thin wrapper around [`execute`], which takes its streams as arguments so that tests need no
+//! subprocess. Results go to `out` and diagnostics to `err`.
 //!
-//! Exit statuses: 0 when all expectations hold, 1 when one does not or a statement is impossible,
-//! 2 for a script or a command line that cannot be read.
+//! The exit status is 0 on success, 1 if a check fails, and 2 if the input or the command line cannot be read.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod bench;
@@ -108,25 +107,21 @@ Exit status:
   1  an expectation or statement failed; the actual state is printed
   2  the script or the command line is invalid or unreadable";
 
-/// How a task ends: with an exit status. An error is a sentence for the user, or says that the output cannot be written.
+/// A subcommand's exit status. An error is either a message for the user or an `io::Error` from writing the output.
 type ExitResult = Result<u8, Box<dyn Error>>;
 
-/// The exit status if something cannot be read.
+/// Exit status for input that is unreadable or invalid.
 const EXIT_UNREADABLE: u8 = 2;
 
-/// The exit status of a program whose reader has gone away, as the shell reports it.
+/// Exit status for a closed output pipe: 128 + `SIGPIPE`, as a shell would report it.
 const EXIT_BROKEN_PIPE: u8 = 141;
 
-/// Runs the program with the process's own arguments, input and output.
+/// Runs the CLI with the process's arguments and standard streams.
 pub fn main() -> ExitCode {
     let arguments = Arguments::parse();
     let mut out = io::BufWriter::new(io::stdout().lock());
-    let status = execute(
-        &arguments,
-        &mut io::stdin().lock(),
-        &mut out,
-        &mut io::stderr(),
-    );
+    let (mut input, mut err) = (io::stdin().lock(), io::stderr());
+    let status = execute(&arguments, &mut input, &mut out, &mut err);
     match status.and_then(|status| out.flush().map(|()| status)) {
         Ok(status) => ExitCode::from(status),
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::from(EXIT_BROKEN_PIPE),
@@ -137,10 +132,10 @@ pub fn main() -> ExitCode {
     }
 }
 
-/// Does what the arguments say, and returns the exit status.
+/// Runs the subcommand in `arguments` on the given streams, and returns its exit status.
 ///
 /// # Errors
-/// Output that cannot be written.
+/// Fails if writing to `out` or `err` fails.
 pub fn execute(
     arguments: &Arguments,
     input: &mut impl Read,
@@ -167,10 +162,10 @@ pub fn execute(
     })
 }
 
-/// The name of standard input on the command line.
+/// File argument that stands for standard input.
 const STDIN_PATH: &str = "-";
 
-/// What messages call a file, or standard input for `-`.
+/// Returns a file's name for messages: its path, or "standard input" for `-`.
 fn display_name(path: &Path) -> String {
     if path.as_os_str() == STDIN_PATH {
         "standard input".to_owned()
@@ -179,7 +174,7 @@ fn display_name(path: &Path) -> String {
     }
 }
 
-/// Reads a whole file, or standard input for `-`, up to a limit. An error is a sentence.
+/// Reads a UTF-8 file, or standard input for `-`, of at most `limit` bytes. Errors are messages for the user.
 fn read_text(path: &PathBuf, input: &mut impl Read, limit: usize) -> Result<String, String> {
     let name = path.display();
     let mut bytes = Vec::new();

@@ -1,4 +1,4 @@
-//! `quorum-headless package`: lessons for a learning platform.
+//! `quorum-headless package`: exports lessons as a SCORM package for a learning management system (LMS).
 
 use super::{ExitResult, read_text};
 use quorum_base::pasted;
@@ -42,7 +42,7 @@ pub(super) fn run(options: &PackageOptions, out: &mut impl Write) -> ExitResult 
     Ok(0)
 }
 
-/// Writes the package, and returns its size in bytes.
+/// Writes the SCORM package and returns its size in bytes.
 fn write_package(options: &PackageOptions) -> Result<usize, String> {
     let mut lessons = Vec::new();
     let mut files = Vec::new();
@@ -55,7 +55,7 @@ fn write_package(options: &PackageOptions) -> Result<usize, String> {
         files.push((name, content?));
     }
     for arg in &options.lessons {
-        // The address of the page tells them apart in the same way.
+        // As in the web app's URLs, a dot distinguishes a file from the name of a built-in lesson.
         let is_file = arg.contains('.');
         let path = if is_file {
             PathBuf::from(arg)
@@ -71,15 +71,14 @@ fn write_package(options: &PackageOptions) -> Result<usize, String> {
         let text = read_text(&path, &mut io::empty(), MAX_LESSON_BYTES)?;
         let (text, lesson) = pasted::parse_with_cleanup(&text, Lesson::parse);
         let lesson = lesson.map_err(|error| error.render(&path.display().to_string()))?;
-        let name = match is_file {
-            // The link holds the whole lesson: files from several folders may have the same name.
-            true => SharedLesson::new(&text).to_link(),
-            false => arg.clone(),
+        let name = if is_file {
+            // Embed the whole lesson in the link, because files in different folders may share a name.
+            SharedLesson::new(&text).to_link()
+        } else {
+            arg.clone()
         };
-        lessons.push(PackagedLesson {
-            name,
-            title: lesson.title,
-        });
+        let title = lesson.title;
+        lessons.push(PackagedLesson { name, title });
     }
     let title = options.title.as_deref().unwrap_or(&lessons[0].title);
     let files: Vec<(&str, &[u8])> = files

@@ -1,4 +1,4 @@
-//! `quorum-headless rules`: what each rule of Raft is good for, by experiment.
+//! `quorum-headless rules`: disables each Raft rule in turn and searches for a counterexample.
 
 use super::ExitResult;
 use super::chaos::core_count;
@@ -27,16 +27,15 @@ Exit status:
   0  a counterexample was found for every rule that was searched
   1  none was found for some rule";
 
-/// The sizes of cluster that are tried in turn. Half of four members is no majority, and three members have the
-/// smallest majority.
+/// Cluster sizes to try in turn. Four members can split into halves without a majority, and three have the smallest
+/// majority.
 const CLUSTER_SIZES: [usize; 3] = [3, 4, 5];
 
-/// Seeds of one size of cluster that are tried in a row.
+/// Number of consecutive seeds to try with one cluster size before moving to the next.
 const SEEDS_PER_BATCH: u64 = 50;
 
-/// Rules for which random storms find nothing: that would take a coincidence which thousands of seeds do not bring, or
-/// something that etcd never does. `crates/engine/raft/tests/rules` has a test with bare nodes for each of them, which fails
-/// without the rule.
+/// Rules for which randomized testing finds no counterexample, because one needs a very rare coincidence or something
+/// that etcd never does. Each has a test in `crates/engine/raft/tests/rules` that fails without the rule.
 const UNIT_TESTED_ONLY: [Rule; 8] = [
     Rule::CommitWithinMatch,
     Rule::LeaseEndsOnTransfer,
@@ -48,20 +47,20 @@ const UNIT_TESTED_ONLY: [Rule; 8] = [
     Rule::SnapshotOnlyNewer,
 ];
 
-/// The faults under which a rule matters.
+/// Returns the fault profile under which disabling `rule` causes a failure.
 fn profile_for(rule: Rule) -> Profile {
     match rule {
         Rule::LearnersDoNotCount | Rule::ConfAtApply => Profile::Membership,
-        // As in Figure 8, one leader after the other has to fail.
+        // As in Figure 8 of the Raft paper, successive leaders must crash.
         Rule::CommitOwnTerm => Profile::Crashes,
         _ => Profile::Everything,
     }
 }
 
-/// How many seeds an experiment took, and what went wrong then.
+/// Number of seeds tried until a run failed, and a description of the failure.
 type Counterexample = (u64, String);
 
-/// Switches off each rule in turn, and prints what goes wrong.
+/// Disables each Raft rule in turn and prints the resulting failure.
 pub(super) fn run(options: &RulesOptions, out: &mut impl Write) -> ExitResult {
     let mut print = |name: &str, seeds: &str, failure: &str| -> io::Result<()> {
         writeln!(out, "{name:<24} {seeds:>6}  {failure}")?;
@@ -94,7 +93,7 @@ impl RulesOptions {
         }
     }
 
-    /// Plays random runs until one fails.
+    /// Runs batches of random runs until one fails. Returns `None` if none fails within the seed limit.
     fn run_campaigns(&self, rules: Rules, profile: Profile) -> Option<Counterexample> {
         let mut seeds = 0;
         let mut start = 0;

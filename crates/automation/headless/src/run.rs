@@ -1,4 +1,4 @@
-//! `quorum-headless run`: plays a script and prints what happens.
+//! `quorum-headless run`: runs a `.quorum` script and prints its trace and result.
 
 use super::{ExitResult, TraceLevel, display_name, read_text};
 use quorum_raft::{NodeId, Term};
@@ -69,12 +69,12 @@ pub(super) fn run(
     }
 }
 
-/// Prints what happens while a script is played.
+/// Prints a script's statements and trace events as the script runs.
 struct TracePrinter<'a, W> {
     out: &'a mut W,
     level: TraceLevel,
     is_json: bool,
-    /// How many facts of the trace have been printed.
+    /// Number of trace events already printed or filtered out.
     printed_events: usize,
 }
 
@@ -98,7 +98,7 @@ impl<W: Write> TracePrinter<'_, W> {
         }
     }
 
-    /// Prints a line, as JSON or as text.
+    /// Prints `value` in JSON mode and `text` otherwise. Prints nothing at `TraceLevel::None`.
     fn print_line(&mut self, value: Value, text: String) -> io::Result<()> {
         match (self.level, self.is_json) {
             (TraceLevel::None, _) => Ok(()),
@@ -107,7 +107,7 @@ impl<W: Write> TracePrinter<'_, W> {
         }
     }
 
-    /// Prints the facts that are new.
+    /// Prints the trace events added since the last call.
     fn print_new_events(&mut self, session: &Session) -> io::Result<()> {
         let term_of = |id: NodeId| -> Term {
             let member = session.world().member(id);
@@ -120,11 +120,8 @@ impl<W: Write> TracePrinter<'_, W> {
         for event in session.trace().iter_from(self.printed_events) {
             let described = names.describe(event, &term_of);
             let is_major = described.as_ref().is_some_and(|described| described.major);
-            let level = if is_major {
-                TraceLevel::Story
-            } else {
-                TraceLevel::All
-            };
+            let is_shown =
+                self.level == TraceLevel::All || is_major && self.level == TraceLevel::Story;
             if self.is_json && self.level > TraceLevel::None {
                 let value = json!({
                     "time_us": event.time.0,
@@ -134,15 +131,10 @@ impl<W: Write> TracePrinter<'_, W> {
                     "fact": event.fact,
                 });
                 writeln!(self.out, "{value}")?;
-            } else if let Some(described) =
-                described.filter(|_| !self.is_json && level <= self.level)
-            {
+            } else if let Some(described) = described.filter(|_| !self.is_json && is_shown) {
                 let time = event.time.to_string();
-                writeln!(
-                    self.out,
-                    "{time:>11}   {}",
-                    names.plain_text(&described.sentence)
-                )?;
+                let text = names.plain_text(&described.sentence);
+                writeln!(self.out, "{time:>11}   {text}")?;
             }
         }
         self.printed_events = session.trace().len();

@@ -1,4 +1,4 @@
-//! A console on a simulated cluster: commands in the foreground and in the background, in virtual
+//! The headless console: runs a session file's foreground and background commands on a simulated cluster, in virtual
 //! time.
 
 use super::normalise::{KnownIds, Normaliser, intern_id};
@@ -16,9 +16,9 @@ use quorum_sim::SimTime;
 use regex_lite::{Captures, Regex};
 use std::collections::VecDeque;
 
-/// A console with its cluster.
+/// A shell together with the simulated cluster that its commands run on.
 pub(super) struct Console {
-    /// The cluster; `None` until the first line needs it.
+    /// The simulated cluster, or `None` until a line first needs it.
     world: Option<World>,
     pub(super) options: WorldOptions,
     seed: u64,
@@ -27,32 +27,31 @@ pub(super) struct Console {
     ids: KnownIds,
     foreground: Option<RunningCommand>,
     background: Vec<(String, RunningCommand)>,
-    /// Seconds after which the next command is interrupted.
+    /// Timeout for the next command, in seconds, if `@expect-timeout` has set one.
     pub(super) next_timeout_s: Option<u64>,
-    /// The highest number of a member that ever ran.
+    /// Highest member number (the N in `infraN`) that has ever run.
     pub(super) max_member_number: u64,
-    /// The program that the console runs for itself, and whether it has ended.
+    /// Process started by `run_admin_command`, and whether it has exited.
     admin_process: Option<(ProcessId, bool)>,
-    /// Machines whose process a directive has started, and that was running when it was last reported.
+    /// Machines started by `@launch` whose process was running when the transcript last reported its status.
     pub(super) reported_running: Vec<NodeId>,
-    /// Whether this is a control plane that kubeadm has set up.
+    /// Whether `@kubernetes` has set the cluster up as a kubeadm control plane.
     pub(super) is_kubeadm: bool,
 }
 
-/// The client that moves the leadership for `@leader`.
+/// Client that sends the leadership transfer requests of the `@leader` directive.
 const ADMIN_CLIENT: ClientId = ClientId(1);
 
-/// One second, in microseconds.
 pub(super) const SECOND_US: u64 = 1_000_000;
-/// How long it takes to start a program, in microseconds.
+/// Virtual time that passes before each command starts.
 const SPAWN_DELAY_US: u64 = 10_000;
-/// Events that are in flight arrive within this time, in microseconds.
+/// Virtual time that `@watch-end` waits for in-flight watch events to arrive.
 const WATCH_DRAIN_US: u64 = 300_000;
-/// Seconds after which a command is interrupted if the session does not expect a timeout.
+/// Time after which a command is interrupted, unless `@expect-timeout` overrides it.
 const COMMAND_TIMEOUT_S: u64 = 120;
-/// Seconds that an interrupted command has to clean up.
+/// Time that an interrupted command gets to exit, and that a background command gets to become ready.
 const GRACE_PERIOD_S: u64 = 10;
-/// Commands that take at least this long, in microseconds, have their duration in the transcript.
+/// Minimum duration for which the transcript shows a command's `[took …]` line.
 const SLOW_COMMAND_US: u64 = 4_500_000;
 
 impl Console {
@@ -74,63 +73,57 @@ impl Console {
         }
     }
 
-    /// Makes a part of the transcript comparable.
+    /// Replaces IDs, times and sizes in a transcript item with placeholders.
     pub fn normalise(&mut self, record: &mut TranscriptItem) -> Result<(), String> {
         self.normaliser.apply(record, &self.ids)
     }
 
-    /// Plays an item. Returns its part of the transcript, and what went wrong, if anything.
+    /// Runs one item of a session file. Returns its transcript item, and an error message if it could not be run.
     pub fn run_item(&mut self, item: &Item) -> (TranscriptItem, Option<String>) {
         match item {
             Item::Comment(line) => (TranscriptItem::Plain(line.clone()), None),
             Item::Command(source) => {
                 let (record, error) = self.run_command(source);
-                (
-                    TranscriptItem::Command(record),
-                    with_line_number(source, error),
-                )
+                let error = with_line_number(source, error);
+                (TranscriptItem::Command(record), error)
             }
-            Item::Directive(source) => {
-                let (record, error) = match self.run_directive(source) {
-                    Ok(record) => (record, None),
-                    Err(why) => (
-                        TranscriptItem::Plain(format!("@{}", source.text)),
-                        Some(why),
-                    ),
-                };
-                (record, with_line_number(source, error))
-            }
+            Item::Directive(source) => match self.run_directive(source) {
+                Ok(record) => (record, None),
+                Err(error) => {
+                    let record = TranscriptItem::Plain(format!("@{}", source.text));
+                    (record, with_line_number(source, Some(error)))
+                }
+            },
         }
     }
 
-    /// Whether the cluster runs already.
+    /// Returns whether the simulated cluster has been created.
     pub(super) fn has_started(&self) -> bool {
         self.world.is_some()
     }
 
-    /// The cluster. The first call starts it, and waits until infra1 leads.
+    /// Returns the simulated cluster. The first call creates it and waits until infra1 is the leader.
     pub(super) fn world(&mut self) -> &mut World {
         if self.world.is_none() {
             self.create_cluster();
             let first = NodeId(1);
-            // Its election timer runs out before those of the others.
+            // Make infra1 start an election before the others time out.
             let _ = self.act(Action::TimeOutNow { member: first });
             self.wait_until(10, |console| console.is_leader(first));
             self.advance_by(5 * SECOND_US);
         }
-        self.world.as_mut().expect("it was made above")
+        self.world.as_mut().expect("the cluster was created above")
     }
 
-    /// Starts a new cluster.
     fn create_cluster(&mut self) {
         let world = World::new(self.options.clone(), self.seed);
-        self.world = Some(world.expect("the options are good ones"));
+        self.world = Some(world.expect("the options are valid"));
         self.max_member_number = self.options.members as u64;
         self.ids.clusters = vec![CLUSTER_ID];
         self.ids.members = self.options.member_ids().map(member_id).collect();
     }
 
-    /// Begins with machines that have no data, and on which no member has run yet.
+    /// Creates the cluster with every member down and without a data directory, as if none had ever run.
     pub(super) fn start_without_members(&mut self) -> Result<(), String> {
         self.create_cluster();
         for member in self.options.member_ids() {
@@ -153,18 +146,18 @@ impl Console {
     }
 
     pub(super) fn act(&mut self, action: Action) -> Result<(), String> {
-        let result = self.world().act(action).map_err(|why| why.to_string());
+        let result = self.world().act(action).map_err(|error| error.to_string());
         self.dispatch_events();
         result
     }
 
-    /// Lets time pass, in microseconds.
+    /// Advances virtual time by `us` microseconds.
     pub(super) fn advance_by(&mut self, us: u64) {
         let until = self.now().after(us);
         self.advance_until(until, |_| false);
     }
 
-    /// Waits until `is_done` returns true, for at most `seconds`. Returns whether it did.
+    /// Advances virtual time until `is_done` returns true, for at most `seconds`. Returns `false` on timeout.
     pub(super) fn wait_until(
         &mut self,
         seconds: u64,
@@ -178,7 +171,7 @@ impl Console {
         self.world().now()
     }
 
-    /// Lets time pass until `until`, or until `is_done` returns true. Returns whether it did.
+    /// Advances virtual time until `is_done` returns true, at most to `until`. Returns `false` on timeout.
     fn advance_until(
         &mut self,
         until: SimTime,
@@ -203,7 +196,7 @@ impl Console {
         }
     }
 
-    /// Hands the events of programs to the commands that have started them.
+    /// Drains the trace and delivers each client process's events to the command that started the process.
     fn dispatch_events(&mut self) {
         let mut events: VecDeque<_> = self.world().take_trace().into();
         while let Some(event) = events.pop_front() {
@@ -228,7 +221,7 @@ impl Console {
                 };
                 running.is_ready |= is_ready_or_ended(&event);
                 let reaction = running.process.event(index, &event);
-                let world = self.world.as_mut().expect("it has spoken");
+                let world = self.world.as_mut().expect("the cluster has started");
                 running.apply_reaction(world, reaction, &mut self.shell);
                 events.extend(world.take_trace());
                 break;
@@ -236,21 +229,17 @@ impl Console {
         }
     }
 
-    /// Numbers members and clusters in the order in which answers mention them.
+    /// Records the member and cluster IDs in a response, so that they are numbered in order of appearance.
     fn register_ids(&mut self, event: &ProgramEvent) {
         let ProgramEvent::Answered { answer, .. } = event else {
             return;
         };
-        let mut members = vec![answer.header.member_id];
-        if let CallResponseBody::Members {
-            member,
-            members: listed,
-        } = &answer.body
-        {
-            members.extend(member.iter().map(|member| member.id));
-            members.extend(listed.iter().map(|member| member.id));
+        let mut ids = vec![answer.header.member_id];
+        if let CallResponseBody::Members { member, members } = &answer.body {
+            ids.extend(member.iter().map(|member| member.id));
+            ids.extend(members.iter().map(|member| member.id));
         }
-        for id in members.into_iter().filter(|id| *id != 0) {
+        for id in ids.into_iter().filter(|id| *id != 0) {
             intern_id(id, &mut self.ids.members);
         }
         if answer.header.cluster_id != 0 {
@@ -268,11 +257,11 @@ impl Console {
             stdin: source.stdin.clone().unwrap_or_default(),
             ..CommandRecord::default()
         };
-        let world = self.world.as_ref().expect("it was asked for above");
+        let world = self.world.as_ref().expect("the cluster has started");
         self.shell.env.sync_with(world);
         let line = match self.expand_ids(&source.text) {
             Ok(line) => line,
-            Err(why) => return (record, Some(why)),
+            Err(error) => return (record, Some(error)),
         };
         self.advance_by(SPAWN_DELAY_US);
         let started = self.now();
@@ -289,9 +278,8 @@ impl Console {
                 }
                 LineResult::Clear | LineResult::More => {}
                 LineResult::Job(_) => {
-                    error = Some(
-                        "sessions have no job control; use @watch-begin and @watch-end".to_owned(),
-                    );
+                    let message = "sessions have no job control; use @watch-begin and @watch-end";
+                    error = Some(message.to_owned());
                 }
                 LineResult::Begun(process, reaction) => {
                     let running = self.spawn(CommandRecord::default(), process, reaction);
@@ -327,7 +315,7 @@ impl Console {
         (record, error)
     }
 
-    /// Whether the command in the foreground has ended.
+    /// Returns whether the foreground command has exited, or there is none. Ends a `sleep` whose time is up.
     fn foreground_exited(&mut self) -> bool {
         let now = self.now();
         let Some(running) = &mut self.foreground else {
@@ -350,7 +338,7 @@ impl Console {
             process,
             ..RunningCommand::default()
         };
-        let world = self.world.as_mut().expect("a command was typed");
+        let world = self.world.as_mut().expect("the cluster has started");
         running.apply_reaction(world, reaction, &mut self.shell);
         running
     }
@@ -363,7 +351,7 @@ impl Console {
         self.dispatch_events();
     }
 
-    /// Starts a command in the background, and waits until it is set up.
+    /// Runs `@watch-begin`: starts a command in the background and waits until it is ready or has exited.
     pub(super) fn watch_begin(
         &mut self,
         source: &SourceLine,
@@ -388,7 +376,7 @@ impl Console {
             command: command.to_owned(),
             ..CommandRecord::default()
         };
-        // All of its input is there from the beginning. After that its standard input stays open.
+        // The whole here-document is available at once, and standard input then stays open.
         let open = source.stdin.is_some();
         match self.shell.enter_with_input(&line, &input, open) {
             LineResult::Begun(process, reaction) => {
@@ -415,7 +403,7 @@ impl Console {
         Ok(TranscriptItem::Command(header))
     }
 
-    /// Interrupts a command in the background and shows what it has printed.
+    /// Runs `@watch-end`: interrupts the background command `name` and returns its output.
     pub(super) fn watch_end(&mut self, name: &str) -> Result<TranscriptItem, String> {
         self.world();
         self.advance_by(WATCH_DRAIN_US);
@@ -430,11 +418,12 @@ impl Console {
             self.interrupt_foreground();
             self.wait_until(GRACE_PERIOD_S, |console| console.foreground_exited());
         }
-        let ended = self.foreground.take().expect("it was put there above");
+        let ended = self.foreground.take().expect("it was set above");
         Ok(TranscriptItem::Command(ended.into_record()))
     }
 
-    /// Gives a job to a member, and waits until it is done.
+    /// Runs a client subcommand against `member` without recording it in the transcript. Returns whether it exited
+    /// within 60 seconds.
     pub(super) fn run_admin_command(&mut self, member: NodeId, job: ClientSubcommand) -> bool {
         let known = self.world().member(member);
         let machine = known.map_or(member, |member| member.machine());
@@ -464,9 +453,9 @@ impl Console {
             .collect()
     }
 
-    /// Replaces names such as `$ID1` and `$LEASE1` with the ids.
+    /// Replaces variables such as `$ID1` and `$LEASE1` with hexadecimal IDs. Fails if an ID has not appeared yet.
     fn expand_ids(&self, line: &str) -> Result<String, String> {
-        let name = Regex::new(r"\$(ID|LEASE)(\d+)").expect("the pattern is right");
+        let name = Regex::new(r"\$(ID|LEASE)(\d+)").expect("the pattern is valid");
         let mut missing = None;
         let text = name.replace_all(line, |found: &Captures| {
             let (known, width) = match &found[1] {
@@ -485,5 +474,5 @@ impl Console {
 }
 
 fn with_line_number(source: &SourceLine, error: Option<String>) -> Option<String> {
-    error.map(|why| format!("line {}: {why}: {}", source.line_number, source.text))
+    error.map(|error| format!("line {}: {error}: {}", source.line_number, source.text))
 }

@@ -1,4 +1,4 @@
-//! Directives: lines that change the cluster or the console between two commands.
+//! Directives of session files: lines such as `@kill 1` that change the cluster or the console between commands.
 
 use super::console::{Console, SECOND_US};
 use super::member_ops::parse_member;
@@ -11,10 +11,7 @@ use quorum_raft::NodeId;
 use std::time::Duration;
 
 impl Console {
-    /// Carries out a directive.
-    ///
-    /// # Errors
-    /// A sentence that says why not.
+    /// Executes an `@` directive and returns its transcript item, or a message if it is invalid or fails.
     pub(super) fn run_directive(&mut self, source: &SourceLine) -> Result<TranscriptItem, String> {
         let line = source.text.as_str();
         let record = TranscriptItem::Plain(format!("@{line}"));
@@ -55,7 +52,7 @@ impl Console {
         Ok(record)
     }
 
-    /// Sets the latency between members, in milliseconds.
+    /// Runs `@latency`: sets the network latency between members, in milliseconds.
     fn set_latency(&mut self, ms: &str) -> Result<(), String> {
         let latency_us = parse_seconds_as_us(ms)? / 1_000;
         self.act(Action::SetDelay {
@@ -65,15 +62,14 @@ impl Console {
         })
     }
 
-    /// Sets flags for all members.
+    /// Runs `@server`: sets etcd flags for all members. Fails once the cluster has started.
     fn set_server_flags(&mut self, flags: &str) -> Result<(), String> {
         if self.has_started() {
             return Err("@server must come before the first command".to_owned());
         }
         let parse = |value: &str| -> Result<u64, String> {
-            value
-                .parse()
-                .map_err(|_| format!("{value} is not a number"))
+            let number = value.parse();
+            number.map_err(|_| format!("{value} is not a number"))
         };
         for flag in flags.split_whitespace() {
             let (name, value) = flag.split_once('=').unwrap_or((flag, ""));
@@ -93,10 +89,10 @@ impl Console {
                 _ => return Err(format!("unsupported member flag {name}")),
             }
         }
-        self.options.validate().map_err(|why| why.to_string())
+        self.options.validate().map_err(|error| error.to_string())
     }
 
-    /// Chooses the members that commands talk to.
+    /// Runs `@endpoint`: sets `ETCDCTL_ENDPOINTS` to the members in `spec`, or unsets it for `default`.
     fn set_endpoints(&mut self, spec: &str) -> Result<(), String> {
         self.world();
         if spec == "default" {
@@ -115,21 +111,17 @@ impl Console {
                 .collect::<Result<_, String>>()?,
         };
         let endpoints: Vec<String> = members.into_iter().map(client_endpoint).collect();
-        self.shell
-            .env
-            .export_default("ETCDCTL_ENDPOINTS", &endpoints.join(","));
+        let env = &mut self.shell.env;
+        env.export_default("ETCDCTL_ENDPOINTS", &endpoints.join(","));
         Ok(())
     }
 
-    /// The member that a number, `leader` or `follower` means.
+    /// Resolves a member number, `leader` or `follower` to a node ID.
     fn resolve_member(&mut self, spec: &str) -> Result<NodeId, String> {
         let leader = self.leader();
-        let running: Vec<NodeId> = self
-            .world()
-            .members()
-            .filter(|member| member.server().is_some())
-            .map(|member| member.id())
-            .collect();
+        let members = self.world().members();
+        let running = members.filter(|member| member.server().is_some());
+        let running: Vec<NodeId> = running.map(|member| member.id()).collect();
         match spec {
             "leader" => leader.ok_or_else(|| "there is no leader".to_owned()),
             "follower" => {
@@ -140,8 +132,8 @@ impl Console {
         }
     }
 
-    /// The member that has the usual name or address of a number. Its id can be another number if members were added
-    /// and removed before.
+    /// Returns the node ID of the member with the default name (`infraN`) or peer URL for `number`. The ID can differ
+    /// from `number` after membership changes.
     fn member_by_number(&mut self, number: NodeId) -> NodeId {
         let (name, url) = (default_name(number), default_peer_url(number));
         let world = self.world();
@@ -149,14 +141,14 @@ impl Console {
             "" => info.peer_urls.contains(&url),
             other => other == name,
         };
-        let roster = world.membership();
-        let listed = roster.iter().find(|(_, info)| is_match(info));
+        let membership = world.membership();
+        let listed = membership.iter().find(|(_, info)| is_match(info));
         let by_name = || world.members().find(|member| member.name() == name);
         let found = listed.map(|(id, _)| *id).or_else(|| Some(by_name()?.id()));
         found.unwrap_or(number)
     }
 
-    /// The number in a member's usual name.
+    /// Returns the N in a member's name `infraN`, or its node ID if it has another name.
     fn member_number(&mut self, member: NodeId) -> u64 {
         let world = self.world();
         let name = world.member(member).map(|member| member.name().to_owned());
@@ -164,7 +156,7 @@ impl Console {
         number.unwrap_or(member.0)
     }
 
-    /// Waits for a leader, and moves the leadership to a member.
+    /// Runs `@leader`: waits for a leader, then transfers leadership to the member in `spec`.
     fn move_leader(&mut self, spec: &str) -> Result<(), String> {
         let member = self.resolve_member(spec)?;
         if !self.wait_until(30, |console| console.leader().is_some()) {
@@ -174,7 +166,7 @@ impl Console {
             if self.is_leader(member) {
                 break;
             }
-            // Only the leader can be asked to hand over.
+            // Only the leader accepts a leadership transfer request.
             if let Some(leader) = self.leader() {
                 self.run_admin_command(leader, ClientSubcommand::MoveLeader(member_id(member)));
             }
@@ -183,12 +175,12 @@ impl Console {
         if !self.is_leader(member) {
             return Err(format!("{member} did not become leader"));
         }
-        // The others learn of the new leader.
+        // Let the followers learn of the new leader.
         self.advance_by(SECOND_US / 2);
         Ok(())
     }
 
-    /// Starts a member, for the first time or again, and waits until it has caught up.
+    /// Runs `@start`: starts a new member or restarts an existing one, and waits until it has caught up.
     fn start_member(&mut self, spec: &str) -> Result<(), String> {
         let member = self.resolve_member(spec)?;
         let is_new = self.world().member(member).is_none();
@@ -200,12 +192,12 @@ impl Console {
         self.act(action)?;
         self.max_member_number = self.max_member_number.max(self.member_number(member));
         self.wait_until(15, |console| console.has_caught_up(member));
-        // A real one takes a while until all others are connected to it again.
+        // In a real cluster, the peers take a while to reconnect to the member.
         self.advance_by(2 * SECOND_US);
         Ok(())
     }
 
-    /// Whether a member has applied all that the leader has committed.
+    /// Returns whether `member` has applied at least as many entries as the leader.
     fn has_caught_up(&mut self, member: NodeId) -> bool {
         let world = self.world();
         let applied = |id: NodeId| {
@@ -222,7 +214,6 @@ impl Console {
     }
 }
 
-/// Reads a number of seconds, and returns microseconds.
 fn parse_seconds_as_us(text: &str) -> Result<u64, String> {
     let number = text.parse().ok();
     let time = number.and_then(|number| Duration::try_from_secs_f64(number).ok());

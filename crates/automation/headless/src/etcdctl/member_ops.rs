@@ -1,4 +1,4 @@
-//! What an operator does to members: start them with flags, stop them, and work on their data directories.
+//! Directives for operating members: launching them with flags, stopping them, and changing their data directories.
 
 use super::console::{Console, SECOND_US};
 use super::recorded::{RECORDED_TOKEN, swap_cluster_token};
@@ -9,29 +9,28 @@ use quorum_cluster::{
 use quorum_etcdctl::read_flags;
 use quorum_raft::NodeId;
 
-/// Seconds that a process has to begin to serve clients.
+/// Time that `@launch` waits for a member to start serving clients.
 const STARTUP_TIMEOUT_S: u64 = 12;
-/// Seconds to wait after that, in case the process ends after all.
+/// Time that `@launch` keeps waiting after startup, in case the member then exits.
 const SETTLE_TIME_S: u64 = 3;
 
 impl Console {
-    /// Sets the number of members. With 0, the flags describe three members, and none of them has ever run.
+    /// Runs `@members`: sets the cluster size. With 0, three members are configured but none has ever run.
     pub(super) fn set_member_count(&mut self, spec: &str) -> Result<(), String> {
         if self.has_started() {
             return Err("@members must come before the first command".to_owned());
         }
-        let number: usize = spec
-            .parse()
-            .map_err(|_| format!("{spec} is not a number"))?;
+        let not_a_number = |_| format!("{spec} is not a number");
+        let number: usize = spec.parse().map_err(not_a_number)?;
         self.options.members = number.max(1);
         if number == 0 {
             self.options.members = 3;
             self.start_without_members()?;
         }
-        self.options.validate().map_err(|why| why.to_string())
+        self.options.validate().map_err(|error| error.to_string())
     }
 
-    /// Starts the etcd of a Kubernetes control plane, as kubeadm sets it up.
+    /// Runs `@kubernetes`: starts a single etcd member with kubeadm's flags.
     pub(super) fn start_kubeadm(&mut self) -> Result<(), String> {
         if self.has_started() {
             return Err("@kubernetes must come before the first command".to_owned());
@@ -39,18 +38,15 @@ impl Console {
         self.options.members = 1;
         self.is_kubeadm = true;
         self.start_without_members()?;
-        let first = NodeId(1);
-        let launch = Box::new(self.default_flags(first));
-        self.act(Action::Launch {
-            machine: first,
-            launch,
-        })?;
-        self.wait_until(10, |console| console.is_leader(first));
+        let machine = NodeId(1);
+        let launch = Box::new(self.default_flags(machine));
+        self.act(Action::Launch { machine, launch })?;
+        self.wait_until(10, |console| console.is_leader(machine));
         self.advance_by(5 * SECOND_US);
         Ok(())
     }
 
-    /// The flags that a machine's process gets before those of the directive.
+    /// Returns the etcd flags that `machine` is launched with unless `@launch` overrides them.
     fn default_flags(&self, machine: NodeId) -> Launch {
         if self.is_kubeadm {
             Launch::kubeadm()
@@ -62,7 +58,7 @@ impl Console {
         }
     }
 
-    /// Starts processes with flags, and reports what has become of each.
+    /// Runs `@launch`: starts etcd with the given flags on one or more machines, and reports each one's status.
     pub(super) fn launch_members(
         &mut self,
         line: &str,
@@ -75,28 +71,25 @@ impl Console {
             .collect::<Result<_, _>>()
             .map_err(|_| format!("{spec} is not a member number"))?;
         self.world();
-        // A process takes a while until it asks the others.
+        // A real process takes a while to contact its peers.
         self.advance_by(SECOND_US / 2);
         let mut ended = Vec::new();
-        for machine in &machines {
-            match read_flags(self.default_flags(*machine), flags) {
+        for &machine in &machines {
+            match read_flags(self.default_flags(machine), flags) {
                 Ok(mut launch) => {
                     swap_cluster_token(&mut launch.token);
-                    self.act(Action::Launch {
-                        machine: *machine,
-                        launch: launch.into(),
-                    })?;
+                    let launch = launch.into();
+                    self.act(Action::Launch { machine, launch })?;
                     self.max_member_number = self.max_member_number.max(machine.0);
                 }
-                Err(exit) => ended.push((*machine, exit)),
+                Err(exit) => ended.push((machine, exit)),
             }
         }
         let settled = |console: &mut Console| {
             let world = console.world();
             let serves = |machine: &NodeId| {
-                let server = world
-                    .member_on_machine(*machine)
-                    .and_then(|member| member.server());
+                let member = world.member_on_machine(*machine);
+                let server = member.and_then(|member| member.server());
                 server.is_none_or(|server| server.is_serving())
             };
             machines.iter().all(serves)
@@ -108,7 +101,7 @@ impl Console {
         for machine in machines {
             let refused = ended.iter().find(|(known, _)| *known == machine);
             let text = match refused {
-                Some((_, (code, why))) => format_exit(machine, *code, why),
+                Some((_, (code, reason))) => format_exit(machine, *code, reason),
                 None => self.process_status(machine),
             };
             self.reported_running.retain(|known| *known != machine);
@@ -120,7 +113,7 @@ impl Console {
         Ok(status_record(format!("@{line}"), lines))
     }
 
-    /// Says what has become of a process that was started.
+    /// Returns the transcript line that says whether a machine's etcd process is serving clients or has exited.
     fn process_status(&mut self, machine: NodeId) -> String {
         let world = self.world();
         let Some(member) = world.member_on_machine(machine) else {
@@ -131,59 +124,50 @@ impl Console {
         }
         match world.not_serving_reason(member.id()) {
             None => format!("infra{machine} serves clients"),
-            Some(why) => format!("! infra{machine} does not serve clients: {why}"),
+            Some(reason) => format!("! infra{machine} does not serve clients: {reason}"),
         }
     }
 
-    /// Reports the processes that have ended by themselves since they were reported as running.
+    /// Returns a transcript item for each launched process that has exited since it was reported as running.
     pub(super) fn report_exits(&mut self) -> Vec<TranscriptItem> {
         let mut records = Vec::new();
         for machine in std::mem::take(&mut self.reported_running) {
             let world = self.world();
             let member = world.member_on_machine(machine);
-            match member.and_then(|member| member.exit_code()) {
-                Some(_) => records.push(status_record(
-                    String::new(),
-                    vec![self.process_status(machine)],
-                )),
-                None => self.reported_running.push(machine),
+            if member.and_then(|member| member.exit_code()).is_some() {
+                let status = self.process_status(machine);
+                records.push(status_record(String::new(), vec![status]));
+            } else {
+                self.reported_running.push(machine);
             }
         }
         records
     }
 
-    /// Shuts down the process of a machine in an orderly way.
+    /// Runs `@stop`: shuts a member down gracefully and waits for it to exit.
     pub(super) fn stop_member(&mut self, spec: &str) -> Result<(), String> {
         let machine = parse_member(spec)?;
-        let found = self
-            .world()
-            .member_on_machine(machine)
-            .map(|member| member.id());
+        let found = self.world().member_on_machine(machine);
+        let found = found.map(|member| member.id());
         let member = found.ok_or_else(|| format!("{spec} is not a member number"))?;
         self.act(Action::Stop { member })?;
         self.wait_until(15, |console| {
-            let world = console.world();
-            world
-                .member(member)
-                .is_none_or(|member| member.server().is_none())
+            let member = console.world().member(member);
+            member.is_none_or(|member| member.server().is_none())
         });
         self.reported_running.retain(|known| *known != machine);
         Ok(())
     }
 
-    /// Changes the data directory of a machine's member.
+    /// Runs `@wipe`, `@copy-data`, `@put-back`, `@cut-wal` or `@flip-wal` on a member's data directory.
     pub(super) fn change_data_dir(&mut self, directive: &str, rest: &str) -> Result<(), String> {
         let (spec, arg) = rest.split_once(' ').unwrap_or((rest, ""));
         let directory = self.data_dir_of(parse_member(spec)?);
         let change = match directive {
             "wipe" => {
-                // A directory that does not exist needs no wiping.
-                if !self
-                    .world()
-                    .data_dirs()
-                    .iter()
-                    .any(|(name, ..)| *name == directory)
-                {
+                // Wiping a directory that does not exist is not an error.
+                let existing = self.world().data_dirs();
+                if !existing.iter().any(|(name, ..)| *name == directory) {
                     return Ok(());
                 }
                 DataChange::Remove(directory)
@@ -208,50 +192,41 @@ impl Console {
         self.act(Action::Data { change })
     }
 
-    /// Flips a bit of this text in a write-ahead log.
+    /// Corrupts the write-ahead log record in `directory` that contains `text`.
     fn flip_wal_bit(&mut self, directory: &str, text: &str) -> Result<(), String> {
         let world = self.world();
-        let member = world
-            .data_dir_holder(directory)
-            .and_then(|id| world.member(id));
-        let member =
-            member.ok_or_else(|| format!("no member uses the data directory {directory}"))?;
-        let back = member
-            .disk()
-            .durable()
-            .find_record_by_content(text.as_bytes());
+        let holder = world.data_dir_holder(directory);
+        let Some(member) = holder.and_then(|id| world.member(id)) else {
+            return Err(format!("no member uses the data directory {directory}"));
+        };
+        let durable = member.disk().durable();
+        let back = durable.find_record_by_content(text.as_bytes());
         let back = back.ok_or_else(|| format!("{text} is not in the log"))?;
         let member = member.id();
         self.act(Action::DamageDisk { member, back })
     }
 
     fn data_dir_of(&mut self, machine: NodeId) -> String {
-        let known = self
-            .world()
-            .member_on_machine(machine)
-            .map(|member| member.data_dir());
+        let member = self.world().member_on_machine(machine);
+        let known = member.map(|member| member.data_dir());
         known.unwrap_or_else(|| default_data_dir(&default_name(machine)))
     }
 }
 
-/// The part of a transcript that lists the state of processes below a directive.
-fn status_record(title: String, out: Vec<String>) -> TranscriptItem {
+/// Returns a transcript item that lists process statuses under `heading`.
+fn status_record(heading: String, stdout: Vec<String>) -> TranscriptItem {
     TranscriptItem::Command(CommandRecord {
-        heading: title,
-        stdout: out,
+        heading,
+        stdout,
         ..CommandRecord::default()
     })
 }
 
-fn format_exit(machine: NodeId, code: u8, why: &str) -> String {
-    let why = match code {
-        0 => format!("server error: {why}"),
-        _ => why.to_owned(),
-    };
-    format!("! infra{machine} exited {code}: {why}")
+fn format_exit(machine: NodeId, code: u8, reason: &str) -> String {
+    let prefix = if code == 0 { "server error: " } else { "" };
+    format!("! infra{machine} exited {code}: {prefix}{reason}")
 }
 
-/// The number of a member.
 pub(super) fn parse_member(spec: &str) -> Result<NodeId, String> {
     spec.parse()
         .map(NodeId)

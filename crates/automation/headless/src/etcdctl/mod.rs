@@ -1,4 +1,4 @@
-//! `quorum-headless etcdctl`: runs what was typed to a console, on a fresh simulated cluster.
+//! `quorum-headless etcdctl`: runs a session file of console commands on a new simulated cluster.
 
 mod console;
 mod directives;
@@ -27,13 +27,12 @@ pub(super) struct EtcdctlOptions {
     seed: u64,
 }
 
-/// The longest session file, in bytes.
 const MAX_SESSION_BYTES: usize = 1 << 20;
 
-/// The exit status when not every line could be run.
+/// Exit status if any line of the session file could not be run.
 const EXIT_LINE_FAILED: u8 = 1;
 
-/// Runs a session and prints its transcript.
+/// Runs a session file and prints its transcript.
 pub(super) fn run(
     options: &EtcdctlOptions,
     input: &mut impl Read,
@@ -43,23 +42,20 @@ pub(super) fn run(
     let name = options.session.display();
     let text = read_text(&options.session, input, MAX_SESSION_BYTES)?;
     let result = transcript(&text, options.comparable, options.seed);
-    let (transcript, errors) = result.map_err(|why| format!("{name}: {why}"))?;
+    let (transcript, errors) = result.map_err(|error| format!("{name}: {error}"))?;
     write!(out, "{transcript}")?;
     for error in &errors {
         writeln!(err, "{name}: {error}")?;
     }
-    Ok(if errors.is_empty() {
-        0
-    } else {
-        EXIT_LINE_FAILED
-    })
+    let failed = !errors.is_empty();
+    Ok(if failed { EXIT_LINE_FAILED } else { 0 })
 }
 
-/// Runs a console session (`docs/etcdctl.md`). Returns its transcript, and a sentence for each line that could not be
-/// run.
+/// Runs a session file of console commands (see `docs/etcdctl.md`). Returns its transcript, and an error message for
+/// each line that could not be run. `comparable` replaces IDs, times and sizes with placeholders.
 ///
 /// # Errors
-/// A text that is no session.
+/// Returns a message if `text` cannot be parsed as a session file.
 pub fn transcript(
     text: &str,
     comparable: bool,
@@ -86,11 +82,10 @@ pub fn transcript(
 mod tests {
     use std::path::Path;
 
-    /// The recorded sessions or transcripts, with their names.
+    /// Returns the name and contents of each file in `tests/etcdctl/<subfolder>`, sorted by name.
     pub fn read_fixtures(subfolder: &str) -> Vec<(String, String)> {
-        let folder = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../.."))
-            .join("tests/etcdctl")
-            .join(subfolder);
+        let root = Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../.."));
+        let folder = root.join("tests/etcdctl").join(subfolder);
         let mut files: Vec<(String, String)> = std::fs::read_dir(folder)
             .unwrap()
             .map(|entry| {

@@ -1,18 +1,18 @@
-//! Addresses and tokens as the recorded sessions have them.
+//! Client endpoints and the cluster token, as they appear in the sessions recorded from a real etcd cluster.
 
 use quorum_cluster::{CLUSTER_TOKEN, default_client_url};
 use quorum_raft::NodeId;
 
-/// The cluster token in the recorded sessions. It stands for the token of the world's first cluster.
+/// Cluster token used in the sessions recorded from real etcd. It maps to the simulator's `CLUSTER_TOKEN`.
 pub(super) const RECORDED_TOKEN: &str = "etcd-cluster-2";
 
-/// Where clients reach a member, as `@endpoint` names it.
+/// Returns the default client address of member `number`, as `host:port`.
 pub(super) fn client_endpoint(number: u64) -> String {
     let url = default_client_url(NodeId(number));
     url.strip_prefix("http://").unwrap_or(&url).to_owned()
 }
 
-/// Swaps the token of the recorded clusters with that of the world's first cluster.
+/// Replaces `RECORDED_TOKEN` with the simulator's `CLUSTER_TOKEN` and vice versa. Leaves other tokens unchanged.
 pub(super) fn swap_cluster_token(token: &mut String) {
     match token.as_str() {
         RECORDED_TOKEN => CLUSTER_TOKEN.clone_into(token),

@@ -1,4 +1,4 @@
-//! A running command: the programs that it has started on the cluster, and what it has printed.
+//! State of a running console command: its client processes in the simulation, its output and its exit code.
 
 use super::recorded::swap_cluster_token;
 use super::session::{CommandRecord, split_lines};
@@ -7,7 +7,7 @@ use quorum_etcdctl::{Output, Process, Reaction, Shell, Stream, was_interrupted};
 use quorum_sim::SimTime;
 use std::mem::take;
 
-/// The client for which commands run.
+/// Simulated client that runs the session file's commands.
 const CONSOLE_CLIENT: ClientId = ClientId(0);
 
 #[derive(Default)]
@@ -16,7 +16,7 @@ pub(super) struct RunningCommand {
     pub process: Box<Process>,
     pub process_ids: Vec<ProcessId>,
     pub output: Output,
-    /// When it ends, if it only sleeps.
+    /// Virtual time at which the command exits, if it is a `sleep`.
     pub wakes_at: Option<SimTime>,
     pub exit_code: Option<u8>,
     pub is_ready: bool,
@@ -28,14 +28,14 @@ impl RunningCommand {
         self.exit_code = Some(code);
     }
 
-    /// The command as the transcript shows it.
+    /// Returns the command's transcript record, including its output and exit code.
     pub fn into_record(self) -> CommandRecord {
         let mut record = self.record;
         record_output(&mut record, &self.output, self.exit_code.unwrap_or(0));
         record
     }
 
-    /// Carries out what the command asks for.
+    /// Collects the output in `reaction` and applies its effects, such as starting processes, to the simulation.
     pub fn apply_reaction(&mut self, world: &mut World, mut reaction: Reaction, shell: &mut Shell) {
         shell.record_reaction(&reaction);
         self.output.append(take(&mut reaction.output));
@@ -52,9 +52,8 @@ impl RunningCommand {
             typed: self.record.command.clone(),
         };
         let next = world.next_process_id();
-        for error in reaction.apply(&mut self.process_ids, next, start, |action| {
-            world.act(action)
-        }) {
+        let act = |action| world.act(action);
+        for error in reaction.apply(&mut self.process_ids, next, start, act) {
             self.fail(1, &error.to_string());
         }
         if let Some((machine, launch)) = reaction.launch {
@@ -71,7 +70,7 @@ impl RunningCommand {
     }
 }
 
-/// Fills in what a command printed, and how it ended.
+/// Stores a command's output and exit code in `record`. An interrupted command gets exit code 0.
 pub(super) fn record_output(record: &mut CommandRecord, output: &Output, code: u8) {
     record.stdout = split_lines(&output.stream_text(Stream::Out));
     record.stderr = split_lines(&output.stream_text(Stream::Err));

@@ -1,61 +1,54 @@
-//! Session files and transcripts: what was typed, and what came of it.
+//! Parses session files (console commands and directives) and formats transcripts (the commands with their output).
 
 use quorum_base::pasted::{self, is_fence, is_odd_space};
 use std::fmt::Write;
 
-/// An item of a session file.
+/// A comment, directive or shell command in a session file.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum Item {
-    /// A comment, as it is.
+    /// A comment line, including its `#`.
     Comment(String),
-    /// Something that happens to the cluster or the console, without its `@`.
+    /// A line that controls the cluster or the console, such as `@kill 1`, without its `@`.
     Directive(SourceLine),
     Command(SourceLine),
 }
 
-/// A line with the standard input that follows it.
+/// A line of a session file, with its here-document.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct SourceLine {
-    /// Where it stands in the file, from 1.
+    /// 1-based line number.
     pub line_number: usize,
-    /// The line, without the mark of a here-document.
+    /// Text of the line, without a trailing here-document marker such as `<<EOF`.
     pub text: String,
-    /// The lines of standard input; `None` if it has none.
+    /// Lines of the here-document, or `None` if there is none.
     pub stdin: Option<Vec<String>>,
 }
 
-/// Reads a session file.
+/// Parses a session file, first removing copy-and-paste artifacts such as code fences if necessary.
 ///
 /// # Errors
-/// A sentence that says what is wrong in which line.
+/// Returns a message with the line number if a here-document is not terminated.
 pub(super) fn parse(text: &str) -> Result<Vec<Item>, String> {
     let (_, cleaned) = pasted::parse_with_cleanup(text, |text| {
-        let items = parse_items(text).ok();
-        items
-            .filter(|items| !items.iter().any(has_paste_artifacts))
-            .ok_or(())
+        let is_clean = |items: &Vec<Item>| !items.iter().any(has_paste_artifacts);
+        parse_items(text).ok().filter(is_clean).ok_or(())
     });
     cleaned.or_else(|()| parse_items(text))
 }
 
-/// Whether a line cannot run because of what pasting has added to it.
+/// Returns whether copy-and-paste artifacts (code fences, `>` quoting, odd spaces, ANSI escapes) break the item.
 fn has_paste_artifacts(item: &Item) -> bool {
     let is_odd = |c: char| is_odd_space(c) || c == '\u{1b}';
     match item {
         Item::Comment(_) => false,
-        Item::Directive(source) => source
-            .text
-            .split(' ')
-            .take(2)
-            .any(|word| word.contains(is_odd)),
+        Item::Directive(source) => {
+            let mut words = source.text.split(' ').take(2);
+            words.any(|word| word.contains(is_odd))
+        }
         Item::Command(SourceLine { text: line, .. }) => {
-            let program = line
-                .trim_start_matches([' ', '\t'])
-                .split([' ', '='])
-                .next();
-            let is_quoted = ["> etcd", "> @"]
-                .iter()
-                .any(|prefix| line.starts_with(prefix));
+            let trimmed = line.trim_start_matches([' ', '\t']);
+            let program = trimmed.split([' ', '=']).next();
+            let is_quoted = line.starts_with("> etcd") || line.starts_with("> @");
             is_fence(line) || is_quoted || program.is_some_and(|name| name.contains(is_odd))
         }
     }
@@ -110,7 +103,7 @@ fn parse_items(text: &str) -> Result<Vec<Item>, String> {
     Ok(items)
 }
 
-/// Separates the mark of a here-document at the end of a line.
+/// Splits a trailing here-document marker off a line: `cat <<EOF` gives `("cat", Some("EOF"))`.
 fn split_heredoc(line: &str) -> (&str, Option<&str>) {
     let Some((before, end)) = line.rsplit_once("<<") else {
         return (line, None);
@@ -124,38 +117,34 @@ fn split_heredoc(line: &str) -> (&str, Option<&str>) {
     }
 }
 
-/// A part of a transcript.
+/// An entry in the transcript of a console session.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum TranscriptItem {
-    /// A comment or a directive, as it is shown.
+    /// A comment or directive without output, printed verbatim.
     Plain(String),
-    /// A command, or the end of one in the background.
+    /// A command or directive with its output.
     Command(CommandRecord),
 }
 
-/// A command and what it printed.
+/// A command's input, output and exit status, as shown in a transcript.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub(super) struct CommandRecord {
-    /// The line that is shown: `$ …`, or `@watch-end …`.
+    /// First line of the record, such as `$ etcdctl get a` or `@watch-end w`. Omitted if empty.
     pub heading: String,
-    /// The command itself.
+    /// The shell command that produced the output.
     pub command: String,
-    /// Standard input, in lines.
     pub stdin: Vec<String>,
-    /// Standard output, in lines.
     pub stdout: Vec<String>,
-    /// Standard error, in lines.
     pub stderr: Vec<String>,
-    /// The exit code.
     pub exit_code: u8,
-    /// How long it took, in whole seconds, if that is worth saying.
+    /// Duration in whole seconds, or `None` unless the command was slow.
     pub duration_s: Option<u64>,
-    /// Seconds after which the command was interrupted, if it was.
+    /// Timeout after which the command was interrupted, or `None` if it exited on its own.
     pub interrupted_after_s: Option<u64>,
 }
 
 impl TranscriptItem {
-    /// Appends the record to a transcript.
+    /// Appends the item to `text` in transcript format.
     pub fn append_to(&self, text: &mut String) {
         let record = match self {
             TranscriptItem::Plain(line) => {
@@ -173,11 +162,8 @@ impl TranscriptItem {
             ("!", &record.stderr),
         ] {
             for line in lines {
-                let space = if prefix.is_empty() || line.is_empty() {
-                    ""
-                } else {
-                    " "
-                };
+                let needs_space = !prefix.is_empty() && !line.is_empty();
+                let space = if needs_space { " " } else { "" };
                 let _ = writeln!(text, "{prefix}{space}{line}");
             }
         }
@@ -193,12 +179,11 @@ impl TranscriptItem {
     }
 }
 
-/// The lines of a text; a missing line break at the end does not matter.
 pub(super) fn split_lines(text: &str) -> Vec<String> {
     text.lines().map(str::to_owned).collect()
 }
 
-/// Reads a transcript back.
+/// Parses a transcript; the inverse of `TranscriptItem::append_to`.
 #[cfg(test)]
 pub(super) fn parse_transcript(text: &str) -> Vec<TranscriptItem> {
     let mut records: Vec<TranscriptItem> = Vec::new();
@@ -209,31 +194,22 @@ pub(super) fn parse_transcript(text: &str) -> Vec<TranscriptItem> {
     };
     for line in text.lines() {
         let plain = line.starts_with('#') || line.starts_with('@');
-        let command = |title: &str, line: &str| {
+        let command = |heading: &str, line: &str| {
             TranscriptItem::Command(CommandRecord {
-                heading: title.to_owned(),
+                heading: heading.to_owned(),
                 command: line.to_owned(),
                 ..CommandRecord::default()
             })
         };
         if let Some(name) = line.strip_prefix("@watch-end ") {
-            let found = watches
-                .iter()
-                .rev()
-                .find(|(watches, _)| watches == name)
-                .unwrap();
-            records.push(command(line, &found.1));
+            let watch = watches.iter().rfind(|(known, _)| known == name).unwrap();
+            records.push(command(line, &watch.1));
         } else if plain {
-            if let Some((name, command)) = line
-                .strip_prefix("@watch-begin ")
-                .and_then(|rest| rest.split_once(' '))
-            {
-                watches.push((name.to_owned(), command.to_owned()));
-                // Its input follows, which no rule touches.
-                records.push(TranscriptItem::Command(CommandRecord {
-                    heading: line.to_owned(),
-                    ..CommandRecord::default()
-                }));
+            let watch = line.strip_prefix("@watch-begin ");
+            if let Some((name, text)) = watch.and_then(|rest| rest.split_once(' ')) {
+                watches.push((name.to_owned(), text.to_owned()));
+                // Only its standard input follows, which is never normalised.
+                records.push(command(line, ""));
             } else {
                 records.push(TranscriptItem::Plain(line.to_owned()));
             }
@@ -244,9 +220,7 @@ pub(super) fn parse_transcript(text: &str) -> Vec<TranscriptItem> {
                 let rest = line.strip_prefix(prefix)?;
                 Some(rest.strip_prefix(' ').unwrap_or(rest).to_owned())
             };
-            if let Some(input) =
-                after("<").filter(|_| !line.starts_with("<ID") && !starts_with_placeholder(line))
-            {
+            if let Some(input) = after("<").filter(|_| !starts_with_placeholder(line)) {
                 record.stdin.push(input);
             } else if let Some(err) = after("!") {
                 record.stderr.push(err);
@@ -266,12 +240,11 @@ pub(super) fn parse_transcript(text: &str) -> Vec<TranscriptItem> {
     records
 }
 
-/// Whether a line begins with something that stands for an id.
+/// Returns whether a line starts with a placeholder such as `<ID1>`, as opposed to the `<` of standard input.
 #[cfg(test)]
 fn starts_with_placeholder(line: &str) -> bool {
-    ["<LEASE", "<HASH", "<USAGE", "<CLUSTER"]
-        .iter()
-        .any(|token| line.starts_with(token))
+    let prefixes = ["<ID", "<LEASE", "<HASH", "<USAGE", "<CLUSTER"];
+    prefixes.iter().any(|prefix| line.starts_with(prefix))
 }
 
 #[cfg(test)]
@@ -296,20 +269,17 @@ mod tests {
         };
         assert_eq!(source.text, "watch-begin i etcdctl watch -i");
         assert_eq!(source.stdin.as_deref(), Some(&["watch a".to_owned()][..]));
-        assert!(
-            parse("etcdctl put k <<EOF\na\n")
-                .unwrap_err()
-                .contains("line 1")
-        );
+        let error = parse("etcdctl put k <<EOF\na\n").unwrap_err();
+        assert!(error.contains("line 1"));
     }
 
     #[test]
     fn transcripts_round_trip() {
         for (name, text) in super::super::tests::read_fixtures("transcripts") {
             let mut written = String::new();
-            parse_transcript(&text)
-                .iter()
-                .for_each(|record| record.append_to(&mut written));
+            for record in parse_transcript(&text) {
+                record.append_to(&mut written);
+            }
             assert_eq!(written, text, "{name}");
         }
     }

@@ -1,5 +1,5 @@
-//! Makes the output of two clusters comparable: replaces ids, times and sizes, and sorts what has no defined order.
-//! `docs/etcdctl.md` lists the rules.
+//! Normalises etcdctl output so that real and simulated clusters can be compared: replaces IDs, times and sizes with
+//! placeholders, and sorts output that has no defined order. `docs/etcdctl.md` lists the rules.
 
 mod order;
 mod table;
@@ -9,21 +9,21 @@ use quorum_etcdctl::{Inspection, inspect};
 use regex_lite::{Captures, Regex};
 use std::collections::BTreeMap;
 
-/// The ids of a cluster.
+/// Member and cluster IDs seen so far. An ID's position determines its placeholder, such as `<ID2>`.
 #[derive(Clone, Default, Debug)]
 pub(super) struct KnownIds {
-    /// The members, in the order of their names.
+    /// Member IDs: the initial members in name order, then the others in order of appearance.
     pub members: Vec<u64>,
-    /// The clusters, in the order in which they appeared.
+    /// Cluster IDs, in order of appearance.
     pub clusters: Vec<u64>,
 }
 
-/// Makes a session comparable, part by part.
+/// Normaliser for one transcript. It numbers leases and hashes consistently across the transcript's items.
 pub(super) struct Normaliser {
-    /// The leases, in the order in which they appeared.
+    /// Lease IDs, in order of appearance.
     pub leases: Vec<u64>,
     hashes: Vec<u64>,
-    /// Whether commands that name no endpoints talk to more than one.
+    /// Whether commands without `--endpoints` connect to more than one endpoint.
     has_many_endpoints: bool,
     /// The value of `ETCDCTL_API`.
     api_version: String,
@@ -32,7 +32,8 @@ pub(super) struct Normaliser {
     replacements: Vec<(Regex, String)>,
 }
 
-/// Numbers that differ from run to run, by their names in JSON and in the output format `fields`.
+/// Numeric fields that differ between runs: a regex for the field's name in JSON or `fields` output, and its
+/// placeholder.
 const VOLATILE_NUMBERS: [(&str, &str); 5] = [
     ("raft_term|raftTerm|RaftTerm", "<TERM>"),
     ("(?:raft|Raft)(?:Applied)?Index", "<INDEX>"),
@@ -41,7 +42,7 @@ const VOLATILE_NUMBERS: [(&str, &str); 5] = [
     ("ttl", "<TTL>"),
 ];
 
-/// Other values that differ from run to run.
+/// Regexes for non-field text that differs between runs, such as durations, each with its replacement.
 const VOLATILE_VALUES: [(&str, &str); 11] = [
     ("(Member|cluster) +", "$1 "),
     (r"took = \S+$", "took = <TOOK>"),
@@ -57,10 +58,10 @@ const VOLATILE_VALUES: [(&str, &str); 11] = [
 ];
 
 fn regex(pattern: &str) -> Regex {
-    Regex::new(pattern).expect("the pattern is right")
+    Regex::new(pattern).expect("the pattern is valid")
 }
 
-/// The number of an id among those that are known, from 1. A new one comes last.
+/// Returns the 1-based position of `id` in `known`, appending it if it is new.
 pub(super) fn intern_id(id: u64, known: &mut Vec<u64>) -> usize {
     let index = known.iter().position(|known| *known == id);
     let index = index.unwrap_or_else(|| {
@@ -70,7 +71,7 @@ pub(super) fn intern_id(id: u64, known: &mut Vec<u64>) -> usize {
     index + 1
 }
 
-/// The name of a hash that is written in this radix.
+/// Returns the placeholder for a hash, such as `<HASH1>`, or `hash` unchanged if it is not a number in `radix`.
 fn hash_placeholder(hash: &str, radix: u32, known: &mut Vec<u64>) -> String {
     match u64::from_str_radix(hash, radix) {
         Ok(hash) => format!("<HASH{}>", intern_id(hash, known)),
@@ -96,10 +97,10 @@ impl Normaliser {
         }
     }
 
-    /// Applies the rules to one record of a session.
+    /// Normalises one transcript item in place.
     ///
     /// # Errors
-    /// If a table is not laid out as etcdctl prints it.
+    /// Returns a message if a table is not laid out as etcdctl prints it.
     pub fn apply(&mut self, record: &mut TranscriptItem, ids: &KnownIds) -> Result<(), String> {
         match record {
             TranscriptItem::Plain(line) => {
@@ -121,13 +122,9 @@ impl Normaliser {
             self.api_version = version.trim_matches(['"', '\'']).to_owned();
         }
         let command = inspect(&entry.command, &self.api_version);
-        let api = command
-            .api
-            .clone()
-            .unwrap_or_else(|| self.api_version.clone());
-        entry
-            .stderr
-            .retain(|line| !line.starts_with(r#"{"level":""#));
+        let api = command.api.as_ref().unwrap_or(&self.api_version).clone();
+        let is_log_line = |line: &str| line.starts_with(r#"{"level":""#);
+        entry.stderr.retain(|line| !is_log_line(line));
         let endpoints = command.endpoints.as_ref();
         let many = endpoints.map_or(self.has_many_endpoints, |all| all.len() > 1);
         let any_member = many && command.path.first() != Some(&"endpoint");
@@ -142,7 +139,8 @@ impl Normaliser {
         Ok(())
     }
 
-    /// Replaces what differs from run to run. `any_member`: whether any member may have answered.
+    /// Returns a command's output with placeholders for the values that differ between runs. If `any_member` is set,
+    /// any endpoint may have responded, so the responding member's ID is masked too.
     fn normalise_lines(
         &mut self,
         lines: &[String],
@@ -156,7 +154,7 @@ impl Normaliser {
         while at < lines.len() {
             if let Some(mut table) = table::parse(&lines[at..])? {
                 at += table.line_count;
-                // `snapshot status` shows its hash in hexadecimal, and its size.
+                // The table of `snapshot status` has a `TOTAL SIZE` column and a hexadecimal hash.
                 let is_snapshot = table.header.iter().any(|heading| heading == "TOTAL SIZE");
                 for (column, heading) in table.header.iter().enumerate() {
                     let is_hex = is_snapshot && heading == "HASH";
@@ -198,10 +196,10 @@ impl Normaliser {
         Ok(output)
     }
 
-    /// Replaces the ids of members, clusters and leases with names.
+    /// Replaces member, cluster and lease IDs, in hexadecimal or decimal, with their placeholders.
     fn replace_ids(&mut self, line: &str, names: &BTreeMap<u64, String>) -> String {
         let leases = &mut self.leases;
-        let captures = self.token_regex.replace_all(line, |captures: &Captures| {
+        let replaced = self.token_regex.replace_all(line, |captures: &Captures| {
             let token = &captures[0];
             let hexadecimal = u64::from_str_radix(token, 16).ok();
             let decimal = token.parse::<u64>().ok();
@@ -220,10 +218,10 @@ impl Normaliser {
                 None => token.to_owned(),
             }
         });
-        captures.into_owned()
+        replaced.into_owned()
     }
 
-    /// Replaces values in the columns of the `simple` output format.
+    /// Masks sizes, terms, indexes and hashes in the comma-separated columns of etcdctl's `simple` output format.
     fn replace_columns(&mut self, line: &str, command: &Inspection) -> String {
         let mut cells: Vec<String> = line.split(", ").map(str::to_owned).collect();
         let names: &[(usize, &str)] = match (&command.path[..], cells.len()) {
@@ -244,7 +242,7 @@ impl Normaliser {
         cells.join(", ")
     }
 
-    /// What stands in place of a cell in a column with this name; `None` if the cell stays as it is.
+    /// Returns the placeholder for a cell in the column `name`, or `None` if that column is not masked.
     fn cell_placeholder(&mut self, name: &str, cell: &str) -> Option<String> {
         let placeholder = match name {
             "HASH" => return Some(hash_placeholder(cell, 10, &mut self.hashes)),
@@ -259,18 +257,15 @@ impl Normaliser {
         Some(placeholder.to_owned())
     }
 
-    /// Replaces values that differ from run to run.
+    /// Masks hashes, `VOLATILE_NUMBERS` and `VOLATILE_VALUES` in a line, and also `member_id` if `any_member` is set.
     fn replace_values(&mut self, mut line: String, any_member: bool) -> String {
         for (pattern, to) in &self.replacements {
             line = pattern.replace_all(&line, to).into_owned();
         }
         let hashes = &mut self.hashes;
         let mask = |captures: &Captures| {
-            format!(
-                "{}{}",
-                &captures[1],
-                hash_placeholder(&captures[2], 10, hashes)
-            )
+            let hash = hash_placeholder(&captures[2], 10, hashes);
+            format!("{}{hash}", &captures[1])
         };
         line = self.hash_regex.replace_all(&line, mask).into_owned();
         if any_member {
@@ -293,7 +288,7 @@ fn id_placeholders(ids: &KnownIds) -> BTreeMap<u64, String> {
     members.chain(clusters).collect()
 }
 
-/// Replaces each usage text with one line.
+/// Replaces each usage (help) text with the line `<USAGE>`.
 fn collapse_usage(lines: &mut Vec<String>) {
     let mut in_usage = false;
     lines.retain_mut(|line| {
@@ -311,7 +306,7 @@ mod tests {
     use super::super::session::parse_transcript;
     use super::*;
 
-    /// What is comparable already stays as it is.
+    /// The recorded transcripts are already normalised.
     #[test]
     fn normalising_recorded_transcripts_changes_nothing() {
         for (name, text) in super::super::tests::read_fixtures("transcripts") {

@@ -1,16 +1,16 @@
-//! Sorts what etcdctl prints in no defined order.
+//! Sorts etcdctl output that has no defined order, such as lists of members, endpoints and alarms.
 
 use super::regex;
 use quorum_etcdctl::Inspection;
 use regex_lite::Captures;
 
-/// The key by which a text is sorted. Its numbers have leading zeros, so that they sort by value.
+/// Returns a natural sort key: `text` with its numbers zero-padded, so that they compare by value.
 pub(super) fn natural_key(text: &str) -> String {
     let padded = regex(r"\d+").replace_all(text, |found: &Captures| format!("{:0>24}", &found[0]));
     padded.into_owned()
 }
 
-/// Whether the rows of the tables of a command have no defined order.
+/// Returns whether the command prints its table rows in no defined order.
 pub(super) fn should_sort_table(command: &Inspection) -> bool {
     command.path.first() == Some(&"member") || is_per_endpoint(command)
 }
@@ -20,12 +20,12 @@ fn is_per_endpoint(command: &Inspection) -> bool {
         || command.cluster && matches!(command.path.first(), Some(&"endpoint" | &"defrag"))
 }
 
-/// How the line with an endpoint begins in the output format `fields`.
+/// Prefix of an endpoint's line in etcdctl's `fields` output format.
 const ENDPOINT_PREFIX: &str = r#""Endpoint" : "#;
 
-/// Sorts those parts of a command's output that have no defined order.
+/// Sorts the parts of a command's output that have no defined order. `api` is the value of `ETCDCTL_API`.
 pub(super) fn sort_output(lines: &mut Vec<String>, command: &Inspection, api: &str) {
-    // How a row begins, how the line begins by which blocks are sorted, and the name of a list in JSON.
+    // The prefix of a row, the prefix of the line that is a block's sort key, and the name of the JSON array.
     let (row, block, list) = match command.path[..] {
         ["ls"] if api == "2" => ("/", None, "nodes"),
         _ if api == "2" => return,
@@ -36,9 +36,8 @@ pub(super) fn sort_output(lines: &mut Vec<String>, command: &Inspection, api: &s
         _ => return,
     };
     let endpoint = regex(r"(https?://)?[A-Za-z0-9.\[\]]+:\d+");
-    let is_plain = !lines
-        .iter()
-        .any(|line| line.starts_with(['[', '{', '"', '+', '|']));
+    let is_structured = |line: &String| line.starts_with(['[', '{', '"', '+', '|']);
+    let is_plain = !lines.iter().any(is_structured);
     sort_rows(lines, |line| match row {
         "" => is_plain && endpoint.is_match(line) && !line.starts_with("Error: "),
         row => line.starts_with(row),
@@ -53,7 +52,7 @@ pub(super) fn sort_output(lines: &mut Vec<String>, command: &Inspection, api: &s
     }
 }
 
-/// Sorts what stands in a line between `start` and `end`, which is its end.
+/// Sorts the `separator`-delimited items between `start` and `end`, if the line ends with `end`.
 fn sort_between(line: &mut String, start: &str, separator: &str, end: &str) {
     if let Some((before, rest)) = line.split_once(start)
         && let Some(items) = rest.strip_suffix(end)
@@ -64,24 +63,22 @@ fn sort_between(line: &mut String, start: &str, separator: &str, end: &str) {
     }
 }
 
-/// Sorts each run of consecutive rows.
+/// Sorts each group of consecutive lines that satisfy `is_row`.
 fn sort_rows(lines: &mut [String], is_row: impl Fn(&str) -> bool) {
     for run in lines.chunk_by_mut(|line, next| is_row(line) && is_row(next)) {
         run.sort_by_cached_key(|line| natural_key(line));
     }
 }
 
-/// Sorts blocks that end with an empty line by the line in them that begins with `key`. A header of four lines may
-/// stand before the first block.
+/// Sorts the blank-line-terminated blocks of `fields` output by their line that starts with `key`. A four-line response
+/// header before the first block stays in place.
 fn sort_blocks(lines: &mut Vec<String>, key: &str) {
     if !lines.first().is_some_and(|line| line.starts_with('"')) {
         return;
     }
-    // A list of members or alarms has one header, one of endpoints has a header for each.
-    let headers = lines
-        .iter()
-        .filter(|line| line.starts_with(r#""ClusterID" : "#));
-    let has_header = headers.count() == 1 && key != ENDPOINT_PREFIX;
+    // A member or alarm list has a single header, but an endpoint list has one per endpoint.
+    let is_header = |line: &&String| line.starts_with(r#""ClusterID" : "#);
+    let has_header = lines.iter().filter(is_header).count() == 1 && key != ENDPOINT_PREFIX;
     let rest = lines.split_off(if has_header { 4.min(lines.len()) } else { 0 });
     let mut blocks: Vec<&[String]> = rest.split_inclusive(|line| line.is_empty()).collect();
     let unfinished = blocks.pop_if(|block| !block.ends_with(&[String::new()]));
@@ -93,7 +90,7 @@ fn sort_blocks(lines: &mut Vec<String>, key: &str) {
     lines.extend(blocks.concat());
 }
 
-/// Sorts the JSON lists with this name. If the name is empty, sorts lines that are lists themselves.
+/// Sorts the JSON array in the field `name` of each line. If `name` is empty, sorts lines that are arrays themselves.
 fn sort_json_arrays(lines: &mut [String], name: &str) {
     let (first, start) = match name {
         "" => ('[', "[".to_owned()),
@@ -111,7 +108,7 @@ fn sort_json_arrays(lines: &mut [String], name: &str) {
     }
 }
 
-/// The items of a list of JSON, up to its closing bracket.
+/// Splits the text after a JSON array's `[` into its elements. Returns `None` if the closing bracket is missing.
 fn split_json_array(text: &str) -> Option<Vec<&str>> {
     let mut items = Vec::new();
     let (mut depth, mut quoted, mut escaped) = (0, false, false);
@@ -137,10 +134,10 @@ fn split_json_array(text: &str) -> Option<Vec<&str>> {
     None
 }
 
-/// Sorts the numbered errors of one failure of version 2. Their numbers stay where they are.
+/// Sorts the messages of a v2 API error list (`error #0: …`), leaving the numbers in ascending order.
 pub(super) fn sort_numbered_errors(lines: &mut [String]) {
     let error = regex(r"^((?:|.*; )error #\d+: )(.*)$");
-    // A list begins with a sentence before it, or with nothing.
+    // A list's first error may follow other text on its line. The later ones start their own lines.
     let continuation = regex(r"^(; )?error #[1-9]\d*: ");
     for list in lines.chunk_by_mut(|_, next| continuation.is_match(next)) {
         let parts = list.iter().map(|line| {

@@ -1,4 +1,4 @@
-//! Reads the tables that etcdctl prints, and draws them again.
+//! Parses and re-renders the ASCII tables that etcdctl prints with `-w table`.
 
 use super::super::session::split_lines;
 use quorum_etcdctl::draw_table;
@@ -6,14 +6,14 @@ use quorum_etcdctl::draw_table;
 pub(super) struct Table {
     pub header: Vec<String>,
     pub rows: Vec<Vec<String>>,
-    /// The number of lines that the table takes up.
+    /// Number of input lines that the table occupies, including borders.
     pub line_count: usize,
 }
 
-/// Reads the table at the beginning of these lines, if there is one.
+/// Parses the table at the start of `lines`. Returns `None` if they don't start with a table border.
 ///
 /// # Errors
-/// If a table is not laid out as etcdctl prints it.
+/// Returns a message if the table is not laid out as etcdctl prints it.
 pub(super) fn parse(lines: &[String]) -> Result<Option<Table>, String> {
     let is_rule = |line: &String| line.starts_with("+-") && line.chars().all(|c| "+-".contains(c));
     let Some(rule) = lines.first().filter(|line| is_rule(line)) else {
@@ -26,27 +26,23 @@ pub(super) fn parse(lines: &[String]) -> Result<Option<Table>, String> {
         return Err(format!("table has no header: {rule}"));
     };
     // Headings are centred.
-    let header = split_cells(first)
-        .into_iter()
-        .map(|name| name.trim().to_owned());
+    let header = split_cells(first);
     let table = Table {
-        header: header.collect(),
+        header: header.iter().map(|name| name.trim().to_owned()).collect(),
         rows: body.map(|line| split_cells(line)).collect(),
         line_count: height,
     };
     let columns = table.header.len();
     if table.rows.iter().any(|row| row.len() != columns) {
-        let message = format!("not all table rows have {columns} cells: {first}");
-        return Err(message);
+        return Err(format!("not all table rows have {columns} cells: {first}"));
     }
     if table.render() != lines[..height] {
-        let message = format!("table layout differs from etcdctl's: {first}");
-        return Err(message);
+        return Err(format!("table layout differs from etcdctl's: {first}"));
     }
     Ok(Some(table))
 }
 
-/// The cells of a line. Lists of alarms end with a space of their own.
+/// Splits a table line into trimmed cells. A list of alarms keeps the trailing space that etcdctl prints after it.
 fn split_cells(line: &str) -> Vec<String> {
     let inner = line.strip_prefix('|').unwrap_or(line);
     let inner = inner.strip_suffix('|').unwrap_or(inner);
@@ -63,7 +59,7 @@ fn split_cells(line: &str) -> Vec<String> {
 }
 
 impl Table {
-    /// Draws the table again. Each column is as wide as its longest cell.
+    /// Renders the table as lines, with each column as wide as its longest cell.
     pub fn render(&self) -> Vec<String> {
         let widths = vec![0; self.header.len()];
         split_lines(&draw_table(&self.header, &self.rows, widths))
@@ -78,10 +74,8 @@ mod tests {
     fn only_well_formed_tables_parse() {
         let good = ["+----+", "| ID |", "+----+", "|  a |", "+----+", "after"].map(str::to_owned);
         let table = parse(&good).unwrap().unwrap();
-        assert_eq!(
-            (table.line_count, table.rows),
-            (5, vec![vec!["a".to_owned()]])
-        );
+        assert_eq!(table.line_count, 5);
+        assert_eq!(table.rows, [["a"]]);
         let bad = ["+----+", "| ID |", "+----+", "| a  |", "+----+"].map(str::to_owned);
         assert!(parse(&bad).is_err());
         assert!(parse(&["x".to_owned()]).unwrap().is_none());
