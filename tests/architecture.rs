@@ -1,6 +1,5 @@
-//! Checks what the compiler does not: crates cannot import each other in a cycle, but the files of a crate can. The
-//! page has no cycles, and its files import only what the table of floors in `ARCHITECTURE.md` allows: see
-//! [`ui_respects_layers_and_has_no_cycles`].
+//! Checks the import rules that the compiler does not: the modules of a crate have no import cycles, and `src/ui`
+//! imports only what the table of layers in `ARCHITECTURE.md` allows.
 
 mod support {
     pub mod imports;
@@ -12,10 +11,10 @@ use std::path::Path;
 use support::imports::{self, ImportTarget};
 use support::sources;
 
-/// For each floor of the page, everything that it may import.
+/// Map from each layer of `src/ui` to the layers that it may import.
 type AllowedImports = BTreeMap<String, BTreeSet<String>>;
 
-/// The module that a file holds, from the root of its crate.
+/// Returns a source file's module path, relative to its crate root.
 fn module_path(file: &Path) -> Vec<String> {
     let file = file.with_extension("");
     let parts = file.iter().map(|part| part.to_string_lossy().into_owned());
@@ -39,7 +38,7 @@ fn file_path_maps_to_module_path() {
     }
 }
 
-/// The first and the last cell of a table's row.
+/// Returns the first and last cell of a Markdown table row, or `None` if `line` is not a row.
 fn first_and_last_cell(line: &str) -> Option<(&str, &str)> {
     let cells = line.trim().strip_prefix('|')?.strip_suffix('|')?;
     let (first, _) = cells.split_once('|')?;
@@ -47,43 +46,39 @@ fn first_and_last_cell(line: &str) -> Option<(&str, &str)> {
     Some((first.trim(), last.trim()))
 }
 
-/// For each row, everything that it imports, and everything that those may import.
+/// Computes the transitive closure of a table of `(layer, imports)` rows, listed lowest layer first.
 fn transitive_imports<'a>(table: impl Iterator<Item = (&'a str, &'a str)>) -> AllowedImports {
     let mut rows: Vec<(String, BTreeSet<String>)> = Vec::new();
-    for (folder, imports) in table {
-        let above = || rows.iter().map(|(folder, _)| folder.clone());
+    for (layer, imports) in table {
+        let above = || rows.iter().map(|(layer, _)| layer.clone());
         let mut imports: BTreeSet<String> = match imports {
             "–" => BTreeSet::new(),
             "all of the above" | "everything" => above().collect(),
-            named => named
-                .split(',')
-                .map(|name| name.trim().to_owned())
-                .collect(),
+            names => names.split(',').map(str::trim).map(String::from).collect(),
         };
         for import in imports.clone() {
-            let row = rows.iter().find(|(folder, _)| *folder == import);
+            let row = rows.iter().find(|(layer, _)| *layer == import);
             let (_, lower) = row.unwrap_or_else(|| {
-                panic!("ARCHITECTURE.md: {folder} imports {import}, which is not above it")
+                panic!("ARCHITECTURE.md: {layer} imports {import}, which is not above it")
             });
             imports.extend(lower.iter().cloned());
         }
-        rows.push((folder.to_owned(), imports));
+        rows.push((layer.to_owned(), imports));
     }
     rows.into_iter().collect()
 }
 
-/// A file of the page: where it is, and what it says.
+/// A source file's module path and contents.
 type ModuleFile = (Vec<String>, String);
 
-/// Each floor of `src/ui` imports only from those below it, and tools do not import each other. Within a floor or a
-/// tool, no files import each other in a cycle.
+/// Each layer of `src/ui` imports only lower layers, tools don't import each other, and no files form an import cycle.
 #[test]
 fn ui_respects_layers_and_has_no_cycles() {
     let files = module_files("src/ui");
     let layers = parse_layers(&sources::read("ARCHITECTURE.md"));
     assert!(
         !layers.is_empty(),
-        "ARCHITECTURE.md has a table of the floors of src/ui: floor, owns, imports"
+        "ARCHITECTURE.md needs a table of the layers of src/ui: layer, contents, imports"
     );
     let mut found = find_cycles(import_edges(&files));
     for (modules, text) in &files {
@@ -92,7 +87,7 @@ fn ui_respects_layers_and_has_no_cycles() {
     assert!(found.is_empty(), "\n{}\n", found.join("\n"));
 }
 
-/// Plain types are below, and behaviour is above: in a crate, neither files nor folders import each other in a cycle.
+/// Neither the files nor the top-level folders of a crate form a cycle, which keeps plain types below behaviour.
 #[test]
 fn crates_have_no_import_cycles() {
     for folder in crate_source_dirs() {
@@ -107,28 +102,27 @@ fn crates_have_no_import_cycles() {
     }
 }
 
-/// Folders that belong together: requests can be about users, and users have to be allowed to make requests; the options
-/// say which rules are on, and the rules look at the options.
+/// Returns whether two top-level modules may import each other. Requests can manage users, who need permission to make
+/// requests. Options enable rules, and rules read the options.
 fn is_allowed_cycle(a: &str, b: &str) -> bool {
     let pairs = [("auth", "request"), ("options", "rules")];
     pairs.contains(&(a, b)) || pairs.contains(&(b, a))
 }
 
-/// The sources of all crates.
+/// Returns the `src` directory of every crate under `crates/`.
 fn crate_source_dirs() -> Vec<String> {
-    let files = sources::rust_files("crates")
-        .into_iter()
-        .map(|(path, _)| path);
-    let roots = files.filter(|path| path.ends_with("src/lib.rs"));
-    let folders: Vec<String> = roots
-        .map(|root| root.with_file_name("").display().to_string())
-        .collect();
+    let files = sources::rust_files("crates");
+    let roots = files
+        .iter()
+        .filter(|(path, _)| path.ends_with("src/lib.rs"));
+    let folders = roots.map(|(path, _)| path.with_file_name("").display().to_string());
+    let folders: Vec<String> = folders.collect();
     assert!(folders.len() >= 16, "only {folders:?}");
     folders
 }
 
-/// The root of a crate exports what the others need. Its own files name the file that has it, so that you see what stands
-/// above what.
+/// A crate root's re-exports are for other crates. The crate's own files import from the defining module, so that their
+/// dependencies are visible.
 #[test]
 fn files_do_not_import_from_the_root_of_their_crate() {
     let mut found: Vec<String> = Vec::new();
@@ -146,10 +140,11 @@ fn files_do_not_import_from_the_root_of_their_crate() {
             }
         }
     }
-    assert!(found.is_empty(), "name the file:\n{}\n", found.join("\n"));
+    let list = found.join("\n");
+    assert!(found.is_empty(), "name the defining module:\n{list}\n");
 }
 
-/// Cuts off the tests of each file, which may import whatever they need.
+/// Removes each file's `tests` module, which is exempt from the import rules.
 fn without_tests(mut files: Vec<ModuleFile>) -> Vec<ModuleFile> {
     for (_, text) in &mut files {
         text.truncate(text.find("#[cfg(test)]\nmod tests {").unwrap_or(text.len()));
@@ -157,7 +152,7 @@ fn without_tests(mut files: Vec<ModuleFile>) -> Vec<ModuleFile> {
     files
 }
 
-/// The files below a folder that hold modules.
+/// Returns the module path and contents of every Rust file under `folder`.
 fn module_files(folder: &str) -> Vec<ModuleFile> {
     let files = sources::rust_files(folder).into_iter();
     files
@@ -165,26 +160,26 @@ fn module_files(folder: &str) -> Vec<ModuleFile> {
         .collect()
 }
 
-/// Reads the table of the floors of `src/ui`, lowest first: what each may import.
+/// Parses the table of `src/ui` layers in `ARCHITECTURE.md`, which lists the lowest layer first.
 fn parse_layers(markdown: &str) -> AllowedImports {
     let rows = markdown.lines().map(first_and_last_cell);
-    let table = rows.skip_while(|row| *row != Some(("floor", "imports")));
-    // The header, and the line below it.
+    let table = rows.skip_while(|row| *row != Some(("layer", "imports")));
+    // Skip the header and the delimiter row.
     let rows = table.skip(2).map_while(|row| row);
     transitive_imports(
         rows.map(|(layer, imports)| (layer.trim_matches('`').trim_end_matches('/'), imports)),
     )
 }
 
-/// Everything in a file of the page that its floor does not allow.
+/// Returns a message for each import in a `src/ui` file that the file's layer does not allow.
 fn layer_violations(modules: &[String], text: &str, layers: &AllowedImports) -> Vec<String> {
-    // The root of the page imports all floors.
+    // The root module `ui` may import all layers.
     let [_, layer, subpath @ ..] = modules else {
         return Vec::new();
     };
     let name = modules.join("::");
     let Some(lower) = layers.get(layer) else {
-        return vec![format!("{name}: {layer} is no floor of ARCHITECTURE.md")];
+        return vec![format!("{name}: {layer} is not a layer in ARCHITECTURE.md")];
     };
     let mut found = Vec::new();
     for path in imports::collect(&name, modules, text) {
@@ -197,10 +192,10 @@ fn layer_violations(modules: &[String], text: &str, layers: &AllowedImports) -> 
                 (!lower.contains(to)).then(|| format!("{layer} must not import from {to}"))
             }
             [_, _, to @ ..] if layer == "tools" && !tool_may_import(subpath, to) => {
-                Some("a tool knows no other tool".to_owned())
+                Some("a tool must not import another tool".to_owned())
             }
             [_, _, ..] => None,
-            _ => Some("name a floor, not the root of the page".to_owned()),
+            _ => Some("import from a layer, not from the root of `ui`".to_owned()),
         };
         let written = path.segments.join("::");
         found.extend(problem.map(|problem| format!("{name}: {written}: {problem}")));
@@ -208,7 +203,7 @@ fn layer_violations(modules: &[String], text: &str, layers: &AllowedImports) -> 
     found
 }
 
-/// The pages of the inspector, which do not import each other. They share the other files in its folder.
+/// Inspector pages, which must not import each other. They may share the other modules in the inspector's folder.
 const INSPECTOR_PAGES: [&str; 9] = [
     "checks",
     "client",
@@ -221,11 +216,11 @@ const INSPECTOR_PAGES: [&str; 9] = [
     "why",
 ];
 
-/// Whether a tool may import from another place below `tools`. The inspector imports its pages; they do not import each
-/// other.
+/// Returns whether the module `from` may import `target`, both relative to `ui::tools`. A tool may import only its own
+/// modules, and one inspector page may not import another.
 fn tool_may_import(from: &[String], target: &[String]) -> bool {
     match (from, target) {
-        // `tools/mod.rs` declares them all.
+        // `tools/mod.rs` declares all tools.
         ([], _) => true,
         ([from, page, ..], [target, to @ ..]) if from == "inspector" && from == target => {
             let is_page = |name: &String| INSPECTOR_PAGES.contains(&&name[..]);
@@ -235,10 +230,10 @@ fn tool_may_import(from: &[String], target: &[String]) -> bool {
     }
 }
 
-/// Who imports whom.
+/// Import graph, as `(importer, imported)` pairs of module paths.
 type ImportEdges = Vec<(String, String)>;
 
-/// Which file imports which. The root of a folder and the files below it may import each other, so that is left out.
+/// Returns the import graph of `files`, without the edges between a module and its own ancestors or descendants.
 fn import_edges(files: &[ModuleFile]) -> ImportEdges {
     let mut edges: ImportEdges = Vec::new();
     for (modules, text) in files {
@@ -259,9 +254,9 @@ fn import_edges(files: &[ModuleFile]) -> ImportEdges {
     edges
 }
 
-/// Those that import each other in a cycle.
+/// Returns a message for each edge of the import graph that is on a cycle or between two cycles.
 fn find_cycles(mut edges: ImportEdges) -> Vec<String> {
-    // A file that nobody imports, or that imports nothing, is in no cycle.
+    // Repeatedly drop modules that lack incoming or outgoing edges, since they can't be on a cycle.
     loop {
         let from: BTreeSet<String> = edges.iter().map(|(from, _)| from.clone()).collect();
         let to: BTreeSet<String> = edges.iter().map(|(_, to)| to.clone()).collect();
@@ -272,26 +267,24 @@ fn find_cycles(mut edges: ImportEdges) -> Vec<String> {
         }
     }
     let edges: BTreeSet<_> = edges.into_iter().collect();
-    let lines = edges.into_iter();
-    lines
-        .map(|(from, to)| format!("{from} imports {to}, which is part of a circle with it"))
-        .collect()
+    let describe = |(from, to)| format!("{from} imports {to}, which is part of a cycle with it");
+    edges.into_iter().map(describe).collect()
 }
 
-/// A table of floors to test this test with.
+/// Sample `ARCHITECTURE.md` for testing the layer check itself.
 const SAMPLE_LAYERS: &str = "
-| folder | owns | imports |
+| folder | contents | imports |
 |---|---|---|
-| `src/ui` | the page | – |
+| `src/ui` | the app | – |
 
-| floor | owns | imports |
+| layer | contents | imports |
 |---|---|---|
 | `browser` | storage | – |
 | `scheduler` | frames | browser |
 | `tools/` | tools | scheduler |
 | `app` | the root | all of the above |
 
-| floor | of another table |
+| layer | of another table |
 ";
 
 fn module_file(modules: &str, text: &str) -> ModuleFile {
@@ -357,38 +350,18 @@ fn imports_from_lower_layers_are_accepted() {
 
 #[test]
 fn import_cycles_between_files_are_reported() {
-    let count = |files: &[(&str, &str)]| {
-        let files = files
-            .iter()
-            .map(|(modules, text)| module_file(modules, text));
-        find_cycles(import_edges(&files.collect::<Vec<_>>())).len()
+    // `a` imports `b`, which imports `c`, whose text varies.
+    let count = |text: &str| {
+        let files = [
+            module_file("ui::scheduler", "mod a; mod b; mod c; pub use a::A;"),
+            module_file("ui::scheduler::a", "use super::b::B;"),
+            module_file("ui::scheduler::b", "use super::c::C;"),
+            module_file("ui::scheduler::c", text),
+        ];
+        find_cycles(import_edges(&files)).len()
     };
-    let root = ("ui::scheduler", "mod a; mod b; mod c; pub use a::A;");
-    let (a, b) = (
-        ("ui::scheduler::a", "use super::b::B;"),
-        ("ui::scheduler::b", "use super::c::C;"),
-    );
-    assert_eq!(
-        count(&[root, a, b, ("ui::scheduler::c", "use super::a::A;")]),
-        3
-    );
-    assert_eq!(
-        count(&[
-            root,
-            a,
-            b,
-            ("ui::scheduler::c", "fn f() { crate::ui::scheduler::a::A; }")
-        ]),
-        3
-    );
-    assert_eq!(
-        count(&[
-            root,
-            a,
-            b,
-            ("ui::scheduler::c", "use super::A; use crate::view::a;")
-        ]),
-        0
-    );
-    assert_eq!(count(&[root, a, b, ("ui::scheduler::c", "")]), 0);
+    assert_eq!(count("use super::a::A;"), 3);
+    assert_eq!(count("fn f() { crate::ui::scheduler::a::A; }"), 3);
+    assert_eq!(count("use super::A; use crate::view::a;"), 0);
+    assert_eq!(count(""), 0);
 }

@@ -52,7 +52,7 @@ fn inline_code(spans: &[StyledSpan]) -> Vec<&str> {
     code.map(|span| span.text.as_str()).collect()
 }
 
-/// Returns every page in every language.
+/// Returns every FAQ page in every language.
 fn all_pages() -> Vec<FaqPage> {
     let list = |folder: &Path| {
         let entries = fs::read_dir(folder).unwrap();
@@ -68,7 +68,7 @@ fn all_pages() -> Vec<FaqPage> {
     pages
 }
 
-/// Returns one page in every language.
+/// Returns the FAQ page `name` in every language.
 fn translations(name: &str) -> Vec<FaqPage> {
     let mut pages = all_pages();
     pages.retain(|page| page.name == name);

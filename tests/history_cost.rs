@@ -1,7 +1,8 @@
-//! What history costs: memory per simulated minute, the work to go to a moment, and what opening a hostile link takes.
+//! Resource limits of a session's history: memory per simulated minute, eviction of old trace events, and opening a
+//! hostile link.
 //!
-//! The load is the one that the limits are given for: five members, twenty writes per second. What
-//! the page needs is measured by `tests/wasm_speed.rs`: numbers and addresses are half as wide there.
+//! The documented limits assume five members and twenty writes per second. `tests/wasm_speed.rs` measures memory in the
+//! browser, where `usize` and pointers are half as wide.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -9,41 +10,38 @@ use base64ct::{Base64UrlUnpadded, Encoding};
 use peak_alloc::PeakAlloc;
 use quorum::benchmark::SessionLoad;
 use quorum::timeline::{OpenError, Saved, StepFilter, trace_hash};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use xxhash_rust::xxh3::xxh3_64;
 
 #[global_allocator]
 static ALLOCATOR: PeakAlloc = PeakAlloc;
 
-/// One test at a time may count bytes.
-static MEASUREMENT_LOCK: Mutex<()> = Mutex::new(());
+/// Serializes the tests, because the allocator counts the memory of the whole process.
+fn lock_allocator() -> MutexGuard<'static, ()> {
+    static LOCK: Mutex<()> = Mutex::new(());
+    LOCK.lock().unwrap_or_else(PoisonError::into_inner)
+}
 
-/// What a minute may cost on a machine with 64 bits, in bytes. The aim is 2 MB in the page; this keeps it from growing.
+/// Regression limit for memory growth per simulated minute on a 64-bit machine. The target in the browser is 2 MB.
 const MAX_BYTES_PER_MINUTE: usize = 2_450_000;
 
-/// What a copy of the run may cost at once, in bytes. It hardly grows with the run: by a counter for each thousand
-/// entries of a log.
+/// Limit for the memory that cloning a `World` allocates. A clone grows only by one counter per thousand log entries.
 const MAX_CLONE_BYTES: usize = 40_000;
 
 #[test]
 fn memory_and_steps_per_minute_stay_constant() {
-    let _guard = MEASUREMENT_LOCK
-        .lock()
-        .unwrap_or_else(PoisonError::into_inner);
+    let _guard = lock_allocator();
     let mut load = SessionLoad::new(5);
     load.play(60);
     let start = ALLOCATOR.current_usage();
     let mut steps = Vec::new();
     for minute in 1..=10 {
         steps.push(load.play(60));
-        let copy = ALLOCATOR.current_usage();
-        let copied = load.session().world().clone();
-        let copy = ALLOCATOR.current_usage() - copy;
-        drop(copied);
-        assert!(
-            copy < MAX_CLONE_BYTES,
-            "{copy} bytes after {minute} minutes"
-        );
+        let before = ALLOCATOR.current_usage();
+        let world = load.session().world().clone();
+        let copy = ALLOCATOR.current_usage() - before;
+        drop(world);
+        assert!(copy < MAX_CLONE_BYTES, "minute {minute}: {copy} bytes");
         let now = ALLOCATOR.current_usage();
         println!("minute {minute:2}: {now} bytes in all, {copy} for a copy");
     }
@@ -51,22 +49,17 @@ fn memory_and_steps_per_minute_stay_constant() {
     println!("{per_minute} bytes per minute");
     assert!(per_minute < MAX_BYTES_PER_MINUTE, "{per_minute} bytes");
     let (min, max) = (steps.iter().min().unwrap(), steps.iter().max().unwrap());
-    assert!(
-        *max < min + min / 100,
-        "no minute has more to do: {steps:?}"
-    );
+    assert!(*max < min + min / 100, "steps per minute vary: {steps:?}");
 }
 
 #[test]
 fn old_trace_events_are_recomputed_exactly_and_evicted() {
-    let _guard = MEASUREMENT_LOCK
-        .lock()
-        .unwrap_or_else(PoisonError::into_inner);
+    let _guard = lock_allocator();
     let mut load = SessionLoad::new(3);
     load.play(120);
     let known: Vec<_> = load.session().branch_trace().iter().cloned().collect();
     assert_eq!(load.session().trace_hash(), trace_hash(&known));
-    // After going to a moment, the session has only the facts around it.
+    // After a seek, the session keeps only the trace events near the playhead.
     for permille in [3, 500, 499, 998, 10, 1_000] {
         load.seek(permille);
         let shown = load.session().trace().len();
@@ -82,23 +75,19 @@ fn old_trace_events_are_recomputed_exactly_and_evicted() {
     let many = ALLOCATOR.current_usage();
     assert!(
         all > 100_000 && many > few + all * 30,
-        "{all} facts: {few} and {many}"
+        "{all} trace events: {few} and {many} bytes"
     );
     load.seek(300);
     assert!(ALLOCATOR.current_usage() < few + (many - few) / 2);
 }
 
-/// 400 MB of zeros, packed into 400 kB, in a link.
+/// The link holds 400 MB of zeros, compressed to 400 kB.
 #[test]
 fn decompression_bomb_is_rejected_with_bounded_memory() {
-    let _guard = MEASUREMENT_LOCK
-        .lock()
-        .unwrap_or_else(PoisonError::into_inner);
+    let _guard = lock_allocator();
+    let compressed = miniz_oxide::deflate::compress_to_vec(&vec![0; 400 << 20], 10);
     let mut bytes = vec![3];
-    bytes.extend(miniz_oxide::deflate::compress_to_vec(
-        &vec![0; 400 << 20],
-        10,
-    ));
+    bytes.extend(compressed);
     let checksum = xxh3_64(&bytes).to_le_bytes();
     bytes.extend(&checksum[..4]);
     let bomb = Base64UrlUnpadded::encode_string(&bytes);
@@ -107,8 +96,5 @@ fn decompression_bomb_is_rejected_with_bounded_memory() {
     let before = ALLOCATOR.current_usage();
     assert_eq!(Saved::from_text(&bomb), Err(OpenError::TooLong));
     let peak = ALLOCATOR.peak_usage() - before;
-    assert!(
-        peak < 20_000_000,
-        "{peak} bytes: most of it is never unpacked"
-    );
+    assert!(peak < 20_000_000, "decompression used {peak} bytes");
 }

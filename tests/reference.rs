@@ -1,5 +1,5 @@
-//! Generates the reference pages `docs/cli.md` and `docs/rules.md` from the code, and compares them with the checked-in files.
-//! `UPDATE_GOLDEN=1 cargo test --test reference` rewrites them.
+//! Generates the reference pages `docs/cli.md` and `docs/rules.md` from the code, and compares them with the checked-in
+//! files. `UPDATE_GOLDEN=1 cargo test --test reference` rewrites them.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod support {
@@ -25,18 +25,13 @@ fn assert_page_matches(name: &str, generated: &str) {
     let (introduction, _) = page
         .split_once(GENERATED_MARKER)
         .expect("the page has the marker");
-    files::compare(
-        &path,
-        &format!("{introduction}{GENERATED_MARKER}{generated}"),
-    );
+    let expected = format!("{introduction}{GENERATED_MARKER}{generated}");
+    files::compare(&path, &expected);
 }
 
 fn markdown_table(header: &[&str], rows: impl IntoIterator<Item = Vec<String>>) -> String {
-    let mut text = format!(
-        "\n| {} |\n|{}\n",
-        header.join(" | "),
-        "---|".repeat(header.len())
-    );
+    let delimiter = "---|".repeat(header.len());
+    let mut text = format!("\n| {} |\n|{delimiter}\n", header.join(" | "));
     for row in rows {
         text += &format!("| {} |\n", row.join(" | "));
     }
@@ -50,11 +45,8 @@ fn argument_row(argument: &Arg) -> Vec<String> {
     let mut description = help
         .unwrap_or_else(|| panic!("{argument} has no help"))
         .to_string();
-    for value in argument
-        .get_possible_values()
-        .iter()
-        .filter(|_| takes_value)
-    {
+    let values = argument.get_possible_values();
+    for value in values.iter().filter(|_| takes_value) {
         description += &format!("<br>`{}`", value.get_name());
         if let Some(help) = value.get_help() {
             description += &format!(": {help}");
@@ -64,27 +56,20 @@ fn argument_row(argument: &Arg) -> Vec<String> {
         [value] if takes_value && !value.is_empty() => format!("`{}`", value.display()),
         _ => String::new(),
     };
-    vec![
-        format!("{}`{argument}`", short.unwrap_or_default()),
-        description,
-        default,
-    ]
+    let name = format!("{}`{argument}`", short.unwrap_or_default());
+    vec![name, description, default]
 }
 
 fn command_section(command: &mut Command) -> String {
     let usage = command.render_usage().to_string().replace("Usage: ", "");
     let about = command.get_about().expect("each command has a summary");
-    let mut text = format!(
-        "\n## {}\n\n{about}.\n\n```text\n{usage}\n```\n",
-        command.get_name()
-    );
+    let name = command.get_name();
+    let mut text = format!("\n## {name}\n\n{about}.\n\n```text\n{usage}\n```\n");
     let arguments = command
         .get_arguments()
         .filter(|arg| !arg.is_hide_set() && arg.get_id() != "help");
-    text += &markdown_table(
-        &["argument", "description", "default"],
-        arguments.map(argument_row),
-    );
+    let header = ["argument", "description", "default"];
+    text += &markdown_table(&header, arguments.map(argument_row));
     if let Some(details) = command.get_after_long_help() {
         text += &format!("\n```text\n{details}\n```\n");
     }
@@ -107,12 +92,8 @@ fn cli_page_matches_the_argument_parser() {
 #[test]
 fn chaos_help_lists_every_profile() {
     let cli = Arguments::command();
-    let help = cli
-        .find_subcommand("chaos")
-        .unwrap()
-        .get_after_long_help()
-        .unwrap()
-        .to_string();
+    let chaos = cli.find_subcommand("chaos").unwrap();
+    let help = chaos.get_after_long_help().unwrap().to_string();
     let profiles = help.lines().skip(1).take_while(|line| !line.is_empty());
     let listed: Vec<&str> = profiles
         .filter_map(|line| line.split_whitespace().next())

@@ -1,5 +1,5 @@
-//! Tests that run as WebAssembly in a headless browser: `scripts/test wasm`. `scripts/run-wasm.mjs` calls each function that
-//! is exported. Natively this file is empty.
+//! Determinism tests that run as Wasm in a headless browser: `scripts/test wasm`. `scripts/run-wasm.mjs` runs each
+//! exported function as a test. On native targets this file is empty.
 #![cfg(target_arch = "wasm32")]
 
 mod support {
@@ -12,22 +12,22 @@ use support::scripts::{expected_hash, play, scripts};
 use support::storms;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Writes to the console why a test has failed.
+/// Installs a panic hook that prints a failing test's message to the browser console.
 #[wasm_bindgen(start)]
 fn start() {
     console_error_panic_hook::set_once();
 }
 
-/// Identical traces need identical widths.
+/// `usize` must be narrower here than natively, so that matching hashes show that traces don't depend on its width.
 #[wasm_bindgen]
-pub fn integers_are_as_wide_as_the_trace_needs() {
+pub fn usize_is_32_bits() {
     assert_eq!(usize::BITS, 32, "a trace must not depend on usize");
     assert_eq!(u64::MAX.count_ones(), 64);
 }
 
-/// The same table as in `tests/runs/determinism.rs`.
+/// Uses the same golden hashes as `tests/runs/determinism.rs`.
 #[wasm_bindgen]
-pub fn every_script_has_the_same_hash_as_natively() {
+pub fn script_trace_hashes_match_native() {
     for script in scripts() {
         let (session, verdict) = play(&script, None);
         assert_eq!(verdict, Verdict::Passed, "{}", script.name);
@@ -36,8 +36,8 @@ pub fn every_script_has_the_same_hash_as_natively() {
     }
 }
 
-/// The same storms as in `tests/runs/chaos.rs`.
+/// Uses the same golden hashes as `tests/runs/chaos.rs`.
 #[wasm_bindgen]
-pub fn storms_have_the_same_fingerprints_as_natively() {
+pub fn chaos_trace_hashes_match_native() {
     assert_eq!(storms::trace_hashes(), storms::EXPECTED_HASHES);
 }

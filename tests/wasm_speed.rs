@@ -1,4 +1,4 @@
-//! How fast the program is as WebAssembly in a browser: `scripts/bench wasm`. Natively this file is empty.
+//! Benchmarks that run as Wasm in a browser: `scripts/bench wasm`. On native targets this file is empty.
 //!
 //! Prints one JSON object per line, with `name`, `unit` and `runs`, as `quorum-headless bench --json` does.
 #![cfg(target_arch = "wasm32")]
@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen]
 extern "C" {
-    /// Milliseconds, with a fraction.
+    /// Returns the current time in fractional milliseconds.
     #[wasm_bindgen(js_namespace = performance)]
     fn now() -> f64;
     #[wasm_bindgen(js_namespace = console)]
@@ -18,41 +18,41 @@ extern "C" {
 const RUNS: usize = 5;
 const DELIVERIES: u64 = 50_000;
 
-fn print(name: &str, unit: &str, runs: &[u64]) {
+fn print_result(name: &str, unit: &str, runs: &[u64]) {
     log(&format!(
         "{{\"name\":\"{name}, wasm\",\"unit\":\"{unit}\",\"runs\":{runs:?}}}"
     ));
 }
 
-/// Calls `work` once to warm up, and then measures it. `work` returns how much it did, in each unit.
+/// Calls `work` once to warm up, then times it `RUNS` times and prints the rates. `work` returns a count per unit.
 fn measure<const N: usize>(name: &str, units: [&str; N], mut work: impl FnMut() -> [u64; N]) {
     work();
     let runs = [(); RUNS].map(|()| {
         let started = now();
-        let done = work();
+        let counts = work();
         let seconds = (now() - started).max(0.001) / 1_000.0;
-        done.map(|done| (done as f64 / seconds) as u64)
+        counts.map(|count| (count as f64 / seconds) as u64)
     });
-    for (place, unit) in units.into_iter().enumerate() {
-        print(name, unit, &runs.map(|run| run[place]));
+    for (index, unit) in units.into_iter().enumerate() {
+        print_result(name, unit, &runs.map(|run| run[index]));
     }
 }
 
-/// The core alone, and the whole world.
+/// Measures the message throughput of the Raft core alone and of the full simulation.
 #[wasm_bindgen]
 pub fn deliveries_per_second() {
-    for under_way in [1, 64] {
+    for in_flight in [1, 64] {
         for members in [3, 5, 7, 9] {
-            let of = format!("{members} members, {under_way} under way");
-            let mut load = CoreLoad::new(members, under_way);
+            let label = format!("{members} members, {in_flight} under way");
+            let mut load = CoreLoad::new(members, in_flight);
             let units = ["deliveries/s", "writes/s"];
-            measure(&format!("core, {of}"), units, || {
+            measure(&format!("core, {label}"), units, || {
                 [DELIVERIES, load.run(DELIVERIES)]
             });
             for (checked, name) in [(false, "world"), (true, "world with checkers")] {
-                let mut load = WorldLoad::new(members as usize, under_way, checked);
+                let mut load = WorldLoad::new(members as usize, in_flight, checked);
                 let units = ["deliveries/s", "writes/s", "events/s"];
-                measure(&format!("{name}, {of}"), units, || {
+                measure(&format!("{name}, {label}"), units, || {
                     let WorldWork { events, writes } = load.run(DELIVERIES);
                     [DELIVERIES, writes, events]
                 });
@@ -61,34 +61,34 @@ pub fn deliveries_per_second() {
     }
 }
 
-/// What a longer run costs.
+/// Measures event throughput over one and ten simulated minutes.
 #[wasm_bindgen]
-pub fn length_of_a_run() {
-    for length in [1, 10] {
-        let name = format!("run of {length} simulated minutes, 20 writes per second");
-        measure(&name, ["events/s"], || [simulate_minutes(length)]);
+pub fn long_run_throughput() {
+    for minutes in [1, 10] {
+        let name = format!("run of {minutes} simulated minutes, 20 writes per second");
+        measure(&name, ["events/s"], || [simulate_minutes(minutes)]);
     }
 }
 
-/// The memory of the page, in bytes. It never shrinks.
-fn memory() -> u64 {
+/// Returns the size of the Wasm linear memory, which never shrinks.
+fn memory_bytes() -> u64 {
     core::arch::wasm32::memory_size(0) as u64 * 65_536
 }
 
-/// Memory, and how long it takes to go elsewhere in a run.
+/// Measures memory growth per simulated minute, and the time that seeking takes in a ten-minute run.
 #[wasm_bindgen]
-pub fn history() {
+pub fn memory_and_seek_time() {
     let mut load = SessionLoad::new(5);
     load.play(5);
-    let mut before = memory();
+    let mut before = memory_bytes();
     let mut grown = Vec::new();
     for _ in 0..10 {
         load.play(60);
-        grown.push(memory() - before);
-        before = memory();
+        grown.push(memory_bytes() - before);
+        before = memory_bytes();
     }
     let name = "memory of each of 10 simulated minutes, 20 writes per second";
-    print(name, "bytes", &grown);
+    print_result(name, "bytes", &grown);
     let runs: Vec<u64> = (0..100)
         .map(|number| {
             let started = now();
@@ -96,6 +96,6 @@ pub fn history() {
             ((now() - started) * 1_000.0) as u64
         })
         .collect();
-    print("seek in 10 simulated minutes", "us", &runs);
+    print_result("seek in 10 simulated minutes", "us", &runs);
     log(&format!("longest: {} us", runs.iter().max().unwrap_or(&0)));
 }

@@ -1,4 +1,4 @@
-//! The catalogue of strings: complete, without leftovers, and the same places in every language.
+//! Tests of the i18n message catalogues: no missing or unused keys, and the same placeholders in every language.
 
 mod support {
     pub mod sources;
@@ -17,16 +17,12 @@ use support::sources;
 fn catalogue(language: Language) -> BTreeMap<&'static str, &'static str> {
     let mut found = BTreeMap::new();
     for (key, text) in catalogue_entries(language.file()) {
-        assert!(
-            found.insert(key, text).is_none(),
-            "{}: {key} is there twice",
-            language.tag()
-        );
+        let is_new = found.insert(key, text).is_none();
+        assert!(is_new, "{}: duplicate key {key}", language.tag());
     }
     found
 }
 
-/// The languages that can lack something.
 fn non_english_languages() -> impl Iterator<Item = Language> {
     let all = Language::ALL.into_iter();
     all.filter(|language| *language != Language::English)
@@ -40,14 +36,14 @@ fn placeholders(text: &str) -> BTreeSet<&str> {
         .collect()
 }
 
-/// The whole source, with `index.html`.
+/// Returns the Rust source under `src` and `crates`, and `index.html`, concatenated.
 fn all_source_code() -> String {
     let code = ["src", "crates"].into_iter().flat_map(sources::rust_files);
     let code = code.map(|(_, text)| text);
     code.chain([sources::read("index.html")]).collect()
 }
 
-/// What `body` gives in a language.
+/// Runs `body` with the UI language set to `language`, then switches back to English.
 fn with_language<T>(language: Language, body: impl FnOnce() -> T) -> T {
     words::set_language(language);
     let result = body();
@@ -58,11 +54,8 @@ fn with_language<T>(language: Language, body: impl FnOnce() -> T) -> T {
 #[test]
 fn every_line_of_a_catalogue_is_a_key_with_a_text() {
     for language in Language::ALL {
-        for line in language
-            .file()
-            .lines()
-            .filter(|line| !line.is_empty() && !line.starts_with('#'))
-        {
+        let lines = language.file().lines();
+        for line in lines.filter(|line| !line.is_empty() && !line.starts_with('#')) {
             assert!(
                 line.split_once(" = ")
                     .is_some_and(|(key, text)| !key.contains(' ') && !text.is_empty()),
@@ -103,7 +96,7 @@ fn no_text_says_a_majority_of_a_number() {
     }
 }
 
-/// The compiler says so, too.
+/// In a constant, such as the `key!` macro creates, the same panic is a compile error.
 #[test]
 #[should_panic(expected = "en.txt lacks words.nowhere")]
 fn unknown_key_panics_with_its_name() {
@@ -133,12 +126,12 @@ fn lookup_returns_translation_or_falls_back_to_english() {
     }
 }
 
-/// A text whose English does not stand in the catalogue.
+/// A translatable string whose English text is in the code or a script instead of in `en.txt`.
 struct InlineText {
-    /// The key that it has in the other languages.
+    /// Key of the string in the other languages' catalogues.
     key: String,
     english: &'static str,
-    /// What the page says.
+    /// Returns the text that the app shows in the current language.
     translate: Box<dyn Fn() -> String>,
 }
 
@@ -221,7 +214,7 @@ fn inline_texts() -> Vec<InlineText> {
     all
 }
 
-/// The words of a text as part of a key.
+/// Converts English text to the lowercase, hyphenated form used in catalogue keys.
 fn slug(english: &str) -> String {
     let english = english.to_ascii_lowercase();
     let words = english.split(|c: char| !c.is_ascii_alphanumeric());
@@ -229,7 +222,7 @@ fn slug(english: &str) -> String {
     words.join("-")
 }
 
-/// The keys and the English of all that the engine says with `phrase!`.
+/// Returns the key and English text of every `phrase!` call in `crates/`, excluding tests.
 fn engine_phrases() -> Vec<(&'static str, &'static str)> {
     let mut phrases = Vec::new();
     for (_, code) in sources::rust_files("crates") {
@@ -244,7 +237,7 @@ fn engine_phrases() -> Vec<(&'static str, &'static str)> {
     phrases
 }
 
-/// The texts that errors carry: why a recording has an impossible value, and which option is too long.
+/// Returns the English strings inside error values: the reasons why a recording or an option is invalid.
 fn error_payload_texts() -> Vec<&'static str> {
     let mut files = sources::rust_files("crates/engine/timeline/src/wire");
     files.retain(|(path, _)| !path.ends_with("error.rs"));
@@ -253,11 +246,8 @@ fn error_payload_texts() -> Vec<&'static str> {
     let mut texts = Vec::new();
     for (_, code) in files {
         let code = code.split("#[cfg(test)]").next().unwrap();
-        let is_code = |line: &&str| {
-            !["//", "#[error", ".expect(", "const FILE_HEADER"]
-                .iter()
-                .any(|other| line.contains(other))
-        };
+        let ignored = ["//", "#[error", ".expect(", "const FILE_HEADER"];
+        let is_code = |line: &&str| !ignored.iter().any(|marker| line.contains(marker));
         for line in code.lines().filter(is_code) {
             let literals = line.split('"').skip(1).step_by(2);
             let phrases =
@@ -269,7 +259,7 @@ fn error_payload_texts() -> Vec<&'static str> {
     texts
 }
 
-/// Tests for the forms of a glossary term, which each language lists only where it needs them.
+/// Returns whether `key` lists the inflected forms of a glossary term. Such keys are optional in every language.
 fn is_inflection(key: &str) -> bool {
     let entry = key.strip_suffix(".forms");
     glossary::terms().iter().any(|term| Some(term.key) == entry)
@@ -296,16 +286,13 @@ fn translations_have_no_missing_or_unused_keys() {
         assert!(missing.is_empty(), "{tag} lacks:\n{}", missing.join("\n"));
         for (key, text) in &localized {
             let english = all.get(key);
-            let english = english.unwrap_or_else(|| panic!("nobody says {key} of {tag}"));
+            let english = english.unwrap_or_else(|| panic!("{tag}: {key} is unused"));
             assert_eq!(placeholders(text), placeholders(english), "{tag}: {key}");
         }
         for text in &inline {
             let actual = with_language(language, &text.translate);
-            assert!(
-                actual.contains(localized[&*text.key]),
-                "{tag}: {}",
-                text.key
-            );
+            let key = &*text.key;
+            assert!(actual.contains(localized[key]), "{tag}: {key}");
         }
     }
 }
@@ -316,18 +303,14 @@ fn comments_of_scenarios_name_the_same_members_in_every_language() {
         if text.key.starts_with("script.") {
             for language in non_english_languages() {
                 let translated = with_language(language, &text.translate);
-                assert_eq!(
-                    member_names(&translated),
-                    member_names(text.english),
-                    "{}",
-                    text.key
-                );
+                let expected = member_names(text.english);
+                assert_eq!(member_names(&translated), expected, "{}", text.key);
             }
         }
     }
 }
 
-/// The names of members and of the figure's logs in a text, in order.
+/// Returns the words of `text` that must not be translated, sorted: member names and log notation with `(` or `=`.
 fn member_names(text: &str) -> Vec<&str> {
     let mut names: Vec<&str> = text
         .split(|c: char| !c.is_ascii_alphanumeric() && !"()=|".contains(c))
@@ -337,7 +320,7 @@ fn member_names(text: &str) -> Vec<&str> {
     names
 }
 
-/// Names and signs that are the same in every language.
+/// Words that UI components may hard-code, because they are the same in every language.
 const UNTRANSLATED_WORDS: [&str; 3] = ["Tab", "SVG", "RPC"];
 
 #[test]
@@ -349,7 +332,7 @@ fn components_have_no_hard_coded_strings() {
             if line.starts_with("//") {
                 continue;
             }
-            // What a person reads or hears: texts in braces, names, titles.
+            // User-visible strings: text nodes in `html!`, and attributes that are displayed or read aloud.
             for prefix in [
                 "{\"",
                 "aria-label=\"",
@@ -364,7 +347,7 @@ fn components_have_no_hard_coded_strings() {
                         assert!(
                             UNTRANSLATED_WORDS.contains(&word)
                                 || !is_visible_literal(prefix, after),
-                            "{}:{}: “{literal}” belongs into the catalogue",
+                            "{}:{}: “{literal}” belongs in the catalogue",
                             file.display(),
                             number + 1
                         );
@@ -375,15 +358,14 @@ fn components_have_no_hard_coded_strings() {
     }
 }
 
-/// Whether the literal is shown: between braces it must stand alone, or it is part of an expression.
+/// Returns whether the string literal that starts `after` is user-visible. An attribute value always is; a literal in
+/// braces is only if it is the whole expression.
 fn is_visible_literal(prefix: &str, after: &str) -> bool {
-    prefix != "{\""
-        || after
-            .split_once('"')
-            .is_some_and(|(_, rest)| rest.starts_with('}'))
+    let rest = after.split_once('"').map(|(_, rest)| rest);
+    prefix != "{\"" || rest.is_some_and(|rest| rest.starts_with('}'))
 }
 
-/// Learners look for what a hint names, so it must be on the page: `*Put*`, `*Restart infra3*`.
+/// Students look for the UI labels that a hint emphasises, such as `*Put*` or `*Restart infra3*`, so these must exist.
 #[test]
 fn lesson_hints_name_existing_ui_labels() {
     let lessons = sources::files_with_extension("lessons", "md");
@@ -405,12 +387,12 @@ fn lesson_hints_name_existing_ui_labels() {
     assert!(count > 100, "{count}");
 }
 
-/// Whether a text of the catalogue can be this one: `Start {member}` is `Start infra3`.
+/// Returns whether `name` could be an expansion of a catalogue template, as `Start infra3` is of `Start {member}`.
 fn matches_template(template: &str, name: &str) -> bool {
     let Some((before, rest)) = template.split_once('{') else {
         return template == name;
     };
     let after = rest.rsplit('}').next().unwrap_or_default();
-    // A text that is nothing but a value says everything.
+    // A template that is little more than a placeholder would match any name.
     before.len() + after.len() > 1 && name.starts_with(before) && name.ends_with(after)
 }

@@ -1,5 +1,5 @@
-//! Who can write, and when a write is certain, in the situations that people meet. The page answers both in several places,
-//! and all have to say the same.
+//! Write availability, and the moment when a write becomes certain (can no longer be lost), in common failure
+//! scenarios. The app reports both in several places, which must agree.
 
 use quorum::chaos::{self, Case, Profile};
 use quorum::cluster::{OperationId, TraceEventKind, World};
@@ -13,34 +13,32 @@ use quorum::view::timeline::{Window, outage_summary, timeline};
 use quorum::view::what_if::{Metric, WhatIf};
 use quorum::view::{Names, WriteAvailability, frame, names::duration};
 
-/// Plays a script to its end.
+/// Runs a script to its end, asserting that it passes.
 fn run_script(script: &str) -> Session {
     let script = Script::parse(script).unwrap_or_else(|errors| panic!("{}", errors.render(script)));
-    let mut session = script.session(None).expect("its options make sense");
+    let mut session = script.session(None).expect("the options are valid");
     assert_eq!(Runner::new(script).run(&mut session), Verdict::Passed);
     session
 }
 
 fn scenario_script(name: &str) -> &'static str {
     let found = SCENARIOS.iter().find(|scenario| scenario.name == name);
-    found.expect("there is such a scenario").script
+    found.expect("the scenario exists").script
 }
 
-/// The outline of a run looks at the world only when something may have changed. A script asks the world itself.
+/// Asserts that the outages in the run summary match `World::is_write_available` at every step. The summary samples the
+/// world only when availability may have changed.
 fn assert_outages_match_world(name: &str, session: &Session) {
     session.visit_range(Position::START, session.end(), &mut |world: &World| {
         let (step, time) = (world.steps(), world.now());
         let outage = session.summary().outage_at(Position { step, time });
-        assert_eq!(
-            world.is_write_available(),
-            outage.is_none(),
-            "{name}, step {step}"
-        );
+        let available = world.is_write_available();
+        assert_eq!(available, outage.is_none(), "{name}, step {step}");
     });
 }
 
-/// Checks that the header, the bands, a comparison and scripts say the same. Returns how long nobody could write, in
-/// microseconds.
+/// Asserts that the app's header, the timeline's outage bands, the what-if report and script conditions agree on the
+/// outages. Returns the downtime after startup, in microseconds.
 fn assert_downtime_agrees(name: &str, session: &Session) -> u64 {
     let (mut session, end) = (session.clone(), session.end().time);
     let outages = session.summary().outages().to_vec();
@@ -63,12 +61,9 @@ fn assert_downtime_agrees(name: &str, session: &Session) -> u64 {
 
     let summary = outage_summary(session.summary(), end).unwrap_or_default();
     let prefix = format!("Writes unavailable for {} out of", duration(downtime));
-    assert_eq!(
-        summary.starts_with(&prefix),
-        downtime > 0,
-        "{name}: {summary}"
-    );
-    // A pixel is a microsecond.
+    let is_reported = summary.starts_with(&prefix);
+    assert_eq!(is_reported, downtime > 0, "{name}: {summary}");
+    // Use one pixel per microsecond.
     let window = Window::whole(end);
     let bands = timeline(&session, window, window.span_us as u32).outages;
     let visible = outages.iter().filter(|outage| outage.duration_us(end) > 0);
@@ -79,11 +74,8 @@ fn assert_downtime_agrees(name: &str, session: &Session) -> u64 {
         assert!(band.label.ends_with(&duration(us)), "{name}: {band:?}");
         let header = |session: &Session| frame(session).vitals.writes;
         session.seek(from.after(us / 2));
-        assert_eq!(
-            header(&session),
-            WriteAvailability::NoneFor(us / 2),
-            "{name}"
-        );
+        let expected = WriteAvailability::NoneFor(us / 2);
+        assert_eq!(header(&session), expected, "{name}");
         session.seek_step(outage.from.step - 1);
         assert_eq!(header(&session), WriteAvailability::Possible, "{name}");
         if let Some(to) = outage.to {
@@ -95,7 +87,7 @@ fn assert_downtime_agrees(name: &str, session: &Session) -> u64 {
     downtime
 }
 
-/// What happens to a cluster, and how long nobody can write then, in milliseconds.
+/// Test cases: a name, the script statements that inject the fault, and the expected downtime in milliseconds.
 const OUTAGE_CASES: [(&str, &str, u64); 9] = [
     ("the leader crashes", "crash leader\nwait 2s", 200),
     ("the leader is cut off", "isolate leader\nwait 2s", 240),
@@ -135,12 +127,9 @@ const OUTAGE_CASES: [(&str, &str, u64); 9] = [
 #[test]
 fn header_timeline_what_if_and_script_agree_on_outages() {
     for (name, actions, expected) in OUTAGE_CASES {
-        // Without check-quorum, a leader that gets no answers leads on.
-        let check_quorum = if name.starts_with("answers") {
-            "off"
-        } else {
-            "on"
-        };
+        // With check-quorum off, a leader that gets no responses stays leader.
+        let loses_acks = name.starts_with("answers");
+        let check_quorum = if loses_acks { "off" } else { "on" };
         let session = run_script(&format!(
             "start 3 members seed 7 with check-quorum {check_quorum}\nwait until leader\nwait 300ms\n{actions}\nexpect somebody can write"
         ));
@@ -196,18 +185,16 @@ fn status_line_explains_blocked_writes_despite_a_leader() {
     }
 }
 
-/// When the last write of a run became certain, and when its client heard OK, in milliseconds after it was sent. `None` if it
-/// never was, or did.
+/// Returns the milliseconds from sending the run's last write until it became certain, and until the client received
+/// OK. Each is `None` if it never happened.
 fn certain_and_acked_ms(session: &Session) -> [Option<u64>; 2] {
     let (summary, requests) = (session.summary(), session.summary().requests());
     let writes = (1..=requests.len()).rev();
     let mut entries = writes.filter_map(|id| {
-        Some((
-            id,
-            summary.write_outcome(OperationId(id as u64), session.end())?,
-        ))
+        let outcome = summary.write_outcome(OperationId(id as u64), session.end())?;
+        Some((id, outcome))
     });
-    let (id, outcome) = entries.next().expect("somebody has written");
+    let (id, outcome) = entries.next().expect("the run has a write");
     let request = requests[id - 1];
     let after = |at: SimTime| at.since(request.called) / 1_000;
     let certain = match outcome {
@@ -218,7 +205,7 @@ fn certain_and_acked_ms(session: &Session) -> [Option<u64>; 2] {
     [certain, request.returned.filter(|_| answered).map(after)]
 }
 
-/// What happens around a write, and the two moments.
+/// Test cases: a name, a script (`start statement|other statements`), and the expected `certain_and_acked_ms`.
 const WRITE_CASES: [(&str, &str, [Option<u64>; 2]); 9] = [
     (
         "3 members",
@@ -300,7 +287,7 @@ expect not safe",
     assert!(acked < certain, "{acked:?}, {certain:?}");
 }
 
-/// Figure 8 of the Raft paper: a majority has an entry, and it is lost all the same.
+/// Figure 8 of the Raft paper: an entry on a majority of the members is still lost.
 #[test]
 fn older_term_entry_on_a_majority_is_not_yet_certain() {
     let script_text = scenario_script("figure-8");
@@ -311,9 +298,8 @@ fn older_term_entry_on_a_majority_is_not_yet_certain() {
     let outcome = |script: &str| {
         let session = run_script(script);
         assert_downtime_agrees("Figure 8", &session);
-        session
-            .summary()
-            .entry_outcome(entry, Position::START, session.end())
+        let summary = session.summary();
+        summary.entry_outcome(entry, Position::START, session.end())
     };
     assert_eq!(outcome(until_copied), EntryOutcome::Open);
     assert!(matches!(outcome(script_text), EntryOutcome::Gone(_)));
@@ -325,11 +311,11 @@ fn older_term_entry_on_a_majority_is_not_yet_certain() {
     assert_eq!(
         outcome(&broken),
         EntryOutcome::Open,
-        "and infra1 believes that it is committed"
+        "although infra1 considers it committed"
     );
 }
 
-/// A disk still writes the entry of a later leader.
+/// A conflicting entry from a later term is still being written to a disk, and could overwrite the write.
 #[test]
 fn write_surviving_all_failure_scenarios_may_be_uncertain() {
     let until_copied = "start 3 members seed 1 with election 20s..30s pre-vote off check-quorum off client-timeout 200ms rule noop-at-start off
@@ -356,11 +342,8 @@ wait until entry 2 is synced at infra1 infra2";
         open.answer,
         "Not yet durable: survives 3 of 3 failure scenarios"
     );
-    assert!(
-        open.remark.contains("could still overwrite it"),
-        "{}",
-        open.remark
-    );
+    let remark = &open.remark;
+    assert!(remark.contains("could still overwrite it"), "{remark}");
     let later = assess(&format!(
         "{until_copied}\nwait until entry 2 is synced at infra3"
     ));
@@ -385,20 +368,14 @@ put c 1 via old as C
 wait 100ms
 expect last = 2 at leader",
     );
-    let gone = [1, 2, 3].map(|id| {
-        match session
-            .summary()
-            .write_outcome(OperationId(id), session.end())
-        {
-            Some(EntryOutcome::Gone(at)) => at.time,
-            other => panic!("write {id}: {other:?}"),
-        }
+    let (summary, end) = (session.summary(), session.end());
+    let gone = [1, 2, 3].map(|id| match summary.write_outcome(OperationId(id), end) {
+        Some(EntryOutcome::Gone(at)) => at.time,
+        other => panic!("write {id}: {other:?}"),
     });
     assert_eq!(gone[0], gone[1]);
-    assert!(
-        gone[2] > session.summary().requests()[2].called,
-        "not before it was sent"
-    );
+    let sent = summary.requests()[2].called;
+    assert!(gone[2] > sent, "a write can't be lost before it is sent");
     let (index, term) = latest_write(&session).unwrap();
     assert_eq!(
         certainty(&session, index, term).unwrap().verdict,
@@ -430,8 +407,8 @@ expect not safe",
     );
     let summary = session.summary();
     for (request, id) in summary.requests().iter().zip(1..) {
-        let Some(EntryOutcome::Certain(at)) = summary.write_outcome(OperationId(id), session.end())
-        else {
+        let outcome_at = |position| summary.write_outcome(OperationId(id), position);
+        let Some(EntryOutcome::Certain(at)) = outcome_at(session.end()) else {
             panic!("write {id} was certain in its cluster");
         };
         assert!(
@@ -442,23 +419,19 @@ expect not safe",
             step: at.step - 1,
             ..at
         };
-        assert_eq!(
-            summary.write_outcome(OperationId(id), before),
-            Some(EntryOutcome::Open),
-            "write {id}"
-        );
+        assert_eq!(outcome_at(before), Some(EntryOutcome::Open), "write {id}");
     }
 }
 
-/// `quorum-headless chaos` tries to refute the rule itself. This tries what the page concludes from it.
-/// `QUORUM_CERTAIN_RUNS=500` plays more runs of each profile.
+/// `quorum-headless chaos` tests the certainty rule itself; this tests the outages and lost writes that the app derives
+/// from it. `QUORUM_CERTAIN_RUNS=500` runs more seeds per profile.
 #[test]
 fn reported_outages_and_lost_writes_hold_in_random_runs() {
     let runs = std::env::var("QUORUM_CERTAIN_RUNS").map_or(4, |runs| runs.parse().unwrap());
     let mut lost = [0, 0];
     for (profile, seed) in Profile::ALL
         .into_iter()
-        .flat_map(|item| (0..runs).map(move |seed| (item, seed)))
+        .flat_map(|profile| (0..runs).map(move |seed| (profile, seed)))
     {
         let case = Case {
             seed,
@@ -473,7 +446,7 @@ fn reported_outages_and_lost_writes_hold_in_random_runs() {
         let requests = summary.requests().iter().zip((1..).map(OperationId));
         let unknown = requests.filter(|(request, _)| request.end == RequestEnd::Unknown);
         let mut unknown: Vec<(SimTime, OperationId)> = unknown
-            .filter_map(|(item, id)| Some((item.returned?, id)))
+            .filter_map(|(request, id)| Some((request.returned?, id)))
             .collect();
         let mut never: Vec<OperationId> = Vec::new();
         session.visit_range(Position::START, session.end(), &mut |world: &World| {
@@ -483,14 +456,11 @@ fn reported_outages_and_lost_writes_hold_in_random_runs() {
                 let is_lost = *returned < time
                     && outcome.map_or_else(
                         || !world.is_write_in_flight(*id),
-                        |item| matches!(item, EntryOutcome::Gone(_)),
+                        |outcome| matches!(outcome, EntryOutcome::Gone(_)),
                     );
                 if is_lost {
-                    assert_eq!(
-                        summary.write_outcome(*id, session.end()),
-                        outcome,
-                        "{name}: {id:?}"
-                    );
+                    let final_outcome = summary.write_outcome(*id, session.end());
+                    assert_eq!(final_outcome, outcome, "{name}: {id:?}");
                     lost[usize::from(outcome.is_some())] += 1;
                     never.push(*id);
                 }
@@ -503,15 +473,12 @@ fn reported_outages_and_lost_writes_hold_in_random_runs() {
                 ..
             } = event.fact
             {
-                assert!(
-                    !never.contains(&id),
-                    "{name}: {id:?} was executed after all"
-                );
+                assert!(!never.contains(&id), "{name}: lost {id:?} was applied");
             }
         }
     }
     assert!(
         lost.iter().all(|writes| *writes > 5),
-        "without and with an entry: {lost:?}"
+        "too few lost writes, without and with a log entry: {lost:?}"
     );
 }

@@ -1,4 +1,5 @@
-//! Chaos runs, natively: nothing fails, and the traces are the same as in a browser.
+//! Randomized runs on the native target: no fault profile causes a violation, and trace hashes match the browser's.
+//! Also holds regression tests for bugs that such runs found.
 
 use crate::support::files;
 use crate::support::sessions::{SECOND, act, cluster, leader, member, others, outcome, put, run};
@@ -44,27 +45,26 @@ fn failing_run_prints_a_link_that_replays_the_violation() {
     let command = format!(
         "quorum-headless chaos --seeds 0..200 --members 4 --without {rule} --page https://example.org/q/"
     );
-    let arguments =
-        Arguments::try_parse_from(command.split(' ')).expect("the command line is right");
+    let arguments = Arguments::try_parse_from(command.split(' ')).expect("valid arguments");
     let mut out = Vec::new();
     let status = execute(&arguments, &mut &b""[..], &mut out, &mut Vec::new());
-    assert_eq!(status.expect("memory can be written"), 1);
-    let output = String::from_utf8(out).expect("it speaks in UTF-8");
+    assert_eq!(status.expect("writing to a Vec succeeds"), 1);
+    let output = String::from_utf8(out).expect("the output is UTF-8");
     let line = |start| {
         output
             .lines()
             .find_map(|line| line.trim_start().strip_prefix(start))
     };
-    let repro = line("reproduce: ").expect("a command that does it again");
+    let repro = line("reproduce: ").expect("a command to reproduce the failure");
     assert!(repro.starts_with("quorum-headless chaos --seeds ") && repro.ends_with(rule));
     let link = line("replay: ").expect("a link");
     assert!(link.starts_with("https://example.org/q/#r="), "{link}");
-    let saved = Saved::from_text(link).expect("it can be opened");
-    let session = saved.replay().expect("it can be played");
+    let saved = Saved::from_text(link).expect("the link decodes");
+    let session = saved.replay().expect("the recording replays");
     assert!(session.checker().is_violated());
 }
 
-/// Found by the profile `membership`.
+/// Regression test for a bug found by the `membership` chaos profile.
 #[test]
 fn a_member_that_was_added_serves_again_after_a_restart() {
     let mut session = cluster(3, 1);
@@ -106,7 +106,7 @@ fn a_member_that_was_added_serves_again_after_a_restart() {
     }
 }
 
-/// The last but one client, who changes the membership in chaos runs.
+/// Client that changes the membership in chaos runs.
 const OPERATOR_CLIENT: ClientId = ClientId(ClientId::COUNT - 2);
 
 fn remove_member(member: NodeId, via: NodeId) -> Action {
@@ -123,8 +123,8 @@ fn remove_member(member: NodeId, via: NodeId) -> Action {
     }
 }
 
-/// Found by the profile `membership` (seeds 1440 and 2269 of 5 members): the checkers took the quorum from the
-/// configuration of a member that had not heard of two removals.
+/// Found by the `membership` chaos profile (seeds 1440 and 2269, 5 members): the checkers computed the quorum from the
+/// configuration of a member that had missed two removals.
 #[test]
 fn checkers_ignore_stale_membership_of_lagging_member() {
     let mut session = cluster(5, 1);
@@ -145,7 +145,7 @@ fn checkers_ignore_stale_membership_of_lagging_member() {
     let links = Links::Of(lost);
     act(&mut session, Action::ReleaseLinks { links });
     session.advance(2 * SECOND);
-    let lagging = member(&session, lost).server().expect("it runs");
+    let lagging = member(&session, lost).server().expect("it is running");
     assert_eq!(lagging.node().conf().voters.len(), 3);
     assert!(session.trace().len() > before);
     assert!(!session.checker().is_violated());
@@ -153,8 +153,8 @@ fn checkers_ignore_stale_membership_of_lagging_member() {
     assert!(matches!(outcome, Some(Outcome::Answered(_))), "{outcome:?}");
 }
 
-/// Found by the profile `membership` (seed 2158 of 5 members): a member that is removed while the cluster calms down no
-/// longer answers, so nobody may be asked before the removal is complete.
+/// Found by the `membership` chaos profile (seed 2158, 5 members): a member that is removed during the final recovery
+/// phase stops responding, so the liveness check must wait until the removal is complete.
 #[test]
 fn liveness_check_waits_for_pending_removals() {
     for delay in 0..16 {
@@ -173,8 +173,8 @@ fn liveness_check_waits_for_pending_removals() {
     }
 }
 
-/// Found by the profile `membership` (seed 118 of 2 members): only the remaining member knew of the removal, and forgot
-/// it in a crash after the other member had shut down. In runs of earlier editions this still happens.
+/// Found by the `membership` chaos profile (seed 118, 2 members): only the remaining member knew that the removal was
+/// committed, and lost that in a crash after the removed member had shut down. Editions before 3 keep this bug.
 #[test]
 fn member_removal_survives_a_crash_of_the_remaining_member() {
     let stuck = |edition| {

@@ -1,8 +1,7 @@
-//! A run is a pure function of options, seed and actions: the same today and tomorrow, natively and
-//! in a browser (`tests/wasm.rs` compares with the same table), first and replayed.
+//! A run is a pure function of its options, seed and actions: its trace is the same across versions, natively and in a
+//! browser (`tests/wasm.rs` uses the same golden hashes), and when replayed.
 //!
-//! To update the table after a change that you can explain:
-//! `UPDATE_GOLDEN=1 cargo test --test runs determinism`.
+//! To update the golden hashes after an intended change: `UPDATE_GOLDEN=1 cargo test --test runs determinism`.
 
 use crate::support::files;
 use crate::support::scripts::{ScriptFixture, expected_hash, play, scripts};
@@ -26,7 +25,7 @@ fn script_trace_hashes_match_golden_file() {
     files::compare(&files::path("scripts/hashes.txt"), &table);
 }
 
-/// The table's list is written by hand, since a browser cannot list a folder.
+/// `tests/support/scripts.rs` lists the scripts explicitly, because tests in a browser cannot read a directory.
 #[test]
 fn every_script_file_is_listed() {
     let on_disk = files::list("scripts", &["quorum"]);
@@ -43,11 +42,11 @@ fn different_seeds_give_different_traces() {
     for script in scripts() {
         let mut hashes = BTreeSet::new();
         for seed in 100..110 {
-            // A script written for one seed need not pass with another; it must differ.
+            // A script may fail with another seed; only its trace matters here.
             let (session, _) = play(&script, Some(seed));
             hashes.insert(session.trace_hash());
         }
-        // All ten, unless a script ends before anything random happens.
+        // All ten hashes differ, provided that the script runs long enough to use randomness.
         assert_eq!(hashes.len(), 10, "{}", script.name);
     }
 }
@@ -60,9 +59,9 @@ fn replaying_a_recording_reproduces_the_trace() {
     }
 }
 
-/// Replays the recording of a session, with what happened after its last action.
+/// Asserts that replaying a session's recording reproduces its trace, including the steps after the last action.
 fn assert_replays(session: &Session, name: &str) {
-    let replay = session.recording().replay().expect("it was recorded");
+    let replay = session.recording().replay().expect("the recording replays");
     let first_difference = replay
         .trace()
         .iter()
@@ -73,7 +72,7 @@ fn assert_replays(session: &Session, name: &str) {
     assert_eq!(replay.trace_hash(), session.trace_hash(), "{name}");
 }
 
-/// Actions between two events and several actions in one moment keep their place when replayed.
+/// Replay preserves the order of actions between two events, and of several actions at the same virtual time.
 #[test]
 fn replay_keeps_order_of_simultaneous_actions_and_events() {
     let mut session = session(3, 5);
@@ -85,7 +84,7 @@ fn replay_keeps_order_of_simultaneous_actions_and_events() {
     session.advance(400_000);
     for round in 0..200 {
         session.step();
-        // On an event, then half-way to the next one.
+        // Act twice at the time of an event, then once halfway to the next event.
         session.act(put(1 + round % 3, "on")).unwrap();
         session.act(put(1 + round % 3, "again")).unwrap();
         let next = session.world().next_time().unwrap_or(SimTime(u64::MAX));
@@ -96,7 +95,6 @@ fn replay_keeps_order_of_simultaneous_actions_and_events() {
     assert_replays(&session, "actions everywhere");
 }
 
-/// Looking at a run, or cutting its time into pieces, does not change it.
 #[test]
 fn step_size_does_not_change_the_trace() {
     let (mut large, mut small) = (session(5, 1), session(5, 1));
@@ -108,7 +106,6 @@ fn step_size_does_not_change_the_trace() {
     assert_eq!(large.now(), small.now());
 }
 
-/// A runner that has to pause often plays the same run as one without a limit.
 #[test]
 fn pausing_the_runner_does_not_change_the_trace() {
     for ScriptFixture { name, text } in scripts() {

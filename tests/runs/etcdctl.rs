@@ -1,5 +1,5 @@
-//! Tests of the console: a simulated cluster has to print what etcdctl printed with a real one, or what its source says
-//! where nothing was recorded; and no input may do harm.
+//! Console tests: output on a simulated cluster must match transcripts recorded from real etcd, or etcdctl's source
+//! where there is no recording. Fuzz tests check that no input panics or hangs.
 
 use crate::support::files;
 use proptest::prelude::*;
@@ -8,24 +8,22 @@ use quorum::headless::run_etcdctl_session;
 use std::fmt::Write;
 use std::path::PathBuf;
 
-/// What etcdctl has to print, by the name of the session.
+/// Returns the name and contents of each expected transcript in `tests/etcdctl/<folder>`.
 fn read_transcripts(folder: &str) -> impl Iterator<Item = (String, String)> {
     let files = files::list(&format!("etcdctl/{folder}"), &["txt"]);
     let with_name = |path: PathBuf| (files::stem(&path).to_owned(), files::read(&path));
     files.into_iter().map(with_name)
 }
 
-/// Types again what was typed in each transcript of a folder, and compares what is printed.
+/// Reruns the commands of each transcript in `folder` and compares the output. `QUORUM_SESSION` filters by name.
 fn assert_transcripts_match(folder: &str) {
     let only = std::env::var("QUORUM_SESSION").unwrap_or_default();
     let mut report = String::new();
     let mut count = 0;
     for (name, transcript) in read_transcripts(folder).filter(|(name, _)| name.contains(&only)) {
         count += 1;
-        let (found, errors) = match run_etcdctl_session(&extract_session(&transcript), true, 1) {
-            Ok(run) => run,
-            Err(why) => (why, Vec::new()),
-        };
+        let result = run_etcdctl_session(&extract_session(&transcript), true, 1);
+        let (found, errors) = result.unwrap_or_else(|error| (error, Vec::new()));
         if let Some(difference) = files::diff(&transcript, &found) {
             let _ = writeln!(report, "{name}:\n{difference}");
         }
@@ -36,25 +34,25 @@ fn assert_transcripts_match(folder: &str) {
     assert!(report.is_empty(), "of {count} sessions:\n{report}");
 }
 
-/// Recorded with a real cluster of three members, etcd 3.5.16.
+/// The transcripts were recorded from a real three-member cluster of etcd 3.5.16.
 #[test]
 fn recorded_sessions_print_what_etcd_printed() {
     assert_transcripts_match("transcripts");
 }
 
-/// Recorded with real members that were started with flags, lost, repaired and restored.
+/// The transcripts were recorded from real members that were started with flags, lost, repaired and restored.
 #[test]
 fn recorded_operator_sessions_match_etcd() {
     assert_transcripts_match("operators");
 }
 
-/// Expected from the source of etcdctl, where nothing was recorded.
+/// The expected transcripts were derived from etcdctl's source code, not recorded.
 #[test]
 fn unrecorded_sessions_match_etcdctl_source() {
     assert_transcripts_match("more");
 }
 
-/// Transcripts have names for hashes. This one is the same in every new cluster.
+/// Transcripts mask hashes, so this checks the one hash that is the same in every new cluster.
 #[test]
 fn empty_store_hash_matches_etcd() {
     let (printed, _) = run_etcdctl_session("etcdctl endpoint hashkv\n", false, 1).unwrap();
@@ -64,7 +62,7 @@ fn empty_store_hash_matches_etcd() {
     );
 }
 
-/// What a real etcd 3.5.16 says of its snapshots, that is of all that its database holds: the revision, and the records.
+/// The expected revisions and record counts, which cover the whole database, come from real etcd 3.5.16.
 #[test]
 fn snapshot_status_counts_what_etcd_counts() {
     let session = "@members 1
@@ -111,7 +109,7 @@ etcdutl snapshot status infra1.etcd/member/snap/db -w json
     assert_eq!(numbers.collect::<Vec<_>>(), expected);
 }
 
-/// Transcripts leave out what etcdctl logs.
+/// Normalised transcripts omit etcdctl's log lines, so they don't cover this error.
 #[test]
 fn env_var_shadowed_by_flag_gives_etcds_error() {
     let line = "ETCDCTL_ENDPOINTS=a etcdctl --endpoints=127.0.0.1:2379 get a\n";
@@ -120,7 +118,6 @@ fn env_var_shadowed_by_flag_gives_etcds_error() {
     assert!(printed.contains(message), "{printed}");
 }
 
-/// Other seeds print the same.
 #[test]
 fn transcripts_do_not_depend_on_the_seed() {
     for name in ["leader-down", "quorum-return", "lock-elect", "member-join"] {
@@ -135,7 +132,7 @@ fn transcripts_do_not_depend_on_the_seed() {
     }
 }
 
-/// Nor does it for the first backup of a cluster, which is looked at most closely.
+/// The snapshot of a new, empty cluster gets the closest scrutiny, so its transcript must not depend on the seed.
 #[test]
 fn the_first_backup_is_the_same_with_every_seed() {
     let transcript = files::read(files::path("etcdctl/operators/empty-snapshot.txt"));
@@ -150,7 +147,7 @@ fn read_transcript(name: &str) -> String {
     files::read(files::path(&format!("etcdctl/transcripts/{name}.txt")))
 }
 
-/// The session of a transcript: what was typed, without the output.
+/// Converts a transcript back into a session file by dropping the output.
 fn extract_session(transcript: &str) -> String {
     let mut session = String::new();
     let mut lines = transcript.lines().peekable();
@@ -173,7 +170,6 @@ fn extract_session(transcript: &str) -> String {
     session
 }
 
-/// The transcript says which lines of a session could not be run.
 #[test]
 fn invalid_session_lines_are_reported() {
     let session =
@@ -185,7 +181,6 @@ fn invalid_session_lines_are_reported() {
     assert!(run_etcdctl_session("etcdctl txn <<EOF\n", true, 1).is_err());
 }
 
-/// A run is a function of the session and the seed.
 #[test]
 fn same_session_and_seed_give_the_same_transcript() {
     let session = extract_session(&read_transcript("leader-down"));
@@ -193,7 +188,7 @@ fn same_session_and_seed_give_the_same_transcript() {
     assert_eq!(once, run_etcdctl_session(&session, false, 7).unwrap());
 }
 
-/// Words for random lines.
+/// Vocabulary for randomly generated command lines.
 const FUZZ_WORDS: &[&str] = &[
     "etcdctl",
     "get",
@@ -337,7 +332,7 @@ const FUZZ_WORDS: &[&str] = &[
     "unset",
 ];
 
-/// Lines of standard input.
+/// Candidate lines for randomly generated standard input.
 const FUZZ_STDIN_LINES: &[&str] = &[
     "",
     "",
@@ -361,7 +356,7 @@ const FUZZ_STDIN_LINES: &[&str] = &[
     "secret",
 ];
 
-/// The input of a command, usually none.
+/// Generates a command's standard input, which is usually empty.
 fn arb_stdin() -> impl Strategy<Value = Vec<&'static str>> {
     prop_oneof![
         2 => Just(Vec::new()),
@@ -381,8 +376,7 @@ fn arb_line() -> impl Strategy<Value = String> {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 2_000, failure_persistence: None, ..Default::default() })]
 
-    /// Whatever is typed, the shell takes it, and completes it: in either version of the interface,
-    /// with whatever is typed next for those who read.
+    /// Neither entering nor tab-completing a line panics, for any API version and any standard input.
     #[test]
     fn no_line_panics(
         lines in prop::collection::vec((arb_line(), arb_stdin()), 1..6),
@@ -410,7 +404,7 @@ proptest! {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 48, failure_persistence: None, ..Default::default() })]
 
-    /// Every command ends, by itself or when it is interrupted.
+    /// Every command exits, either on its own or when it is interrupted.
     #[test]
     fn no_line_hangs(
         lines in prop::collection::vec((arb_line(), arb_stdin(), any::<bool>()), 1..8),

@@ -1,4 +1,4 @@
-//! A shop under random faults, and at the edges of what it allows. `tests/scripts/shop-*.quorum` tell what it does.
+//! The Kubernetes demo under random faults and at its limits. `tests/scripts/shop-*.quorum` cover its normal behaviour.
 
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -23,12 +23,11 @@ fn kill_action(client: ClientId) -> Action {
     Action::Signal { client, signal }
 }
 
-/// An action of a kind from 0 to 7. `target` chooses the member, the worker or the pod.
+/// Returns a fault or `kubectl` command for a `kind` from 0 to 7. `target` selects the member, worker or pod, or the
+/// replica count.
 fn pick_action(session: &Session, kind: u8, target: u8, for_us: u64) -> Action {
-    let (options, status) = (
-        session.options(),
-        session.world().kubernetes_status().unwrap(),
-    );
+    let options = session.options();
+    let status = session.world().kubernetes_status().unwrap();
     let member = NodeId(1 + u64::from(target) % options.members as u64);
     let worker = &status.workers[usize::from(target) % status.workers.len()];
     let kubectl = |command: Kubectl| Action::Run {
@@ -65,12 +64,12 @@ proptest! {
         session.act(Action::OpenShop { workers, pods: 6 }).unwrap();
         for (after_us, kind, target, for_us) in steps {
             session.advance(after_us);
-            // Some of them are impossible at that moment.
+            // Ignore actions that are impossible at this moment.
             let _ = session.act(pick_action(&session, kind, target, for_us));
         }
         session.advance(12_000_000);
         let status = session.world().kubernetes_status().unwrap();
-        let wanted = status.wanted.expect("it has opened") as usize;
+        let wanted = status.wanted.expect("the deployment exists") as usize;
         let found = (status.running_pods(), status.serving_pods(), status.seen, status.dead_endpoints(), status.controllers);
         prop_assert_eq!(found, (wanted, wanted, wanted, 0, Controllers::Act));
         prop_assert!(!session.checker().is_violated());
@@ -83,19 +82,11 @@ fn link_and_seek_reproduce_kubernetes_status() {
     let (end, status) = (session.position(), session.world().kubernetes_status());
     let link = session.save().to_link().unwrap();
     let opened = Saved::from_text(&link).unwrap().replay().unwrap();
-    assert_eq!(
-        (opened.position(), opened.world().kubernetes_status()),
-        (end, status.clone())
-    );
+    assert_eq!(opened.position(), end);
+    assert_eq!(opened.world().kubernetes_status(), status);
     session.seek(SimTime(8_000_000));
-    assert_eq!(
-        session
-            .world()
-            .kubernetes_status()
-            .unwrap()
-            .dead_endpoints(),
-        2
-    );
+    let earlier = session.world().kubernetes_status().unwrap();
+    assert_eq!(earlier.dead_endpoints(), 2);
     session.seek_position(end);
     assert_eq!(session.world().kubernetes_status(), status);
 }
@@ -135,7 +126,7 @@ fn controllers_act_on_direct_etcd_writes() {
     );
 }
 
-/// The checkers report the writes that were lost, as after any restore.
+/// As after any restore, the checkers report the lost writes, hence `expect not safe`.
 #[test]
 fn snapshot_restore_brings_back_the_old_deployment() {
     run_script(
@@ -148,20 +139,16 @@ fn snapshot_restore_brings_back_the_old_deployment() {
 #[test]
 fn impossible_actions_are_refused() {
     let mut session = run_script("start 1 member");
-    let opens = |workers: u8, pods: u8| Action::OpenShop { workers, pods };
+    let open = |workers: u8, pods: u8| Action::OpenShop { workers, pods };
     let (first, third) = (ClientId::worker(1), ClientId::worker(3));
     assert_eq!(session.act(kill_action(first)), Err(ActionError::NoShop));
-    for invalid in [
-        opens(0, 1),
-        opens(MAX_WORKERS + 1, 1),
-        opens(1, MAX_PODS + 1),
-    ] {
+    for invalid in [open(0, 1), open(MAX_WORKERS + 1, 1), open(1, MAX_PODS + 1)] {
         assert_eq!(session.act(invalid), Err(ActionError::ShopSize));
     }
-    session.act(opens(2, 2)).unwrap();
+    session.act(open(2, 2)).unwrap();
     let controllers = ClientId::CONTROLLERS;
     for (action, error) in [
-        (opens(2, 2), ActionError::HasShop),
+        (open(2, 2), ActionError::HasShop),
         (kill_action(third), ActionError::NoSuchWorker(third)),
         (kill_action(controllers), ActionError::NoWorker(controllers)),
         (
@@ -172,8 +159,6 @@ fn impossible_actions_are_refused() {
         assert_eq!(session.act(action), Err(error));
     }
     session.act(kill_action(first)).unwrap();
-    assert_eq!(
-        session.act(kill_action(first)),
-        Err(ActionError::WorkerIsDown(first))
-    );
+    let second_kill = session.act(kill_action(first));
+    assert_eq!(second_kill, Err(ActionError::WorkerIsDown(first)));
 }

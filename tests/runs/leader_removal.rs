@@ -1,11 +1,11 @@
-//! After a leader is removed, the others elect a new one, whatever messages are lost. The difficulty: there may be
-//! nobody left who can tell them that the change is committed.
+//! After the leader is removed from the cluster, the other members elect a new one despite lost messages. The risk is
+//! that no member is left to tell them that the removal is committed.
 
 use quorum::script::{Runner, Script, Verdict};
 
 const SEED_COUNT: u64 = 100;
 
-/// Plays a script with many seeds. The statement that starts the cluster is added.
+/// Asserts that the script `body`, preceded by a `start` statement, passes with `SEED_COUNT` seeds.
 #[track_caller]
 fn assert_passes(members: u64, body: &str) {
     assert_passes_with(members, "", body);
@@ -66,7 +66,7 @@ fn two_of_four_elect_a_leader_though_one_is_down_and_one_was_removed() {
     );
 }
 
-/// Nobody hears anything of the removed leader for longer than an election timeout.
+/// The removed leader is isolated for longer than an election timeout.
 #[test]
 fn removed_leader_runs_until_a_voter_learns_of_the_removal() {
     assert_passes(
@@ -85,7 +85,7 @@ fn removed_leader_runs_until_a_voter_learns_of_the_removal() {
     );
 }
 
-/// The member that knows of the removal does not forget it in a crash.
+/// The remaining member has acknowledged the leader's removal, and must still know of it after a crash.
 #[test]
 fn acknowledged_leader_removal_survives_a_crash() {
     assert_passes(
@@ -117,7 +117,7 @@ fn removed_leader_is_replaced_despite_message_loss() {
     );
 }
 
-/// The member that stays asks no learner for its vote, so it has to hear of the removal itself.
+/// The remaining voter never requests a learner's vote, so it must learn of the removal from the leader itself.
 #[test]
 fn learner_ack_does_not_shut_down_a_removed_leader() {
     assert_passes(
@@ -141,7 +141,7 @@ fn learner_ack_does_not_shut_down_a_removed_leader() {
     );
 }
 
-/// A real process doesn't wait for anybody. etcd 3.5 leaves a cluster of two without a leader so.
+/// A real etcd 3.5 leader exits as soon as it is removed, which can leave a two-member cluster without a leader.
 #[test]
 fn as_etcd_removed_leader_exits_without_waiting() {
     assert_passes_with(

@@ -1,5 +1,5 @@
-//! Whole runs as people have them: scripts, random runs, histories, the console. One program, so that the library is linked
-//! once; `cargo test --test runs scripts::` runs a part.
+//! End-to-end tests of scripts, randomized runs, histories and the console. They share one test binary, so that the
+//! library is linked only once. `cargo test --test runs scripts::` runs a single module.
 
 mod certain;
 mod chaos;
@@ -14,7 +14,7 @@ mod script_language;
 mod scripts;
 
 #[path = "../support"]
-#[allow(dead_code, reason = "each program needs some of it")]
+#[allow(dead_code, reason = "each test binary uses some of the helpers")]
 mod support {
     pub mod files;
     pub mod scripts;

@@ -1,4 +1,4 @@
-//! Lessons, scripts, sessions and histories as people paste them: the program says what it says of the clean file.
+//! Lessons, scripts, console sessions and histories with copy-and-paste artifacts give the same output as clean files.
 
 use clap::Parser;
 use quorum::headless::{Arguments, execute};
@@ -36,7 +36,7 @@ const HISTORY: &str = r#"{"process": 0, "type": "invoke", "op": "put", "key": "x
 {"process": 0, "type": "ok"}
 "#;
 
-/// The exit status, and all that is printed.
+/// Runs the CLI with `text` as standard input. Returns the exit status, and standard output followed by standard error.
 fn run_cli(command: &str, text: &str) -> (u8, String) {
     let args = ["quorum-headless"].into_iter().chain(command.split(' '));
     let arguments = Arguments::try_parse_from(args).unwrap();
@@ -61,7 +61,7 @@ fn pasted_files_give_the_same_output_as_clean_ones() {
                 .collect()
         };
         for pasted in [
-            // In quotes it is meant as it is.
+            // A non-breaking space inside quotes would be kept, so the quoted value gets none.
             text.replace(' ', "\u{a0}")
                 .replace("joe\u{a0}doe", "joe doe"),
             text.replace('"', "”"),
@@ -104,8 +104,6 @@ fn initial_of_flag_sets_one_keys_initial_value() {
         "0 :invoke :read [a nil]\n0 :ok :read [a 1]\n0 :invoke :read [b nil]\n0 :ok :read [b 0]\n";
     let command = "check-history - --format txt --initial 0";
     assert_eq!(run_cli(command, history).0, 1);
-    assert_eq!(
-        run_cli(&format!("{command} --initial-of a=1"), history).0,
-        0
-    );
+    let command = format!("{command} --initial-of a=1");
+    assert_eq!(run_cli(&command, history).0, 0);
 }

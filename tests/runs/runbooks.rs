@@ -1,4 +1,4 @@
-//! Backup scripts and runbooks in the console, on a whole cluster.
+//! Tests that typical backup scripts and runbook commands work in the console, on a simulated cluster.
 
 use quorum::headless::run_etcdctl_session;
 
@@ -11,10 +11,10 @@ fn backups_have_the_date_in_their_names() {
     let backup = "etcdctl snapshot save /tmp/a-$(date +%F-%H%M).db";
     let lost = "etcdctl snapshot save /tmp/$(hostname).db";
     let session = format!("{backup}; sleep 60; {backup}\n{lost}\nls /tmp\n");
-    let (printed, complaints) = run_etcdctl_session(&session, false, 1).unwrap();
+    let (printed, errors) = run_etcdctl_session(&session, false, 1).unwrap();
     let listed = "$ ls /tmp\na-2025-11-21-2000.db\na-2025-11-21-2001.db\n";
     assert!(printed.ends_with(listed), "{printed}");
-    assert_eq!(complaints.len(), 1, "{complaints:?}");
+    assert_eq!(errors.len(), 1, "{errors:?}");
 }
 
 #[test]

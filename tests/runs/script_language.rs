@@ -1,4 +1,4 @@
-//! The script language at its edges: limits, options, clients, and text that is no script at all.
+//! Edge cases of the script parser: limits, options, clients, and fuzzing with invalid input.
 
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -17,7 +17,7 @@ fn parse_statements(lines: &str) -> Vec<StatementKind> {
 }
 
 fn parse_errors(text: &str) -> ScriptErrors {
-    Script::parse(text).expect_err("this is no script")
+    Script::parse(text).expect_err("the script is invalid")
 }
 
 fn parse_condition(line: &str) -> Condition {
@@ -45,11 +45,8 @@ fn start_options_set_world_options() {
     );
     let options = script.unwrap().start.options;
     assert_eq!(options.raft.heartbeat_interval, 20);
-    let election = (
-        options.raft.election_timeout,
-        options.raft.election_timeout_max,
-    );
-    assert_eq!(election, (100, 250));
+    assert_eq!(options.raft.election_timeout, 100);
+    assert_eq!(options.raft.election_timeout_max, 250);
     let times = |link: LinkOptions| (link.latency_us, link.jitter_us);
     assert_eq!(times(options.network), (1_500, 10));
     assert_eq!(times(options.client_network), (2_000, 0));
@@ -93,20 +90,15 @@ fn clients_are_letters_and_the_first_one_is_the_default() {
 
 #[test]
 fn quoted_words_are_never_keywords() {
-    let kind = parse_statements(r#"put "via" "as" via infra1 as A"#)
-        .pop()
-        .unwrap();
+    let parse = |line: &str| parse_statements(line).pop().unwrap();
     let expected = StatementKind::Request {
         request: Request::put("via", "as"),
         via: Target::Member(NodeId(1)),
         client: ClientId(0),
     };
-    assert_eq!(kind, expected);
+    assert_eq!(parse(r#"put "via" "as" via infra1 as A"#), expected);
     // Without quotes, the position of a word decides what it means.
-    assert_eq!(
-        parse_statements("put via as via infra1").pop().unwrap(),
-        expected
-    );
+    assert_eq!(parse("put via as via infra1"), expected);
     parse_errors("start 3 members\n\"crash\" infra1");
     parse_errors("start 3 members\ncrash \"infra1\"");
 }
@@ -143,7 +135,7 @@ fn request_size_limit_is_exact() {
     let errors = parse_errors(&put(MAX_REQUEST_BYTES));
     assert_eq!(errors.errors[0].message, "etcdserver: request is too large");
     let shown = errors.render("story");
-    assert!(shown.len() < 1_000, "the line is not shown whole");
+    assert!(shown.len() < 1_000, "the long line should be truncated");
 }
 
 #[test]
@@ -161,11 +153,8 @@ fn many_errors_are_counted_and_the_first_are_shown() {
     let bad = format!("start 1 member\n{}", "crahs\n".repeat(50));
     let errors = parse_errors(&bad);
     assert_eq!(errors.errors.len(), 50);
-    assert!(
-        errors
-            .render("x")
-            .ends_with("… and 30 more lines with errors")
-    );
+    let rendered = errors.render("x");
+    assert!(rendered.ends_with("… and 30 more lines with errors"));
 }
 
 #[test]
@@ -183,7 +172,7 @@ fn proptest_config() -> ProptestConfig {
     }
 }
 
-/// Any text is parsed or refused. Each error can be rendered, and lies within its line.
+/// Asserts that `text` either parses, or gives errors that can be rendered and lie within their lines.
 fn assert_parses_or_errors(text: &str) {
     let Err(errors) = Script::parse(text) else {
         return;
@@ -193,12 +182,15 @@ fn assert_parses_or_errors(text: &str) {
     for error in &errors.errors {
         let line = text.lines().nth(error.place.line - 1).unwrap_or_default();
         assert!(error.source.is_empty() || error.source == line);
-        // The end of a line is the place behind it.
+        // An error at the end of a line points past its last character.
         assert!(error.place.column <= line.chars().count() + 2, "{error:?}");
         assert!(error.place.length >= 1);
     }
     let lines: Vec<usize> = errors.errors.iter().map(|error| error.place.line).collect();
-    assert!(lines.is_sorted_by(|a, b| a < b), "one error for each line");
+    assert!(
+        lines.is_sorted_by(|a, b| a < b),
+        "at most one error per line"
+    );
 }
 
 const FUZZ_WORDS: &str = "start members seed with put get delete via local as crash restart cut heal \

@@ -1,15 +1,15 @@
-//! Every story in `tests/scripts` is played by `quorum-headless`, and every bad one in
-//! `tests/scripts/bad` is refused with the message that stands beside it.
+//! Runs the scripts in `tests/scripts` with `quorum-headless`. Each script in `tests/scripts/bad` must fail with the
+//! message in the `.said` file next to it.
 //!
-//! To update the expected messages after a change that you can explain:
-//! `UPDATE_GOLDEN=1 cargo test --test runs scripts::`.
+//! To update the expected messages after an intended change: `UPDATE_GOLDEN=1 cargo test --test runs scripts::`.
 
 use crate::support::files;
 use quorum::script::{Runner, Script, Verdict};
+use std::io::Write;
 use std::path::Path;
-use std::process::{Command, Output};
+use std::process::{Command, Output, Stdio};
 
-/// Runs the program in the folder of the script, so that messages name the file alone.
+/// Runs `quorum-headless run` in the script's folder, so that messages contain only the file name.
 fn run_headless(script: &Path, options: &[&str]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_quorum-headless"))
         .arg("run")
@@ -21,7 +21,7 @@ fn run_headless(script: &Path, options: &[&str]) -> Output {
 }
 
 fn decode_utf8(bytes: &[u8]) -> String {
-    String::from_utf8(bytes.to_vec()).expect("the program writes UTF-8")
+    String::from_utf8(bytes.to_vec()).expect("the output is UTF-8")
 }
 
 #[test]
@@ -36,12 +36,11 @@ fn every_script_passes_deterministically() {
     }
 }
 
-/// Runs each bad script and compares what the program complains about with the file beside it.
 #[test]
 fn every_bad_script_is_refused_with_its_message() {
     for path in files::list("scripts/bad", &["quorum"]) {
         let output = run_headless(&path, &["--quiet"]);
-        let status = output.status.code().expect("the program ends by itself");
+        let status = output.status.code().expect("not killed by a signal");
         let actual = format!("exit status {status}\n{}", decode_utf8(&output.stderr));
         files::compare(&path.with_extension("said"), &actual);
     }
@@ -49,18 +48,15 @@ fn every_bad_script_is_refused_with_its_message() {
 
 #[test]
 fn standard_input_is_read_for_a_hyphen() {
-    use std::io::Write;
-    use std::process::Stdio;
     let mut child = Command::new(env!("CARGO_BIN_EXE_quorum-headless"))
         .args(["run", "-", "--json"])
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .spawn()
         .expect("quorum-headless can be started");
-    let mut input = child.stdin.take().expect("its input is ours");
-    input
-        .write_all(b"start 1 member\nwait until leader\n")
-        .unwrap();
+    let mut input = child.stdin.take().expect("stdin is piped");
+    let script = b"start 1 member\nwait until leader\n";
+    input.write_all(script).unwrap();
     drop(input);
     let output = child.wait_with_output().unwrap();
     assert!(output.status.success());
@@ -81,14 +77,13 @@ fn missing_file_error_names_the_file() {
     );
 }
 
-/// Pages of the manual have a story, which has to pass like any other.
 #[test]
 fn example_scripts_in_the_manual_pass() {
     for page in [
         include_str!("../../docs/script.md"),
         include_str!("../../docs/shop.md"),
     ] {
-        let script = page.split("```\n").nth(1).expect("it has a story");
+        let script = page.split("```\n").nth(1).expect("the page has a script");
         run_script(script).unwrap();
     }
 }
@@ -102,12 +97,12 @@ fn run_script(script: &str) -> Result<(), String> {
     }
 }
 
-/// Every way to cut 3 to 7 members into two groups: a side with a majority continues, any other side makes no progress,
-/// and in the end all members agree.
+/// In every two-way partition of 3 to 7 members, only a majority side stays available, and all members converge once
+/// the partition heals.
 #[test]
 fn every_two_way_partition_is_safe_and_heals() {
     for members in 3..=7_u32 {
-        // Every set of members that holds the first one and is not everybody: one side.
+        // `side` is a bit mask of members that includes the first one but not all.
         for side in (1..(1_u32 << members) - 1).filter(|side| side & 1 == 1) {
             let script = partition_script(members, side);
             if let Err(failure) = run_script(&script) {

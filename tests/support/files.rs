@@ -1,13 +1,13 @@
-//! The files in `tests/`: the input of runs, and the expected results. `UPDATE_GOLDEN=1` updates the results; use it
-//! only if you can say why they have changed.
+//! Helpers for the fixtures and golden files in `tests/`. `UPDATE_GOLDEN=1` rewrites the golden files; use it only if
+//! you can explain the change.
 
 use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The path of a file in `tests/`.
+/// Returns the path of `name` in the workspace's `tests/` folder.
 pub fn path(name: &str) -> PathBuf {
-    // The tests of the crates use this, too.
+    // Tests of the member crates include this module too, so search upwards for the workspace root.
     let mut folders = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors();
     let root = folders.find(|folder| folder.join("Cargo.lock").is_file());
     root.expect("the lock file is at the root")
@@ -15,17 +15,17 @@ pub fn path(name: &str) -> PathBuf {
         .join(name)
 }
 
-/// The files of a folder of `tests/` with one of these endings, in the order of their names.
+/// Returns the sorted paths of the files in `tests/<folder>` that have one of `extensions`. Panics if there are none.
 pub fn list(folder: &str, extensions: &[&str]) -> Vec<PathBuf> {
     let folder = path(folder);
     let files =
         fs::read_dir(&folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
     let mut files: Vec<PathBuf> = files
-        .map(|file| file.expect("it can be listed").path())
+        .map(|file| file.expect("the folder is readable").path())
         .filter(|path| {
             extensions
                 .iter()
-                .any(|end| path.extension().is_some_and(|ext| ext == *end))
+                .any(|ext| path.extension() == Some(ext.as_ref()))
         })
         .collect();
     files.sort();
@@ -38,17 +38,17 @@ pub fn read(path: impl AsRef<Path>) -> String {
     fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-/// The name of a file without its extension.
 pub fn stem(path: &Path) -> &str {
-    let stem = path.file_stem().expect("it is a file");
-    stem.to_str().expect("it is called in UTF-8")
+    let stem = path.file_stem().expect("the path has a file name");
+    stem.to_str().expect("the file name is UTF-8")
 }
 
-/// Compares a result with the expected one in a file. A missing file counts as empty.
+/// Asserts that `actual` equals the golden file at `path`, or rewrites the file if `UPDATE_GOLDEN` is set. A missing
+/// file counts as empty.
 #[track_caller]
 pub fn compare(path: &Path, actual: &str) {
     if std::env::var_os("UPDATE_GOLDEN").is_some() {
-        fs::write(path, actual).expect("it can be written");
+        fs::write(path, actual).expect("the golden file is writable");
     } else if let Some(difference) = diff(&fs::read_to_string(path).unwrap_or_default(), actual) {
         panic!(
             "{}:\n{difference}If you meant to change this, run the test again with UPDATE_GOLDEN=1.",
@@ -57,7 +57,7 @@ pub fn compare(path: &Path, actual: &str) {
     }
 }
 
-/// The first lines that differ.
+/// Returns an excerpt around the first differing line, or `None` if the texts are equal.
 pub fn diff(expected: &str, actual: &str) -> Option<String> {
     if expected == actual {
         return None;
@@ -65,11 +65,8 @@ pub fn diff(expected: &str, actual: &str) -> Option<String> {
     let mut text = String::new();
     let expected: Vec<&str> = expected.split('\n').collect();
     let actual: Vec<&str> = actual.split('\n').collect();
-    let same = expected
-        .iter()
-        .zip(&actual)
-        .take_while(|(a, b)| a == b)
-        .count();
+    let pairs = expected.iter().zip(&actual);
+    let same = pairs.take_while(|(a, b)| a == b).count();
     let from = same.saturating_sub(3);
     for line in &expected[from..same] {
         let _ = writeln!(text, "    {line}");

@@ -1,10 +1,11 @@
-//! The paths that a Rust file names, and where in the crate they lead.
+//! Finds the crate-internal paths in a Rust source file and resolves them relative to the crate root.
 
 use proc_macro2::{TokenStream, TokenTree};
 use std::collections::BTreeSet;
 use syn::visit::{self, Visit};
 
-/// All paths in a file that lead out of its own modules. `modules`: the module of the file, from the root of the crate.
+/// Returns every path in the source `text` that starts with `crate`, `quorum`, `self` or `super`. `modules` is the
+/// file's module path, and `name` identifies the file in a parse error.
 pub fn collect(name: &str, modules: &[String], text: &str) -> BTreeSet<Import> {
     let file = syn::parse_file(text).unwrap_or_else(|error| panic!("{name}: {error}"));
     let mut visitor = ImportVisitor {
@@ -15,7 +16,7 @@ pub fn collect(name: &str, modules: &[String], text: &str) -> BTreeSet<Import> {
     visitor.imports
 }
 
-/// The paths that a `use` names, each with the name that it gets.
+/// Returns each path in a `use` tree, with the name that it is imported as.
 pub fn flatten_use_tree(tree: &syn::UseTree) -> Vec<(Vec<String>, String)> {
     fn walk(tree: &syn::UseTree, prefix: &[String], out: &mut Vec<(Vec<String>, String)>) {
         let with = |ident: &syn::Ident| {
@@ -46,28 +47,28 @@ pub fn flatten_use_tree(tree: &syn::UseTree) -> Vec<(Vec<String>, String)> {
     out
 }
 
-/// Where a path leads.
+/// A path's target, resolved relative to the crate root.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub enum ImportTarget {
-    /// To something below the root: all names from there.
+    /// An item inside the crate, with its full path from the root.
     BelowRoot(Vec<String>),
-    /// To the root itself.
+    /// The crate root itself.
     Root,
-    /// Further up than the root.
+    /// A path with more `super` segments than there are parent modules.
     AboveRoot,
 }
 
-/// A path that leads out of its own module.
+/// A crate-internal path in a source file, with its resolved target.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub struct Import {
-    /// The path as it is written.
+    /// Segments of the path as written in the source.
     pub segments: Vec<String>,
     pub target: ImportTarget,
 }
 
-/// Collects all paths that leave the module in which they stand.
+/// Syntax tree visitor that collects crate-internal paths.
 struct ImportVisitor {
-    /// The present module, inline ones included.
+    /// Path of the module being visited, including inline modules.
     current_module: Vec<String>,
     imports: BTreeSet<Import>,
 }
@@ -135,7 +136,7 @@ impl<'ast> Visit<'ast> for ImportVisitor {
     /// `pub(super)` and `pub(in …)` import nothing.
     fn visit_visibility(&mut self, _: &'ast syn::Visibility) {}
 
-    /// The input of a macro is not parsed, but its words still show the paths.
+    /// Scans a macro's tokens for paths, since `syn` does not parse macro input.
     fn visit_macro(&mut self, mac: &'ast syn::Macro) {
         let mut words = Vec::new();
         flatten_tokens(mac.tokens.clone(), &mut words);
@@ -161,7 +162,7 @@ impl<'ast> Visit<'ast> for ImportVisitor {
     }
 }
 
-/// The identifiers and punctuation marks of a macro's input. Groups begin with a mark of their own.
+/// Appends a macro input's tokens to `words` as strings. A group starts with `(`, and a literal becomes `literal`.
 fn flatten_tokens(tokens: TokenStream, words: &mut Vec<String>) {
     for token in tokens {
         match token {

@@ -1,10 +1,8 @@
-//! The scripts of `tests/scripts` with the hashes that their traces must have, natively and in a
-//! browser alike.
+//! The scripts in `tests/scripts` and their golden trace hashes, embedded so that browser tests can use them too.
 
 use quorum_script::{Runner, Script, Verdict};
 use quorum_timeline::Session;
 
-/// A script and its name.
 pub struct ScriptFixture {
     pub name: &'static str,
     pub text: &'static str,
@@ -19,7 +17,7 @@ macro_rules! scripts {
     };
 }
 
-/// All scripts, in the order of their names.
+/// Returns all scripts in `tests/scripts`, sorted by name.
 pub fn scripts() -> impl IntoIterator<Item = ScriptFixture> {
     scripts! {
         "crash-of-a-follower"
@@ -54,10 +52,10 @@ pub fn scripts() -> impl IntoIterator<Item = ScriptFixture> {
     }
 }
 
-/// The file with the hashes: a name and a hash in each line.
+/// Golden trace hashes: one script name and hexadecimal hash per line.
 const GOLDEN_HASHES: &str = include_str!("../scripts/hashes.txt");
 
-/// The hash that a script's trace must have.
+/// Returns the golden trace hash of the script `name`, or `None` if it has none.
 pub fn expected_hash(name: &str) -> Option<u64> {
     let line = GOLDEN_HASHES
         .lines()
@@ -65,10 +63,10 @@ pub fn expected_hash(name: &str) -> Option<u64> {
     u64::from_str_radix(line, 16).ok()
 }
 
-/// Plays a script to its end.
+/// Runs a script to its end. `seed` overrides the script's own seed.
 pub fn play(script: &ScriptFixture, seed: Option<u64>) -> (Session, Verdict) {
-    let script = Script::parse(script.text).expect("a script can be read");
-    let mut session = script.session(seed).expect("its options make sense");
+    let script = Script::parse(script.text).expect("the script parses");
+    let mut session = script.session(seed).expect("the options are valid");
     let verdict = Runner::new(script).run(&mut session);
     (session, verdict)
 }

@@ -1,6 +1,6 @@
-//! Helpers for tests with runs: they start a run, act in it, and look at the results.
+//! Test helpers that start a simulation session, perform actions in it, and inspect the results.
 //!
-//! By default client A sends the requests, and the key is `name`.
+//! By default, client A sends the requests and the key is `name`.
 
 use quorum_cluster::{Action, ClientId, Member, OperationId, Outcome, Program, WorldOptions};
 use quorum_kv::Request;
@@ -11,19 +11,19 @@ use quorum_timeline::Session;
 pub const MS: u64 = 1_000;
 pub const SECOND: u64 = 1_000_000;
 
-/// A run at its start.
+/// Returns a new session with default options, at time zero.
 pub fn session(members: usize, seed: u64) -> Session {
-    Session::new(WorldOptions::with_members(members), seed).expect("the options make sense")
+    Session::new(WorldOptions::with_members(members), seed).expect("the options are valid")
 }
 
-/// The same with a rule of Raft switched off.
+/// Returns a new session with one Raft rule disabled.
 pub fn session_without(rule: Rule, members: usize, seed: u64) -> Session {
     let mut options = WorldOptions::with_members(members);
     options.raft.rules = Rules::all().without(rule);
-    Session::new(options, seed).expect("the options make sense")
+    Session::new(options, seed).expect("the options are valid")
 }
 
-/// A run after its first second, in which somebody was elected.
+/// Returns a session advanced by one second. Panics if no leader has been elected by then.
 pub fn cluster(members: usize, seed: u64) -> Session {
     let mut session = session(members, seed);
     session.advance(SECOND);
@@ -33,35 +33,28 @@ pub fn cluster(members: usize, seed: u64) -> Session {
 
 #[track_caller]
 pub fn act(session: &mut Session, action: Action) {
-    session.act(action).expect("it is possible");
+    session.act(action).expect("the action is possible");
 }
 
-/// Lets a client run a program.
+/// Starts `program` as a process of `client`.
 #[track_caller]
 pub fn run(session: &mut Session, client: ClientId, program: Program) {
-    let program = Box::new(program);
-    let typed = String::new();
-    act(
-        session,
-        Action::Run {
-            client,
-            program,
-            typed,
-        },
-    );
+    let action = Action::Run {
+        client,
+        program: Box::new(program),
+        typed: String::new(),
+    };
+    act(session, action);
 }
 
 #[track_caller]
 pub fn request(session: &mut Session, member: NodeId, request: Request) -> OperationId {
-    let client = ClientId(0);
-    act(
-        session,
-        Action::Request {
-            client,
-            member,
-            request,
-        },
-    );
+    let action = Action::Request {
+        client: ClientId(0),
+        member,
+        request,
+    };
+    act(session, action);
     OperationId(session.operations().len() as u64)
 }
 
@@ -75,7 +68,7 @@ pub fn get(session: &mut Session, member: NodeId, serializable: bool) -> Operati
     request(session, member, Request::get("name", serializable))
 }
 
-/// How an operation ended, if it has.
+/// Returns a client operation's outcome, or `None` while it is pending.
 pub fn outcome(session: &Session, id: OperationId) -> Option<Outcome> {
     let returned = &session.operations()[id.0 as usize - 1].returned;
     returned.as_ref().map(|(_, outcome)| outcome.clone())
@@ -90,17 +83,17 @@ pub fn leader(session: &Session) -> NodeId {
     session.world().leader().expect("there is a leader").id()
 }
 
-/// The members that do not lead, in order.
+/// Returns the IDs of all members except the leader, in order.
 pub fn followers(session: &Session) -> Vec<NodeId> {
     others(session, &[leader(session)])
 }
 
-/// All members but these, in order.
+/// Returns the IDs of all members except those in `not`, in order.
 pub fn others(session: &Session, not: &[NodeId]) -> Vec<NodeId> {
     let ids = session.world().members().map(Member::id);
     ids.filter(|id| !not.contains(id)).collect()
 }
 
 pub fn member(session: &Session, id: NodeId) -> &Member {
-    session.world().member(id).expect("there is such a member")
+    session.world().member(id).expect("the member exists")
 }

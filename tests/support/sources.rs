@@ -1,37 +1,34 @@
-//! The project's own source, for the tests that read it.
+//! Reads the project's own source files, for tests that lint them.
 
 use std::path::{Path, PathBuf};
 
-/// The folder of the project.
 pub fn project_root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
-/// A file of the project, by its path in it.
+/// Reads a file, given its path relative to the project root.
 pub fn read(file: impl AsRef<Path>) -> String {
     let path = project_root().join(file);
     std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-/// The Rust files below a folder of the project: their paths in the project, in order, and what is in them.
+/// Returns the project-relative path and contents of every Rust file under `folder`, sorted by path.
 pub fn rust_files(folder: &str) -> Vec<(PathBuf, String)> {
     files_with_extension(folder, "rs")
 }
 
-/// The files below a folder whose names end so, such as `md`.
+/// Returns the project-relative path and contents of every file under `folder` with `extension`, sorted by path.
 pub fn files_with_extension(folder: &str, extension: &str) -> Vec<(PathBuf, String)> {
     let mut paths = Vec::new();
     let mut folders = vec![project_root().join(folder)];
     while let Some(folder) = folders.pop() {
-        for entry in std::fs::read_dir(folder).expect("src can be listed") {
-            let path = entry.expect("src can be listed").path();
+        for entry in std::fs::read_dir(folder).expect("the folder is readable") {
+            let path = entry.expect("the folder is readable").path();
             if path.is_dir() {
                 folders.push(path);
             } else if path.extension().is_some_and(|end| end == extension) {
-                let path = path
-                    .strip_prefix(project_root())
-                    .expect("it is in the project");
-                paths.push(path.to_owned());
+                let relative = path.strip_prefix(project_root());
+                paths.push(relative.expect("the file is in the project").to_owned());
             }
         }
     }

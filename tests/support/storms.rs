@@ -1,25 +1,24 @@
-//! Chaos runs with a known fingerprint: `tests/runs/chaos.rs` plays them natively, `tests/wasm.rs` in a
-//! browser.
+//! Golden trace hashes of chaos runs, checked natively by `tests/runs/chaos.rs` and in a browser by `tests/wasm.rs`.
 
 use quorum_chaos::{Case, Profile, play};
 use quorum_cluster::TraceEvent;
 use quorum_raft::rules::Rules;
 use quorum_timeline::trace_hash;
 
-/// How many seeds are played with each size of cluster.
+/// Number of seeds to run per cluster size.
 pub const SEED_COUNT: u64 = 100;
 
-/// The numbers of members, each with the fingerprint of all its runs. They change with everything that changes what
-/// happens in a run.
+/// Golden file with one line per cluster size: the size and the combined trace hash of its chaos runs. Any change to
+/// the simulation's behaviour changes the hashes.
 pub const EXPECTED_HASHES: &str = include_str!("storms.txt");
 
-/// What [`EXPECTED_HASHES`] has to be.
+/// Runs the chaos runs and returns their hashes in the format of [`EXPECTED_HASHES`].
 pub fn trace_hashes() -> String {
     let lines = [3, 5].map(|members| format!("{members} {:016x}\n", combined_hash(members)));
     lines.concat()
 }
 
-/// The fingerprint of all runs with this many members.
+/// Runs `SEED_COUNT` chaos runs on a cluster of size `members`, and combines their trace hashes.
 fn combined_hash(members: usize) -> u64 {
     (0..SEED_COUNT).fold(0, |sum: u64, seed| {
         let case = Case {

@@ -1,11 +1,11 @@
-//! Linearizability by its definition: tries all orders.
+//! A brute-force linearizability checker that tries every order, as an oracle for the real checker.
 
 use bytes::Bytes;
 use quorum::check::linear::Operation;
-use quorum::check::spec::{Input, Output};
+use quorum::check::spec::{Input, Output, Target};
 
-/// Whether the operations on one register can be put in order: every order is tried, with every choice
-/// of unknown operations, against a register of our own.
+/// Returns whether operations on a single register are linearizable. Tries every order, with every subset of the
+/// indeterminate operations, against an independent register model.
 pub fn is_linearizable(operations: &[Operation]) -> bool {
     let all: Vec<usize> = (0..operations.len()).collect();
     try_all_orders(operations, &all, None)
@@ -18,7 +18,7 @@ fn try_all_orders(operations: &[Operation], left: &[usize], register: Option<&By
     }
     left.iter().any(|index| {
         let next = &operations[*index];
-        // Nobody may have returned before it was called.
+        // An operation can't go next if a remaining one returned before it was called.
         let returned = |other: &usize| operations[*other].returned.unwrap_or(u64::MAX);
         if left.iter().any(|other| returned(other) < next.called) {
             return false;
@@ -26,16 +26,13 @@ fn try_all_orders(operations: &[Operation], left: &[usize], register: Option<&By
         let Some(after) = apply_operation(next, register) else {
             return false;
         };
-        let rest: Vec<usize> = left
-            .iter()
-            .copied()
-            .filter(|other| other != index)
-            .collect();
+        let mut rest = left.to_vec();
+        rest.retain(|other| other != index);
         try_all_orders(operations, &rest, after)
     })
 }
 
-/// What the register holds after the operation; `None` if its answer is wrong.
+/// Returns the register's value after `operation`, or `None` if the operation's response contradicts `register`.
 fn apply_operation<'a>(
     operation: &'a Operation,
     register: Option<&'a Bytes>,
@@ -47,7 +44,6 @@ fn apply_operation<'a>(
         }
         (Input::Put { value, .. }, _) => Some(value.as_ref()),
         (Input::Txn { compare, then, .. }, Some(Output::Txn { succeeded, .. })) => {
-            use quorum::check::spec::Target;
             let is_match = match &compare[0].target {
                 Target::Value(from) => Some(from) == register,
                 _ => register.is_none(),
@@ -56,11 +52,7 @@ fn apply_operation<'a>(
                 Input::Put { value, .. } => value.as_ref(),
                 _ => None,
             };
-            match (is_match == *succeeded, succeeded) {
-                (false, _) => None,
-                (true, true) => Some(to),
-                (true, false) => Some(register),
-            }
+            (is_match == *succeeded).then_some(if *succeeded { to } else { register })
         }
         _ => None,
     }

@@ -1,24 +1,21 @@
-//! The histories in `tests/histories`: their folder is the expected verdict, and beside each history is the expected
-//! output of the program. `UPDATE_GOLDEN=1` updates that output.
+//! Golden tests of `check-history` on the files in `tests/histories`. A history's folder names the expected result, and
+//! the `.said` file next to it holds the expected output. `UPDATE_GOLDEN=1` updates those files.
 
 use crate::support::files;
 use clap::Parser;
 use quorum::headless::{Arguments, execute};
-use std::fmt::Write;
 use std::path::PathBuf;
 
-/// The exit status of the program for a history, and its output. The history comes from standard input, so that no path
-/// is in the output.
+/// Runs `check-history` and returns its exit status and output. The history is passed on standard input, so that the
+/// output contains no path.
 fn run_check_history(text: &str, options: &[&str]) -> (u8, String) {
-    let args = ["quorum-headless", "check-history", "-"]
-        .iter()
-        .chain(options);
-    let arguments = Arguments::try_parse_from(args).expect("the command line is right");
+    let args = ["quorum-headless", "check-history", "-"];
+    let arguments = Arguments::try_parse_from(args.iter().chain(options)).expect("valid arguments");
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let status = execute(&arguments, &mut text.as_bytes(), &mut out, &mut err);
-    let status = status.expect("memory can be written");
+    let status = status.expect("writing to a Vec succeeds");
     out.extend(err);
-    (status, String::from_utf8(out).expect("it speaks in UTF-8"))
+    (status, String::from_utf8(out).expect("the output is UTF-8"))
 }
 
 fn history_files(folder: &str) -> Vec<PathBuf> {
@@ -84,20 +81,28 @@ fn exhausted_budget_is_reported_as_unknown() {
     );
 }
 
-/// What a client waits for: the value that it writes, if it writes one; and what it finds, once that has taken place.
-type PendingOperation = (Option<u64>, Option<Option<u64>>);
-
-/// Clients that are always busy on a register which takes each operation at once, in the middle of its time.
-fn concurrent_history(clients: u64, operations: u64) -> String {
-    let mut text = String::new();
-    let mut state = 7u64;
-    let mut random = |below: u64| {
+/// Returns a linear congruential generator that yields a number below its argument on each call.
+fn seeded_random(mut state: u64) -> impl FnMut(u64) -> u64 {
+    move |below| {
         state = state
             .wrapping_mul(6_364_136_223_846_793_005)
             .wrapping_add(1_442_695_040_888_963_407);
         (state >> 33) % below
-    };
-    let to_edn = |value: Option<u64>| value.map_or("nil".to_owned(), |value| value.to_string());
+    }
+}
+
+fn to_edn(value: Option<u64>) -> String {
+    value.map_or("nil".to_owned(), |value| value.to_string())
+}
+
+/// An operation in progress: the value to write (`None` for a read), and the register's value once it took effect.
+type PendingOperation = (Option<u64>, Option<Option<u64>>);
+
+/// Generates a linearizable EDN history of always-busy clients. Each operation takes effect atomically between its
+/// invocation and its completion.
+fn concurrent_history(clients: u64, operations: u64) -> String {
+    let mut text = String::new();
+    let mut random = seeded_random(7);
     let mut register = None;
     let mut pending: Vec<Option<PendingOperation>> = vec![None; clients as usize];
     let mut called = 0;
@@ -108,28 +113,20 @@ fn concurrent_history(clients: u64, operations: u64) -> String {
                 called += 1;
                 let write = (random(2) == 0).then_some(called);
                 let f = if write.is_some() { "write" } else { "read" };
-                writeln!(
-                    text,
-                    "{{:process {client}, :type :invoke, :f :{f}, :value {}}}",
-                    to_edn(write)
-                )
-                .expect("memory");
+                let value = to_edn(write);
+                text += &format!("{{:process {client}, :type :invoke, :f :{f}, :value {value}}}\n");
                 pending[client] = Some((write, None));
             }
             None => {}
-            // It takes place now, and is answered later.
+            // The operation takes effect now and completes later.
             Some((write, found @ None)) => {
                 register = write.or(register);
                 *found = Some(register);
             }
             Some((write, Some(found))) => {
                 let f = if write.is_some() { "write" } else { "read" };
-                writeln!(
-                    text,
-                    "{{:process {client}, :type :ok, :f :{f}, :value {}}}",
-                    to_edn(*found)
-                )
-                .expect("memory");
+                let value = to_edn(*found);
+                text += &format!("{{:process {client}, :type :ok, :f :{f}, :value {value}}}\n");
                 pending[client] = None;
             }
         }
@@ -143,17 +140,11 @@ fn twenty_concurrent_clients_fit_the_default_budget() {
     assert_eq!(status, 0, "{output}");
 }
 
-/// Operations by ten clients on a register that takes each at once, in the middle of its time. One in
-/// twenty writes is never answered, and half of those happen.
+/// Generates an EDN history of ten clients on an atomic register. One in twenty operations is indeterminate, and half
+/// of the indeterminate writes take effect. `stale` appends a stale read, which breaks linearizability.
 fn long_history(operations: usize, values: u64, stale: bool) -> String {
     let mut text = String::new();
-    let mut state = 1u64;
-    let mut random = |below: u64| {
-        state = state
-            .wrapping_mul(6_364_136_223_846_793_005)
-            .wrapping_add(1_442_695_040_888_963_407);
-        (state >> 33) % below
-    };
+    let mut random = seeded_random(1);
     let (mut register, mut before) = (None, None);
     let mut open: Vec<(u64, u64, Option<u64>, String)> = Vec::new();
     let mut calls = 0;
@@ -169,12 +160,12 @@ fn long_history(operations: usize, values: u64, stale: bool) -> String {
                 1 => format!(":f :write, :value {value}"),
                 _ => format!(":f :cas, :value [{} {value}]", random(values)),
             };
-            writeln!(text, "{{:process {client}, :type :invoke, {call}}}").expect("memory");
+            text += &format!("{{:process {client}, :type :invoke, {call}}}\n");
             open.push((client, f, Some(value), call));
             calls += 1;
         } else if !open.is_empty() {
             let (client, f, value, call) = open.swap_remove(random(open.len() as u64) as usize);
-            // It takes place now. (Those that are still open take place later.)
+            // The operation takes effect now, before those that are still open.
             let lost = random(20) == 0;
             if !(lost && random(2) == 0) && f == 1 {
                 before = register;
@@ -188,14 +179,13 @@ fn long_history(operations: usize, values: u64, stale: bool) -> String {
                 before = register;
                 register = value;
             }
-            let to_edn = |value: Option<u64>| value.map_or("nil".to_owned(), |v| v.to_string());
             let end = match f {
                 _ if lost => format!(":info, {call}"),
                 0 => format!(":ok, :f :read, :value {}", to_edn(register)),
                 2 if !is_match => format!(":fail, {call}"),
                 _ => format!(":ok, {call}"),
             };
-            writeln!(text, "{{:process {client}, :type {end}}}").expect("memory");
+            text += &format!("{{:process {client}, :type {end}}}\n");
             if lost {
                 free.push(process);
                 process += 1;
@@ -205,15 +195,11 @@ fn long_history(operations: usize, values: u64, stale: bool) -> String {
         }
     }
     if stale {
-        // Two reads alone: the second sees what was there before the first.
+        // Two sequential reads, of which the second returns an older value than the first.
         for value in [register, before] {
-            let value = value.map_or("nil".to_owned(), |v| v.to_string());
+            let value = to_edn(value);
             text += "{:process 5000, :type :invoke, :f :read, :value nil}\n";
-            writeln!(
-                text,
-                "{{:process 5000, :type :ok, :f :read, :value {value}}}"
-            )
-            .expect("memory");
+            text += &format!("{{:process 5000, :type :ok, :f :read, :value {value}}}\n");
         }
     }
     text

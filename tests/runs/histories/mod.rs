@@ -1,4 +1,4 @@
-//! Judging recorded operations: `quorum-headless check-history` and the search behind it.
+//! Tests of `quorum-headless check-history` and the linearizability checker behind it.
 
 mod brute_force;
 mod files;

@@ -1,5 +1,5 @@
-//! Random histories: those of a real register are accepted, and whatever is changed in them is judged
-//! as the definition says.
+//! Property tests of the linearizability checker: it accepts histories of a real register, and agrees with brute force
+//! on mutated ones.
 
 use super::brute_force::is_linearizable;
 use bytes::Bytes;
@@ -7,7 +7,6 @@ use proptest::prelude::*;
 use quorum::check::linear::{BUDGET, Operation, Verdict, check_linearizable};
 use quorum::check::spec::{Compare, Input, ObservedRecord, Output, Relation, Reply, Span, Target};
 
-/// What a client does.
 #[derive(Clone, Copy, Debug)]
 enum RegisterOp {
     Read,
@@ -15,8 +14,7 @@ enum RegisterOp {
     Cas(Option<u8>, u8),
 }
 
-/// An operation of a simulated client: what it does, whether its answer is lost, and when it is called, takes place and
-/// returns, relative to the others.
+/// A client operation to simulate. `times` holds the relative times of its invocation, effect and completion.
 #[derive(Clone, Debug)]
 struct PlannedOp {
     op: RegisterOp,
@@ -31,11 +29,11 @@ fn arb_ops(max_len: usize) -> impl Strategy<Value = Vec<PlannedOp>> {
         (prop::option::of(0..4u8), 0..4u8).prop_map(|(from, to)| RegisterOp::Cas(from, to)),
     ];
     let plan = (op, prop::bool::weighted(0.2), any::<[u16; 3]>());
-    let plan = plan.prop_map(|(op, lost, mut times)| {
+    let plan = plan.prop_map(|(op, is_response_lost, mut times)| {
         times.sort_unstable();
         PlannedOp {
             op,
-            is_response_lost: lost,
+            is_response_lost,
             times,
         }
     });
@@ -77,26 +75,21 @@ fn read_output(register: Option<u8>) -> Output {
         value: Some(encode_value(register)),
         ..ObservedRecord::default()
     };
+    let record = register.map(|value| (Bytes::from_static(b"x"), seen(value)));
     Output::Got {
-        records: register
-            .map(|r| (Bytes::from_static(b"x"), seen(r)))
-            .into_iter()
-            .collect(),
+        records: record.into_iter().collect(),
         count: None,
     }
 }
 
-/// Lets a register serve all draws at their middle moments, and returns what clients saw.
+/// Applies each planned operation to a register at its effect time, and returns the history that the clients observe.
 fn simulate_register(plans: &[PlannedOp]) -> Vec<Operation> {
-    // All moments of all operations in one order, each with a time of its own.
+    // Sort all invocations, effects and completions, so that each gets a unique time.
     let mut events: Vec<(u16, usize, usize)> = Vec::new();
     for (client, plan) in plans.iter().enumerate() {
-        events.extend(
-            plan.times
-                .iter()
-                .enumerate()
-                .map(|(phase, at)| (*at, client, phase)),
-        );
+        for (phase, at) in plan.times.into_iter().enumerate() {
+            events.push((at, client, phase));
+        }
     }
     events.sort_unstable();
     let mut times = vec![[0u64; 3]; plans.len()];
@@ -148,7 +141,7 @@ fn simulate_register(plans: &[PlannedOp]) -> Vec<Operation> {
     history
 }
 
-/// Changes one answer.
+/// Changes one response: a read now returns `to`, and a compare-and-swap reports the opposite result.
 fn mutate_response(history: &mut [Operation], index: usize, to: Option<u8>) {
     let index = index % history.len();
     match &mut history[index].reply.output {
@@ -181,7 +174,7 @@ proptest! {
         let verdict = check_linearizable(&history, BUDGET);
         prop_assert_eq!(verdict == Verdict::Linearizable, is_linearizable(&history));
         if let Verdict::NotLinearizable(contradiction) = verdict {
-            // The reported operations contradict each other even if nothing is known of the others.
+            // The reported operations must contradict each other even if all others are indeterminate.
             let core: Vec<Operation> = history
                 .iter()
                 .flat_map(|operation| {
