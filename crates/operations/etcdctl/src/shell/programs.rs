@@ -168,7 +168,7 @@ pub(super) fn xargs_commands(
         && option.starts_with('-')
     {
         rest = after;
-        let (name, attached) = option.split_at(option.len().min(2));
+        let (name, attached) = option.split_at_checked(2).unwrap_or((option, ""));
         if matches!(&option[..], "-r" | "--no-run-if-empty") {
             skip_empty = true;
             continue;

@@ -309,3 +309,9 @@ fn reopened_shell_keeps_history_and_files_but_not_variables() {
     assert_eq!(printed, "a\nb\n");
     assert_eq!(shell.history()[0], "export A=1");
 }
+
+#[test]
+fn xargs_rejects_a_non_ascii_option() {
+    let error = super::programs::xargs_commands(&["-ü".to_owned()], "a").unwrap_err();
+    assert_eq!(error, "xargs: this console does not support -ü");
+}
