@@ -1,5 +1,5 @@
-//! Checks the import rules that the compiler does not: the modules of a crate have no import cycles, and `src/ui`
-//! imports only what the table of layers in `ARCHITECTURE.md` allows.
+//! Checks the rules that the compiler does not: the modules of a crate have no import cycles, `src/ui` imports only
+//! what the table of layers in `ARCHITECTURE.md` allows, and exported type names are specific.
 
 mod support {
     pub mod imports;
@@ -142,6 +142,40 @@ fn files_do_not_import_from_the_root_of_their_crate() {
     }
     let list = found.join("\n");
     assert!(found.is_empty(), "name the defining module:\n{list}\n");
+}
+
+/// Deprecated aliases don't count, and neither do the `Message` and `State` that every tool has.
+#[test]
+fn no_exported_type_name_has_more_than_two_meanings() {
+    let mut definitions: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for (path, text) in ["src", "crates"].into_iter().flat_map(sources::rust_files) {
+        if path.ends_with("deprecated.rs") {
+            continue;
+        }
+        for line in text.lines() {
+            let words: Vec<&str> = line.split([' ', '<', '(', ';', ':']).collect();
+            // An enum inside `enum_table!` is indented, and the macro adds the `pub`.
+            let (["pub", "struct" | "enum" | "trait" | "type", name, ..]
+            | ["", "", "", "", "enum", name, ..]) = words[..]
+            else {
+                continue;
+            };
+            let name = name.trim_end_matches(',');
+            if !(path.starts_with("src/ui") && matches!(name, "Message" | "State")) {
+                let files = definitions.entry(name.to_owned()).or_default();
+                files.push(path.display().to_string());
+            }
+        }
+    }
+    assert!(definitions.contains_key("WorkerPool"));
+    definitions.retain(|_, files| files.len() > 2);
+    assert!(definitions.is_empty(), "{definitions:#?}");
+}
+
+#[test]
+fn view_depends_on_neither_lessons_nor_log_analysis() {
+    let manifest = sources::read("crates/presentation/view/Cargo.toml");
+    assert!(!manifest.contains("quorum-lesson") && !manifest.contains("quorum-incident"));
 }
 
 /// Removes each file's `tests` module, which is exempt from the import rules.
