@@ -3,13 +3,13 @@
 #![cfg(target_arch = "wasm32")]
 
 mod support {
+    pub mod chaos_hashes;
     pub mod scripts;
-    pub mod storms;
 }
 
 use quorum::script::Verdict;
+use support::chaos_hashes;
 use support::scripts::{expected_hash, play, scripts};
-use support::storms;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// Installs a panic hook that prints a failing test's message to the browser console.
@@ -39,5 +39,5 @@ pub fn script_trace_hashes_match_native() {
 /// Uses the same golden hashes as `tests/runs/chaos.rs`.
 #[wasm_bindgen]
 pub fn chaos_trace_hashes_match_native() {
-    assert_eq!(storms::trace_hashes(), storms::EXPECTED_HASHES);
+    assert_eq!(chaos_hashes::trace_hashes(), chaos_hashes::EXPECTED_HASHES);
 }

@@ -1,9 +1,9 @@
 //! Randomized runs on the native target: no fault profile causes a violation, and trace hashes match the browser's.
 //! Also holds regression tests for bugs that such runs found.
 
+use crate::support::chaos_hashes::trace_hashes;
 use crate::support::files;
 use crate::support::sessions::{SECOND, act, cluster, leader, member, others, outcome, put, run};
-use crate::support::storms::trace_hashes;
 use clap::Parser;
 use quorum::chaos::{Case, FaultSchedule, Profile, TimedAction, play, replay};
 use quorum::cluster::{
@@ -19,7 +19,7 @@ use quorum::timeline::Saved;
 
 #[test]
 fn chaos_trace_hashes_match_golden_file() {
-    files::compare(&files::path("support/storms.txt"), &trace_hashes());
+    files::compare(&files::path("support/chaos_hashes.txt"), &trace_hashes());
 }
 
 #[test]

@@ -16,8 +16,8 @@ mod scripts;
 #[path = "../support"]
 #[allow(dead_code, reason = "each test binary uses some of the helpers")]
 mod support {
+    pub mod chaos_hashes;
     pub mod files;
     pub mod scripts;
     pub mod sessions;
-    pub mod storms;
 }

@@ -10,7 +10,7 @@ pub const SEED_COUNT: u64 = 100;
 
 /// Golden file with one line per cluster size: the size and the combined trace hash of its chaos runs. Any change to
 /// the simulation's behaviour changes the hashes.
-pub const EXPECTED_HASHES: &str = include_str!("storms.txt");
+pub const EXPECTED_HASHES: &str = include_str!("chaos_hashes.txt");
 
 /// Runs the chaos runs and returns their hashes in the format of [`EXPECTED_HASHES`].
 pub fn trace_hashes() -> String {
