@@ -25,7 +25,6 @@ pub(super) struct CheckHistoryOptions {
     budget: u64,
 }
 
-/// How a history is written.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
 enum HistoryFormat {
     /// One JSON object per line (see docs/history.md)

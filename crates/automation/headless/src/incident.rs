@@ -24,7 +24,6 @@ Exit status:
   0  the logs were read
   2  the logs could not be read, or contain no etcd log lines";
 
-/// What `incident` is told.
 #[derive(clap::Args, Debug)]
 pub(super) struct IncidentOptions {
     /// Log files, or `-` for standard input
@@ -38,7 +37,6 @@ pub(super) struct IncidentOptions {
     report: Option<ReportFormat>,
 }
 
-/// The form of a report.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
 enum ReportFormat {
     Markdown,

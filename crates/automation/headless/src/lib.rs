@@ -74,7 +74,7 @@ enum CliCommand {
     Etcdctl(etcdctl::EtcdctlOptions),
 }
 
-/// How much of the trace is printed.
+/// Verbosity of the printed trace.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, ValueEnum)]
 enum TraceLevel {
     /// Only the result
