@@ -1,4 +1,5 @@
-//! Which messages only say "I am alive". In a cluster with a shop most do, so the stage draws them quietly.
+//! Detects keepalive traffic, such as heartbeats and Kubernetes Lease renewals. Most messages in the Kubernetes demo
+//! are keepalives, so the stage (cluster diagram) de-emphasizes them.
 
 use crate::members::log_entry;
 use quorum_cluster::kubernetes::is_lease_key;
@@ -14,9 +15,8 @@ pub(crate) fn is_keepalive(world: &World, ends: (Address, Address), packet: &Pac
         _ if !involves_component(ends) => false,
         Packet::Request { call, .. } => {
             let write = call.request().filter(|request| request.is_write());
-            write
-                .and_then(|write| write.key())
-                .is_none_or(|key| is_lease_key(key))
+            let key = write.and_then(|write| write.key());
+            key.is_none_or(|key| is_lease_key(key))
         }
         Packet::Streamed { answer, .. } => match &answer.body {
             CallResponseBody::Watch(part) => {
@@ -28,25 +28,22 @@ pub(crate) fn is_keepalive(world: &World, ends: (Address, Address), packet: &Pac
     }
 }
 
-/// Whether a message comes from a worker or the controllers, or goes there.
+/// Returns whether a message's sender or receiver is a Kubernetes worker node or the controllers.
 pub(crate) fn involves_component((from, to): (Address, Address)) -> bool {
     let is_kube = |end: Address| matches!(end, Address::Client(id) if id.is_kube_component());
     is_kube(from) || is_kube(to)
 }
 
 fn is_raft_keepalive(world: &World, sender: NodeId, message: &Message) -> bool {
-    let is_lease_at = |index: Index| {
-        let entry = world
-            .member(sender)
-            .and_then(|member| log_entry(member, index));
-        entry.is_some_and(is_lease_renewal)
-    };
+    let entry_at = |index: Index| log_entry(world.member(sender)?, index);
     match message {
         Message::Heartbeat { .. } | Message::HeartbeatResponse { .. } => true,
         Message::AppendRequest { entries, .. } | Message::Propose { entries } => {
             entries.iter().all(is_lease_renewal)
         }
-        Message::AppendAccepted { match_index } => is_lease_at(*match_index),
+        Message::AppendAccepted { match_index } => {
+            entry_at(*match_index).is_some_and(is_lease_renewal)
+        }
         _ => false,
     }
 }

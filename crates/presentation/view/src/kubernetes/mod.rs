@@ -1,4 +1,4 @@
-//! The shop above the ring: its workers, the API server as a border, and the two that ask from below.
+//! The view model of the Kubernetes demo: worker nodes, the API server, kubectl and the controllers.
 
 mod keepalive;
 mod status_line;
@@ -8,39 +8,46 @@ pub(crate) use status_line::status_text;
 
 use crate::client::RESPONSE_VISIBLE_US;
 use quorum_cluster::kubernetes::{Controllers, KubernetesStatus, Timings, Worker};
-use quorum_cluster::{Action, ActionError, ClientError, ClientId, Operation, Outcome, World};
+use quorum_cluster::{
+    Action, ActionError, ClientError, ClientId, Member, Operation, Outcome, World,
+};
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
 use quorum_words::{Key, key, tr};
 
-/// Everything that is drawn of a shop.
+/// The view model of the Kubernetes demo, which is drawn above the etcd members.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct KubernetesView {
     pub workers: Vec<Worker>,
-    /// What stands on the border.
+    /// The API server's status, shown on the bar between the worker nodes and the etcd members.
     pub api_server: ComponentStatus,
-    /// What stands on the two cards, below their names.
+    /// The status shown on kubectl's card.
     pub kubectl: ComponentStatus,
     pub controllers: ComponentStatus,
 }
 
-/// How something is, in a few words.
+/// A short status text for a Kubernetes component, with the health that determines its colour.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ComponentStatus {
     pub text: String,
+    #[doc(alias = "health")]
     pub tone: ComponentHealth,
 }
 
+/// The health of a Kubernetes component in the demo.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ComponentHealth {
+    /// The component is working normally.
+    #[doc(alias = "Healthy")]
     Well,
-    /// It waits for etcd.
+    /// The component is blocked, waiting for etcd.
+    #[doc(alias = "Waiting")]
     Waits,
     Failed,
 }
 
 impl ComponentHealth {
-    /// Its name in the style sheet.
+    /// Returns the value of the `data-tone` attribute, by which the style sheet picks a colour.
     pub fn name(self) -> &'static str {
         match self {
             ComponentHealth::Well => "well",
@@ -57,11 +64,11 @@ impl ComponentHealth {
     }
 }
 
-/// Opens a shop in a session that has just begun, and goes on until its customers are served. Nobody has to wait for that
-/// then, and whoever wants to see it can go back.
+/// Starts the Kubernetes demo in a new session, and runs the simulation until all Pods are serving. The user doesn't
+/// have to wait for the startup, but can rewind to watch it.
 ///
 /// # Errors
-/// The session has a shop already.
+/// Fails if the session already has a Kubernetes demo.
 pub fn start_demo(session: &mut Session) -> Result<(), ActionError> {
     const PODS: u8 = 6;
     const MAX_STEPS: u64 = 20_000;
@@ -70,10 +77,9 @@ pub fn start_demo(session: &mut Session) -> Result<(), ActionError> {
         pods: PODS,
     })?;
     let is_ready = |kube: KubernetesStatus| kube.serving_pods() == usize::from(PODS);
-    // With some options it never is.
-    let deadline = session
-        .now()
-        .after(Timings::from_options(session.options()).replaced_us);
+    // With some options the Pods never become ready.
+    let timings = Timings::from_options(session.options());
+    let deadline = session.now().after(timings.replaced_us);
     while !session.world().kubernetes_status().is_some_and(is_ready)
         && session.now() < deadline
         && session.steps() < MAX_STEPS
@@ -83,7 +89,7 @@ pub fn start_demo(session: &mut Session) -> Result<(), ActionError> {
     Ok(())
 }
 
-/// The shop at the playhead, if there is one.
+/// Returns the view of the Kubernetes demo at the playhead, or `None` if the session has no demo.
 pub fn kubernetes_view(session: &Session) -> Option<KubernetesView> {
     let kube = session.world().kubernetes_status()?;
     Some(KubernetesView {
@@ -95,11 +101,9 @@ pub fn kubernetes_view(session: &Session) -> Option<KubernetesView> {
 }
 
 fn api_server_status(world: &World, kube: &KubernetesStatus) -> ComponentStatus {
-    if world
-        .visible_members()
-        .all(|member| member.server().is_none())
-    {
-        // Each control-plane machine has one.
+    let is_down = |member: &Member| member.server().is_none();
+    if world.visible_members().all(is_down) {
+        // Each control plane node runs an API server alongside its etcd member.
         ComponentHealth::Waits.status(key!("shop.api-server-down"))
     } else if kube.controllers == Controllers::AreRefused {
         ComponentHealth::Waits.status(key!("shop.api-server-refused"))
@@ -141,12 +145,12 @@ fn kubectl_status(session: &Session) -> ComponentStatus {
     }
 }
 
-/// The request of kubectl, while it waits and shortly after it has ended.
+/// Returns kubectl's latest request, if it is pending or has just completed.
 fn kubectl_operation(session: &Session) -> Option<&Operation> {
     visible_operations(session).find(|operation| operation.client == ClientId::KUBECTL)
 }
 
-/// The requests that wait or have just ended, latest first.
+/// Returns the client requests that are pending or have just completed, newest first.
 fn visible_operations(session: &Session) -> impl Iterator<Item = &Operation> {
     let (now, options) = (session.now(), session.options());
     let longest_us = options.request_timeout_us + options.client_timeout_us + RESPONSE_VISIBLE_US;
@@ -156,12 +160,13 @@ fn visible_operations(session: &Session) -> impl Iterator<Item = &Operation> {
     latest.filter(move |operation| operation.returned.as_ref().is_none_or(is_fresh))
 }
 
-/// Whether a client with a letter waits for an answer, or has just got one. Then the sentence is about that.
+/// Returns whether a non-Kubernetes client has a pending or just completed request for the status line to describe.
 pub(crate) fn has_user_request(session: &Session) -> bool {
     visible_operations(session).any(|operation| !operation.client.is_kubernetes_client())
 }
 
-/// How long the controllers wait for a worker in all, in microseconds, if nothing else is going on.
+/// Returns the total time that the Kubernetes controllers wait for a crashed worker node, in microseconds. Returns
+/// `None` if they aren't waiting, if etcd can't commit writes, or if any client is busy.
 pub fn controller_wait_us(world: &World) -> Option<u64> {
     let Controllers::Wait(length_us) = world.kubernetes_status()?.controllers else {
         return None;
@@ -170,14 +175,11 @@ pub fn controller_wait_us(world: &World) -> Option<u64> {
     (world.is_write_available() && !is_busy).then_some(length_us)
 }
 
-/// How a worker is, for a screen reader and the inspector.
+/// Describes a worker node's state, for screen readers and the inspector.
 pub fn describe_worker(worker: &Worker) -> String {
     let running = worker.pods.iter().filter(|pod| pod.runs).count();
-    let waiting = worker
-        .pods
-        .iter()
-        .filter(|pod| pod.is_dead_endpoint())
-        .count();
+    let pods = worker.pods.iter();
+    let waiting = pods.filter(|pod| pod.is_dead_endpoint()).count();
     let name = worker.client;
     let state = if worker.runs {
         tr!("shop.worker-runs", worker = name, n = running)

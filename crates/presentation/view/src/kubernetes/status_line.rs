@@ -1,4 +1,4 @@
-//! The sentence under the stage of a shop: what the customers get, and whether anybody can change that.
+//! The Kubernetes demo's status line: whether the Pods are serving, and whether etcd allows changes to them.
 
 use super::{ComponentHealth, kubectl_status};
 use quorum_cluster::ClientId;
@@ -6,7 +6,7 @@ use quorum_cluster::kubernetes::{Controllers, KubernetesStatus, Pod, Worker};
 use quorum_timeline::Session;
 use quorum_words::{key, tr};
 
-/// `None` without a shop, and until etcd has let it open.
+/// Returns the Kubernetes demo's status line, or `None` if there is no demo or etcd is blocking its startup.
 pub(crate) fn status_text(session: &Session) -> Option<String> {
     let (world, kube) = (session.world(), session.world().kubernetes_status()?);
     let can_change = world.is_write_available() && kube.controllers != Controllers::AreRefused;
@@ -15,32 +15,26 @@ pub(crate) fn status_text(session: &Session) -> Option<String> {
         Controllers::Open => return None,
         _ if kube.workers.iter().all(|worker| !worker.runs) => tr!("shop.no-worker").to_owned(),
         _ if can_change => etcd_up_text(&kube),
-        _ => etcd_down_text(
-            &kube,
-            kubectl_status(session).tone == ComponentHealth::Failed,
-        ),
+        _ => {
+            let kubectl_has_failed = kubectl_status(session).tone == ComponentHealth::Failed;
+            etcd_down_text(&kube, kubectl_has_failed)
+        }
     })
 }
 
-/// The first worker with a pod like this, which does not run although the others believe so.
+/// Returns the first worker node that has a Pod that isn't running and matches `filter`.
 fn dead_pod_host(
     kube: &KubernetesStatus,
     filter: impl Fn(&Worker, &Pod) -> bool,
 ) -> Option<ClientId> {
-    let lacks = |worker: &&Worker| {
-        worker
-            .pods
-            .iter()
-            .any(|pod| !pod.runs && filter(worker, pod))
-    };
-    kube.workers.iter().find(lacks).map(|worker| worker.client)
+    let has_dead_pod = |node: &&Worker| node.pods.iter().any(|pod| !pod.runs && filter(node, pod));
+    Some(kube.workers.iter().find(has_dead_pod)?.client)
 }
 
 fn etcd_down_text(kube: &KubernetesStatus, kubectl_has_failed: bool) -> String {
-    let key = match (
-        dead_pod_host(kube, |it, _| !it.runs),
-        dead_pod_host(kube, |it, _| it.runs),
-    ) {
+    let crashed_host = dead_pod_host(kube, |worker, _| !worker.runs);
+    let running_host = dead_pod_host(kube, |worker, _| worker.runs);
+    let key = match (crashed_host, running_host) {
         (_, Some(worker)) => return tr!("shop.nobody-tells", worker = worker),
         (Some(worker), _) => return tr!("shop.nobody-replaces", worker = worker),
         _ if kube.serving_pods() == 0 => key!("shop.closed"),
@@ -52,8 +46,8 @@ fn etcd_down_text(kube: &KubernetesStatus, kubectl_has_failed: bool) -> String {
 
 fn etcd_up_text(kube: &KubernetesStatus) -> String {
     let (running, wanted) = (kube.running_pods(), kube.wanted.unwrap_or(0));
-    let unnoticed = dead_pod_host(kube, |it, pod| !it.runs && pod.has_address);
-    let key = match (unnoticed, dead_pod_host(kube, |it, _| !it.runs)) {
+    let unnoticed = dead_pod_host(kube, |worker, pod| !worker.runs && pod.has_address);
+    let key = match (unnoticed, dead_pod_host(kube, |worker, _| !worker.runs)) {
         _ if kube.controllers == Controllers::HearNothing => key!("shop.no-answer-yet"),
         (Some(worker), _) => return tr!("shop.waits-for-worker", worker = worker),
         (_, Some(worker)) => return tr!("shop.waits-to-replace", worker = worker),

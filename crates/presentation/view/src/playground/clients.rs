@@ -1,4 +1,4 @@
-//! The two clients: the member that each is connected to, and the value in its field.
+//! The playground's two clients: their endpoints, the values in their input fields, and failover.
 
 use super::KEY;
 use super::writes::{Response, WriteState, WriteTone, WriteView};
@@ -8,43 +8,45 @@ use quorum_kv::Request;
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
 use quorum_words::tr;
+use std::iter::once;
 
 /// Client A, in the left corner, and client B, in the right one.
 pub const CLIENTS: [ClientId; 2] = [ClientId(0), ClientId(1)];
-/// The length limit of a value. It keeps a run small enough for a link.
+/// The maximum length of a value, in characters. It keeps a simulation run small enough to share as a link.
 pub const MAX_VALUE_CHARS: usize = 1_000;
 
-/// The prefilled values of each client.
+/// The values that prefill each client's input field, in order.
 const SUGGESTED_VALUES: [[&str; 6]; 2] = [
     ["ann", "eve", "max", "liz", "sam", "ida"],
     ["bob", "kim", "tom", "zoe", "lee", "ben"],
 ];
 
-/// The settings of both clients.
+/// The endpoints and input values of the playground's two clients.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct ClientSettings {
     endpoints: [NodeId; 2],
-    /// The text that was typed since the client's last write.
+    /// The text that the user has typed into each client's field since that client's last write.
     typed_values: [Option<String>; 2],
-    /// The last operation before the visitor took over.
+    /// The last operation before the user took control. Client cards show only the results of later writes.
     last_setup_op: OperationId,
 }
 
-/// A client, ready to be drawn.
+/// The view model of a playground client's card.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct ClientCard {
     pub id: ClientId,
+    /// The member that the client is connected to.
     pub via: NodeId,
-    /// The content of the field.
+    /// The text in the client's input field.
     pub value: String,
-    /// The result of the latest write, and its colour.
+    /// The response to the client's latest write, and its colour. `None` before the first write.
     pub response: Option<(Response, WriteTone)>,
 }
 
 impl ClientCard {
-    /// Returns `A` or `B`.
+    /// Returns the client's letter, `A` or `B`.
     pub fn letter(&self) -> char {
         letter(self.id)
     }
@@ -55,7 +57,7 @@ impl ClientCard {
 }
 
 impl WriteView {
-    /// Returns the letter of the client.
+    /// Returns the letter of the client that sent the write.
     pub fn letter(&self) -> char {
         letter(self.client)
     }
@@ -70,7 +72,7 @@ fn client_index(client: ClientId) -> usize {
 }
 
 impl ClientSettings {
-    /// Connects the clients to the two neighbours of the top member, which are nearest to their corners.
+    /// Connects the two clients to the members on either side of the ring's top member, nearest to their cards.
     pub fn new(members: usize) -> ClientSettings {
         let via = match members {
             ..=1 => [1, 1],
@@ -84,7 +86,7 @@ impl ClientSettings {
         }
     }
 
-    /// Like [`ClientSettings::new`], for a run that the visitor takes over at its playhead.
+    /// Like [`ClientSettings::new`], but for an existing simulation run, which the user continues from the playhead.
     pub fn from_session(session: &Session) -> ClientSettings {
         let finished = session
             .operations()
@@ -108,7 +110,7 @@ impl ClientSettings {
         self.typed_values[client_index(client)] = Some(text);
     }
 
-    /// Connects each client to the member that its pending write went to. A replay can differ from the present settings.
+    /// Connects each client to the member that received its pending write, which may be another one during a replay.
     pub fn sync_endpoints(&mut self, writes: &[WriteView]) {
         let pending = writes
             .iter()
@@ -119,8 +121,8 @@ impl ClientSettings {
         }
     }
 
-    /// Moves a client whose member is down to the nearest running member on the same side, if there is one. It prefers a
-    /// member that the other client does not use.
+    /// Reconnects each client whose member is down to the nearest running member on the same side of any partition.
+    /// Prefers a member that the other client isn't using.
     pub fn fail_over(&mut self, world: &World) {
         for (index, other) in [(0, 1), (1, 0)] {
             let from = self.endpoints[index];
@@ -140,7 +142,7 @@ impl ClientSettings {
         }
     }
 
-    /// Returns the card of a client. `writes` has the newest first.
+    /// Builds a client's card. `writes` must be ordered newest first.
     pub fn card(&self, client: ClientId, writes: &[WriteView]) -> ClientCard {
         let sent = || writes.iter().filter(|write| write.client == client);
         let latest = sent()
@@ -148,13 +150,7 @@ impl ClientSettings {
             .filter(|write| write.operation > self.last_setup_op);
         let waiting = latest.filter(|write| write.response == Response::Waiting);
         let suggestion = || {
-            let rounds = (1..).map(|round: u32| {
-                if round == 1 {
-                    String::new()
-                } else {
-                    round.to_string()
-                }
-            });
+            let rounds = once(String::new()).chain((2..).map(|round: u32| round.to_string()));
             let mut values = rounds.flat_map(|suffix| {
                 SUGGESTED_VALUES[client_index(client)].map(|name| format!("{name}{suffix}"))
             });
@@ -180,10 +176,10 @@ impl ClientSettings {
         }
     }
 
-    /// Returns the action that writes the value in a client's field.
+    /// Returns the action that writes the value in a client's input field, and resets the field.
     ///
     /// # Errors
-    /// A sentence that says what to change: the value is empty or too long, or the client reaches no running member.
+    /// Returns a message for the user if the value is empty or too long, or if the client's member is down.
     pub fn write_action(&mut self, card: &ClientCard, world: &World) -> Result<Action, String> {
         if card.value.trim().is_empty() {
             return Err(tr!("playground.empty-value", client = card.letter()));

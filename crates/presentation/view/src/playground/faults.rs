@@ -1,4 +1,4 @@
-//! The two fault buttons: *Crash the leader* and *Partition the network*.
+//! The playground's two fault-injection buttons: *Crash the leader* and *Partition the network*.
 
 use super::clients::{CLIENTS, ClientSettings, is_running};
 use crate::members::{connected_groups, leader_node};
@@ -9,19 +9,19 @@ use quorum_raft::NodeId;
 use quorum_timeline::{MarkerKind, MemberStatus, Session};
 use std::cmp::Reverse;
 
-/// The offer of the crash button.
+/// The action that the playground's crash/restart button currently offers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum CrashButton {
     /// Crashes the leader of the highest term.
     Crash(NodeId),
     Restart(NodeId),
-    /// All members are running, and none is the leader.
+    /// No action: all members are running, but none is the leader.
     NoLeader,
 }
 
-/// Offers to restart a crashed leader, or any crashed member if there is no leader or no quorum. Otherwise offers to crash
-/// the leader.
+/// Chooses the crash button's action: restart a crashed leader, or any crashed member if there is no leader or no
+/// quorum. Otherwise, crash the current leader.
 pub fn crash_button(session: &Session) -> CrashButton {
     let world = session.world();
     let mut down = past_markers(session).filter_map(|mark| match mark.what {
@@ -39,30 +39,29 @@ pub fn crash_button(session: &Session) -> CrashButton {
     }
 }
 
-/// Returns whether a member is down, and was a leader when it crashed.
+/// Returns whether a member is down and was the leader when it crashed.
 pub(super) fn crashed_as_leader(session: &Session, member: NodeId) -> bool {
-    let mut lanes = session.summary().member_timelines().iter();
-    lanes
-        .find(|lane| lane.member == member)
-        .is_some_and(|lane| {
-            let past = lane.stretches.iter().rev();
-            let past = past.skip_while(|stretch| stretch.from.step > session.steps());
-            let latest = past.take(2).map(|stretch| stretch.standing);
-            latest.eq([MemberStatus::Crashed, MemberStatus::Leader])
-        })
+    let mut timelines = session.summary().member_timelines().iter();
+    let Some(timeline) = timelines.find(|timeline| timeline.member == member) else {
+        return false;
+    };
+    let past = timeline.stretches.iter().rev();
+    let past = past.skip_while(|interval| interval.from.step > session.steps());
+    let latest = past.take(2).map(|interval| interval.standing);
+    latest.eq([MemberStatus::Crashed, MemberStatus::Leader])
 }
 
 pub fn is_partitioned(world: &World) -> bool {
     connected_groups(world).len() > 1
 }
 
-/// Returns the partition that puts the leader into the largest possible minority, or into one half, with a client on each
-/// side. A client moves if the partition would not separate the two. `None` for a single member.
+/// Returns an action that partitions the network in two, with the leader on a side of `n / 2` members (rounded down).
+/// Reconnects a client if both would be on the same side. Returns `None` for a single-member cluster.
 pub fn partition_action(world: &World, clients: &mut ClientSettings) -> Option<Action> {
     let ids: Vec<NodeId> = world.visible_members().map(Member::id).collect();
     let size = Some(ids.len() / 2).filter(|size| *size > 0)?;
     let leader = leader_node(world).map(|leader| leader.id());
-    // Neighbours on the ring, so that one line separates the sides.
+    // Each side consists of neighbours on the ring, so that a single line can separate the sides.
     let splits = (0..ids.len()).map(|start| {
         let mut ring = ids.clone();
         ring.rotate_left(start);
@@ -77,12 +76,8 @@ pub fn partition_action(world: &World, clients: &mut ClientSettings) -> Option<A
             let together = minority.contains(&a) == minority.contains(&b);
             // The top member stays with the majority if possible, which keeps the line away from the clients' cards.
             let has_top = minority.contains(&ids[0]);
-            (
-                running(minority) == 0,
-                together,
-                Reverse(running(rest)),
-                has_top,
-            )
+            let is_all_down = running(minority) == 0;
+            (is_all_down, together, Reverse(running(rest)), has_top)
         })?;
     if minority.contains(&a) == minority.contains(&b) {
         let empty_side = if minority.contains(&a) {
@@ -90,9 +85,8 @@ pub fn partition_action(world: &World, clients: &mut ClientSettings) -> Option<A
         } else {
             &minority
         };
-        let target = empty_side
-            .iter()
-            .min_by_key(|id| (!is_running(world, **id), **id));
+        let members = empty_side.iter();
+        let target = members.min_by_key(|id| (!is_running(world, **id), **id));
         // Ids grow clockwise, so the second half of the ring is on the left, with client A.
         let is_left = |id: NodeId| 2 * (id.0 - 1) > ids.len() as u64;
         if let Some(&target) = target {

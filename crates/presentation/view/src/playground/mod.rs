@@ -1,6 +1,6 @@
 //! The playground: a cluster with two clients that write one key, and three actions: write, crash and partition.
 //!
-//! This module has everything that the playground shows beside the stage. The stage itself shows a
+//! This module holds everything that the playground shows outside the stage (cluster diagram), which shows a
 //! [`Replication`].
 
 mod clients;
@@ -22,7 +22,7 @@ pub use tour::{Prompt, TOUR_MEMBERS, TOUR_STEPS, Tour, TourButton};
 pub use writes::{LossCause, Response, WriteState, WriteTone, WriteView};
 
 use crate::auto_speed::has_workload;
-use crate::frame::MemberView;
+use crate::frame::{LinkView, MemberView};
 use crate::replication::{Cache, Replication};
 use crate::settings::Preset;
 use quorum_cluster::{Action, Member, World};
@@ -32,16 +32,17 @@ use quorum_timeline::Session;
 use quorum_words::tr;
 use std::ops::RangeInclusive;
 
-/// The key that both clients write.
+/// The key that both playground clients write.
 pub const KEY: &str = "name";
-/// The possible numbers of members.
+/// The numbers of members that the playground supports.
 pub const CLUSTER_SIZES: RangeInclusive<usize> = 1..=9;
 
 /// With five members, this seed starts both clients on followers, and the tour's elections need one round each.
 const SEED: u64 = 11;
 const FIRST_VALUE: &str = "joe";
 
-/// Returns a cluster that has elected a leader and replicated a first value. The size is clamped to [`CLUSTER_SIZES`].
+/// Returns a session whose cluster has elected a leader and replicated a first value. `members` is clamped to
+/// [`CLUSTER_SIZES`].
 pub fn new_cluster(members: usize) -> Session {
     let members = members.clamp(*CLUSTER_SIZES.start(), *CLUSTER_SIZES.end());
     let options = Preset::default().with_members(members);
@@ -49,8 +50,6 @@ pub fn new_cluster(members: usize) -> Session {
     let settle = |session: &mut Session| {
         /// Long enough for all replies to arrive, so that the first frame shows no count in progress.
         const SETTLE_US: u64 = 200_000;
-        let is_busy =
-            |world: &World| !has_settled(world) || world.pending_operations().next().is_some();
         while is_busy(session.world()) && session.step() {}
         session.advance(SETTLE_US);
     };
@@ -65,16 +64,17 @@ pub fn new_cluster(members: usize) -> Session {
     session
 }
 
-/// Returns whether the playground can continue a run. It has no controls or sentences for anything but crashes and partitions.
+/// Returns whether the playground can continue a simulation run: a plain cluster without a workload, whose only faults
+/// are crashes and partitions. The playground has no controls or status messages for anything else.
 pub fn supports_session(session: &Session) -> bool {
     let (world, frame) = (session.world(), crate::frame_builder::build_frame(session));
     let size = session.options().members;
     let ids: Vec<NodeId> = (1..=size as u64).map(NodeId).collect();
     let is_plain =
         |member: &MemberView| member.machine.remarks.is_empty() && member.machine.failure.is_none();
-    let is_partition = !Replication::new(session, "", &mut Cache::default())
-        .sides
-        .is_empty();
+    let replication = Replication::new(session, "", &mut Cache::default());
+    let is_partition = !replication.sides.is_empty();
+    let is_partition_cut = |link: &LinkView| is_partition && link.label == tr!("state.cut");
     CLUSTER_SIZES.contains(&size)
         && world.conf_state() == ConfState::from_voters(ids.clone())
         && world.members().map(Member::id).eq(ids)
@@ -82,15 +82,16 @@ pub fn supports_session(session: &Session) -> bool {
         && !has_workload(world)
         && frame.clients.iter().all(|client| !client.busy)
         && frame.members.iter().all(is_plain)
-        && frame
-            .links
-            .iter()
-            .all(|link| is_partition && link.label == tr!("state.cut"))
+        && frame.links.iter().all(is_partition_cut)
         && frame.faults.is_empty()
         && frame.vitals.modified.is_empty()
 }
 
-/// Returns whether there is a leader, and all running members have applied its whole log.
+fn is_busy(world: &World) -> bool {
+    !has_settled(world) || world.pending_operations().next().is_some()
+}
+
+/// Returns whether there is a leader and all running members have applied its whole log.
 fn has_settled(world: &World) -> bool {
     let leader = crate::members::leader_node(world);
     leader.is_some_and(|leader| leader.applied_index() == leader.last_index())

@@ -1,4 +1,4 @@
-//! Finds the state of each write from the members' logs, the messages in flight and the trace.
+//! Determines the state of each client write from the members' logs, the messages in flight and the trace.
 
 use super::KEY;
 use super::writes::{LossCause, Response, WriteState, WriteView};
@@ -15,21 +15,21 @@ use quorum_kv::Request;
 use quorum_raft::{Entry, Event, Index, Message, Node, NodeId, Role, Term};
 use quorum_timeline::{EntryOutcome, Session};
 
-/// The number of writes in the list.
+/// The maximum length of the playground's list of writes.
 const MAX_LISTED_WRITES: usize = 100;
-/// The number of entries at the end of a log that are searched for those writes.
+/// The maximum number of entries at the end of a Raft log that are searched for client writes.
 const MAX_SCAN_ENTRIES: usize = 400;
 
-/// The writes of one branch that can never be committed. Finding out why reads the trace, so the result is cached.
+/// Computes the states of client writes on one timeline branch. Caches failures, which take a trace scan to explain.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct WriteTracker {
-    /// The write, a step at which its failure was known, and its state from then on.
+    /// For each write that can never commit: its id, the step from which that is known, and its final state.
     failed_writes: Vec<(OperationId, u64, WriteState)>,
 }
 
 impl WriteTracker {
-    /// Returns the playground's writes before the playhead, newest first. Another branch needs another `WriteTracker`.
+    /// Returns the writes of the playground's key up to the playhead, newest first. Use one tracker per branch.
     pub fn recent_writes(&mut self, session: &Session) -> Vec<WriteView> {
         let newest = session.operations().iter().rev().take(MAX_LISTED_WRITES);
         let writes =
@@ -37,7 +37,7 @@ impl WriteTracker {
         self.write_views(session, writes.collect())
     }
 
-    /// Returns the states of these operations, which must be writes. Only a put has a value.
+    /// Builds a view of each operation in `writes`. Its `value` is empty unless the operation is a put.
     pub fn write_views(&mut self, session: &Session, writes: Vec<&Operation>) -> Vec<WriteView> {
         if writes.is_empty() {
             return Vec::new();
@@ -49,10 +49,8 @@ impl WriteTracker {
                 Request::Put(put) => lossy_text(&put.value),
                 _ => String::new(),
             };
-            let proposal = logs
-                .proposals
-                .iter()
-                .find(|proposal| proposal.operation == operation.id);
+            let mut proposals = logs.proposals.iter();
+            let proposal = proposals.find(|proposal| proposal.operation == operation.id);
             let state = self.write_state(session, &logs, operation, proposal);
             let is_failed = matches!(state, WriteState::Discarded | WriteState::Lost(_));
             let proposal = proposal.filter(|_| !is_failed);
@@ -95,7 +93,7 @@ impl WriteTracker {
                     _ => WriteState::Committed,
                 };
             }
-            // A running member has yet to overwrite its copy, which is worth watching.
+            // Wait until no running member has the entry, so that the user sees it being overwritten.
             (Some(proposal), _)
                 if logs.can_never_commit(proposal)
                     && nodes_with_entry(world, proposal).next().is_none() =>
@@ -104,7 +102,7 @@ impl WriteTracker {
             }
             (Some(proposal), None) => return state_in_log(world, proposal),
             (Some(_), Some(_)) => return WriteState::Unknown,
-            // Its entry is in a snapshot, or far back in the log.
+            // The write's entry has been compacted, or is too far back in the log to be scanned.
             (None, _) if is_certain(session, id) => return WriteState::Committed,
             (None, returned) => match state_before_append(world, id) {
                 Some(state) if returned.is_none() => return state,
@@ -117,7 +115,7 @@ impl WriteTracker {
     }
 }
 
-/// The log entry of a write.
+/// The Raft log position of a client write.
 struct Proposal {
     operation: OperationId,
     index: Index,
@@ -144,7 +142,7 @@ fn is_certain(session: &Session, write: OperationId) -> bool {
     matches!(outcome, Some(EntryOutcome::Certain(_)))
 }
 
-/// The writes in the logs of all members and in the appends between them.
+/// The client writes found in the members' Raft logs and in AppendEntries messages in flight.
 struct ClusterLogs<'a> {
     proposals: Vec<Proposal>,
     commit_index: Index,
@@ -158,14 +156,12 @@ impl<'a> ClusterLogs<'a> {
         let last = |member: &&Member| {
             let index = last_index(member);
             let snapshot = member.persistent_state().snapshot.term;
-            (
-                log_entry(member, index).map_or(snapshot, |it| it.term),
-                index,
-            )
+            let term = log_entry(member, index).map_or(snapshot, |entry| entry.term);
+            (term, index)
         };
         let reference = world.members().max_by_key(last);
         let term_in_reference = |index| Some(log_entry(reference?, index)?.term);
-        // By Log Matching, another log equals the reference up to the last entry that both have.
+        // By Log Matching, another log equals the reference log up to the last entry that they share.
         let diverging = world.members().flat_map(|member| {
             let entries = newest_entries(member).take(MAX_SCAN_ENTRIES);
             entries.take_while(|it| term_in_reference(it.index) != Some(it.term))
@@ -179,10 +175,8 @@ impl<'a> ClusterLogs<'a> {
                 },
                 _ => &[],
             });
-        let entries = reference
-            .into_iter()
-            .flat_map(newest_entries)
-            .take(MAX_SCAN_ENTRIES);
+        let entries = reference.into_iter().flat_map(newest_entries);
+        let entries = entries.take(MAX_SCAN_ENTRIES);
         let entries = entries.chain(diverging).chain(in_flight);
         ClusterLogs {
             proposals: entries.filter_map(Proposal::from_entry).collect(),
@@ -192,22 +186,19 @@ impl<'a> ClusterLogs<'a> {
     }
 
     fn is_committed(&self, proposal: &Proposal) -> bool {
-        proposal.index <= self.commit_index
-            && self
-                .most_up_to_date
-                .is_some_and(|it| proposal.is_in_log_of(it))
+        let has_entry = |member| proposal.is_in_log_of(member);
+        proposal.index <= self.commit_index && self.most_up_to_date.is_some_and(has_entry)
     }
 
-    /// Returns whether the committed log leaves no place for an uncommitted entry: its index is taken, or its term is over.
+    /// Returns whether an uncommitted entry can never commit, because its index or a later term is already committed.
     fn can_never_commit(&self, proposal: &Proposal) -> bool {
-        let last = self
-            .most_up_to_date
-            .and_then(|it| log_entry(it, self.commit_index));
+        let reference = self.most_up_to_date;
+        let last = reference.and_then(|member| log_entry(member, self.commit_index));
         proposal.index <= self.commit_index || last.is_some_and(|last| last.term > proposal.term)
     }
 }
 
-/// Returns the running members that have the entry.
+/// Returns the running nodes whose log contains the proposal's entry.
 fn nodes_with_entry<'a>(
     world: &'a World,
     proposal: &'a Proposal,
@@ -215,16 +206,15 @@ fn nodes_with_entry<'a>(
     running_nodes(world).filter(|node| node.term_at(proposal.index) == Some(proposal.term))
 }
 
-/// Returns the leader of the highest term among the members that have the entry.
+/// Returns the highest-term leader whose log contains the proposal's entry.
 fn leader_with_entry<'a>(world: &'a World, proposal: &'a Proposal) -> Option<&'a Node> {
     let leaders = nodes_with_entry(world, proposal).filter(|node| node.role() == Role::Leader);
     leaders.max_by_key(|node| node.term())
 }
 
 fn replicas(world: &World, proposal: &Proposal) -> Vec<NodeId> {
-    if let Some(leader) =
-        leader_with_entry(world, proposal).filter(|node| node.term() == proposal.term)
-    {
+    let leader = leader_with_entry(world, proposal);
+    if let Some(leader) = leader.filter(|node| node.term() == proposal.term) {
         return acked_members(leader, proposal.index);
     }
     let has_entry = |member: &&Member| {
@@ -268,7 +258,7 @@ fn state_before_append(world: &World, id: OperationId) -> Option<WriteState> {
     }
 }
 
-/// Reads from the trace how a write has ended that no log has and no message carries.
+/// Scans the trace for the reason why a write failed. The write must be in no log and in no message in flight.
 fn failure_from_trace(session: &Session, operation: &Operation) -> WriteState {
     let deadline = operation.called.after(session.options().request_timeout_us);
     let events = session.trace().between(operation.called, deadline);
@@ -301,7 +291,7 @@ fn failure_from_trace(session: &Session, operation: &Operation) -> WriteState {
                     _ => LossCause::Other,
                 });
             }
-            // The receiver has neither forwarded the write nor given up on it, so it has appended it as the leader.
+            // The receiver has neither forwarded nor dropped the write, so it must have appended it as the leader.
             TraceEventKind::Learned {
                 member,
                 event: Event::Appended { .. },

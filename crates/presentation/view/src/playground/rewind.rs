@@ -1,13 +1,13 @@
-//! The track of the rewind slider.
+//! The track of the playground's rewind slider, which shows leader terms and outages.
 
 use quorum_raft::Term;
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Session};
 
-/// The shortest time that the track stands for, in microseconds. Until the run is that long, it fills the track.
+/// The minimum time span of the rewind track, in microseconds. A shorter simulation run fills only part of it.
 const MIN_TRACK_US: u64 = 6_000_000;
 
-/// The slider's range, and the history on its track.
+/// The time range of the rewind slider, and the terms and outages drawn on its track.
 #[derive(Clone, PartialEq, Debug, Default)]
 #[non_exhaustive]
 pub struct RewindTrack {
@@ -17,25 +17,23 @@ pub struct RewindTrack {
     pub segments: Vec<TrackSegment>,
 }
 
-/// A time range on the track.
+/// A leader's term or an outage, drawn as a band on the rewind slider's track.
 #[derive(Clone, Copy, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct TrackSegment {
-    /// The start and the length, in percent of the track.
+    /// The start position, in percent of the track. `length` has the same unit.
     pub start: f64,
     pub length: f64,
-    /// The leader's term; `None` while no write can commit.
+    /// The leader's term, or `None` for an outage, during which no write can commit.
     pub term: Option<Term>,
 }
 
 impl RewindTrack {
-    /// Returns the track of the current branch, from the first write on.
+    /// Builds the track for the current timeline branch, starting at its first client request.
     pub fn new(session: &Session) -> RewindTrack {
         let first = session.branch_operations().iter().next();
-        let (from, end) = (
-            first.map_or(SimTime::ZERO, |op| op.called),
-            session.end().time,
-        );
+        let from = first.map_or(SimTime::ZERO, |op| op.called);
+        let end = session.end().time;
         let to = end.max(from.after(MIN_TRACK_US));
         let percent = |at: SimTime| 100.0 * at.since(from) as f64 / to.since(from) as f64;
         let segment = |start: SimTime, until: SimTime, term| TrackSegment {
@@ -44,13 +42,11 @@ impl RewindTrack {
             term,
         };
         let summary = session.summary();
-        let terms = summary
-            .non_commit_markers()
-            .iter()
-            .filter_map(|mark| match mark.what {
-                MarkerKind::Elected(_, term) => Some(segment(mark.at.time, end, Some(term))),
-                _ => None,
-            });
+        let markers = summary.non_commit_markers().iter();
+        let terms = markers.filter_map(|marker| match marker.what {
+            MarkerKind::Elected(_, term) => Some(segment(marker.at.time, end, Some(term))),
+            _ => None,
+        });
         let outages = summary
             .outages()
             .iter()

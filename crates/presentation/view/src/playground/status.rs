@@ -1,4 +1,4 @@
-//! The status line: one sentence about the event that matters most at the playhead.
+//! The playground's status line: one sentence about the most important event at the playhead.
 
 use super::KEY;
 use super::clients::{CLIENTS, ClientSettings, is_running};
@@ -17,25 +17,26 @@ use quorum_raft::{Node, NodeId, Role};
 use quorum_timeline::{MarkerKind, Session};
 use quorum_words::{Key, key};
 
-/// The width of a value in a sentence, in columns.
+/// The maximum width of a value in the status line, in monospace columns.
 const VALUE_COLUMNS: usize = 12;
 
+/// The content of the playground's status line.
 #[derive(Clone, PartialEq, Debug, Default)]
 #[non_exhaustive]
 pub struct PlaygroundStatus {
-    /// Text between two `**` is emphasized.
+    /// The status message. Text between two `**` is emphasized.
     pub text: Vec<TextSpan>,
-    /// The question that *Why?* asks; `None` for the one about the leader.
+    /// The topic that the *Why?* button explains. `None` selects the default topic, the current leader.
     pub why_topic: Option<Topic>,
-    /// The client whose write was lost, and would commit if it were sent again.
+    /// The client whose write was lost but would commit if retried.
     pub retry_client: Option<ClientId>,
     /// The colour of the emphasized text.
     pub tone: WriteTone,
-    /// Whether the sentence only describes a cluster in which nothing is happening.
+    /// Whether the status only describes an idle cluster, rather than an event.
     pub is_steady: bool,
 }
 
-/// Returns the status at the playhead. `writes` has the newest first.
+/// Returns the playground's status line at the playhead. `writes` must be ordered newest first.
 pub fn status_line(
     session: &Session,
     replication: &Replication,
@@ -70,13 +71,13 @@ struct StatusContext<'a> {
     world: &'a World,
     replication: &'a Replication,
     writes: &'a [WriteView],
-    /// The leader that reaches a quorum.
+    /// The current leader, if it can reach a quorum.
     leader: Option<&'a Node>,
     voters: usize,
 }
 
 impl StatusContext<'_> {
-    /// Fills in a sentence. Every sentence can use `{quorum}` and `{total}`.
+    /// Builds a status from a catalogue message, which can use `{quorum}` and `{total}` in addition to `args`.
     fn format(&self, text: Key, args: &[(&str, TextSpan)]) -> PlaygroundStatus {
         let sizes = [
             ("quorum", text_span(majority(self.voters))),
@@ -88,18 +89,16 @@ impl StatusContext<'_> {
         }
     }
 
-    /// Fills in a sentence about a write, which can also use `{value}`, `{client}` and `{via}`.
+    /// Builds a status about a write. The catalogue message can also use `{value}`, `{client}` and `{via}`.
     fn format_write(
         &self,
         write: &WriteView,
         text: Key,
         args: &[(&str, TextSpan)],
     ) -> PlaygroundStatus {
+        let value = truncate(&write.value, VALUE_COLUMNS);
         let common = [
-            (
-                "value",
-                TextSpan::Code(truncate(&write.value, VALUE_COLUMNS)),
-            ),
+            ("value", TextSpan::Code(value)),
             ("client", text_span(write.letter())),
             ("via", self.member_span(write.via)),
         ];
@@ -108,6 +107,10 @@ impl StatusContext<'_> {
             tone: write.state.tone(),
             ..self.format(text, &[args, &common].concat())
         }
+    }
+
+    fn leader_arg(&self, id: NodeId) -> (&'static str, TextSpan) {
+        ("leader", self.member_span(id))
     }
 
     fn member_span(&self, id: NodeId) -> TextSpan {
@@ -130,15 +133,12 @@ impl StatusContext<'_> {
         self.writes.iter().find(|it| it.operation == operation)
     }
 
-    /// Announces a commit while the meter shows it, unless the visitor has done something else since its client's answer.
+    /// Reports a commit while the quorum meter shows it, unless the user has acted since the client got its response.
     fn commit_status(&self) -> Option<PlaygroundStatus> {
         if let Some(meter) = self.meter(MeterState::EarlierTerm) {
             let args = [("term", text_span(meter.term))];
-            return Some(self.format_write(
-                self.metered_write(meter)?,
-                key!("status.earlier-term"),
-                &args,
-            ));
+            let write = self.metered_write(meter)?;
+            return Some(self.format_write(write, key!("status.earlier-term"), &args));
         }
         let write = self.metered_write(self.meter(MeterState::Committed)?)?;
         let acted = self.session.last_action()?.time;
@@ -152,7 +152,7 @@ impl StatusContext<'_> {
         (!is_superseded).then(|| self.format_write(write, text, &[]))
     }
 
-    /// Asks for another write if a client's last one was lost, and its member now reaches a leader.
+    /// Suggests a retry if a client's write was lost and the client's member can now reach a leader.
     fn retry_status(&self, clients: &ClientSettings) -> Option<PlaygroundStatus> {
         let leader = self.leader?.id();
         let is_settled = |write: &&WriteView| {
@@ -174,11 +174,11 @@ impl StatusContext<'_> {
         Some(PlaygroundStatus {
             retry_client: Some(write.client),
             tone: WriteTone::Neutral,
-            ..self.format_write(write, text, &[("leader", self.member_span(leader))])
+            ..self.format_write(write, text, &[self.leader_arg(leader)])
         })
     }
 
-    /// Follows an election that can succeed.
+    /// Reports the progress of an election that can still reach a quorum.
     fn election_status(&self) -> Option<PlaygroundStatus> {
         let mut meters = self.replication.meters.iter();
         let meter = meters.find(|meter| {
@@ -210,10 +210,12 @@ impl StatusContext<'_> {
         acted > elected.map(|mark| mark.at.step)
     }
 
-    /// Explains a write that a member has forwarded to a leader that it cannot reach.
+    /// Reports a write that was lost because it was forwarded to an unreachable or crashed leader.
     fn lost_write_status(&self) -> Option<PlaygroundStatus> {
-        let waiting = self.writes.iter();
-        let mut waiting = waiting.filter(|write| write.response == Response::Waiting);
+        let mut waiting = self
+            .writes
+            .iter()
+            .filter(|write| write.response == Response::Waiting);
         waiting.find_map(|write| {
             let (text, leader) = match write.state {
                 WriteState::Lost(LossCause::OldLeader(id)) => (key!("status.lost-old-leader"), id),
@@ -225,12 +227,11 @@ impl StatusContext<'_> {
             let is_cut_off = self.leader.is_none_or(|leader| {
                 self.replication.side_index(leader.id()) != self.replication.side_index(write.via)
             });
-            is_cut_off
-                .then(|| self.format_write(write, text, &[("leader", self.member_span(leader))]))
+            is_cut_off.then(|| self.format_write(write, text, &[self.leader_arg(leader)]))
         })
     }
 
-    /// Follows the oldest write that is making progress, or else the newest one that is stuck.
+    /// Reports the oldest write that is making progress, or else the newest one that is stuck.
     fn pending_write_status(&self) -> Option<PlaygroundStatus> {
         let oldest = |state| self.writes.iter().rev().find(|it| it.state == state);
         if let Some(write) = oldest(WriteState::Replicating).or(oldest(WriteState::Sending)) {
@@ -243,15 +244,15 @@ impl StatusContext<'_> {
                 (WriteState::Sending, Some(_)) => (key!("status.forwarding"), believed?),
                 (_, Some(leader)) => (key!("status.replicating"), leader),
             };
-            return Some(self.format_write(write, text, &[("leader", self.member_span(leader))]));
+            return Some(self.format_write(write, text, &[self.leader_arg(leader)]));
         }
-        // Once the majority has a leader, that is the news.
+        // Once the majority side has a leader, reporting that takes priority over an older stuck write.
         let mut waiting = self.writes.iter();
         let write = waiting.find(|write| write.response == Response::Waiting)?;
         let is_old_news = self.leader.is_some() && !self.is_latest_action(write);
         let text = match write.state {
             _ if is_old_news => return None,
-            // The general sentence says why.
+            // `unavailable_status` explains the loss of quorum.
             WriteState::NoMajority if self.running_count() < majority(self.voters) => return None,
             WriteState::NoMajority => key!("status.no-majority"),
             WriteState::NoLeader => key!("status.no-leader"),
@@ -261,16 +262,13 @@ impl StatusContext<'_> {
         Some(self.format_write(write, text, &[]))
     }
 
-    /// Returns whether a write was sent in the present leader's term, and nothing was done since.
+    /// Returns whether a write is the user's latest action and no outage has ended since it was sent.
     fn is_latest_action(&self, write: &WriteView) -> bool {
         let outages = self.session.summary().outages().iter();
         let mut ends = outages.filter_map(|outage| outage.to);
         let recovered = ends.any(|end| (write.sent_at..=self.session.now()).contains(&end.time));
-        !recovered
-            && self
-                .session
-                .last_action()
-                .is_some_and(|it| it.time == write.sent_at)
+        let acted = self.session.last_action().map(|action| action.time);
+        !recovered && acted == Some(write.sent_at)
     }
 
     fn running_count(&self) -> usize {
@@ -291,21 +289,19 @@ impl StatusContext<'_> {
         let mut members = self.world.members().map(Member::id);
         let crashed = members.find(|id| crashed_as_leader(self.session, *id));
         match (leader_node(self.world).map(Node::id), crashed) {
-            (Some(old), _) if self.is_partitioned() => self.format(
-                key!("status.leader-cut-off"),
-                &[("leader", self.member_span(old))],
-            ),
-            (None, Some(old)) if !self.is_partitioned() => self.format(
-                key!("status.leader-crashed"),
-                &[("leader", self.member_span(old))],
-            ),
+            (Some(old), _) if self.is_partitioned() => {
+                self.format(key!("status.leader-cut-off"), &[self.leader_arg(old)])
+            }
+            (None, Some(old)) if !self.is_partitioned() => {
+                self.format(key!("status.leader-crashed"), &[self.leader_arg(old)])
+            }
             _ => self.format(key!("status.awaiting-election"), &[]),
         }
     }
 
     fn available_status(&self, leader: &Node) -> PlaygroundStatus {
         let values = &self.replication.values;
-        let leader_arg = ("leader", self.member_span(leader.id()));
+        let leader_arg = self.leader_arg(leader.id());
         if let Some(stale) = values.iter().find(|value| value.is_stale_leader) {
             let args = [leader_arg, ("member", self.member_span(stale.member))];
             return self.format(key!("status.stale-leader"), &args);
@@ -334,10 +330,8 @@ impl StatusContext<'_> {
             _ => {}
         }
         let running = values.iter().filter(|it| is_running(self.world, it.member));
-        let applied = self
-            .replication
-            .value(leader.id())
-            .and_then(|it| it.applied.as_ref());
+        let on_leader = self.replication.value(leader.id());
+        let applied = on_leader.and_then(|value| value.applied.as_ref());
         let agreeing = running.filter(|it| it.applied.as_ref() == applied).count();
         let value = truncate(applied.map_or("", String::as_str), VALUE_COLUMNS);
         let args = [
@@ -361,7 +355,7 @@ impl StatusContext<'_> {
         }
     }
 
-    /// Returns the newest discarded write among those of the partition that has just healed.
+    /// Returns the newest discarded write sent since the previous heal, i.e. during the partition that just healed.
     fn write_discarded_by_heal(&self) -> Option<&WriteView> {
         let earlier = self.session.past_actions().skip(1);
         let mut earlier = earlier.filter(|recorded| recorded.action == Action::Heal);

@@ -1,5 +1,5 @@
-//! The five-step tour. It suggests one action at a time, and a step is done when the run shows its result, in whatever
-//! order the visitor got there.
+//! The playground's five-step guided tour. It suggests one action at a time. A step is complete once the simulation run
+//! shows its result, regardless of the order in which the user acted.
 
 use super::clients::{CLIENTS, ClientSettings, is_running, letter};
 use super::faults::{CrashButton, crash_button, crashed_as_leader, is_partitioned};
@@ -25,27 +25,27 @@ const STEP_MINORITY: usize = 2;
 const STEP_MAJORITY: usize = 3;
 const STEP_HEAL: usize = 4;
 
-/// The visitor's progress.
+/// The user's progress through the playground's guided tour.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Tour {
     done: [bool; TOUR_STEPS],
-    /// Whether a new leader was elected while a crashed one was down.
+    /// Whether a new leader has been elected while the previous leader was down.
     has_failed_over: bool,
 }
 
-/// The suggestion that the tour shows.
+/// The instruction that the playground's guided tour currently shows.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Prompt {
-    /// The number of steps before this one; [`TOUR_STEPS`] at the end.
+    /// The zero-based index of the current tour step, or [`TOUR_STEPS`] once the tour is finished.
     pub step: usize,
-    /// Text between two `**` is emphasized, and text between `[` and `]` links to the course.
+    /// The instruction. Text between two `**` is emphasized, and text between `[` and `]` links to the course.
     pub text: Vec<TextSpan>,
     pub highlight: Option<TourButton>,
 }
 
-/// A button that can be highlighted.
+/// A playground button that the guided tour can highlight.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum TourButton {
@@ -63,7 +63,7 @@ impl Tour {
         self.current_step() == TOUR_STEPS
     }
 
-    /// Records the results that the run shows at the playhead. `writes` has the newest first.
+    /// Marks the tour steps whose results are visible at the playhead as done. `writes` must be ordered newest first.
     pub fn update_progress(
         &mut self,
         session: &Session,
@@ -90,14 +90,12 @@ impl Tour {
             self.done[STEP_HEAL] |= self.done[STEP_MAJORITY] && has_settled(world);
             return;
         }
-        let mut during = user_writes
-            .iter()
-            .filter(|it| Some(it.sent_at) >= partitioned);
+        let is_during_partition = |write: &&WriteView| Some(write.sent_at) >= partitioned;
+        let mut during = user_writes.iter().filter(is_during_partition);
         let is_stuck = |write: &WriteView| {
-            let side = replication
-                .side_index(write.via)
-                .map(|it| &replication.sides[it]);
-            // Either all members of the minority have it, or it cannot even get there.
+            let index = replication.side_index(write.via);
+            let side = index.map(|index| &replication.sides[index]);
+            // The write has either reached every running member of the minority, or can't be replicated there at all.
             side.is_some_and(|side| match write.state {
                 WriteState::NoMajority => write.replicas >= side.running_voters,
                 WriteState::Sending => false,
@@ -108,8 +106,8 @@ impl Tour {
         self.done[STEP_MAJORITY] |= during.any(succeeded);
     }
 
-    /// Returns whether playback should wait for a write, right after the partition of step 3. The old leader would
-    /// otherwise step down within two seconds.
+    /// Returns whether playback should pause until the user writes, right after the partition in the tour's third step.
+    /// Otherwise the old leader would step down within two seconds.
     pub fn awaits_write(&self, session: &Session) -> bool {
         let world = session.world();
         let last = session.last_action().filter(|it| it.time == session.now());
@@ -136,7 +134,7 @@ impl Tour {
             })
         };
         let (split, button) = (is_partitioned(world), crash_button(session));
-        // A visitor who has partitioned the network early gets the steps about the partition first.
+        // If the user has partitioned the network early, show the partition steps first.
         let step = match self.current_step() {
             STEP_WRITE | STEP_FAILOVER if split => (STEP_MINORITY..STEP_HEAL)
                 .find(|step| !self.done[*step])
@@ -198,7 +196,7 @@ impl Tour {
     }
 }
 
-/// Returns the leader that reaches a quorum.
+/// Returns the current leader, if it can reach a quorum.
 fn leader_with_quorum(world: &World) -> Option<NodeId> {
     let leader = leader_node(world).filter(|leader| reaches_quorum(world, leader));
     leader.map(|leader| leader.id())

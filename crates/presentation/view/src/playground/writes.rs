@@ -1,4 +1,4 @@
-//! A row in the list of writes: the state of a write in the cluster, and the response that its client has got.
+//! The rows of the playground's list of writes: each write's state in the cluster, and the client's response.
 
 use crate::wording::names::duration;
 use quorum_cluster::{ClientError, ClientId, Operation, OperationId, Outcome};
@@ -7,22 +7,22 @@ use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
 use quorum_words::{key, tr};
 
-/// A write of the playground's key.
+/// A client write and its progress, as shown in the playground's list of writes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct WriteView {
     pub operation: OperationId,
     pub client: ClientId,
-    /// The member that the client has sent it to.
+    /// The member that the client sent the write to.
     pub via: NodeId,
     pub value: String,
     pub sent_at: SimTime,
     pub state: WriteState,
     pub response: Response,
-    /// The number of voters that have it: as its leader counts them, or else by their disks.
+    /// The number of voters that have the write: as counted by the leader that appended it, or else by their disks.
     pub replicas: usize,
     pub voters: usize,
-    /// The term of its log entry, if it has one.
+    /// The term of the write's log entry. `None` if it has no entry, or if the entry was discarded.
     pub term: Option<Term>,
 }
 
@@ -30,44 +30,45 @@ pub struct WriteView {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum WriteState {
-    /// It is in flight to the client's member, or from there to the leader.
+    /// The write is in flight to the client's member, or from there to the leader.
     Sending,
     /// The client's member is down, and the client keeps trying to connect.
     MemberDown,
     Replicating,
-    /// The members that have it cannot reach a quorum.
+    /// The members that have the write cannot reach a quorum.
     NoMajority,
-    /// It waits for a leader to be elected.
+    /// The write is waiting for a leader to be elected.
     NoLeader,
     /// The client has given up, but the write is still in a log or in flight.
     Unknown,
     Committed,
-    /// It was committed after the client had given up.
+    /// The write was committed after the client had given up.
     CommittedLate,
-    /// A leader appended it, but it can never be committed.
+    /// A leader appended the write, but it can never be committed.
     Discarded,
-    /// It never reached a leader's log.
+    /// The write never reached a leader's log.
     Lost(LossCause),
 }
 
+/// The reason why a write never reached a leader's log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum LossCause {
-    /// A member forwarded it to this leader, across a partition.
+    /// The write was forwarded to the given leader, which was on the other side of a partition.
     OldLeader(NodeId),
-    /// A member forwarded it to this leader, which had crashed.
+    /// The write was forwarded to the given leader, which had crashed.
     CrashedLeader(NodeId),
-    /// Its member knew no leader until the request expired.
+    /// The client's member had no leader until the request timed out.
     NoLeader,
     Other,
 }
 
-/// The result that the client has got.
+/// The result of a write as its client sees it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Response {
     Waiting,
-    /// Success, after this many microseconds.
+    /// Success, with the latency in microseconds.
     Ok(u64),
     TimedOut,
     /// The member crashed, or refused the connection.
@@ -75,7 +76,7 @@ pub enum Response {
     Error,
 }
 
-/// The colour of a state.
+/// The colour in which a write's state is shown.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub enum WriteTone {
@@ -125,7 +126,7 @@ impl WriteView {
         })
     }
 
-    /// Returns the client's result: `OK after 41 ms`.
+    /// Returns the client's response as text, such as `OK after 41 ms`.
     pub fn response_text(&self) -> String {
         match self.response {
             Response::Ok(us) => tr!("writes.ok-after", time = duration(us)),

@@ -1,4 +1,4 @@
-//! Finds the writes of a key in log entries, and the moments at which entries were committed.
+//! Helpers that find the puts of a key in Raft log entries, and the times at which entries were committed.
 
 use crate::members::{last_index, log_entry};
 use crate::wording::labels::lossy_text;
@@ -8,7 +8,7 @@ use quorum_raft::{Entry, Index, Payload, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{Marker, MarkerKind, Session};
 
-/// A log entry that writes the key.
+/// A Raft log entry that puts a value to the key shown on the stage (cluster diagram).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct PutEntry {
     pub operation: OperationId,
@@ -32,7 +32,7 @@ impl PutEntry {
     }
 }
 
-/// Returns the value that a request writes to the key.
+/// Returns the value that a request puts to `key`, or `None` for any other request.
 pub(crate) fn written_value(request: &Request, key: &str) -> Option<String> {
     match request {
         Request::Put(put) if put.key == key.as_bytes() => Some(lossy_text(&put.value)),
@@ -46,7 +46,7 @@ pub(crate) fn newest_entries(member: &Member) -> impl Iterator<Item = &Entry> {
     indexes.map_while(|index| log_entry(member, Index(index)))
 }
 
-/// Returns the elections, crashes and commits before the playhead, newest first.
+/// Returns the timeline markers (elections, crashes and commits) up to the playhead, newest first.
 pub(crate) fn past_markers(session: &Session) -> impl Iterator<Item = &Marker> {
     let markers = session.summary().markers();
     let past = markers.partition_point(|marker| marker.at.step <= session.steps());
@@ -61,12 +61,12 @@ fn commits(session: &Session) -> impl Iterator<Item = (Index, SimTime)> {
     })
 }
 
-/// Returns the last index that any leader has committed. Members may know less, since a restart loses the commit index.
+/// Returns the last index that any leader has committed. A member's own commit index may be lower after a restart.
 pub(crate) fn committed_index(session: &Session) -> Index {
     commits(session).next().map_or(Index(0), |(index, _)| index)
 }
 
-/// Returns when the entry at `index` was committed, and the commit index that the leader reached then.
+/// Returns the first commit index that covered the entry at `index`, and the time at which a leader reached it.
 pub(crate) fn find_commit(session: &Session, index: Index) -> Option<(Index, SimTime)> {
     let covering = commits(session).take_while(|(reached, _)| *reached >= index);
     covering.last()

@@ -1,4 +1,4 @@
-//! Chooses the key whose values the members show.
+//! Chooses the etcd key whose value is shown inside each member on the stage (cluster diagram).
 
 use quorum_cluster::{Operation, OperationId};
 use quorum_kv::{Request, RequestOp};
@@ -8,14 +8,15 @@ use quorum_timeline::Session;
 /// The number of recent operations that are searched for a write.
 const MAX_SCAN_OPS: usize = 200;
 
-/// The key that was last written or selected. A workload's writes count only until the user writes or selects a key.
+/// The etcd key whose value the members display: the one last written or selected. Writes by a background workload
+/// count only until the user writes or selects a key.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct ShownKey {
     key: String,
     /// Whether the user has written or selected `key`.
     is_user_selected: bool,
-    /// The user's latest write at the last update.
+    /// The id and start time of the user's latest write, as of the last `update`.
     last_user_write: Option<(OperationId, SimTime)>,
 }
 
@@ -25,12 +26,12 @@ impl ShownKey {
         &self.key
     }
 
-    /// Shows this key until the user's next write.
+    /// Shows `key` until the user's next write.
     pub fn select(&mut self, key: &str) {
         (self.key, self.is_user_selected) = (key.to_owned(), true);
     }
 
-    /// Follows the writes before the playhead.
+    /// Switches to the key of the latest write before the playhead. The user's choice takes priority over a workload.
     pub fn update(&mut self, session: &Session) {
         let has_workload = |op: &Operation| session.world().workload_of(op.client).is_some();
         let recent = session.operations().iter().rev().take(MAX_SCAN_OPS);
@@ -53,7 +54,8 @@ impl ShownKey {
     }
 }
 
-/// Returns the single key that a request puts or deletes, if it is text. For a transaction, that is its first such key.
+/// Returns the single key that a request puts or deletes, if it is valid UTF-8. For a transaction, returns the first
+/// such key in the success branch.
 fn written_key(request: &Request) -> Option<&str> {
     let key = match request {
         Request::Put(put) => &put.key,

@@ -1,4 +1,4 @@
-//! The log matrix with values in its cells, and the entries that were just overwritten.
+//! The Raft log matrix with written values in its cells, including entries that were just overwritten.
 
 use super::entries::PutEntry;
 use crate::frame::{CellState, LogCell, LogRow};
@@ -10,9 +10,9 @@ use quorum_raft::{Entry, Event, Index, NodeId, Payload, Term};
 use quorum_timeline::{Position, Session};
 use quorum_words::tr;
 
-/// The time for which an overwritten entry stays in view, in microseconds: about a second in slow motion.
+/// The time for which an overwritten log entry stays visible, in microseconds: about a second in slow motion.
 const OVERWRITTEN_SHOWN_US: u64 = 14_000;
-/// The size of the largest cluster whose overwritten entries are shown. Each of them costs a replay.
+/// The largest cluster size for which overwritten entries are shown. Each log truncation costs a replay.
 const MAX_MEMBERS: usize = 9;
 
 /// An entry that a member has removed from its log, because it conflicted with the leader's.
@@ -22,14 +22,14 @@ pub struct OverwrittenEntry {
     pub member: NodeId,
     pub index: Index,
     pub term: Term,
-    /// The value that it would have written; `None` for other entries.
+    /// The value that the entry would have put to the displayed key, or `None` for any other kind of entry.
     pub value: Option<String>,
 }
 
-/// The entries that were overwritten a moment ago. Finding them replays part of the run, so they are cached.
+/// A cache of recently overwritten log entries. Finding them requires replaying part of the simulation run.
 #[derive(Clone, Debug, Default)]
 pub(super) struct OverwriteCache {
-    /// The positions of the truncations that `entries` was computed for.
+    /// The timeline positions of the log truncations that `entries` was computed for.
     truncations: Vec<Position>,
     key: String,
     entries: Vec<OverwrittenEntry>,
@@ -81,8 +81,8 @@ fn as_truncation(event: &TraceEvent) -> Option<(Position, NodeId, Index, Index)>
     }
 }
 
-/// Returns the columns `first` to `last` of all logs. A cell shows the value that its entry writes to the key, and an
-/// `overwritten` entry keeps its cell.
+/// Returns one log matrix row per member, for the indexes `first..=last`. Each cell shows the value that its entry puts
+/// to `key`. An entry in `overwritten` is shown instead of the entry that replaced it.
 pub fn value_rows(
     session: &Session,
     key: &str,

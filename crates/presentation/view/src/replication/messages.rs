@@ -1,5 +1,5 @@
-//! Labels messages by their part in replication: a write travels as its value, and an acknowledgement as a check mark.
-//! Heartbeats, commit notifications, and replies that tell the leader nothing new, have no label.
+//! Short labels for messages in flight: a write is labelled with its value, and an acknowledgement with a check mark.
+//! Heartbeats, commit notifications and replies that tell the leader nothing new have no label.
 
 use super::entries::{PutEntry, written_value};
 use super::text::truncate;
@@ -16,10 +16,10 @@ use quorum_raft::{Entry, Message, Payload, VoteVerdict};
 use quorum_timeline::Session;
 use quorum_words::tr;
 
-/// The width of a value in a label, in columns.
+/// The maximum width of a value in a message label, in monospace columns.
 const VALUE_COLUMNS: usize = 7;
 
-/// The labels of a stage that shows the values of a key.
+/// Labels messages in flight with the values that they write to one key, instead of with their Raft message types.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct MessageLabels<'a> {
@@ -28,21 +28,18 @@ pub struct MessageLabels<'a> {
 }
 
 impl<'a> MessageLabels<'a> {
-    /// With `label_routine`, heartbeats and other routine messages keep their labels too.
+    /// Creates a labeller for `key`. If `label_routine` is set, routine messages such as heartbeats keep their labels.
     pub fn new(key: &'a str, label_routine: bool) -> MessageLabels<'a> {
         MessageLabels { key, label_routine }
     }
 
-    /// Like [`crate::frame()`], with these labels. Only labelled messages count as lost.
+    /// Like [`crate::frame()`], but labels messages with their values. Lost messages without a label are omitted.
     pub fn frame(self, session: &Session) -> Frame {
         let mut frame = build_frame_with_labeller(session, &self.labeller());
         frame.losses.retain(|loss| !loss.flight.label.is_empty());
-        // A held message waits for the user, who has to know what it is.
-        let flights = frame
-            .flights
-            .iter_mut()
-            .zip(session.world().messages_in_flight());
-        for (view, (_, flight)) in flights {
+        // A held message always needs a label, because the user must decide what to do with it.
+        let in_flight = session.world().messages_in_flight();
+        for (view, (_, flight)) in frame.flights.iter_mut().zip(in_flight) {
             if view.stopped.is_some() && view.label.is_empty() {
                 view.label = frame.names.packet_label(&flight.payload).label;
             }
@@ -50,7 +47,7 @@ impl<'a> MessageLabels<'a> {
         frame
     }
 
-    /// Like [`crate::stage::look_ahead`], with these labels.
+    /// Like [`crate::stage::look_ahead()`], but labels messages with their values.
     pub fn look_ahead(self, session: &Session, us: u64) -> LookAhead {
         look_ahead_labelled(session, us, &self.labeller())
     }
@@ -74,7 +71,7 @@ impl<'a> MessageLabels<'a> {
     }
 }
 
-/// Returns `None` for a message that keeps its usual label.
+/// Returns a packet's short label, such as the written value or `✓`, or `None` if it keeps its default label.
 fn short_label(packet: &Packet, key: &str) -> Option<String> {
     let message = match packet {
         Packet::Raft(envelope) => &envelope.message,
@@ -90,7 +87,7 @@ fn short_label(packet: &Packet, key: &str) -> Option<String> {
         VoteVerdict::Refused(_) => "✕",
     };
     Some(match message {
-        // The new commit index. Labels would cover the leader and the meter at the moment of the commit.
+        // A commit notification. Its label would cover the leader and the quorum meter just as the write commits.
         Message::AppendRequest { entries, .. } if entries.is_empty() => String::new(),
         Message::AppendRequest { entries, .. } | Message::Propose { entries } => {
             entries_label(entries, key)?
@@ -105,12 +102,10 @@ fn short_label(packet: &Packet, key: &str) -> Option<String> {
     })
 }
 
-/// Returns the newest value among the entries, and the number of other writes: `ann +2`.
+/// Returns the newest value that the entries put to `key`, and the number of other puts, such as `ann +2`.
 fn entries_label(entries: &[Entry], key: &str) -> Option<String> {
-    let mut puts = entries
-        .iter()
-        .rev()
-        .filter_map(|it| PutEntry::from_entry(it, key));
+    let newest_first = entries.iter().rev();
+    let mut puts = newest_first.filter_map(|entry| PutEntry::from_entry(entry, key));
     let Some(newest) = puts.next() else {
         let is_no_op = entries.iter().all(|entry| entry.payload == Payload::Noop);
         return is_no_op.then(|| tr!("value.no-op").to_owned());

@@ -1,6 +1,6 @@
 //! The quorum meter: the acknowledgements that a leader has counted for a write, or the votes of a candidate.
 //!
-//! The counts and the verdict come from the counting member's own state. The trace only supplies the order of arrival.
+//! The counts and the result come from the counting member's own state. The trace only supplies the arrival order.
 
 use super::entries::{PutEntry, committed_index, find_commit, past_markers};
 use crate::frame::{BallotView, MemberView, TextSpan};
@@ -15,20 +15,20 @@ use quorum_timeline::{MarkerKind, Session};
 use quorum_words::{key, tr};
 use std::cmp::Reverse;
 
-/// The time for which a finished count stays in view, in microseconds.
+/// The time for which the quorum meter keeps showing a finished count, in microseconds.
 const RESULT_SHOWN_US: u64 = 150_000;
-/// The same if the next write is already waiting.
+/// The shorter replacement for `RESULT_SHOWN_US` when another write is already pending.
 const RESULT_SHOWN_UNDER_LOAD_US: u64 = 5_000;
-/// The number of trace events that are searched for the order of arrival.
+/// The number of recent trace events that are searched for the arrival order of acknowledgements and votes.
 const MAX_SCAN_EVENTS: usize = 3_000;
 /// The number of entries on each side of the commit index that are searched for a write.
 const MAX_SCAN_ENTRIES: u64 = 100;
 
-/// A count towards a quorum.
+/// A quorum meter: a leader's count of acknowledgements for a log entry, or a candidate's count of votes.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Meter {
-    /// The leader or candidate that counts, and its term.
+    /// The leader or candidate that is counting. `term` is its current term.
     pub member: NodeId,
     pub term: Term,
     pub subject: MeterSubject,
@@ -37,23 +37,23 @@ pub struct Meter {
     pub state: MeterState,
 }
 
-/// The thing that a meter counts.
+/// The kind of responses that a quorum meter counts.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum MeterSubject {
-    /// The acknowledgements of a put of the key that is shown.
+    /// Acknowledgements of a put to the key that the members display.
     Write {
         operation: OperationId,
         index: Index,
         value: String,
     },
-    /// The acknowledgements of any other request: a delete, a transaction, a membership change.
+    /// Acknowledgements of any other log entry, such as a delete, a transaction or a membership change.
     Entry(Index),
     Votes,
     PreVotes,
 }
 
-/// The count in one set of voters. Learners are not part of it.
+/// The votes or acknowledgements counted within one set of voters. Learners are excluded.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Tally {
@@ -76,27 +76,27 @@ pub enum MeterState {
 }
 
 impl Meter {
-    /// Returns the heading: `ann: acknowledged by`. `shorten` fits the value into the card.
+    /// Returns the meter's heading, such as `ann: acknowledged by`. `shorten` truncates the value to fit.
     pub fn title(&self, shorten: impl Fn(&str) -> String) -> Vec<TextSpan> {
         let member = [("member", TextSpan::Member(self.member, self.term))];
         match &self.subject {
-            MeterSubject::Write { value, .. } => tr_spans(
-                key!("meter.write"),
-                &[("value", TextSpan::Code(shorten(value)))],
-            ),
+            MeterSubject::Write { value, .. } => {
+                let args = [("value", TextSpan::Code(shorten(value)))];
+                tr_spans(key!("meter.write"), &args)
+            }
             MeterSubject::Entry(index) => vec![TextSpan::Text(tr!("meter.entry", index = index))],
             MeterSubject::Votes => tr_spans(key!("meter.votes"), &member),
             MeterSubject::PreVotes => tr_spans(key!("meter.pre-votes"), &member),
         }
     }
 
-    /// Returns the count with its verdict: `2 of 5 · needs 3`. Without a heading, it names votes and pre-votes itself.
+    /// Returns the count and its status, such as `2 of 5 · needs 3`. Without a heading, an unfinished election says
+    /// "votes" or "pre-votes" instead of the quorum size.
     pub fn caption(&self, has_heading: bool) -> String {
         let count = |it: &Tally| tr!("meter.count", n = it.counted.len(), total = it.voters);
         let counts: Vec<String> = self.tallies.iter().map(count).collect();
-        let quorums: Vec<String> = { self.tallies.iter() }
-            .map(|tally| tally.quorum.to_string())
-            .collect();
+        let quorum = |tally: &Tally| tally.quorum.to_string();
+        let quorums: Vec<String> = self.tallies.iter().map(quorum).collect();
         let verdict = match (self.state, &self.subject) {
             (MeterState::Committed, _) => tr!("meter.committed").to_owned(),
             (MeterState::Elected, _) => tr!("meter.elected").to_owned(),
@@ -109,7 +109,7 @@ impl Meter {
     }
 }
 
-/// Returns the meter of a group of members that reach each other.
+/// Returns the quorum meter for a group of connected members, or `None` if they have no count to show.
 pub(super) fn group_meter(session: &Session, key: &str, group: &[NodeId]) -> Option<Meter> {
     let world = session.world();
     let in_group = || running_nodes(world).filter(|node| group.contains(&node.id()));
@@ -122,7 +122,7 @@ pub(super) fn group_meter(session: &Session, key: &str, group: &[NodeId]) -> Opt
         Role::Follower | Role::Leader => false,
     };
     let candidate = in_group().filter(campaigns).max_by_key(|node| {
-        // Members without a quorum repeat their pre-votes in turns. The meter stays with one of them.
+        // Members without a quorum take turns repeating their pre-votes. Keep the meter on one of them.
         let votes = reaches_quorum(world, node).then(|| granted_voters(node).len());
         let next_term = node.term().0 + u64::from(node.role() == Role::PreCandidate);
         let is_candidate = node.role() == Role::Candidate;
@@ -134,15 +134,12 @@ pub(super) fn group_meter(session: &Session, key: &str, group: &[NodeId]) -> Opt
     }
 }
 
-/// Follows the oldest pending write, and shows the result of a count for a moment.
+/// Returns a leader's quorum meter: for a commit or election that just finished, or else for the oldest pending write.
 fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<Meter> {
     // A new leader may not know yet that its predecessor has committed an entry.
     let (commit, committed) = (leader.commit_index(), committed_index(session));
-    let requested = |index: u64| {
-        leader
-            .entry(Index(index))
-            .filter(|it| is_user_entry(session, it))
-    };
+    let is_requested = |entry: &&Entry| is_user_entry(session, entry);
+    let requested = |index: u64| leader.entry(Index(index)).filter(is_requested);
     let pending = (commit.0 + 1..=leader.last_index().0.min(commit.0 + MAX_SCAN_ENTRIES))
         .filter_map(requested)
         .find(|entry| entry.term == leader.term() || entry.index > committed);
@@ -151,9 +148,8 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<Meter> {
         None => RESULT_SHOWN_US,
     };
     let is_recent = |at| session.now().since(at) <= shown_us;
-    let newest = (commit.0.saturating_sub(MAX_SCAN_ENTRIES)..=commit.0)
-        .rev()
-        .find_map(requested);
+    let recent = commit.0.saturating_sub(MAX_SCAN_ENTRIES)..=commit.0;
+    let newest = recent.rev().find_map(requested);
     let just_committed = newest.filter(|entry| {
         find_commit(session, entry.index).is_some_and(|(reached, at)| {
             is_recent(at) && leader.term_at(reached) == Some(leader.term())
@@ -169,7 +165,7 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<Meter> {
     }
 }
 
-/// Returns whether a client has requested an entry. The Kubernetes demo's own components write all the time, and don't count.
+/// Returns whether a log entry comes from a client request. Constant writes by Kubernetes components don't count.
 fn is_user_entry(session: &Session, entry: &Entry) -> bool {
     OperationId::from_payload(&entry.payload).is_some_and(|id| {
         let operation = crate::retries::find_operation(session.operations(), id);
@@ -177,20 +173,18 @@ fn is_user_entry(session: &Session, entry: &Entry) -> bool {
     })
 }
 
-/// Returns the members whose acknowledgement of the entry at `index` the leader has counted, including its own disk.
+/// Returns the members that the leader knows to have persisted the entry at `index`, including the leader itself.
 pub(crate) fn acked_members(leader: &Node, index: Index) -> Vec<NodeId> {
     let mut members = leader.conf().members();
     members.retain(|id| { leader.progress(*id) }.is_some_and(|it| it.match_index >= index));
     members
 }
 
-/// Returns whether the acknowledgements so far and those that can still come make a quorum.
+/// Returns whether the members that have acknowledged the entry at `index` or are still reachable form a quorum.
 pub(crate) fn can_commit(world: &World, leader: &Node, index: Index) -> bool {
-    let possible = [
-        acked_members(leader, index),
-        reachable_members(world, leader),
-    ];
-    is_quorum(leader.conf(), &possible.concat())
+    let acked = acked_members(leader, index);
+    let possible = [acked, reachable_members(world, leader)].concat();
+    is_quorum(leader.conf(), &possible)
 }
 
 fn write_meter(session: &Session, leader: &Node, entry: &Entry, key: &str) -> Meter {
@@ -230,7 +224,7 @@ fn write_meter(session: &Session, leader: &Node, entry: &Entry, key: &str) -> Me
     }
 }
 
-/// Counts the votes of a candidate, or those that have just elected a leader.
+/// Returns the quorum meter for a candidate's votes, or for the votes that have just elected a leader.
 fn campaign_meter(session: &Session, node: &Node) -> Meter {
     let is_pre_vote = node.role() == Role::PreCandidate;
     let is_start =
@@ -246,7 +240,7 @@ fn campaign_meter(session: &Session, node: &Node) -> Meter {
             _ => None,
         })
         .collect();
-    // A leader has dropped its ballots.
+    // A leader has discarded its ballots, so its votes come from the trace.
     let (mut counted, state) = match node.role() {
         Role::Leader => (newest_first.clone(), MeterState::Elected),
         _ if reaches_quorum(session.world(), node) => (granted_voters(node), MeterState::Counting),
@@ -266,7 +260,7 @@ fn campaign_meter(session: &Session, node: &Node) -> Meter {
     }
 }
 
-/// Counts the ballots in a frame, for a scene without a trace.
+/// Builds a quorum meter from a candidate's ballots alone, for a scene that has no trace.
 pub(super) fn from_ballots(candidate: &MemberView) -> Meter {
     let ballots = &candidate.ballots;
     let granted = ballots.iter().filter(|it| it.1 == BallotView::Granted);

@@ -1,7 +1,7 @@
-//! The replication of one key, as the stage shows it: each member's value, the quorum meters and the sides of a
-//! partition.
+//! The replication of one key, as the stage (cluster diagram) shows it: each member's value, the quorum meters and the
+//! sides of a partition.
 //!
-//! These types complement [`Frame`], which cannot get new fields because programs construct it.
+//! These types complement [`Frame`], to which adding a field would be a breaking change.
 
 pub(crate) mod entries;
 mod key;
@@ -23,6 +23,7 @@ pub use text::{display_width, truncate, truncate_key};
 pub use values::{MemberValue, UnappliedWrite};
 
 use crate::frame::Frame;
+use crate::members::{connected_groups, running_nodes};
 use crate::reachability;
 use quorum_raft::{NodeId, Role};
 use quorum_timeline::Session;
@@ -31,21 +32,21 @@ use quorum_timeline::Session;
 #[derive(Clone, PartialEq, Debug, Default)]
 #[non_exhaustive]
 pub struct Replication {
-    /// Empty if no key is shown.
+    /// The etcd key whose values are shown, or empty if there is none.
     pub key: String,
-    /// One item per member, in the order of the ids.
+    /// Each member's value for the key, ordered by member id.
     pub values: Vec<MemberValue>,
-    /// At most one meter per side of the network.
+    /// The quorum meters, at most one per group of connected members.
     pub meters: Vec<Meter>,
     /// The sides of a partition, largest first. Empty if there is none, or if a cut is one-way or partial.
     pub sides: Vec<PartitionSide>,
-    /// The links that carry heartbeats, as leader and follower.
+    /// The links that carry heartbeats, as `(leader, follower)` pairs.
     pub heartbeat_links: Vec<(NodeId, NodeId)>,
-    /// The entries that members have overwritten a moment ago.
+    /// The log entries that were overwritten just before the playhead.
     pub overwritten: Vec<OverwrittenEntry>,
 }
 
-/// The results that are too expensive to compute for every frame.
+/// A cache for the parts of a [`Replication`] that are too expensive to compute for every frame.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Cache {
@@ -58,23 +59,17 @@ impl Replication {
     pub fn new(session: &Session, key: &str, cache: &mut Cache) -> Replication {
         let overwritten = cache.overwrites.recent(session, key).to_vec();
         let world = session.world();
-        let groups = crate::members::connected_groups(world);
-        let leaders =
-            crate::members::running_nodes(world).filter(|node| node.role() == Role::Leader);
+        let groups = connected_groups(world);
+        let leaders = running_nodes(world).filter(|node| node.role() == Role::Leader);
         let heartbeats = leaders.flat_map(|leader| {
             let followers = reachability::reachable_members(world, leader).into_iter();
             let followers = followers.filter(|id| *id != leader.id());
             followers.map(|follower| (leader.id(), follower))
         });
+        let stores = &mut cache.crashed_stores;
         Replication {
             key: key.to_owned(),
-            values: values::member_values(
-                session,
-                key,
-                &groups,
-                &overwritten,
-                &mut cache.crashed_stores,
-            ),
+            values: values::member_values(session, key, &groups, &overwritten, stores),
             meters: groups
                 .iter()
                 .filter_map(|group| meter::group_meter(session, key, group))
@@ -85,7 +80,7 @@ impl Replication {
         }
     }
 
-    /// Returns the little that a frame of a real cluster tells: the votes that its latest candidate is known to have.
+    /// Builds the state for a real cluster's logs, which reveal only the votes of the highest-term candidate.
     pub fn from_incident(frame: &Frame) -> Replication {
         let candidates = frame.members.iter().filter(|it| !it.ballots.is_empty());
         let latest = candidates.max_by_key(|member| member.term);
@@ -99,7 +94,7 @@ impl Replication {
         self.values.iter().find(|value| value.member == member)
     }
 
-    /// Returns the position in [`Replication::sides`] of the member's side.
+    /// Returns the index of the member's side in [`Replication::sides`], or `None` if there is no partition.
     pub fn side_index(&self, member: NodeId) -> Option<usize> {
         let mut sides = self.sides.iter();
         sides.position(|side| side.members.contains(&member))

@@ -6,14 +6,14 @@ use quorum_cluster::World;
 use quorum_raft::NodeId;
 use quorum_words::{key, tr};
 
-/// A group of members that reach each other and no other member.
+/// One side of a network partition: members that can reach each other but no other member.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct PartitionSide {
     pub members: Vec<NodeId>,
-    /// Whether its running voters are a quorum.
+    /// Whether the side's running voters form a quorum.
     pub has_quorum: bool,
-    /// The number of voters on this side, and of those that are running.
+    /// The number of voters on this side. `running_voters` counts those that are neither down nor paused.
     pub voters: usize,
     pub running_voters: usize,
     /// The number of voters in the cluster.
@@ -21,12 +21,12 @@ pub struct PartitionSide {
 }
 
 impl PartitionSide {
-    /// Returns the heading: `Majority: 3 of 5`.
+    /// Returns the side's heading, such as `Majority: 3 of 5`.
     pub fn title(&self) -> String {
         format!("{}: {}", self.name(), self.count_text())
     }
 
-    /// Returns `Majority` only for a side with a quorum.
+    /// Returns the side's name, such as `Minority` or `Half`. Only a side with a quorum is called `Majority`.
     pub fn name(&self) -> &'static str {
         tr(if self.has_quorum {
             key!("side.majority")
@@ -39,13 +39,10 @@ impl PartitionSide {
         })
     }
 
-    /// Returns the running voters as `3 of 5`.
+    /// Returns the number of running voters out of all voters, such as `3 of 5`.
     pub fn count_text(&self) -> String {
-        tr!(
-            "meter.count",
-            n = self.running_voters,
-            total = self.total_voters
-        )
+        let (running, total) = (self.running_voters, self.total_voters);
+        tr!("meter.count", n = running, total = total)
     }
 
     /// Returns `can commit` or `cannot commit`.
@@ -58,7 +55,8 @@ impl PartitionSide {
     }
 }
 
-/// Returns a side for each group, or none unless exactly the links between different groups are cut.
+/// Returns a side for each group if the network is cleanly partitioned: all links between groups are cut, and none
+/// within a group. Otherwise returns no sides.
 pub(super) fn partition_sides(world: &World, groups: &[Vec<NodeId>]) -> Vec<PartitionSide> {
     let is_clean = |group: &Vec<NodeId>| {
         group.iter().all(|from| {

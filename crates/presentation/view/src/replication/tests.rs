@@ -1,4 +1,4 @@
-//! Cases that the playground's actions do not reach. `playground/tests` has the others.
+//! Quorum meter tests for cases that the playground can't reach. See `playground/tests` for the others.
 
 use super::*;
 use crate::test_support::{run_with_leader, send};
@@ -44,9 +44,8 @@ fn entry_of_an_earlier_term_on_a_majority_is_not_committed() {
     let mut captions = Vec::new();
     for _ in 0..200 {
         session.step();
-        let meters = Replication::new(&session, "name", &mut Cache::default())
-            .meters
-            .into_iter();
+        let replication = Replication::new(&session, "name", &mut Cache::default());
+        let meters = replication.meters.into_iter();
         let writes = meters.filter(|it| matches!(it.subject, MeterSubject::Write { .. }));
         captions.extend(writes.map(|meter| meter.caption(true)));
     }

@@ -1,7 +1,6 @@
-//! Fits a value into a place of limited width.
+//! Measures and truncates keys and values by their display width in a monospaced font.
 
-/// Returns the approximate width of a character in a monospaced font. An exact table would add more to the download than
-/// the labels gain from it.
+/// Returns a character's approximate width in monospace columns. An exact Unicode table isn't worth its download size.
 fn char_width(character: char) -> usize {
     match u32::from(character) {
         // Combining marks, joiners, variation selectors and skin tones.
@@ -12,14 +11,14 @@ fn char_width(character: char) -> usize {
     }
 }
 
-/// Returns the width of a text in columns of a monospaced font.
+/// Returns the approximate width of `text` in monospace columns.
 pub fn display_width(text: &str) -> usize {
-    // The check mark and the cross of replies are narrow, unlike their neighbours in Unicode.
+    // The check mark and cross that label replies are narrow, unlike their neighbours in Unicode.
     let narrow = text.matches(['✓', '✕']).count();
     text.chars().map(char_width).sum::<usize>() - narrow
 }
 
-/// Shortens a text to `limit` columns, with an ellipsis at the end.
+/// Truncates `text` to `limit` monospace columns, ending it with an ellipsis if it was too long.
 pub fn truncate(text: &str, limit: usize) -> String {
     if display_width(text) <= limit {
         return text.to_owned();
@@ -32,7 +31,7 @@ pub fn truncate(text: &str, limit: usize) -> String {
     text.chars().take_while(fits).chain(['…']).collect()
 }
 
-/// Shortens a key to `limit` columns. A path keeps its last segment, since the keys of Kubernetes all begin alike.
+/// Truncates an etcd key to `limit` columns. A path keeps its last segment, since Kubernetes keys share a long prefix.
 pub fn truncate_key(key: &str, limit: usize) -> String {
     match key.rsplit_once('/') {
         Some((_, name)) if display_width(key) > limit && !name.is_empty() => {

@@ -11,21 +11,21 @@ use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Session};
 use quorum_words::tr;
 
-/// The number of recent operations or entries that are searched for writes of the key.
+/// The maximum number of recent client operations or log entries that are searched for writes of the displayed key.
 const MAX_SCAN_ITEMS: usize = 200;
 
-/// One member's copy of the key.
+/// One member's replica of the key that is shown on the stage (cluster diagram).
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct MemberValue {
     pub member: NodeId,
-    /// The applied value; for a crashed member, the last one. `None` if the member does not have the key.
+    /// The applied value, or the last one applied before a crash. `None` if the member doesn't have the key.
     pub applied: Option<String>,
-    /// Whether the member has applied a write a moment ago.
+    /// Whether the member has applied a client request in the last 10 ms of simulated time.
     pub is_just_applied: bool,
     /// The newest write that the member has persisted but not applied.
     pub unapplied: Option<UnappliedWrite>,
-    /// Whether the member lacks an acknowledged write for longer than replication normally takes.
+    /// Whether the member has been missing an acknowledged write for longer than replication normally takes.
     pub is_stale: bool,
     /// Whether the member acts as leader although another one was elected in a later term.
     pub is_stale_leader: bool,
@@ -37,7 +37,7 @@ pub struct MemberValue {
 pub struct UnappliedWrite {
     pub value: String,
     pub term: Term,
-    /// Whether the member has overwritten it a moment ago.
+    /// Whether the write's log entry has just been overwritten by a conflicting entry from the leader.
     pub is_discarded: bool,
 }
 
@@ -52,36 +52,31 @@ impl MemberValue {
         let unapplied = unapplied.map(|write| tr!("value.unapplied", value = write.value));
         let stale = self.is_stale || self.is_stale_leader;
         let stale = stale.then(|| tr!("value.stale").to_owned());
-        let parts: Vec<String> = [Some(applied), unapplied, stale]
-            .into_iter()
-            .flatten()
-            .collect();
-        parts.join(", ")
+        let parts = [Some(applied), unapplied, stale].into_iter().flatten();
+        parts.collect::<Vec<_>>().join(", ")
     }
 }
 
-/// The stores of the crashed members. Each is rebuilt from the disk once, and again if the disk changes.
+/// A cache of the crashed members' key-value stores. Each is rebuilt from the disk whenever the disk changes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct CrashedStores(Vec<(DiskCacheKey, Store)>);
 
-/// A member, with its applied index, its last index and the index of its snapshot.
+/// Identifies the state of a member's disk: the member id, and its applied index, last index and snapshot index.
 type DiskCacheKey = (NodeId, [Index; 3]);
 
 impl CrashedStores {
     fn update(&mut self, world: &World) {
         let mut known = std::mem::take(&mut self.0);
-        for member in world
-            .visible_members()
-            .filter(|member| member.server().is_none())
-        {
+        let members = world.visible_members();
+        for member in members.filter(|member| member.server().is_none()) {
             let snapshot = member.persistent_state().snapshot.index;
             let indexes = [member.applied_index(), last_index(member), snapshot];
             let state = (member.id(), indexes);
-            self.0
-                .push(match known.iter().position(|it| it.0 == state) {
-                    Some(index) => known.swap_remove(index),
-                    None => (state, member.clone_data_directory().store(world.options())),
-                });
+            let cached = match known.iter().position(|(key, _)| *key == state) {
+                Some(index) => known.swap_remove(index),
+                None => (state, member.clone_data_directory().store(world.options())),
+            };
+            self.0.push(cached);
         }
     }
 
@@ -101,17 +96,14 @@ pub(super) fn member_values(
     if !key.is_empty() {
         stores.update(session.world());
     }
-    let (updated, acknowledged) = (
-        recently_applied_members(session),
-        acknowledged_writes(session, key),
-    );
+    let updated = recently_applied_members(session);
+    let acknowledged = acknowledged_writes(session, key);
     let value = |member: &Member| {
         let group = groups.iter().find(|group| group.contains(&member.id()));
+        let store = stores.store(member);
         MemberValue {
             member: member.id(),
-            applied: stores
-                .store(member)
-                .and_then(|it| applied_value(member, it, key)),
+            applied: store.and_then(|store| applied_value(member, store, key)),
             is_just_applied: updated.contains(&member.id()),
             unapplied: discarded_write(member.id(), overwritten)
                 .or_else(|| unapplied_write(member, key)),
@@ -127,7 +119,7 @@ fn applied_value(member: &Member, store: &Store, key: &str) -> Option<String> {
     if member.server().is_some() || member.commit_index() == member.applied_index() {
         return Some(lossy_text(&pair.value));
     }
-    // The store of a disk also has the entries that were committed, but not yet applied, when the process ended.
+    // A store rebuilt from disk also includes entries that were committed but not yet applied at the crash.
     let committed = newest_entries(member).filter(|entry| entry.index <= member.commit_index());
     let mut puts = committed
         .take(MAX_SCAN_ITEMS)
@@ -138,42 +130,31 @@ fn applied_value(member: &Member, store: &Store, key: &str) -> Option<String> {
     match early as u64 {
         0 => Some(lossy_text(&pair.value)),
         early if early >= pair.version => None,
-        _ => Some(
-            puts.next()
-                .map_or_else(|| lossy_text(&pair.value), |put| put.value),
-        ),
+        _ => match puts.next() {
+            Some(put) => Some(put.value),
+            None => Some(lossy_text(&pair.value)),
+        },
     }
 }
 
 fn is_stale_leader(session: &Session, member: &Member) -> bool {
     let node = member.server().map(|server| server.node());
-    let Some(term) = node
-        .filter(|it| it.role() == Role::Leader)
-        .map(|it| it.term())
-    else {
+    let Some(leader) = node.filter(|node| node.role() == Role::Leader) else {
         return false;
     };
     // A restored cluster can run beside the original one, with terms of its own.
-    let cluster_of = |id| {
-        session
-            .world()
-            .member(id)
-            .map(|it| it.data_dir_owner().cluster)
-    };
-    let marks = session.summary().non_commit_markers().iter().rev();
-    let mut past = marks.filter(|mark| mark.at.step <= session.steps());
-    let latest = past.find_map(|mark| match mark.what {
-        MarkerKind::Elected(id, term)
-            if cluster_of(id) == Some(member.data_dir_owner().cluster) =>
-        {
-            Some(term)
-        }
+    let cluster_of = |id| Some(session.world().member(id)?.data_dir_owner().cluster);
+    let cluster = Some(member.data_dir_owner().cluster);
+    let markers = session.summary().non_commit_markers().iter().rev();
+    let mut past = markers.filter(|marker| marker.at.step <= session.steps());
+    let latest = past.find_map(|marker| match marker.what {
+        MarkerKind::Elected(id, term) if cluster_of(id) == cluster => Some(term),
         _ => None,
     });
-    Some(term) < latest
+    Some(leader.term()) < latest
 }
 
-/// Returns the members that have applied a write a moment ago.
+/// Returns the members that have applied a client request in the last 10 ms of simulated time.
 fn recently_applied_members(session: &Session) -> Vec<NodeId> {
     const RECENT_US: u64 = 10_000;
     let events = session.trace().iter().rev();
@@ -213,7 +194,7 @@ fn discarded_write(member: NodeId, overwritten: &[OverwrittenEntry]) -> Option<U
     })
 }
 
-/// Returns the recent writes of the key whose clients got an OK: the time of each response, and its revision.
+/// Returns the response time and revision of each recent successful write of `key`.
 fn acknowledged_writes(session: &Session, key: &str) -> Vec<(SimTime, Revision)> {
     let recent = session.operations().iter().rev().take(MAX_SCAN_ITEMS);
     let writes = recent.filter_map(|operation| {
@@ -225,8 +206,9 @@ fn acknowledged_writes(session: &Session, key: &str) -> Vec<(SimTime, Revision)>
     writes.collect()
 }
 
-/// Returns whether a running member lacks an `acknowledged` write. A follower normally applies a write a moment after the
-/// client's OK. So it gets a heartbeat interval, unless no member of its `group` has applied the write either.
+/// Returns whether a running member is missing an `acknowledged` write. Followers normally apply a write just after the
+/// client's response, so they get a grace period of one heartbeat interval, unless no member of their `group` has
+/// applied the write either.
 fn is_stale(
     session: &Session,
     member: &Member,

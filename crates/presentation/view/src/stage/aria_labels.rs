@@ -1,4 +1,4 @@
-//! The labels of things on the stage, for screen readers.
+//! ARIA labels that describe the stage (cluster diagram), its members and its partition lines to screen readers.
 
 use crate::frame::{BallotView, LossView, MemberView, RoleView, Vitals};
 use crate::member_names::Names;
@@ -7,7 +7,8 @@ use quorum_raft::{NodeId, Term};
 use quorum_words::{key, tr, tr_with};
 
 impl Names {
-    /// The label of the stage: `The cluster: 5 members, infra4 leads term 3`, and the sides of a cut.
+    /// Returns the stage's ARIA label, such as `Cluster: 5 members, infra4 is the leader of term 3`, followed by the
+    /// sides of any partition.
     pub fn stage_label(&self, vitals: &Vitals, groups: &[Vec<NodeId>]) -> String {
         let knows_term = vitals.revision > 0 || vitals.term > Term(0);
         let leader = vitals.leader.map(|leader| self.member(leader));
@@ -24,28 +25,24 @@ impl Names {
         };
         let mut label = tr_with(key, &[("n", &members), ("leader", &leader)]);
         if groups.len() > 1 {
-            let sides = groups
-                .iter()
-                .map(|group| self.members(group))
-                .collect::<Vec<_>>();
+            let sides: Vec<_> = groups.iter().map(|group| self.members(group)).collect();
             let sides = sides.join(&format!(" {} ", tr!("stage.and")));
             label += &tr!("stage.label-cut", sides = sides);
         }
         label
     }
 
-    /// The label of a cut. It says what a click does, and names the members behind the cut.
+    /// Returns the ARIA label of a partition line, which says that a click heals it and names the members it cuts off.
     pub fn cut_label(&self, behind: &[NodeId]) -> String {
         tr!("stage.wall", members = self.members(behind))
     }
 }
 
-/// The label of a member: `infra4, leader of term 3, log up to 8, committed 7`, its side of the cut, and the faults of
-/// its machine.
+/// Returns a member's ARIA label: its name, role, log position, partition side and machine faults.
 pub fn member_label(view: &MemberView, side: Option<char>) -> String {
     let log = match view.log {
         Some((_, last)) => tr!("stage.log", last = last, commit = view.commit),
-        // Of a real cluster only the lines of its logs are known, and not its data.
+        // For a real cluster, only the server logs are known, not the Raft log.
         None if view.revision == 0 => String::new(),
         None => tr!("stage.no-log").to_owned(),
     };
@@ -55,18 +52,16 @@ pub fn member_label(view: &MemberView, side: Option<char>) -> String {
         0 => key!("stage.member"),
         _ => key!("stage.member-votes"),
     };
+    let role = match view.role {
+        RoleView::Crashed => view.note.to_string(),
+        _ if !view.knows_term() => view.note.to_string(),
+        other => role(other, view.term),
+    };
     let mut label = tr_with(
         key,
         &[
             ("name", &view.name),
-            (
-                "role",
-                &match view.role {
-                    RoleView::Crashed => view.note.to_string(),
-                    _ if !view.knows_term() => view.note.to_string(),
-                    other => role(other, view.term),
-                },
-            ),
+            ("role", &role),
             ("votes", &votes.count()),
             ("voters", &voters),
             ("log", &log),
@@ -83,7 +78,7 @@ pub fn member_label(view: &MemberView, side: Option<char>) -> String {
     label
 }
 
-/// The label of a lost message.
+/// Returns the ARIA label of a lost message, with the reason for the loss.
 pub fn loss_label(loss: &LossView) -> String {
     let (what, reason) = (&loss.flight.description, &loss.reason);
     tr!("stage.lost", what = what, reason = reason)

@@ -1,4 +1,5 @@
-//! Cuts of the network, drawn as lines between its sides, and the strokes that make them.
+//! The geometry of network partitions: the lines ("cuts") drawn between their sides, and the pointer strokes with which
+//! the user draws or moves those lines.
 
 use super::geometry::{CLIENT_CARD, MemberPlace, Point, Rect, StageLayout, format_coord};
 use crate::frame::LinkView;
@@ -6,23 +7,24 @@ use quorum_base::SharedSort;
 use quorum_cluster::Address;
 use quorum_raft::NodeId;
 
-/// A cut around neighbours on the ring: a smooth line that separates them from all others.
+/// A partition line on the stage (cluster diagram). It separates adjacent members on the ring from all others.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Cut {
-    /// Points along the line, close together.
+    /// The vertices of the line, in order. A curved line is sampled densely.
     pub points: Vec<Point>,
-    /// The members behind it.
+    /// The members that the line separates from the rest of the cluster.
+    #[doc(alias = "isolated_members")]
     pub behind: Vec<NodeId>,
 }
 
 impl Cut {
-    /// The line as the `d` of an SVG path.
+    /// Returns the line as SVG path data (the `d` attribute).
     pub fn path(&self) -> String {
         polyline(&self.points)
     }
 }
 
-/// Points as the `d` of an SVG path.
+/// Returns SVG path data (the `d` attribute) that connects the points with straight lines.
 pub fn polyline(points: &[Point]) -> String {
     let mut path = String::with_capacity(points.len() * 14);
     for (i, point) in points.iter().enumerate() {
@@ -34,15 +36,14 @@ pub fn polyline(points: &[Point]) -> String {
     path
 }
 
-/// Whether nothing is delivered from one member to another.
+/// Returns whether the directed link from `from` to `to` is cut.
 pub fn is_cut(links: &[LinkView], from: Address, to: Address) -> bool {
-    links
-        .iter()
-        .any(|link| link.cut && (link.from, link.to) == (from, to))
+    let mut cut_links = links.iter().filter(|link| link.cut);
+    cut_links.any(|link| (link.from, link.to) == (from, to))
 }
 
-/// The groups that are cut off, each at its place: nothing gets in or out. A group that is only cut off
-/// one way, or from some members only, is left empty: its links show what is cut.
+/// Returns `groups` with each group emptied unless it is fully isolated, i.e. all its links to other groups are cut in
+/// both directions. The first group counts as the main cluster, and is always emptied.
 pub fn isolated_groups(groups: &[Vec<NodeId>], links: &[LinkView]) -> Vec<Vec<NodeId>> {
     let is_isolated = |group: &&Vec<NodeId>| {
         let outside = groups.iter().filter(|other| other != group).flatten();
@@ -62,13 +63,13 @@ pub fn isolated_groups(groups: &[Vec<NodeId>], links: &[LinkView]) -> Vec<Vec<No
     groups.iter().enumerate().map(if_isolated).collect()
 }
 
-/// Whether two members are on different sides of groups that are cut off.
+/// Returns whether one of the `isolated` groups contains exactly one of the members `a` and `b`.
 pub fn separates(isolated: &[Vec<NodeId>], a: NodeId, b: NodeId) -> bool {
     let mut groups = isolated.iter();
     groups.any(|group| group.contains(&a) != group.contains(&b))
 }
 
-/// Whether a link between members is cut by itself, and not with its whole group.
+/// Returns whether any link between members is cut other than by the isolation of a whole group.
 pub fn has_partial_cuts(groups: &[Vec<NodeId>], links: &[LinkView]) -> bool {
     let isolated = isolated_groups(groups, links);
     links.iter().any(|link| match (link.from, link.to) {
@@ -77,8 +78,8 @@ pub fn has_partial_cuts(groups: &[Vec<NodeId>], links: &[LinkView]) -> bool {
     })
 }
 
-/// The groups after another cut, between `far` and all others. What is split off from a group comes after all groups,
-/// which keep their places.
+/// Splits each group into the members that are in `far` and those that aren't. Existing groups keep their indexes, and
+/// the parts that are split off are appended.
 pub fn split_groups(groups: &[Vec<NodeId>], far: &[NodeId]) -> Vec<Vec<NodeId>> {
     let (mut parts, mut split_off) = (Vec::new(), Vec::new());
     for group in groups {
@@ -96,44 +97,37 @@ pub fn split_groups(groups: &[Vec<NodeId>], far: &[NodeId]) -> Vec<Vec<NodeId>> 
     parts
 }
 
-/// The groups after the cut around `run` has been moved. Now it is around `behind`. Members that are let out join the
-/// largest of the other groups.
+/// Returns the groups after the user has dragged a partition line that enclosed the members `run`, so that it now
+/// encloses `behind`. Members that are no longer enclosed join the largest of the other groups.
 pub fn regrouped(groups: &[Vec<NodeId>], run: &[NodeId], behind: &[NodeId]) -> Vec<Vec<NodeId>> {
-    let mut iter = groups.iter();
-    let source = iter.position(|group| run.first().is_some_and(|first| group.contains(first)));
-    let others = (0..groups.len())
-        .rev()
-        .filter(|index| Some(*index) != source);
-    let largest = others.max_by_key(|index| groups[*index].len());
-    let mut moved: Vec<Vec<NodeId>> = groups
-        .iter()
-        .enumerate()
-        .map(|(index, group)| {
-            let stays = |id: &&NodeId| !behind.contains(id) && !run.contains(id);
-            let mut next: Vec<NodeId> = group.iter().filter(stays).copied().collect();
-            if Some(index) == source {
-                next.extend(behind);
-            }
-            if Some(index) == largest {
-                next.extend(run.iter().filter(|id| !behind.contains(id)));
-            }
-            next.shared_sort();
-            next
-        })
-        .collect();
+    let is_source = |group: &Vec<NodeId>| run.first().is_some_and(|first| group.contains(first));
+    let source = groups.iter().position(is_source);
+    let others = (0..groups.len()).filter(|index| Some(*index) != source);
+    let largest = others.rev().max_by_key(|index| groups[*index].len());
+    let regroup = |(index, group): (usize, &Vec<NodeId>)| {
+        let stays = |id: &&NodeId| !behind.contains(id) && !run.contains(id);
+        let mut next: Vec<NodeId> = group.iter().filter(stays).copied().collect();
+        if Some(index) == source {
+            next.extend(behind);
+        }
+        if Some(index) == largest {
+            next.extend(run.iter().filter(|id| !behind.contains(id)));
+        }
+        next.shared_sort();
+        next
+    };
+    let mut moved: Vec<Vec<NodeId>> = groups.iter().enumerate().map(regroup).collect();
     moved.retain(|group| !group.is_empty());
     moved
 }
 
-/// The cuts that part `groups`, largest first: one around every run of neighbours on the ring that
-/// belong to one of the smaller groups. A group whose members are not neighbours gets several; members
-/// never change their places. Where there is another way, no line runs through a member or its name.
+/// Returns the lines that separate `groups`, which must be ordered largest first. Every group but the first gets one
+/// line around each run of adjacent members on the ring. Lines avoid members and their names where possible.
 pub fn cuts(layout: &StageLayout, groups: &[Vec<NodeId>]) -> Vec<Cut> {
     cuts_avoiding(layout, groups, &[])
 }
 
-/// The same, but where there is another way, no line runs through one of these cards of clients either. Before it runs
-/// through a member or its name, it runs through a card.
+/// Like [`cuts`], but also avoids the client cards centred at `cards`. Avoiding members and names takes priority.
 pub fn cuts_avoiding(layout: &StageLayout, groups: &[Vec<NodeId>], cards: &[Point]) -> Vec<Cut> {
     let members = layout.all_member_areas();
     let (width, height) = CLIENT_CARD;
@@ -142,10 +136,12 @@ pub fn cuts_avoiding(layout: &StageLayout, groups: &[Vec<NodeId>], cards: &[Poin
     let cost = |point: &Point| {
         let has = |area: &Rect| area.has_point(*point);
         let circle = |member: &MemberPlace| member.at.distance(*point) <= layout.timer_radius();
-        match () {
-            () if layout.members.iter().any(circle) => 10_000,
-            () if members.iter().any(has) => 100,
-            () => usize::from(cards.iter().any(has)),
+        if layout.members.iter().any(circle) {
+            10_000
+        } else if members.iter().any(has) {
+            100
+        } else {
+            usize::from(cards.iter().any(has))
         }
     };
     let cost = |cut: &Cut| cut.points.iter().map(cost).sum::<usize>();
@@ -164,21 +160,17 @@ pub fn cuts_avoiding(layout: &StageLayout, groups: &[Vec<NodeId>], cards: &[Poin
         }
         best
     };
-    let runs = groups
-        .iter()
-        .skip(1)
-        .flat_map(|group| adjacent_runs(layout, group));
-    runs.map(clearest).collect()
+    enclosed_runs(layout, groups).map(clearest).collect()
 }
 
-/// The cuts, and the cards of the clients that talk to these members. A card that is not on its member's side of a cut
-/// would seem to be cut off from it, so it moves if there is room elsewhere.
+/// Returns the partition lines, and the card position of a client for each member in `endpoints`. A card that lands
+/// across a line from its member would look cut off, so it is moved if there is free space elsewhere.
 pub fn cuts_and_cards(
     layout: &StageLayout,
     groups: &[Vec<NodeId>],
     endpoints: &[NodeId],
 ) -> (Vec<Cut>, Vec<Point>) {
-    /// For how many places of a card a detour is looked for. That takes too long if there are several cuts.
+    /// The number of card positions for which rerouting the line is tried. With several lines, rerouting is too slow.
     const MAX_TRIES: usize = 3;
     let mut cards = layout.place_clients(endpoints);
     let mut cuts = cuts_avoiding(layout, groups, &cards);
@@ -206,21 +198,21 @@ pub fn cuts_and_cards(
     (cuts, cards)
 }
 
-/// Whether all of a card is on this member's side of the cuts.
+/// Returns whether a client card lies entirely on the same side of all partition lines as `member`.
 fn is_same_side(member: &MemberPlace, card: Point, cuts: &[Cut]) -> bool {
     let area = Rect::around(card, CLIENT_CARD.0, CLIENT_CARD.1);
     let mut points = cuts.iter().flat_map(|cut| &cut.points);
     !points.any(|point| area.has_point(*point)) && first_crossing(cuts, member.at, card).is_none()
 }
 
-/// A variant of a line.
+/// An adjustment to a partition line's default shape, used to route it around obstacles.
 #[derive(Clone, Copy)]
 struct Detour {
-    /// The share of its usual depth.
+    /// The factor applied to the distance of the line's midpoint from the ring's centre.
     depth_scale: f64,
-    /// The share of its usual length outside of the ring.
+    /// The factor applied to the length by which the line extends outside the ring.
     overhang_scale: f64,
-    /// How much lower than usual its first and its last end are.
+    /// The downward offsets of the line's first and last end, in pixels.
     end_offsets_y: [f64; 2],
 }
 
@@ -232,45 +224,40 @@ const NO_DETOUR: Detour = Detour {
 
 fn detours() -> impl Iterator<Item = Detour> {
     const OFFSETS_Y: [f64; 7] = [0.0, -14.0, 14.0, -28.0, 28.0, -42.0, 42.0];
-    let ends = OFFSETS_Y
-        .into_iter()
-        .flat_map(|first| OFFSETS_Y.map(|last| [first, last]));
-    let shares = [1.0, 0.4]
-        .into_iter()
-        .flat_map(|outside| [1.0, 0.75, 0.5].map(|depth| (depth, outside)));
-    ends.flat_map(move |lower| {
-        let shares = shares.clone();
-        shares.map(move |(depth, outside)| Detour {
-            depth_scale: depth,
-            overhang_scale: outside,
-            end_offsets_y: lower,
+    let ends = OFFSETS_Y.map(|first| OFFSETS_Y.map(|last| [first, last]));
+    let scales = [1.0, 0.4].map(|overhang| [1.0, 0.75, 0.5].map(|depth| (depth, overhang)));
+    ends.into_iter().flatten().flat_map(move |end_offsets_y| {
+        let scales = scales.into_iter().flatten();
+        scales.map(move |(depth_scale, overhang_scale)| Detour {
+            depth_scale,
+            overhang_scale,
+            end_offsets_y,
         })
     })
 }
 
-/// The same lines without any detours, as the first release drew them.
+/// Like [`cuts`], but without avoiding obstacles, which is how the first release drew partition lines.
 pub(crate) fn cuts_without_detours(layout: &StageLayout, groups: &[Vec<NodeId>]) -> Vec<Cut> {
-    let runs = groups
-        .iter()
-        .skip(1)
-        .flat_map(|group| adjacent_runs(layout, group));
-    runs.map(|run| cut_around(layout, &run, NO_DETOUR))
-        .collect()
+    let cut = |run: Vec<usize>| cut_around(layout, &run, NO_DETOUR);
+    enclosed_runs(layout, groups).map(cut).collect()
 }
 
-/// The maximal runs of neighbours, as positions on the ring.
+/// Returns the runs of adjacent members that need a partition line: those of every group but the first.
+fn enclosed_runs(layout: &StageLayout, groups: &[Vec<NodeId>]) -> impl Iterator<Item = Vec<usize>> {
+    let enclosed = groups.iter().skip(1);
+    enclosed.flat_map(|group| adjacent_runs(layout, group))
+}
+
+/// Splits `group` into maximal runs of members that are adjacent on the ring, as indexes into `layout.members`.
 pub(super) fn adjacent_runs(layout: &StageLayout, group: &[NodeId]) -> Vec<Vec<usize>> {
     let count = layout.members.len();
     let inside = |i: usize| group.contains(&layout.members[i % count].id);
     let starts = (0..count).filter(|i| inside(*i) && !inside(i + count - 1));
-    starts
-        .map(|start| {
-            (start..start + count)
-                .take_while(|i| inside(*i))
-                .map(|i| i % count)
-                .collect()
-        })
-        .collect()
+    let run_from = |start: usize| {
+        let run = (start..start + count).take_while(|i| inside(*i));
+        run.map(|i| i % count).collect()
+    };
+    starts.map(run_from).collect()
 }
 
 fn cut_around(layout: &StageLayout, run: &[usize], detour: Detour) -> Cut {
@@ -279,10 +266,8 @@ fn cut_around(layout: &StageLayout, run: &[usize], detour: Detour) -> Cut {
     let middle = (first + last) / 2.0;
     let ring = layout.axes.0.min(layout.axes.1).max(1.0);
     let max_depth = 1.0 - (layout.radius + 46.0) / ring;
-    let depth = detour.depth_scale
-        * Point::at_angle((last - first) / 2.0)
-            .x
-            .min(max_depth.max(0.0));
+    let chord_depth = Point::at_angle((last - first) / 2.0).x;
+    let depth = detour.depth_scale * chord_depth.min(max_depth.max(0.0));
     let outside = 1.0 + detour.overhang_scale * (layout.radius + 24.0) / ring;
     let inside = (1.0 + depth.max(0.0)) / 2.0;
     let down = layout.cut_offset_y(run[0]) + detour.end_offsets_y[0];
@@ -306,7 +291,7 @@ fn cut_around(layout: &StageLayout, run: &[usize], detour: Detour) -> Cut {
     }
 }
 
-/// A centripetal-like smooth curve through the points (Catmull-Rom), sampled.
+/// Samples a uniform Catmull-Rom spline through the points.
 fn catmull_rom(points: &[Point]) -> Vec<Point> {
     const SAMPLES: usize = 14;
     let mut curve = vec![points[0]];
@@ -332,17 +317,14 @@ fn catmull_rom(points: &[Point]) -> Vec<Point> {
     curve
 }
 
-/// Where the line from `from` to `to` first meets a cut, as a fraction of the line.
+/// Returns the fraction of the way from `from` to `to` at which the segment first crosses a partition line, if any.
 pub fn first_crossing(cuts: &[Cut], from: Point, to: Point) -> Option<f64> {
-    let crossings = cuts.iter().flat_map(|cut| {
-        cut.points
-            .windows(2)
-            .filter_map(|segment| intersect(from, to, segment[0], segment[1]))
-    });
+    let segments = cuts.iter().flat_map(|cut| cut.points.windows(2));
+    let crossings = segments.filter_map(|segment| intersect(from, to, segment[0], segment[1]));
     crossings.min_by(f64::total_cmp)
 }
 
-/// Where the segment `a`–`b` crosses `c`–`d`, as a fraction of `a`–`b`.
+/// Returns the fraction of the way from `a` to `b` at which that segment crosses the segment `c`–`d`, if it does.
 pub(super) fn intersect(a: Point, b: Point, c: Point, d: Point) -> Option<f64> {
     let denominator = (b.x - a.x) * (d.y - c.y) - (b.y - a.y) * (d.x - c.x);
     if denominator == 0.0 {
@@ -350,15 +332,15 @@ pub(super) fn intersect(a: Point, b: Point, c: Point, d: Point) -> Option<f64> {
     }
     let t = ((c.x - a.x) * (d.y - c.y) - (c.y - a.y) * (d.x - c.x)) / denominator;
     let u = ((c.x - a.x) * (b.y - a.y) - (c.y - a.y) * (b.x - a.x)) / denominator;
-    // Half open, so that a line through a corner of the cut crosses it once.
+    // The ranges are half-open, so that a line through a vertex of a polyline crosses it only once.
     ((0.0..1.0).contains(&t) && (0.0..1.0).contains(&u)).then_some(t)
 }
 
-/// The shortest stroke that cuts; anything shorter is a click.
+/// The minimum length of a pointer stroke that partitions the network. Anything shorter is a click.
 const MIN_STROKE_PX: f64 = 40.0;
 
-/// The line of a cut that is dragged by one of its points: it follows the pointer there, and the further away from
-/// the middle it was grabbed, the more its other end stays where it is.
+/// Returns a partition line's points after dragging it from `grabbed` to `to`. Grabbing the middle moves the whole
+/// line; the closer to one end it is grabbed, the less the other end moves.
 pub fn drag_line(points: &[Point], grabbed: Point, to: Point) -> Vec<Point> {
     let (x, y) = (to.x - grabbed.x, to.y - grabbed.y);
     let last = points.len().saturating_sub(1).max(1) as f64;
@@ -377,9 +359,9 @@ pub fn drag_line(points: &[Point], grabbed: Point, to: Point) -> Vec<Point> {
     moved.collect()
 }
 
-/// The members on the two sides of a stroke: every link that the stroke crosses would be cut. A
-/// stroke that ends in mid-air goes on straight; one that returns to its start is a loop around
-/// its members. `None` for a stroke that is too short to mean anything; a side may be empty.
+/// Splits the members into the two sides of a line that the user has drawn. An open stroke is extended in both
+/// directions, and one that ends near its start is closed into a loop. Either side may be empty. Returns `None` if the
+/// stroke is short enough to be a click.
 pub fn split_by_stroke(
     layout: &StageLayout,
     stroke: &[Point],
@@ -401,10 +383,8 @@ pub fn split_by_stroke(
         layout.members.first()?.at
     };
     let beyond = |at: Point| {
-        let crossings = line
-            .windows(2)
-            .filter(|segment| intersect(segment[0], segment[1], reference, at).is_some());
-        crossings.count() % 2 == 1
+        let crosses = |ends: &&[Point]| intersect(ends[0], ends[1], reference, at).is_some();
+        line.windows(2).filter(crosses).count() % 2 == 1
     };
     let side = |is_far: bool| {
         let members = layout.members.iter();

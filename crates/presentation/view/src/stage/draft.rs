@@ -1,23 +1,23 @@
-//! The draft of a cut: which member goes into which group.
+//! The draft of a network partition, in which the user assigns each member to a group.
 
 use crate::commands::Direction;
 use quorum_cluster::Address;
 use quorum_raft::NodeId;
 
-/// A cut that is being prepared.
+/// A network partition that the user is editing and has not applied yet.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct CutDraft {
-    /// How many groups there are to choose from. Some may be empty.
+    /// The number of groups that members can be assigned to. Some may be empty.
     pub groups: usize,
-    /// The members, each with its group, from 0.
+    /// Each member, with the zero-based index of its group.
     pub members: Vec<(NodeId, usize)>,
-    /// The members that have no vote.
+    /// The non-voting members.
     pub learners: Vec<NodeId>,
 }
 
 impl CutDraft {
-    /// The draft to begin with: the current groups or, if the network is whole, a cut around the largest minority of
-    /// the voters.
+    /// Returns the initial draft: the current `groups` if the network is partitioned, or else a partition that splits
+    /// off the largest minority of the voters.
     pub fn proposed(ids: &[NodeId], learners: &[NodeId], groups: &[Vec<NodeId>]) -> CutDraft {
         let draft = |groups, group_of: &dyn Fn(&NodeId) -> usize| CutDraft {
             groups,
@@ -37,28 +37,26 @@ impl CutDraft {
         draft(2, &|id| usize::from(voters[..minority].contains(&id)))
     }
 
-    /// Whether the draft is for exactly these members.
+    /// Returns whether the draft has exactly the members `ids`, in the same order.
     pub fn is_for(&self, ids: &[NodeId]) -> bool {
         self.members.iter().map(|(id, _)| id).eq(ids)
     }
 
-    /// How many voters are in each group.
+    /// Returns the number of voters in each group.
     pub fn voter_counts(&self) -> Vec<usize> {
         let votes = |id: &NodeId| !self.learners.contains(id);
-        let groups = (0..self.groups).map(|group| self.group_members(group));
-        groups
-            .map(|group| group.into_iter().filter(votes).count())
-            .collect()
+        let count = |group| self.group_members(group).into_iter().filter(votes).count();
+        (0..self.groups).map(count).collect()
     }
 
-    /// The groups that have members.
+    /// Returns the members of each non-empty group.
     pub fn sides(&self) -> Vec<Vec<NodeId>> {
         let groups = (0..self.groups).map(|group| self.group_members(group));
         groups.filter(|group| !group.is_empty()).collect()
     }
 
-    /// The links that would be cut, as senders and receivers: those between the first group and the others, in this
-    /// direction. With both ways, all links between groups.
+    /// Returns the links that the partition would cut, as `(sender, receiver)` pairs: all links between groups for
+    /// `Both`, only those from the first group for `There`, and only those to the first group for `Back`.
     pub fn links(&self, way: Direction) -> Vec<(Address, Address)> {
         let ends = self.members.iter();
         let pairs = ends.flat_map(|from| self.members.iter().map(move |to| (from, to)));
@@ -88,7 +86,7 @@ impl CutDraft {
         }
     }
 
-    /// Sets the number of groups: at least two, and no more than there are members.
+    /// Sets the number of groups, clamped to between two and the number of members.
     pub fn set_groups(&mut self, groups: usize) {
         self.groups = groups.clamp(2, self.members.len().max(2));
         for (_, group) in &mut self.members {
@@ -151,10 +149,10 @@ mod tests {
                 Address::Member(id) => id.0,
                 _ => 0,
             };
-            let links = links.into_iter();
-            links
-                .map(|(from, to)| (number(from), number(to)))
-                .collect::<Vec<_>>()
+            let numbers = links
+                .into_iter()
+                .map(|(from, to)| (number(from), number(to)));
+            numbers.collect::<Vec<_>>()
         };
         assert_eq!(draft.sides(), [ids([2, 3]), ids([1])]);
         assert_eq!(ends(draft.links(Direction::There)), [(2, 1), (3, 1)]);

@@ -1,4 +1,4 @@
-//! Faults of machines and links, and when they end.
+//! Builds the views of injected faults: on a member's machine, on network links, and temporary or scheduled ones.
 
 use crate::frame::{FaultView, LinkView, MachineView};
 use crate::member_names::Names;
@@ -29,10 +29,8 @@ pub(crate) fn machine_view(world: &World, member: &Member) -> MachineView {
                 ..0 => key!("state.clock-slow"),
                 _ => key!("state.clock-fast"),
             };
-            tr_with(
-                key,
-                &[("rate", &format_percent(settings.clock.0.unsigned_abs()))],
-            )
+            let rate = format_percent(settings.clock.0.unsigned_abs());
+            tr_with(key, &[("rate", &rate)])
         }),
         settings
             .stalled
@@ -66,8 +64,8 @@ pub(crate) fn machine_view(world: &World, member: &Member) -> MachineView {
     }
 }
 
-/// How many entries are not durable yet, whether they are being written or wait for an earlier write. A write without
-/// entries counts as one.
+/// Returns the number of log entries that are not yet durable, whether they are being written or queued behind another
+/// disk write. A disk write without entries counts as one.
 fn unsynced_entries(member: &Member) -> usize {
     let entries = member.server().map_or(0, |server| {
         let node = server.node();
@@ -77,8 +75,7 @@ fn unsynced_entries(member: &Member) -> usize {
     entries.max(member.disk().unsynced())
 }
 
-/// The links that are not as they were at the start, and those between members that do not accept each other's
-/// certificates.
+/// Returns the links with non-default settings, and those between members that reject each other's TLS certificates.
 pub(crate) fn faulty_links(world: &World) -> Vec<LinkView> {
     let refuses = |from: Address, to: Address| match (from, to) {
         (Address::Member(from), Address::Member(to)) => {
@@ -97,10 +94,8 @@ pub(crate) fn faulty_links(world: &World) -> Vec<LinkView> {
             let settings = link.settings();
             let options = &settings.options;
             let delay = (options.latency_us, options.jitter_us);
-            let default = (
-                link.default_options().latency_us,
-                link.default_options().jitter_us,
-            );
+            let defaults = link.default_options();
+            let default = (defaults.latency_us, defaults.jitter_us);
             let (loss, twice) = (options.loss_ppm, options.duplicate_ppm);
             let labels = [
                 settings.cut.then(|| tr!("state.cut").to_owned()),
@@ -126,7 +121,7 @@ pub(crate) fn faulty_links(world: &World) -> Vec<LinkView> {
         .collect()
 }
 
-/// The faults that end by themselves, and the planned actions.
+/// Returns the active faults that have an end time, followed by the scheduled actions.
 pub(crate) fn fault_views(world: &World, names: &Names) -> Vec<FaultView> {
     let view = |action: &Action, at: SimTime, planned: bool| {
         let term_of = |id| term_of(world, id);
@@ -138,11 +133,8 @@ pub(crate) fn fault_views(world: &World, names: &Names) -> Vec<FaultView> {
             planned,
         }
     };
-    let active = world
-        .active_faults()
-        .map(|fault| view(fault.action, fault.until, false));
-    let planned = world
-        .scheduled_actions()
-        .map(|(action, at)| view(action, at, true));
+    let (active, planned) = (world.active_faults(), world.scheduled_actions());
+    let active = active.map(|fault| view(fault.action, fault.until, false));
+    let planned = planned.map(|(action, at)| view(action, at, true));
     active.chain(planned).collect()
 }

@@ -1,5 +1,5 @@
-//! The data of the stage: where everything is, the cuts between members, the faults of their machines, and the messages
-//! that will be sent soon.
+//! The data behind the stage (cluster diagram): its geometry, partition lines and regions, machine and link faults,
+//! ARIA labels, and the look-ahead at upcoming messages.
 
 pub mod aria_labels;
 pub mod cut;

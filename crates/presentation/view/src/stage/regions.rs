@@ -1,8 +1,9 @@
-//! Divides a stage with large members into the regions of a partition, and finds room in each for its label and its
-//! quorum meter.
+//! Divides the stage (cluster diagram) into one region per side of a network partition, and places each side's label
+//! and quorum meter. Used for the layout with large members.
 //!
-//! Each run of neighbours on the same side gets a wedge. Its borders lead from a common hub through the gaps between
-//! members to the edge of the stage, so two sides are divided by one line, which is straight where nothing is in its way.
+//! Each run of adjacent members on the same side gets a wedge. Its borders lead from a common hub through the gaps
+//! between members to the edge of the stage. Two sides are thus divided by one line, which is straight unless
+//! obstructed.
 
 use super::cut::{Cut, adjacent_runs, intersect};
 use super::geometry::{Point, Rect, StageLayout};
@@ -10,48 +11,48 @@ use quorum_base::SharedSort;
 use quorum_raft::NodeId;
 use std::f64::consts::TAU;
 
-/// The sizes of a side's label in pixels: with its verdict, and without.
+/// The size of a partition side's label in pixels. The short one omits "can commit" or "cannot commit".
 const FULL_LABEL_SIZE: (f64, f64) = (150.0, 44.0);
 const SHORT_LABEL_SIZE: (f64, f64) = (58.0, 32.0);
 
-/// The number of sides that get a meter and a label. Searching for their places takes time.
+/// The maximum number of partition sides that get a quorum meter and a label, since placing them is expensive.
 const MAX_LABELLED_SIDES: usize = 5;
 
-/// A stage that is divided into the sides of a partition.
+/// The division of the stage (cluster diagram) into the sides of a network partition.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct PartitionLayout {
     /// The lines between the sides.
     pub cuts: Vec<Cut>,
-    /// One region for each side, or one for the whole stage.
+    /// One region for each side, or a single region for the whole stage if there is no partition.
     pub regions: Vec<Region>,
-    /// The areas of the members, cards, controls, meters and labels.
+    /// The areas already covered by members, client cards, controls, quorum meters and labels.
     occupied: Vec<Rect>,
 }
 
-/// The part of the stage that belongs to one side.
+/// The part of the stage (cluster diagram) that belongs to one side of a network partition.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Region {
-    /// One polygon for each run of neighbours. Empty without a partition.
+    /// The region's outline: one polygon for each run of adjacent members. Empty if there is no partition.
     pub polygons: Vec<Vec<Point>>,
     pub members: Vec<NodeId>,
-    /// The centre of the side's label, and whether there is room for its verdict. `None` if there is no room at all.
+    /// The centre of the side's label, and whether it has space for "can commit". `None` if no label fits.
     pub label: Option<(Point, bool)>,
     /// The centre of the side's quorum meter. `None` if there are too many sides.
     pub meter_centre: Option<Point>,
 }
 
-/// A client's card, and the member at the other end of its wire.
+/// The area of a client's card, and the member that the client is connected to.
 pub type ConnectedCard = (Rect, NodeId);
 
-/// Returns the point at which a wire leaves a client's card.
+/// Returns the point at which the line to a client's member leaves the client's card.
 pub fn wire_start(card: &Rect) -> Point {
     Point::new((card.left + card.right) / 2.0, card.bottom)
 }
 
-/// Divides the stage into a region for each of the `sides`, and avoids the `cards` and the `reserved` areas. With fewer than
-/// two sides, the whole stage is one region.
+/// Divides the stage into one region for each of the partition's `sides`, avoiding the client `cards` and the
+/// `reserved` areas. With fewer than two sides, the whole stage is one region.
 pub fn layout_partition(
     layout: &StageLayout,
     sides: &[Vec<NodeId>],
@@ -61,7 +62,7 @@ pub fn layout_partition(
     let mut taken = [&occupied_areas(layout, cards), reserved].concat();
     let meter = meter_outer_size(layout);
     if sides.len() < 2 {
-        // The only link of two members runs through the centre.
+        // With two members, their link runs through the centre, so the quorum meter goes below it.
         let below = if layout.members.len() == 2 {
             meter.1
         } else {
@@ -85,14 +86,12 @@ pub fn layout_partition(
 
     let (cuts, polygons) = side_outlines(layout, sides, &taken, cards);
 
-    // Meters matter more than labels, and the smallest side has the least room, so they choose first.
+    // Place quorum meters before labels, starting with the smallest side, which has the least space.
     let mut regions: Vec<Region> = Vec::new();
     for (side, (members, polygons)) in sides.iter().zip(polygons).enumerate().rev() {
         let at = (side < MAX_LABELLED_SIDES).then(|| {
-            let (middle, links) = (
-                centroid(layout, members),
-                link_segments(layout, members, cards),
-            );
+            let middle = centroid(layout, members);
+            let links = link_segments(layout, members, cards);
             best_position(layout, meter, middle, &polygons, &taken, &links)
         });
         taken.extend(at.map(|at| Rect::around(at, meter.0, meter.1)));
@@ -110,13 +109,12 @@ pub fn layout_partition(
         let is_left = centroid(layout, members).x < layout.centre.x;
         let corner = Point::new(if is_left { 0.0 } else { layout.width }, layout.height);
         let (polygons, links) = (&region.polygons, link_segments(layout, members, cards));
-        // A label that would cover something is left out. The meter and the status line say the same.
+        // Omit a label that would cover something. The quorum meter and the status line give the same information.
         let found = sizes.iter().find_map(|&size| {
             let at = best_position(layout, size, corner, polygons, &taken, &links);
             let area = Rect::around(at, size.0, size.1);
-            (contains_box(polygons, at, size)
-                && overlap_area(&area, &taken) < 0.04 * size.0 * size.1)
-                .then_some((at, area, size))
+            let is_free = || overlap_area(&area, &taken) < 0.04 * size.0 * size.1;
+            (contains_box(polygons, at, size) && is_free()).then_some((at, area, size))
         });
         if let Some((at, area, size)) = found {
             taken.push(area);
@@ -131,15 +129,15 @@ pub fn layout_partition(
 }
 
 impl PartitionLayout {
-    /// Returns the position in [`PartitionLayout::regions`] of a member's region.
+    /// Returns the index of a member's region in [`PartitionLayout::regions`].
     pub fn region_index(&self, member: NodeId) -> Option<usize> {
         let mut regions = self.regions.iter();
         regions.position(|region| region.members.contains(&member))
     }
 
-    /// Returns the centre of a card of this size for each member in `endpoints`: near that member, outside the ring if there
-    /// is room, and on its side of a partition. A side that is too small for both gives the card the place of its meter,
-    /// unless it contains one of the `counting` members, whose meters are shown.
+    /// Returns the centre of a client card for each member in `endpoints`: near that member, on its side of a
+    /// partition, and outside the ring if there is space. On a cramped side, the card may take the quorum meter's
+    /// position, unless the side has one of the `counting` members, whose meters are visible.
     pub fn place_cards(
         &self,
         layout: &StageLayout,
@@ -147,7 +145,7 @@ impl PartitionLayout {
         counting: &[NodeId],
         size: (f64, f64),
     ) -> Vec<Point> {
-        /// The length of a wire on which a request can be read, in pixels.
+        /// The length of a client's connection line that leaves space for a request's label, in pixels.
         const WIRE_PX: f64 = 64.0;
         let (size, mut taken) = ((size.0 + 8.0, size.1 + 8.0), self.occupied.clone());
         let place = |id: &NodeId| {
@@ -155,13 +153,12 @@ impl PartitionLayout {
                 return layout.centre;
             };
             let region = &self.regions[region];
-            // There is usually more room beside the ring than above or below it.
+            // There is usually more space beside the ring than above or below it.
             let outwards = Point::at_angle(member.angle);
             let aside = if outwards.x > 0.01 { 1.0 } else { -1.0 };
             let reach = layout.outer_radius() + WIRE_PX + size.0 / 2.0;
-            let wanted = member
-                .at
-                .moved(aside * reach, outwards.y * layout.radius / 2.0);
+            let down = outwards.y * layout.radius / 2.0;
+            let wanted = member.at.moved(aside * reach, down);
             let links = link_segments(layout, &region.members, &[]);
             let mut at = best_position(layout, size, wanted, &region.polygons, &taken, &links);
             let is_counting = region.members.iter().any(|id| counting.contains(id));
@@ -179,7 +176,8 @@ impl PartitionLayout {
         endpoints.iter().map(place).collect()
     }
 
-    /// Returns the centre of a caption in a free corner, preferably a lower one. It must not cover one of the `cards` either.
+    /// Returns the centre for a caption in a free corner of the stage, preferably a lower one, or `None` if all are
+    /// covered by the layout or the client `cards`.
     pub fn place_caption(
         &self,
         layout: &StageLayout,
@@ -195,19 +193,17 @@ impl PartitionLayout {
     }
 }
 
-/// Returns the size of a meter with its margin.
+/// Returns the size of a quorum meter including its margin.
 fn meter_outer_size(layout: &StageLayout) -> (f64, f64) {
     let meter = layout.meter_size(1);
     let margin = if meter.has_heading { 12.0 } else { 2.0 };
     (meter.width + margin, meter.height + margin)
 }
 
-/// Returns the areas of the members and of the clients' cards.
+/// Returns the areas covered by the members and the client cards.
 fn occupied_areas(layout: &StageLayout, cards: &[ConnectedCard]) -> Vec<Rect> {
-    let members = layout
-        .members
-        .iter()
-        .flat_map(|it| layout.member_part_areas(it));
+    let areas = |member| layout.member_part_areas(member);
+    let members = layout.members.iter().flat_map(areas);
     members.chain(cards.iter().map(|(card, _)| *card)).collect()
 }
 
@@ -223,11 +219,8 @@ fn side_outlines(
 ) -> (Vec<Cut>, Vec<Polygons>) {
     let mut wedges: Vec<(usize, Vec<usize>)> = Vec::new();
     for (side, members) in sides.iter().enumerate() {
-        wedges.extend(
-            adjacent_runs(layout, members)
-                .into_iter()
-                .map(|run| (side, run)),
-        );
+        let runs = adjacent_runs(layout, members);
+        wedges.extend(runs.into_iter().map(|run| (side, run)));
     }
     wedges.shared_sort_by_key(|(_, run)| run[0]);
     let starts: Vec<usize> = wedges.iter().map(|(_, run)| run[0]).collect();
@@ -246,7 +239,6 @@ fn side_outlines(
     (cuts, polygons)
 }
 
-/// Returns whether a point is inside one of the polygons.
 pub(crate) fn contains_point(polygons: &[Vec<Point>], point: Point) -> bool {
     let outside = Point::new(-10_007.0, -9_001.0);
     polygons.iter().any(|polygon| {
@@ -259,9 +251,7 @@ pub(crate) fn contains_point(polygons: &[Vec<Point>], point: Point) -> bool {
 /// Returns whether a box is inside the polygons. It may touch their outline, as it does at the edge of the stage.
 fn contains_box(polygons: &[Vec<Point>], centre: Point, (width, height): (f64, f64)) -> bool {
     let corners = box_corners(centre, (width - 2.0, height - 2.0));
-    corners
-        .iter()
-        .all(|corner| contains_point(polygons, *corner))
+    corners.iter().all(|at| contains_point(polygons, *at))
 }
 
 fn centroid(layout: &StageLayout, members: &[NodeId]) -> Point {
@@ -272,17 +262,15 @@ fn centroid(layout: &StageLayout, members: &[NodeId]) -> Point {
     })
 }
 
-/// Returns the lines on which messages travel within a side: between its members, and from its clients.
+/// Returns the lines on which messages travel: between the given members, and from each client card to its member.
 fn link_segments(
     layout: &StageLayout,
     members: &[NodeId],
     cards: &[ConnectedCard],
 ) -> Vec<(Point, Point)> {
-    let points: Vec<Point> = members
-        .iter()
-        .filter_map(|id| Some(layout.member(*id)?.at))
-        .collect();
-    // The links of a large side cover all of it.
+    let position = |id: &NodeId| Some(layout.member(*id)?.at);
+    let points: Vec<Point> = members.iter().filter_map(position).collect();
+    // Ignore the links of a large side, since they would cover its whole region.
     let pairs = points.iter().enumerate().filter(|_| members.len() <= 9);
     let pairs = pairs.flat_map(|(i, a)| points[..i].iter().map(move |b| (*a, *b)));
     pairs.chain(wire_segments(layout, cards)).collect()
@@ -304,8 +292,8 @@ fn overlap_area(area: &Rect, taken: &[Rect]) -> f64 {
     taken.iter().map(|other| area.overlap(other)).sum()
 }
 
-/// Returns the centre for a box that covers the least, stays inside the `polygons`, keeps clear of the `links` and is nearest to
-/// `wanted`, in about this order of importance.
+/// Searches a grid for the best centre of a box. Roughly in order of importance, the box should avoid the `taken`
+/// areas, stay inside the `polygons`, avoid the `links`, and be near `wanted`.
 fn best_position(
     layout: &StageLayout,
     (width, height): (f64, f64),
@@ -340,10 +328,9 @@ fn best_position(
             let corners = box_corners(at, (width - 2.0, height - 2.0));
             let outside = corners.iter().filter(|it| !contains_point(polygons, **it));
             let diagonals = [(corners[0], corners[2]), (corners[1], corners[3])];
-            let crosses = |(a, b): &(Point, Point)| {
-                diagonals
-                    .iter()
-                    .any(|(c, d)| intersect(*a, *b, *c, *d).is_some())
+            let crosses = |&(a, b): &(Point, Point)| {
+                let mut diagonals = diagonals.iter();
+                diagonals.any(|&(c, d)| intersect(a, b, c, d).is_some())
             };
             if !polygons.is_empty() {
                 cost += COST_OF_CORNER_OUTSIDE * outside.count() as f64;
@@ -370,20 +357,16 @@ fn stage_corners(layout: &StageLayout, from: Point, to: Point) -> Vec<Point> {
     corners
 }
 
-/// Routes the borders between wedges around members, cards and wires.
+/// Routes the borders between a partition's regions around members, client cards and the clients' connection lines.
 struct BorderRouter<'a> {
     layout: &'a StageLayout,
     obstacles: &'a [Rect],
-    /// Lines that a border should not cross: the clients' wires, and the borders so far.
+    /// The lines that a border should not cross: the clients' connection lines and the borders routed so far.
     lines: Vec<(Point, Point)>,
 }
 
 impl<'a> BorderRouter<'a> {
-    fn new(
-        layout: &'a StageLayout,
-        obstacles: &'a [Rect],
-        cards: &[ConnectedCard],
-    ) -> BorderRouter<'a> {
+    fn new(layout: &'a StageLayout, obstacles: &'a [Rect], cards: &[ConnectedCard]) -> Self {
         BorderRouter {
             layout,
             obstacles,
@@ -391,7 +374,8 @@ impl<'a> BorderRouter<'a> {
         }
     }
 
-    /// Returns the border before each of these places on the ring: its hub, its gap and its exit from the stage.
+    /// Returns the border before each ring index in `starts`, as three points: the hub where all borders meet, the gap
+    /// between two members, and the exit on the stage's edge.
     fn route(&mut self, starts: &[usize]) -> Vec<[Point; 3]> {
         let (hub, gaps) = self.hub_and_gaps(starts);
         let border = |gap: Point| {
@@ -433,7 +417,7 @@ impl<'a> BorderRouter<'a> {
         (hub, vec![a, b])
     }
 
-    /// Continues the line from `hub` through `gap` to the edge of the stage, and turns it if something is in the way.
+    /// Extends the line from `hub` through `gap` to the edge of the stage, turning it at `gap` to avoid obstacles.
     fn exit_point(&self, hub: Point, gap: Point) -> Point {
         let layout = self.layout;
         let straight = (gap.y - hub.y).atan2(gap.x - hub.x);
@@ -442,17 +426,12 @@ impl<'a> BorderRouter<'a> {
             let until = |at: f64, step: f64, end: f64| {
                 (if step > 0.0 { end - at } else { at }) / step.abs().max(1e-9)
             };
-            let length = until(gap.x, direction.x, layout.width).min(until(
-                gap.y,
-                direction.y,
-                layout.height,
-            ));
+            let to_side = until(gap.x, direction.x, layout.width);
+            let length = to_side.min(until(gap.y, direction.y, layout.height));
             let exit = gap.moved(direction.x * length, direction.y * length);
             // A border that crosses the ray from the centre through a member would put that member on the wrong side.
-            let mut rays = layout
-                .members
-                .iter()
-                .map(|it| layout.centre.towards(it.at, 50.0));
+            let members = layout.members.iter();
+            let mut rays = members.map(|member| layout.centre.towards(member.at, 50.0));
             let cost = if rays.any(|far| intersect(gap, exit, layout.centre, far).is_some()) {
                 f64::INFINITY
             } else {
@@ -462,7 +441,7 @@ impl<'a> BorderRouter<'a> {
         }))
     }
 
-    /// Returns about the length of the line that lies on obstacles, plus a penalty for each line that it crosses.
+    /// Returns the approximate length of a segment that lies on obstacles, plus a penalty per line crossed.
     fn cost(&self, from: Point, to: Point) -> f64 {
         const STEP: f64 = 8.0;
         const COST_OF_CROSSING: f64 = 150.0;
@@ -485,7 +464,7 @@ fn cheapest<T: Default>(candidates: impl Iterator<Item = (f64, T)>) -> T {
 mod tests {
     use super::*;
 
-    /// The stages of a desktop, a laptop, a tablet, an iframe and a phone, each with the size of a client's card.
+    /// The stage sizes on a desktop, laptop, tablet, iframe and phone, each with the size of a client card.
     const STAGE_SIZES: [((f64, f64), (f64, f64)); 5] = [
         ((993.0, 620.0), (202.0, 128.0)),
         ((883.0, 470.0), (202.0, 128.0)),
@@ -494,7 +473,7 @@ mod tests {
         ((390.0, 340.0), (120.0, 82.0)),
     ];
 
-    /// Calls `check` for every size of cluster and stage, with the clients' cards.
+    /// Calls `check` with the layout and client cards for every combination of cluster size and stage size.
     fn for_each_layout(check: impl Fn(&StageLayout, &[ConnectedCard])) {
         for (size, (width, bottom)) in STAGE_SIZES {
             for count in 1..=9 {
@@ -523,14 +502,8 @@ mod tests {
         for_each_layout(|layout, cards| {
             assert!(layout.radius >= 16.0, "{layout:?}");
             let PartitionLayout { cuts, regions, .. } = layout_partition(layout, &[], cards, &[]);
-            assert_eq!(
-                (
-                    cuts.len(),
-                    meter_overlap(layout, cards, regions[0].meter_centre.unwrap())
-                ),
-                (0, 0.0),
-                "{layout:?}"
-            );
+            let overlap = meter_overlap(layout, cards, regions[0].meter_centre.unwrap());
+            assert_eq!((cuts.len(), overlap), (0, 0.0), "{layout:?}");
         });
     }
 
@@ -538,32 +511,25 @@ mod tests {
     fn a_single_member_has_room_for_a_pod_phase() {
         for size in [(390.0, 148.0), (250.0, 530.0)] {
             let layout = StageLayout::with_large_members(&[NodeId(1)], size, &[]);
-            assert!(
-                layout.metrics().value_columns() >= "Running".len(),
-                "{layout:?}"
-            );
+            let columns = layout.metrics().value_columns();
+            assert!(columns >= "Running".len(), "{layout:?}");
         }
     }
 
     #[test]
     fn both_sides_of_five_members_have_a_label_and_a_free_meter() {
         for_each_layout(|layout, cards| {
-            for minority in [[2, 3], [4, 5]]
-                .into_iter()
-                .filter(|_| layout.members.len() == 5)
-            {
+            if layout.members.len() != 5 {
+                return;
+            }
+            for minority in [[2, 3], [4, 5]] {
                 let (minority, majority) =
                     (1..=5).map(NodeId).partition(|id| minority.contains(&id.0));
                 for region in layout_partition(layout, &[majority, minority], cards, &[]).regions {
-                    assert!(
-                        region.label.is_some()
-                            && contains_point(&region.polygons, region.meter_centre.unwrap()),
-                        "{layout:?}"
-                    );
-                    assert!(
-                        meter_overlap(layout, cards, region.meter_centre.unwrap()) < 100.0,
-                        "{layout:?}"
-                    );
+                    let meter = region.meter_centre.unwrap();
+                    assert!(region.label.is_some(), "{layout:?}");
+                    assert!(contains_point(&region.polygons, meter), "{layout:?}");
+                    assert!(meter_overlap(layout, cards, meter) < 100.0, "{layout:?}");
                 }
             }
         });
@@ -581,18 +547,13 @@ mod tests {
                 let region = &division.regions[1];
                 let card =
                     |counting| division.place_cards(&layout, &[*isolated], counting, CARD_SIZE)[0];
-                assert!(
-                    contains_box(&region.polygons, card(&[]), CARD_SIZE),
-                    "{size:?} {isolated}"
-                );
+                let is_inside = contains_box(&region.polygons, card(&[]), CARD_SIZE);
+                assert!(is_inside, "{size:?} {isolated}");
 
                 let (at, meter) = (card(&ids), layout.meter_size(1));
                 let meter = Rect::around(region.meter_centre.unwrap(), meter.width, meter.height);
-                assert_eq!(
-                    Rect::around(at, CARD_SIZE.0, CARD_SIZE.1).overlap(&meter),
-                    0.0,
-                    "{size:?} {isolated}"
-                );
+                let overlap = Rect::around(at, CARD_SIZE.0, CARD_SIZE.1).overlap(&meter);
+                assert_eq!(overlap, 0.0, "{size:?} {isolated}");
             }
         }
     }
@@ -603,10 +564,8 @@ mod tests {
             let ids: Vec<NodeId> = layout.members.iter().map(|member| member.id).collect();
             let mut partitions: Vec<Vec<Vec<NodeId>>> = Vec::new();
             for start in 0..ids.len() {
-                for size in [1, ids.len() / 2]
-                    .into_iter()
-                    .filter(|it| (1..ids.len()).contains(it))
-                {
+                let is_valid = |size: &usize| (1..ids.len()).contains(size);
+                for size in [1, ids.len() / 2].into_iter().filter(is_valid) {
                     let mut ring = ids.clone();
                     ring.rotate_left(start);
                     partitions.push(vec![ring.split_off(size), ring]);
@@ -622,11 +581,8 @@ mod tests {
                 for (side, region) in sides.iter().zip(&regions) {
                     for member in &layout.members {
                         let is_inside = contains_point(region, member.at);
-                        assert_eq!(
-                            is_inside,
-                            side.contains(&member.id),
-                            "{member:?} {sides:?} {region:?}"
-                        );
+                        let is_on_side = side.contains(&member.id);
+                        assert_eq!(is_inside, is_on_side, "{member:?} {sides:?} {region:?}");
                     }
                 }
             }

@@ -1,4 +1,4 @@
-//! The letters of the sides of a cut.
+//! Orders the sides of a network partition, so that each keeps its letter (A, B, …) when members change sides.
 
 use quorum_base::SharedSort;
 use quorum_cluster::Action;
@@ -6,9 +6,9 @@ use quorum_raft::NodeId;
 use quorum_timeline::Session;
 use std::cmp::Reverse;
 
-/// The groups in the order of their letters. The last partition has named them: a side is the one that most of its
-/// members were put on. Members that were not named are the first. Where links were cut one by one, the largest group is
-/// the first.
+/// Sorts the connected `groups` into the order of their side letters. Each group takes the position that the last
+/// `Partition` action gave to most of its members; members that the action didn't list come first. Ties keep their
+/// order in `groups`, which is largest first.
 pub(crate) fn ordered_sides(session: &Session, groups: &[Vec<NodeId>]) -> Vec<Vec<NodeId>> {
     let mut sides = groups.to_vec();
     if sides.len() > 1 {
@@ -17,16 +17,14 @@ pub(crate) fn ordered_sides(session: &Session, groups: &[Vec<NodeId>]) -> Vec<Ve
         sides.shared_sort_by_key(|side| {
             let indexes: Vec<_> = side.iter().map(index_of).collect();
             let count = |index: &Option<usize>| indexes.iter().filter(|i| *i == index).count();
-            indexes
-                .iter()
-                .copied()
-                .max_by_key(|index| (count(index), Reverse(*index)))
+            let candidates = indexes.iter().copied();
+            candidates.max_by_key(|index| (count(index), Reverse(*index)))
         });
     }
     sides
 }
 
-/// The sides as the last partition has named them; none if all cuts were healed since.
+/// Returns the groups of the last `Partition` action, or no groups if the network has been healed since.
 fn last_partition_groups(session: &Session) -> Vec<Vec<NodeId>> {
     for past in session.past_actions() {
         let mut action = past.action;

@@ -4,6 +4,7 @@ mod random;
 mod scenarios;
 
 use super::*;
+use crate::auto_speed::{SpeedLevel, SpeedState};
 use crate::member_names::Names;
 use crate::replication::Replication;
 use quorum_cluster::ClientId;
@@ -12,7 +13,7 @@ use quorum_raft::NodeId;
 const A: ClientId = CLIENTS[0];
 const B: ClientId = CLIENTS[1];
 
-/// A playground without a page.
+/// A headless playground: a simulation run with its two clients.
 struct Fixture {
     session: Session,
     clients: ClientSettings,
@@ -51,6 +52,12 @@ impl Fixture {
         Names::default().plain_text(&self.status().text)
     }
 
+    #[track_caller]
+    fn assert_status_starts_with(&mut self, prefix: &str) {
+        let status = self.status_text();
+        assert!(status.starts_with(prefix), "{status}");
+    }
+
     fn card(&mut self, client: ClientId) -> ClientCard {
         let writes = self.writes();
         self.clients.card(client, &writes)
@@ -87,12 +94,8 @@ impl Fixture {
     fn step_until(&mut self, condition: impl Fn(&mut Fixture) -> bool) {
         let deadline = self.session.now().after(20_000_000);
         while !condition(self) {
-            let has_stepped = self.session.step();
-            assert!(
-                has_stepped && self.session.now() < deadline,
-                "never: {}",
-                self.status_text()
-            );
+            let is_running = self.session.step() && self.session.now() < deadline;
+            assert!(is_running, "condition never held: {}", self.status_text());
         }
     }
 
@@ -100,4 +103,8 @@ impl Fixture {
     fn step_until_state(&mut self, value: &str, state: WriteState) {
         self.step_until(|it| it.find_write(value).state == state);
     }
+}
+
+fn speed(fixture: &Fixture) -> SpeedLevel {
+    SpeedState::from_session(&fixture.session).speed()
 }

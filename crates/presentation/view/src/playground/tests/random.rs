@@ -1,15 +1,13 @@
-//! A seeded property test: random actions on 1 to 9 members, with the picture checked against the engine after every step.
-//! `QUORUM_PLAYGROUND_RUNS` sets the number of runs.
+//! A seeded property test: applies random actions to clusters of 1 to 9 members, and checks the view against the engine
+//! after every step. `QUORUM_PLAYGROUND_RUNS` sets the number of runs.
 
 use super::*;
-use crate::auto_speed::{SpeedLevel, SpeedState};
 use crate::members::{last_index, log_entry, running_nodes};
-use crate::replication::{MeterState, MeterSubject};
+use crate::replication::{Meter, MeterState, MeterSubject};
 use quorum_cluster::{Member, OperationId};
-use quorum_raft::{Index, Node, Role, Term};
+use quorum_raft::{Index, Node, Role};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A xorshift generator.
 struct Xorshift(u64);
 
 impl Xorshift {
@@ -21,29 +19,28 @@ impl Xorshift {
     }
 }
 
-/// The truth about a run, gathered from the members' own state after every step.
+/// The ground truth of a simulation run, collected from the members' own state after every step.
 #[derive(Default)]
 struct Oracle {
-    /// The writes that were ever in a log, and those below a commit index.
+    /// The writes that have ever been in a log. `committed` has those at or below some member's commit index.
     appended: BTreeSet<OperationId>,
     committed: BTreeSet<OperationId>,
     /// The last value that each member had while it was running.
     values: BTreeMap<NodeId, Option<String>>,
-    /// The writes that the list has called discarded or lost.
+    /// The writes that the view has reported as discarded or lost.
     failed: BTreeSet<OperationId>,
-    /// The kinds of states that were seen, to prove that the test reaches them.
+    /// The names of the states seen so far, used to check the test's coverage.
     seen_states: BTreeSet<String>,
 }
 
 impl Oracle {
-    /// Returns whether a write was committed since the last call.
+    /// Records the members' logs and values. Returns whether a write was committed since the last call.
     fn observe(&mut self, world: &World) -> bool {
         let before = self.committed.len();
         for member in world.members() {
             for index in (1..=last_index(member).0).map(Index) {
-                if let Some(id) =
-                    OperationId::from_payload(&log_entry(member, index).unwrap().payload)
-                {
+                let entry = log_entry(member, index).unwrap();
+                if let Some(id) = OperationId::from_payload(&entry.payload) {
                     self.appended.insert(id);
                     if index <= member.commit_index() {
                         self.committed.insert(id);
@@ -67,16 +64,8 @@ impl Oracle {
         let world = fixture.session.world();
         let total = world.members().count();
 
-        let shows_commit = |meter: &&_| {
-            matches!(
-                meter,
-                crate::replication::Meter {
-                    state: MeterState::Committed,
-                    ..
-                }
-            )
-        };
-        assert!(!has_committed || replication.meters.iter().any(|it| shows_commit(&it)));
+        let shows_commit = |meter: &Meter| meter.state == MeterState::Committed;
+        assert!(!has_committed || replication.meters.iter().any(shows_commit));
         for meter in &replication.meters {
             self.seen_states.insert(format!("meter {:?}", meter.state));
             let node = world.member(meter.member).unwrap().server().unwrap().node();
@@ -90,54 +79,38 @@ impl Oracle {
                     assert_eq!(node.role(), Role::Leader);
                     assert_eq!(is_committed, node.commit_index() >= index);
                     assert!(!is_committed || self.committed.contains(&operation));
-                    assert_eq!(
-                        has_quorum,
-                        is_committed || meter.state == MeterState::EarlierTerm
-                    );
+                    let is_earlier_term = meter.state == MeterState::EarlierTerm;
+                    assert_eq!(has_quorum, is_committed || is_earlier_term);
                     for member in world.members() {
                         let matched = node.progress(member.id()).unwrap().match_index >= index;
                         assert_eq!(counted.contains(&member.id()), matched);
                     }
                 }
                 _ => {
-                    assert_eq!(
-                        meter.state == MeterState::Elected,
-                        node.role() == Role::Leader
-                    );
-                    assert_eq!(has_quorum, node.role() == Role::Leader);
+                    let is_leader = node.role() == Role::Leader;
+                    assert_eq!(meter.state == MeterState::Elected, is_leader);
+                    assert_eq!(has_quorum, is_leader);
                 }
             }
         }
 
         for side in &replication.sides {
-            let reached = |from: &NodeId| {
+            for from in &side.members {
                 let running = running_nodes(world).map(Node::id);
-                running
-                    .filter(|to| to == from || world.connected(*from, *to))
-                    .count()
-            };
-            assert!(
-                side.members
-                    .iter()
-                    .all(|id| reached(id) == side.running_voters)
-            );
+                let reached = running.filter(|to| to == from || world.connected(*from, *to));
+                assert_eq!(reached.count(), side.running_voters);
+            }
             assert_eq!(side.has_quorum, 2 * side.running_voters > total);
             self.seen_states.insert(format!("side {}", side.has_quorum));
         }
 
-        let latest_term = running_nodes(world)
-            .filter(|it| it.role() == Role::Leader)
-            .map(Node::term)
-            .max();
+        let is_leader = |node: &&Node| node.role() == Role::Leader;
+        let latest_term = running_nodes(world).filter(is_leader).map(Node::term).max();
         for value in &replication.values {
             assert_eq!(value.applied, self.values[&value.member], "{value:?}");
             let node = running_nodes(world).find(|node| node.id() == value.member);
-            let leads = node
-                .filter(|node| node.role() == Role::Leader)
-                .map(Node::term);
-            assert!(
-                value.is_stale_leader || leads.is_none_or(|term: Term| Some(term) == latest_term)
-            );
+            let term = node.filter(is_leader).map(Node::term);
+            assert!(value.is_stale_leader || term.is_none() || term == latest_term);
             if value.is_stale {
                 let entries = node.unwrap().entries(..=node.unwrap().applied_index());
                 let applied: Vec<_> = entries
@@ -153,11 +126,8 @@ impl Oracle {
 
         for write in &writes {
             let id = write.operation;
-            assert_eq!(
-                write.state.is_committed(),
-                self.committed.contains(&id),
-                "{write:?}"
-            );
+            let is_committed = self.committed.contains(&id);
+            assert_eq!(write.state.is_committed(), is_committed, "{write:?}");
             match write.state {
                 WriteState::Discarded => assert!(self.appended.contains(&id), "{write:?}"),
                 WriteState::Lost(_) => assert!(!self.appended.contains(&id), "{write:?}"),
@@ -172,12 +142,8 @@ impl Oracle {
 
     fn advance(&mut self, fixture: &mut Fixture, us: u64) {
         let until = fixture.session.now().after(us);
-        while fixture
-            .session
-            .world()
-            .next_time()
-            .is_some_and(|next| next <= until)
-        {
+        let is_due = |next| next <= until;
+        while fixture.session.world().next_time().is_some_and(is_due) {
             fixture.session.step();
             self.check(fixture);
         }
@@ -236,7 +202,7 @@ fn run_seed(seed: u64) -> BTreeSet<String> {
         oracle.advance(&mut fixture, 5_000_000);
     }
 
-    // Repair everything: now every write must have its final state.
+    // Repair all faults, after which every write must reach its final state.
     if is_partitioned(fixture.session.world()) {
         fixture.act(Action::Heal);
     }
@@ -246,30 +212,20 @@ fn run_seed(seed: u64) -> BTreeSet<String> {
         fixture.restart(member.0);
         oracle.check(&mut fixture);
     }
-    let is_busy =
-        |world: &World| !has_settled(world) || world.pending_operations().next().is_some();
     while is_busy(fixture.session.world()) {
         oracle.advance(&mut fixture, 200_000);
     }
     oracle.advance(&mut fixture, 300_000);
     let writes = fixture.writes();
     for write in &writes {
-        let id = write.operation;
-        assert_ne!(
-            oracle.committed.contains(&id),
-            oracle.failed.contains(&id),
-            "{write:?}"
-        );
+        let is_committed = oracle.committed.contains(&write.operation);
+        let has_failed = oracle.failed.contains(&write.operation);
+        assert_ne!(is_committed, has_failed, "{write:?}");
     }
-    // A visitor who jumps here has not watched the way.
-    assert_eq!(
-        WriteTracker::default().recent_writes(&fixture.session),
-        writes
-    );
-    assert_eq!(
-        SpeedState::from_session(&fixture.session).speed(),
-        SpeedLevel::Idle
-    );
+    // A new tracker, as after seeking straight to the end, must report the same states.
+    let after_seek = WriteTracker::default().recent_writes(&fixture.session);
+    assert_eq!(after_seek, writes);
+    assert_eq!(speed(&fixture), SpeedLevel::Idle);
     assert!(fixture.replication().values.iter().all(|it| !it.is_stale));
     oracle.seen_states
 }

@@ -1,14 +1,10 @@
-//! The situations that a visitor meets, one at a time.
+//! Playground scenario tests: writes, crashes, partitions, playback speed and the rewind track.
 
 use super::*;
-use crate::auto_speed::{SpeedLevel, SpeedState, next_change_time};
+use crate::auto_speed::next_change_time;
 use crate::replication::{self, MeterState, MeterSubject};
 use quorum_cluster::{Links, Workload};
 use quorum_raft::Index;
-
-fn tempo(fixture: &Fixture) -> SpeedLevel {
-    SpeedState::from_session(&fixture.session).speed()
-}
 
 #[test]
 fn new_cluster_of_any_size_has_a_leader_and_the_first_value_everywhere() {
@@ -17,22 +13,16 @@ fn new_cluster_of_any_size_has_a_leader_and_the_first_value_everywhere() {
         let replication = fixture.replication();
         let values = replication.values.iter().map(|it| it.applied.as_deref());
         assert_eq!(values.collect::<Vec<_>>(), vec![Some("joe"); size]);
-        assert_eq!(
-            (replication.meters.len(), tempo(&fixture)),
-            (0, SpeedLevel::Idle)
-        );
-        assert!(matches!(
-            crash_button(&fixture.session),
-            CrashButton::Crash(_)
-        ));
-        assert_eq!(
-            (fixture.card(A).value, fixture.card(A).response),
-            ("ann".to_owned(), None)
-        );
+        assert_eq!(replication.meters, []);
+        assert_eq!(speed(&fixture), SpeedLevel::Idle);
+        let button = crash_button(&fixture.session);
+        assert!(matches!(button, CrashButton::Crash(_)));
+        let card = fixture.card(A);
+        assert_eq!((card.value, card.response), ("ann".to_owned(), None));
     }
-    let sentence = Fixture::new(5).status_text();
+    let text = Fixture::new(5).status_text();
     assert_eq!(
-        sentence,
+        text,
         "infra3 is the leader. 5 of 5 members have name = joe."
     );
 }
@@ -49,11 +39,8 @@ fn meter_fills_in_order_of_arrival_and_disappears_after_the_commit() {
             order = meter.tallies[0].counted.clone();
             captions.push(meter.caption(true));
         }
-        let flights = replication::MessageLabels::new(KEY, false)
-            .frame(&fixture.session)
-            .flights
-            .into_iter();
-        for label in flights.map(|flight| flight.label) {
+        let frame = replication::MessageLabels::new(KEY, false).frame(&fixture.session);
+        for label in frame.flights.into_iter().map(|flight| flight.label) {
             if !label.is_empty() && !labels.contains(&label) {
                 labels.push(label);
             }
@@ -64,10 +51,7 @@ fn meter_fills_in_order_of_arrival_and_disappears_after_the_commit() {
     let done = (3..6).map(|n| format!("{n} of 5 · Committed"));
     assert_eq!(captions, needs.chain(done).collect::<Vec<_>>());
     assert_eq!(order[0], NodeId(3), "the leader's own disk is first");
-    assert!(
-        !order[1..].is_sorted(),
-        "this seed tells arrival from id order"
-    );
+    assert!(!order[1..].is_sorted(), "arrival differs from id order");
     assert_eq!(labels, ["ann", "✓", "OK"]);
     fixture.session.advance(200_000);
     assert_eq!(fixture.replication().meters, []);
@@ -127,7 +111,7 @@ fn invalid_write_returns_an_error_and_sends_nothing() {
         fixture.crash(member.0);
     }
     assert!(fixture.write(B).unwrap_err().contains("Restart a member"));
-    assert!(fixture.status_text().starts_with("All members are down"));
+    fixture.assert_status_starts_with("All members are down");
     assert_eq!(fixture.writes().len(), 1);
 }
 
@@ -136,11 +120,8 @@ fn client_of_a_crashed_member_moves_within_its_side() {
     let mut fixture = Fixture::new(5);
     fixture.partition();
     fixture.crash(2);
-    assert_eq!(
-        fixture.clients.endpoint(B),
-        NodeId(3),
-        "infra1 is as near, but on the other side"
-    );
+    // infra1 is equally near, but on the other side.
+    assert_eq!(fixture.clients.endpoint(B), NodeId(3));
 }
 
 #[test]
@@ -177,10 +158,8 @@ fn partition_button_isolates_any_leader_with_one_client_on_each_side() {
             }
         }
     }
-    assert_eq!(
-        partition_action(new_cluster(1).world(), &mut ClientSettings::new(1)),
-        None
-    );
+    let action = partition_action(new_cluster(1).world(), &mut ClientSettings::new(1));
+    assert_eq!(action, None);
 }
 
 #[test]
@@ -218,40 +197,26 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
     fixture.write(A).unwrap();
     fixture.write(B).unwrap();
     fixture.step_until_state("ann", WriteState::Lost(LossCause::OldLeader(NodeId(3))));
-    assert!(
-        fixture
-            .status_text()
-            .starts_with("infra5 forwarded ann to the old leader")
-    );
+    fixture.assert_status_starts_with("infra5 forwarded ann to the old leader");
     fixture.step_until(|it| it.find_write("bob").replicas == 2);
     assert_eq!(fixture.find_write("bob").state_text(), "No majority");
     assert_eq!(fixture.replication().meters[0].state, MeterState::NoQuorum);
 
     fixture.step_until(|it| it.session.world().is_write_available());
     assert_eq!(fixture.status().retry_client, Some(A));
-    assert!(
-        fixture
-            .status_text()
-            .ends_with("is now the leader on the majority side. **Write again.**")
-    );
+    let status = fixture.status_text();
+    assert!(status.ends_with("is now the leader on the majority side. **Write again.**"));
     fixture.session.advance(6_000_000);
-    assert_eq!(
-        fixture.find_write("bob").state_text(),
-        "Timed out: outcome unknown"
-    );
-    assert_eq!(
-        (fixture.status().retry_client, fixture.writes().len()),
-        (Some(A), 3)
-    );
+    let state = fixture.find_write("bob").state_text();
+    assert_eq!(state, "Timed out: outcome unknown");
+    assert_eq!(fixture.status().retry_client, Some(A));
+    assert_eq!(fixture.writes().len(), 3);
 
     fixture.write(A).unwrap();
     assert_eq!(fixture.status().retry_client, None);
     fixture.step_until(|it| !it.card(A).is_waiting());
-    let stale = fixture
-        .replication()
-        .values
-        .into_iter()
-        .filter(|it| it.is_stale);
+    let values = fixture.replication().values;
+    let stale = values.iter().filter(|value| value.is_stale);
     assert_eq!(stale.map(|it| it.member.0).collect::<Vec<_>>(), [2, 3]);
 
     fixture.act(Action::Heal);
@@ -259,10 +224,8 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
     let overwritten = fixture.replication().overwritten;
     let member = fixture.replication().value(overwritten[0].member).cloned();
     assert!(member.unwrap().unapplied.unwrap().is_discarded);
-    assert_eq!(
-        (overwritten[0].index, overwritten[0].value.as_deref()),
-        (Index(3), Some("bob"))
-    );
+    assert_eq!(overwritten[0].index, Index(3));
+    assert_eq!(overwritten[0].value.as_deref(), Some("bob"));
     let rows = replication::value_rows(&fixture.session, KEY, (Index(1), Index(3)), &overwritten);
     let labels = |member: NodeId| -> Vec<&str> {
         let cells = rows[member.0 as usize - 1].cells.iter();
@@ -272,11 +235,7 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
     assert_eq!(labels(NodeId(1)), ["no-op", "joe", "no-op"]);
     fixture.session.advance(300_000);
     assert_eq!(fixture.replication().overwritten, []);
-    assert!(
-        fixture
-            .status_text()
-            .starts_with("The logs match again. bob was never committed")
-    );
+    fixture.assert_status_starts_with("The logs match again. bob was never committed");
 }
 
 #[test]
@@ -299,46 +258,33 @@ fn replaced_leader_is_stale_and_each_side_has_a_meter() {
 #[test]
 fn write_without_a_quorum_commits_after_its_timeout() {
     let mut fixture = Fixture::new(5);
-    [1, 2, 4]
-        .into_iter()
-        .for_each(|member| fixture.crash(member));
-    assert!(fixture.status_text().starts_with("**No quorum:** 2 of 5"));
-    assert_eq!(
-        crash_button(&fixture.session),
-        CrashButton::Restart(NodeId(4))
-    );
+    for member in [1, 2, 4] {
+        fixture.crash(member);
+    }
+    fixture.assert_status_starts_with("**No quorum:** 2 of 5");
+    let button = crash_button(&fixture.session);
+    assert_eq!(button, CrashButton::Restart(NodeId(4)));
     fixture.write(A).unwrap();
     fixture.step_until_state("ann", WriteState::Unknown);
     fixture.restart(4);
     fixture.step_until_state("ann", WriteState::CommittedLate);
-    assert_eq!(
-        fixture.find_write("ann").state_text(),
-        "Committed after the timeout"
-    );
+    let state = fixture.find_write("ann").state_text();
+    assert_eq!(state, "Committed after the timeout");
 }
 
 #[test]
 fn election_counts_pre_votes_and_then_votes() {
     let mut fixture = Fixture::new(5);
     fixture.crash(3);
-    assert_eq!(
-        crash_button(&fixture.session),
-        CrashButton::Restart(NodeId(3))
-    );
-    assert_eq!(
-        fixture.replication().values[2].applied.as_deref(),
-        Some("joe")
-    );
+    let button = crash_button(&fixture.session);
+    assert_eq!(button, CrashButton::Restart(NodeId(3)));
+    let values = fixture.replication().values;
+    assert_eq!(values[2].applied.as_deref(), Some("joe"));
     let mut subjects = Vec::new();
     while !fixture.session.world().is_write_available() {
         fixture.session.step();
-        subjects.extend(
-            fixture
-                .replication()
-                .meters
-                .into_iter()
-                .map(|it| it.subject),
-        );
+        let meters = fixture.replication().meters;
+        subjects.extend(meters.into_iter().map(|meter| meter.subject));
     }
     subjects.dedup();
     assert_eq!(subjects, [MeterSubject::PreVotes, MeterSubject::Votes]);
@@ -346,51 +292,42 @@ fn election_counts_pre_votes_and_then_votes() {
 }
 
 #[test]
-fn tempo_is_slow_for_messages_and_real_time_for_timeouts() {
+fn playback_is_slow_for_messages_and_real_time_for_timeouts() {
     let mut fixture = Fixture::new(5);
     fixture.write(A).unwrap();
     let mut holds = 0;
     while fixture.card(A).is_waiting() {
-        let (phase, now) = (
-            SpeedState::from_session(&fixture.session),
-            fixture.session.now(),
-        );
-        assert_eq!(phase.speed(), SpeedLevel::SlowMotion);
+        let state = SpeedState::from_session(&fixture.session);
+        let now = fixture.session.now();
+        assert_eq!(state.speed(), SpeedLevel::SlowMotion);
         let predicted = next_change_time(&fixture.session, 100_000).unwrap();
         fixture.session.step();
-        if phase.has_election_or_commit(fixture.session.world()) {
+        if state.has_election_or_commit(fixture.session.world()) {
             holds += 1;
             assert!(now < predicted && predicted == fixture.session.now());
         }
     }
     assert_eq!(holds, 1);
     fixture.session.advance(20_000);
-    assert_eq!(tempo(&fixture), SpeedLevel::Idle);
+    assert_eq!(speed(&fixture), SpeedLevel::Idle);
     fixture.crash(3);
-    assert_eq!(tempo(&fixture), SpeedLevel::RealTime);
+    assert_eq!(speed(&fixture), SpeedLevel::RealTime);
 }
 
 #[test]
 fn only_the_first_pre_vote_of_a_minority_slows_playback() {
+    use SpeedLevel::{Idle, RealTime, SlowMotion};
     let mut fixture = Fixture::new(5);
-    [1, 3, 4]
-        .into_iter()
-        .for_each(|member| fixture.crash(member));
-    let (mut tempos, end) = (Vec::new(), fixture.session.now().after(15_000_000));
+    for member in [1, 3, 4] {
+        fixture.crash(member);
+    }
+    let (mut speeds, end) = (Vec::new(), fixture.session.now().after(15_000_000));
     while fixture.session.now() < end {
-        tempos.push(tempo(&fixture));
+        speeds.push(speed(&fixture));
         fixture.session.step();
     }
-    tempos.dedup();
-    assert_eq!(
-        tempos,
-        [
-            SpeedLevel::RealTime,
-            SpeedLevel::SlowMotion,
-            SpeedLevel::RealTime,
-            SpeedLevel::Idle
-        ]
-    );
+    speeds.dedup();
+    assert_eq!(speeds, [RealTime, SlowMotion, RealTime, Idle]);
 }
 
 #[test]
@@ -399,12 +336,10 @@ fn continuous_load_keeps_one_speed_and_never_pauses() {
     let load = Some(Workload::default());
     fixture.act(Action::SetLoad { client: A, load });
     for _ in 0..500 {
-        let phase = SpeedState::from_session(&fixture.session);
+        let state = SpeedState::from_session(&fixture.session);
         fixture.session.step();
-        assert!(
-            phase.speed() == SpeedLevel::SlowMotion
-                && !phase.has_election_or_commit(fixture.session.world())
-        );
+        assert_eq!(state.speed(), SpeedLevel::SlowMotion);
+        assert!(!state.has_election_or_commit(fixture.session.world()));
     }
 }
 

@@ -1,4 +1,4 @@
-//! Cuts and strokes on stages of several sizes.
+//! Tests of partition lines and pointer strokes at several stage sizes.
 
 use super::*;
 use std::f64::consts::TAU;
@@ -12,7 +12,7 @@ fn group(ids: &[u64]) -> Vec<NodeId> {
     ids.iter().copied().map(NodeId).collect()
 }
 
-/// Every way to cut `count` members in two, larger side first.
+/// Returns every way to split `count` members into two groups, larger group first.
 fn all_bipartitions(count: u64) -> Vec<Vec<Vec<NodeId>>> {
     (1..(1u64 << count) - 1)
         .map(|bits| {
@@ -50,17 +50,14 @@ fn no_link_within_the_majority_crosses_a_cut() {
         for a in &groups[0] {
             for b in &groups[0] {
                 let (a, b) = (layout.member(*a).unwrap().at, layout.member(*b).unwrap().at);
-                assert_eq!(
-                    first_crossing(&cuts, a, b),
-                    None,
-                    "{count} members, {a:?} {b:?}"
-                );
+                let crossing = first_crossing(&cuts, a, b);
+                assert_eq!(crossing, None, "{count} members, {a:?} {b:?}");
             }
         }
     }
 }
 
-/// Cuts as the world reports them: these members send nothing to those.
+/// Returns a cut link from each member in `from` to each member in `to`.
 fn cut_links(from: &[u64], to: &[u64]) -> Vec<LinkView> {
     let pairs = from.iter().flat_map(|a| to.iter().map(move |b| (*a, *b)));
     pairs
@@ -96,11 +93,8 @@ fn group_is_isolated_only_if_cut_in_both_directions() {
 fn second_stroke_splits_existing_groups() {
     let groups = [group(&[1, 2, 3]), group(&[4, 5])];
     let parts = split_groups(&groups, &group(&[3, 4]));
-    assert_eq!(
-        parts,
-        [group(&[1, 2]), group(&[5]), group(&[3]), group(&[4])],
-        "the first two keep their places"
-    );
+    let expected = [group(&[1, 2]), group(&[5]), group(&[3]), group(&[4])];
+    assert_eq!(parts, expected, "the first two keep their indexes");
     assert_eq!(split_groups(&groups, &group(&[4, 5])), groups);
 }
 
@@ -108,21 +102,13 @@ fn second_stroke_splits_existing_groups() {
 fn moving_a_cut_regroups_members() {
     let groups = [group(&[3, 4, 5]), group(&[1, 2])];
     let run = group(&[1, 2]);
-    assert_eq!(
-        regrouped(&groups, &run, &group(&[2, 3])),
-        [group(&[1, 4, 5]), group(&[2, 3])]
-    );
-    assert_eq!(
-        regrouped(&groups, &run, &[]),
-        [group(&[1, 2, 3, 4, 5])],
-        "healed"
-    );
+    let moved = regrouped(&groups, &run, &group(&[2, 3]));
+    assert_eq!(moved, [group(&[1, 4, 5]), group(&[2, 3])]);
+    let healed = regrouped(&groups, &run, &[]);
+    assert_eq!(healed, [group(&[1, 2, 3, 4, 5])]);
     let three = [group(&[4, 5]), group(&[1, 3]), group(&[2])];
-    assert_eq!(
-        regrouped(&three, &group(&[3]), &[]),
-        [group(&[3, 4, 5]), group(&[1]), group(&[2])],
-        "only this cut"
-    );
+    let partly_healed = regrouped(&three, &group(&[3]), &[]);
+    assert_eq!(partly_healed, [group(&[3, 4, 5]), group(&[1]), group(&[2])]);
 }
 
 #[test]
@@ -142,10 +128,8 @@ fn dragging_a_cut_past_a_member_changes_its_side() {
     };
     let over = drag_line(&cut.points, end, first.moved(90.0, -60.0));
     let (near, far) = split_by_stroke(&layout, &over).unwrap();
-    assert!(
-        near == group(&[1, 4, 5]) || far == group(&[1, 4, 5]),
-        "{near:?} {far:?}"
-    );
+    let expected = group(&[1, 4, 5]);
+    assert!(near == expected || far == expected, "{near:?} {far:?}");
 }
 
 #[test]
@@ -168,22 +152,17 @@ fn cuts_stay_clear_of_the_members() {
         for groups in all_bipartitions(count) {
             for cut in cuts(&layout, &groups) {
                 for member in &layout.members {
-                    let nearest = cut
-                        .points
-                        .iter()
-                        .map(|p| p.distance(member.at))
-                        .fold(f64::INFINITY, f64::min);
-                    assert!(
-                        nearest > layout.radius,
-                        "{count} members, {groups:?}: {nearest}"
-                    );
+                    let distances = cut.points.iter().map(|point| point.distance(member.at));
+                    let nearest = distances.fold(f64::INFINITY, f64::min);
+                    let is_clear = nearest > layout.radius;
+                    assert!(is_clear, "{count} members, {groups:?}: {nearest}");
                 }
             }
         }
     }
 }
 
-/// The names of five members are below their circles.
+/// With five members, the names are below the circles.
 #[test]
 fn cut_passes_below_member_names() {
     let layout = StageLayout::new(&group(&[1, 2, 3, 4, 5]), 780.0, 378.0);
@@ -265,11 +244,11 @@ fn lines_run_through_no_member_and_no_name() {
             }
         }
     }
-    assert!(detoured > 0, "some would, if they went the usual way");
+    assert!(detoured > 0, "no line needed a detour");
 }
 
-/// Cuts off each member, while a client talks to it. Returns how many points of all these cuts are on the client's card,
-/// first if they take no notice of it, and for how many of them there is room for a label.
+/// Isolates each member in turn, with a client connected to it. Returns the total number of line points that overlap
+/// the client's card, without and with card avoidance, and the number of lines that have space for a label.
 fn count_card_overlaps_and_labels(count: u64, (width, height): (f64, f64)) -> ([usize; 2], usize) {
     let ids: Vec<NodeId> = (1..=count).map(NodeId).collect();
     let layout = StageLayout::new(&ids, width, height);
@@ -281,11 +260,8 @@ fn count_card_overlaps_and_labels(count: u64, (width, height): (f64, f64)) -> ([
         let card = Rect::around(cards[0], CLIENT_CARD.0, CLIENT_CARD.1);
         let both = [&[][..], &cards].map(|cards| cuts_avoiding(&layout, &groups, cards).remove(0));
         for (hidden, cut) in hidden.iter_mut().zip(&both) {
-            *hidden += cut
-                .points
-                .iter()
-                .filter(|point| card.has_point(**point))
-                .count();
+            let overlapping = cut.points.iter().filter(|point| card.has_point(**point));
+            *hidden += overlapping.count();
         }
         let label = layout.free_label_beside(&both[1].points, (191.0, 18.0), &cards);
         labels += usize::from(label.is_some());
@@ -295,16 +271,14 @@ fn count_card_overlaps_and_labels(count: u64, (width, height): (f64, f64)) -> ([
 
 #[test]
 fn cut_avoids_cards_and_is_labelled_only_in_free_space() {
-    assert_eq!(
-        count_card_overlaps_and_labels(5, (1096.0, 420.0)),
-        ([0, 0], 5)
-    );
+    let on_desktop = count_card_overlaps_and_labels(5, (1096.0, 420.0));
+    assert_eq!(on_desktop, ([0, 0], 5));
     let ([before, now], labels) = count_card_overlaps_and_labels(5, (390.0, 336.0));
     assert!(2 * now <= before, "{now} of {before}");
-    assert_eq!(labels, 3, "on a phone there is no room for the others");
+    assert_eq!(labels, 3, "a phone has no space for the other labels");
 }
 
-/// Three clients leave little room beside five or six members.
+/// Three client cards leave little free space around five or six members.
 #[test]
 fn cut_avoids_members_even_with_many_clients() {
     for (count, (width, height)) in [
@@ -325,15 +299,12 @@ fn cut_avoids_members_even_with_many_clients() {
                 let behind: Vec<NodeId> = ring.by_ref().take(count as usize / 2).collect();
                 let sides = [ring.collect(), behind];
                 let cuts = cuts_avoiding(&layout, &sides, &cards);
-                for (a, b) in sides[0]
-                    .iter()
-                    .flat_map(|a| sides[1].iter().map(move |b| (a, b)))
-                {
-                    let (a, b) = (layout.member(*a).unwrap().at, layout.member(*b).unwrap().at);
-                    assert!(
-                        first_crossing(&cuts, a, b).is_some(),
-                        "{sides:?}, {cards:?}"
-                    );
+                for a in &sides[0] {
+                    for b in &sides[1] {
+                        let [a, b] = [a, b].map(|id| layout.member(*id).unwrap().at);
+                        let crossing = first_crossing(&cuts, a, b);
+                        assert!(crossing.is_some(), "{sides:?}, {cards:?}");
+                    }
                 }
                 for cut in cuts {
                     for member in &layout.members {
@@ -359,7 +330,7 @@ fn client_card_stays_on_the_side_of_its_isolated_member() {
             let initial = layout.place_clients(&endpoints);
             let (cuts, cards) =
                 cuts_and_cards(&layout, &[rest.clone(), vec![isolated]], &endpoints);
-            assert_eq!(cards[0], initial[0], "the other one has no reason to move");
+            assert_eq!(cards[0], initial[0], "the other card must not move");
             let card = Rect::around(cards[1], CLIENT_CARD.0, CLIENT_CARD.1);
             let member = layout.member(isolated).unwrap().at;
             let is_parted = first_crossing(&cuts, member, cards[1]).is_some();
@@ -371,5 +342,5 @@ fn client_card_stays_on_the_side_of_its_isolated_member() {
             moved += usize::from(cards != initial);
         }
     }
-    assert!(moved > 0, "some would not, in their usual place");
+    assert!(moved > 0, "no card needed to move");
 }

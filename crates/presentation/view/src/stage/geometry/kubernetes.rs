@@ -1,37 +1,41 @@
-//! The places of a shop. It stands above the ring, whose stage begins at the lower edge of the border: so all of the shop has a
-//! negative `y`, and the ring needs to know nothing of it.
+//! The layout of the Kubernetes demo. It is drawn above the etcd members, whose coordinates start at the bottom of the
+//! API server's bar. Worker nodes therefore have a negative `y`, and the members' layout is independent of them.
 
 use super::{Point, Rect};
 
-/// The size of a pod as it is drawn, before it is scaled.
+/// The width and height of a Pod's symbol before scaling, in pixels.
 pub const POD_SIZE: (f64, f64) = (68.0, 62.0);
 /// The size of the controls in each upper corner of the workbench's stage.
 const CONTROLS_SIZE: (f64, f64) = (230.0, 40.0);
-/// The room of a worker: the least for which the shop stands between the controls, and the most that it takes.
+/// The horizontal space per worker node: the minimum for placing workers between the corner controls, and the maximum.
 const WORKER_PITCH: (f64, f64) = (200.0, 300.0);
-/// So many pods fit on a worker at their full size.
+/// The number of Pods that fit on a worker node without shrinking.
 const FULL_SIZE_PODS: f64 = 3.0;
-/// From the left edge of a pod to that of the next, as a multiple of its width.
+/// The distance between the left edges of adjacent Pods, as a multiple of a Pod's width.
 const POD_PITCH: f64 = 1.12;
 
+/// The positions and sizes of the Kubernetes demo's worker nodes, API server bar and cards, in pixels.
 #[derive(Clone, PartialEq, Debug)]
 pub struct KubernetesLayout {
-    /// How high the shop is, with the border.
+    /// The total height of the demo above the etcd members, including the API server's bar.
     pub height: f64,
-    /// How high the border is.
+    /// The height of the API server's bar, which separates the worker nodes from the etcd members.
+    #[doc(alias = "api_server_height")]
     pub border: f64,
-    /// The size of the letters of a name. Notes are smaller.
+    /// The font size of names. Status notes are smaller.
+    #[doc(alias = "font_size")]
     pub letters: f64,
-    /// The slabs that stand for the workers.
+    /// One platform per worker node, on which its Pods are drawn.
+    #[doc(alias = "worker_platforms")]
     pub slabs: Vec<Rect>,
-    /// The cards of kubectl and of the controllers, in the upper corners of the ring's stage.
+    /// The cards of kubectl and the controllers, in the upper corners of the etcd members' area.
     pub cards: [Rect; 2],
-    /// The full width of a pod.
+    /// The width of a Pod, unless it shrinks to fit on a crowded worker node.
     pod_width: f64,
 }
 
 impl KubernetesLayout {
-    /// A shop on a stage of this size. In a lesson, there are no controls over the stage.
+    /// Lays out `workers` worker nodes on a stage of the given size. A lesson has no corner controls to avoid.
     pub fn new(workers: usize, (width, height): (f64, f64), in_lesson: bool) -> KubernetesLayout {
         let [full, between] =
             [width, width - 2.0 * CONTROLS_SIZE.0].map(|w| w / workers.max(1) as f64);
@@ -54,10 +58,8 @@ impl KubernetesLayout {
             top: ground,
             bottom: ground + thickness,
         };
-        let (card, margin) = (
-            { width * 0.2 }.clamp(font * 9.0, 176.0),
-            { width * 0.08 - 26.0 }.clamp(4.0, 56.0),
-        );
+        let card = { width * 0.2 }.clamp(font * 9.0, 176.0);
+        let margin = { width * 0.08 - 26.0 }.clamp(4.0, 56.0);
         let card = |left: f64| Rect {
             left,
             right: left + card,
@@ -66,7 +68,7 @@ impl KubernetesLayout {
         };
         let first = card(margin);
         KubernetesLayout {
-            // Above the pods stands a word about them.
+            // Leave space for a caption above the Pods.
             height: controls + font * 1.9 + pod * (POD_SIZE.1 / POD_SIZE.0 + 0.06) - ground,
             border,
             letters: font,
@@ -76,7 +78,7 @@ impl KubernetesLayout {
         }
     }
 
-    /// The lower left corners of so many pods on a worker, and how wide each is.
+    /// Returns the bottom left corners of `count` Pods on a worker node's platform, and the width of each Pod.
     pub fn pods(&self, slab: &Rect, count: usize) -> (Vec<Point>, f64) {
         let (space, count) = (slab.right - slab.left, count as u32);
         let width = self.pod_width.min(space / (f64::from(count) * POD_PITCH));
@@ -86,13 +88,13 @@ impl KubernetesLayout {
         ((0..count).map(at).collect(), width)
     }
 
-    /// The middle of the baseline of a worker's name.
+    /// Returns the midpoint of the baseline of a worker node's name.
     pub fn name_position(&self, slab: &Rect) -> Point {
         let middle = (slab.bottom - self.border) / 2.0;
         Point::new((slab.left + slab.right) / 2.0, middle + self.letters * 0.33)
     }
 
-    /// All of a worker: its pods, the word above them, and its name.
+    /// Returns the bounding box of a worker node, including its Pods, their caption and its name.
     pub fn worker_area(&self, slab: &Rect) -> Rect {
         Rect {
             top: slab.top - self.pod_width * POD_SIZE.1 / POD_SIZE.0 - self.letters * 1.8,
@@ -119,10 +121,8 @@ mod tests {
             assert!(layout.height <= size.1 / 2.0, "{size:?}: {}", layout.height);
             let mut right = 0.0;
             for slab in &layout.slabs {
-                assert!(
-                    right < slab.left && slab.right < size.0,
-                    "{size:?} {slab:?}"
-                );
+                let is_in_order = right < slab.left && slab.right < size.0;
+                assert!(is_in_order, "{size:?} {slab:?}");
                 assert!(layout.worker_area(slab).top >= -layout.height);
                 right = slab.right;
                 for count in 1..=12 {

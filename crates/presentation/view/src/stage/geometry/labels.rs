@@ -1,41 +1,42 @@
-//! When the label of a message can be read: while it covers no member, no name, no card and no other message.
+//! Decides when a message in flight shows its label: only while it covers no member, client card or other message.
 
-use super::{Point, Rect, StageLayout};
+use super::{MemberPlace, Point, Rect, StageLayout};
 
-/// How many moments of a flight are looked at.
+/// The number of time steps at which a message's flight is sampled for label collisions.
 const TIME_SAMPLES: u64 = 24;
-/// A label that can be read for fewer of these moments only flickers.
+/// The minimum number of consecutive collision-free samples for a label to be shown. Fewer would flicker.
 const MIN_VISIBLE_SAMPLES: u64 = 4;
-/// The size of a message without its label.
+/// The width and height of an unlabelled message, in pixels.
 const UNLABELLED_SIZE: (f64, f64) = (15.0, 12.0);
 
-/// The flight of a message across the stage.
+/// The path and timing of a message's flight across the stage (cluster diagram).
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Trajectory {
-    /// The places where it starts and ends, and the times.
+    /// The start point and the send time. `to` is the end point and the arrival time.
     pub from: (Point, u64),
     pub to: (Point, u64),
-    /// The size of its card with the label.
+    /// The width and height of the message when its label is shown, in pixels.
+    #[doc(alias = "label_size")]
     pub card: (f64, f64),
 }
 
 impl Trajectory {
-    /// Where the message is at this time; `None` before it starts and after it has arrived.
+    /// Returns the message's position at `time`, or `None` if it isn't in flight then.
     pub fn at(&self, time: u64) -> Option<Point> {
         let ((start, sent), (end, arrives)) = (self.from, self.to);
         let in_flight = (sent..=arrives).contains(&time);
-        let progress =
-            (time.saturating_sub(sent)) as f64 / arrives.saturating_sub(sent).max(1) as f64;
-        in_flight.then(|| start.towards(end, progress))
+        let (elapsed, duration) = (time.saturating_sub(sent), arrives.saturating_sub(sent));
+        in_flight.then(|| start.towards(end, elapsed as f64 / duration.max(1) as f64))
     }
 }
 
-/// The times from which and until which a label is shown.
+/// The first and last time at which a message's label is shown.
 pub type LabelInterval = (u64, u64);
 
 impl StageLayout {
-    /// The longest time in which the label of a message covers nothing. `others` are the messages before it, with the
-    /// times of their labels; they go first. `cards` are those of the clients.
+    /// Returns the longest interval in which a message's label covers no member, client card or other message, or
+    /// `None` if it is too short to read. `others` are earlier messages with their label intervals, which take
+    /// priority.
     pub fn label_times(
         &self,
         path: &Trajectory,
@@ -44,15 +45,12 @@ impl StageLayout {
     ) -> Option<LabelInterval> {
         let mut taken = self.obstacles(cards);
         let reach = 2.0 * (self.timer_radius() + 12.0 * self.scale());
-        let outlines = self
-            .members
-            .iter()
-            .map(|member| Rect::around(member.at, reach, reach));
-        taken.extend(outlines);
+        let outline = |member: &MemberPlace| Rect::around(member.at, reach, reach);
+        taken.extend(self.members.iter().map(outline));
         self.label_times_avoiding(path, others, &taken)
     }
 
-    /// Returns the longest time in which the label of a message covers none of the `taken` areas and none of the `others`.
+    /// Like [`Self::label_times`], but avoids the `taken` areas instead of the members and client cards.
     pub fn label_times_avoiding(
         &self,
         path: &Trajectory,
@@ -125,14 +123,12 @@ mod tests {
         let layout = layout();
         let path = trajectory(&layout, 1, 3, 0);
         let (from, until) = layout.label_times(&path, &[], &[]).unwrap();
-        assert!(
-            from > 100 && until < 900 && until - from > 300,
-            "{from} {until}"
-        );
+        let is_mid_flight = from > 100 && until < 900 && until - from > 300;
+        assert!(is_mid_flight, "{from} {until}");
         for time in from..=until {
             let label = Rect::around(path.at(time).unwrap(), CARD_SIZE.0, CARD_SIZE.1);
             for taken in layout.obstacles(&[]) {
-                // Between two moments that were looked at, the label moves on by a few pixels.
+                // The label moves by a few pixels between two samples.
                 assert!(taken.overlap(&label) < 120.0, "{time}");
             }
         }
@@ -161,14 +157,11 @@ mod tests {
             let labels = shown(now);
             most = most.max(labels.len());
             for (index, label) in labels.iter().enumerate() {
-                let others = &labels[index + 1..];
-                assert!(
-                    others.iter().all(|other| label.overlap(other) == 0.0),
-                    "at {now}"
-                );
+                let mut others = labels[index + 1..].iter();
+                assert!(others.all(|other| label.overlap(other) == 0.0), "at {now}");
             }
         }
-        assert!(most >= 3, "{most} labels at once are enough to be read");
+        assert!(most >= 3, "at most {most} labels were shown at once");
     }
 
     #[test]

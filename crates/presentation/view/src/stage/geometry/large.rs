@@ -1,4 +1,4 @@
-//! The layout with large members, whose circles show a value.
+//! The stage layout with large members, whose circles show a key's value, and the size of the quorum meter.
 
 use super::layout::{LabelPlace, MemberPlace, StageLayout};
 use super::{Point, Rect, ring_angle};
@@ -7,40 +7,40 @@ use quorum_raft::NodeId;
 /// The range of a member's radius, in pixels.
 const MAX_RADIUS: f64 = 50.0;
 const MIN_RADIUS: f64 = 12.0;
-/// The radii of members without names, which show their numbers instead.
+/// The radii to try, in pixels, when members are too small for names and show only their numbers.
 const NAMELESS_RADII: [f64; 6] = [18.0, 16.0, 14.0, 12.0, 10.0, 8.0];
-/// The size of the largest cluster whose members stand at equal angles, and have numbered slots in the meter.
+/// The largest cluster size at which members are placed at equal angles and the quorum meter's slots are numbered.
 const SMALL_CLUSTER_MAX: usize = 9;
-/// The smallest radius at which a member has a second line below its name.
+/// The smallest radius at which a member's role is shown below its name, in pixels.
 const MIN_ROLE_RADIUS: f64 = 30.0;
-/// The height below which a stage gets the smallest meter, as above a log on a phone.
+/// The stage height below which the smallest quorum meter is used, e.g. above the log matrix on a phone.
 const LOW_STAGE_PX: f64 = 200.0;
-/// The largest ratio of a ring's width to its height.
+/// The largest width-to-height ratio of the ring of members.
 const MAX_ASPECT: f64 = 2.8;
 /// The width of a character in the monospaced font, relative to the font size.
 const CHAR_WIDTH_EM: f64 = 0.6;
 
-/// Returns whether a stage of this size has room for the playground's full client cards.
+/// Returns whether a stage (cluster diagram) is large enough for the playground's full-size client cards.
 pub fn fits_full_cards((width, height): (f64, f64)) -> bool {
     width >= 640.0 && height >= 400.0
 }
 
-/// Returns whether a stage of this size has room for second lines: the members' roles, and the headings of meters.
+/// Returns whether a stage is large enough for secondary text: the members' roles and the quorum meters' headings.
 fn fits_second_lines(size: (f64, f64)) -> bool {
     fits_full_cards(size) || size.0 >= 450.0 && size.1 >= 450.0
 }
 
-/// The sizes of the parts of a large member, in pixels. Positions are relative to its centre.
+/// The dimensions of a member drawn as a large circle with a value, in pixels. Positions are relative to its centre.
 #[derive(Clone, Copy, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct MemberMetrics {
     radius: f64,
-    /// The scale of the crown and the timer.
+    /// The scale factor for the leader's crown and the election timer.
     pub decoration_scale: f64,
     pub name_font: f64,
     pub name_baseline: f64,
     pub role_baseline: f64,
-    /// The font size of the chip with an unapplied value, and of messages.
+    /// The font size of message labels and of the chip (badge) that shows a member's unapplied value.
     pub chip_font: f64,
 }
 
@@ -59,12 +59,12 @@ impl MemberMetrics {
         }
     }
 
-    /// Returns the number of columns that fit into the circle.
+    /// Returns the number of monospace columns that fit into the member's circle at the smallest font size.
     pub fn value_columns(&self) -> usize {
         ((self.radius * 1.7 / (self.min_value_font() * CHAR_WIDTH_EM)) as usize).max(3)
     }
 
-    /// Returns the font size for a value of this width.
+    /// Returns the font size at which a value that is `columns` wide fits into the member's circle.
     pub fn value_font(&self, columns: usize) -> f64 {
         let fitting = self.radius * 1.7 / (columns.max(1) as f64 * CHAR_WIDTH_EM);
         fitting.min(self.radius * 0.56).max(self.min_value_font())
@@ -74,20 +74,20 @@ impl MemberMetrics {
         (self.radius * 0.28).max(11.0)
     }
 
-    /// Returns the size of a chip or a message with a text of this width.
+    /// Returns the width and height of a message or unapplied-value chip whose text is `columns` wide.
     pub fn card_size(&self, columns: usize) -> (f64, f64) {
         let height = self.chip_font * 1.7;
         let width = (columns as f64 * CHAR_WIDTH_EM + 1.0) * self.chip_font;
         (width.max(height), height)
     }
 
-    /// Returns the centre of a chip of this width. `space` is the distance to the right edge of the stage.
+    /// Returns the centre of the unapplied-value chip. `space` is the member's distance from the stage's right edge.
     pub fn chip_centre(&self, width: f64, space: f64) -> Point {
         let x = self.radius * 0.55 + width / 2.0;
         Point::new(x.min(space - width / 2.0 - 2.0), -self.radius * 0.8)
     }
 
-    /// Returns the distance from the centre to the top of the crown.
+    /// Returns the distance from the member's centre to the top of the leader's crown.
     fn top_extent(&self) -> f64 {
         self.radius + 17.0 * self.decoration_scale
     }
@@ -107,10 +107,10 @@ impl MemberMetrics {
 pub struct MeterSize {
     pub width: f64,
     pub height: f64,
-    /// The diameter of a slot, and the gap between two.
+    /// The diameter of a slot, the circle that stands for one voter. `gap` is the space between two slots.
     pub slot_diameter: f64,
     pub gap: f64,
-    /// Whether there is room for a heading above the slots.
+    /// Whether there is space for a heading above the slots.
     pub has_heading: bool,
 }
 
@@ -126,24 +126,23 @@ impl StageLayout {
         };
         let largest = (size.0 / across).min(size.1 / down);
         let largest = largest.clamp(22.0, MAX_RADIUS).floor();
-        // On a small stage, the meters of a partition need the whole width.
+        // On a small stage, prefer a wide ring, since a partition's quorum meters need the full width.
         let aspects = if fits_full_cards(size) && ids.len() <= SMALL_CLUSTER_MAX {
             [1.25, 1.1, 1.5, 0.95, 1.9]
         } else {
             [1.6, 1.9, 1.25, 1.1, 0.95]
         };
         let named = (0..).map(|step| largest - 2.0 * f64::from(step));
-        let named = named
-            .take_while(|radius| *radius > MIN_RADIUS)
-            .map(|radius| {
-                if radius >= MIN_ROLE_RADIUS && fits_second_lines(size) {
-                    (radius, LabelPlace::Below)
-                } else {
-                    (radius, LabelPlace::Name)
-                }
-            });
+        let named = named.take_while(|radius| *radius > MIN_RADIUS);
+        let named = named.map(|radius| {
+            if radius >= MIN_ROLE_RADIUS && fits_second_lines(size) {
+                (radius, LabelPlace::Below)
+            } else {
+                (radius, LabelPlace::Name)
+            }
+        });
         let unnamed = NAMELESS_RADII.map(|radius| (radius, LabelPlace::Hidden));
-        // The ring becomes narrower, and then lower, to get out from under the corners.
+        // To clear the reserved corners, try other aspect ratios first, and then move the ring down.
         let margins = &[0.0, 15.0, 30.0, 50.0, 75.0][..if reserved.is_empty() { 1 } else { 5 }];
         for member in named.chain(unnamed) {
             for margin in margins {
@@ -155,20 +154,15 @@ impl StageLayout {
                 }
             }
         }
-        fit_ring(
-            ids,
-            size,
-            unnamed[NAMELESS_RADII.len() - 1],
-            0.0,
-            MAX_ASPECT,
-        )
+        let [.., smallest] = unnamed;
+        fit_ring(ids, size, smallest, 0.0, MAX_ASPECT)
     }
 
     pub fn metrics(&self) -> MemberMetrics {
         MemberMetrics::new(self.radius)
     }
 
-    /// Returns the size of a quorum meter with this many rows of slots.
+    /// Returns the size of a quorum meter with `rows` rows of voter slots.
     pub fn meter_size(&self, rows: usize) -> MeterSize {
         let has_heading = fits_second_lines((self.width, self.height));
         let is_low = self.height < LOW_STAGE_PX;
@@ -198,33 +192,31 @@ impl StageLayout {
         }
     }
 
-    /// Returns whether the members have room for the key above their values. Otherwise that line has the term.
+    /// Returns whether the members have space to show the key above their values. If not, they show the term there.
     pub fn fits_key_line(&self) -> bool {
         self.members.iter().all(|it| it.label == LabelPlace::Below)
     }
 
-    /// Returns whether the circles have room for a value. Without a name, they need a line for the member's number too.
+    /// Returns whether the members' circles have space for a value. A member without a name must also fit its number.
     pub fn fits_values(&self) -> bool {
         self.radius >= 16.0 || self.members.iter().all(|it| it.label != LabelPlace::Hidden)
     }
 
-    /// Returns whether there is room for the chips of unapplied writes.
+    /// Returns whether there is space for the chips (badges) that show unapplied writes next to the members.
     pub fn fits_chips(&self) -> bool {
         self.members.len() <= SMALL_CLUSTER_MAX && self.fits_values()
     }
 
-    /// Returns the areas that the members always cover: without their chips.
+    /// Returns the areas of all members' circles, labels and crowns, but not of their unapplied-value chips.
     pub fn large_member_areas(&self) -> Vec<Rect> {
-        let areas = self
-            .members
-            .iter()
-            .map(|member| self.member_part_areas(member));
-        areas
-            .flat_map(|[circle, label, crown, _]| [circle, label, crown])
-            .collect()
+        let areas = |member| {
+            let [circle, label, crown, _chip] = self.member_part_areas(member);
+            [circle, label, crown]
+        };
+        self.members.iter().flat_map(areas).collect()
     }
 
-    /// Returns the areas that a large member covers: circle, label, crown and chip.
+    /// Returns the areas of a large member's circle, label, crown and unapplied-value chip, in that order.
     pub(crate) fn member_part_areas(&self, member: &MemberPlace) -> [Rect; 4] {
         let (sizes, at, reach) = (self.metrics(), member.at, self.timer_radius() + 2.0);
         let strip = |width: f64, top: f64, bottom: f64| {
@@ -241,31 +233,25 @@ impl StageLayout {
             (0.0, 0.0)
         };
         let chip = sizes.chip_centre(width, self.width - at.x);
+        let crown_width = 24.0 * sizes.decoration_scale;
         [
             Rect::around(at, 2.0 * reach, 2.0 * reach),
             strip(label_width, reach, sizes.bottom_extent(member.label)),
-            strip(
-                24.0 * sizes.decoration_scale,
-                -sizes.top_extent(),
-                -self.radius,
-            ),
+            strip(crown_width, -sizes.top_extent(), -self.radius),
             Rect::around(at.moved(chip.x, chip.y), width, height),
         ]
     }
 
-    /// Returns the first point on the way from `from` to `to` at which a card covers no member's label, or `from` if there
-    /// is none in the first third.
+    /// Returns the first point on the way from `from` to `to` at which a message of size `card` covers no member's
+    /// label, or `from` if there is no such point in the first third of the way.
     pub fn first_point_past_labels(&self, from: Point, to: Point, card: (f64, f64)) -> Point {
         const STEPS: u32 = 12;
-        // In a larger ring, messages pass so many labels that it is not worth the time.
+        // In a larger ring, messages pass so many labels that the search isn't worth its cost.
         if self.members.len() > SMALL_CLUSTER_MAX {
             return from;
         }
-        let labels: Vec<Rect> = self
-            .members
-            .iter()
-            .map(|it| self.member_part_areas(it)[1])
-            .collect();
+        let label_area = |member| self.member_part_areas(member)[1];
+        let labels: Vec<Rect> = self.members.iter().map(label_area).collect();
         let is_free = |at: &Point| {
             let area = Rect::around(*at, card.0, card.1);
             labels.iter().all(|label| label.overlap(&area) == 0.0)
@@ -287,7 +273,7 @@ impl StageLayout {
     }
 }
 
-/// Fits a ring into the stage, `margin` pixels below its top, and at most `aspect` times as wide as high.
+/// Fits the ring of members into the stage, `margin` pixels below its top and at most `aspect` times as wide as high.
 fn fit_ring(
     ids: &[NodeId],
     size: (f64, f64),
@@ -303,14 +289,12 @@ fn fit_ring(
     let angles = || (0..ids.len()).map(|index| ring_angle(index, ids.len()));
     let extent =
         |coord: fn(Point) -> f64| angles().map(Point::at_angle).map(coord).fold(0.0, f64::max);
-    let (top, bottom) = (
-        sizes.top_extent() + 8.0 + margin,
-        sizes.bottom_extent(label) + 4.0,
-    );
+    let top = sizes.top_extent() + 8.0 + margin;
+    let bottom = sizes.bottom_extent(label) + 4.0;
     let (free_x, free_y) = (width / 2.0 - side, (height - top - bottom).max(0.0));
     let mut centre = Point::new(width / 2.0, top + free_y / 2.0);
     let axes = match ids.len() {
-        // One or two members stand in a row, above the meter.
+        // One or two members are placed in a row above the quorum meter.
         0..=1 => (0.0, free_y / 5.0),
         2 => (free_x.min(free_y * 0.5 * aspect), free_y / 2.0),
         _ => {
@@ -334,12 +318,12 @@ fn fit_ring(
         ..=SMALL_CLUSTER_MAX => angles().collect(),
         count => layout.equidistant_angles(count),
     };
-    let index = |(id, angle): (&NodeId, f64)| MemberPlace {
+    let place = |(id, angle): (&NodeId, f64)| MemberPlace {
         id: *id,
         at: layout.on_ring(angle, 1.0),
         angle,
         label,
     };
-    layout.members = ids.iter().zip(angles).map(index).collect();
+    layout.members = ids.iter().zip(angles).map(place).collect();
     layout
 }

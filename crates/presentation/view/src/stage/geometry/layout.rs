@@ -1,100 +1,96 @@
-//! The places of members and their names.
+//! Lays out the members and their labels on a ring that fits the stage (cluster diagram).
 
 use super::{KubernetesLayout, Point, Rect, ring_angle};
 use quorum_raft::NodeId;
 use std::f64::consts::TAU;
 
-/// Where a member's name stands.
+/// The position of a member's label (its name and a short status note) relative to its circle.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LabelPlace {
-    /// Centred below the member, with the note on a second line.
+    /// Centred below the member, with the status note on a second line.
     Below,
-    /// Centred below the member, without a note.
+    /// Centred below the member, with only the name.
+    #[doc(alias = "NameOnly")]
     Name,
-    /// To the left of the member.
     Left,
-    /// To the right of the member.
     Right,
-    /// Hidden for lack of room. The number inside the member has to be enough.
+    /// Hidden for lack of space. Only the number inside the circle identifies the member.
     Hidden,
 }
 
-/// Where a member stands.
+/// The position of a member on the stage (cluster diagram).
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct MemberPlace {
     pub id: NodeId,
-    /// The centre of its circle.
+    /// The centre of the member's circle.
+    #[doc(alias = "position")]
     pub at: Point,
-    /// Its angle on the ring.
+    /// The member's angle on the ring, in radians clockwise from three o'clock.
     pub angle: f64,
     pub label: LabelPlace,
 }
 
-/// The width of a member's label, for "still believes it leads".
+/// The width of a member's label in pixels, enough for the status note of a stale leader.
 const LABEL_WIDTH: f64 = 112.0;
-/// The height of a label's two lines.
+/// The height of a member's two-line label, in pixels.
 const LABEL_HEIGHT: f64 = 32.0;
-/// The same in a lesson, which has larger letters and outlines names.
+/// The height of a member's label in a lesson, which uses a larger font and outlines the names.
 const LESSON_LABEL_HEIGHT: f64 = 42.0;
-/// The room for the outline around a member of which a lesson speaks.
+/// The space reserved for the highlight outline around a member that a lesson mentions.
 const OUTLINE_PX: f64 = 10.0;
-/// The width of a name with its outline.
+/// The width of a member's name including its highlight outline, in pixels.
 const NAME_WIDTH: f64 = 66.0;
-/// The size of a label without its note.
+/// The width and height of a label that has only the member's name, in pixels.
 const NAME_SIZE: (f64, f64) = (46.0, 17.0);
-/// The room that a label beside a member takes: name and note are short there.
+/// The width of a label to the left or right of a member, in pixels.
 const SIDE_LABEL_WIDTH: f64 = 96.0;
-/// The radius of a member's circle where there is no room for more.
+/// The radius of a member's circle when no larger one fits, in pixels.
 const MIN_RADIUS: f64 = 8.0;
-/// The size of the controls in each upper corner of the stage. Members and cards of clients keep clear of them.
+/// The size of the controls in each upper corner of the stage. Members and client cards avoid them.
 const CONTROLS_SIZE: (f64, f64) = (240.0, 50.0);
 
-/// The places of all members for a stage of a certain size.
+/// The positions of all members on a stage (cluster diagram) of a given size, in CSS pixels.
 #[derive(Clone, PartialEq, Debug)]
 pub struct StageLayout {
     pub width: f64,
     pub height: f64,
     /// The centre of the ring.
     pub centre: Point,
-    /// The ring's half axes.
+    /// The horizontal and vertical semi-axes of the ellipse on which the members lie.
     pub axes: (f64, f64),
     /// The radius of a member's circle.
     pub radius: f64,
-    /// The members in the order of the ring.
+    /// The members, in clockwise order around the ring.
     pub members: Vec<MemberPlace>,
-    /// How wide the controls in each upper corner are.
+    /// The width reserved for the controls in each upper corner of the stage.
+    #[doc(alias = "controls_width")]
     pub controls: f64,
 }
 
 impl StageLayout {
-    /// Places `ids` on a ring, clockwise from the top (from the left for two), as large as the
-    /// stage allows. The circles shrink and the labels move aside, then vanish, rather than
-    /// overlap.
+    /// Places `ids` clockwise on the largest ring that fits, starting at the top (or at the left for two members). To
+    /// avoid overlaps, labels move aside, circles shrink, and finally labels are hidden.
     pub fn new(ids: &[NodeId], width: f64, height: f64) -> StageLayout {
         StageLayout::best_fit((CONTROLS_SIZE.0, 0.0), ids, (width, height))
     }
 
-    /// Places the members as [`StageLayout::new`] does, but for a lesson, which shows no controls over the stage.
+    /// Like [`StageLayout::new`], but for a lesson, which has no controls in the corners of the stage.
     pub fn of_lesson(ids: &[NodeId], width: f64, height: f64) -> StageLayout {
         StageLayout::best_fit((0.0, 0.0), ids, (width, height))
     }
 
-    /// Places the members below a shop, whose cards take the upper corners. Their wires go straight up to the border, so they
-    /// stand between the cards, unless that makes them smaller.
+    /// Places the members below the Kubernetes demo, whose cards occupy the upper corners. The members' lines to the
+    /// API server run straight up, so they stay between the cards unless that shrinks them or hides their names.
     pub fn below_kubernetes(
         ids: &[NodeId],
-        shop: &KubernetesLayout,
+        kube: &KubernetesLayout,
         (width, height): (f64, f64),
     ) -> StageLayout {
-        let (cards, size) = (shop.cards[0].right + 2.0, (width, height - shop.height));
+        let (cards, size) = (kube.cards[0].right + 2.0, (width, height - kube.height));
         let [between, wide] =
             [cards + 16.0, 0.0].map(|side| StageLayout::best_fit((cards, side), ids, size));
-        let is_named = |layout: &StageLayout| {
-            layout
-                .members
-                .iter()
-                .all(|it| it.label != LabelPlace::Hidden)
-        };
+        let has_name = |member: &MemberPlace| member.label != LabelPlace::Hidden;
+        let is_named = |layout: &StageLayout| layout.members.iter().all(has_name);
         if between.radius >= wide.radius.min(24.0) && is_named(&between) >= is_named(&wide) {
             between
         } else {
@@ -102,7 +98,7 @@ impl StageLayout {
         }
     }
 
-    /// `min_margin`: how far the centres of members stay from the left and the right edge.
+    /// Returns the largest layout without overlaps. Member centres stay `min_margin` from the left and right edges.
     fn best_fit(
         (controls, min_margin): (f64, f64),
         ids: &[NodeId],
@@ -132,13 +128,13 @@ impl StageLayout {
         self.members.iter().find(|place| place.id == id)
     }
 
-    /// The radius of the election timer's arc.
+    /// Returns the radius of the arc that shows a member's election timer.
     pub fn timer_radius(&self) -> f64 {
         self.radius + (self.radius * 0.3).min(7.0)
     }
 
-    /// How much lower than half way a line between a member and its neighbour on the ring should run, so that it has as
-    /// much room above as below: the name of the upper member may be there.
+    /// Returns the downward offset for a partition line between member `index` and the previous one on the ring, so
+    /// that it is centred in the gap left by the upper member's label.
     pub fn cut_offset_y(&self, index: usize) -> f64 {
         let count = self.members.len();
         let [a, b] = [index + count - 1, index].map(|i| &self.members[i % count]);
@@ -150,17 +146,17 @@ impl StageLayout {
         }
     }
 
-    /// How far from its centre a member's surroundings end: messages start and end here.
+    /// Returns the radius of a member including its election timer. Messages start and end at this distance.
     pub fn outer_radius(&self) -> f64 {
         self.timer_radius() + self.scale() * 4.0
     }
 
-    /// How large small things at a member are, from 0 to 1: smaller at small members.
+    /// Returns the scale factor for a member's decorations, from 0.4 for small members to 1.
     pub fn scale(&self) -> f64 {
         (self.radius / 24.0).clamp(0.4, 1.0)
     }
 
-    /// Whether the controls in the corners cover a member.
+    /// Returns whether the corner controls cover any member.
     fn overlaps_controls(&self) -> bool {
         let (reach, middle) = (self.timer_radius(), self.width / 2.0);
         self.members.iter().any(|member| {
@@ -169,7 +165,7 @@ impl StageLayout {
         })
     }
 
-    /// Places the members, below the controls if `below_controls`.
+    /// Lays out the members with a fixed radius and label mode. `below_controls` moves them under the corner controls.
     fn arrange(
         (controls, min_margin, below_controls): (f64, f64, bool),
         ids: &[NodeId],
@@ -178,15 +174,13 @@ impl StageLayout {
         labels: LabelMode,
     ) -> Self {
         let angles: Vec<f64> = (0..ids.len()).map(|i| ring_angle(i, ids.len())).collect();
-        let places: Vec<LabelPlace> = angles
-            .iter()
-            .map(|angle| labels.placement(*angle))
-            .collect();
+        let place = |angle: &f64| labels.placement(*angle);
+        let places: Vec<LabelPlace> = angles.iter().map(place).collect();
         let beside = places.contains(&LabelPlace::Right);
         let below = places.contains(&LabelPlace::Below);
         let named = places.contains(&LabelPlace::Name);
         let (label_height, outline) = match controls < CONTROLS_SIZE.0 {
-            // Beside a table on a phone, the size of the members counts more.
+            // On a low stage, such as next to a table on a phone, member size matters more than the outline.
             true if height < 240.0 => (LESSON_LABEL_HEIGHT, 0.0),
             true => (LESSON_LABEL_HEIGHT, OUTLINE_PX),
             false => (LABEL_HEIGHT, 0.0),
@@ -226,20 +220,18 @@ impl StageLayout {
             0..=9 => angles,
             count => layout.equidistant_angles(count),
         };
-        layout.members = ids
-            .iter()
-            .zip(angles.iter().zip(places))
-            .map(|(id, (&angle, label))| MemberPlace {
-                id: *id,
-                at: layout.on_ring(angle, 1.0),
-                angle,
-                label,
-            })
-            .collect();
+        let member = |(id, (&angle, label)): (&NodeId, (&f64, LabelPlace))| MemberPlace {
+            id: *id,
+            at: layout.on_ring(angle, 1.0),
+            angle,
+            label,
+        };
+        let slots = angles.iter().zip(places);
+        layout.members = ids.iter().zip(slots).map(member).collect();
         layout
     }
 
-    /// Chooses centre and half axes so that the members just fit inside the margins.
+    /// Sets the ring's centre and semi-axes so that the members just fit inside the margins.
     fn fit_to_margins(&mut self, angles: &[f64], side: f64, above: f64, under: f64) {
         let (mut top, mut bottom, mut extent) = (0.0f64, 0.0f64, 0.0f64);
         for angle in angles {
@@ -264,8 +256,8 @@ impl StageLayout {
         self.centre.y = above + free / 2.0 - top * self.axes.1;
     }
 
-    /// Angles with the same distance along the ring between neighbours: where there are many on a flat
-    /// ring, those at its ends would stand closer together than the others.
+    /// Returns `count` angles that are equally spaced by arc length. With equal angles, members would crowd together at
+    /// the ends of a flat ellipse.
     pub(super) fn equidistant_angles(&self, count: usize) -> Vec<f64> {
         const STEPS: usize = 720;
         let point = |step: usize| self.on_ring(ring_angle(step, STEPS), 1.0);
@@ -283,43 +275,40 @@ impl StageLayout {
             }
             passed += length;
         }
-        // Rounding may have left one at the very end of the ring.
+        // Rounding errors may have skipped an angle at the very end of the ring.
         while angles.len() < count {
             angles.push(ring_angle(angles.len(), count));
         }
         angles
     }
 
-    /// The angle half way between a place on the ring and the one before it. Places are counted on
-    /// beyond the last member, once around.
+    /// Returns the angle halfway between member `index` and the previous one. An `index` past the last member wraps
+    /// around and adds a full turn.
     pub fn angle_before(&self, index: usize) -> f64 {
         let count = self.members.len();
         let angle = |i: usize| self.members[i % count].angle + TAU * (i / count) as f64;
         (angle(index + count - 1) + angle(index + count)) / 2.0 - TAU
     }
 
-    /// The point at an angle of the ring, `scale` times as far out as the members.
+    /// Returns the point at `angle` on the ring, with its distance from the centre multiplied by `scale`.
     pub fn on_ring(&self, angle: f64, scale: f64) -> Point {
         let at = Point::at_angle(angle);
         let (x, y) = self.axes;
         self.centre.moved(x * scale * at.x, y * scale * at.y)
     }
 
-    /// Whether nothing that belongs to a member overlaps another one or leaves the stage.
+    /// Returns whether all members and their labels lie within the stage without overlapping each other.
     pub(super) fn fits_cleanly(&self) -> bool {
         let areas: Vec<Vec<Rect>> = self.members.iter().map(|m| self.covered_areas(m)).collect();
         let stage = self.bounds();
         let inside = areas.iter().flatten().all(|area| stage.contains(area));
-        let apart = areas.iter().enumerate().all(|(i, mine)| {
-            areas[i + 1..]
-                .iter()
-                .flatten()
-                .all(|other| mine.iter().all(|area| area.overlap(other) == 0.0))
+        let apart = areas.iter().enumerate().all(|(i, own)| {
+            let mut others = areas[i + 1..].iter().flatten();
+            others.all(|other| own.iter().all(|area| area.overlap(other) == 0.0))
         });
         inside && apart
     }
 
-    /// The stage as a whole.
     pub(super) fn bounds(&self) -> Rect {
         Rect {
             left: 0.0,
@@ -329,7 +318,7 @@ impl StageLayout {
         }
     }
 
-    /// What the controls cover.
+    /// Returns the areas of the controls in the two upper corners of the stage.
     pub(super) fn control_areas(&self) -> [Rect; 2] {
         let stage = self.bounds();
         let bottom = CONTROLS_SIZE.1;
@@ -338,7 +327,6 @@ impl StageLayout {
         [Rect { bottom, ..start }, Rect { bottom, ..end }]
     }
 
-    /// The height of a member's label.
     fn label_height(&self) -> f64 {
         if self.controls < CONTROLS_SIZE.0 {
             LESSON_LABEL_HEIGHT
@@ -347,7 +335,8 @@ impl StageLayout {
         }
     }
 
-    /// Where a message that goes from one point towards another comes out from behind the names.
+    /// Returns the first point on the way from `from` to `to` that isn't under a member's name, or `from` if there is
+    /// no such point in the first third of the way.
     pub fn first_point_past_names(&self, from: Point, to: Point) -> Point {
         const STEP: f64 = 3.0;
         let named = |member: &MemberPlace| match member.label {
@@ -371,7 +360,7 @@ impl StageLayout {
         from
     }
 
-    /// What a member covers: its circle with arc and crown, and its label.
+    /// Returns the areas that a member covers: its circle with election timer and crown, and its label.
     pub(super) fn covered_areas(&self, member: &MemberPlace) -> Vec<Rect> {
         let (at, radius, scale) = (member.at, self.radius, self.scale());
         let size = 2.0 * (self.timer_radius() + 3.0 * scale);
@@ -391,7 +380,7 @@ impl StageLayout {
     }
 }
 
-/// Where an arrangement puts the labels.
+/// The strategy for placing the labels of all members.
 #[derive(Clone, Copy)]
 enum LabelMode {
     Below,

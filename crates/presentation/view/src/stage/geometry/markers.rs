@@ -1,28 +1,30 @@
-//! The names of marks on the stage, such as the crosses where messages were lost.
+//! Places the labels of small markers on the stage, such as the crosses that show where messages were lost.
 
 use super::{Point, Rect, StageLayout};
 use quorum_base::SharedSort;
 
-/// The size of a mark, and the height of its name.
+/// The width and height of a marker, and the height of its label, in pixels.
 const MARKER_SIZE: f64 = 13.0;
-/// How far from the middle of a mark its name begins.
+/// The horizontal distance from a marker's centre to the near edge of its label, in pixels.
 pub const NAME_OFFSET: f64 = 11.0;
 
-/// Left or right of something.
+/// The side of a marker on which its label is drawn.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LabelSide {
     Left,
     Right,
 }
 
-/// Something small on the stage that has a name.
+/// A small labelled symbol on the stage (cluster diagram), such as the cross for a lost message.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct StageMarker {
-    /// Its middle.
+    /// The marker's centre.
+    #[doc(alias = "position")]
     pub at: Point,
-    /// The width of its name; 0 if it has none.
+    /// The width of the marker's label in pixels, or 0 if it has none.
+    #[doc(alias = "label_width")]
     pub name: f64,
-    /// The side that is preferred for its name.
+    /// The preferred side for the label.
     pub side: LabelSide,
 }
 
@@ -38,23 +40,20 @@ impl StageMarker {
 }
 
 impl StageLayout {
-    /// Which side of each mark has room for its name, if one has. A name lies on the stage and covers no member, no
-    /// card of a client, no mark, and no name of a mark before it.
+    /// Returns the side on which to draw each marker's label, or `None` if neither is free. A label must lie within the
+    /// stage and cover no member, client card, marker or earlier label.
     pub fn label_sides(&self, marks: &[StageMarker], cards: &[Point]) -> Vec<Option<LabelSide>> {
         self.label_sides_avoiding(marks, self.obstacles(cards))
     }
 
-    /// Returns the side of each mark on which its name covers none of the `taken` areas, no mark and no other name.
+    /// Like [`Self::label_sides`], but avoids the `taken` areas instead of the members and client cards.
     pub fn label_sides_avoiding(
         &self,
         marks: &[StageMarker],
         mut taken: Vec<Rect>,
     ) -> Vec<Option<LabelSide>> {
-        taken.extend(
-            marks
-                .iter()
-                .map(|mark| Rect::around(mark.at, MARKER_SIZE, MARKER_SIZE)),
-        );
+        let area = |mark: &StageMarker| Rect::around(mark.at, MARKER_SIZE, MARKER_SIZE);
+        taken.extend(marks.iter().map(area));
         let side = |mark: &StageMarker| {
             let mut sides = [LabelSide::Left, LabelSide::Right];
             sides.shared_sort_by_key(|side| *side != mark.side);

@@ -1,8 +1,8 @@
-//! Where things stand on the stage: small pure functions from sizes to places.
+//! The geometry of the stage (cluster diagram): points, rectangles, layouts and SVG path helpers.
 //!
-//! Units are CSS pixels, the origin is the stage's top left corner, angles are radians with 0 at
-//! three o'clock and growing clockwise (y points down). Nothing here knows about the network or
-//! about Raft; cuts and strokes are in [`crate::stage::cut`].
+//! Units are CSS pixels, and the origin is the stage's top left corner. Angles are in radians, clockwise from three
+//! o'clock (y points down). This module knows nothing about the network or Raft; for partition lines, see
+//! [`crate::stage::cut`].
 
 mod kubernetes;
 mod labels;
@@ -20,12 +20,10 @@ pub use placement::CLIENT_CARD;
 
 use std::f64::consts::{FRAC_PI_2, PI, TAU};
 
-/// A place on the stage.
+/// A point on the stage (cluster diagram), in CSS pixels from its top left corner.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Point {
-    /// From the left edge.
     pub x: f64,
-    /// From the top edge.
     pub y: f64,
 }
 
@@ -34,7 +32,7 @@ impl Point {
         Point { x, y }
     }
 
-    /// The point at `fraction` of the way to `other`.
+    /// Interpolates linearly between `self` (at `fraction` 0) and `other` (at 1).
     pub fn towards(self, other: Point, fraction: f64) -> Point {
         Point::new(
             self.x + (other.x - self.x) * fraction,
@@ -42,25 +40,23 @@ impl Point {
         )
     }
 
-    /// The distance to `other`.
     pub fn distance(self, other: Point) -> f64 {
         (other.x - self.x).hypot(other.y - self.y)
     }
 
-    /// The point at an angle of the circle around the origin with radius 1, clockwise from three
-    /// o'clock.
+    /// Returns the point on the unit circle at `angle`, in radians clockwise from three o'clock.
     pub fn at_angle(angle: f64) -> Point {
         let (y, x) = angle.sin_cos();
         Point { x, y }
     }
 
-    /// The point that is `x` further to the right and `y` further down.
+    /// Returns the point translated by `x` to the right and `y` down.
     pub fn moved(self, x: f64, y: f64) -> Point {
         Point::new(self.x + x, self.y + y)
     }
 }
 
-/// A rectangle, for finding out what would overlap.
+/// An axis-aligned rectangle, used for overlap tests.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Rect {
     pub left: f64,
@@ -70,7 +66,6 @@ pub struct Rect {
 }
 
 impl Rect {
-    /// The rectangle of this size around a point.
     pub fn around(centre: Point, width: f64, height: f64) -> Rect {
         Rect {
             left: centre.x - width / 2.0,
@@ -80,19 +75,19 @@ impl Rect {
         }
     }
 
-    /// Whether a point is inside.
+    /// Returns whether `point` lies inside the rectangle or on its edge.
     pub fn has_point(&self, point: Point) -> bool {
         (self.left..=self.right).contains(&point.x) && (self.top..=self.bottom).contains(&point.y)
     }
 
-    /// How many square pixels the two have in common.
+    /// Returns the area of the intersection with `other`, in square pixels.
     pub fn overlap(&self, other: &Rect) -> f64 {
         let width = self.right.min(other.right) - self.left.max(other.left);
         let height = self.bottom.min(other.bottom) - self.top.max(other.top);
         width.max(0.0) * height.max(0.0)
     }
 
-    /// Whether `other` is inside.
+    /// Returns whether `other` lies entirely inside the rectangle.
     pub fn contains(&self, other: &Rect) -> bool {
         self.left <= other.left
             && self.top <= other.top
@@ -101,18 +96,18 @@ impl Rect {
     }
 }
 
-/// The angle of the `i`-th of `count` members: clockwise from the top, two side by side.
+/// Returns the ring angle of member `i` of `count`, going clockwise from the top. Two members are placed side by side.
 pub fn ring_angle(i: usize, count: usize) -> f64 {
     let start = if count == 2 { PI } else { -FRAC_PI_2 };
     start + TAU * i as f64 / count.max(1) as f64
 }
 
-/// The part of a timer's circle that has run, from 0 to 1.
+/// Returns the time elapsed since an election timer `started`, as a fraction of `scale`, clamped to `0..=1`.
 pub fn timer_fraction(started: u64, now: u64, scale: u64) -> f64 {
     (now.saturating_sub(started) as f64 / scale.max(1) as f64).min(1.0)
 }
 
-/// Where a message is at `now`, from 0 (just sent) to 1 (arriving).
+/// Returns a message's progress at `now`, from 0 (just sent) to 1 (arrived).
 pub fn flight_fraction(sent: u64, arrives: u64, now: u64) -> f64 {
     if arrives <= sent {
         return 1.0;
@@ -120,9 +115,9 @@ pub fn flight_fraction(sent: u64, arrives: u64, now: u64) -> f64 {
     (now.saturating_sub(sent) as f64 / (arrives - sent) as f64).clamp(0.0, 1.0)
 }
 
-/// The path of a message between two actors: from rim to rim, a little to the right of the link so that messages in
-/// opposite directions do not meet. `from_rim` and `to_rim` are the distances from the actors' centres at which their
-/// surroundings end; a card of the size `card` stays outside them for the most part.
+/// Returns the start and end point of a message's path between two members or clients. The path runs slightly to the
+/// right of the link, so that messages in opposite directions don't collide. `from_rim` and `to_rim` are the radii to
+/// keep clear at each end; a message of size `card` stays mostly outside them.
 pub fn message_path(
     (from, from_rim): (Point, f64),
     (to, to_rim): (Point, f64),
@@ -144,7 +139,6 @@ pub fn message_path(
     )
 }
 
-/// The distance of a point from the line between two others.
 pub fn distance_to_segment(point: Point, from: Point, to: Point) -> f64 {
     let length = from.distance(to);
     if length < 1e-9 {
@@ -155,7 +149,7 @@ pub fn distance_to_segment(point: Point, from: Point, to: Point) -> f64 {
     point.distance(from.towards(to, fraction))
 }
 
-/// The `d` of a wavy line, which stands for a slow link.
+/// Returns SVG path data for a wavy line, which represents a slow link.
 pub fn wave(from: Point, to: Point) -> String {
     const STEP: f64 = 6.0;
     let length = from.distance(to);
@@ -178,12 +172,12 @@ pub fn wave(from: Point, to: Point) -> String {
     path
 }
 
-/// The `d` of an arc around the origin: clockwise from twelve o'clock, `fraction` of the circle.
+/// Returns SVG path data for an arc around the origin that covers `fraction` of a circle, clockwise from the top.
 pub fn arc(radius: f64, fraction: f64) -> String {
     if fraction <= 0.0 {
         return String::from("M0 0");
     }
-    // A full circle has no direction: it ends a hair before its start.
+    // An SVG arc can't draw a full circle, so stop just short of the start.
     let fraction = fraction.min(0.9999);
     let angle = TAU * fraction - FRAC_PI_2;
     let r = format_coord(radius);
@@ -193,14 +187,14 @@ pub fn arc(radius: f64, fraction: f64) -> String {
     format!("M0 -{r}A{r} {r} 0 {large} 1 {x} {y}")
 }
 
-/// The `transform` that moves the origin to a point.
+/// Returns the SVG `transform` value that moves the origin to `at`.
 pub fn translate(at: Point) -> String {
     format!("translate({} {})", format_coord(at.x), format_coord(at.y))
 }
 
-/// A number with at most one decimal: `7`, `12.3`.
+/// Formats a coordinate with at most one decimal, such as `7` or `12.3`.
 pub fn format_coord(value: f64) -> String {
-    // Adding zero takes the sign from a negative zero.
+    // Adding zero turns a negative zero into a positive one.
     format!("{}", (value * 10.0).round() / 10.0 + 0.0)
 }
 

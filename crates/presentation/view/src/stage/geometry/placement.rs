@@ -1,26 +1,25 @@
-//! The places of what stands beside the members: cards of clients, buttons and labels.
+//! Places client cards, action bars and labels in the free space around the members.
 
 use super::{MemberPlace, Point, Rect, StageLayout};
 use quorum_base::SharedSort;
 use quorum_raft::NodeId;
 use std::f64::consts::PI;
 
-/// The size of a client's card.
+/// The width and height of a client's card, in pixels.
 pub const CLIENT_CARD: (f64, f64) = (112.0, 46.0);
-/// How much a label may cover, in square pixels.
+/// The largest overlap at which a position for a label or card still counts as free, in square pixels.
 const MAX_OVERLAP: f64 = 40.0;
 
 impl StageLayout {
-    /// Places the cards of clients, each as near as possible to the member that it talks to and
-    /// outside the ring if there is room. Every card lies inside the stage.
+    /// Returns the centre of a client card for each member in `endpoints`: as near to that member as possible, outside
+    /// the ring if there is space, and always within the stage.
     pub fn place_clients(&self, endpoints: &[NodeId]) -> Vec<Point> {
         let mut taken = self.obstacles(&[]);
         taken.extend(self.link_areas());
         let mut cards = Vec::new();
         for id in endpoints {
             let beside = |member: &MemberPlace| {
-                self.best_position((member.at, self.outer_radius()), CLIENT_CARD, &taken)
-                    .1
+                self.place_box_avoiding((member.at, self.outer_radius()), CLIENT_CARD, &taken)
             };
             let card = self.member(*id).map_or(self.centre, beside);
             taken.push(Rect::around(card, CLIENT_CARD.0 + 6.0, CLIENT_CARD.1 + 6.0));
@@ -29,7 +28,7 @@ impl StageLayout {
         cards
     }
 
-    /// The places for the card of a client of this member where it covers no member and none of the `others`, nearest first.
+    /// Returns the positions near `member` where a client card covers no member and no card in `others`, best first.
     pub(in crate::stage) fn free_card_positions(
         &self,
         member: &MemberPlace,
@@ -43,13 +42,13 @@ impl StageLayout {
         free.into_iter().map(|(_, at)| at).collect()
     }
 
-    /// The centre of a box of this size beside something: the actions for a member, a link or a
-    /// message. It covers as little as possible of what is taken: members, their labels, and `cards`.
+    /// Returns the centre for a box, such as an action bar, next to `anchor` (a point and a radius to keep clear).
+    /// Minimizes the overlap with members, their labels, the controls and the client `cards`.
     pub fn box_beside(&self, anchor: (Point, f64), size: (f64, f64), cards: &[Point]) -> Point {
         self.best_position(anchor, size, &self.obstacles(cards)).1
     }
 
-    /// Returns the centre of a box beside a point and its surroundings, where it covers the least of the `taken` areas.
+    /// Returns the centre for a box next to `anchor` (a point and a radius to keep clear), avoiding the `taken` areas.
     pub fn place_box_avoiding(
         &self,
         anchor: (Point, f64),
@@ -59,13 +58,13 @@ impl StageLayout {
         self.best_position(anchor, size, taken).1
     }
 
-    /// The centre of a label of this size beside one end of a line, or where there is room along it.
-    /// The line is given as points that are close together; the label is off it too.
+    /// Returns the centre for a line's label: next to one of its ends, or else wherever there is space along it. `line`
+    /// must be densely sampled, so that the label can avoid the line itself.
     pub fn label_beside(&self, line: &[Point], size: (f64, f64), cards: &[Point]) -> Point {
         self.best_label_position(line, size, cards).0
     }
 
-    /// The same, but `None` if the label would cover a member, a name, a card, a control, or the line.
+    /// Like [`Self::label_beside`], but returns `None` if the label would cover a member, card, control or the line.
     pub fn free_label_beside(
         &self,
         line: &[Point],
@@ -76,7 +75,7 @@ impl StageLayout {
         (overlap_area(at, size, &taken) < MAX_OVERLAP).then_some(at)
     }
 
-    /// The place of a label, and everything that it should not cover.
+    /// Returns the best centre for a line's label, and the areas that the label should avoid.
     fn best_label_position(
         &self,
         line: &[Point],
@@ -89,7 +88,7 @@ impl StageLayout {
         let along = line.iter().step_by(line.len() / 8 + 1);
         let mut best = (f64::INFINITY, self.centre);
         for (tries, point) in ends.chain(along).enumerate() {
-            // An end where the label covers next to nothing is good enough.
+            // Try both ends first, and stop as soon as the overlap is negligible.
             if tries >= 2 && best.0 < 10.0 * MAX_OVERLAP {
                 break;
             }
@@ -101,13 +100,12 @@ impl StageLayout {
         (best.1, taken)
     }
 
-    /// The ways of messages between two or three members, piece by piece. In a larger ring, cards have room outside.
+    /// Returns small squares that cover the links of up to three members. Larger rings have space for cards outside.
     fn link_areas(&self) -> Vec<Rect> {
-        let members = if self.members.len() <= 3 {
-            &self.members[..]
-        } else {
-            &[]
-        };
+        if self.members.len() > 3 {
+            return Vec::new();
+        }
+        let members = &self.members;
         let pairs = members.iter().enumerate();
         let pairs = pairs.flat_map(|(i, a)| members[i + 1..].iter().map(|b| (a.at, b.at)));
         let pieces = pairs.flat_map(|(from, to)| {
@@ -120,15 +118,13 @@ impl StageLayout {
         pieces.collect()
     }
 
-    /// What the members cover, with their names.
+    /// Returns the areas covered by all members and their labels.
     pub(in crate::stage) fn all_member_areas(&self) -> Vec<Rect> {
-        self.members
-            .iter()
-            .flat_map(|m| self.covered_areas(m))
-            .collect()
+        let areas = |member| self.covered_areas(member);
+        self.members.iter().flat_map(areas).collect()
     }
 
-    /// What a box should not cover.
+    /// Returns the areas that a box should avoid: members, their labels, the corner controls and the client `cards`.
     pub(super) fn obstacles(&self, cards: &[Point]) -> Vec<Rect> {
         let mut taken = self.all_member_areas();
         taken.extend(self.control_areas());
@@ -137,8 +133,7 @@ impl StageLayout {
         taken
     }
 
-    /// The cheapest place beside a point and its surroundings, on the outer side of the ring if
-    /// possible, and what it costs.
+    /// Returns the cost and centre of the best position for a box next to `anchor`, preferably outside the ring.
     fn best_position(
         &self,
         anchor: (Point, f64),
@@ -151,8 +146,8 @@ impl StageLayout {
         cheapest.unwrap_or((f64::INFINITY, anchor.0))
     }
 
-    /// The places on the stage for a box of this size beside a point and its surroundings, each with how far it is from
-    /// the best one.
+    /// Returns candidate centres for a box at least `rim` away from `near`, each with a penalty for its distance from
+    /// the ideal position.
     fn candidate_positions(
         &self,
         (near, rim): (Point, f64),
@@ -163,12 +158,9 @@ impl StageLayout {
             0.0, 0.3, -0.3, 0.6, -0.6, 0.9, -0.9, 1.3, -1.3, 1.8, -1.8, 2.4, -2.4, PI,
         ];
         let half = (size.0 / 2.0 + 4.0, size.1 / 2.0 + 4.0);
-        let far = self.centre.distance(near);
+        let (centre, far) = (self.centre, self.centre.distance(near));
         let outwards = if far > 0.0 {
-            Point::new(
-                (near.x - self.centre.x) / far,
-                (near.y - self.centre.y) / far,
-            )
+            Point::new((near.x - centre.x) / far, (near.y - centre.y) / far)
         } else {
             Point::new(1.0, 0.0)
         };
@@ -176,26 +168,22 @@ impl StageLayout {
         let offsets = offsets.flat_map(|distance| ANGLES.map(|turn| (distance, turn)));
         offsets.map(move |(distance, turn)| {
             let turned = Point::at_angle(turn);
-            let (x, y) = (
-                outwards.x * turned.x - outwards.y * turned.y,
-                outwards.y * turned.x + outwards.x * turned.y,
-            );
-            let reach = (
-                rim + 12.0 + half.0 + distance,
-                rim + 10.0 + half.1 + distance,
-            );
-            let wanted = near.moved(reach.0 * x, reach.1 * y);
+            let x = outwards.x * turned.x - outwards.y * turned.y;
+            let y = outwards.y * turned.x + outwards.x * turned.y;
+            let reach_x = rim + 12.0 + half.0 + distance;
+            let reach_y = rim + 10.0 + half.1 + distance;
+            let wanted = near.moved(reach_x * x, reach_y * y);
             let at = Point::new(
                 wanted.x.clamp(half.0, (self.width - half.0).max(half.0)),
                 wanted.y.clamp(half.1, (self.height - half.1).max(half.1)),
             );
-            let far = distance + 2.0 * wanted.distance(at) + 45.0 * f64::abs(turn);
-            (far, at)
+            let penalty = distance + 2.0 * wanted.distance(at) + 45.0 * f64::abs(turn);
+            (penalty, at)
         })
     }
 }
 
-/// How much of what is taken a box of this size covers, in square pixels.
+/// Returns the total overlap between a box centred at `at` and the `taken` areas, in square pixels.
 fn overlap_area(at: Point, size: (f64, f64), taken: &[Rect]) -> f64 {
     let rect = Rect::around(at, size.0, size.1);
     taken.iter().map(|area| area.overlap(&rect)).sum()

@@ -1,4 +1,4 @@
-//! Nothing overlaps, nothing leaves the stage, at every size.
+//! Stage geometry tests, mainly that nothing overlaps or leaves the stage at any size.
 
 use super::*;
 use quorum_raft::NodeId;
@@ -7,7 +7,7 @@ fn ids(count: usize) -> Vec<NodeId> {
     (1..=count as u64).map(NodeId).collect()
 }
 
-/// The stage at the sizes of the design.
+/// The stage sizes that the design targets, in pixels.
 const STAGE_SIZES: [(f64, f64); 5] = [
     (1096.0, 420.0),
     (760.0, 380.0),
@@ -32,10 +32,8 @@ fn one_to_nine_members_are_legible_at_every_size() {
 
 #[test]
 fn corner_controls_cover_no_member() {
-    let stages = STAGE_SIZES
-        .into_iter()
-        .chain([(360.0, 480.0), (620.0, 390.0), (430.0, 240.0)]);
-    for (width, height) in stages {
+    let small = [(360.0, 480.0), (620.0, 390.0), (430.0, 240.0)];
+    for (width, height) in STAGE_SIZES.into_iter().chain(small) {
         for count in 1..=25 {
             let layout = StageLayout::new(&ids(count), width, height);
             for member in &layout.members {
@@ -86,12 +84,10 @@ fn box_stays_on_the_stage_and_off_its_member() {
                 let size = (210.0, 64.0);
                 let at = layout.box_beside((member.at, layout.outer_radius()), size, &[]);
                 let area = Rect::around(at, size.0, size.1);
-                assert!(
-                    layout.bounds().contains(&area),
-                    "{count} on {width}×{height}"
-                );
+                let case = format!("{count} on {width}×{height}");
+                assert!(layout.bounds().contains(&area), "{case}");
                 let centre = Rect::around(member.at, 12.0, 12.0);
-                assert_eq!(area.overlap(&centre), 0.0, "{count} on {width}×{height}");
+                assert_eq!(area.overlap(&centre), 0.0, "{case}");
             }
         }
     }
@@ -102,36 +98,21 @@ fn the_label_of_a_line_lies_beside_it() {
     for (width, height) in STAGE_SIZES {
         for count in [2, 3, 5, 7, 9] {
             let layout = StageLayout::new(&ids(count), width, height);
-            for (from, to) in [
-                (
-                    Point::new(0.0, height / 2.0),
-                    Point::new(width, height / 2.0),
-                ),
-                (
-                    Point::new(width / 2.0, 0.0),
-                    Point::new(width / 2.0, height),
-                ),
-                (
-                    Point::new(width / 3.0, 40.0),
-                    Point::new(width, height - 20.0),
-                ),
+            let case = format!("{count} on {width}×{height}");
+            for ends in [
+                [(0.0, height / 2.0), (width, height / 2.0)],
+                [(width / 2.0, 0.0), (width / 2.0, height)],
+                [(width / 3.0, 40.0), (width, height - 20.0)],
             ] {
-                let line: Vec<Point> = (0..=100)
-                    .map(|i| from.towards(to, f64::from(i) / 100.0))
-                    .collect();
+                let [from, to] = ends.map(|(x, y)| Point::new(x, y));
+                let sample = |i| from.towards(to, f64::from(i) / 100.0);
+                let line: Vec<Point> = (0..=100u32).map(sample).collect();
                 let at = layout.label_beside(&line, (170.0, 18.0), &[]);
                 let area = Rect::around(at, 170.0, 18.0);
-                assert!(
-                    layout.bounds().contains(&area),
-                    "{count} on {width}×{height}"
-                );
-                let touched = line
-                    .iter()
-                    .any(|point| area.overlap(&Rect::around(*point, 1.0, 1.0)) > 0.0);
-                assert!(
-                    !touched,
-                    "{count} on {width}×{height}: {from:?} to {to:?}, {at:?}"
-                );
+                assert!(layout.bounds().contains(&area), "{case}");
+                let touches = |point: &Point| area.overlap(&Rect::around(*point, 1.0, 1.0)) > 0.0;
+                let is_touched = line.iter().any(touches);
+                assert!(!is_touched, "{case}: {from:?} to {to:?}, {at:?}");
             }
         }
     }
@@ -142,7 +123,7 @@ fn marker_labels_cover_neither_members_nor_each_other() {
     for (width, height) in STAGE_SIZES {
         for count in [3, 5, 7, 9] {
             let layout = StageLayout::new(&ids(count), width, height);
-            // One mark on each way from the first member to the others, where a cut through the middle would be.
+            // Put a marker halfway along each link from the first member, where a partition line would cross it.
             let first = layout.members[0].at;
             let others = layout.members[1..].iter();
             let mark = |member: &MemberPlace| StageMarker {
@@ -183,8 +164,8 @@ fn marker_label_flips_or_hides_without_space() {
         name: 60.0,
         side: LabelSide::Left,
     };
-    // The stage ends 50 pixels left of the first. The second has the first's name on its right, and the edge on its
-    // left. Nothing is in the way of the last.
+    // The first marker is only 50 pixels from the left edge. The second has the edge on its left, and the first
+    // marker's label on its right. Nothing obstructs the third.
     let marks = [mark(50.0, 300.0), mark(50.0, 309.0), mark(200.0, 300.0)];
     let sides = layout.label_sides(&marks, &[]);
     assert_eq!(sides, [Some(LabelSide::Right), None, Some(LabelSide::Left)]);
@@ -229,23 +210,17 @@ fn cards_of_clients_stay_on_the_stage_and_off_the_members() {
     for (width, height) in STAGE_SIZES {
         for count in 1..=9 {
             let layout = StageLayout::new(&ids(count), width, height);
-            let cards = layout.place_clients(&[NodeId(1), NodeId(count as u64)]);
-            for card in cards {
+            let case = format!("{count} on {width}×{height}");
+            for card in layout.place_clients(&[NodeId(1), NodeId(count as u64)]) {
                 let area = Rect::around(card, CLIENT_CARD.0, CLIENT_CARD.1);
-                assert!(
-                    layout.bounds().contains(&area),
-                    "{count} on {width}×{height}"
-                );
+                assert!(layout.bounds().contains(&area), "{case}");
                 for member in &layout.members {
                     let circle = Rect::around(member.at, 20.0, 20.0);
-                    assert_eq!(area.overlap(&circle), 0.0, "{count} on {width}×{height}");
+                    assert_eq!(area.overlap(&circle), 0.0, "{case}");
                 }
                 // The controls are in the upper corners.
                 let aside = area.left < 240.0 || area.right > width - 240.0;
-                assert!(
-                    !aside || area.top >= 50.0,
-                    "{count} on {width}×{height}: {area:?}"
-                );
+                assert!(!aside || area.top >= 50.0, "{case}: {area:?}");
             }
         }
     }
@@ -286,7 +261,7 @@ fn message_path_starts_and_ends_outside_the_members() {
     let (start, end) = message_path((a, 40.0), (b, 40.0), (60.0, 18.0));
     assert_eq!((start.x, end.x), (64.0, 336.0));
     let near = message_path((a, 40.0), (Point::new(50.0, 0.0), 40.0), (60.0, 18.0));
-    assert!(near.0.x < near.1.x, "a short way still goes forwards");
+    assert!(near.0.x < near.1.x, "a short path must not run backwards");
 }
 
 #[test]
