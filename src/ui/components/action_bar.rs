@@ -1,4 +1,4 @@
-//! Buttons for the commands of the selected thing.
+//! The action bar: command buttons for the selected member, link, message, client or network.
 
 use super::{on_click, segment_button};
 use crate::cluster::Address;
@@ -8,7 +8,7 @@ use crate::view::{Names, client_name};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The name of the selected thing.
+/// Returns the displayed name of a command's target.
 pub fn target_name(target: CommandTarget, names: &Names) -> String {
     match target {
         CommandTarget::Network => tr!("network.title").to_owned(),
@@ -22,11 +22,11 @@ pub fn target_name(target: CommandTarget, names: &Names) -> String {
     }
 }
 
-/// The button of a command. If the command is impossible now, the button says why: in its tooltip, and at `origin` when
-/// it is pressed.
+/// Renders a command's button. If the command is unavailable, the reason appears in the tooltip and, after a click, in
+/// the view `origin`.
 pub fn command_button(selection: &Selection, view: &CommandView, origin: ViewId) -> Html {
     let onclick = on_click(PlayerMessage::RunCommand(view.command, origin));
-    // The button of a command becomes that of the one that undoes it, and keeps the focus.
+    // A command and its inverse share a Yew key, so the button keeps the focus when it toggles.
     let key = view.command.undoes().unwrap_or(view.command) as u64;
     html! {
         <button {key} type="button" class="btn" aria-disabled={view.refused.is_some().to_string()}
@@ -34,18 +34,16 @@ pub fn command_button(selection: &Selection, view: &CommandView, origin: ViewId)
     }
 }
 
-/// Whether a command is used so often that it has a button in the action bar.
+/// Returns whether a command is one of the frequently used ones that the action bar shows.
 pub fn is_in_action_bar(view: &CommandView) -> bool {
     view.command.section() == Section::Main
 }
 
-/// The action bar: the main commands, and the choice of a direction for a link.
+/// Renders the selection's main commands and, for a link, the direction picker.
 pub fn view_action_bar(selection: &Selection, names: &Names, origin: ViewId) -> Html {
-    let main = selection
-        .commands
-        .iter()
-        .filter(|view| is_in_action_bar(view));
-    let buttons: Html = main
+    let commands = selection.commands.iter();
+    let buttons: Html = commands
+        .filter(|view| is_in_action_bar(view))
         .map(|view| command_button(selection, view, origin))
         .collect();
     let name = target_name(selection.target, names);
@@ -64,8 +62,7 @@ fn direction_picker(selected: Direction, from: Address, to: Address) -> Html {
         (Direction::There, arrow(from, to)),
         (Direction::Back, arrow(to, from)),
     ];
-    let buttons = choices.into_iter();
-    let buttons = buttons.map(|(way, text)| {
+    let buttons = choices.into_iter().map(|(way, text)| {
         segment_button(text, way == selected, PlayerMessage::SetLinkDirection(way))
     });
     html! { <div class="segments" role="group" aria-label={tr!("way.title")}>{for buttons}</div> }

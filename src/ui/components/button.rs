@@ -1,12 +1,14 @@
+//! Buttons that dispatch a message when clicked: text, icon, tab, segment, play and pause.
+
 use crate::ui::player::{Dispatch, Navigation, PlayerMessage, ViewId, dispatcher};
 use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
-/// The shapes of the buttons that step back and forward.
+/// The SVG paths of the step-back and step-forward icons.
 pub const STEP_BACK_ICON: &str = "M12 1 5 7l7 6zM1.6 1H4v12H1.6z";
 pub const STEP_FORWARD_ICON: &str = "M2 1l7 6-7 6zM10 1h2.4v12H10z";
 
-/// A click handler that asks for something.
+/// Returns a click handler that dispatches `request`.
 pub fn on_click<R: Dispatch + Clone>(request: R) -> Callback<MouseEvent> {
     Callback::from(move |_| dispatcher().emit(request.clone()))
 }
@@ -19,7 +21,7 @@ pub fn button<R: Dispatch + Clone>(
     html! { <button type="button" {class} onclick={on_click(request)}>{text.into()}</button> }
 }
 
-/// One of several choices that stand side by side.
+/// Renders one button of a segmented control (a row of mutually exclusive choices).
 pub fn segment_button<R: Dispatch + Clone>(
     text: impl Into<AttrValue>,
     is_selected: bool,
@@ -30,7 +32,7 @@ pub fn segment_button<R: Dispatch + Clone>(
     }
 }
 
-/// A tab that opens a view.
+/// Renders a tab that opens `view`.
 pub fn tab_button(view: ViewId, is_open: bool, name: impl Into<AttrValue>) -> Html {
     html! {
         <button type="button" id={view.info().tab_id} class="tab" role="tab" aria-selected={is_open.to_string()}
@@ -38,7 +40,7 @@ pub fn tab_button(view: ViewId, is_open: bool, name: impl Into<AttrValue>) -> Ht
     }
 }
 
-/// A button with an icon. `name` is its tooltip, and what a screen reader says.
+/// Renders an icon-only button. `name` is its tooltip and accessible name.
 pub fn icon_button<R: Dispatch + Clone>(
     id: &'static str,
     name: &'static str,
@@ -55,7 +57,7 @@ pub fn close_button<R: Dispatch + Clone>(id: &'static str, request: R) -> Html {
     icon_button(id, tr!("stage.close"), html! { "×" }, request)
 }
 
-/// A button with a shape of 14 by 14 units, as an SVG path. `name` is its tooltip, and what a screen reader says.
+/// Renders a button whose icon is the 14×14 SVG `path`. `name` is its tooltip and accessible name.
 pub fn svg_button<R: Dispatch + Clone>(
     class: &'static str,
     name: Key,
@@ -70,12 +72,12 @@ pub fn svg_button<R: Dispatch + Clone>(
     }
 }
 
-/// A button for somebody who waits for something while the run is paused.
+/// Renders a link-style *Play* button, for results that can't arrive while the simulation is paused.
 pub fn resume_button() -> Html {
     button("why-more", tr!("play.play"), PlayerMessage::Play)
 }
 
-/// The button that plays and pauses.
+/// Renders the play/pause toggle.
 pub fn play_button<R: Dispatch + Clone>(is_playing: bool, request: R) -> Html {
     let (name, path) = if is_playing {
         (key!("play.pause"), "M3 1h3.5v12H3zM8.5 1H12v12H8.5z")

@@ -1,4 +1,4 @@
-//! A field with a link, or another text, to copy.
+//! A read-only field whose text, usually a link, is copied to the clipboard.
 
 use crate::ui::browser::copy_field;
 use crate::words::tr;
@@ -7,19 +7,17 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct CopyFieldProps {
     pub id: &'static str,
-    /// The accessible name.
     pub aria_label: &'static str,
     pub text: String,
-    /// Whether the browser has copied the link, once that is known.
+    /// Whether copying succeeded. `None` makes the field attempt it.
     pub copied: Option<bool>,
-    /// Called with the result of copying.
+    /// Called with `true` if copying succeeded, and `false` if not.
     pub on_copy: Callback<bool>,
-    /// Whether it is a text of several lines.
     #[prop_or_default]
     pub is_multiline: bool,
 }
 
-/// A field with a link or another text to copy. A new one is copied at once; where the browser forbids that, it is selected.
+/// A read-only field that copies its text to the clipboard when rendered, or selects it if the browser forbids that.
 #[function_component]
 pub fn CopyField(props: &CopyFieldProps) -> Html {
     let (id, copied, on_copy) = (props.id, props.copied, props.on_copy.clone());
@@ -34,7 +32,7 @@ pub fn CopyField(props: &CopyFieldProps) -> Html {
     html! { <input {id} type="text" readonly=true value={props.text.clone()} aria-label={props.aria_label} /> }
 }
 
-/// Says whether something was copied.
+/// Returns the "copied" or "not copied" message, or an empty string before the first attempt.
 pub fn copy_status_text(copied: Option<bool>) -> &'static str {
     match copied {
         Some(true) => tr!("recording.copied"),

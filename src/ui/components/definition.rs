@@ -1,4 +1,4 @@
-//! Tooltips that define a term in one sentence, on hover and on focus. Words that have one are underlined with dots.
+//! Glossary tooltips: a term with a dotted underline shows its one-sentence definition on hover and on focus.
 
 use crate::ui::browser::window_size;
 use crate::words::{Key, tr};
@@ -7,10 +7,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, EventTarget};
 use yew::prelude::*;
 
-/// The open tooltip, and the callback that draws it.
+/// The open tooltip, and the callback that re-renders [`DefinitionTooltip`].
 #[derive(Default)]
 struct TooltipState {
-    /// The definition, and the left and lower edge of the element that it explains, in pixels of the window.
+    /// The definition, and the bottom left corner of the term's element in viewport pixels.
     current: Option<(&'static str, (i32, i32))>,
     rerender: Option<Callback<()>>,
 }
@@ -19,7 +19,7 @@ thread_local! {
     static TOOLTIP: RefCell<TooltipState> = RefCell::default();
 }
 
-/// Shows another definition, or none. Returns whether one was open before.
+/// Replaces the tooltip, or closes it with `None`. Returns whether one was open before.
 fn set_tooltip(tooltip: Option<(&'static str, (i32, i32))>) -> bool {
     let (before, rerender) = TOOLTIP.with_borrow_mut(|state| {
         let before = std::mem::replace(&mut state.current, tooltip);
@@ -33,19 +33,16 @@ fn set_tooltip(tooltip: Option<(&'static str, (i32, i32))>) -> bool {
     before.is_some()
 }
 
-/// Closes the open definition. Returns `false` if none was open.
+/// Closes the definition tooltip. Returns `false` if none was open.
 pub fn close_definition() -> bool {
     set_tooltip(None)
 }
 
-/// A word with a dotted underline. `definition` is its definition in the catalogue: `word.quorum`.
+/// Renders a glossary term as a button that shows its definition. `definition` is a catalogue key like `word.quorum`.
 pub fn term_button(definition: Key, text: impl Into<AttrValue>) -> Html {
     let onclick = move |event: MouseEvent| show_definition(tr(definition), event.target());
-    let text = text.into();
-    with_definition(
-        definition,
-        html! { <button type="button" class="define" onclick={onclick}>{text}</button> },
-    )
+    let button = html! { <button type="button" class="define" {onclick}>{text.into()}</button> };
+    with_definition(definition, button)
 }
 
 /// Renders a term in running text. Unlike the button of [`term_button`], it can wrap and keeps the line's height.
@@ -61,7 +58,7 @@ pub(crate) fn inline_term(definition: &'static str, text: &str) -> Html {
     }
 }
 
-/// Wraps an element, so that it shows a definition on hover and on focus.
+/// Wraps `content` so that it shows a definition tooltip on hover and on focus.
 pub fn with_definition(definition: Key, content: Html) -> Html {
     let over = move |event: MouseEvent| show_definition(tr(definition), event.target());
     let focus = move |event: FocusEvent| show_definition(tr(definition), event.target());
@@ -70,11 +67,9 @@ pub fn with_definition(definition: Key, content: Html) -> Html {
     }
 }
 
-/// Closes the definition when the pointer leaves its element, unless that has the focus.
+/// Closes the tooltip when the pointer leaves the term, unless the term has the focus.
 fn on_mouse_out(event: MouseEvent) {
-    let element = event
-        .target()
-        .and_then(|target| target.dyn_into::<Element>().ok());
+    let element = event.target_dyn_into::<Element>();
     let has_focus = element.is_some_and(|element| element.matches(":focus").unwrap_or(false));
     if !has_focus {
         set_tooltip(None);
@@ -85,19 +80,17 @@ fn on_blur(_: FocusEvent) {
     set_tooltip(None);
 }
 
-/// Shows a definition below an element.
+/// Opens the tooltip for the element `target`.
 fn show_definition(definition: &'static str, target: Option<EventTarget>) {
     if let Some(element) = target.and_then(|target| target.dyn_into::<Element>().ok()) {
         let rect = element.get_bounding_client_rect();
-        set_tooltip(Some((
-            definition,
-            (rect.left() as i32, rect.bottom() as i32),
-        )));
+        let corner = (rect.left() as i32, rect.bottom() as i32);
+        set_tooltip(Some((definition, corner)));
     }
 }
 
-/// The component that shows definitions: below their words, or above them near the bottom of the window. The page has
-/// one. Its element always exists, so that a screen reader notices when the text changes.
+/// The app's single definition tooltip, shown below the term, or above it near the bottom of the window. Its element is
+/// always in the DOM, so that screen readers announce changes to its text.
 pub struct DefinitionTooltip;
 
 impl Component for DefinitionTooltip {

@@ -1,3 +1,5 @@
+//! A modal `<dialog>` component.
+
 use crate::ui::browser::open_dialog;
 use yew::prelude::*;
 
@@ -5,13 +7,13 @@ use yew::prelude::*;
 pub struct DialogProps {
     /// The accessible name.
     pub label: &'static str,
-    /// An additional class.
+    /// A CSS class to add to `dialog`.
     #[prop_or_default]
     pub class: &'static str,
-    /// For a dialog that reports a problem: the id of the element with the message.
+    /// The id of the element that holds the error message. Setting it gives the dialog the role `alertdialog`.
     #[prop_or_default]
     pub alert_message_id: Option<&'static str>,
-    /// Called when somebody wants to close the dialog.
+    /// Called when the user cancels the dialog, for example with Escape.
     pub on_close: Callback<()>,
     pub children: Html,
 }
@@ -20,9 +22,8 @@ pub struct DialogProps {
 #[function_component]
 pub fn Dialog(props: &DialogProps) -> Html {
     use_effect_with((), |()| open_dialog("dialog.dialog:not([open])"));
-    let oncancel = props
-        .on_close
-        .reform(|event: Event| event.prevent_default());
+    let on_close = &props.on_close;
+    let oncancel = on_close.reform(|event: Event| event.prevent_default());
     html! {
         <dialog class={classes!("dialog", props.class)} {oncancel} role={props.alert_message_id.map(|_| "alertdialog")}
             aria-label={props.label} aria-describedby={props.alert_message_id}>

@@ -1,4 +1,4 @@
-//! The life of a log entry as a table.
+//! A table of a log entry's replication history.
 
 use super::term_style;
 use crate::timeline::Position;
@@ -7,8 +7,8 @@ use crate::view::{Names, names::seconds};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// When each member received, stored, committed and applied an entry. `link` renders a moment; without it, moments are
-/// plain text.
+/// Renders a table of the times at which each member received, persisted, committed and applied a log entry. `link`
+/// renders each time as a link; without it, times are plain text.
 pub fn entry_history_table(
     history: &EntryHistory,
     names: &Names,

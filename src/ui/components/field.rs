@@ -1,40 +1,41 @@
+//! Form controls: text and number inputs, dropdowns and file pickers.
+
 use crate::ui::browser::take_selected_files;
 use crate::ui::player::{Dispatch, dispatcher};
 use crate::words::{Key, tr};
 use web_sys::{File, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// The text in the field that an event comes from, or of the choice in its list.
+/// Returns the value of the `<input>`, `<textarea>` or `<select>` that fired `event`.
 pub fn input_value(event: &Event) -> String {
-    // A `<textarea>` and a `<select>` have the same property.
+    // The unchecked cast works because all three elements have a `value` property.
     event.target_unchecked_into::<HtmlInputElement>().value()
 }
 
-/// Asks for something with each change of the text in a field.
+/// Returns an `oninput` handler that dispatches the message that `request` builds from the field's text.
 pub fn on_input<R: Dispatch>(request: impl Fn(String) -> R + 'static) -> Callback<InputEvent> {
     dispatcher().reform(move |event: InputEvent| request(input_value(&event)))
 }
 
-/// The index of the choice in the list that an event comes from.
+/// Returns the selected index of the `<select>` that fired `event`, or 0 if nothing is selected.
 pub fn selected_index(event: &Event) -> usize {
     let list = event.target_unchecked_into::<HtmlSelectElement>();
     usize::try_from(list.selected_index()).unwrap_or(0)
 }
 
-/// A list of choices, each with whether it is the present one. `name` is for screen readers.
+/// Renders a `<select>` from `(label, is_selected)` pairs. `name` is its accessible name.
 pub fn dropdown<R: Dispatch>(
     name: impl Into<AttrValue>,
     choices: impl IntoIterator<Item = (&'static str, bool)>,
     request: impl Fn(usize) -> R + 'static,
 ) -> Html {
     let onchange = dispatcher().reform(move |event: Event| request(selected_index(&event)));
-    let options = choices.into_iter();
-    let options =
-        options.map(|(text, is_selected)| html! { <option selected={is_selected}>{text}</option> });
+    let option = |(text, selected): (&str, bool)| html! { <option {selected}>{text}</option> };
+    let options = choices.into_iter().map(option);
     html! { <select aria-label={name.into()} {onchange}>{for options}</select> }
 }
 
-/// A button that opens files. `accept`: those that the browser offers first.
+/// Renders a button that opens the file picker. `accept` is the HTML attribute that filters file types.
 pub fn file_button(
     text: &'static str,
     accept: &'static str,
@@ -45,8 +46,8 @@ pub fn file_button(
     html! { <label class="btn file">{text}<input type="file" {multiple} accept={accept} {onchange} /></label> }
 }
 
-/// A field for a number. If it `is_invalid`, the element with the id `{id}-error` says why. `input_mode`: what a phone offers to
-/// type, `numeric` or `decimal`.
+/// Renders a number input whose error message is in the element with the id `{id}-error`. `input_mode` selects the
+/// on-screen keyboard: `numeric` or `decimal`.
 pub fn validated_input<R: Dispatch>(
     id: String,
     input_mode: &'static str,
@@ -61,7 +62,7 @@ pub fn validated_input<R: Dispatch>(
     }
 }
 
-/// A short field for a number, followed by its name. `request` turns the typed text into one.
+/// Renders a short number input followed by its label. `request` builds the message to dispatch from the typed text.
 pub fn labeled_number_input<R: Dispatch>(
     id: String,
     name: Key,

@@ -1,14 +1,14 @@
-//! The legend of the marks on the stage and in the logs. The browser opens it by itself, without the program.
+//! The legend of the symbols on the stage (cluster diagram) and in the Raft logs. It opens without Wasm.
 
 use super::pod::{customer_icon, pod_icon};
 use crate::ui::scheduler::{Memo, memo};
 use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
-/// The value in the example of a log entry.
+/// The value shown in the legend's sample entries, messages and members.
 const EXAMPLE_VALUE: &str = "joe";
 
-/// Something that is drawn on the stage or in the logs.
+/// A symbol that the legend explains.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LegendSymbol {
     /// The crown of the leader.
@@ -19,30 +19,32 @@ pub enum LegendSymbol {
     Candidate,
     /// The cross over a crashed member.
     Crashed,
-    /// The arc of a timer, with its tick.
+    /// The election timer's arc, with a tick at the timeout.
     Timer,
-    /// The term of a member.
     Term,
-    /// A message with a request.
     Request,
-    /// A message with an answer.
+    /// A response message.
+    #[doc(alias = "Response")]
     Answer,
     Committed,
+    /// A log entry that is persisted but not yet committed.
+    #[doc(alias = "Persisted")]
     Stored,
-    /// A pod with its customer.
+    /// A running Pod, drawn as a shop with a customer.
     Pod,
-    /// A customer before a pod that does not run.
+    /// A Pod that is not running, drawn as an outline with an unserved customer.
     Unanswered,
     /// A heartbeat, or another routine message.
+    #[doc(alias = "Heartbeat")]
     Alive,
-    /// The value in a member's circle.
+    /// The applied value shown inside a member's circle.
     Value,
     /// The quorum meter.
     Meter,
 }
 
 impl LegendSymbol {
-    /// The marks of every cluster, in the order in which they are explained.
+    /// The symbols that apply to every cluster, in legend order.
     pub const ALL: [LegendSymbol; 13] = [
         LegendSymbol::Leader,
         LegendSymbol::Follower,
@@ -59,10 +61,10 @@ impl LegendSymbol {
         LegendSymbol::Stored,
     ];
 
-    /// The marks that only a cluster with a shop has.
+    /// The additional symbols of the Kubernetes demo.
     const KUBERNETES: [LegendSymbol; 2] = [LegendSymbol::Pod, LegendSymbol::Unanswered];
 
-    /// What it looks like, and its meaning: a name, a full stop, and more about it.
+    /// Returns the symbol's icon and the catalogue key of its text, which has the form "Name. Details".
     fn icon_and_text(self) -> (Html, Key) {
         let member = |role: &'static str, content: Html| {
             html! {
@@ -130,7 +132,7 @@ impl LegendSymbol {
     }
 }
 
-/// A button that opens the legend.
+/// Renders a `<details>` button that opens the legend.
 pub fn legend_button(has_kubernetes: bool) -> Html {
     html! {
         <details class="marks">
@@ -140,7 +142,7 @@ pub fn legend_button(has_kubernetes: bool) -> Html {
     }
 }
 
-/// The legend of all marks. With a shop, it also says what that leaves out.
+/// Renders the full legend. For the Kubernetes demo, it adds the Pod symbols and a note on what the demo omits.
 pub fn view_legend(has_kubernetes: bool) -> Html {
     html! {
         <>
@@ -153,7 +155,7 @@ pub fn view_legend(has_kubernetes: bool) -> Html {
     }
 }
 
-/// The legend of some marks.
+/// Renders a legend of only the given symbols.
 pub fn view_symbols(symbols: &[LegendSymbol]) -> Html {
     memo(symbols.to_vec())
 }

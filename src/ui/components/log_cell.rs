@@ -1,17 +1,17 @@
-//! What the cell of a log entry says.
+//! The text, state name and ARIA label of a cell (one entry) in the Raft log view.
 
 use crate::cluster::kubernetes::is_lease_key;
 use crate::view::{CellState, LogCell};
 use crate::words::{Key, key, tr, tr_with};
 
-/// The label of the entry that starts a term, in a frame.
+/// The label that a [`LogCell`] has for the no-op entry that starts a term.
 const NO_OP_LABEL: &str = "∅";
 
 pub fn cell_text(cell: &LogCell) -> String {
     let text = match cell.state {
         CellState::Snapshot => tr!("log.snap"),
         CellState::Missing => "",
-        // Until it is stored, a crash would take it away.
+        // The entry is not yet persisted, so a crash would lose it.
         CellState::Unsynced => "…",
         _ if cell.label == NO_OP_LABEL => tr!("value.no-op"),
         _ => shorten_label(&cell.label),
@@ -19,13 +19,13 @@ pub fn cell_text(cell: &LogCell) -> String {
     text.to_owned()
 }
 
-/// The state as a word for styles and tests.
+/// Returns the `data-state` attribute of a log cell, for CSS and tests.
 pub fn cell_state_name(state: CellState) -> &'static str {
     state_name_and_key(state).0
 }
 
-/// What fits into a cell: of a long `key=value` the value, which tells the entries of a key apart. "I am alive" is only a
-/// dot, so that the other writes of a shop are seen.
+/// Shortens an entry's label to fit a cell. A long `key=value` keeps only the value, which distinguishes writes to one
+/// key. A Kubernetes Lease renewal becomes a dot, so that other writes stand out.
 fn shorten_label(label: &str) -> &str {
     match label.split_once('=') {
         Some((key, _)) if is_lease_key(key.as_bytes()) => "·",
@@ -34,7 +34,6 @@ fn shorten_label(label: &str) -> &str {
     }
 }
 
-/// What a screen reader says of a cell.
 pub fn cell_aria_label(index: u64, cell: &LogCell) -> String {
     let key = match cell.state {
         CellState::Missing | CellState::Snapshot => key!("log.cell-none"),
@@ -56,7 +55,7 @@ pub fn cell_aria_label(index: u64, cell: &LogCell) -> String {
     )
 }
 
-/// A cell's state as a word for styles and tests, and as one for people.
+/// Returns the `data-state` attribute of a log cell and the catalogue key of the state's displayed name.
 fn state_name_and_key(state: CellState) -> (&'static str, Key) {
     match state {
         CellState::Committed => ("committed", key!("log.committed")),

@@ -1,4 +1,4 @@
-//! The parts of a member that every picture of it has.
+//! Parts shared by the views of a member: the leader's crown, the election timer and the role name.
 
 use super::button;
 use crate::ui::player::Navigation;
@@ -11,17 +11,12 @@ use std::f64::consts::{FRAC_PI_2, TAU};
 use yew::prelude::*;
 
 pub fn leader_crown(radius: f64, scale: f64) -> Html {
-    let transform = format!(
-        "translate(0 {})scale({})",
-        format_coord(-radius - 6.0 * scale),
-        format_coord(scale)
-    );
-    html! {
-        <path class="crown" transform={transform} d="M-11 0l4 -11l7 7l7 -7l4 11z" />
-    }
+    let (y, scale) = (format_coord(-radius - 6.0 * scale), format_coord(scale));
+    let transform = format!("translate(0 {y})scale({scale})");
+    html! { <path class="crown" {transform} d="M-11 0l4 -11l7 7l7 -7l4 11z" /> }
 }
 
-/// The election timer: an arc from 12 o'clock, with a tick where it runs out.
+/// Renders the election timer as an arc that starts at 12 o'clock, with a tick at the timeout.
 pub fn election_timer_arc(timer: TimerView, radius: f64, scale: f64) -> Html {
     let fires = timer_fraction(timer.started.0, timer.fires.0, timer.scale_us);
     let angle = TAU * fires - FRAC_PI_2;
@@ -36,7 +31,7 @@ pub fn election_timer_arc(timer: TimerView, radius: f64, scale: f64) -> Html {
     }
 }
 
-/// The role as a word for styles and tests.
+/// Returns a member's `data-role` attribute, for CSS and tests.
 pub fn role_name(role: RoleView) -> &'static str {
     match role {
         RoleView::Follower => "follower",
@@ -47,7 +42,7 @@ pub fn role_name(role: RoleView) -> &'static str {
     }
 }
 
-/// Leads to what the selected member knows.
+/// Renders the button that toggles the member view, which shows only what the selected member knows.
 pub fn member_view_button() -> Html {
     button("btn be", tr!("know.be"), Navigation::ToggleMemberView)
 }

@@ -1,4 +1,4 @@
-//! The choice of a member.
+//! Dropdowns for choosing a cluster member.
 
 use super::input_value;
 use crate::raft::NodeId;
@@ -7,7 +7,7 @@ use crate::view::Names;
 use crate::words::{Key, key, tr};
 use yew::prelude::*;
 
-/// The list of members with its label.
+/// Renders a labelled `<select>` of the members `ids`.
 pub fn member_select<R: Dispatch>(
     id: &'static str,
     name: Key,
@@ -23,14 +23,9 @@ pub fn member_select<R: Dispatch>(
     html! { <><label for={id}>{tr(name)}</label><select {id} {onchange}>{for options}</select></> }
 }
 
-/// The choice of the member that requests and commands go to.
+/// Renders the dropdown for the endpoint: the member to which the user's requests and commands are sent.
 pub fn endpoint_select(members: (&[NodeId], &Names), selected: NodeId) -> Html {
-    let members = member_select(
-        "through",
-        key!("write.through"),
-        members,
-        selected,
-        PlayerMessage::SetEndpoint,
-    );
+    let (label, request) = (key!("write.through"), PlayerMessage::SetEndpoint);
+    let members = member_select("through", label, members, selected, request);
     html! { <span class="through">{members}</span> }
 }

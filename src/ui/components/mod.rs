@@ -1,4 +1,4 @@
-//! Small components that several tools use.
+//! Small reusable Yew components and view functions, shared by the tools (UI panels) and pages.
 
 mod action_bar;
 mod button;

@@ -1,4 +1,4 @@
-//! A pod is a small shop, and a customer stands before it. The origin is the lower left corner of the pod.
+//! SVG icons for the Kubernetes demo: a Pod, drawn as a shop, and its customer. The origin is the Pod's bottom left.
 
 use yew::prelude::*;
 
@@ -10,7 +10,7 @@ const DOOR_AND_STRIPES_PATH: &str =
 const OUTLINE_PATH: &str = "M4 0V-62H64V0";
 const CUSTOMER_PATH: &str = "M13 0V-9a8 8 0 0 1 16 0V0zM21 -19.5a5.5 5.5 0 1 1 0.01 0z";
 
-/// A pod that runs, or the outline of one that does not.
+/// Renders a running Pod as a shop, and a stopped one as an outline.
 pub fn pod_icon(is_running: bool) -> Html {
     if is_running {
         html! { <><path class="pod-wall" d={WALL_PATH} /><path class="pod-wall" d={AWNING_PATH} /><path class="pod-dark" d={DOOR_AND_STRIPES_PATH} /></> }
@@ -19,7 +19,7 @@ pub fn pod_icon(is_running: bool) -> Html {
     }
 }
 
-/// A customer who is served, or gets no answer.
+/// Renders the customer in front of a Pod, styled by whether the Pod serves requests.
 pub fn customer_icon(is_served: bool) -> Html {
     html! { <path class="customer" data-served={is_served.to_string()} d={CUSTOMER_PATH} /> }
 }

@@ -1,4 +1,4 @@
-//! Rendering to HTML text, for the prerenderer and for tests.
+//! Server-side rendering of `Html` to a string, for the prerenderer and for tests.
 
 use yew::prelude::*;
 
@@ -7,7 +7,7 @@ struct FragmentProps {
     html: Html,
 }
 
-/// Yew renders only components, so this wraps any `Html` in one.
+/// A wrapper component for arbitrary `Html`, because Yew's server renderer accepts only components.
 #[function_component]
 fn Fragment(props: &FragmentProps) -> Html {
     props.html.clone()

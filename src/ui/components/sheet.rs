@@ -1,11 +1,12 @@
-//! The head of a tool that becomes a sheet where there is little room; the style shows its button only there.
+//! The header of a tool (UI panel) that becomes an overlay sheet on small screens.
 
 use super::on_click;
 use crate::ui::player::Dispatch;
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The head: a title, more beside it, and a button that closes the sheet.
+/// Renders a panel's title, `extra` content, and a close button that CSS shows only while the panel is an overlay
+/// sheet.
 pub fn sheet_header<R: Dispatch + Clone>(title: &'static str, extra: Html, close: R) -> Html {
     html! {
         <div class="sheet-head">

@@ -1,4 +1,4 @@
-//! A shell command that can be copied.
+//! A shell command with a button that copies it to the clipboard.
 
 use crate::ui::browser::copy_text;
 use crate::words::tr;
@@ -10,7 +10,6 @@ pub struct CopyableCommandProps {
     pub text: String,
 }
 
-/// A shell command with a button that copies it.
 #[function_component]
 pub fn CopyableCommand(props: &CopyableCommandProps) -> Html {
     let (code, copied) = (use_node_ref(), use_state(|| None));

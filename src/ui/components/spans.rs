@@ -1,10 +1,9 @@
-//! Sentences made of spans.
+//! Renders rich text made of [`TextSpan`]s: plain text, coloured member names and code.
 
 use super::term_style;
 use crate::view::{Names, TextSpan};
 use yew::prelude::*;
 
-/// The spans as inline elements.
 pub fn view_spans(spans: &[TextSpan], names: &Names) -> Html {
     let nodes = spans.iter().map(|span| match span {
         TextSpan::Text(text) => html! { {text.clone()} },

@@ -1,9 +1,9 @@
-//! The hue of a term. In the whole page, hue means nothing else.
+//! The colour of a Raft term. Throughout the app, hue encodes only the term.
 
 use crate::raft::Term;
 
-/// The style that sets `--term` to the term's hue: `--t0` for term 0, then `--t1` to `--t7` in a
-/// cycle.
+/// Returns the inline style that sets `--term` to a Raft term's colour: `--t0` for term 0, then `--t1` to `--t7`
+/// cyclically.
 pub fn term_style(term: Term) -> &'static str {
     const STYLES: [&str; 7] = [
         "--term:var(--t1)",

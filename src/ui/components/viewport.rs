@@ -1,37 +1,35 @@
-//! The part of a timeline in sight, and how pointers and wheels change it: one finger moves the playhead, two fingers
-//! zoom. It does not know what the timeline shows.
+//! Scrubbing, zooming and panning a timeline, independent of its content. One finger drags the playhead; two zoom.
 
 use super::chart::Gesture;
 use crate::sim::SimTime;
 use crate::view::stage::geometry::Point;
 use crate::view::timeline::Window;
 
-/// A pointer that has moved further than this, in pixels, drags and does not click.
+/// The distance that a pressed pointer must move to count as a drag instead of a click.
 const DRAG_THRESHOLD_PX: u32 = 3;
 
-/// A pointer on the timeline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct Pointer {
-    /// The id that the browser gives to the pointer.
+    /// The DOM `pointerId`.
     id: i32,
-    /// The distance from the left edge, in pixels. Outside the timeline it is that of the nearest edge.
+    /// The distance from the timeline's left edge in pixels, clamped to its width.
     x: u32,
 }
 
-/// The part of a timeline in sight.
+/// A timeline's visible time range and pointer state.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Viewport {
-    /// `None` shows everything.
+    /// The visible time range. `None` shows the whole timeline.
     pub zoom_window: Option<Window>,
     /// The width of the timeline, in pixels.
     pub width: u32,
-    /// Where the pointer is, in pixels, if what is under it is to be described.
+    /// The pointer's x position in pixels, while a tooltip should be shown for it.
     pub hover_x: Option<u32>,
     /// The pointers that are down.
     pointers: Vec<Pointer>,
-    /// Where the pointer went down, as long as it has not moved.
+    /// The x position at which the pointer was pressed, until it is released or starts to drag.
     click_start_x: Option<u32>,
-    /// The distance between the two fingers and the part in sight, when the second finger went down.
+    /// The distance between the fingers in pixels, and the visible time range, when the current pinch started.
     pinch_start: Option<(u32, Window)>,
 }
 
@@ -49,7 +47,7 @@ impl Default for Viewport {
 }
 
 impl Viewport {
-    /// The state for another timeline of the same width.
+    /// Returns a default viewport that keeps only this one's width.
     pub fn for_new_timeline(&self) -> Viewport {
         Viewport {
             width: self.width,
@@ -57,21 +55,20 @@ impl Viewport {
         }
     }
 
-    /// Forgets the pointers. The element leaves the page, so it will not hear when they go up.
+    /// Clears the pointer state. Call it when the element is unmounted, since no `pointerup` event will follow.
     pub fn release_pointers(&mut self) {
-        let zoom = self.zoom_window;
         *self = Viewport {
-            zoom_window: zoom,
+            zoom_window: self.zoom_window,
             ..self.for_new_timeline()
         };
     }
 
-    /// Whether a finger holds the playhead, so that time stands still.
+    /// Returns whether the user is holding the playhead, which suspends playback.
     pub fn is_scrubbing(&self) -> bool {
         !self.pointers.is_empty() && self.pinch_start.is_none()
     }
 
-    /// Carries out a gesture. Returns the pixel to which the playhead goes, if a finger has it.
+    /// Applies a gesture. `full` is the whole timeline's range. Returns the x position to seek to, if any.
     pub fn handle_gesture(&mut self, gesture: Gesture, full: Window) -> Option<u32> {
         let to_x = |at: Point| at.x.clamp(0.0, self.width.into()) as u32;
         match gesture {
@@ -90,7 +87,7 @@ impl Viewport {
         None
     }
 
-    /// A finger goes down. Returns the pixel to which the playhead goes.
+    /// Handles a press. Returns the x position to seek to if this is the only pressed pointer.
     fn pointer_down(&mut self, pointer: Pointer, full: Window) -> Option<u32> {
         self.pointer_up(pointer.id);
         self.pointers.push(pointer);
@@ -118,7 +115,7 @@ impl Viewport {
         }
     }
 
-    /// A finger moves, or a mouse without a pressed button. Returns the pixel to which it drags the playhead.
+    /// Handles a drag, pinch or hover. Returns the x position to seek to if the pointer is dragging the playhead.
     fn pointer_move(&mut self, moved: Pointer, full: Window) -> Option<u32> {
         let known = self.pointers.iter_mut().find(|known| known.id == moved.id);
         if let Some(pointer) = known {
@@ -131,7 +128,7 @@ impl Viewport {
                 let anchor = window.time_at(middle, self.width);
                 self.zoom_window = window.scaled(span_us, anchor, full);
             }
-            // One of the two fingers is gone. The playhead does not jump to the other one.
+            // One finger of the pinch was lifted. Don't jump the playhead to the other.
             (Some(_), _) => {}
             (None, [pointer]) if pointer.id == moved.id => {
                 let is_click = |click: u32| click.abs_diff(moved.x) <= DRAG_THRESHOLD_PX;
@@ -147,14 +144,12 @@ impl Viewport {
         None
     }
 
-    /// A horizontal wheel moves the part in sight, a vertical one zooms around the pointer.
+    /// Pans on horizontal scrolling, and zooms around the pointer on vertical scrolling.
     fn handle_wheel(&mut self, x: u32, dx: i32, dy: i32, full: Window) {
         let window = self.zoom_window.unwrap_or(full);
         if dx.abs() > dy.abs() {
             let thousandths = i64::from(dx) * 1000 / i64::from(self.width);
-            self.zoom_window = self
-                .zoom_window
-                .map(|window| window.moved(thousandths, full));
+            self.zoom_window = self.zoom_window.map(|zoom| zoom.moved(thousandths, full));
             return;
         }
         let delta = u64::from(dy.unsigned_abs().min(400));
@@ -167,7 +162,7 @@ impl Viewport {
         self.zoom_window = window.scaled(span_us, anchor, full);
     }
 
-    /// Zooms in by this many notches around the playhead, or out if it is negative.
+    /// Zooms in by `notches` steps around the playhead, or out if `notches` is negative.
     pub fn zoom_by(&mut self, notches: i32, now: SimTime, full: Window) {
         let window = self.zoom_window.unwrap_or(full).showing(now, full);
         self.zoom_window = window.zoomed(notches, now, full);

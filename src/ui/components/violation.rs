@@ -1,9 +1,9 @@
-//! Promises that a run has broken.
+//! The list item for a safety violation.
 
 use yew::prelude::*;
 
-/// An item of a list (`ul.promises`). `summary` says what is broken, `links` lead to the moments, and `property` says what was
-/// promised.
+/// Renders a safety violation as an item of `ul.promises`. `summary` describes the violation, `links` seek to the
+/// events involved, and `property` states the violated property.
 pub fn violation_item(summary: &str, links: Html, property: &'static str) -> Html {
     html! {
         <li>

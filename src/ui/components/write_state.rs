@@ -4,7 +4,7 @@ use crate::view::playground::{WriteTone, WriteView};
 use crate::words::tr;
 use yew::prelude::*;
 
-/// Returns the name of a tone for the style sheet.
+/// Returns the name that the style sheet uses for a write's status colour.
 pub fn tone_name(tone: WriteTone) -> &'static str {
     match tone {
         WriteTone::Good => "good",

@@ -1,4 +1,4 @@
-//! What happens while a chunk of the program is on its way: what needs it waits, and a note says so. Everything else goes on.
+//! Lazy loading of Wasm chunks: defers the messages that need a chunk, and shows loading and retry notices.
 
 use super::{EmbedRoute, Page, Route, ViewPlacement};
 use crate::lessons::{UiPart, is_script};
@@ -10,7 +10,7 @@ use crate::ui::tools::{Message, share};
 use crate::words::{Language, tr};
 use yew::prelude::*;
 
-/// The views that open without another chunk. The place of the console says by itself that it is being loaded.
+/// The views that can open without loading a chunk first. The console shows its own loading placeholder.
 pub(super) const CORE_VIEWS: [ViewId; 5] = [
     ViewId::Stage,
     ViewId::Cut,
@@ -19,11 +19,12 @@ pub(super) const CORE_VIEWS: [ViewId; 5] = [
     ViewId::Console,
 ];
 
+/// The messages that are waiting for a Wasm chunk, and the chunks that failed to load.
 #[derive(Default)]
 pub struct ChunkQueue {
-    /// In order of arrival.
+    /// The waiting messages, oldest first.
     deferred_messages: Vec<Message>,
-    /// The chunks that could not be loaded. They are tried again when somebody asks.
+    /// The chunks that failed to load. They are retried only after a user action.
     failed_chunks: Vec<Chunk>,
 }
 
@@ -31,13 +32,13 @@ fn unloaded(chunks: &[Chunk]) -> impl Iterator<Item = Chunk> {
     chunks.iter().copied().filter(|chunk| !chunk.is_loaded())
 }
 
-/// Whether a message only asks to see something.
+/// Returns whether a message is a navigation or layout message, rather than one for a tool or the player.
 fn is_navigation(message: &Message) -> bool {
     matches!(message, Message::Navigate(_) | Message::Layout(_))
 }
 
 impl Page {
-    /// The chunks that have to be there before a message can be carried out.
+    /// Returns the Wasm chunks that must be loaded before `message` can be handled.
     fn required_chunks(&self, message: &Message) -> &'static [Chunk] {
         let for_view = |view: ViewId| match self.route.placement(self, view) {
             ViewPlacement::Workbench => Chunk::FOR_WORKBENCH,
@@ -74,34 +75,31 @@ impl Page {
         }
     }
 
-    /// Returns the message if it can be carried out now. Otherwise it waits.
+    /// Returns the message if its Wasm chunks are loaded. Otherwise queues it and returns `None`.
     pub(super) fn defer_unless_loaded(&mut self, message: Message) -> Option<Message> {
         if unloaded(self.required_chunks(&message)).next().is_none() {
             return Some(message);
         }
         if is_navigation(&message) {
-            // Only the latest wish counts. So a second press of *Share* does not close it again.
-            self.chunk_queue
-                .deferred_messages
-                .retain(|other| !is_navigation(other));
+            // Keep only the latest navigation, so that a second click on *Share* doesn't close the panel again.
+            let deferred = &mut self.chunk_queue.deferred_messages;
+            deferred.retain(|other| !is_navigation(other));
             self.retry_failed_chunks();
         }
         self.chunk_queue.deferred_messages.push(message);
         None
     }
 
-    /// The chunks that somebody is waiting for: to see the page, or to have a message carried out.
+    /// Returns the unloaded Wasm chunks that the current route or a deferred message needs.
     fn blocking_chunks(&self) -> Vec<Chunk> {
-        let per_message = self
-            .chunk_queue
-            .deferred_messages
-            .iter()
-            .map(|message| self.required_chunks(message));
+        let deferred = self.chunk_queue.deferred_messages.iter();
+        let per_message = deferred.map(|message| self.required_chunks(message));
         let needed = std::iter::once(self.route.required_chunks()).chain(per_message);
         needed.flat_map(unloaded).collect()
     }
 
-    /// The chunks that the step of a lesson, or an embedded cluster, would show something of. A lesson gets the workbench anyway.
+    /// Returns the chunks of the tools that a lesson step or embed displays. Lessons prefetch the workbench chunk
+    /// anyway.
     fn visible_tool_chunks(&self) -> impl Iterator<Item = Chunk> {
         let (lesson, shown) = (&self.tools.lesson, &self.layout.embed_views);
         let console = lesson.shows_part(UiPart::Console) || shown.contains(&ViewId::Console);
@@ -111,24 +109,22 @@ impl Page {
             .filter_map(|(shows, chunk)| shows.then_some(chunk))
     }
 
-    /// The chunks to load now. If nothing lacks, that is the next one of the workbench: it comes while people read.
+    /// Returns the Wasm chunks to download now. If none is needed, returns the next workbench chunk as a prefetch.
     pub fn chunks_to_load(&self) -> Vec<Chunk> {
-        let is_due =
-            |chunk: &Chunk| !chunk.is_loaded() && !self.chunk_queue.failed_chunks.contains(chunk);
-        let needed = self
-            .blocking_chunks()
-            .into_iter()
+        let is_due = |chunk: &Chunk| !chunk.is_loaded() && !self.has_chunk_failed(*chunk);
+        let blocking = self.blocking_chunks().into_iter();
+        let needed = blocking
             .chain(self.visible_tool_chunks())
             .chain(self.host_calls.missing_chunk());
         let mut wanted: Vec<Chunk> = needed.filter(is_due).collect();
-        // An embedded cluster has no way to the workbench, and compiling it would make the playground stutter.
+        // An embed can't open the workbench, and compiling it would make the playground stutter.
         if wanted.is_empty() && self.route.name() != EmbedRoute.name() && !self.is_playground() {
             wanted.extend(Chunk::FOR_WORKBENCH.iter().copied().find(is_due));
         }
         wanted
     }
 
-    /// Must be called when loading a chunk has ended, well or not. Carries out what has waited for it.
+    /// Handles the messages that were waiting for `chunk`, or records its failure. Call it whenever a download ends.
     pub fn on_chunk_settled(&mut self, chunk: Chunk) {
         if !chunk.is_loaded() {
             return self.chunk_queue.failed_chunks.push(chunk);
@@ -142,7 +138,7 @@ impl Page {
         }
     }
 
-    /// Whether the last attempt to load this chunk has failed.
+    /// Returns whether the last attempt to load `chunk` failed.
     pub(super) fn has_chunk_failed(&self, chunk: Chunk) -> bool {
         self.chunk_queue.failed_chunks.contains(&chunk)
     }
@@ -151,22 +147,19 @@ impl Page {
         self.chunk_queue.failed_chunks.clear();
     }
 
-    /// Forgets what waits. Returns whether there was anything.
+    /// Discards the deferred messages. Returns whether there were any.
     pub(super) fn drop_deferred_messages(&mut self) -> bool {
         !std::mem::take(&mut self.chunk_queue.deferred_messages).is_empty()
     }
 
-    /// Whether the page can be drawn.
+    /// Returns whether all Wasm chunks that the current route needs are loaded.
     pub(super) fn is_route_loaded(&self) -> bool {
         unloaded(self.route.required_chunks()).next().is_none()
     }
 
-    /// Says that these chunks are being loaded, or could not be.
+    /// Renders a loading notice, or an error with retry and reload buttons if any of `chunks` failed to load.
     fn view_chunk_status(&self, chunks: &[Chunk]) -> Html {
-        if chunks
-            .iter()
-            .any(|chunk| self.chunk_queue.failed_chunks.contains(chunk))
-        {
+        if chunks.iter().any(|chunk| self.has_chunk_failed(*chunk)) {
             html! {
                 <>
                     <p>{tr!("chunk.failed")}</p>
@@ -179,7 +172,7 @@ impl Page {
         }
     }
 
-    /// A tool of another chunk, or what stands in its place until that is there.
+    /// Calls `render` if `chunk` is loaded, and otherwise renders a loading placeholder.
     pub(super) fn view_when_loaded(&self, chunk: Chunk, render: fn(&Page) -> Html) -> Html {
         if chunk.is_loaded() {
             render(self)
@@ -188,7 +181,7 @@ impl Page {
         }
     }
 
-    /// The note over the page while somebody waits.
+    /// Renders the loading banner while the route or a deferred message waits for a Wasm chunk.
     pub(super) fn view_loading_banner(&self) -> Html {
         let chunks = self.blocking_chunks();
         html! {

@@ -1,11 +1,11 @@
-//! The only ways from the first chunk of the program into the others.
+//! Code splitting: the only entry points from the core Wasm chunk into the lazily loaded chunks.
 //!
-//! With the feature `split`, `scripts/bindgen` moves everything that only the functions of a chunk reach into a file of
-//! its own. So a direct call from the first chunk to a lesson or a tool of the workbench works, but every page then waits for
-//! that code. Call it through a function here instead. Without the feature, all chunks are there from the start.
+//! With the `split` feature, `scripts/bindgen` moves all code that is reachable only through one chunk's entry points
+//! into a separate file. Calling lesson or workbench code directly from the core chunk still works, but makes every
+//! route download that code, so add an entry point here instead. Without the feature, all chunks are always loaded.
 //!
-//! A function of a chunk that is not loaded panics. Messages wait for their chunks (`chunk_loading.rs`). Other callers check
-//! [`Chunk::is_loaded`] if they can do without it.
+//! An entry point panics if its chunk is not loaded. Messages are deferred until their chunks load (see
+//! `chunk_loading.rs`). Other callers check [`Chunk::is_loaded`] if they can do without the chunk.
 
 use super::{
     IncidentRoute, LessonRoute, MemberRoute, Page, PlaygroundRoute, SubmissionsRoute,
@@ -26,9 +26,9 @@ fn panic_not_loaded(function: &str) -> ! {
     panic!("{function} was called before its chunk was loaded")
 }
 
-/// Makes a module with these functions.
+/// Defines a chunk's module, whose functions call the given bodies through a lazily loaded table of pointers.
 macro_rules! chunk {
-    // A chunk with tools has three more.
+    // A chunk that contains tools gets three more entry points.
     ($module:ident with the tools of $chunk:path { $($functions:tt)* }) => {
         chunk! { $module {
             fn update(tools: &mut Tools, message: Message, player: &mut Player) { tools.update::<{ $chunk as u8 }>(message, player); }
@@ -77,7 +77,7 @@ macro_rules! chunk {
 
 /// Makes the whole lesson chunk reachable from the caller's chunk.
 ///
-/// wasm-split writes one file for each set of chunks that share code. The workbench, the incident page and the prerenderer load
+/// wasm-split writes one file for each set of chunks that share code. The workbench, incident page and prerenderer load
 /// the lesson chunk anyway, and its code compresses better as one file than as several.
 pub(crate) fn link_lesson_chunk() {
     std::hint::black_box(lesson::CODE);
@@ -86,9 +86,9 @@ pub(crate) fn link_lesson_chunk() {
 const CORE_CHUNK: u8 = Chunk::Core as u8;
 
 chunk! { playground with the tools of Chunk::Playground {
-    fn create(alone: bool, has_finished_tour: bool) -> Option<Page> { Some(Page::new_playground(alone, has_finished_tour)) }
+    fn create(standalone: bool, has_finished_tour: bool) -> Option<Page> { Some(Page::new_playground(standalone, has_finished_tour)) }
     fn view(page: &Page) -> Html { PlaygroundRoute::view(page) }
-    /// Counts wall-clock time. Returns whether the status line has to change.
+    /// Advances the playground's timers by `wall_us` of real time. Returns whether the status line needs updating.
     fn advance(page: &mut Page, wall_us: u64) -> bool { page.tools.playground.advance_timers(wall_us, &mut page.player) }
     fn continue_recording(page: &mut Page) -> bool { page.tools.playground.resume_recording(&mut page.player) }
     fn resume_after_action(page: &mut Page) -> bool { page.tools.playground.resume_after_action(&mut page.player) }
@@ -96,14 +96,14 @@ chunk! { playground with the tools of Chunk::Playground {
 
 chunk! { lesson with the tools of Chunk::Lesson {
     fn view(page: &Page) -> Html { LessonRoute::view(page) }
-    /// Advances the open lesson by this much wall-clock time. Returns whether it has changed.
+    /// Advances the open lesson by `wall_us` of real time. Returns whether its state changed.
     fn advance(page: &mut Page, wall_us: u64) -> bool { page.tools.lesson.tick(wall_us, &mut page.player) }
     fn on_step_changed(page: &mut Page) { page.tools.lesson.enter_phase(&mut page.player) }
     fn check_user_action(page: &mut Page) { page.tools.lesson.hint_if_off_track(&page.player) }
     fn on_language_changed(page: &mut Page) { page.tools.lesson.reload_for_language(&mut page.player) }
     fn reset_other_tools(page: &mut Page) { page.reset_tools_except_lesson() }
     fn refresh_knowledge(page: &mut Page, member: NodeId) { page.refresh_knowledge(member) }
-    /// Runs a statement of the script language. Returns the error, if there is one.
+    /// Runs one script statement. Returns the error message if it fails.
     fn run_statement(statement: &str, player: &mut Player) -> Option<String> { tools::lesson::run_statement(statement, player).err() }
 }}
 
@@ -126,8 +126,8 @@ chunk! { workbench with the tools of Chunk::Workbench {
     fn find_scenario(name: &str) -> Option<&'static Scenario> { SCENARIOS.iter().find(|scenario| scenario.name == name) }
     /// Makes the lesson chunk reachable from this one. It is never called.
     fn link_lesson() { link_lesson_chunk() }
-    /// Does the work of a web worker.
-    fn run_worker_task(text: &str, tell: &mut dyn FnMut(String)) { crate::view::worker_tasks::run_task(text, tell) }
+    /// Runs the task encoded in `text` in a Web Worker, passing each reply to `emit`.
+    fn run_worker_task(text: &str, emit: &mut dyn FnMut(String)) { crate::view::worker_tasks::run_task(text, emit) }
 }}
 
 chunk! { console with the tools of Chunk::Console {
@@ -160,7 +160,7 @@ impl Chunk {
         }
     }
 
-    /// Loads it, or fails to: [`Chunk::is_loaded`] tells. Another call tries again.
+    /// Downloads the chunk. Check [`Chunk::is_loaded`] for the result, and call again to retry.
     pub async fn load(self) {
         match self {
             Chunk::Core => {}
@@ -173,7 +173,7 @@ impl Chunk {
         }
     }
 
-    /// Leaves this thread with the first chunk alone, as a page begins in a browser.
+    /// Marks every chunk except the core as unloaded on this thread, as when the app starts in a browser.
     #[cfg(test)]
     pub fn unload_all() {
         playground::LOADED.take();
@@ -185,9 +185,8 @@ impl Chunk {
     }
 }
 
-/// The tools of all chunks that are loaded. The others are still as they began.
 impl Page {
-    /// Has a tool do what a message asks for. Returns the message if it is for no tool.
+    /// Passes a message to the tool that handles it. Returns the message back if no tool does.
     pub(super) fn update_tool(&mut self, message: Message) -> Option<Message> {
         let (tools, player) = (&mut self.tools, &mut self.player);
         match message.chunk() {
@@ -203,53 +202,47 @@ impl Page {
         None
     }
 
-    /// The message that continues the background work, and the pause before it in milliseconds.
+    /// Returns the message that continues a tool's background work, and the delay before sending it in milliseconds.
     pub fn background_work(&self) -> Option<(Message, u32)> {
-        let mut loaded = TOOL_HOOKS.iter().filter(|(chunk, ..)| chunk.is_loaded());
-        loaded.find_map(|(_, _, background)| background(&self.tools))
+        let mut loaded = TOOL_HOOKS.iter().filter(|hooks| hooks.chunk.is_loaded());
+        loaded.find_map(|hooks| (hooks.background_work)(&self.tools))
     }
 }
 
-type LifecycleFn = fn(&mut Tools, Lifecycle);
-type BackgroundWorkFn = fn(&Tools) -> Option<(Message, u32)>;
+/// The entry points that every chunk with tools (UI panels) has.
+struct ToolHooks {
+    chunk: Chunk,
+    apply_lifecycle: fn(&mut Tools, Lifecycle),
+    background_work: fn(&Tools) -> Option<(Message, u32)>,
+}
 
-/// The chunks that have tools. Tools are in their initial state, and need no event, until their chunk is loaded.
-const TOOL_HOOKS: [(Chunk, LifecycleFn, BackgroundWorkFn); 6] = [
-    (
-        Chunk::Core,
-        Tools::apply_lifecycle::<CORE_CHUNK>,
-        Tools::background_work::<CORE_CHUNK>,
-    ),
-    (
-        Chunk::Playground,
-        playground::apply_lifecycle,
-        playground::background_work,
-    ),
-    (
-        Chunk::Lesson,
-        lesson::apply_lifecycle,
-        lesson::background_work,
-    ),
-    (
-        Chunk::Workbench,
-        workbench::apply_lifecycle,
-        workbench::background_work,
-    ),
-    (
-        Chunk::Console,
-        console::apply_lifecycle,
-        console::background_work,
-    ),
-    (
-        Chunk::Incident,
-        incident::apply_lifecycle,
-        incident::background_work,
-    ),
+macro_rules! tool_hooks {
+    ($chunk:path, $module:ident) => {
+        ToolHooks {
+            chunk: $chunk,
+            apply_lifecycle: $module::apply_lifecycle,
+            background_work: $module::background_work,
+        }
+    };
+}
+
+/// The chunks that contain tools. Until its chunk is loaded, a tool is in its initial state and needs no events.
+const TOOL_HOOKS: [ToolHooks; 6] = [
+    ToolHooks {
+        chunk: Chunk::Core,
+        apply_lifecycle: Tools::apply_lifecycle::<CORE_CHUNK>,
+        background_work: Tools::background_work::<CORE_CHUNK>,
+    },
+    tool_hooks!(Chunk::Playground, playground),
+    tool_hooks!(Chunk::Lesson, lesson),
+    tool_hooks!(Chunk::Workbench, workbench),
+    tool_hooks!(Chunk::Console, console),
+    tool_hooks!(Chunk::Incident, incident),
 ];
 
 /// Applies `event` to the tools of all loaded chunks.
 pub(super) fn apply_lifecycle(tools: &mut Tools, event: Lifecycle) {
-    for (_, apply, _) in TOOL_HOOKS.iter().filter(|(chunk, ..)| chunk.is_loaded()) {
-        apply(tools, event);
+    for hooks in TOOL_HOOKS.iter().filter(|hooks| hooks.chunk.is_loaded()) {
+        (hooks.apply_lifecycle)(tools, event);
     }
 }

@@ -1,10 +1,10 @@
-//! What several pages show.
+//! The root view, and the view functions that several routes share.
 
-use super::shortcuts::help_entries as keys;
+use super::shortcuts::help_entries;
 use super::{Page, chunks};
-use crate::ui::components::{DefinitionTooltip, button};
+use crate::ui::components::{DefinitionTooltip, button, close_button};
 use crate::ui::layout;
-use crate::ui::player::{Chunk, ViewId};
+use crate::ui::player::{Chunk, Navigation, ViewId};
 use crate::ui::tools::image_export::ImageSource;
 use crate::ui::tools::{
     branches, embed, help, image_export, request_form, sequence, share, stage, status_line,
@@ -14,12 +14,12 @@ use yew::prelude::*;
 
 impl Page {
     pub fn view(&self) -> Html {
-        // With another key, Yew creates all elements again: no text in the old language stays.
+        // Changing the key makes Yew recreate every element, so no text stays in the old language.
         let key = format!("{} {}", self.route.name(), language().tag());
         let printed = self.printout.is_some().then_some("printed");
         html! {
             <>
-                // It comes first, so its pictures find their own patterns, and not those of the hidden page.
+                // The printout comes first, so that its SVG pattern ids resolve to it and not to the hidden page.
                 if let Some(printout) = &self.printout { <article class="printout">{printout.clone()}</article> }
                 <div class={classes!("page", self.route.css_classes(self), printed)} {key}>
                     if self.is_route_loaded() { {self.route.view(self)} }
@@ -57,38 +57,44 @@ impl Page {
     }
 
     pub(super) fn view_write_form(&self) -> Html {
-        let page = self;
-        let playback = &page.player.playback;
-        // During a quiet time the rate is higher, but then there is nothing to read.
+        let playback = &self.player.playback;
+        // The rate is higher while idle time is skipped, but then there is nothing to read.
         let rate = playback.rate().min(playback.speed.us_per_ms());
-        let is_readable = page.schedule.is_easy_to_follow(rate);
-        request_form::view(
-            &page.tools.request_form,
-            &page.player,
-            is_readable,
-            !page.route.is_lesson(),
-        )
+        let is_readable = self.schedule.is_easy_to_follow(rate);
+        let form = &self.tools.request_form;
+        request_form::view(form, &self.player, is_readable, !self.route.is_lesson())
     }
 
-    /// What *Save picture* would save.
+    /// Renders the *Why?* explanation inside a lesson or the playground, which have no inspector.
+    pub(super) fn view_inline_explanation(&self) -> Html {
+        let title = tr!("why.page.title");
+        html! {
+            <section class="lesson-why" id="lesson-why" tabindex="-1" aria-label={title}>
+                <h2 class="visually-hidden">{title}</h2>
+                {close_button("lesson-why-close", Navigation::Close(ViewId::Why))}
+                {chunks::workbench::view_explanation(self)}
+            </section>
+        }
+    }
+
+    /// Returns the source of the image that the share panel's export buttons would save.
     fn exportable_image(&self) -> ImageSource {
         let is_lesson = self.route.is_lesson();
+        let shows_summary = is_lesson && self.tools.lesson.shows_summary();
         match self.layout.stage {
-            _ if self.route.viewed_member(self).is_some()
-                || is_lesson && self.tools.lesson.shows_summary() =>
-            {
+            _ if shows_summary || self.route.viewed_member(self).is_some() => {
                 ImageSource::Unavailable
             }
             ViewId::Sequence if !is_lesson => {
                 ImageSource::Svg(sequence::export_svg(&self.tools.sequence, &self.player))
             }
-            // It has buttons of its own.
+            // The storyboard has its own export buttons.
             ViewId::Storyboard if !is_lesson => ImageSource::Unavailable,
             _ => ImageSource::Stage,
         }
     }
 
-    /// The panel that is open.
+    /// Renders the open overlay panel, if any.
     pub(super) fn view_open_panel(&self) -> Html {
         let (tools, player) = (&self.tools, &self.player);
         match self.layout.overlay {
@@ -99,34 +105,30 @@ impl Page {
             ),
             Some(ViewId::Embed) => embed::view_dialog(&tools.embed),
             Some(ViewId::Help) => {
-                help_dialog(player.incident.is_none(), player.kubernetes.is_some())
+                let can_act = player.incident.is_none();
+                help::render_dialog(&help_entries(can_act), can_act, player.kubernetes.is_some())
             }
             _ => Html::default(),
         }
     }
 
-    /// Panels and dialogs, which cover everything else.
+    /// Renders everything that floats above the page: the overlay panel, URL errors, dialogs and the definition
+    /// tooltip.
     pub(super) fn view_overlays(&self) -> Html {
-        let (page, tools) = (self, &self.tools);
         html! {
             <>
-                if page.layout.overlay.is_some_and(|panel| panel != ViewId::Cut) {
-                    {page.view_when_loaded(Chunk::Workbench, chunks::workbench::view_open_panel)}
+                if self.layout.overlay.is_some_and(|panel| panel != ViewId::Cut) {
+                    {self.view_when_loaded(Chunk::Workbench, chunks::workbench::view_open_panel)}
                 }
-                if !page.url_errors.is_empty() { {view_url_errors(&page.url_errors)} }
-                {share::view_dialogs(&tools.share)}
+                if !self.url_errors.is_empty() { {view_url_errors(&self.url_errors)} }
+                {share::view_dialogs(&self.tools.share)}
                 <DefinitionTooltip />
             </>
         }
     }
 }
 
-/// The dialog with the keys. `can_act`: whether a person can do anything to the members.
-fn help_dialog(can_act: bool, has_kubernetes: bool) -> Html {
-    help::render_dialog(&keys(can_act), can_act, has_kubernetes)
-}
-
-/// A note about the parameters of the address that could not be read.
+/// Renders a dismissible alert that lists the invalid URL parameters.
 fn view_url_errors(errors: &[String]) -> Html {
     html! {
         <div class="address-note" role="alert">

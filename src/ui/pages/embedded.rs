@@ -1,4 +1,4 @@
-//! Inside another page: the stage, the sentence, and the tools that the embedding page asks for.
+//! The route for iframes: the stage (cluster diagram), the status line, and the tools that the host page requests.
 
 use super::{Page, Route, ViewPlacement, chunks};
 use crate::ui::components::button;
@@ -27,10 +27,8 @@ impl Route for EmbedRoute {
             (ViewId::Write, "has-form"),
             (ViewId::Console, "has-console"),
         ];
-        let classes = parts
-            .into_iter()
-            .filter(|(view, _)| shows(*view))
-            .map(|(_, class)| class);
+        let shown = parts.into_iter().filter(|(view, _)| shows(*view));
+        let classes = shown.map(|(_, class)| class);
         let panels = html! {
             <>
                 if shows(ViewId::Log) { {log::view(player, log::MatrixStyle::Standard)} }

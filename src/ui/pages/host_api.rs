@@ -1,4 +1,4 @@
-//! The embedding page: it can do what a person can, and is told what happens.
+//! The embedding API: method calls from the host page (around the iframe), and the events reported back to it.
 
 use super::url_parameters::parse_seconds;
 use super::{Page, chunks};
@@ -10,7 +10,7 @@ use crate::words::tr;
 use serde_json::{Value, json};
 use std::collections::VecDeque;
 
-/// The methods that the embedding page can call.
+/// The methods that the host page can call, listed in the error for an unknown one.
 const METHODS: [&str; 9] = [
     "connect",
     "play",
@@ -23,26 +23,26 @@ const METHODS: [&str; 9] = [
     "recording",
 ];
 
-/// Asks a tool why a lesson or a run could not be loaded.
+/// A function that returns the error of the last attempt to load a lesson or a run.
 type LoadErrorGetter = fn(&Page) -> Option<&str>;
 
-/// Calls of the embedding page that are not answered yet.
+/// Calls from the host page that have no response yet.
 #[derive(Default)]
 pub struct HostCallQueue {
-    /// In order of arrival.
+    /// The calls not yet started, oldest first.
     pending: VecDeque<HostCall>,
-    /// The call that is loading a lesson or a run, and where to find out why that failed.
+    /// The id of the `load` call in progress, and the function that returns its error.
     loading: Option<(f64, LoadErrorGetter)>,
 }
 
 impl HostCallQueue {
-    /// The chunk that the next call is waiting for, if any.
+    /// Returns the Wasm chunk that the next call is waiting for, if any.
     pub(super) fn missing_chunk(&self) -> Option<Chunk> {
         self.pending.front().and_then(missing_chunk)
     }
 }
 
-/// The chunk that a call needs, unless it is loaded.
+/// Returns the Wasm chunk that `call` needs, or `None` if it needs none that isn't loaded.
 fn missing_chunk(call: &HostCall) -> Option<Chunk> {
     let needs_lesson = match &call.method[..] {
         "act" => true,
@@ -52,13 +52,13 @@ fn missing_chunk(call: &HostCall) -> Option<Chunk> {
     (needs_lesson && !Chunk::Lesson.is_loaded()).then_some(Chunk::Lesson)
 }
 
-/// Whether the argument of `load` is the text of a run, and not the name of a lesson.
+/// Returns whether the argument of `load` is a run (a share link or a script) rather than a lesson name.
 fn is_recording(argument: &str) -> bool {
     argument.contains("r=") || argument.split_whitespace().count() > 1
 }
 
 impl Page {
-    /// Takes a call of the embedding page. The answer appears in [`Page::effects`], at once or later.
+    /// Queues a call from the host page. Its response is pushed to [`Page::effects`], immediately or later.
     pub fn handle_host_call(&mut self, call: HostCall) {
         if missing_chunk(&call).is_some() {
             self.retry_failed_chunks();
@@ -67,16 +67,17 @@ impl Page {
         self.process_host_calls();
     }
 
-    /// Carries out the waiting calls. While a lesson or a run is loading they wait, since they are about that one.
-    /// A call that needs a missing chunk waits for it, and so do the calls after it. It fails if the chunk cannot be loaded.
+    /// Executes the queued host calls in order. Calls wait while a lesson or run is loading, because they apply to it.
+    /// A call that needs an unloaded Wasm chunk blocks the queue until the chunk loads, and fails if it can't be
+    /// loaded.
     pub fn process_host_calls(&mut self) {
         while !self.tools.lesson.is_loading() && self.tools.share.open_progress().is_none() {
             if let Some((id, load_error)) = self.host_calls.loading.take() {
-                let result =
-                    load_error(self).map_or(Ok(Value::Null), |error| Err(error.to_owned()));
+                let error = load_error(self).map(str::to_owned);
+                let result = error.map_or(Ok(Value::Null), Err);
                 self.effects.push(Effect::RespondToHost(id, result));
-            } else if { self.host_calls.missing_chunk() }
-                .is_some_and(|chunk| !self.has_chunk_failed(chunk))
+            } else if let Some(chunk) = self.host_calls.missing_chunk()
+                && !self.has_chunk_failed(chunk)
             {
                 return;
             } else if let Some(call) = self.host_calls.pending.pop_front() {
@@ -115,7 +116,7 @@ impl Page {
         self.refresh();
     }
 
-    /// Opens a lesson by its name, or a run by its text.
+    /// Starts loading a lesson by name, or a run from its text. The call `id` gets its response when loading ends.
     fn load_lesson_or_run(&mut self, id: f64, source: &str) {
         if is_recording(source) {
             self.host_calls.loading = Some((id, |page| page.tools.share.error()));
@@ -144,10 +145,8 @@ impl Page {
     fn go_to_step(&mut self, number: &str) -> Result<Value, String> {
         let progress = self.tools.lesson.step_position();
         let (_, _, steps) = progress.ok_or("step needs an open lesson")?;
-        let step = number
-            .parse()
-            .ok()
-            .filter(|step| (1..=steps).contains(step));
+        let step = number.parse().ok();
+        let step = step.filter(|step| (1..=steps).contains(step));
         let step =
             step.ok_or_else(|| format!("step must be a number from 1 to {steps}, not {number}"))?;
         self.update(lesson::Message::GoToStep(step - 1).into());
@@ -155,14 +154,14 @@ impl Page {
     }
 }
 
-/// The values whose changes are reported to the embedding page.
+/// The app state that is compared between updates to generate events for the host page.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct HostSnapshot {
     leader: Option<(String, u64)>,
     commit_index: u64,
     has_violation: bool,
     is_playing: bool,
-    /// The step of a lesson, as the events about it have it.
+    /// The current lesson step, as the JSON payload of the `step`, `goal` and `end` events.
     lesson_step: Option<Value>,
     is_answer_right: Option<bool>,
     lesson_phase: Option<StepPhase>,
@@ -170,15 +169,11 @@ pub struct HostSnapshot {
 }
 
 impl HostSnapshot {
-    /// The present values.
     pub fn capture(page: &Page) -> HostSnapshot {
-        let (vitals, lesson) = (&page.player.frame.vitals, &page.tools.lesson);
-        let commits = page
-            .player
-            .frame
-            .members
-            .iter()
-            .map(|member| member.commit.0);
+        let (frame, lesson) = (&page.player.frame, &page.tools.lesson);
+        let vitals = &frame.vitals;
+        let leader = vitals.leader.map(|id| frame.names.member(id));
+        let commits = frame.members.iter().map(|member| member.commit.0);
         let step = lesson.step_position().zip(lesson.guide());
         let step = step.map(|((lesson, step, steps), guide)| {
             json!({
@@ -190,9 +185,7 @@ impl HostSnapshot {
             })
         });
         HostSnapshot {
-            leader: vitals
-                .leader
-                .map(|id| (page.player.frame.names.member(id), vitals.term.0)),
+            leader: leader.map(|name| (name, vitals.term.0)),
             commit_index: commits.max().unwrap_or_default(),
             has_violation: vitals.violated,
             is_playing: page.player.playback.is_playing,
@@ -203,7 +196,7 @@ impl HostSnapshot {
         }
     }
 
-    /// The events that lead from these values to those of `now`, with their details.
+    /// Returns the name and JSON payload of each host event caused by the change from `self` to `now`.
     pub fn diff_events(&self, now: &HostSnapshot) -> Vec<(&'static str, Value)> {
         let mut events = Vec::new();
         if self.is_playing != now.is_playing {
@@ -219,34 +212,28 @@ impl HostSnapshot {
         if !self.has_violation && now.has_violation {
             events.push(("violation", json!({})));
         }
-        // A page that connects after an answer needs the step first, to know the question.
-        if let Some(step) = now
-            .lesson_step
-            .as_ref()
-            .filter(|_| self.lesson_step != now.lesson_step)
+        // `step` precedes `answer`, so that a host page that connects late knows which question was answered.
+        if self.lesson_step != now.lesson_step
+            && let Some(step) = &now.lesson_step
         {
             events.push(("step", step.clone()));
         }
-        if let Some(right) = now
-            .is_answer_right
-            .filter(|_| self.is_answer_right != now.is_answer_right)
+        if self.is_answer_right != now.is_answer_right
+            && let Some(right) = now.is_answer_right
         {
             events.push(("answer", json!({ "right": right })));
         }
         if let Some(step) = &now.lesson_step {
             let entered =
                 |phase| self.lesson_phase != now.lesson_phase && now.lesson_phase == Some(phase);
-            let happened = [
-                ("goal", entered(StepPhase::Done { by_learner: true })),
-                ("end", entered(StepPhase::Finished)),
-            ];
-            let happened = happened.into_iter().filter(|(_, has)| *has);
-            events.extend(happened.map(|(event, _)| (event, step.clone())));
+            if entered(StepPhase::Done { by_learner: true }) {
+                events.push(("goal", step.clone()));
+            } else if entered(StepPhase::Finished) {
+                events.push(("end", step.clone()));
+            }
         }
-        if let Some(error) = now
-            .load_error
-            .as_ref()
-            .filter(|_| self.load_error != now.load_error)
+        if self.load_error != now.load_error
+            && let Some(error) = &now.load_error
         {
             events.push(("error", json!({ "message": error })));
         }

@@ -1,4 +1,4 @@
-//! The page about the incident of a real cluster: its text beside the stage and the timeline.
+//! The incident route: an analysis of a real cluster's logs, next to their replay on the stage and timeline.
 
 use super::{Page, Route, ViewPlacement, chunks};
 use crate::ui::layout::view_plain_topbar;

@@ -1,18 +1,18 @@
-//! Renders a lesson: its words with the tools of a task, the picture beside them, and the controls of the run.
+//! The lesson route: the lesson text and task tools, the stage (cluster diagram) beside them, and playback controls.
 
 use super::{Page, Route, ViewPlacement, chunks};
 use crate::kv::Request;
 use crate::lessons::{StepPhase, UiPart};
 use crate::raft::NodeId;
 use crate::ui::browser::{close_menu, focus, query_selector};
-use crate::ui::components::{close_button, legend_button};
+use crate::ui::components::legend_button;
 use crate::ui::layout::{view_brand, view_language_button, view_lesson_switch, view_theme_button};
 use crate::ui::player::{Chunk, Navigation, Player, ViewId};
 use crate::ui::tools::{Message, knowledge, lesson, log, share, stage, status_line, timeline};
 use crate::words::{key, tr};
 use yew::prelude::*;
 
-/// What every lesson can show.
+/// The views that are available in every lesson step.
 const ALWAYS_AVAILABLE_VIEWS: [ViewId; 6] = [
     ViewId::Stage,
     ViewId::Cut,
@@ -22,7 +22,7 @@ const ALWAYS_AVAILABLE_VIEWS: [ViewId; 6] = [
     ViewId::Why,
 ];
 
-/// The button that opens the menu of a phone.
+/// The CSS selector of the button that opens the top bar's menu on phones.
 const MENU_BUTTON: &str = ".topbar .more";
 
 pub struct LessonRoute;
@@ -31,7 +31,7 @@ impl LessonRoute {
     pub(super) fn view(page: &Page) -> Html {
         let (player, state) = (&page.player, &page.tools.lesson);
         let is_why_open = page.layout.is_open(ViewId::Why);
-        // The order is that of reading, and of the Tab key.
+        // The DOM order is the reading order and the tab order.
         html! {
             <>
                 <header class="topbar">
@@ -42,7 +42,7 @@ impl LessonRoute {
                 <main>
                     <section class={classes!("words", is_why_open.then_some("with-answer"))} aria-label={tr!("lesson.face")}>
                         {lesson::view_reader(state, page.view_lesson_tool(UiPart::Write, Page::view_write_form))}
-                        if is_why_open { {page.view_lesson_explanation()} }
+                        if is_why_open { {page.view_inline_explanation()} }
                         {stage::render_partition_panel(&page.tools.stage, player)}
                         {stage::render_error(player)}
                         {lesson::view_exploring_notice(state)}
@@ -65,26 +65,24 @@ impl Route for LessonRoute {
         "lesson"
     }
 
-    /// The kind of step, for the style sheet: it `asks` or `does`, has few members, and tables beside the ring.
+    /// Returns the classes that select the step's layout: its kind, the cluster size, and its tables and tools.
     fn css_classes(&self, page: &Page) -> Classes {
         let state = &page.tools.lesson;
+        let shows = |part| state.shows_part(part);
         let tables = [
             UiPart::Keys,
             UiPart::Log,
             UiPart::Futures,
             UiPart::Milestones,
         ];
-        let tables = tables
-            .into_iter()
-            .filter(|part| state.shows_part(*part))
-            .count();
-        // Whoever watches a future needs the ring.
+        let tables = tables.into_iter().filter(|part| shows(*part)).count();
+        // While the student explores a failure scenario, the stage needs the space.
         let has_scenarios =
             state.step_lists_part(UiPart::Futures) && !state.is_exploring(&page.player);
         let has_console = page.has_lesson_tool(UiPart::Console);
-        // Beside a shop or the form, the console is a second tool, and gets less room.
+        // Next to the Kubernetes demo or the write form, the console is secondary and gets less space.
         let is_about_console =
-            has_console && page.player.kubernetes.is_none() && !state.shows_part(UiPart::Write);
+            has_console && page.player.kubernetes.is_none() && !shows(UiPart::Write);
         let reads = state.sends_request(|request| matches!(request, Request::Range(_)));
         let deletes = state.sends_request(|request| matches!(request, Request::DeleteRange(_)));
         classes!(
@@ -98,9 +96,7 @@ impl Route for LessonRoute {
             (tables > 0).then_some("with-table"),
             (tables > 1).then_some("with-tables"),
             has_scenarios.then_some("with-futures"),
-            state
-                .shows_part(UiPart::Milestones)
-                .then_some("with-milestones"),
+            shows(UiPart::Milestones).then_some("with-milestones"),
             has_console.then_some("has-console"),
             is_about_console.then_some("about-console"),
             reads.then_some("reads"),
@@ -119,14 +115,14 @@ impl Route for LessonRoute {
         &[Chunk::Lesson]
     }
 
-    /// What the text needs is beside it.
+    /// Keeps the views that the lesson step uses on this route. The others open in the workbench.
     fn placement(&self, page: &Page, view: ViewId) -> ViewPlacement {
         let shows = |part| page.tools.lesson.shows_part(part);
         let is_available = match view {
             ViewId::Log => shows(UiPart::Log),
             ViewId::Write => shows(UiPart::Write),
             ViewId::Console => shows(UiPart::Console),
-            // The text is always visible.
+            // The lesson text is always visible, so there is nothing to open.
             ViewId::Lesson => return ViewPlacement::Unavailable,
             _ => ALWAYS_AVAILABLE_VIEWS.contains(&view),
         };
@@ -142,7 +138,8 @@ impl Route for LessonRoute {
         pending.map(|decision| decision.member)
     }
 
-    /// While the learner decides, no key lets time pass, acts, or shows what the member cannot know.
+    /// While the student decides for a member, drops messages that would advance time, act on the cluster, or reveal
+    /// what the member can't know.
     fn intercept_message(&self, page: &Page, message: Message) -> Option<Message> {
         let is_harmless = match &message {
             Message::Navigate(
@@ -170,14 +167,15 @@ impl Route for LessonRoute {
 }
 
 impl Page {
-    /// The buttons of the top bar. On a phone they are in a menu. It is no `popover`, which older phones lack.
+    /// Renders the top bar's buttons, which collapse into a menu on phones. It avoids `popover`, which older phones
+    /// lack.
     fn view_lesson_menu(&self) -> Html {
         let toggle = |_| {
             if !close_menu(MENU_BUTTON)
                 && let Some(button) = query_selector(MENU_BUTTON)
             {
                 let _ = button.set_attribute("aria-expanded", "true");
-                // Safari gives no focus to a button that is pressed, and Escape has to arrive here.
+                // Safari doesn't focus a clicked button, but the Escape handler needs the focus.
                 focus(MENU_BUTTON);
             }
         };
@@ -201,7 +199,7 @@ impl Page {
         }
     }
 
-    /// The picture, the sentence and the controls of the run.
+    /// Renders the lesson's stage (cluster diagram), tables, status line and playback controls.
     fn view_lesson_simulation(&self) -> Html {
         let (player, state) = (&self.player, &self.tools.lesson);
         let is_playing = state.phase().is_some_and(StepPhase::is_playing);
@@ -226,7 +224,7 @@ impl Page {
                 </div>
                 <div class="lesson-tools" data-used={tools.is_some().to_string()}>{legend_button(player.kubernetes.is_some())}{tools.unwrap_or_default()}</div>
                 <div class="lesson-say" data-plays={is_playing.to_string()}>
-                    // While a question is open, the sentence would give away the answer.
+                    // The status line would give away the answer to an open quiz question.
                     if state.is_asking(player) {
                         {lesson::view_question_prompt()}
                     } else if let Some(missing) = lesson::view_disabled_rule_notice(state, player) {
@@ -243,7 +241,7 @@ impl Page {
         }
     }
 
-    /// The same places while the learner decides: they have only what the member knows.
+    /// Renders only what one member knows, in place of the simulation, while the student decides for that member.
     fn view_lesson_decision(&self) -> Html {
         let (state, known) = (&self.tools.lesson, &self.tools.knowledge);
         html! {
@@ -259,8 +257,8 @@ impl Page {
         }
     }
 
-    /// A table beside the ring, if the step is about it. Its place is there from the beginning of the step, so that the
-    /// ring keeps its size.
+    /// Renders a table beside the stage if the lesson step shows `part`. Its space is reserved from the start of the
+    /// step, so that the stage doesn't resize.
     fn view_lesson_table(&self, part: UiPart, render: impl FnOnce() -> Html) -> Html {
         let state = &self.tools.lesson;
         if !state.shows_part(part) {
@@ -268,7 +266,7 @@ impl Page {
         }
         let highlighted = self.player.highlights.has_part(part).to_string();
         let named = state.step_lists_part(part).to_string();
-        // The logs scroll by themselves.
+        // The log table has its own scroll container.
         let tabindex = matches!(part, UiPart::Keys | UiPart::Milestones).then_some("0");
         html! { <div class="lesson-table" data-spoken={highlighted} data-named={named} {tabindex}>{render()}</div> }
     }
@@ -278,29 +276,16 @@ impl Page {
         state.shows_part(part) && state.phase() != Some(StepPhase::Finished)
     }
 
-    /// The write form or the console, if the step has it.
+    /// Renders the write form or the console, if the lesson step shows `part`.
     fn view_lesson_tool(&self, part: UiPart, render: fn(&Page) -> Html) -> Html {
         let highlighted = self.player.highlights.has_part(part).to_string();
         html! { if self.has_lesson_tool(part) { <div class="write" data-spoken={highlighted}>{render(self)}</div> } }
     }
-
-    /// The answer to a question, below the text.
-    fn view_lesson_explanation(&self) -> Html {
-        let (page, title) = (self, tr!("why.page.title"));
-        let close = Navigation::Close(ViewId::Why);
-        html! {
-            <section class="lesson-why" id="lesson-why" tabindex="-1" aria-label={title}>
-                <h2 class="visually-hidden">{title}</h2>
-                {close_button("lesson-why-close", close)}
-                {chunks::workbench::view_explanation(page)}
-            </section>
-        }
-    }
 }
 
-/// The logs, with a legend below them.
+/// Renders the members' Raft logs with a legend of the cell states.
 fn view_logs_with_legend(state: &lesson::State, player: &Player) -> Html {
-    // No sign is there before the lesson has told what it means.
+    // Don't underline certain entries until the lesson has explained the symbol.
     let shows_certain = state.has_shown_certainty();
     let states = [
         ("committed", key!("log.committed")),

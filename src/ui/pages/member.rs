@@ -1,4 +1,4 @@
-//! *Be this member*: the run of the workbench, as the selected member knows it.
+//! The member view (*Be this member*): the workbench's run, limited to what the selected member knows.
 
 use super::{Page, Route, ViewPlacement, WorkbenchRoute, chunks};
 use crate::raft::NodeId;
@@ -64,7 +64,7 @@ impl Route for MemberRoute {
         Some(page.player.selected_member)
     }
 
-    /// A step leads to what happens to this member, and not to the next event anywhere.
+    /// Redirects stepping to this member's next or previous event, and makes Escape leave the member view.
     fn intercept_message(&self, page: &Page, message: Message) -> Option<Message> {
         use timeline::Message::{Step, StepWithCurrentFilter};
         Some(match message {
@@ -80,12 +80,12 @@ impl Route for MemberRoute {
 }
 
 impl Page {
-    /// Whether this page leads to what one member knows.
+    /// Returns whether the current route offers the member view. Only the workbench does.
     pub(super) fn can_open_member_view(&self) -> bool {
         self.route.name() == WorkbenchRoute.name()
     }
 
-    /// Goes there, or back to the workbench.
+    /// Switches between the workbench and the member view. Does nothing on other routes.
     pub(super) fn toggle_member_view(&mut self) {
         if self.can_open_member_view() {
             self.set_route(&MemberRoute);

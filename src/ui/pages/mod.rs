@@ -1,5 +1,5 @@
-//! The pages: what each shows, and which tools it has. [`Page`] is the state of whatever is shown, and the one place where
-//! requests are carried out. Nothing here uses a browser, so that tests run it natively.
+//! The app's routes (workbench, lesson, playground, embed, …) and [`Page`], the root state that handles every message.
+//! It queues browser side effects instead of performing them, so tests can run it natively.
 
 mod chunk_loading;
 pub mod chunks;
@@ -46,66 +46,66 @@ use crate::ui::tools::Message;
 use crate::words::Key;
 use yew::{Classes, Html};
 
-/// Where a view is shown when somebody asks for it.
+/// The route on which a requested view (panel) opens.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ViewPlacement {
-    /// On this page.
+    /// The view opens on the current route.
     ThisRoute,
-    /// In the workbench, which has everything.
+    /// The app switches to the workbench, which has every view.
     Workbench,
-    /// Nowhere: this page has no such tool, and leads to no other page.
+    /// The view can't be opened from the current route.
     Unavailable,
 }
 
-/// A kind of page. All of them share the run and the tools.
+/// A top-level screen of the app, such as the workbench or a lesson. All routes share the player and the tools' state.
 pub trait Route: Sync {
     fn name(&self) -> &'static str;
 
-    /// The classes of the whole page.
+    /// Returns the CSS classes to add to the `.page` root element.
     fn css_classes(&self, page: &Page) -> Classes;
 
     fn view(&self, page: &Page) -> Html;
 
-    /// The chunks of the program without which it cannot be drawn.
+    /// Returns the Wasm chunks that must be loaded before the route can render.
     fn required_chunks(&self) -> &'static [Chunk] {
         &[]
     }
 
-    /// Where a view is shown when somebody asks for it here.
+    /// Returns the route on which `view` opens when it is requested from this one.
     fn placement(&self, page: &Page, view: ViewId) -> ViewPlacement;
 
-    /// The title of the tab, if it is always the same.
+    /// Returns the browser tab's title, or `None` if it depends on the open lesson or scenario.
     fn title(&self) -> Option<Key> {
         None
     }
 
-    /// Whether it shows the run. Otherwise the run waits.
+    /// Returns whether the route displays the simulation run. If not, the run is suspended.
     fn shows_run(&self) -> bool {
         true
     }
 
-    /// The member whose knowledge is shown in place of the whole run.
+    /// Returns the member whose local knowledge is shown instead of the whole cluster, if any.
     fn viewed_member(&self, _page: &Page) -> Option<NodeId> {
         None
     }
 
-    /// What a message means here. `None` if it does nothing.
+    /// Replaces a message before it is handled, or drops it by returning `None`.
     fn intercept_message(&self, _page: &Page, message: Message) -> Option<Message> {
         Some(message)
     }
 
-    /// What follows everything that somebody does.
+    /// Runs after each message has been handled.
     fn after_update(&self, _page: &mut Page) {}
 
-    /// Cleans up before another kind of page is shown.
+    /// Cleans up before the app switches to another route.
     fn on_leave(&self, _page: &mut Page) {}
 
-    /// Whether keyboard shortcuts other than Escape work.
+    /// Returns whether keyboard shortcuts other than Escape are enabled.
     fn has_shortcuts(&self) -> bool {
         true
     }
 
-    /// Whether the text of a lesson leads through the run.
+    /// Returns whether this is the standalone lesson route.
     fn is_lesson(&self) -> bool {
         false
     }

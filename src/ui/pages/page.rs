@@ -1,4 +1,4 @@
-//! The state of the page, composed of that of the tools, and the one place where effects are carried out.
+//! [`Page`]: the app's root state and its update loop, which routes messages to tools and applies their effects.
 
 use super::chunk_loading::{CORE_VIEWS, ChunkQueue};
 use super::host_api::HostCallQueue;
@@ -22,46 +22,45 @@ use crate::view::inspector::why::{Topic, default_topic};
 use crate::words::Language;
 use yew::{AttrValue, Html};
 
+/// The app's root state: the current route, the player, the layout and the state of every tool (UI panel).
 pub struct Page {
-    /// What kind of page is shown.
     pub route: &'static dyn Route,
-    /// Whether a page around this one decides what is shown. The run of the last visit has no place there.
+    /// Whether the app is embedded in a host page. If so, the run saved on the last visit is not used.
     pub is_embedded: bool,
-    /// The kind of page, and the number of the run, that somebody has left for the logs of a real cluster.
+    /// The route and the run's `Player::generation` to return to when the user leaves the incident route.
     pub(super) before_incident: (&'static dyn Route, u64),
     pub player: Player,
     pub schedule: FrameSchedule,
     pub layout: Layout,
-    /// The viewpoint of the scene that is not shown: of the run, or of an incident.
+    /// The playback and view state of the scene that is not on screen: either the simulation run or the incident.
     pub(super) hidden_scene: SceneState,
     pub is_dark: bool,
-    /// What only a browser can do, and has not done yet.
+    /// The queued effects that only the browser can perform.
     pub effects: Vec<Effect>,
-    /// What the address asks for, until the run or the lesson is loaded.
+    /// The URL parameters still to apply once the run or lesson has loaded.
     pub url_parameters: Option<UrlParameters>,
-    /// What could not be read in the address.
+    /// The error messages for invalid URL parameters.
     pub url_errors: Vec<String>,
-    /// Calls of the embedding page.
     pub host_calls: HostCallQueue,
     pub tools: Tools,
-    /// What needs a chunk of the program that is not loaded yet.
+    /// The messages and requests that are waiting for a Wasm chunk to load.
     pub(super) chunk_queue: ChunkQueue,
-    /// Which tools are drawn in a frame.
+    /// The scheduler state that decides which tools re-render in each animation frame.
     pub render_slots: RenderSlots,
-    /// What goes on paper, while the browser prints.
+    /// The content to print instead of the page. `Some` only while the browser is printing.
     pub(super) printout: Option<Html>,
-    /// What a screen reader was told last.
+    /// The text most recently announced to screen readers.
     pub announcement: AttrValue,
-    /// Whether the lesson has advanced or the run has stopped by itself, and that is not drawn yet.
+    /// Whether playback has changed something that is not rendered yet, such as advancing the lesson or stopping.
     pub(super) needs_render: bool,
-    /// Whether an answer is open beside a lesson.
+    /// Whether a *Why?* explanation is open in a lesson or the playground, which suspends playback.
     is_explanation_open: bool,
-    /// How the stored run was left, and whether that belongs to its code; `None` once the run is loaded.
+    /// The saved position of the run being restored, and whether its checksum matches. `None` once the run is loaded.
     pub(super) pending_position: Option<(SavedPosition, bool)>,
 }
 
 impl Page {
-    /// A page with this run, which plays.
+    /// Creates a workbench that plays `session`.
     pub fn new(session: Session) -> Page {
         let mut page = Page {
             route: &WorkbenchRoute,
@@ -89,7 +88,7 @@ impl Page {
         page
     }
 
-    /// Does what a message asks for, and refreshes what has changed by that.
+    /// Handles a message, applies the resulting effects, and refreshes the affected view models.
     pub fn update(&mut self, message: Message) {
         let (before, route) = (self.player.change_token(), self.route.name());
         let message = self.route.intercept_message(self, message);
@@ -119,19 +118,18 @@ impl Page {
     }
 
     fn close_entry_card(&mut self) {
-        self.tools
-            .log
-            .update(log::Message::Hover(None), &mut self.player);
+        let message = log::Message::Hover(None);
+        self.tools.log.update(message, &mut self.player);
     }
 
-    /// Gives a message to another tool, where it means something else than usual.
+    /// Redirects opened files: a script goes to the lesson tool, and etcd logs switch to the incident route.
     fn reroute_message(&mut self, message: Message) -> Message {
         match message {
-            // A text that looks like a script is not a saved run, although both are `.txt` files.
+            // Scripts and saved runs can both be `.txt` files, so the content decides.
             Message::Share(share::Message::FileRead(Ok(text))) if is_script(&text) => {
                 lesson::Message::FileLoaded(Ok(text)).into()
             }
-            // Logs were dropped on a run.
+            // etcd log files were dropped onto the page.
             Message::Incident(incident::Message::ReadStarted(..)) => {
                 if self.route.shows_run() {
                     let back = if self.is_playground() {
@@ -141,7 +139,7 @@ impl Page {
                     };
                     self.before_incident = (back, self.player.generation);
                     self.set_route(&IncidentRoute);
-                    // Nobody has seen the logs that were read before.
+                    // Discard any earlier incident, which wasn't on screen, instead of adding to it.
                     chunks::incident::reset(self);
                     self.effects.push(Effect::PushQuery("?incident".to_owned()));
                 }
@@ -151,14 +149,14 @@ impl Page {
         }
     }
 
-    /// Has the run stand still while somebody reads.
+    /// Suspends playback when the *Why?* explanation opens, and resumes it when the explanation closes.
     pub(super) fn pause_for_explanation(&mut self, is_open: bool) {
         if std::mem::replace(&mut self.is_explanation_open, is_open) != is_open {
             self.player.playback.is_scrubbing = is_open;
         }
     }
 
-    /// Does what the tools have asked for.
+    /// Applies the effects that tools have emitted, and queues those that need the browser in `self.effects`.
     pub(super) fn apply_effects(&mut self) {
         for effect in std::mem::take(&mut self.player.effects) {
             match effect {
@@ -196,9 +194,7 @@ impl Page {
                     self.open_view(ViewId::Console);
                 }
                 Effect::PrefillWriteForm(key, value) => self.tools.request_form.prefill(key, value),
-                Effect::CloseActionBar => {
-                    self.tools.stage.close_action_bar();
-                }
+                Effect::CloseActionBar => _ = self.tools.stage.close_action_bar(),
                 Effect::SetStatus(text) => self.player.status = Some(text),
                 Effect::ShowOpenError(text) => self.tools.share.set_error(text),
                 Effect::Focus(_)
@@ -211,7 +207,7 @@ impl Page {
                 | Effect::RespondToHost(..) => self.effects.push(effect),
             }
         }
-        // A lesson that has just been opened asks for more, such as its words in the form.
+        // Effects can emit further effects: a newly opened lesson prefills the write form, for example.
         if !self.player.effects.is_empty() {
             self.apply_effects();
         }
@@ -225,7 +221,7 @@ impl Page {
     }
 
     fn navigate(&mut self, navigation: Navigation) {
-        // A browser that refuses to print never says that it has finished.
+        // A browser that refuses to print never fires `afterprint`.
         self.set_printing(false);
         match navigation {
             Navigation::Open(view) => _ = self.open_view(view),
@@ -254,7 +250,7 @@ impl Page {
         self.focus(focus);
     }
 
-    /// Opens a view where it has its place, and lets its tool prepare for that. Returns `false` if there is no such place.
+    /// Opens a view, switching routes if needed, and lets its tool prepare. Returns `false` if the view is unavailable.
     fn open_view(&mut self, view: ViewId) -> bool {
         match self.route.placement(self, view) {
             ViewPlacement::ThisRoute => {}
@@ -271,32 +267,27 @@ impl Page {
         true
     }
 
-    /// Has a tool of the workbench prepare for a view that has just opened.
+    /// Initializes the workbench tool whose view has just opened.
     pub(super) fn prepare_view(&mut self, view: ViewId) {
+        let (tools, player) = (&mut self.tools, &mut self.player);
         match view {
-            ViewId::Sequence => self
-                .tools
-                .sequence
-                .update(Gesture::ZoomToFit, &mut self.player),
+            ViewId::Sequence => tools.sequence.update(Gesture::ZoomToFit, player),
             ViewId::Storyboard => {
-                let window = self.tools.timeline.window(&self.player);
-                self.tools.image_export.on_open(&mut self.player, window);
-                self.tools.stage.close_action_bar();
+                let window = tools.timeline.window(player);
+                tools.image_export.on_open(player, window);
+                tools.stage.close_action_bar();
                 self.layout.close_overlays();
             }
-            ViewId::Settings => self.tools.settings.load_from_run(&self.player),
+            ViewId::Settings => tools.settings.load_from_run(player),
             ViewId::Share => {
-                let is_exploring = self.tools.lesson.is_exploring(&self.player);
-                let lesson = self.tools.lesson.shareable_lesson();
-                self.tools.share.on_open(&self.player, lesson, is_exploring);
+                let is_exploring = tools.lesson.is_exploring(player);
+                let lesson = tools.lesson.shareable_lesson();
+                tools.share.on_open(player, lesson, is_exploring);
             }
             ViewId::Embed => {
-                let shows_run = self.tools.share.shares_run();
-                self.tools.embed.on_open(
-                    &self.player,
-                    self.tools.lesson.shareable_lesson(),
-                    shows_run,
-                );
+                let shows_run = tools.share.shares_run();
+                let lesson = tools.lesson.shareable_lesson();
+                tools.embed.on_open(player, lesson, shows_run);
             }
             _ => {}
         }
@@ -306,7 +297,7 @@ impl Page {
         if let Some(Topic::Entry(index, Term(0))) = topic {
             topic = topic_for_index(index, &self.player);
         }
-        // A lesson has only its sentence to ask about. Asking again shows what else can be asked.
+        // In a lesson, the first *Why?* explains the status line. Asking again lists the other topics.
         if self.route.is_lesson() && !self.layout.is_open(ViewId::Why) {
             topic = topic.or(Some(default_topic(&self.player.session)));
         }
@@ -315,9 +306,9 @@ impl Page {
         }
     }
 
-    /// Shows an answer, and returns whether there is a place for it.
+    /// Opens and focuses a view. Returns `false` if it is unavailable on this route.
     fn open_and_focus(&mut self, view: ViewId) -> bool {
-        // In a lesson. Elsewhere the view takes the focus itself.
+        // This selector matches the inline *Why?* explanation. Other views focus themselves when opened.
         self.focus(Some("#lesson-why"));
         self.open_view(view)
     }
@@ -334,12 +325,11 @@ impl Page {
         }
     }
 
-    /// Does what is asked of the layout.
     pub(super) fn update_layout(&mut self, message: layout::Message) {
         match message {
             layout::Message::ToggleSidebar => self.toggle_view(self.layout.sidebar),
             layout::Message::ToggleSheet(area) => {
-                // On a phone, the action bar would take its room from the panel.
+                // On a phone, the action bar would take space from the sheet.
                 self.tools.stage.close_action_bar();
                 self.layout.toggle_sheet(area);
             }
@@ -360,7 +350,7 @@ impl Page {
         }
     }
 
-    /// Shows the lesson alone, or in the sidebar of the workbench.
+    /// Shows the lesson on its own route if `standalone`, otherwise in the workbench's sidebar.
     fn show_lesson(&mut self, standalone: bool) {
         self.layout.close_overlays();
         if standalone {
@@ -371,7 +361,7 @@ impl Page {
         self.layout.sidebar = ViewId::Lesson;
         self.layout.sidebar_open |= self.layout.sidebar_fits;
         self.layout.stage = ViewId::Stage;
-        // Whoever decides stays that member, until they ask to see all.
+        // A student who is deciding for a member stays in that member's view until they choose to leave it.
         if let Some(decision) = self.tools.lesson.pending_decision(&self.player) {
             self.player.select(CommandTarget::Member(decision.member));
             self.toggle_member_view();
@@ -379,7 +369,7 @@ impl Page {
     }
 
     fn set_language(&mut self, language: Language) {
-        // Without translations, the page is in English already.
+        // If the translations chunk isn't loaded, the app is already in English.
         if language != Language::English || Chunk::Translations.is_loaded() {
             chunks::translations::set_language(language);
         }
@@ -407,7 +397,7 @@ impl Page {
         if self.route.placement(self, ViewId::Selected) == ViewPlacement::Unavailable {
             return;
         }
-        // The keys of the newly selected member are shown instead.
+        // If the inspector shows a member's keys, keep that tab for the newly selected member.
         let shows_keys =
             self.layout.inspector == ViewId::Keys && matches!(target, CommandTarget::Member(_));
         if !shows_keys {
@@ -421,10 +411,10 @@ impl Page {
         }
     }
 
-    /// Replaces the run. What a person has chosen for the page stays.
+    /// Replaces the simulation run, keeping the user's UI preferences.
     pub(super) fn replace_session(&mut self, session: Session, is_playing: bool) {
         if self.player.incident.is_some() {
-            // It says why there is another run.
+            // Keep the status message, which explains why the run was replaced.
             let status = self.player.status.take();
             self.set_route(self.default_route());
             self.player.status = status;
@@ -440,7 +430,7 @@ impl Page {
         if self.tools.lesson.is_active() {
             chunks::lesson::on_step_changed(self);
             if self.layout.is_open(ViewId::Why) {
-                // The answer was about the run before.
+                // The explanation was about the previous run.
                 self.layout.close(ViewId::Why);
             }
             self.set_route(&LessonRoute);
@@ -453,15 +443,14 @@ impl Page {
         self.apply_url_parameters();
     }
 
-    /// Closes what was opened last. The browser itself tells a dialog when it has to close.
+    /// Handles Escape by closing the topmost tooltip, overlay or panel. The browser closes modal dialogs itself.
     fn handle_escape(&mut self) {
         self.close_entry_card();
         if self.drop_deferred_messages() || close_definition() {
             return;
         }
         if let Some(panel) = self.layout.overlay {
-            self.close_view(panel);
-            return;
+            return self.close_view(panel);
         }
         if self.is_playground() && self.layout.is_open(ViewId::Why) {
             return self.close_view(ViewId::Why);
@@ -488,7 +477,7 @@ impl Page {
 
 #[cfg(test)]
 impl Page {
-    /// Takes some of the effects that are left for the browser.
+    /// Removes and returns the queued browser effects for which `pick` returns `Some`.
     pub fn take_effects<T>(&mut self, pick: impl Fn(&Effect) -> Option<T>) -> Vec<T> {
         let taken = self.effects.iter().filter_map(&pick).collect();
         self.effects.retain(|effect| pick(effect).is_none());

@@ -1,7 +1,6 @@
-//! The playground: the home page's cluster, which `?playground` shows alone.
+//! The playground route: the home page's interactive cluster, which `?playground` shows on its own.
 
 use super::{Page, Route, ViewPlacement, chunks};
-use crate::ui::components::close_button;
 use crate::ui::player::{Navigation, ViewId, Wait};
 use crate::ui::tools::{Message, log, playground, stage};
 use crate::view::playground::{TOUR_MEMBERS, new_cluster};
@@ -13,19 +12,15 @@ pub struct PlaygroundRoute;
 
 impl PlaygroundRoute {
     pub(super) fn view(page: &Page) -> Html {
-        let wires = page
-            .tools
-            .playground
-            .client_cards
-            .iter()
-            .map(|card| stage::ClientLink {
-                client: card.id,
-                member: card.via,
-                is_waiting: card.is_waiting(),
-            });
+        let cards = page.tools.playground.client_cards.iter();
+        let links = cards.map(|card| stage::ClientLink {
+            client: card.id,
+            member: card.via,
+            is_waiting: card.is_waiting(),
+        });
         html! {
             <>
-                {page.view_playground(stage::render_for_playground(&page.player, wires.collect(), None))}
+                {page.view_playground(stage::render_for_playground(&page.player, links.collect(), None))}
                 {log::render_tooltip(&page.tools.log)}
                 {page.view_overlays()}
             </>
@@ -46,7 +41,7 @@ impl Route for PlaygroundRoute {
         chunks::playground::view(page)
     }
 
-    /// The stage itself stands for the workbench: that is where *Workbench* leads.
+    /// Sends most views to the workbench. That includes `ViewId::Stage`, which the *Workbench* button opens.
     fn placement(&self, page: &Page, view: ViewId) -> ViewPlacement {
         match view {
             ViewId::Why => ViewPlacement::ThisRoute,
@@ -56,7 +51,7 @@ impl Route for PlaygroundRoute {
         }
     }
 
-    /// The playground has no selection.
+    /// Drops selection messages, because nothing can be selected in the playground.
     fn intercept_message(&self, _: &Page, message: Message) -> Option<Message> {
         (!matches!(message, Message::Navigate(Navigation::Select(..)))).then_some(message)
     }
@@ -68,7 +63,7 @@ impl Route for PlaygroundRoute {
         page.pause_for_explanation(page.layout.is_open(ViewId::Why));
     }
 
-    /// The keys that scroll the page must keep doing so.
+    /// Disables shortcuts, so that Space and the arrow keys still scroll the home page.
     fn has_shortcuts(&self) -> bool {
         false
     }
@@ -80,12 +75,12 @@ impl Route for PlaygroundRoute {
 }
 
 impl Page {
-    /// Creates the playground, with a cluster that plays at automatic speed. `is_embedded`: whether it is meant for an iframe,
-    /// without the tour and the links to other pages.
+    /// Creates the playground with a cluster that plays at automatic speed. `is_embedded` selects the iframe variant,
+    /// which has no tour and no links to other routes.
     pub(crate) fn new_playground(is_embedded: bool, has_finished_tour: bool) -> Page {
         let mut page = Page::new(new_cluster(TOUR_MEMBERS));
         (page.route, page.is_embedded) = (&PlaygroundRoute, is_embedded);
-        // A recording that the playground cannot continue opens with these parts instead.
+        // A recording that the playground can't continue opens on the embed route, with these views.
         page.layout.embed_views = vec![ViewId::Log, ViewId::Write];
         page.player.playback.enable_auto_speed();
         let state = &mut page.tools.playground;
@@ -99,7 +94,7 @@ impl Page {
         self.route.name() == PlaygroundRoute.name()
     }
 
-    /// Renders the playground around a stage.
+    /// Renders the playground's controls and panels around `stage`, the cluster diagram.
     pub(crate) fn view_playground(&self, stage: Html) -> Html {
         let (state, player) = (&self.tools.playground, &self.player);
         html! {
@@ -114,20 +109,9 @@ impl Page {
                     {playground::render_writes(state, player)}
                     if !self.is_embedded { {playground::render_restart_tour_button(state)} }
                     {playground::render_cluster_size(player)}
-                    if self.layout.is_open(ViewId::Why) { {self.view_playground_explanation()} }
+                    if self.layout.is_open(ViewId::Why) { {self.view_inline_explanation()} }
                 </div>
             </main>
-        }
-    }
-
-    fn view_playground_explanation(&self) -> Html {
-        let title = tr!("why.page.title");
-        html! {
-            <section class="lesson-why" id="lesson-why" tabindex="-1" aria-label={title}>
-                <h2 class="visually-hidden">{title}</h2>
-                {close_button("lesson-why-close", Navigation::Close(ViewId::Why))}
-                {chunks::workbench::view_explanation(self)}
-            </section>
         }
     }
 }

@@ -1,8 +1,7 @@
-//! What goes on paper in the place of the page: a whole lesson, or a moment of a run with what has led to it. It is there only while
-//! the browser prints. Its pictures have fixed sizes, since the browser asks nobody when it lays out the paper.
+//! The print view: a whole lesson, or one moment of a run with the events that led to it. It exists only while the
+//! browser prints. Diagrams have fixed sizes, because no resize events fire during print layout.
 
-use super::Route as _;
-use super::{LessonRoute, Page, chunks};
+use super::{LessonRoute, Page, Route as _, chunks};
 use crate::lessons::UiPart;
 use crate::ui::browser::{base_url, svg_data_url};
 use crate::ui::components::view_spans;
@@ -15,22 +14,24 @@ use crate::view::image_export::key_positions;
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The sizes of the stage, in pixels: beside the text of a step, and across the paper.
+/// The width and height of a printed stage (cluster diagram) in pixels: beside a step's text, and at full page width.
 const STEP_STAGE_SIZE: (f64, f64) = (440.0, 340.0);
 const FULL_STAGE_SIZE: (f64, f64) = (672.0, 440.0);
-/// How many entries of the logs have room there.
-const MAX_LOG_ENTRIES: (u64, u64) = (4, 10);
-/// How many events are listed.
+/// The number of Raft log entries that fit beside a lesson step's diagram, and across the full page width.
+const STEP_LOG_ENTRIES: u64 = 4;
+const FULL_LOG_ENTRIES: u64 = 10;
+/// The maximum number of key events listed in a run's printout.
 const MAX_EVENTS: usize = 10;
 
 impl Page {
-    /// Makes the printout, or takes it away. Pages without a run are printed as they are, and so is every page until the chunk of
-    /// the workbench is there: the browser does not wait.
+    /// Builds or removes the print view. The page prints as it is if it has no run, or if the workbench chunk isn't
+    /// loaded, since the browser won't wait for it.
     pub fn set_printing(&mut self, is_printing: bool) {
-        let is_printing = is_printing && Chunk::Workbench.is_loaded();
-        self.printout = is_printing
-            .then(|| chunks::workbench::render_printout(self))
-            .flatten();
+        self.printout = if is_printing && Chunk::Workbench.is_loaded() {
+            chunks::workbench::render_printout(self)
+        } else {
+            None
+        };
     }
 
     pub(super) fn render_printout(&self) -> Option<Html> {
@@ -44,10 +45,9 @@ impl Page {
     fn lesson_printout(&self) -> Option<Html> {
         let state = &self.tools.lesson;
         let (lesson, steps) = (state.guide()?.lesson(), lesson::printed_steps(state)?);
-        // Nobody types a link that holds a whole lesson.
-        let name = state
-            .locator()
-            .filter(|name| !name.is_empty() && !name.starts_with('#'));
+        // Omit links that encode the whole lesson in the fragment: they are too long to type.
+        let name = state.locator();
+        let name = name.filter(|name| !name.is_empty() && !name.starts_with('#'));
         let url = name.map(|name| EmbedContent::Lesson(name.to_owned(), 1).url(&base_url(), &[]));
         Some(html! {
             <>
@@ -63,11 +63,8 @@ impl Page {
         let session = &self.player.session;
         if self.layout.stage == ViewId::Storyboard {
             let still = |player: &Player| stage::render_static(player, image_export::PANEL_SIZE_PX);
-            let figures = image_export::view_figures(
-                &self.tools.image_export,
-                still,
-                |_, sentence| html! { {sentence.to_owned()} },
-            );
+            let caption = |_, text: &str| html! { {text.to_owned()} };
+            let figures = image_export::view_figures(&self.tools.image_export, still, caption);
             return html! { <>{view_header(tr!("picture.cluster"), None)}{figures}</> };
         }
         let player = Player::paused(session.clone());
@@ -88,7 +85,7 @@ impl Page {
                     }
                     <figcaption>{view_status_line(&player)}</figcaption>
                 </figure>
-                {log::render_print_table(&player, MAX_LOG_ENTRIES.1)}
+                {log::render_print_table(&player, FULL_LOG_ENTRIES)}
                 if !events.is_empty() { <section><h2>{tr!("picture.happened")}</h2><table class="turns">{for events}</table></section> }
             </>
         }
@@ -103,43 +100,36 @@ fn view_status_line(player: &Player) -> Html {
     view_spans(&player.frame.sentence, &player.frame.names)
 }
 
-/// The words of a step with its tables, and the picture beside them.
+/// Renders one printed lesson step: its text and tables, with the diagram beside them.
 fn view_step(step: &PrintedStep) -> Html {
     let player = &step.player;
-    let keys = { step.parts.contains(&UiPart::Keys) }
-        .then(|| lesson::view_key_table(&lesson::State::default(), player));
-    // The keys have a column for each member.
-    let (narrow, wide) = if player.frame.member_ids.len() < 3 {
-        (keys, None)
-    } else {
-        (None, keys)
-    };
+    let is_small = player.frame.member_ids.len() < 3;
+    let has_keys = step.parts.contains(&UiPart::Keys);
+    let keys = has_keys.then(|| lesson::view_key_table(&lesson::State::default(), player));
+    // The key table has a column per member, so larger clusters need the full page width.
+    let (narrow, wide) = if is_small { (keys, None) } else { (None, keys) };
     let (diagram, tables) = match &step.decision {
         Some((member, arrival)) => {
             let mut known = knowledge::State::default();
             known.refresh_member(player, *member, arrival.as_ref());
-            (
-                knowledge::view_diagram(&known),
-                knowledge::view_table(&known, false),
-            )
+            let diagram = knowledge::view_diagram(&known);
+            (diagram, knowledge::view_table(&known, false))
         }
         None => {
-            // One or two members are no ring.
-            let height = if player.frame.member_ids.len() < 3 && player.kubernetes.is_none() {
-                STEP_STAGE_SIZE.1 / 1.7
-            } else {
-                STEP_STAGE_SIZE.1
-            };
+            let (width, mut height) = STEP_STAGE_SIZE;
+            // One or two members don't form a ring, so they need less height.
+            if is_small && player.kubernetes.is_none() {
+                height /= 1.7;
+            }
             let tables = html! {
                 <>
                     {narrow}
-                    if step.parts.contains(&UiPart::Log) { {log::render_print_table(player, MAX_LOG_ENTRIES.0)} }
+                    if step.parts.contains(&UiPart::Log) { {log::render_print_table(player, STEP_LOG_ENTRIES)} }
                 </>
             };
-            (
-                html! { <div class="scaled" style={format!("--high:{height:.0}px")}>{stage::render_static_step(player, (STEP_STAGE_SIZE.0, height), step.has_question)}</div> },
-                tables,
-            )
+            let stage = stage::render_static_step(player, (width, height), step.has_question);
+            let style = format!("--high:{height:.0}px");
+            (html! { <div class="scaled" {style}>{stage}</div> }, tables)
         }
     };
     html! {

@@ -1,4 +1,4 @@
-//! Goes to another kind of page, and between the run and the incident.
+//! Switching between routes, and between the two scenes: the simulation run and an incident replay.
 
 use super::scene_state::SceneState;
 use super::{EmbedRoute, Page, Route, ViewPlacement, WorkbenchRoute};
@@ -7,7 +7,7 @@ use crate::ui::player::{Playback, Tool as _};
 use crate::view::incident::IncidentPlayback;
 
 impl Page {
-    /// Shows another kind of page, with the scene that it had. A scene that was hidden stands still at first.
+    /// Switches to `route` and restores its scene (the run or the incident). A restored scene starts paused.
     pub fn set_route(&mut self, route: &'static dyn Route) {
         if self.route.name() != route.name() {
             self.route.on_leave(self);
@@ -25,21 +25,22 @@ impl Page {
         let shows_incident = self.player.incident.is_some();
         if shows_incident == shows_run && (shows_incident || self.hidden_scene.incident.is_some()) {
             self.swap_scene();
-            // Whoever has read an answer goes on reading.
+            // Suspend playback again if a *Why?* explanation is still open.
             route.after_update(self);
             self.refresh();
         }
     }
 
-    /// Shows the run again, on the page from which somebody has gone to the incident. Returns `false` if it is another run by now.
+    /// Returns from the incident to the previous route. If the run has been replaced since, opens the workbench instead
+    /// and returns `false`.
     pub fn return_to_run(&mut self) -> bool {
-        let (route, number) = self.before_incident;
-        let is_same = self.player.generation == number;
+        let (route, generation) = self.before_incident;
+        let is_same = self.player.generation == generation;
         self.set_route(if is_same { route } else { &WorkbenchRoute });
         is_same
     }
 
-    /// Shows another incident, or the same with more logs; without one, forgets the present one.
+    /// Shows `incident`, which may be the current one with more logs added. `None` discards the current incident.
     pub(super) fn show_incident(&mut self, incident: Option<Box<dyn IncidentPlayback>>) {
         if incident.is_some() != self.player.incident.is_some() {
             self.swap_scene();
@@ -48,10 +49,9 @@ impl Page {
             self.player.incident = incident;
             (self.player.playback.is_playing, self.player.status) = (false, None);
             self.tools.timeline.reset();
-            self.tools.sequence.reset();
-            self.tools
-                .sequence
-                .update(Gesture::ZoomToFit, &mut self.player);
+            let sequence = &mut self.tools.sequence;
+            sequence.reset();
+            sequence.update(Gesture::ZoomToFit, &mut self.player);
         } else {
             self.hidden_scene = SceneState::default();
         }
@@ -64,12 +64,12 @@ impl Page {
             .swap(&mut self.player, &mut self.layout, &mut self.tools);
     }
 
-    /// Whether keys have something to act on: not while a form or a table has taken the place of the scene.
+    /// Returns whether a run or an incident is on screen for keyboard shortcuts to act on.
     pub fn shows_scene(&self) -> bool {
         self.route.shows_run() || self.player.incident.is_some()
     }
 
-    /// The page that shows runs.
+    /// Returns the route for showing a run: the embed route if the app is embedded, otherwise the workbench.
     pub(super) fn default_route(&self) -> &'static dyn Route {
         if self.is_embedded {
             &EmbedRoute
@@ -78,7 +78,7 @@ impl Page {
         }
     }
 
-    /// How the run plays, also while an incident is shown.
+    /// Returns the simulation run's playback state, even while an incident is shown instead.
     pub fn run_playback(&self) -> &Playback {
         match self.player.incident {
             Some(_) => &self.hidden_scene.playback,

@@ -1,4 +1,4 @@
-//! Where somebody was in a run. The browser stores it beside the run, so that the page continues there after a reload.
+//! The playhead and playback state, saved in browser storage next to the run so that a reload resumes there.
 
 use super::{Page, chunks};
 use crate::sim::SimTime;
@@ -6,49 +6,45 @@ use crate::timeline::{OpenError, Position, Saved};
 use crate::ui::player::Chunk;
 use crate::ui::tools::scenarios::SavedScenario;
 
-/// The word for automatic speed, in place of the step of a fixed one.
+/// The token stored instead of a speed index when the speed is automatic.
 const AUTO_SPEED_TOKEN: &str = "auto";
 
-/// The position in a run, and how the run was shown.
+/// The playhead, branch and playback state of a saved simulation run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SavedPosition {
-    /// The checksum of the code that this belongs to: the last characters of the code. The two texts are written at
-    /// different times, so they may not belong together.
+    /// The [`checksum`] of the encoded run. The run and its position are saved at different times, so they may not
+    /// match.
     pub run_checksum: String,
-    /// The index of the current branch.
     pub branch_index: usize,
     pub playhead: Position,
-    /// Where the branch ends.
     pub branch_end: Position,
     pub is_playing: bool,
-    /// The step of the speed, from 0; `None` for automatic speed.
+    /// The zero-based index of the speed preset, or `None` for automatic speed.
     pub speed_step: Option<usize>,
-    /// The scenario that is being watched, and whether the sidebar is open.
+    /// The open scenario, and whether the sidebar is open.
     pub scenario: Option<(SavedScenario, bool)>,
 }
 
-/// The letters of a code that hold its checksum.
+/// Returns the checksum of an encoded run: its last six characters.
 pub fn checksum(code: &str) -> &str {
     code.get(code.len().saturating_sub(6)..).unwrap_or(code)
 }
 
 impl SavedPosition {
-    /// The present position of the page's run. `code`: the code of the run, or its checksum.
+    /// Captures the position of the page's run. `code` is the encoded run, or just its checksum.
     pub fn capture(page: &Page, code: &str) -> SavedPosition {
         let session = &page.player.session;
         let (current, playback) = (session.current_branch(), page.run_playback());
-        let mut branches = session.branches();
+        let branch_index = session.branches().position(|branch| branch.id == current);
+        let scenario = page.tools.scenarios.save(&page.player);
         SavedPosition {
             run_checksum: checksum(code).to_owned(),
-            branch_index: branches
-                .position(|branch| branch.id == current)
-                .unwrap_or_default(),
+            branch_index: branch_index.unwrap_or_default(),
             playhead: session.position(),
             branch_end: session.end(),
             is_playing: playback.is_playing,
             speed_step: (!playback.is_auto_speed()).then(|| playback.speed.step()),
-            scenario: (page.tools.scenarios.save(&page.player))
-                .map(|watched| (watched, page.layout.sidebar_open)),
+            scenario: scenario.map(|watched| (watched, page.layout.sidebar_open)),
         }
     }
 
@@ -57,13 +53,10 @@ impl SavedPosition {
         let positions = [playhead.step, playhead.time.0, end.step, end.time.0];
         let positions = positions.map(|number| number.to_string()).join(" ");
         let (code, branch) = (&self.run_checksum, self.branch_index);
-        let speed = self
-            .speed_step
-            .map_or(AUTO_SPEED_TOKEN.to_owned(), |step| step.to_string());
-        let mut text = format!(
-            "{code} {branch} {positions} {} {speed}",
-            u8::from(self.is_playing)
-        );
+        let speed = self.speed_step.map(|step| step.to_string());
+        let speed = speed.as_deref().unwrap_or(AUTO_SPEED_TOKEN);
+        let playing = u8::from(self.is_playing);
+        let mut text = format!("{code} {branch} {positions} {playing} {speed}");
         if let Some((watched, open)) = &self.scenario {
             let (name, branch) = (watched.scenario.name, watched.branch_number);
             let (open, listing) = (u8::from(*open), u8::from(watched.shows_list));
@@ -72,7 +65,7 @@ impl SavedPosition {
         text
     }
 
-    /// Reads what [`SavedPosition::to_text`] has written. `None` if the text is damaged.
+    /// Parses the output of [`SavedPosition::to_text`]. Returns `None` if the text is malformed.
     pub fn from_text(text: &str) -> Option<SavedPosition> {
         let fields: Vec<&str> = text.split(' ').collect();
         let number = |at: usize| fields.get(at)?.parse::<u64>().ok();
@@ -93,7 +86,7 @@ impl SavedPosition {
             },
             scenario: None,
         };
-        // A lesson has no scenario to continue, and may lack the workbench.
+        // Scenarios are in the workbench chunk. A lesson may not have loaded it, but doesn't resume scenarios either.
         if let Some(name) = fields.get(8).filter(|_| Chunk::Workbench.is_loaded()) {
             let watched = SavedScenario {
                 scenario: chunks::workbench::find_scenario(name)?,
@@ -105,12 +98,12 @@ impl SavedPosition {
         Some(position)
     }
 
-    /// Whether this position belongs to this code.
+    /// Returns whether this position was saved for the encoded run `code`.
     pub fn belongs_to(&self, code: &str) -> bool {
         self.run_checksum == checksum(code)
     }
 
-    /// Moves a run that was read from its code to this position, if the two belong together.
+    /// Moves `saved`, the run decoded from `code`, to this position. Does nothing if the position is for another run.
     pub fn apply(&self, code: &str, saved: &mut Saved) {
         if !self.belongs_to(code) {
             return;
@@ -123,8 +116,8 @@ impl SavedPosition {
     }
 }
 
-/// Reads a run from its code, and moves it to where it was left. If that is too far away to be played again, the run
-/// stays where somebody did something last.
+/// Decodes a saved run and moves it to `last_position`. If that exceeds the replay limits, the run keeps the position
+/// it was saved with, at the user's last action.
 pub fn decode_saved_run(
     code: &str,
     last_position: Option<&SavedPosition>,
@@ -146,15 +139,26 @@ mod tests {
     use crate::timeline::{MAX_STEPS, Session};
 
     fn position_at(step: u64, time: u64) -> Position {
-        Position {
-            step,
-            time: SimTime(time),
+        let time = SimTime(time);
+        Position { step, time }
+    }
+
+    /// Returns a paused position on the first branch of the run `code`.
+    fn paused_at(code: &str, playhead: Position, branch_end: Position) -> SavedPosition {
+        SavedPosition {
+            run_checksum: checksum(code).to_string(),
+            branch_index: 0,
+            playhead,
+            branch_end,
+            is_playing: false,
+            speed_step: Some(3),
+            scenario: None,
         }
     }
 
     #[test]
     fn position_round_trips_through_text() {
-        let position = SavedPosition {
+        let mut position = SavedPosition {
             run_checksum: "aB-_09".to_string(),
             branch_index: 2,
             playhead: position_at(17, 4_000),
@@ -169,14 +173,9 @@ mod tests {
             shows_list: false,
         };
         for scenario in [None, Some((watched, true))] {
-            let position = SavedPosition {
-                scenario,
-                ..position.clone()
-            };
-            assert_eq!(
-                SavedPosition::from_text(&position.to_text()),
-                Some(position)
-            );
+            position.scenario = scenario;
+            let parsed = SavedPosition::from_text(&position.to_text());
+            assert_eq!(parsed.as_ref(), Some(&position));
         }
         for text in [
             "",
@@ -200,15 +199,7 @@ mod tests {
         session.advance(500_000);
         let end = session.end();
         session.seek(SimTime(600_000));
-        let position = SavedPosition {
-            run_checksum: checksum(&code).to_string(),
-            branch_index: 0,
-            playhead: session.position(),
-            branch_end: end,
-            is_playing: false,
-            speed_step: Some(3),
-            scenario: None,
-        };
+        let position = paused_at(&code, session.position(), end);
         let mut saved = Saved::from_text(&code).unwrap();
         position.apply(&code, &mut saved);
         let again = saved.replay().unwrap();
@@ -222,19 +213,11 @@ mod tests {
         let mut session = Session::new(WorldOptions::with_members(3), 7).unwrap();
         session.advance(300_000);
         let code = session.save().to_base64url();
-        let mut position = SavedPosition {
-            run_checksum: checksum(&code).to_string(),
-            branch_index: 0,
-            playhead: session.position(),
-            branch_end: position_at(MAX_STEPS + 1, 900_000_000),
-            is_playing: true,
-            speed_step: Some(3),
-            scenario: None,
-        };
-        assert_eq!(
-            decode_saved_run(&code, Some(&position)).unwrap(),
-            session.save()
-        );
+        let too_far = position_at(MAX_STEPS + 1, 900_000_000);
+        let mut position = paused_at(&code, session.position(), too_far);
+        position.is_playing = true;
+        let restored = decode_saved_run(&code, Some(&position)).unwrap();
+        assert_eq!(restored, session.save());
         position.branch_end = position_at(MAX_STEPS, 900_000_000);
         let restored = decode_saved_run(&code, Some(&position)).unwrap();
         assert_eq!(restored.branches[0].end, position.branch_end);
@@ -244,15 +227,7 @@ mod tests {
     fn position_of_another_run_is_ignored() {
         let session = Session::new(WorldOptions::with_members(3), 7).unwrap();
         let code = session.save().to_base64url();
-        let position = SavedPosition {
-            run_checksum: "other".to_string(),
-            branch_index: 0,
-            playhead: position_at(5, 5),
-            branch_end: position_at(9, 9),
-            is_playing: false,
-            speed_step: Some(3),
-            scenario: None,
-        };
+        let position = paused_at("other", position_at(5, 5), position_at(9, 9));
         let mut saved = Saved::from_text(&code).unwrap();
         position.apply(&code, &mut saved);
         assert_eq!(saved, session.save());

@@ -1,5 +1,4 @@
-//! How somebody looks at a scene. A run and an incident have a viewpoint each, so a look at the one changes nothing in the
-//! other.
+//! Per-scene view state. The simulation run and an incident replay each keep their own playback, selection and zoom.
 
 use crate::raft::NodeId;
 use crate::timeline::Position;
@@ -11,20 +10,19 @@ use crate::view::incident::IncidentPlayback;
 use crate::view::inspector::why::Topic;
 use std::mem::swap;
 
-/// What belongs to the scene that is not shown.
+/// The playback and view state of the scene (simulation run or incident) that is not on screen.
 pub struct SceneState {
-    /// The incident, if it is one.
+    /// The hidden incident. `None` if the hidden scene is the run, or if there is no incident.
     pub incident: Option<Box<dyn IncidentPlayback>>,
     pub playback: Playback,
     stops_at: Option<Position>,
     selected_member: NodeId,
     selection: Shared<Selection>,
     why_topic: Option<Topic>,
-    notice: Option<(ViewId, String)>,
+    error: Option<(ViewId, String)>,
     status: Option<String>,
-    /// Whether the action bar is open.
     is_action_bar_open: bool,
-    /// The view of the stage.
+    /// The view shown in the stage area, such as the cluster diagram or the sequence diagram.
     stage_view: ViewId,
     timeline: Cached<timeline::State>,
     sequence: Cached<sequence::State>,
@@ -39,7 +37,7 @@ impl Default for SceneState {
             selected_member: NodeId(1),
             selection: Shared::default(),
             why_topic: None,
-            notice: None,
+            error: None,
             status: None,
             is_action_bar_open: false,
             stage_view: ViewId::Stage,
@@ -50,7 +48,7 @@ impl Default for SceneState {
 }
 
 impl SceneState {
-    /// Exchanges this viewpoint with that of the page.
+    /// Exchanges this hidden state with the state of the scene on screen.
     pub fn swap(&mut self, player: &mut Player, layout: &mut Layout, tools: &mut Tools) {
         player.playback.is_scrubbing = false;
         tools.timeline.viewport.release_pointers();
@@ -61,7 +59,7 @@ impl SceneState {
         swap(&mut self.selected_member, &mut player.selected_member);
         swap(&mut self.selection, &mut player.selection);
         swap(&mut self.why_topic, &mut player.why_topic);
-        swap(&mut self.notice, &mut player.error);
+        swap(&mut self.error, &mut player.error);
         swap(&mut self.status, &mut player.status);
         swap(&mut self.is_action_bar_open, &mut tools.stage.is_bar_open);
         swap(&mut self.stage_view, &mut layout.stage);
@@ -69,9 +67,9 @@ impl SceneState {
         swap(&mut self.sequence, &mut tools.sequence);
     }
 
-    /// Forgets all texts, since the page has another language.
+    /// Discards all cached text after the UI language has changed.
     pub fn language_changed(&mut self) {
-        (self.notice, self.status) = (None, None);
+        (self.error, self.status) = (None, None);
         self.timeline.language_changed();
         self.sequence.language_changed();
     }

@@ -5,35 +5,32 @@ use crate::timeline::StepFilter;
 use crate::ui::layout;
 use crate::ui::player::{Navigation, PlayerMessage, ViewId};
 use crate::ui::tools::help::Shortcut;
-use crate::ui::tools::timeline::Message as Time;
-use crate::ui::tools::{Message, stage};
+use crate::ui::tools::{Message, stage, timeline};
 use crate::view::commands::{Command, CommandTarget};
 use crate::words::{Key, key};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, KeyboardEvent};
+use yew::TargetCast;
 
-/// The kind of element that has the focus, which may need some keys itself.
+/// The kind of element that has the keyboard focus, which determines the keys that shortcuts must leave alone.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FocusKind {
-    /// Nothing that needs keys.
+    /// No element that handles keys itself.
     Page,
-    /// A button or a check box: it is operated with the space bar.
+    /// A button or checkbox, which uses the space bar.
     Button,
-    /// A slider: it is operated with the arrows.
+    /// A slider, which uses the arrow, Home, End and Page keys.
     Slider,
-    /// A field or a list: it takes every key.
+    /// A text field or `<select>`, which uses every key but Escape.
     TextField,
-    /// A dialog that covers the page.
+    /// Any element inside a modal dialog, which disables all shortcuts.
     Dialog,
 }
 
 impl FocusKind {
-    /// The kind of element that gets a key.
+    /// Classifies the target of a key event.
     pub fn from_event(event: &KeyboardEvent) -> FocusKind {
-        let element = event
-            .target()
-            .and_then(|target| target.dyn_into::<HtmlElement>().ok());
-        let Some(element) = element else {
+        let Some(element) = event.target_dyn_into::<HtmlElement>() else {
             return FocusKind::Page;
         };
         if element.closest("dialog").ok().flatten().is_some() {
@@ -52,17 +49,18 @@ impl FocusKind {
     }
 }
 
-/// The name of a key with its modifiers: `shift+ArrowLeft`, `ctrl+z`.
+/// Returns a key's name with its modifiers, such as `shift+ArrowLeft` or `ctrl+z`.
 pub fn key_combo(key: &str, shift: bool, ctrl: bool) -> String {
-    // Letters show by their case whether Shift is held.
+    // For a letter, the case already shows whether Shift is held.
     let shift = if shift && key.len() > 1 { "shift+" } else { "" };
     let ctrl = if ctrl { "ctrl+" } else { "" };
     format!("{ctrl}{shift}{key}")
 }
 
-/// The message of a shortcut, which is given by the [`key_combo`] of its key. `None` if the focused element needs the key.
+/// Returns the message for the shortcut `key`, in [`key_combo`] format. Returns `None` if the key is unbound or the
+/// focused element uses it.
 pub fn shortcut_message(key: &str, focus: FocusKind, selected: NodeId) -> Option<Message> {
-    // The browser itself tells a dialog when it has to close.
+    // The browser handles Escape in dialogs itself.
     if key == "Escape" && focus != FocusKind::Dialog {
         return Some(layout::Message::Escape.into());
     }
@@ -78,32 +76,32 @@ pub fn shortcut_message(key: &str, focus: FocusKind, selected: NodeId) -> Option
         return None;
     }
     Some(match key {
-        " " => Time::TogglePlay.into(),
-        "ArrowRight" => Time::Step(StepFilter::Step, true).into(),
-        "ArrowLeft" => Time::Step(StepFilter::Step, false).into(),
-        "shift+ArrowRight" => Time::Step(StepFilter::Commit, true).into(),
-        "shift+ArrowLeft" => Time::Step(StepFilter::Commit, false).into(),
-        "d" => Time::Step(StepFilter::Message, true).into(),
-        "D" => Time::Step(StepFilter::Message, false).into(),
-        "e" => Time::Step(StepFilter::Election, true).into(),
-        "E" => Time::Step(StepFilter::Election, false).into(),
-        "m" => Time::SelectAdjacentRequest(true).into(),
-        "M" => Time::SelectAdjacentRequest(false).into(),
-        "." => Time::StepWithCurrentFilter(true).into(),
-        "," => Time::StepWithCurrentFilter(false).into(),
-        "PageDown" => Time::SeekByPage(true).into(),
-        "PageUp" => Time::SeekByPage(false).into(),
-        "Home" => Time::SeekToStart.into(),
-        "End" => Time::SeekToEnd.into(),
-        "+" => Time::Zoom(2).into(),
-        "-" => Time::Zoom(-2).into(),
-        "ctrl+z" => Time::Undo.into(),
-        "ctrl+Z" | "ctrl+y" => Time::Redo.into(),
+        " " => timeline::Message::TogglePlay.into(),
+        "ArrowRight" => timeline::Message::Step(StepFilter::Step, true).into(),
+        "ArrowLeft" => timeline::Message::Step(StepFilter::Step, false).into(),
+        "shift+ArrowRight" => timeline::Message::Step(StepFilter::Commit, true).into(),
+        "shift+ArrowLeft" => timeline::Message::Step(StepFilter::Commit, false).into(),
+        "d" => timeline::Message::Step(StepFilter::Message, true).into(),
+        "D" => timeline::Message::Step(StepFilter::Message, false).into(),
+        "e" => timeline::Message::Step(StepFilter::Election, true).into(),
+        "E" => timeline::Message::Step(StepFilter::Election, false).into(),
+        "m" => timeline::Message::SelectAdjacentRequest(true).into(),
+        "M" => timeline::Message::SelectAdjacentRequest(false).into(),
+        "." => timeline::Message::StepWithCurrentFilter(true).into(),
+        "," => timeline::Message::StepWithCurrentFilter(false).into(),
+        "PageDown" => timeline::Message::SeekByPage(true).into(),
+        "PageUp" => timeline::Message::SeekByPage(false).into(),
+        "Home" => timeline::Message::SeekToStart.into(),
+        "End" => timeline::Message::SeekToEnd.into(),
+        "+" => timeline::Message::Zoom(2).into(),
+        "-" => timeline::Message::Zoom(-2).into(),
+        "ctrl+z" => timeline::Message::Undo.into(),
+        "ctrl+Z" | "ctrl+y" => timeline::Message::Redo.into(),
         "b" => Navigation::ToggleMemberView.into(),
         "y" => Navigation::Explain(None).into(),
         "s" => toggle_view(ViewId::Sequence),
-        "[" => Time::Slower.into(),
-        "]" => Time::Faster.into(),
+        "[" => timeline::Message::Slower.into(),
+        "]" => timeline::Message::Faster.into(),
         "c" => PlayerMessage::ToggleFault(Command::Crash, selected).into(),
         "p" => PlayerMessage::ToggleFault(Command::Pause, selected).into(),
         "i" => PlayerMessage::ToggleFault(Command::Isolate, selected).into(),
@@ -121,13 +119,13 @@ pub fn shortcut_message(key: &str, focus: FocusKind, selected: NodeId) -> Option
     })
 }
 
-/// The keys that open and close tools, with what the help says of them.
+/// Returns the key, help text and view of each shortcut that toggles a tool.
 fn tool_shortcuts() -> impl Iterator<Item = (&'static str, Key, ViewId)> {
     let all = ViewId::ALL.iter();
     all.filter_map(|view| view.info().shortcut.map(|(key, help)| (key, help, *view)))
 }
 
-/// The shortcuts that do something, for the help. `can_act`: whether a person can do anything to the members.
+/// Returns the shortcuts to list in the help panel. `can_act` adds those that need a simulation run to act on.
 pub(super) fn help_entries(can_act: bool) -> Vec<Shortcut> {
     let to_entries = |keys: &[HelpRow]| -> Vec<Shortcut> {
         let keys = keys.iter();
@@ -150,10 +148,10 @@ fn open_view(view: ViewId) -> Message {
     Navigation::Open(view).into()
 }
 
-/// Keys that are always the same, with what they do.
+/// A row of the shortcut help: the key names, and the catalogue key of their description.
 type HelpRow = (&'static [&'static str], Key);
 
-/// The keys for everything that has a time axis.
+/// The shortcuts that work for both simulation runs and incident replays.
 const COMMON_SHORTCUTS: [HelpRow; 7] = [
     (&["space"], key!("key.play")),
     (&["←", "→"], key!("key.step")),
@@ -167,7 +165,7 @@ const COMMON_SHORTCUTS: [HelpRow; 7] = [
     (&["1", "…", "9"], key!("key.select")),
 ];
 
-/// The keys for runs.
+/// The shortcuts that work only for simulation runs.
 const RUN_SHORTCUTS: [HelpRow; 16] = [
     (&["shift ←", "shift →"], key!("time.key.commit")),
     (&["D", "d"], key!("time.key.message")),
@@ -192,13 +190,17 @@ mod tests {
     use super::*;
     use crate::words::tr;
 
+    /// Returns the message for `key` while member 1 is selected.
+    fn press(key: &str, focus: FocusKind) -> Option<Message> {
+        shortcut_message(key, focus, NodeId(1))
+    }
+
     #[test]
     fn tool_shortcuts_do_not_clash_with_other_shortcuts() {
         for (key, _, view) in tool_shortcuts() {
-            let actual = shortcut_message(key, FocusKind::Page, NodeId(1));
             let title = tr(view.info().title);
             assert_eq!(
-                actual,
+                press(key, FocusKind::Page),
                 Some(toggle_view(view)),
                 "src/ui/tools/mod.rs gives {title} the key {key}, which is taken"
             );
@@ -208,35 +210,27 @@ mod tests {
     #[test]
     fn focused_field_disables_all_shortcuts_except_escape() {
         for key in [" ", "c", "1", "ArrowRight", "?"] {
-            assert_eq!(shortcut_message(key, FocusKind::TextField, NodeId(1)), None);
+            assert_eq!(press(key, FocusKind::TextField), None);
         }
-        let escape = shortcut_message("Escape", FocusKind::TextField, NodeId(1));
+        let escape = press("Escape", FocusKind::TextField);
         assert_eq!(escape, Some(layout::Message::Escape.into()));
     }
 
     #[test]
     fn focused_button_consumes_only_the_space_key() {
-        assert_eq!(shortcut_message(" ", FocusKind::Button, NodeId(1)), None);
-        let step = shortcut_message("ArrowRight", FocusKind::Button, NodeId(1));
-        assert_eq!(step, Some(Time::Step(StepFilter::Step, true).into()));
-        assert_eq!(
-            shortcut_message("ArrowRight", FocusKind::Slider, NodeId(1)),
-            None
-        );
+        assert_eq!(press(" ", FocusKind::Button), None);
+        let step = timeline::Message::Step(StepFilter::Step, true);
+        assert_eq!(press("ArrowRight", FocusKind::Button), Some(step.into()));
+        assert_eq!(press("ArrowRight", FocusKind::Slider), None);
     }
 
     #[test]
     fn digits_select_and_letters_act_on_the_selected_member() {
-        let select = shortcut_message("3", FocusKind::Page, NodeId(1));
-        assert_eq!(
-            select,
-            Some(Navigation::Select(CommandTarget::Member(NodeId(3)), false).into())
-        );
-        assert_eq!(shortcut_message("0", FocusKind::Page, NodeId(1)), None);
+        let select = Navigation::Select(CommandTarget::Member(NodeId(3)), false);
+        assert_eq!(press("3", FocusKind::Page), Some(select.into()));
+        assert_eq!(press("0", FocusKind::Page), None);
         let crash = shortcut_message("c", FocusKind::Page, NodeId(5));
-        assert_eq!(
-            crash,
-            Some(PlayerMessage::ToggleFault(Command::Crash, NodeId(5)).into())
-        );
+        let expected = PlayerMessage::ToggleFault(Command::Crash, NodeId(5));
+        assert_eq!(crash, Some(expected.into()));
     }
 }

@@ -7,7 +7,8 @@ use crate::ui::tools::{Message, lesson, playground};
 use crate::view::playground::CLIENTS;
 use crate::words::Language;
 
-/// Returns the message for a button: one of the home page's top bar, or one that was pressed before the module had loaded.
+/// Maps a `data-press` value (`name` or `name:argument`) to its message. These buttons are in the home page's top bar,
+/// or were clicked before the Wasm module had loaded.
 pub fn button_message(name: &str) -> Option<Message> {
     use playground::Message::*;
     let (name, argument) = name.split_once(':').unwrap_or((name, ""));
@@ -33,9 +34,9 @@ pub fn button_message(name: &str) -> Option<Message> {
 }
 
 impl Page {
-    /// Handles the button with this name. `previewed_step` is the step of the lesson that was on the screen, from 0.
+    /// Handles a click on a prerendered button. `previewed_step` is the zero-based lesson step that was on screen.
     pub(crate) fn press_static_button(&mut self, name: &str, previewed_step: Option<usize>) {
-        // The lesson has opened at another step if another tab has changed the progress meanwhile.
+        // The lesson opens at a different step if another tab has changed the saved progress in the meantime.
         let open_step = self.tools.lesson.guide().map(|guide| guide.step_index());
         if let Some((previewed, open)) = previewed_step.zip(open_step)
             && previewed != open

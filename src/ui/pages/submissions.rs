@@ -1,4 +1,4 @@
-//! The page on which a teacher checks proofs. It has no run.
+//! The route on which a teacher grades homework submissions. It shows no simulation run.
 
 use super::{Page, Route, ViewPlacement, chunks};
 use crate::ui::layout::view_plain_topbar;

@@ -1,11 +1,11 @@
-//! The title of the browser's tab.
+//! The document title, shown in the browser tab.
 
 use super::Page;
 use crate::words::{key, tr};
 
 impl Page {
-    /// The title of what is open. It begins with what differs between tabs, since a tab shows only the first words. `None`
-    /// while a lesson is being loaded, and in the playground, which keeps the title of the site.
+    /// Returns the document title, with the most specific part first because tabs truncate it. Returns `None` while a
+    /// lesson is loading, and in the playground, which keeps the site's title.
     pub fn document_title(&self) -> Option<String> {
         if self.is_playground() {
             return None;
@@ -20,12 +20,9 @@ impl Page {
                 if total == 1 {
                     return Some(title.clone());
                 }
-                // The title of a question has its own mark at the end.
-                let comma = if title.ends_with(['?', '!', '.']) {
-                    ""
-                } else {
-                    ","
-                };
+                // No comma after a title that ends with punctuation, such as a question.
+                let has_punctuation = title.ends_with(['?', '!', '.']);
+                let comma = if has_punctuation { "" } else { "," };
                 let step = tr!("lesson.of", n = n, all = total);
                 return Some(format!("{title}{comma} {step}"));
             }

@@ -1,32 +1,31 @@
-//! What the parameters of the page's address ask for, beside the run or the lesson: `docs/embedding.md` lists them.
-//! Parameters that cannot be read are reported, and the others work.
+//! Parses the URL query parameters that configure the app, as listed in `docs/embedding.md`. An invalid parameter is
+//! reported without affecting the others.
 
 use crate::script::closest_match;
 use crate::sim::SimTime;
 use crate::ui::player::{Permission, Permissions, Speed, ViewId};
-use crate::words::{Language, key, tr, tr_with};
+use crate::words::{Language, tr};
 
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct UrlParameters {
-    /// The step of the lesson, from 0.
+    /// The zero-based lesson step to open.
     pub step: Option<usize>,
-    /// The moment that the playhead goes to.
     pub seek_to: Option<SimTime>,
     pub speed: Option<Speed>,
     pub autoplay: Option<bool>,
-    /// Whether the user has pressed a poster to load the app.
+    /// Whether the user loaded the app by clicking an embed's poster (its static placeholder).
     pub(crate) started_from_poster: bool,
-    /// Other settings with which the run is compared.
+    /// The encoded settings of a what-if run to compare with.
     pub what_if_code: Option<String>,
-    /// The parts that are shown beside the stage; `None` for the whole workbench.
+    /// The views to show beside the stage (cluster diagram) when embedded. `None` shows the full workbench.
     pub embedded_views: Option<Vec<ViewId>>,
     pub opens_scenarios: bool,
     pub permissions: Permissions,
-    /// Sentences about the parameters that could not be read, with valid examples.
+    /// One message per invalid parameter, each with an example of a valid value.
     pub errors: Vec<String>,
 }
 
-/// All known parameters. Some of them are read by other modules.
+/// All known parameter names, including those that other modules parse.
 const KNOWN_PARAMETERS: [&str; 18] = [
     "lesson",
     "step",
@@ -53,17 +52,19 @@ impl UrlParameters {
         let mut parameters = UrlParameters::default();
         for (name, value) in pairs {
             if let Err(expected) = parameters.parse_parameter(&name, value.trim()) {
-                let args: [(&str, &dyn std::fmt::Display); 3] =
-                    [("name", &name), ("value", &value), ("expected", &expected)];
-                parameters
-                    .errors
-                    .push(tr_with(key!("embed.mistake"), &args));
+                let error = tr!(
+                    "embed.mistake",
+                    name = name,
+                    value = value,
+                    expected = expected
+                );
+                parameters.errors.push(error);
             }
         }
         parameters
     }
 
-    /// Reads a parameter. The error has valid examples.
+    /// Parses one parameter. The error is an example of valid input.
     fn parse_parameter(&mut self, name: &str, value: &str) -> Result<(), String> {
         match name {
             "step" => {
@@ -97,9 +98,8 @@ impl UrlParameters {
                 return Err("theme=light, theme=dark".to_owned());
             }
             "lang" if Language::of_tag(value).is_none() => {
-                return Err(Language::ALL
-                    .map(|language| format!("lang={}", language.code()))
-                    .join(", "));
+                let examples = Language::ALL.map(|language| format!("lang={}", language.code()));
+                return Err(examples.join(", "));
             }
             known if KNOWN_PARAMETERS.contains(&known) || is_tracking_parameter(known) => {}
             other => {
@@ -111,7 +111,7 @@ impl UrlParameters {
     }
 }
 
-/// The note about a step, from 0, that a lesson with so many steps does not have.
+/// Returns the error message for a zero-based `step` beyond the end of a lesson with `steps` steps.
 pub fn invalid_step_error(step: usize, steps: usize) -> String {
     tr!(
         "embed.mistake",
@@ -121,28 +121,24 @@ pub fn invalid_step_error(step: usize, steps: usize) -> String {
     )
 }
 
-/// Whether a name looks like one that other sites add to links, to track visitors or to get past a cache: `utm_source`,
-/// `fbclid`, `v`.
+/// Returns whether `name` looks like a tracking or cache-busting parameter, such as `utm_source`, `fbclid` or `v`.
 fn is_tracking_parameter(name: &str) -> bool {
     name.len() == 1 || name.contains('_') || name.ends_with("id") || name == "ref"
 }
 
-/// Reads a list of names with commas or spaces between them. `play` and `stage` are always there.
+/// Parses a comma- or space-separated list of `known` names. Skips `play` and `stage`, which are always included.
 fn parse_list<T: Copy>(name: &str, value: &str, known: &[(&str, T)]) -> Result<Vec<T>, String> {
-    let words = value
-        .split([',', ' '])
-        .filter(|word| !["", "play", "stage"].contains(word));
+    let is_optional = |word: &&str| !["", "play", "stage"].contains(word);
+    let words = value.split([',', ' ']).filter(is_optional);
     let find = |word: &str| known.iter().find(|(name, _)| *name == word);
-    let found: Option<Vec<T>> = words
-        .map(|word| find(word).map(|(_, item)| *item))
-        .collect();
+    let found: Option<Vec<T>> = words.map(|word| Some(find(word)?.1)).collect();
     found.ok_or_else(|| {
         let names: Vec<&str> = known.iter().map(|(name, _)| *name).collect();
         format!("{name}={}", names.join(","))
     })
 }
 
-/// Reads a time in seconds: `1.5`. A parser for any floating-point number would add 10 kB to the program.
+/// Parses decimal seconds, such as `1.5`. It avoids the standard float parser, which would add 10 kB of Wasm.
 pub fn parse_seconds(text: &str) -> Option<SimTime> {
     const MAX_DIGITS: usize = 6;
     let (integer, fraction) = text.split_once('.').unwrap_or((text, "0"));
@@ -160,9 +156,8 @@ mod tests {
     use super::*;
 
     fn parse_query(query: &str) -> UrlParameters {
-        let pairs = query
-            .split('&')
-            .map(|pair| pair.split_once('=').unwrap_or((pair, "")));
+        let pairs = query.split('&');
+        let pairs = pairs.map(|pair| pair.split_once('=').unwrap_or((pair, "")));
         UrlParameters::parse(pairs.map(|(name, value)| (name.to_owned(), value.to_owned())))
     }
 
@@ -172,22 +167,14 @@ mod tests {
             "lesson=keys&step=3&at=1.25&speed=1/20&play=no&show=log,write&allow=crash,play&lang=pt-PT&theme=dark&poster&utm_source=x&fbclid=1&v=2",
         );
         assert_eq!(parameters.errors, [] as [String; 0]);
-        assert_eq!(
-            (parameters.step, parameters.seek_to),
-            (Some(2), Some(SimTime(1_250_000)))
-        );
-        assert_eq!(
-            (parameters.speed, parameters.autoplay),
-            (Some(Speed::from_step(5)), Some(false))
-        );
-        assert_eq!(
-            parameters.embedded_views,
-            Some(vec![ViewId::Log, ViewId::Write])
-        );
-        assert!(
-            parameters.permissions.permits(Permission::Crash)
-                && !parameters.permissions.permits(Permission::ControlPlayback)
-        );
+        assert_eq!(parameters.step, Some(2));
+        assert_eq!(parameters.seek_to, Some(SimTime(1_250_000)));
+        assert_eq!(parameters.speed, Some(Speed::from_step(5)));
+        assert_eq!(parameters.autoplay, Some(false));
+        let views = vec![ViewId::Log, ViewId::Write];
+        assert_eq!(parameters.embedded_views, Some(views));
+        assert!(parameters.permissions.permits(Permission::Crash));
+        assert!(!parameters.permissions.permits(Permission::ControlPlayback));
     }
 
     #[test]

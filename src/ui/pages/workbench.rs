@@ -1,4 +1,4 @@
-//! The workbench: everything at once.
+//! The workbench route: the full simulator, with the stage (cluster diagram), timeline and all tools.
 
 use super::{Page, Route, ViewPlacement, chunks};
 use crate::ui::components::{close_button, icon_button, on_click, tab_button};
@@ -19,9 +19,10 @@ pub struct WorkbenchRoute;
 impl WorkbenchRoute {
     pub(super) fn view(page: &Page) -> Html {
         let (player, layout, tools) = (&page.player, &page.layout, &page.tools);
+        let has_console = layout.dock == ViewId::Console;
         let classes = classes!(
             layout.log_open.then_some("has-log"),
-            if layout.dock == ViewId::Console {
+            if has_console {
                 "has-console"
             } else {
                 "has-form"
@@ -58,10 +59,10 @@ impl Route for WorkbenchRoute {
         "workbench"
     }
 
-    /// Classes for what is open. Style sheets could look for that themselves, with `:has`. But then the browser looks
-    /// through the page again whenever anything in it changes.
+    /// Returns classes that name the open panels. CSS could use `:has` instead, but the browser would then rematch the
+    /// page after every DOM change.
     fn css_classes(&self, page: &Page) -> Classes {
-        let layout = &page.layout;
+        let (layout, timeline) = (&page.layout, &page.tools.timeline.timeline);
         classes!(
             "workbench",
             match layout.active_phone_area() {
@@ -73,11 +74,7 @@ impl Route for WorkbenchRoute {
             },
             layout.sidebar_open.then_some("with-left"),
             (layout.sheet == Some(PageArea::Inspector)).then_some("with-member"),
-            page.tools
-                .timeline
-                .timeline
-                .has_marks
-                .then_some("under-load"),
+            timeline.has_marks.then_some("under-load"),
             (layout.stage == ViewId::Storyboard).then_some("with-strip"),
         )
     }
@@ -96,7 +93,7 @@ impl Route for WorkbenchRoute {
 }
 
 impl Page {
-    /// The ring, or messages over time, with the buttons that switch between them.
+    /// Renders the stage area: the cluster, sequence or side-by-side diagram with its view switch, or the storyboard.
     pub(super) fn view_stage_area(&self) -> Html {
         let shown = self.layout.stage;
         if shown == ViewId::Storyboard {
@@ -122,21 +119,19 @@ impl Page {
         }
     }
 
-    /// The timeline, with the stretch of the strip while that is open.
+    /// Renders the timeline, with handles for the storyboard's time range while the storyboard is open.
     fn view_timeline(&self) -> Html {
-        let (state, has_handles) = (
-            &self.tools.timeline,
-            self.layout.stage == ViewId::Storyboard,
-        );
+        let state = &self.tools.timeline;
+        let has_handles = self.layout.stage == ViewId::Storyboard;
         let handles = has_handles.then(|| {
             image_export::view_range_handles(&self.tools.image_export, state.timeline.window)
         });
         timeline::view_with_slots(state, &self.player, handles.unwrap_or_default())
     }
 
-    /// The name, what starts and shares runs, the vitals, language, theme and keys.
+    /// Renders the top bar: brand, panel toggles, *New cluster*, cluster vitals, sharing, language, theme and help.
     fn view_top_bar(&self) -> Html {
-        let (page, layout) = (self, &self.layout);
+        let layout = &self.layout;
         let toggle = |id: &'static str, view: ViewId, is_open: bool, name: &'static str| {
             html! {
                 <button type="button" class={classes!("btn", "part", id)} {id} aria-expanded={is_open.to_string()}
@@ -147,7 +142,7 @@ impl Page {
         html! {
             <header class="topbar">
                 <h1>{view_brand()}</h1>
-                if page.tools.lesson.is_active() { {view_lesson_switch(false)} }
+                if self.tools.lesson.is_active() { {view_lesson_switch(false)} }
                 <div class="parts" role="group" aria-label={tr!("top.parts")}>
                     {sidebar_button("open-left", "btn part open-left", layout.sidebar_open)}
                     {toggle("open-log", ViewId::Log, layout.log_open, tr!("play.sheet-log"))}
@@ -156,18 +151,18 @@ impl Page {
                 <div class="anchor">
                     <button type="button" class="btn" id="new-cluster" aria-expanded={settings_open.to_string()}
                         onclick={on_click(Navigation::Toggle(ViewId::Settings))}>{tr!("top.new-cluster")}</button>
-                    if settings_open { {settings::view(&page.tools.settings, &page.player)} }
+                    if settings_open { {settings::view(&self.tools.settings, &self.player)} }
                 </div>
-                {vitals::view(&page.player)}
+                {vitals::view(&self.player)}
                 {share::view_button(layout.is_open(ViewId::Share))}
                 {view_language_button()}
-                {view_theme_button(page.is_dark)}
+                {view_theme_button(self.is_dark)}
                 {icon_button("help", tr!("top.keys"), html! { "?" }, Navigation::Toggle(ViewId::Help))}
             </header>
         }
     }
 
-    /// Renders the sidebar. It stands beside the stage, or below it on an upright phone.
+    /// Renders the sidebar, which is beside the stage, or below it on a phone in portrait.
     fn view_sidebar(&self) -> Html {
         let open = self.layout.sidebar;
         let tabs = ViewId::in_area(PageArea::Sidebar);
@@ -188,20 +183,17 @@ impl Page {
         }
     }
 
-    /// The stage of this run beside that of the run it is compared with.
+    /// Renders the cluster diagrams of the current run and the what-if run side by side.
     fn view_compared_stages(&self) -> Html {
         let current = self.view_stage();
         let Some(other) = self.tools.what_if.variant_player() else {
             return current;
         };
-        what_if::view_side_by_side(
-            current,
-            stage::view(&stage::State::default(), other, false),
-            other,
-        )
+        let variant = stage::view(&stage::State::default(), other, false);
+        what_if::view_side_by_side(current, variant, other)
     }
 
-    /// Renders the form that writes and reads, or the console.
+    /// Renders the dock, which holds either the request form or the console.
     fn view_dock(&self) -> Html {
         let layout = &self.layout;
         let views = ViewId::in_area(PageArea::Dock);
@@ -222,16 +214,11 @@ impl Page {
         let (player, layout) = (&self.player, &self.layout);
         let body = inspector::view_page(&self.tools.inspector, layout.inspector, player);
         let is_sheet = layout.sheet == Some(PageArea::Inspector);
-        inspector::view(
-            layout.inspector,
-            body,
-            player,
-            is_sheet,
-            view_splitter(Splitter::Inspector),
-        )
+        let splitter = view_splitter(Splitter::Inspector);
+        inspector::view(layout.inspector, body, player, is_sheet, splitter)
     }
 
-    /// Renders the buttons that choose a panel, where there is little room.
+    /// Renders the buttons that switch between panels on small screens.
     fn view_sheet_buttons(&self) -> Html {
         let layout = &self.layout;
         let button = |class: &'static str, area: PageArea, text: &'static str| {
@@ -255,7 +242,7 @@ impl Page {
     }
 }
 
-/// A button that shows a view in its area. `shown`: whether the area shows it already.
+/// Renders a button that switches its page area to `view`. `shown` marks it as pressed.
 fn view_switch_button(view: ViewId, shown: bool, class: &'static str) -> Html {
     html! {
         <button type="button" {class} aria-pressed={shown.to_string()}
@@ -263,7 +250,7 @@ fn view_switch_button(view: ViewId, shown: bool, class: &'static str) -> Html {
     }
 }
 
-/// A button that opens the sidebar. There is one in the top bar, and one among those of the sheets.
+/// Renders a button that opens or closes the sidebar's scenario list.
 fn sidebar_button(id: &'static str, class: &'static str, open: bool) -> Html {
     let navigation = if open {
         Navigation::Close(ViewId::Scenarios)

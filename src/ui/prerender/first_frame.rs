@@ -9,11 +9,11 @@ use crate::ui::tools::stage;
 use crate::words::tr;
 use yew::prelude::*;
 
-/// The stages of a desktop and a phone. The style sheet shows one of them, scaled to the window.
+/// The CSS class and pixel size of the desktop and phone cluster diagrams. CSS shows one, scaled to the window.
 const STAGE_SIZES: [(&str, (f64, f64)); 2] =
     [("roomy", (993.0, 620.0)), ("compact", (390.0, 340.0))];
 
-/// Renders the first frame in the current language.
+/// Renders the playground's initial state as static HTML in the current language.
 pub(super) async fn render_first_frame() -> String {
     let mut page = Page::new_playground(false, false);
     page.player.error = Some((ViewId::Stage, tr!("playground.loading").to_owned()));
@@ -22,11 +22,9 @@ pub(super) async fn render_first_frame() -> String {
     for (class, size) in STAGE_SIZES {
         stages += &render_static_stage(&page.player, class, size).await;
     }
-    let html = render_to_string(
-        html! { <div class="page playground">{page.view_playground(raw_html(stages))}</div> },
-    )
-    .await;
-    // The Content Security Policy forbids style attributes, and ids would occur twice.
+    let playground = page.view_playground(raw_html(stages));
+    let html = render_to_string(html! { <div class="page playground">{playground}</div> }).await;
+    // The Content Security Policy forbids `style` attributes, and ids would be duplicated.
     let html = remove_attributes(&html, &["style", "id", "data-testid", "tabindex"]);
     disable_controls(&html).replace("role=\"alert\"", "role=\"status\"")
 }
@@ -38,19 +36,11 @@ async fn render_static_stage(player: &Player, class: &str, (width, height): (f64
         html! { <ContextProvider<FrozenAt> context={still}>{stage}</ContextProvider<FrozenAt>> },
     )
     .await;
-    let html = remove_between(
-        &remove_between(&html, "<title>", "</title>"),
-        "<defs>",
-        "</defs>",
-    );
+    let html = remove_between(&html, "<title>", "</title>");
+    let html = remove_between(&html, "<defs>", "</defs>");
+    let stage_attributes = format!("aria-hidden=\"true\" class=\"stage {class}\"");
+    let svg_start = format!("<svg viewBox=\"0 0 {width} {height}\" ");
     remove_attributes(&html, &["role", "tabindex", "aria-label", "aria-hidden"])
-        .replace(
-            "class=\"stage\"",
-            &format!("aria-hidden=\"true\" class=\"stage {class}\""),
-        )
-        .replacen(
-            "<svg ",
-            &format!("<svg viewBox=\"0 0 {width} {height}\" "),
-            1,
-        )
+        .replace("class=\"stage\"", &stage_attributes)
+        .replacen("<svg ", &svg_start, 1)
 }

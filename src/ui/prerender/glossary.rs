@@ -50,7 +50,7 @@ pub(super) fn glossary_page(content: &SiteContent) -> PageDraft {
     }
 }
 
-/// Renders an entry. Its anchor is the same in all languages.
+/// Renders a glossary entry. Its anchor comes from the English name, so it is the same in every language.
 fn view_entry(term: &Term, link: Option<Html>) -> Html {
     html! {
         <div id={slug(term.english_name)}>
@@ -71,7 +71,7 @@ fn lesson_link(introduction: &TermIntroduction, lessons: &[&LessonDocument]) -> 
     html! { <a href={format!("../?lesson={name}&step={step}&lang={code}")}>{text}</a> }
 }
 
-/// Returns the heading that a sort key is listed under.
+/// Returns the glossary heading for a sort key: its first letter, or `0-9`.
 fn index_letter(key: &str) -> String {
     match key.chars().next() {
         Some(letter) if !letter.is_ascii_digit() => letter.to_string(),

@@ -1,60 +1,44 @@
-//! Fills in `index.html`. The page has each text in every language, and a style sheet shows one of them.
+//! Fills in the `index.html` template. The result contains every text in all languages, and CSS shows only one.
 
 use super::content::{Group, LessonDocument, SiteContent};
 use super::first_frame::render_first_frame;
+use super::markup::raw_html;
 use super::{set_language, stage_placeholder};
 use crate::ui::components::render_to_string;
 use crate::words::{Key, Language, language, tr};
 use yew::prelude::*;
 
-/// Replaces the comments that name a part, and the elements with a `say` attribute.
+/// Replaces the template's `<!-- The … -->` placeholder comments, and translates its elements with a `say` attribute.
 pub(super) async fn fill_template(template: &str, content: &SiteContent) -> Result<String, String> {
     let mut frames = String::new();
     for language in Language::ALL {
         set_language(language);
-        frames += &format!(
-            "<div lang=\"{}\">{}</div>",
-            language.tag(),
-            render_first_frame().await
-        );
+        let frame = render_first_frame().await;
+        frames += &format!("<div lang=\"{}\">{frame}</div>", language.tag());
     }
     let tags = Language::ALL.map(Language::tag).join(" ");
     let mut page = fill_translations(template).await?;
+    let languages = html! { <meta name="languages" content={tags} /> };
     for (name, html) in [
-        (
-            "languages",
-            render_to_string(html! { <meta name="languages" content={tags} /> }).await,
-        ),
-        (
-            "next language",
-            render_to_string(language_switch_label()).await,
-        ),
-        ("first frame", frames),
-        (
-            "contents",
-            render_to_string(view_content_counts(content)).await,
-        ),
-        (
-            "first lesson",
-            render_to_string(first_lesson_link(content.first_lesson())).await,
-        ),
-        ("course", render_to_string(view_course(content)).await),
-        ("FAQ", render_to_string(view_faq(content)).await),
-        (
-            "posters",
-            render_to_string(stage_placeholder::draw_posters()).await,
-        ),
+        ("languages", languages),
+        ("next language", language_switch_label()),
+        ("first frame", raw_html(frames)),
+        ("contents", view_content_counts(content)),
+        ("first lesson", first_lesson_link(content.first_lesson())),
+        ("course", view_course(content)),
+        ("FAQ", view_faq(content)),
+        ("posters", stage_placeholder::draw_posters()),
     ] {
         let comment = format!("<!-- The {name} -->");
         if !page.contains(&comment) {
             return Err(format!("index.html needs the comment {comment}."));
         }
-        page = page.replace(&comment, &html);
+        page = page.replace(&comment, &render_to_string(html).await);
     }
     Ok(page)
 }
 
-/// Repeats each empty element with a `say` attribute for each language, with that text of the catalogue.
+/// Expands each empty element with `say="key"` into one copy per language, filled with that catalogue message.
 async fn fill_translations(template: &str) -> Result<String, String> {
     let (mut page, mut rest) = (String::new(), template);
     while let Some((before, after)) = rest.split_once(" say=\"") {
@@ -73,7 +57,7 @@ async fn fill_translations(template: &str) -> Result<String, String> {
     Ok(page + rest)
 }
 
-/// Renders a `<span>` for each language.
+/// Renders `content` once per language, each in a `<span>` with a `lang` attribute.
 fn per_language<T: Into<Html>>(content: impl Fn() -> T) -> Html {
     let spans = Language::ALL.map(|language| {
         set_language(language);
@@ -89,7 +73,7 @@ fn language_switch_label() -> Html {
     })
 }
 
-/// Returns the lessons and the puzzles.
+/// Splits the course into `(lessons, puzzles)`. The puzzles are its last group.
 fn split_puzzles(content: &SiteContent) -> (Vec<&LessonDocument>, Vec<&LessonDocument>) {
     let mut lessons: Vec<_> = content.lessons().collect();
     let count = content.course.last().map_or(0, |group| group.items.len());
@@ -109,7 +93,7 @@ fn view_content_counts(content: &SiteContent) -> Html {
     html! {
         <>
             {per_language(|| tr!("welcome.contents", lessons = lessons.len(), puzzles = puzzles.len()))}
-            // The single file has no FAQ pages, and leaves out everything with `data-page`.
+            // The single-file build has no FAQ pages, and omits every element with `data-page`.
             <i data-page="">{per_language(|| tr!("welcome.contents-faq", questions = content.questions().count()))}</i>
         </>
     }
@@ -141,13 +125,8 @@ fn view_groups<T>(
 
 fn view_course(content: &SiteContent) -> Html {
     let (lessons, _) = split_puzzles(content);
-    let sum = per_language(|| {
-        tr!(
-            "welcome.sum",
-            lessons = lessons.len(),
-            minutes = total_minutes(lessons.iter().copied())
-        )
-    });
+    let minutes = total_minutes(lessons.iter().copied());
+    let sum = per_language(|| tr!("welcome.sum", lessons = lessons.len(), minutes = minutes));
     let mut number = 0;
     let link = |lesson: &LessonDocument| {
         number += 1;

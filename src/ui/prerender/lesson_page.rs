@@ -1,4 +1,4 @@
-//! The static page of a lesson: its whole text, for readers without the app, for search engines and for link previews.
+//! The static page of a lesson: its full text, for readers without the app, search engines and link previews.
 
 use super::content::{LessonDocument, SiteContent};
 use super::faq::draw_plain_cluster;
@@ -7,7 +7,7 @@ use super::text::{view_backticked, view_blocks, view_inline, view_spans};
 use super::urls::{app_url, page_file_name};
 use crate::lessons::{Question, Step, morals, step_epilogues};
 use crate::ui::tools::lesson::view_key_terms;
-use crate::view::lesson as view;
+use crate::view::lesson::key_terms;
 use crate::words::{language, tr};
 use yew::prelude::*;
 
@@ -34,17 +34,14 @@ pub(super) async fn render_pages(content: &SiteContent) -> Vec<StaticPage> {
 fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocument>) -> Html {
     let lesson = document.lesson();
     let source = &document.translation().source;
-    let conclusions =
-        step_epilogues(source)
-            .into_iter()
-            .zip(morals(source))
-            .map(|(afterword, moral)| {
-                let moral = moral.map(
-                |moral| html! { <p>{view_spans(&moral.rule)}{" "}{view_spans(&moral.promise)}</p> },
-            );
-                (moral.is_some() || !afterword.blocks.is_empty())
-                    .then(|| html! { <>{view_blocks(&afterword)}{moral}</> })
-            });
+    let endings = step_epilogues(source).into_iter().zip(morals(source));
+    let conclusions = endings.map(|(epilogue, moral)| {
+        let moral = moral.map(|moral| {
+            html! { <p>{view_spans(&moral.rule)}{" "}{view_spans(&moral.promise)}</p> }
+        });
+        (moral.is_some() || !epilogue.blocks.is_empty())
+            .then(|| html! { <>{view_blocks(&epilogue)}{moral}</> })
+    });
     html! {
         <main class="page long" lang={document.fallback_lang_tag()}>
             <section class="intro">
@@ -58,7 +55,7 @@ fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocum
             </section>
             <article class="all">
                 {for lesson.steps.iter().zip(conclusions).map(|(step, conclusion)| view_step(step, conclusion))}
-                {view_key_terms(&view::key_terms(source), None)}
+                {view_key_terms(&key_terms(source), None)}
                 if let Some(next) = next {
                     <p class="next">
                         {tr!("lesson-page.next")}{" "}
@@ -70,14 +67,11 @@ fn view_main(document: &LessonDocument, group: String, next: Option<&LessonDocum
     }
 }
 
-/// Renders a step. The `conclusion` is the text that follows its question or task.
+/// Renders a lesson step. `conclusion` is the text that follows its quiz question or task.
 fn view_step(step: &Step, conclusion: Option<Html>) -> Html {
-    let goals = step
-        .task
-        .iter()
-        .flat_map(|task| &task.goals)
-        .filter(|goal| !goal.text.is_empty());
+    let goals = step.task.iter().flat_map(|task| &task.goals);
     let goals: Vec<Html> = goals
+        .filter(|goal| !goal.text.is_empty())
         .map(|goal| html! { <li>{view_spans(&goal.text)}</li> })
         .collect();
     html! {
@@ -94,7 +88,7 @@ fn view_step(step: &Step, conclusion: Option<Html>) -> Html {
     }
 }
 
-/// Renders a question with its choices. The right answer is collapsed.
+/// Renders a quiz question with its choices. The correct answer is in a collapsed `<details>`.
 fn view_quiz(question: &Question, conclusion: Option<Html>) -> Html {
     let right = question.choices.iter().filter(|choice| choice.is_right);
     html! {

@@ -1,14 +1,14 @@
-//! Operations on rendered HTML.
+//! String-level post-processing of rendered HTML: removing attributes, disabling controls and interning fragments.
 
 use serde::Serialize;
 use yew::prelude::*;
 
-/// Wraps text that is HTML already.
+/// Converts an HTML string to `Html` without escaping it.
 pub(super) fn raw_html(html: impl Into<AttrValue>) -> Html {
     Html::from_html_unchecked(html.into())
 }
 
-/// Removes everything from each `start` to the next `end`.
+/// Removes everything from each `start` through the next `end`, inclusive.
 pub(super) fn remove_between(html: &str, start: &str, end: &str) -> String {
     let mut parts = html.split(start);
     let first = parts.next().unwrap_or_default();
@@ -40,14 +40,14 @@ pub(super) fn remove_attributes(html: &str, names: &[&str]) -> String {
     })
 }
 
-/// Splits a tag around its first quoted value.
+/// Splits a tag into the text before, inside and after its first pair of double quotes.
 fn split_at_value(tag: &str) -> Option<(&str, &str, &str)> {
     let (before, rest) = tag.split_once('"')?;
     let (value, after) = rest.split_once('"')?;
     Some((before, value, after))
 }
 
-/// Disables the controls that cannot work before the app has loaded: all but the buttons with `data-press`.
+/// Disables the controls that can't work until the app has loaded, which is all except those with `data-press`.
 pub(super) fn disable_controls(html: &str) -> String {
     map_tags(html, |tag| {
         let is_field = ["<input ", "<select ", "<textarea "]
@@ -56,7 +56,7 @@ pub(super) fn disable_controls(html: &str) -> String {
         if tag.contains(" disabled") || tag.contains(" data-press=") {
             tag.to_owned()
         } else if is_field {
-            // A field may have lost its label with its id.
+            // Hide the field from screen readers, since removing its id may have detached its label.
             tag.replacen(' ', " disabled aria-hidden=\"true\" ", 1)
         } else {
             tag.replacen("<button ", "<button disabled ", 1)
@@ -64,12 +64,13 @@ pub(super) fn disable_controls(html: &str) -> String {
     })
 }
 
-/// Distinct pieces of HTML. Animations and previews refer to them by index, since little changes from one state to the next.
+/// A deduplicated list of HTML fragments. Animations and previews refer to fragments by index, since consecutive states
+/// share most of their markup.
 #[derive(Default, Serialize)]
 pub(super) struct HtmlInterner(Vec<String>);
 
 impl HtmlInterner {
-    /// Returns the index of a piece, which is added if it is new.
+    /// Returns the index of a fragment, adding it if it is new.
     pub fn intern(&mut self, html: &str) -> usize {
         let known = self.0.iter().position(|part| part == html);
         known.unwrap_or_else(|| {
@@ -78,7 +79,7 @@ impl HtmlInterner {
         })
     }
 
-    /// Cuts HTML into pieces, and returns their indexes.
+    /// Splits `html` after each `</div>` and `</g>`, and returns the indexes of the interned fragments.
     pub fn split_and_intern(&mut self, html: &str) -> Vec<usize> {
         let pieces = html
             .split_inclusive("</div>")

@@ -1,7 +1,8 @@
 //! Build-time rendering of everything that a browser shows without the Wasm module.
 //!
 //! `scripts/prerender.mjs` runs the compiled module under Node, passes it `index.html` and the files of `lessons/` and
-//! `questions/`, and writes the result into the site. With the feature `split`, this code is a chunk that is not published.
+//! `questions/`, and writes the result into the site. With the `split` feature, this code is a separate Wasm chunk that
+//! is not published.
 
 mod content;
 mod faq;
@@ -21,6 +22,7 @@ mod urls;
 use crate::ui::components::render_to_string;
 use crate::ui::pages::chunks;
 use crate::ui::player::Chunk;
+use crate::view::playground::TOUR_MEMBERS;
 use crate::words::Language;
 use content::{Files, SiteContent};
 use serde::{Deserialize, Serialize};
@@ -37,19 +39,19 @@ struct Input {
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Output {
-    /// The template, filled in.
+    /// The filled-in `index.html`.
     home: String,
     /// The SVG for the home page's link preview.
     home_picture: String,
     pages: Vec<StaticPage>,
-    /// The contents of `previews/`, by their paths in the site.
+    /// The contents of the files in `previews/`, keyed by site path.
     previews: Files,
 }
 
-/// Renders the static parts of the site. The input and the result are JSON: `scripts/prerender.mjs` has their types.
+/// Renders the static parts of the site. The input and the result are JSON, typed in `scripts/prerender.mjs`.
 ///
 /// # Errors
-/// A message that names the file to change.
+/// Returns a message that names the invalid source file.
 pub async fn prerender(input: String) -> Result<String, String> {
     let rendering = chunk_entry_point(input);
     #[cfg(feature = "split")]
@@ -57,7 +59,8 @@ pub async fn prerender(input: String) -> Result<String, String> {
     rendering.await
 }
 
-/// The entry point of the chunk. With the feature `split`, it becomes an `async fn` that loads the chunk first.
+/// The entry point of the prerenderer's Wasm chunk. The `split` feature turns it into an `async fn` that loads the
+/// chunk first.
 #[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(prerender))]
 fn chunk_entry_point(input: String) -> Pin<Box<dyn Future<Output = Result<String, String>>>> {
     chunks::link_lesson_chunk();
@@ -68,13 +71,11 @@ fn chunk_entry_point(input: String) -> Pin<Box<dyn Future<Output = Result<String
 }
 
 async fn render_site(Input { template, files }: Input) -> Result<Output, String> {
-    for chunk in [Chunk::Playground, Chunk::Translations]
-        .iter()
-        .chain(Chunk::FOR_INCIDENT)
-    {
+    let needed = [Chunk::Playground, Chunk::Translations];
+    for chunk in needed.iter().chain(Chunk::FOR_INCIDENT) {
         chunk.load().await;
     }
-    // A story is the same in all languages.
+    // FAQ animations are generated once, in English, and shared by all languages.
     set_language(Language::English);
     let content = SiteContent::read(&files)?;
     let mut pages = Vec::new();
@@ -86,16 +87,13 @@ async fn render_site(Input { template, files }: Input) -> Result<Output, String>
     }
     Ok(Output {
         home: home::fill_template(&template, &content).await?,
-        home_picture: render_to_string(faq::draw_plain_cluster(
-            crate::view::playground::TOUR_MEMBERS,
-        ))
-        .await,
+        home_picture: render_to_string(faq::draw_plain_cluster(TOUR_MEMBERS)).await,
         pages,
         previews: preview::render_previews(&content).await?,
     })
 }
 
-/// Sets the language of the following renders.
+/// Sets the language for subsequent rendering.
 fn set_language(language: Language) {
     chunks::translations::set_language(language);
 }

@@ -1,5 +1,5 @@
-//! Previews: the app's own markup for each step of a lesson, and for the pages without a lesson. `start/preview.js` shows one
-//! until the Wasm module has loaded.
+//! Static previews: the app's own markup for each lesson step, and for the workbench, submissions and incident routes.
+//! `start/preview.js` shows one until the Wasm module has loaded.
 
 use super::content::{Files, LessonDocument, SiteContent};
 use super::markup::{HtmlInterner, disable_controls, map_tags, remove_attributes};
@@ -14,7 +14,7 @@ use crate::words::{Language, language, tr};
 use serde_json::{Value, json};
 use yew::html;
 
-/// Returns the files of `previews/`, by their paths in the site.
+/// Renders the JSON files of `previews/`, keyed by site path.
 pub(super) async fn render_previews(content: &SiteContent) -> Result<Files, String> {
     let course = Shared::new(lesson_list(content));
     let mut files = Files::new();
@@ -29,16 +29,13 @@ pub(super) async fn render_previews(content: &SiteContent) -> Result<Files, Stri
             let preview = lesson_preview(name, document, course.clone(), &mut files).await?;
             files.insert(path(&document.folder), preview.to_string());
         }
-        for kind in [
-            &WorkbenchRoute as &dyn Route,
-            &SubmissionsRoute,
-            &IncidentRoute,
-        ] {
+        let routes: [&dyn Route; 3] = [&WorkbenchRoute, &SubmissionsRoute, &IncidentRoute];
+        for route in routes {
             let mut page = Page::default_workbench();
-            page.set_route(kind);
+            page.set_route(route);
             let mut parts = HtmlInterner::default();
             let preview = json!({ "steps": [render_snapshot(&page, &mut parts, &mut files).await], "parts": parts });
-            files.insert(path(kind.name()), preview.to_string());
+            files.insert(path(route.name()), preview.to_string());
         }
     }
     Ok(files)
@@ -59,7 +56,7 @@ fn lesson_list(content: &SiteContent) -> Vec<ListedLesson> {
     lessons.collect()
 }
 
-/// Opens a lesson as the app does for `?lesson=NAME&step=N`, and takes a snapshot of each step and of the end.
+/// Opens a lesson as `?lesson=NAME&step=N` would, and renders a snapshot of each step and of the end screen.
 async fn lesson_preview(
     name: &str,
     document: &LessonDocument,
@@ -69,18 +66,15 @@ async fn lesson_preview(
     let translation = document.translation();
     let mut page = Page::default_workbench();
     page.tools.lesson.course = course;
-    // `start/preview.js` removes the note about marked answers unless the URL asks for it.
+    // `start/preview.js` removes the notice about graded answers unless the URL enables grading.
     page.tools.lesson.is_lms_graded = true;
     page.set_route(&LessonRoute);
     page.update(lesson::Message::Open(name.to_owned()).into());
     let requested = format!("{}/{}.md", document.folder, language().code());
     page.update(lesson::Message::Loaded(requested, Ok(translation.source.clone())).into());
+    let source = format!("{}/{}", document.folder, translation.language.code());
     if let Some(error) = page.tools.lesson.error() {
-        return Err(format!(
-            "{}/{}.md does not play: {error}",
-            document.folder,
-            translation.language.code()
-        ));
+        return Err(format!("{source}.md does not play: {error}"));
     }
     let mut parts = HtmlInterner::default();
     let legend = page.tools.lesson.symbols.clone();
@@ -90,17 +84,15 @@ async fn lesson_preview(
         page.update(lesson::Message::GoToStep(step).into());
         steps.push(render_snapshot(&page, &mut parts, files).await);
     }
-    Ok(
-        json!({ "source": format!("{}/{}", document.folder, translation.language.code()), "steps": steps, "parts": parts }),
-    )
+    Ok(json!({ "source": source, "steps": steps, "parts": parts }))
 }
 
-/// Renders a page, and adds the layout table of its ring to `files`. The stage has no size yet, so a placeholder stands in for it.
+/// Renders one preview of `page`, and adds its ring layout table to `files`. The stage (cluster diagram) has no size at
+/// build time, so a placeholder replaces it.
 async fn render_snapshot(page: &Page, parts: &mut HtmlInterner, files: &mut Files) -> Value {
-    let html = render_to_string(page.view())
-        .await
-        .replace(&base_url(), "./");
-    // Ids would occur twice while the app takes over. The Content Security Policy allows styles only through the DOM.
+    let html = render_to_string(page.view()).await;
+    let html = html.replace(&base_url(), "./");
+    // Ids would be duplicated while the app takes over, so remove them and the attributes that refer to them.
     let html = remove_attributes(
         &html,
         &[
@@ -112,15 +104,11 @@ async fn render_snapshot(page: &Page, parts: &mut HtmlInterner, files: &mut File
             "for",
         ],
     );
+    // The Content Security Policy allows inline styles only if they are set through the DOM.
     let html = map_tags(&html, |tag| tag.replace(" style=\"", " data-style=\""));
     let mut snapshot = json!({ "title": page.document_title(), "html": parts.split_and_intern(&disable_controls(&html)) });
-    let members: Vec<_> = page
-        .player
-        .frame
-        .members
-        .iter()
-        .map(|member| (**member).clone())
-        .collect();
+    let members = page.player.frame.members.iter();
+    let members: Vec<_> = members.map(|member| (**member).clone()).collect();
     if page.player.kubernetes.is_some() || members.len() > stage_placeholder::MAX_MEMBERS {
         let note = html! { <p class="stage-loading">{tr!("playground.loading")}</p> };
         snapshot["placeholder"] = parts.split_and_intern(&render_to_string(note).await).into();

@@ -1,4 +1,4 @@
-//! A placeholder for the stage: the members on their ring, in a box of any size. Posters and previews show it.
+//! A static placeholder for the stage (cluster diagram) that scales to any size, for embed posters and previews.
 
 use crate::raft::NodeId;
 use crate::ui::tools::stage::{PageKind, layout_members, zoom_factor};
@@ -7,18 +7,17 @@ use crate::view::stage::geometry::{Point, format_coord, ring_angle};
 use serde_json::json;
 use yew::prelude::*;
 
-/// The size of the largest cluster whose members are at the same angles on every stage.
+/// The largest cluster whose members are at the same angles regardless of the stage's size.
 pub(super) const MAX_MEMBERS: usize = 9;
 
-/// Draws the members on an ellipse that fills the `<svg>`. `roles` has the role of each, as in the URL parameter `poster`.
+/// Draws the members on an ellipse that fills the `<svg>`. `roles` has one letter per member, as in the `poster` URL
+/// parameter.
 pub(super) fn draw_placeholder(roles: &str) -> Html {
     let count = roles.len();
-    // In percent of the box.
+    // Coordinates are percentages of the `<svg>`'s size.
     let point = |i| {
-        Point::new(50.0, 50.0).towards(
-            Point::at_angle(ring_angle(i, count)).moved(50.0, 50.0),
-            50.0,
-        )
+        let direction = Point::at_angle(ring_angle(i, count));
+        Point::new(50.0, 50.0).towards(direction.moved(50.0, 50.0), 50.0)
     };
     let pairs = (0..count).flat_map(|i| (0..i).map(move |j| [point(i), point(j)]));
     let members = roles.chars().enumerate().map(|(i, letter)| html! {
@@ -39,7 +38,8 @@ pub(super) fn draw_placeholder(roles: &str) -> Html {
     }
 }
 
-/// Draws a poster for each cluster size, with one leader. `start/poster.js` sets other roles if the URL asks for them.
+/// Draws an embed poster (click-to-load placeholder) for each cluster size, with one leader. `start/poster.js` changes
+/// the roles if the URL specifies them.
 pub(super) fn draw_posters() -> Html {
     let posters = (1..=MAX_MEMBERS).map(|count| {
         let roles: String = (0..count)
@@ -55,17 +55,16 @@ pub(super) fn draw_posters() -> Html {
     posters.collect()
 }
 
-/// Samples the stage's layout over the sizes that it can have, as JSON. A stage's size is known only in the browser, where
-/// `start/preview.js` interpolates between the samples.
+/// Samples the ring layout of the stage (cluster diagram) over a grid of sizes, as JSON. The actual size is known only
+/// in the browser, where `start/preview.js` interpolates between the samples.
 ///
-/// `rings[i][j]` is for `widths[i]` and `heights[j]`: the center's y, the two semi-axes and a member's radius, in pixels.
+/// `rings[i][j]` holds the centre's y, the two semi-axes and the member radius in pixels for `widths[i]` ×
+/// `heights[j]`.
 pub(super) fn layout_samples_json(members: usize, in_lesson: bool) -> String {
-    // On small stages, the layout changes in steps. On large ones, it is nearly linear.
+    // Sample small sizes densely, because the layout changes in steps there. At large sizes it is nearly linear.
     let sizes = |min: u32| {
-        (min..600)
-            .step_by(8)
-            .chain((0..20).map(|i| 600 + 20 * i + 4 * i * i))
-            .collect::<Vec<u32>>()
+        let large = (0..20).map(|i| 600 + 20 * i + 4 * i * i);
+        (min..600).step_by(8).chain(large).collect::<Vec<u32>>()
     };
     let ids: Vec<NodeId> = (1..=members as u64).map(NodeId).collect();
     let page = if in_lesson {
@@ -82,10 +81,8 @@ pub(super) fn layout_samples_json(members: usize, in_lesson: bool) -> String {
     };
     let (widths, heights) = (sizes(200), sizes(120));
     let rings = widths.iter().map(|width| {
-        heights
-            .iter()
-            .map(|height| ring(*width, *height))
-            .collect::<Vec<_>>()
+        let row = heights.iter().map(|height| ring(*width, *height));
+        row.collect::<Vec<_>>()
     });
     json!({ "widths": widths, "heights": heights, "rings": rings.collect::<Vec<_>>() }).to_string()
 }

@@ -1,4 +1,4 @@
-//! The common parts of the pages that need no Wasm module. `scripts/site/` adds the `<head>`.
+//! The shared structure of the static pages (FAQ, lessons, glossary). `scripts/site/` adds the `<head>`.
 
 use super::text::split_first_sentence;
 use super::urls::page_file_name;
@@ -9,11 +9,12 @@ use crate::words::{Language, language, tr};
 use serde::Serialize;
 use yew::prelude::*;
 
-/// A page before rendering, in the current language.
+/// The content of a static page in the current language, before it is rendered to strings.
 pub(super) struct PageDraft {
-    /// `question`, `still-question`, `list`, `lesson` or `glossary`. It selects the style sheets and the script.
+    /// The page type, which selects the style sheets and script: `question`, `still-question`, `list`, `lesson` or
+    /// `glossary`.
     pub kind: &'static str,
-    /// The page's folder in the site: `questions/ports`.
+    /// The page's folder in the site, such as `questions/ports`.
     pub folder: String,
     pub title: String,
     pub description: String,
@@ -27,9 +28,9 @@ pub(super) struct StaticPage {
     pub kind: &'static str,
     /// The page's URL, relative to the site's root.
     pub path: String,
-    /// The language tag.
+    /// The BCP 47 language tag.
     pub language: &'static str,
-    /// The page's `path` in each language, after the language's tag.
+    /// The language tag and `path` of each translation of the page.
     pub translations: Vec<(&'static str, String)>,
     pub title: String,
     pub description: String,

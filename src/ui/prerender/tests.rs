@@ -1,3 +1,5 @@
+//! Tests of the prerendered home page, lesson pages, previews, FAQ and glossary.
+
 use super::*;
 use futures::executor::block_on;
 use scraper::{Html, Selector};
@@ -9,7 +11,7 @@ const LESSON_SOURCE: &str = "---\ntitle: <b>Who</b> & why\nminutes: 2\nlearn: On
     ## Guess\n```ask\nWhat happens?\n- Nothing. | No.\n+ An election. | Yes.\n```\n```quorum\ncrash leader\nwait 3s\n```\n";
 const QUESTION_NAME: &str = "two-leaders";
 
-/// A site with one lesson in English only, and one question in all languages.
+/// Returns the sources of a site with one English-only lesson and one fully translated FAQ question.
 fn site_files(config: Value) -> Files {
     let mut files = Files::new();
     for name in ["en.md", "pt.md"] {
@@ -37,15 +39,11 @@ fn default_site() -> Output {
 }
 
 fn page_body<'a>(site: &'a Output, path: &str) -> &'a str {
-    &site
-        .pages
-        .iter()
-        .find(|page| page.path == path)
-        .unwrap()
-        .body
+    let page = site.pages.iter().find(|page| page.path == path);
+    &page.unwrap().body
 }
 
-/// Returns an attribute of each matching element, or its text for an empty name.
+/// Returns `attribute` of each element that matches `selector`, or the element's text if `attribute` is empty.
 fn select(html: &str, selector: &str, attribute: &str) -> Vec<String> {
     let value = |element: scraper::ElementRef| match attribute {
         "" => element.text().collect(),
@@ -61,16 +59,14 @@ fn preview_json(site: &Output, name: &str) -> Value {
     serde_json::from_str(&site.previews[&format!("previews/{name}.json")]).unwrap()
 }
 
-/// Concatenates the `parts` of a preview or an animation that have these indexes.
+/// Concatenates the interned HTML fragments (`parts`) of a preview or animation at the given indexes.
 fn join_parts(file: &Value, indexes: &Value) -> String {
-    let indexes = indexes
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|i| i.as_u64().unwrap() as usize);
-    indexes
-        .map(|i| file["parts"][i].as_str().unwrap())
-        .collect()
+    let part = |i: &Value| {
+        file["parts"][i.as_u64().unwrap() as usize]
+            .as_str()
+            .unwrap()
+    };
+    indexes.as_array().unwrap().iter().map(part).collect()
 }
 
 #[test]
@@ -93,14 +89,8 @@ fn home_page_has_texts_course_and_first_frame_in_each_language() {
         2 * (2 * 5 + 5 + 1),
         "two stages, the log and the list"
     );
-    assert_eq!(
-        select(
-            &home,
-            "#first-frame [style], #first-frame [id], #first-frame button:not([data-press]):not([disabled])",
-            ""
-        ),
-        [""; 0]
-    );
+    let forbidden = "#first-frame [style], #first-frame [id], #first-frame button:not([data-press]):not([disabled])";
+    assert_eq!(select(&home, forbidden, ""), [""; 0]);
     assert!(select(&home, "[say]", "").is_empty() && !home.contains("<!-- The course"));
 }
 
@@ -148,19 +138,10 @@ fn preview_has_each_step_and_the_end_with_only_usable_buttons_enabled() {
     for name in select(html(1), "button:not([disabled])", "data-press") {
         assert!(crate::ui::pages::button_message(&name).is_some(), "{name}");
     }
-    assert_eq!(
-        select(
-            &join_parts(&preview, &preview["steps"][0]["placeholder"]),
-            ".L, .f",
-            ""
-        )
-        .len(),
-        3
-    );
-    assert!(
-        site.previews
-            .contains_key(preview["steps"][0]["layout"].as_str().unwrap())
-    );
+    let placeholder = join_parts(&preview, &preview["steps"][0]["placeholder"]);
+    assert_eq!(select(&placeholder, ".L, .f", "").len(), 3);
+    let layout = preview["steps"][0]["layout"].as_str().unwrap();
+    assert!(site.previews.contains_key(layout));
 }
 
 #[test]
@@ -186,13 +167,8 @@ fn faq_page_shows_the_end_state_of_its_initial_scene() {
         .iter()
         .rfind(|keyframe| keyframe["picture"].is_array())
         .unwrap();
-    assert!(
-        page.contains(&format!(
-            "<g>{}</g>",
-            join_parts(&animation, &last["picture"])
-        )),
-        "the last keyframe is that picture"
-    );
+    let diagram = format!("<g>{}</g>", join_parts(&animation, &last["picture"]));
+    assert!(page.contains(&diagram), "the page shows the last keyframe");
     let lost = keyframes
         .iter()
         .filter(|keyframe| keyframe["message"]["loss"].is_u64());
@@ -212,6 +188,13 @@ fn invalid_content_is_reported_with_the_file_to_change() {
         files
     };
     let question = "questions/two-leaders/en.md";
+    let mismatched = LESSON_SOURCE
+        .replace("## Read\n", "")
+        .replace(
+            "The [leader]",
+            "## A\nText.\n```quorum\nwait 1s\n```\n## B\n[x]",
+        )
+        .replace("crash leader\nwait 3s", "");
     for (files, expected) in [
         (
             with_file("questions/questions.json", "[{]"),
@@ -241,29 +224,7 @@ fn invalid_content_is_reported_with_the_file_to_change() {
             "en.md:12: on an FAQ page, steps without a script must come last",
         ),
         (
-            with_file(
-                "questions/two-leaders/pt.md",
-                &LESSON_SOURCE
-                    .replace(
-                        "## Read
-", "",
-                    )
-                    .replace(
-                        "The [leader]",
-                        "## A
-Text.
-```quorum
-wait 1s
-```
-## B
-[x]",
-                    )
-                    .replace(
-                        "crash leader
-wait 3s",
-                        "",
-                    ),
-            ),
+            with_file("questions/two-leaders/pt.md", &mismatched),
             "two-leaders/pt.md:",
         ),
         (

@@ -1,4 +1,4 @@
-//! Lesson text for the static pages. Unlike in the app, links lead to other static pages, and nothing can be selected.
+//! Renders lesson text for the static pages, where links lead to other static pages and nothing selects a member.
 
 use super::urls::page_file_name;
 use crate::lessons::{Block, Link, StyledSpan, Text};
@@ -29,7 +29,7 @@ pub(super) fn view_blocks(text: &Text) -> Html {
     blocks.collect()
 }
 
-/// Renders all text on one line, without paragraphs.
+/// Renders `text` as inline content, joining its blocks with spaces.
 pub(super) fn view_inline(text: &Text) -> Html {
     let blocks = text.blocks.iter().enumerate().map(|(i, block)| {
         let block = Text {
@@ -42,7 +42,7 @@ pub(super) fn view_inline(text: &Text) -> Html {
 }
 
 pub(super) fn view_spans(line: &[StyledSpan]) -> Html {
-    // The bold words that start a list item may contain code, and are one element all the same.
+    // Group by boldness first, so that a bold phrase containing code is a single `<strong>`.
     let runs = line.chunk_by(|a, b| a.strong == b.strong).map(|run| {
         let html = run
             .chunk_by(|a, b| a.link == b.link)
@@ -57,7 +57,7 @@ pub(super) fn view_spans(line: &[StyledSpan]) -> Html {
     runs.collect()
 }
 
-/// Renders spans that have the same link, or none.
+/// Renders a run of spans that share the same link, or have none.
 fn view_linked_spans(run: &[StyledSpan]) -> Html {
     let html = run.iter().map(|span| {
         let text = if span.code {
@@ -96,10 +96,8 @@ pub(super) fn nowrap_cli_options(text: &str) -> Html {
     let words = text
         .split_inclusive(|letter| !is_in_word(letter))
         .map(|word| {
-            let (name, rest) = word.split_at(
-                word.trim_end_matches(|end| !is_in_word(end) && end != '=')
-                    .len(),
-            );
+            let name = word.trim_end_matches(|end| !is_in_word(end) && end != '=');
+            let rest = &word[name.len()..];
             if name.starts_with('-') && name.contains(char::is_alphanumeric) {
                 html! { <><span class="option">{name.to_owned()}</span>{rest.to_owned()}</> }
             } else {
@@ -118,7 +116,7 @@ pub(super) fn split_first_sentence(text: &str) -> (&str, &str) {
     (first, rest.trim_start())
 }
 
-/// Renders a text of the catalogue whose placeholders are filled with markup.
+/// Renders a catalogue message, replacing its placeholders with the `Html` in `values`.
 pub(super) fn interpolate(key: Key, values: &[(&str, Html)]) -> Html {
     let pieces = template_parts(key).map(|piece| match piece {
         TemplatePart::Words(text) => html! { {text} },

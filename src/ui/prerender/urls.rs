@@ -2,7 +2,7 @@
 
 use crate::words::{Language, language};
 
-/// Returns the last segment of a page's URL. It is empty in English, where the page is its folder's index.
+/// Returns the file name of a static page in `language`. It is empty for English, which is the directory index.
 pub(super) fn page_file_name(language: Language) -> String {
     match language {
         Language::English => String::new(),
@@ -10,7 +10,7 @@ pub(super) fn page_file_name(language: Language) -> String {
     }
 }
 
-/// Returns the URL of the app with a query, in the current language, relative to the page of a lesson or a question.
+/// Returns the app's URL with `query` and the current language, relative to a static lesson or FAQ page.
 pub(super) fn app_url(query: &str) -> String {
     format!("../../?{query}&lang={}", language().code())
 }

@@ -1,37 +1,37 @@
+//! Translates pointer, wheel, keyboard and resize events on a chart or timeline into [`Gesture`]s.
+
 use crate::ui::browser::{Listener, SizeObserver};
 use crate::view::stage::geometry::Point;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// What a person does to a chart with a pointer, the wheel, a key or a button.
+/// User input to a chart or timeline. Pointer variants carry the DOM `pointerId` and the position within the element.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum Gesture {
-    /// The chart has this width and height now.
+    /// The element's new width and height, in pixels.
     Resize(f64, f64),
     PointerDown(i32, Point),
     PointerMove(i32, Point),
-    /// A pointer went up: without having moved, it was a click.
+    /// A pointer was released. This counts as a click if it has not been dragged.
     PointerUp(i32, Point),
-    /// The browser has cancelled a pointer.
     PointerCancel(i32),
-    /// No pointer is over the chart any more.
     PointerLeave,
-    /// The wheel was turned: where, and how far horizontally and vertically.
+    /// The pointer position, and the horizontal and vertical scroll distance in pixels.
     Wheel(Point, f64, f64),
-    /// Show less or more time, in thousandths of what is shown.
+    /// Scales the visible time span by this many thousandths: less than 1000 zooms in.
     Zoom(u64),
-    /// Go left or right by this share of the width, in thousandths.
+    /// Pans by this many thousandths of the chart's width; negative is left.
     Pan(i32),
-    /// Keep the playhead in sight.
+    /// Keeps the playhead visible from now on.
     FollowPlayhead,
-    /// Show all that there is, as far as it can be told apart.
+    /// Zooms out to show everything, up to the limit at which items are still distinguishable.
     ZoomToFit,
-    /// Choose the message after the one that is selected, or the one before.
+    /// Selects the chart's next item (`true`) or previous item (`false`).
     MoveSelection(bool),
-    /// Go to the moment of what is chosen.
+    /// Moves the playhead to the time of the selected item.
     SeekToSelected,
-    /// Save the picture as a file.
+    /// Downloads the chart as an SVG file.
     SaveSvg,
 }
 
@@ -44,16 +44,15 @@ const EVENT_TYPES: [&str; 6] = [
     "wheel",
 ];
 
-/// Reports the gestures over the element that has this reference, and its size.
+/// Emits the gestures and size changes of the element that the returned `NodeRef` is attached to.
 ///
-/// It listens to the element directly, without Yew: the wheel must not scroll the page, and a drag has to stay with the
-/// chart wherever the pointer goes.
+/// The listeners bypass Yew, because the wheel must not scroll the page and a drag must capture the pointer.
 #[hook]
 pub fn use_gestures(on_gesture: &Callback<Gesture>) -> NodeRef {
     let (node, on_gesture) = (use_node_ref(), on_gesture.clone());
     let plot = node.clone();
     use_effect_with((), move |()| {
-        let listening = plot.cast::<Element>().map(|plot| {
+        let listeners = plot.cast::<Element>().map(|plot| {
             let listeners = EVENT_TYPES.map(|kind| {
                 let (element, on_gesture) = (plot.clone(), on_gesture.clone());
                 Listener::new(&plot, kind, move |event: PointerEvent| {
@@ -65,7 +64,7 @@ pub fn use_gestures(on_gesture: &Callback<Gesture>) -> NodeRef {
             let resized = move |width, height| on_gesture.emit(Gesture::Resize(width, height));
             (listeners, SizeObserver::new(plot, resized))
         });
-        move || drop(listening)
+        move || drop(listeners)
     });
     node
 }
@@ -79,7 +78,7 @@ fn from_pointer_event(kind: &str, event: &PointerEvent, plot: &Element) -> Optio
     let id = event.pointer_id();
     Some(match kind {
         "pointerdown" if event.button() == 0 => {
-            // A pointer that is gone already cannot be captured.
+            // Capturing fails if the pointer has already been released.
             let _ = plot.set_pointer_capture(id);
             Gesture::PointerDown(id, at)
         }
@@ -103,7 +102,7 @@ fn from_pointer_event(kind: &str, event: &PointerEvent, plot: &Element) -> Optio
     })
 }
 
-/// What a key does while the chart has the focus.
+/// Maps a key press on the focused chart to a gesture. Returns `None` for unbound keys and with Ctrl, Alt or Meta.
 pub fn from_key_event(event: &KeyboardEvent) -> Option<Gesture> {
     if event.ctrl_key() || event.alt_key() || event.meta_key() {
         return None;

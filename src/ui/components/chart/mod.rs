@@ -1,4 +1,4 @@
-//! A chart over time with lanes, which a person zooms and moves: messages, and the operations of clients.
+//! A zoomable, pannable swimlane chart over time, used for the message sequence diagram and the client history.
 
 mod gesture;
 mod svg;
@@ -20,49 +20,44 @@ use svg::ChartSvgProps;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A pointer that moved further than this, in pixels, is not a click any more.
+/// The distance that a pressed pointer must move to count as a drag instead of a click.
 const DRAG_THRESHOLD_PX: f64 = 4.0;
-/// A pointer this close to something, in pixels, points at it.
+/// The maximum distance between the pointer and an item for hovering or clicking it.
 pub const HIT_RADIUS_PX: f64 = 10.0;
 
-/// How the picture moves with the playhead.
+/// The parameters for animating a chart between renders as the playhead advances.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct ChartScroll {
-    /// The playhead when the picture was made.
+    /// The playhead time at which the diagram was laid out.
     pub rendered_at: SimTime,
-    /// Pixels per microsecond.
     pub px_per_us: f64,
-    /// Whether the playhead stays visible.
+    /// Whether the chart pans automatically to keep the playhead visible.
     pub follows_playhead: bool,
-    /// Whether the picture moves to the left while the playhead stands still. Otherwise the playhead moves.
+    /// Whether the content scrolls left under a fixed playhead. Otherwise the playhead moves over fixed content.
     pub is_scrolling: bool,
 }
 
 impl ChartScroll {
-    /// The pace of a picture that was made when the playhead was at `rendered_at`.
-    pub fn new(pane: &ChartViewport, rendered_at: SimTime) -> ChartScroll {
+    pub fn new(viewport: &ChartViewport, rendered_at: SimTime) -> ChartScroll {
         ChartScroll {
             rendered_at,
-            px_per_us: pane.plot().scale(),
-            follows_playhead: pane.follows_playhead,
-            // At the beginning of a run the playhead moves, and the picture stays.
-            is_scrolling: pane.follows_playhead && pane.window.from > 0,
+            px_per_us: viewport.plot().scale(),
+            follows_playhead: viewport.follows_playhead,
+            // Until the first window of a run is full, the playhead moves instead of the content.
+            is_scrolling: viewport.follows_playhead && viewport.window.from > 0,
         }
     }
 }
 
-/// The classes, ids and texts of a chart.
+/// The CSS class, element ids and labels of one kind of chart.
 #[derive(PartialEq, Debug)]
 pub struct ChartConfig {
-    /// The class of the chart's element.
     pub class: &'static str,
-    /// The `data-testid`.
     pub test_id: &'static str,
-    /// The prefix of the buttons' ids.
+    /// The prefix of the ids of the chart's buttons and SVG clip path.
     pub id_prefix: &'static str,
-    /// The accessible name.
     pub aria_label: Key,
-    /// The text that says how much is left out.
+    /// The message that reports how many items (`{n}`) are not drawn.
     pub omitted_text: Key,
     pub can_export: bool,
 }
@@ -73,14 +68,14 @@ pub struct ChartProps {
     /// `None` until the size of the chart is known.
     pub diagram: Option<Shared<Diagram>>,
     pub pane: ChartViewport,
-    /// The playhead when the picture was made.
+    /// The playhead time at which `diagram` was laid out.
     pub rendered_at: SimTime,
-    /// The selected thing, which is told to a screen reader.
+    /// The selected item, whose description is announced to screen readers.
     pub selected: Option<Selectable>,
-    /// Whether there is more than what is visible, so that a button can show all of it.
+    /// Whether to show the zoom-to-fit button.
     pub can_zoom_to_fit: bool,
     pub on_gesture: Callback<Gesture>,
-    /// Whether the focus follows when the name of a member selects that.
+    /// Whether clicking a member's lane label moves the keyboard focus as well as selecting the member.
     pub focus_on_select: bool,
 }
 
@@ -102,10 +97,8 @@ pub fn Chart(props: &ChartProps) -> Html {
             on_key.emit(gesture);
         }
     };
-    let (diagram, scroll) = (
-        props.diagram.as_ref(),
-        ChartScroll::new(&props.pane, props.rendered_at),
-    );
+    let diagram = props.diagram.as_ref();
+    let scroll = ChartScroll::new(&props.pane, props.rendered_at);
     let height = diagram.map_or(0.0, |diagram| diagram.height);
     let omitted = diagram.map_or(0, |diagram| diagram.left_out);
     let mut spots = diagram.iter().flat_map(|diagram| &diagram.spots);
@@ -147,7 +140,7 @@ pub fn Chart(props: &ChartProps) -> Html {
     }
 }
 
-/// The position of the tooltip: on the side where there is room.
+/// Returns the CSS that positions the tooltip below `at`, extending towards the side with more space.
 fn tooltip_style(at: Point, plot: &NodeRef) -> String {
     let width = plot.cast::<Element>().map_or(0, |plot| plot.client_width());
     let (x, y) = (at.x as i32, at.y as i32 + 14);
@@ -158,7 +151,7 @@ fn tooltip_style(at: Point, plot: &NodeRef) -> String {
     }
 }
 
-/// The name of a lane. That of a member is a button that selects it.
+/// Renders a lane's label. A member's label is a button that selects the member.
 fn view_lane_label(lane: &LaneView, focus_on_select: bool) -> Html {
     let style = format!("top:{}px;width:{}px", lane.y as i32, GUTTER as i32 - 6);
     match lane.of {

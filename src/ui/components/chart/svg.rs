@@ -1,4 +1,4 @@
-//! Renders the picture of a chart as SVG.
+//! Renders a chart's [`Diagram`] as SVG.
 
 use super::ChartScroll;
 use crate::ui::components::term_style;
@@ -19,16 +19,14 @@ impl Memo for ChartSvgProps {
         let axis = self.diagram.axis.iter().map(|(x, time)| {
             html! { <text class="sq-time" x={format_coord(*x)} y="14">{time.clone()}</text> }
         });
-        let (playhead, fixed): (Vec<&Shape>, Vec<&Shape>) = self
-            .diagram
-            .shapes
-            .iter()
-            .partition(|shape| shape.look.follows_playhead());
+        let shapes = self.diagram.shapes.iter();
+        let (playhead, fixed): (Vec<&Shape>, Vec<&Shape>) =
+            shapes.partition(|shape| shape.look.follows_playhead());
         let content: Html = axis.chain(fixed.into_iter().map(view_shape)).collect();
         let playhead: Html = playhead.into_iter().map(view_shape).collect();
         let animate = |inner: Html, speed: f64| {
-            let moving = MotionKind::Scroll(self.scroll.rendered_at, speed);
-            view_animated("g", "", moving, inner)
+            let motion = MotionKind::Scroll(self.scroll.rendered_at, speed);
+            view_animated("g", "", motion, inner)
         };
         let clip = format!("{}-clip", self.id_prefix);
         let (scale, scrolls) = (self.scroll.px_per_us, self.scroll.is_scrolling);

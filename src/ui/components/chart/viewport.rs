@@ -1,39 +1,36 @@
-//! The visible part of a chart, which a person zooms and moves by wheel, drag, pinch and keys. It does not know what
-//! the chart shows.
+//! Zooming and panning a chart by wheel, drag, pinch and keyboard, independent of the chart's content.
 
 use super::{DRAG_THRESHOLD_PX, Gesture, HIT_RADIUS_PX};
 use crate::sim::SimTime;
 use crate::view::sequence::{Diagram, GUTTER, Plot, TimeWindow};
 use crate::view::stage::geometry::Point;
 
-/// The visible time of a chart, and the pointers over it.
+/// A chart's visible time range, size and pointer state.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ChartViewport {
     pub window: TimeWindow,
     /// Width and height in pixels.
     pub size: (f64, f64),
-    /// The longest time that can be visible at once, in microseconds.
+    /// The longest time span that can be visible at once.
     pub max_span_us: u64,
-    /// Whether the playhead stays visible.
+    /// Whether the chart pans automatically to keep the playhead visible.
     pub follows_playhead: bool,
     /// The position and the text of the tooltip.
     pub tooltip: Option<(Point, String)>,
     pointers: Vec<(i32, Point)>,
-    /// Where the pointer went down, as long as it has not moved.
+    /// The position at which the pointer was pressed, until it is released or starts to drag.
     click_start: Option<Point>,
 }
 
-/// The result of a gesture.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub enum GestureResult {
     Unchanged,
-    /// Another time is visible, or more or less of it.
+    /// The chart was panned or zoomed.
     WindowChanged,
     Clicked(Point),
 }
 
 impl ChartViewport {
-    /// A pane that shows `window` at first, and never more than `max_span_us` microseconds at once.
     pub fn new(window: TimeWindow, max_span_us: u64) -> ChartViewport {
         ChartViewport {
             window,
@@ -46,44 +43,38 @@ impl ChartViewport {
         }
     }
 
-    /// The pane for another run: its size and zoom stay.
+    /// Returns a viewport for a new simulation run: the same size and zoom, starting at time zero.
     pub fn for_new_run(&self) -> ChartViewport {
-        ChartViewport {
-            size: self.size,
-            ..ChartViewport::new(
-                TimeWindow {
-                    from: 0,
-                    ..self.window
-                },
-                self.max_span_us,
-            )
-        }
+        let mut viewport = ChartViewport::new(self.window, self.max_span_us);
+        viewport.window.from = 0;
+        viewport.size = self.size;
+        viewport
     }
 
-    /// Forgets the pointers. The element leaves the page, so it will not hear when they go up.
+    /// Clears the pointer state. Call it when the element is unmounted, since no `pointerup` event will follow.
     pub fn release_pointers(&mut self) {
         self.pointers.clear();
         (self.click_start, self.tooltip) = (None, None);
     }
 
-    /// Converts between moments and positions.
+    /// Returns the mapping between simulated time and pixel positions.
     pub fn plot(&self) -> Plot {
         Plot::new(self.window, self.size)
     }
 
-    /// Whether its size is known.
+    /// Returns whether the chart's size is known yet.
     pub fn is_measured(&self) -> bool {
         self.size.0 > 0.0
     }
 
-    /// Moves the view so that the playhead stays visible, if the pane follows it.
+    /// Pans to keep `now` visible, if `follows_playhead` is set.
     pub fn follow_playhead(&mut self, now: SimTime) {
         if self.follows_playhead {
             self.window = self.window.following(now);
         }
     }
 
-    /// Carries out a gesture over a picture, while the playhead is at `now` and the run ends at `end`.
+    /// Applies a gesture. `now` is the playhead time, and `end` is the end of the simulation run.
     pub fn handle_gesture(
         &mut self,
         gesture: Gesture,
@@ -122,7 +113,7 @@ impl ChartViewport {
             }
             Gesture::Wheel(_, dx, _) => return self.pan(dx / self.size.0.max(1.0), end),
             Gesture::Zoom(thousandths) => {
-                // Without a pointer: around the playhead if it is in sight, else around the middle.
+                // There is no pointer position, so zoom around the playhead if it is visible, else the centre.
                 let plot = self.plot();
                 let x = plot.x(now);
                 let middle = self.size.0 / 2.0;
@@ -143,15 +134,12 @@ impl ChartViewport {
         GestureResult::Unchanged
     }
 
-    /// The point that stays where it is while the view is zoomed, as a share of the width: the playhead if the pane
-    /// follows it, and otherwise what is under the pointer.
+    /// Returns the fixed point of a zoom as a fraction of the plot's width: the playhead if the chart follows it,
+    /// otherwise `at`.
     fn zoom_anchor(&self, at: Point, now: SimTime) -> f64 {
         let plot = self.plot();
-        if self.follows_playhead {
-            plot.fraction_at(plot.x(now))
-        } else {
-            plot.fraction_at(at.x)
-        }
+        let follows = self.follows_playhead;
+        plot.fraction_at(if follows { plot.x(now) } else { at.x })
     }
 
     fn zoom(&mut self, thousandths: u64, fraction: f64) -> GestureResult {
@@ -167,12 +155,10 @@ impl ChartViewport {
         GestureResult::WindowChanged
     }
 
-    /// Moves the pointer with this index, which is down.
+    /// Moves the pressed pointer at index `pointer` to `at`. One pointer pans; two pinch-zoom.
     fn drag(&mut self, pointer: usize, at: Point, now: SimTime, end: SimTime) -> GestureResult {
-        if self
-            .click_start
-            .is_some_and(|down| down.distance(at) <= DRAG_THRESHOLD_PX)
-        {
+        let is_click = |start: Point| start.distance(at) <= DRAG_THRESHOLD_PX;
+        if self.click_start.is_some_and(is_click) {
             return GestureResult::Unchanged;
         }
         self.click_start = None;
@@ -192,7 +178,7 @@ impl ChartViewport {
         }
     }
 
-    /// Shows what is under the pointer. The tooltip stays where it is while it says the same.
+    /// Shows a tooltip for the item under the pointer. The tooltip doesn't move while its text is unchanged.
     fn hover(&mut self, diagram: Option<&Diagram>, at: Point) {
         let spot = diagram.and_then(|diagram| diagram.hit_test(at, HIT_RADIUS_PX));
         let text = spot.map(|spot| &spot.description);

@@ -19,7 +19,7 @@ pub(super) type Files = BTreeMap<String, String>;
 const COURSE_PATH: &str = "lessons/course.json";
 const QUESTIONS_PATH: &str = "questions/questions.json";
 
-/// A text by language code.
+/// Translations of one text, keyed by language code.
 #[derive(Deserialize)]
 pub(super) struct LocalizedText(BTreeMap<String, String>);
 
@@ -31,20 +31,20 @@ impl LocalizedText {
     }
 }
 
-/// One Markdown file of a lesson or a question.
+/// One language's Markdown file of a lesson or FAQ question.
 pub(super) struct Translation {
     pub language: Language,
     pub source: String,
     pub lesson: Lesson,
 }
 
-/// A lesson or a question in all its languages.
+/// A lesson or FAQ question with all its translations.
 pub(super) struct LessonDocument {
-    /// The name of its folder.
+    /// The folder name, such as `keys`.
     pub name: String,
-    /// The path of its folder: `lessons/keys`.
+    /// The folder path, such as `lessons/keys`.
     pub folder: String,
-    /// English comes first.
+    /// The available translations, English first.
     translations: Vec<Translation>,
 }
 
@@ -78,10 +78,8 @@ impl LessonDocument {
 
     /// Returns the file in the current language, or else the English one.
     pub fn translation(&self) -> &Translation {
-        let current = self
-            .translations
-            .iter()
-            .find(|file| file.language == language());
+        let mut files = self.translations.iter();
+        let current = files.find(|file| file.language == language());
         current.unwrap_or(&self.translations[0])
     }
 
@@ -93,13 +91,13 @@ impl LessonDocument {
         self.lesson().title.clone()
     }
 
-    /// Returns the `lang` attribute for its text, if that is not in the current language.
+    /// Returns the `lang` attribute for the document's text if it falls back to English, otherwise `None`.
     pub fn fallback_lang_tag(&self) -> Option<&'static str> {
         let actual = self.translation().language;
         (actual != language()).then(|| actual.tag())
     }
 
-    /// Returns the size of its first cluster.
+    /// Returns the number of members in the lesson's initial cluster.
     pub fn member_count(&self) -> usize {
         self.translations[0].lesson.script.start.options.members
     }
@@ -110,15 +108,18 @@ impl LessonDocument {
 #[serde(deny_unknown_fields)]
 pub(super) struct FaqConfig {
     name: String,
+    /// The one-based step whose end state the page shows first.
     moment: usize,
     #[serde(default)]
     pub related: Vec<String>,
+    /// Extra search keywords.
     #[serde(default)]
     pub words: Vec<String>,
     pub lesson: Option<String>,
     pub client: Option<LocalizedText>,
     #[serde(default)]
     pub ports: bool,
+    /// Whether to show a static diagram of the Kubernetes demo instead of an animation.
     #[serde(default)]
     pub shop: bool,
 }
@@ -126,11 +127,11 @@ pub(super) struct FaqConfig {
 pub(super) struct FaqQuestion {
     pub config: FaqConfig,
     pub document: LessonDocument,
-    /// One scene for each of the first steps. The other steps are only read.
+    /// One animation scene for each of the leading steps. The remaining steps are text only.
     pub scenes: Vec<Scene>,
-    /// The index of the scene whose end the page shows first.
+    /// The index of the scene whose end state the page shows first.
     pub initial_scene: usize,
-    /// The URL fragment of the run at that moment.
+    /// The URL fragment that encodes the simulation run at the end of the initial scene.
     pub run_fragment: String,
 }
 
@@ -138,24 +139,16 @@ impl FaqQuestion {
     fn read(config: FaqConfig, files: &Files) -> Result<FaqQuestion, String> {
         let document = LessonDocument::read("questions", &config.name, files)?;
         let folder = &document.folder;
-        for Translation {
-            language, lesson, ..
-        } in &document.translations
-        {
-            let lints = [
-                lint_faq(lesson),
-                compare_translation(lesson, &document.translations[0].lesson),
-            ];
+        let english = &document.translations[0].lesson;
+        for file in &document.translations {
+            let (lesson, code) = (&file.lesson, file.language.code());
+            let lints = [lint_faq(lesson), compare_translation(lesson, english)];
             if let Some(lint) = lints.iter().flatten().next() {
-                return Err(format!(
-                    "{folder}/{}.md:{}: {}",
-                    language.code(),
-                    lint.line,
-                    lint.message
-                ));
+                let (line, message) = (lint.line, &lint.message);
+                return Err(format!("{folder}/{code}.md:{line}: {message}"));
             }
         }
-        let rows = animation_rows(&document.translations[0].lesson)
+        let rows = animation_rows(english)
             .map_err(|failure| format!("{folder}/en.md does not play: {failure}"))?;
         let scenes = scenes::parse(&rows)
             .map_err(|row| format!("{folder}: the FAQ cannot show this event: {row}"))?;
@@ -164,9 +157,8 @@ impl FaqQuestion {
             let (name, count) = (&config.name, scenes.len());
             format!("{QUESTIONS_PATH}: set \"moment\" of {name} to a step from 1 to {count} whose run fits into a link.")
         })?;
-        let mut clients = scenes
-            .iter()
-            .flat_map(|scene| scene.end_state.clients.keys());
+        let states = scenes.iter().map(|scene| &scene.end_state);
+        let mut clients = states.flat_map(|state| state.clients.keys());
         if let Some(client) = clients.find(|name| !["A", "B"].contains(&name.as_str())) {
             return Err(format!(
                 "{folder}: the picture has no room for client {client}. Use only A and B."
@@ -181,13 +173,13 @@ impl FaqQuestion {
         })
     }
 
-    /// Returns the state that the page shows first.
+    /// Returns the cluster state that the page shows before the animation plays.
     pub fn initial_state(&self) -> &ClusterState {
         &self.scenes[self.initial_scene].end_state
     }
 }
 
-/// A group of `course.json` or `questions.json`.
+/// A titled group of lessons in `course.json`, or of questions in `questions.json`.
 #[derive(Deserialize)]
 pub(super) struct Group<T> {
     pub title: LocalizedText,
@@ -196,7 +188,7 @@ pub(super) struct Group<T> {
 }
 
 pub(super) struct SiteContent {
-    /// The last group has the puzzles.
+    /// The lesson groups. The last one holds the puzzles.
     pub course: Vec<Group<LessonDocument>>,
     pub faq: Vec<Group<FaqQuestion>>,
 }
@@ -225,25 +217,16 @@ impl SiteContent {
             return Err(format!("questions/{folder} is in no group."));
         }
         for FaqQuestion { config, .. } in self.questions() {
-            if let Some(other) = config
-                .related
-                .iter()
-                .find(|name| self.find_question(name).is_none())
-            {
+            let (name, mut related) = (&config.name, config.related.iter());
+            if let Some(other) = related.find(|other| self.find_question(other).is_none()) {
                 return Err(format!(
-                    "{} is related to {other}, which is not a question.",
-                    config.name
+                    "{name} is related to {other}, which is not a question."
                 ));
             }
-            if let Some(target) = config
-                .lesson
-                .as_ref()
-                .filter(|target| self.find_lesson(target).is_none())
+            if let Some(target) = &config.lesson
+                && self.find_lesson(target).is_none()
             {
-                return Err(format!(
-                    "{} links to {target}, which is not a lesson.",
-                    config.name
-                ));
+                return Err(format!("{name} links to {target}, which is not a lesson."));
             }
         }
         Ok(())
@@ -261,7 +244,7 @@ impl SiteContent {
         &self.course[0].items[0]
     }
 
-    /// Finds a lesson by its name, which URL parameters may follow: `keys&step=2`.
+    /// Finds a lesson by name, ignoring any URL parameters after it, as in `keys&step=2`.
     pub fn find_lesson(&self, target: &str) -> Option<&LessonDocument> {
         self.lessons()
             .find(|lesson| target.split('&').next() == Some(&lesson.name))
@@ -273,7 +256,7 @@ impl SiteContent {
     }
 }
 
-/// Reads a list of groups. Neither the list nor a group can be empty.
+/// Parses the JSON list of groups at `path`, loading each item with `read`. Fails if the list or a group is empty.
 fn read_groups<E: DeserializeOwned, T>(
     path: &str,
     files: &Files,

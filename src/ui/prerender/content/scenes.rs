@@ -1,4 +1,4 @@
-//! The scenes of a question, parsed from the rows that [`crate::view::lesson::story()`] returns and documents.
+//! The scenes of an FAQ animation, parsed from the text rows that [`crate::view::lesson::animation_rows`] returns.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +15,7 @@ pub enum FaqRole {
 }
 
 impl FaqRole {
-    /// The names in the rows and in the style sheets, in the order of the variants.
+    /// The role names used in animation rows and style sheets, in variant order.
     const NAMES: [(&str, FaqRole); 8] = [
         ("leader", FaqRole::Leader),
         ("believes", FaqRole::StaleLeader),
@@ -36,10 +36,8 @@ impl FaqRole {
     }
 
     pub fn is_running(self) -> bool {
-        !matches!(
-            self,
-            FaqRole::Crashed | FaqRole::RefusesToStart | FaqRole::Unstarted
-        )
+        use FaqRole::{Crashed, RefusesToStart, Unstarted};
+        !matches!(self, Crashed | RefusesToStart | Unstarted)
     }
 }
 
@@ -57,7 +55,7 @@ pub struct FaqMember {
     /// For a candidate, whether each voter has granted its vote.
     pub votes: Vec<bool>,
     pub fault: Option<MemberFault>,
-    /// The latest values, and whether each is committed.
+    /// The values of the member's latest writes, each with whether it is committed.
     pub latest_writes: Vec<(String, bool)>,
 }
 
@@ -75,7 +73,7 @@ pub struct FaqClient {
     pub member: u64,
     pub command: String,
     pub outcome: ClientOutcome,
-    /// Whether it got its response in an earlier scene.
+    /// Whether the client got its response in an earlier scene.
     pub is_idle: bool,
 }
 
@@ -87,11 +85,24 @@ pub struct ClusterState {
     pub clients: BTreeMap<String, FaqClient>,
 }
 
+impl ClusterState {
+    /// Returns the leader, ignoring stale leaders.
+    pub fn leader(&self) -> Option<&FaqMember> {
+        let mut members = self.members.values();
+        members.find(|member| member.role == FaqRole::Leader)
+    }
+
+    pub fn voter_count(&self) -> usize {
+        let roles = self.members.values().map(|member| member.role);
+        roles.filter(|role| *role != FaqRole::Learner).count()
+    }
+}
+
 pub struct FaqMessage {
-    /// A member's id or a client's letter.
+    /// The sender's member id or client letter.
     pub from: String,
     pub to: String,
-    /// `request`, `granted`, `refused` or `lost`.
+    /// One of `request`, `granted`, `refused` or `lost`.
     pub kind: String,
     pub term: u64,
     pub duration_ms: u64,
@@ -99,7 +110,7 @@ pub struct FaqMessage {
 }
 
 pub enum SceneEvent {
-    /// The state after a change.
+    /// The cluster state after a change.
     StateChanged(ClusterState),
     MessageSent(FaqMessage),
 }
@@ -112,16 +123,16 @@ pub struct Keyframe {
 
 #[derive(Default)]
 pub struct Scene {
-    /// Starts with the state at 0 ms.
+    /// The keyframes in time order, starting with the state at 0 ms.
     pub keyframes: Vec<Keyframe>,
     pub end_state: ClusterState,
     /// The letter of the client that got the scene's last response.
     pub last_answered_client: Option<String>,
-    /// The URL fragment of the run at the end of the scene, unless the run is too long for one.
+    /// The URL fragment that encodes the simulation run at the scene's end. `None` if the run is too long for a link.
     pub run_fragment: Option<String>,
 }
 
-/// Parses the scenes. The error is the first invalid line.
+/// Parses animation rows into scenes. The error is the first invalid row.
 pub fn parse(text: &str) -> Result<Vec<Scene>, &str> {
     let mut scenes = Vec::new();
     for line in text.trim().lines() {
@@ -134,15 +145,13 @@ fn parse_line(line: &str, scenes: &mut Vec<Scene>) -> Option<()> {
     let words: Vec<&str> = line.split(' ').collect();
     let at_ms = words[0].parse().ok()?;
     if words[1..] == ["scene"] {
-        let mut end = scenes
-            .last()
-            .map(|scene| scene.end_state.clone())
-            .unwrap_or_default();
-        for client in end.clients.values_mut() {
+        let previous = scenes.last().map(|scene| scene.end_state.clone());
+        let mut end_state = previous.unwrap_or_default();
+        for client in end_state.clients.values_mut() {
             client.is_idle = client.outcome != ClientOutcome::Pending;
         }
         scenes.push(Scene {
-            end_state: end,
+            end_state,
             ..Scene::default()
         });
     }
@@ -154,11 +163,11 @@ fn parse_line(line: &str, scenes: &mut Vec<Scene>) -> Option<()> {
             scene.run_fragment = Some(link.to_owned());
             return Some(());
         }
-        ["sends", from, to, shape, term, duration_ms, ref label @ ..] => {
+        ["sends", from, to, kind, term, duration_ms, ref label @ ..] => {
             let event = SceneEvent::MessageSent(FaqMessage {
                 from: from.to_owned(),
                 to: to.to_owned(),
-                kind: shape.to_owned(),
+                kind: kind.to_owned(),
                 term: term.parse().ok()?,
                 duration_ms: duration_ms.parse().ok()?,
                 label: label.join(" "),
@@ -168,9 +177,8 @@ fn parse_line(line: &str, scenes: &mut Vec<Scene>) -> Option<()> {
         }
         ["member", id, "gone", _] => _ = state.members.remove(&id.parse().ok()?),
         ["member", id, role, term, ref writes @ ..] => {
-            state
-                .members
-                .insert(id.parse().ok()?, parse_member(role, term, writes)?);
+            let member = parse_member(role, term, writes)?;
+            state.members.insert(id.parse().ok()?, member);
         }
         ["sides", ref sides @ ..] => {
             let ids = |side: &&str| side.split(',').map(|id| id.parse().ok()).collect();
@@ -196,7 +204,7 @@ fn parse_line(line: &str, scenes: &mut Vec<Scene>) -> Option<()> {
         }
         _ => return None,
     }
-    // Changes at the same time make one row.
+    // Simultaneous state changes collapse into one keyframe.
     scene.keyframes.retain(|keyframe| {
         keyframe.at_ms != at_ms || matches!(keyframe.event, SceneEvent::MessageSent(_))
     });
@@ -205,7 +213,7 @@ fn parse_line(line: &str, scenes: &mut Vec<Scene>) -> Option<()> {
     Some(())
 }
 
-/// Parses the parts of a row such as `candidate:011!disk 2 =joe -ann`.
+/// Parses a member's role, term and writes from a row such as `candidate:011!disk 2 =joe -ann`.
 fn parse_member(role: &str, term: &str, writes: &[&str]) -> Option<FaqMember> {
     let (role, fault) = role.split_once('!').unwrap_or((role, ""));
     let (role, votes) = role.split_once(':').unwrap_or((role, ""));

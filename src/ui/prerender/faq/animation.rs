@@ -1,4 +1,4 @@
-//! The keyframes of a question's animation, which `start/faq-player.js` plays.
+//! Serializes the keyframes of an FAQ animation for `start/faq-player.js`.
 
 use super::diagram::{DiagramLayout, term_color_class, view_client_cards};
 use crate::lessons::Step;
@@ -9,7 +9,7 @@ use crate::view::stage::geometry::format_coord;
 use serde_json::{Value, json};
 use yew::prelude::*;
 
-/// Returns the animation as JSON. `steps` has the caption of each scene.
+/// Returns a question's animation as JSON. `steps` provides the caption of each scene.
 pub(super) async fn to_json(question: &FaqQuestion, steps: &[Step]) -> String {
     let layout = DiagramLayout::new(question);
     let (mut parts, mut scenes) = (HtmlInterner::default(), Vec::new());
@@ -37,9 +37,8 @@ async fn message_json(
     layout: &DiagramLayout,
     parts: &mut HtmlInterner,
 ) -> Value {
-    let [from, to] = layout
-        .message_path(&message.from, &message.to)
-        .map(|at| [at.x.round() as i64, at.y.round() as i64]);
+    let path = layout.message_path(&message.from, &message.to);
+    let [from, to] = path.map(|at| [at.x.round() as i64, at.y.round() as i64]);
     let width = message.label.chars().count() as f64 * 7.2 + 14.0;
     let corner = if message.kind == "granted" { "11" } else { "4" };
     let card = html! {
@@ -59,13 +58,11 @@ async fn message_json(
 }
 
 pub(super) fn caption_length(step: &Step) -> u64 {
-    step.text
-        .spans()
-        .map(|span| span.text.chars().count() as u64)
-        .sum()
+    let spans = step.text.spans();
+    spans.map(|span| span.text.chars().count() as u64).sum()
 }
 
-/// Returns how long a scene lasts: until its last message has arrived and its caption can have been read.
+/// Returns a scene's duration: long enough for its last message to arrive and for the user to read its caption.
 pub(super) fn duration_ms(scene: &Scene, step: &Step) -> u64 {
     let ends = scene.keyframes.iter().map(|frame| match &frame.event {
         SceneEvent::MessageSent(message) => frame.at_ms + message.duration_ms,

@@ -1,4 +1,4 @@
-//! The pictures of the FAQ: a simplified stage of a fixed size.
+//! SVG diagrams for the FAQ pages: a simplified, fixed-size version of the stage (cluster diagram).
 
 use super::quorum::{draw_partition_sides, draw_vote_meter};
 use crate::ui::components::{customer_icon, pod_icon};
@@ -14,20 +14,17 @@ use yew::prelude::*;
 const WIDTH: f64 = 460.0;
 const HEIGHT: f64 = 400.0;
 
-/// Returns the CSS class for the color of a term.
+/// Returns the CSS class for the colour of a Raft term.
 pub(super) fn term_color_class(term: u64) -> String {
     format!("h{}", term.checked_sub(1).map_or(0, |term| 1 + term % 7))
 }
 
 fn member_color_class(member: &FaqMember) -> String {
-    term_color_class(if member.role.is_running() {
-        member.term
-    } else {
-        0
-    })
+    let is_running = member.role.is_running();
+    term_color_class(if is_running { member.term } else { 0 })
 }
 
-/// Returns the radius of a member, and the positions of `count` members on the ring.
+/// Returns the radius of a member's circle, and the centres of `count` members arranged in a ring.
 fn ring_layout(count: usize) -> (f64, Vec<Point>) {
     let radius = match count {
         ..5 => 44.0,
@@ -59,12 +56,12 @@ pub(super) fn centroid(points: &[Point]) -> Point {
     })
 }
 
-/// Returns the point at a distance from `from`, in the direction of `to`.
+/// Returns the point `distance` units from `from` in the direction of `to`.
 pub(super) fn step_towards(from: Point, to: Point, distance: f64) -> Point {
     from.towards(to, distance / from.distance(to).max(1.0))
 }
 
-/// The positions of all members of a story.
+/// The fixed positions of all members that appear in an FAQ animation.
 pub(super) struct DiagramLayout {
     member_radius: f64,
     positions: BTreeMap<u64, Point>,
@@ -75,7 +72,7 @@ pub(super) struct DiagramLayout {
 impl DiagramLayout {
     /// Lays out a question's members. A new member takes the position of a removed one.
     pub fn new(question: &FaqQuestion) -> DiagramLayout {
-        // The latest member in each position, and the position of each member.
+        // `occupants` maps each ring slot to its latest member, and `slots` maps each member to its slot.
         let (mut occupants, mut slots) = (Vec::new(), BTreeMap::new());
         for keyframe in question.scenes.iter().flat_map(|scene| &scene.keyframes) {
             let SceneEvent::StateChanged(state) = &keyframe.event else {
@@ -83,9 +80,8 @@ impl DiagramLayout {
             };
             for id in state.members.keys() {
                 slots.entry(*id).or_insert_with(|| {
-                    let free = occupants
-                        .iter()
-                        .position(|id| !state.members.contains_key(id));
+                    let is_removed = |id: &u64| !state.members.contains_key(id);
+                    let free = occupants.iter().position(is_removed);
                     let slot = free.unwrap_or(occupants.len());
                     occupants.resize(occupants.len().max(slot + 1), *id);
                     occupants[slot] = *id;
@@ -94,29 +90,24 @@ impl DiagramLayout {
             }
         }
         let (radius, points) = ring_layout(occupants.len());
-        let members = slots
-            .into_iter()
-            .map(|(id, slot)| (id, points[slot]))
-            .collect();
+        let positions = slots.into_iter().map(|(id, slot)| (id, points[slot]));
         DiagramLayout {
             member_radius: radius,
-            positions: members,
+            positions: positions.collect(),
             shows_ports: question.config.ports,
         }
     }
 
-    /// Returns the center and the radius of a member or a client, by its name in the story. Clients are in the upper corners.
+    /// Returns the centre and radius of a member (named by its id) or a client (`A` or `B`, in the top corners).
     fn center_and_radius(&self, name: &str) -> (Point, f64) {
         match name.parse().ok().and_then(|id| self.positions.get(&id)) {
             Some(at) => (*at, self.member_radius + 8.0),
-            None => (
-                Point::new(if name == "A" { WIDTH - 40.0 } else { 40.0 }, 40.0),
-                30.0,
-            ),
+            None if name == "A" => (Point::new(WIDTH - 40.0, 40.0), 30.0),
+            None => (Point::new(40.0, 40.0), 30.0),
         }
     }
 
-    /// Returns the start and the end of a message's path.
+    /// Returns the start and end points of a message's path, at the edges of its sender and recipient.
     pub fn message_path(&self, from: &str, to: &str) -> [Point; 2] {
         let ((from, from_radius), (to, to_radius)) =
             (self.center_and_radius(from), self.center_and_radius(to));
@@ -127,11 +118,7 @@ impl DiagramLayout {
     }
 
     pub fn draw_cluster(&self, state: &ClusterState) -> Html {
-        let voters = state
-            .members
-            .values()
-            .filter(|member| member.role != FaqRole::Learner);
-        let voters = voters.count();
+        let voters = state.voter_count();
         let members = state.members.iter();
         let members = members
             .map(|(id, member)| self.draw_member(*id, member, member_caption(member, voters)));
@@ -140,44 +127,32 @@ impl DiagramLayout {
     }
 
     fn draw_network(&self, state: &ClusterState) -> Html {
-        let started = state
-            .members
-            .iter()
-            .filter(|(_, member)| member.role != FaqRole::Unstarted);
-        // The position and the side of each connected member.
+        let members = state.members.iter();
+        let started = members.filter(|(_, member)| member.role != FaqRole::Unstarted);
+        let side_of = |id: &u64| {
+            state
+                .partition_sides
+                .iter()
+                .position(|ids| ids.contains(id))
+        };
+        // The position and partition side of each connected member.
         let nodes: Vec<(Point, usize)> = started
-            .filter_map(|(id, _)| {
-                Some((
-                    self.positions[id],
-                    state
-                        .partition_sides
-                        .iter()
-                        .position(|side| side.contains(id))?,
-                ))
-            })
+            .filter_map(|(id, _)| Some((self.positions[id], side_of(id)?)))
             .collect();
         let mut links = Vec::new();
         for (i, (from, side)) in nodes.iter().enumerate() {
-            links.extend(
-                nodes[i + 1..]
-                    .iter()
-                    .filter(|(_, other)| other == side)
-                    .map(|(to, _)| [*from, *to]),
-            );
+            let peers = nodes[i + 1..].iter().filter(|(_, other)| other == side);
+            links.extend(peers.map(|(to, _)| [*from, *to]));
         }
         let active = state.clients.iter().filter(|(_, client)| !client.is_idle);
         let wires: Vec<[Point; 2]> = active
             .filter_map(|(name, client)| {
-                Some([
-                    self.center_and_radius(name).0,
-                    *self.positions.get(&client.member)?,
-                ])
+                let member = *self.positions.get(&client.member)?;
+                Some([self.center_and_radius(name).0, member])
             })
             .collect();
-        let ports = links
-            .iter()
-            .map(|line| (line, 2380))
-            .chain(wires.iter().map(|line| (line, 2379)));
+        let peer_ports = links.iter().map(|line| (line, 2380));
+        let ports = peer_ports.chain(wires.iter().map(|line| (line, 2379)));
         let ports = ports.filter(|_| self.shows_ports).map(|(line, port)| {
             let at = centroid(line);
             html! { <text class="port" x={format_coord(at.x)} y={format_coord(at.y + 4.0)}>{port}</text> }
@@ -215,7 +190,7 @@ fn draw_lines(class: &'static str, lines: &[[Point; 2]]) -> Html {
     html! { if !lines.is_empty() { <path {class} d={lines.iter().map(|line| polyline(line)).collect::<String>()} /> } }
 }
 
-/// Returns the lines between neighbors on different sides of a partition.
+/// Returns the lines that separate neighbouring members on different sides of a partition.
 fn partition_lines(nodes: &[(Point, usize)]) -> Vec<[Point; 2]> {
     let center = centroid(&nodes.iter().map(|(at, _)| *at).collect::<Vec<_>>());
     if let [(_, side), (_, other)] = nodes
@@ -230,7 +205,8 @@ fn partition_lines(nodes: &[(Point, usize)]) -> Vec<[Point; 2]> {
         .collect()
 }
 
-/// Returns the text below a member's name. Its values take that room if the picture shows the role, or if the ring is crowded.
+/// Returns the role or fault to show below a member's name. Returns `None` to leave the space to the member's values,
+/// if the diagram already conveys the role or the ring is crowded.
 fn member_caption(member: &FaqMember, voters: usize) -> Option<&'static str> {
     let is_needless = match member.role {
         FaqRole::Leader | FaqRole::Follower | FaqRole::Crashed => true,
@@ -257,12 +233,8 @@ fn member_caption(member: &FaqMember, voters: usize) -> Option<&'static str> {
 fn draw_write_chips(writes: &[(String, bool)], y: f64) -> Html {
     const GAP: f64 = 4.0;
     let width = |value: &str| value.chars().count() as f64 * 7.5 + 14.0;
-    let mut next = (GAP
-        - writes
-            .iter()
-            .map(|(value, _)| width(value) + GAP)
-            .sum::<f64>())
-        / 2.0;
+    let total: f64 = writes.iter().map(|(value, _)| width(value) + GAP).sum();
+    let mut next = (GAP - total) / 2.0;
     let chips = writes.iter().map(|(value, is_committed)| {
         let (x, width) = (next, width(value));
         next += width + GAP;
@@ -278,10 +250,8 @@ fn draw_write_chips(writes: &[(String, bool)], y: f64) -> Html {
 
 /// Renders the cards of the clients that are not idle.
 pub(super) fn view_client_cards(question: &FaqQuestion, state: &ClusterState) -> Html {
-    let has_several = question
-        .scenes
-        .iter()
-        .any(|scene| scene.end_state.clients.len() > 1);
+    let mut scenes = question.scenes.iter();
+    let has_several = scenes.any(|scene| scene.end_state.clients.len() > 1);
     let title = question.config.client.as_ref().map(|title| title.get());
     let active = state.clients.iter().filter(|(_, client)| !client.is_idle);
     let cards = active.map(|(name, client)| {
@@ -304,7 +274,7 @@ pub(super) fn view_client_cards(question: &FaqQuestion, state: &ClusterState) ->
     cards.collect()
 }
 
-/// Shortens long keys in a command to their last two segments.
+/// Shortens each long etcd key in a command to its last two path segments.
 fn shorten_keys(command: &str) -> String {
     let words = command
         .split(' ')
@@ -319,7 +289,7 @@ fn wrap_in_svg(content: Html) -> Html {
     html! { <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} role="img" aria-labelledby="says"><g>{content}</g></svg> }
 }
 
-/// Draws the state that a question's page shows first.
+/// Draws the cluster state that an FAQ page shows before its animation plays.
 pub(super) fn draw_initial_state(question: &FaqQuestion) -> Html {
     let state = question.initial_state();
     wrap_in_svg(if question.config.shop {
@@ -329,7 +299,7 @@ pub(super) fn draw_initial_state(question: &FaqQuestion) -> Html {
     })
 }
 
-/// Draws `count` members without roles.
+/// Draws a cluster of `count` identical members, for link preview images.
 pub fn draw_plain_cluster(count: usize) -> Html {
     let (radius, points) = ring_layout(count);
     let layout = DiagramLayout {
@@ -355,7 +325,7 @@ pub fn draw_plain_cluster(count: usize) -> Html {
     wrap_in_svg([network].into_iter().chain(members).collect())
 }
 
-/// Draws three Kubernetes workers with their pods, the API server, and its etcd members.
+/// Draws three Kubernetes worker nodes with their Pods, the API server, and its etcd members.
 fn draw_kubernetes(state: &ClusterState) -> Html {
     const GROUND_Y: f64 = 72.0;
     const API_SERVER_BOTTOM: f64 = 142.0;
@@ -369,18 +339,13 @@ fn draw_kubernetes(state: &ClusterState) -> Html {
         clients: BTreeMap::new(),
         ..state.clone()
     };
-    state
-        .members
-        .retain(|id, _| layout.positions.contains_key(id));
-    // The latest writes are only the kubelets' lease renewals.
-    state
-        .members
-        .values_mut()
-        .for_each(|member| member.latest_writes.clear());
-    let is_leaderless = !state
-        .members
-        .values()
-        .any(|member| member.role == FaqRole::Leader);
+    let members = &mut state.members;
+    members.retain(|id, _| layout.positions.contains_key(id));
+    // Hide the latest writes, which are only the kubelets' Lease renewals.
+    for member in members.values_mut() {
+        member.latest_writes.clear();
+    }
+    let is_leaderless = state.leader().is_none();
     let workers = [80.0, 230.0, 380.0].into_iter().zip(1..).map(|(x, number): (f64, u8)| html! {
         <>
             {for [x - 59.0, x + 3.0].map(|x| html! {
@@ -391,10 +356,8 @@ fn draw_kubernetes(state: &ClusterState) -> Html {
         </>
     });
     let wires = points.map(|at| {
-        [
-            Point::new(at.x, API_SERVER_BOTTOM),
-            at.moved(0.0, -layout.member_radius - 4.0),
-        ]
+        let top = Point::new(at.x, API_SERVER_BOTTOM);
+        [top, at.moved(0.0, -layout.member_radius - 4.0)]
     });
     let kubernetes = html! {
         <g class={classes!("shop", is_leaderless.then_some("waits"))}>
@@ -408,7 +371,7 @@ fn draw_kubernetes(state: &ClusterState) -> Html {
     html! { <>{kubernetes}{layout.draw_cluster(&state)}</> }
 }
 
-/// Draws only the members' roles, for lists.
+/// Draws a thumbnail that shows only the members' roles.
 pub(super) fn draw_thumbnail(state: &ClusterState) -> Html {
     let (_, points) = ring_layout(state.members.len());
     let members = state.members.values().zip(points).map(|(member, at)| {

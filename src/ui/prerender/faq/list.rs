@@ -1,4 +1,4 @@
-//! The list of all questions. `start/list.js` searches it.
+//! The FAQ index page, which lists all questions. `start/list.js` implements its search.
 
 use super::diagram::{draw_initial_state, draw_thumbnail};
 use crate::ui::prerender::content::{FaqQuestion, SiteContent};
@@ -10,14 +10,10 @@ use yew::prelude::*;
 
 pub(super) fn list_page(content: &SiteContent) -> PageDraft {
     let description = tr!("question.about", n = content.questions().count());
-    let examples = tr!("question.examples")
-        .split("; ")
-        .enumerate()
-        .map(|(i, example)| {
-            html! {
-                <>{if i == 0 { " " } else { ", " }}<button type="button">{example}</button></>
-            }
-        });
+    let examples = tr!("question.examples").split("; ").enumerate();
+    let examples = examples.map(|(i, example)| {
+        html! { <>{if i == 0 { " " } else { ", " }}<button type="button">{example}</button></> }
+    });
     let first = content.first_lesson();
     let href = format!("../{}/{}", first.folder, page_file_name(language()));
     let invitation = [

@@ -1,11 +1,9 @@
-//! The page of a question: the answer, the animated scenes, and the instructions.
+//! The static page of one FAQ question: the short answer, the animation, and further instructions.
 
 use super::animation;
 use super::diagram::{draw_initial_state, draw_thumbnail, term_color_class, view_client_cards};
 use crate::lessons::Step;
-use crate::ui::prerender::content::{
-    ClientOutcome, FaqQuestion, FaqRole, Scene, SceneEvent, SiteContent,
-};
+use crate::ui::prerender::content::{ClientOutcome, FaqQuestion, Scene, SceneEvent, SiteContent};
 use crate::ui::prerender::markup::raw_html;
 use crate::ui::prerender::static_page::PageDraft;
 use crate::ui::prerender::text::{
@@ -25,14 +23,12 @@ pub(super) async fn question_page(
     let lesson = document.lesson();
     let (played, instructions) = lesson.steps.split_at(question.scenes.len());
     let (answer, details) = split_first_sentence(&lesson.learn);
-    // Only the app can play a shop.
+    // The Kubernetes demo can only be animated by the app.
     let (kind, figure) = if question.config.shop {
         ("still-question", static_figure(question, played))
     } else {
-        (
-            "question",
-            animated_figure(question, played, animation::to_json(question, played).await),
-        )
+        let json = animation::to_json(question, played).await;
+        ("question", animated_figure(question, played, json))
     };
     let sections = instructions.iter().enumerate().map(|(i, step)| {
         html! {
@@ -63,27 +59,21 @@ pub(super) async fn question_page(
     }
 }
 
-/// Renders the links into the app.
+/// Renders the *Try it yourself* link into the app, with a hint or a link to the related lesson.
 fn view_try_links(question: &FaqQuestion, content: &SiteContent) -> Html {
     let target = question.config.lesson.as_ref();
     let lesson = target.and_then(|target| {
-        Some((
-            app_url(&format!("lesson={target}")),
-            content.find_lesson(target)?,
-        ))
+        let href = app_url(&format!("lesson={target}"));
+        Some((href, content.find_lesson(target)?))
     });
-    let (run, how) = (
-        app_url("play=yes") + &question.run_fragment,
-        html! { {tr!("question.try-how")} },
-    );
+    let run = app_url("play=yes") + &question.run_fragment;
+    let how = html! { {tr!("question.try-how")} };
     let (href, hint) = match lesson {
         Some((href, _)) if question.config.shop => (href, how),
         Some((href, lesson)) => {
             let link = html! { <a {href}>{lesson.title()}</a> };
-            (
-                run,
-                interpolate(key!("question.lesson"), &[("lesson", link)]),
-            )
+            let hint = interpolate(key!("question.lesson"), &[("lesson", link)]);
+            (run, hint)
         }
         None => (run, how),
     };
@@ -91,11 +81,8 @@ fn view_try_links(question: &FaqQuestion, content: &SiteContent) -> Html {
 }
 
 fn view_related_questions(question: &FaqQuestion, content: &SiteContent) -> Html {
-    let others = question
-        .config
-        .related
-        .iter()
-        .filter_map(|name| content.find_question(name));
+    let names = question.config.related.iter();
+    let others = names.filter_map(|name| content.find_question(name));
     let items = others.map(|FaqQuestion { document, .. }| html! {
         <li><a href={format!("../{}/{}", document.name, page_file_name(language()))}>{document.title()}</a></li>
     });
@@ -152,7 +139,7 @@ fn animated_figure(question: &FaqQuestion, steps: &[Step], json: String) -> Html
                 </button>
                 <p>
                     <span id="says" aria-live="polite">{view_inline(&steps[question.initial_scene].text)}</span>
-                    // It reserves room for every caption.
+                    // A hidden copy of the longest caption reserves space for all of them.
                     <span aria-hidden="true">{for longest.map(|step| view_inline(&step.text))}</span>
                 </p>
             </figcaption>
@@ -162,15 +149,13 @@ fn animated_figure(question: &FaqQuestion, steps: &[Step], json: String) -> Html
     }
 }
 
-/// Returns whether a scene ends well, and a summary: the last response, or else the leader.
+/// Returns whether a scene ends in success, and a short summary: the last client response, or else the leader.
 fn summarize_scene(scene: &Scene) -> (bool, String) {
     const MAX_CHARS: usize = 12;
-    let clients = &scene.end_state.clients;
-    match scene
-        .last_answered_client
-        .as_ref()
-        .map(|name| &clients[name].outcome)
-    {
+    let (clients, members) = (&scene.end_state.clients, &scene.end_state.members);
+    let mut outcomes = clients.values().map(|client| &client.outcome);
+    let last_client = scene.last_answered_client.as_ref();
+    match last_client.map(|name| &clients[name].outcome) {
         Some(ClientOutcome::Ok(value)) if value.chars().count() > MAX_CHARS => {
             let start: String = value.chars().take(MAX_CHARS - 1).collect();
             return (true, format!("✓ {start}…"));
@@ -182,17 +167,12 @@ fn summarize_scene(scene: &Scene) -> (bool, String) {
             return (false, tr!("question.no-answer").to_owned());
         }
         Some(ClientOutcome::Error(_)) => return (false, tr!("question.refused").to_owned()),
-        _ if clients
-            .values()
-            .any(|client| client.outcome == ClientOutcome::Pending) =>
-        {
+        _ if outcomes.any(|outcome| *outcome == ClientOutcome::Pending) => {
             return (false, tr!("question.waits").to_owned());
         }
         _ => {}
     }
-    let leaders = scene
-        .end_state
-        .members
+    let leaders = members
         .iter()
         .filter(|(_, member)| member.role.acts_as_leader());
     let leaders: Vec<String> = leaders.map(|(id, _)| format!("infra{id}")).collect();
@@ -203,25 +183,19 @@ fn summarize_scene(scene: &Scene) -> (bool, String) {
     }
 }
 
-/// Renders a bar over all scenes, colored by the term of the leader at each time.
+/// Renders the animation's timeline bar, coloured by the leader's term at each point.
 fn leader_timeline_bar(scenes: &[Scene], durations_ms: &[u64]) -> Html {
-    // The start of each segment in percent, and its class.
+    // The start of each segment as a percentage of the bar, and its CSS class.
     let mut starts: Vec<(f64, String)> = Vec::new();
     for (i, (scene, duration_ms)) in scenes.iter().zip(durations_ms).enumerate() {
         for keyframe in &scene.keyframes {
             let SceneEvent::StateChanged(state) = &keyframe.event else {
                 continue;
             };
-            let leader = state
-                .members
-                .values()
-                .find(|member| member.role == FaqRole::Leader);
+            let leader = state.leader();
             let class = leader.map_or("nobody".to_owned(), |leader| term_color_class(leader.term));
-            starts.push((
-                100.0 * (i as f64 + keyframe.at_ms as f64 / *duration_ms as f64)
-                    / scenes.len() as f64,
-                class,
-            ));
+            let position = i as f64 + keyframe.at_ms as f64 / *duration_ms as f64;
+            starts.push((100.0 * position / scenes.len() as f64, class));
         }
     }
     starts.dedup_by(|later, earlier| later.1 == earlier.1);

@@ -1,4 +1,4 @@
-//! The quorum in the pictures of the FAQ: a candidate's meter, and the sides of a partition.
+//! Quorum indicators in FAQ diagrams: a candidate's vote meter, and the sides of a network partition.
 
 use super::diagram::{centroid, step_towards};
 use crate::raft::quorum::majority;
@@ -9,17 +9,16 @@ use crate::words::tr;
 use std::collections::BTreeMap;
 use yew::prelude::*;
 
-/// Draws a slot for each voter at the height `y`, filled from the left, with a tick after the quorum.
+/// Draws a candidate's vote meter at height `y`: one slot per voter, filled from the left, with a tick after the
+/// quorum.
 pub fn draw_vote_meter(votes: &[bool], y: f64) -> Html {
     const SLOT_SPACING: f64 = 15.0;
     const TICK_GAP: f64 = 6.0;
     if votes.is_empty() {
         return Html::default();
     }
-    let (granted, quorum) = (
-        votes.iter().filter(|vote| **vote).count(),
-        majority(votes.len()),
-    );
+    let granted = votes.iter().filter(|vote| **vote).count();
+    let quorum = majority(votes.len());
     let left = -(votes.len() as f64 * SLOT_SPACING + TICK_GAP) / 2.0;
     let slots = (0..votes.len()).map(|slot| {
         let x = left + (slot as f64 + 0.5) * SLOT_SPACING + if slot < quorum { 0.0 } else { TICK_GAP };
@@ -29,34 +28,26 @@ pub fn draw_vote_meter(votes: &[bool], y: f64) -> Html {
     html! { <>{for slots}<path class="tick" d={polyline(&[tick.moved(0.0, -9.0), tick.moved(0.0, 9.0)])} /></> }
 }
 
-/// Returns a tint behind the members of each side, and a label with its number of running voters. Both are empty without a
-/// partition.
+/// Draws the sides of a network partition. Returns the background tints, and the labels that count each side's running
+/// voters. Both are empty if there is no partition.
 pub fn draw_partition_sides(
     state: &ClusterState,
     positions: &BTreeMap<u64, Point>,
     radius: f64,
 ) -> (Html, Html) {
     let started = |id: &&u64| {
-        state
-            .members
-            .get(id)
-            .is_some_and(|member| member.role != FaqRole::Unstarted)
+        let member = state.members.get(id);
+        member.is_some_and(|member| member.role != FaqRole::Unstarted)
     };
-    let sides = state
-        .partition_sides
-        .iter()
-        .map(|side| side.iter().filter(started).copied().collect());
+    let sides = state.partition_sides.iter();
+    let sides = sides.map(|side| side.iter().filter(started).copied().collect());
     let sides: Vec<Vec<u64>> = sides.filter(|side: &Vec<u64>| !side.is_empty()).collect();
     if sides.len() < 2 {
         return Default::default();
     }
     let points = |ids: &[u64]| -> Vec<Point> { ids.iter().map(|id| positions[id]).collect() };
     let center = centroid(&points(&sides.concat()));
-    let total = state
-        .members
-        .values()
-        .filter(|member| member.role != FaqRole::Learner)
-        .count();
+    let total = state.voter_count();
     let drawn = sides.iter().map(|side| {
         let roles = side.iter().map(|id| state.members[id].role);
         let running = roles.filter(|role| role.is_running() && *role != FaqRole::Learner).count();
@@ -89,13 +80,10 @@ mod tests {
     #[test]
     fn meter_fills_from_the_left_and_marks_the_quorum() {
         let html = render(draw_vote_meter(&[false, true, false, true, false], 0.0));
-        let filled: Vec<bool> = html
-            .split("<circle")
-            .skip(1)
-            .map(|circle| circle.contains("yes"))
-            .collect();
+        let circles = html.split("<circle").skip(1);
+        let filled: Vec<bool> = circles.map(|circle| circle.contains("yes")).collect();
         assert_eq!(filled, [true, true, false, false, false]);
-        // Between the third slot, at -3, and the fourth, at 18.
+        // The tick is between the third slot (x = -3) and the fourth (x = 18).
         assert!(html.contains("M7.5"), "{html}");
     }
 
@@ -120,13 +108,8 @@ mod tests {
             let positions = (1..=5).map(|id| (id, Point::new(id as f64, 0.0))).collect();
             let (tints, labels) = draw_partition_sides(&state, &positions, 40.0);
             assert_eq!(render(tints).matches("quorum").count(), green);
-            assert!(
-                render(labels)
-                    .split("</text>")
-                    .next()
-                    .unwrap()
-                    .contains(label)
-            );
+            let labels = render(labels);
+            assert!(labels.split("</text>").next().unwrap().contains(label));
         }
     }
 }
