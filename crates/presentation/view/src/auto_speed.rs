@@ -12,18 +12,18 @@ use quorum_raft::{Index, Message, Node, NodeId, Payload, Role, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{MemberStatus, Session};
 
-/// The most steps that [`next_change_time`] looks ahead.
+/// The maximum number of simulation steps that [`next_change_time`] looks ahead.
 const LOOK_AHEAD_STEPS: u64 = 400;
 
-/// A speed that automatic playback chooses.
+/// A playback speed that the automatic speed control can choose.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub enum SpeedLevel {
     /// A request, a replication message, a vote or a disk write is in flight.
     SlowMotion,
-    /// The same on a slow link or disk, where slow motion would take too long.
+    /// A message or disk write is in flight on a slow link or disk, where slow motion would take too long.
     Slow,
-    /// Only a timeout can change anything.
+    /// The cluster is waiting for a timeout.
     RealTime,
     /// Nothing is pending.
     #[default]
@@ -31,7 +31,7 @@ pub enum SpeedLevel {
 }
 
 impl SpeedLevel {
-    /// Returns how many times slower than real time it is.
+    /// Returns the factor by which playback is slower than real time.
     pub fn slowdown(self) -> u32 {
         match self {
             SpeedLevel::SlowMotion => 70,
@@ -40,7 +40,7 @@ impl SpeedLevel {
         }
     }
 
-    /// Returns the tempo at which something that takes `us` microseconds can be watched within about three seconds.
+    /// Returns the speed at which an event lasting `us` microseconds plays in at most about three seconds.
     fn for_duration(us: u64) -> SpeedLevel {
         match us {
             ..=40_000 => SpeedLevel::SlowMotion,
@@ -50,31 +50,30 @@ impl SpeedLevel {
     }
 }
 
-/// The state of the cluster, as far as it decides the speed.
+/// The parts of the cluster's state that determine the playback speed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct SpeedState {
     speed: SpeedLevel,
     /// The term and the commit index of each leader.
     leader_commits: Vec<(Term, Index)>,
-    /// The members whose pre-votes are a repetition that cannot succeed.
+    /// The members that keep retrying pre-votes although they can't reach a quorum.
     futile_pre_voters: Vec<NodeId>,
 }
 
 impl SpeedState {
-    /// Returns the phase at the playhead.
+    /// Computes the state at the session's playhead.
     pub fn from_session(session: &Session) -> SpeedState {
         let world = session.world();
         let futile = futile_pre_voters(session);
+        let commits = leaders(world).map(|node| (node.term(), node.commit_index()));
         SpeedState {
             speed: if is_under_steady_load(session) {
                 SpeedLevel::SlowMotion
             } else {
                 choose_speed(world, &futile)
             },
-            leader_commits: { leaders(world) }
-                .map(|node| (node.term(), node.commit_index()))
-                .collect(),
+            leader_commits: commits.collect(),
             futile_pre_voters: futile,
         }
     }
@@ -83,33 +82,30 @@ impl SpeedState {
         self.speed
     }
 
-    /// Returns whether a leader was elected or has committed a write between this phase and `later`. Playback holds such a
-    /// moment.
+    /// Returns whether a leader was elected or committed a write between this state and `later`. Playback pauses
+    /// briefly at such moments.
     pub fn has_election_or_commit(&self, later: &World) -> bool {
         let has_progress = |leader: &Node| {
-            let Some((_, before)) = self
-                .leader_commits
-                .iter()
-                .find(|known| known.0 == leader.term())
-            else {
+            let mut commits = self.leader_commits.iter();
+            let Some((_, before)) = commits.find(|(term, _)| *term == leader.term()) else {
                 return true;
             };
             let mut committed = leader.entries(before.next()..=leader.commit_index());
             committed.any(|entry| entry.payload != Payload::Noop)
         };
-        // Nobody waits for the commits of a workload, or for the lease renewals of the Kubernetes demo.
+        // Commits by a workload and the lease renewals of the Kubernetes demo aren't worth a pause.
         let is_background =
             has_workload(later) || later.has_kubernetes() && self.speed == SpeedLevel::RealTime;
         !is_background && leaders(later).any(has_progress)
     }
 }
 
-/// Returns whether a workload is running and can commit. The speed is then fixed, or it would change with every request.
+/// Returns whether a workload is running and can commit. The speed is then fixed, so it doesn't change per request.
 pub fn is_under_steady_load(session: &Session) -> bool {
     has_workload(session.world()) && session.summary().outage_at(session.position()).is_none()
 }
 
-/// Returns the next moment within `us` microseconds at which playback changes its speed or holds.
+/// Returns the next time within `us` microseconds at which playback changes speed or pauses briefly.
 pub fn next_change_time(session: &Session, us: u64) -> Option<SimTime> {
     if is_under_steady_load(session) {
         return None;
@@ -127,8 +123,8 @@ pub fn next_change_time(session: &Session, us: u64) -> Option<SimTime> {
     found
 }
 
-/// Returns whether the action that has just happened leaves a leader that may lose its quorum. Playback then stays slow
-/// for a while, so that there is time to write to that leader before it steps down.
+/// Returns whether `action`, which was just applied, may cost a leader its quorum. Playback then stays slow for a
+/// while, so that the user has time to write to that leader before it steps down.
 pub fn needs_grace_period(action: &Action, world: &World) -> bool {
     match action {
         Action::Partition { .. } => true,
@@ -146,7 +142,7 @@ pub(crate) fn has_workload(world: &World) -> bool {
 }
 
 fn choose_speed(world: &World, futile: &[NodeId]) -> SpeedLevel {
-    let (has_load, has_k8s) = (has_workload(world), world.has_kubernetes());
+    let has_load = has_workload(world);
     if has_load && world.is_write_available() {
         return SpeedLevel::SlowMotion;
     }
@@ -161,19 +157,18 @@ fn choose_speed(world: &World, futile: &[NodeId]) -> SpeedLevel {
         _ => !has_load && !involves_component(ends),
     };
     let flights = world.messages_in_flight().map(|(_, flight)| flight);
-    let flights = flights.filter(|it| it.held.is_none() && matters((it.from, it.to), &it.payload));
-    let disks = world
-        .members()
-        .filter(|it| !has_load && !has_k8s && is_active(it));
+    let flights = flights.filter(|f| f.held.is_none() && matters((f.from, f.to), &f.payload));
+    let is_busy = has_load || world.has_kubernetes();
+    let disks = world.members().filter(|m| !is_busy && is_active(m));
     let syncs = disks.filter_map(|member| Some(member.disk().next_sync()?.since(world.now())));
-    let durations = flights.map(|it| it.arrives.since(it.departs)).chain(syncs);
+    let durations = flights.map(|f| f.arrives.since(f.departs)).chain(syncs);
     if let Some(shortest_us) = durations.min() {
         return SpeedLevel::for_duration(shortest_us);
     }
-    if has_load || has_k8s {
+    if is_busy {
         return SpeedLevel::RealTime;
     }
-    // Once all members without a quorum ask for pre-votes, no timeout changes anything.
+    // Once every member without a quorum is a pre-candidate, further timeouts change nothing.
     let may_change = |node: &Node| node.role() != Role::PreCandidate || reaches_quorum(world, node);
     if world.pending_operations().next().is_some()
         || !world.is_write_available() && running_nodes(world).any(may_change)
@@ -184,7 +179,7 @@ fn choose_speed(world: &World, futile: &[NodeId]) -> SpeedLevel {
     }
 }
 
-/// Returns the members without a quorum, if one of them has already finished a round of pre-votes.
+/// Returns the members that can't reach a quorum, or an empty list until one of them has finished a pre-vote round.
 fn futile_pre_voters(session: &Session) -> Vec<NodeId> {
     let world = session.world();
     if running_nodes(world).all(|node| matches!(node.role(), Role::Follower | Role::Leader)) {

@@ -1,4 +1,4 @@
-//! The ballots of a candidate, and for a moment those of the leader that they have made.
+//! The votes shown for a candidate, and briefly for a newly elected leader.
 
 use super::frame::BallotView;
 use super::packets::classify_vote_message;
@@ -6,10 +6,10 @@ use quorum_cluster::{Address, Packet, TraceEvent, TraceEventKind, World};
 use quorum_raft::{Ballot, Event, Node, NodeId, Role, VoteVerdict};
 use quorum_timeline::Session;
 
-/// How long a new leader shows its ballots, in microseconds.
+/// The time for which a new leader's ballots stay visible, in microseconds.
 const WON_BALLOTS_VISIBLE_US: u64 = 40_000;
 
-/// One ballot for each voter, in the order of the ids; none if the node asks for no votes.
+/// Returns one ballot per voter, ordered by id. Empty unless `node` is campaigning or has just won an election.
 pub(super) fn ballot_views(session: &Session, node: &Node) -> Vec<(NodeId, BallotView)> {
     let world = session.world();
     let known = match node.role() {
@@ -21,7 +21,7 @@ pub(super) fn ballot_views(session: &Session, node: &Node) -> Vec<(NodeId, Ballo
     known.into_iter().map(view).collect()
 }
 
-/// The ballots with which a leader has just won; none if that was longer ago.
+/// Returns the ballots that elected `leader`, or an empty list if it won more than `WON_BALLOTS_VISIBLE_US` ago.
 fn winning_ballots(session: &Session, leader: &Node) -> Vec<(NodeId, Option<Ballot>)> {
     let since = session.now().0.saturating_sub(WON_BALLOTS_VISIBLE_US);
     let became = |event: &TraceEvent, wanted: Role| match &event.fact {

@@ -1,17 +1,17 @@
-//! What clients wait for, and the answers that they got.
+//! View models of clients, with their pending operations and latest responses.
 
 use super::frame::{ClientView, OperationView, OutcomeView};
 use super::wording::labels::{client_name, format_call, response_lines};
 use quorum_cluster::{Address, Operation, Outcome};
 use quorum_timeline::Session;
 
-/// How long a client's latest operation stays in sight after it ended, in microseconds.
+/// The time for which a client's latest operation stays visible after it completes, in microseconds.
 pub(super) const RESPONSE_VISIBLE_US: u64 = 400_000;
 
-/// How many of the latest operations are looked at to find what each client waits for.
+/// The number of recent operations that are searched for each client's pending requests.
 const MAX_OPERATIONS_SCANNED: usize = 400;
 
-/// Every client with a letter that has ever sent something, with its open requests and its last answer.
+/// Returns a view of each client that has ever sent a message, except for those of the Kubernetes demo.
 pub fn client_views(session: &Session) -> Vec<ClientView> {
     let mut clients: Vec<ClientView> = Vec::new();
     let world = session.world();
@@ -58,7 +58,7 @@ pub fn client_views(session: &Session) -> Vec<ClientView> {
     clients
 }
 
-/// An operation, ready to be shown.
+/// Converts a client operation to its view model.
 pub fn operation_view(operation: &Operation) -> OperationView {
     OperationView {
         id: operation.id,

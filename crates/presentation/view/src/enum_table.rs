@@ -1,6 +1,6 @@
-//! Enums that are tables: each variant has a row with what belongs to it.
+//! The `enum_table!` macro, for enums in which each variant has associated constant data.
 
-/// Defines such an enum, and a function that returns the row of a variant. `ALL` has the variants in their order.
+/// Defines an enum, a method that returns each variant's associated data, and an `ALL` array in declaration order.
 macro_rules! enum_table {
     ($(#[$meta:meta])* enum $type:ident, $vis:vis $function:ident: $row:ty {
         $($(#[$doc:meta])* $variant:ident: $value:expr;)+

@@ -1,16 +1,16 @@
-//! Which voters could decide together, and how many of them may fail.
+//! Computes a cluster's current fault tolerance, taking crashes, pauses and cut links into account.
 
 use super::members::is_active;
 use quorum_cluster::World;
 use quorum_raft::NodeId;
 use quorum_raft::quorum::majority;
 
-/// Some of the voters: a bit for each, by its place among them.
+/// A set of voters as a bitmask. Bit `i` stands for index `i` in the list of voters.
 type VoterMask = u64;
 
-/// The largest set of voters that could decide together: one voter, and all members of its cluster that reach it, are
-/// reached by it, and have certificates that both sides accept.
-/// Members do not forward messages, so a way around a cut does not help, nor does a link that works in one direction.
+/// Returns the largest set made of one active voter and the voters that it can exchange messages with directly.
+/// Members don't relay Raft messages, so indirect paths and one-way links don't count. Both ends must also be in the
+/// same cluster and accept each other's certificates.
 pub(super) fn best_connected_voters(world: &World, voters: &[NodeId]) -> Vec<NodeId> {
     let all = reachable_sets(world, voters).into_iter();
     let best = all.max_by_key(|set| set.count_ones()).unwrap_or(0);
@@ -19,7 +19,7 @@ pub(super) fn best_connected_voters(world: &World, voters: &[NodeId]) -> Vec<Nod
     placed.map(|(_, id)| *id).collect()
 }
 
-/// How many of these voters may fail, whoever they are, so that the others can still decide. `None` if they cannot now.
+/// Returns how many `voters` can fail, in the worst case, without losing quorum. `None` if quorum is already lost.
 pub(super) fn fault_tolerance(world: &World, voters: &[NodeId]) -> Option<usize> {
     tolerated_failures(&reachable_sets(world, voters), majority(voters.len()))
 }
@@ -28,14 +28,10 @@ fn voter_bit(i: usize) -> VoterMask {
     1 << i
 }
 
-/// For each voter: itself and all with whom it could decide. Empty for those that do not run.
+/// Returns, for each voter, the set of itself and its directly reachable peers. Empty for a crashed or paused voter.
 fn reachable_sets(world: &World, voters: &[NodeId]) -> Vec<VoterMask> {
     let awake = |id: NodeId| world.member(id).is_some_and(is_active);
-    let cluster = |id| {
-        world
-            .member(id)
-            .map(|member| member.data_dir_owner().cluster)
-    };
+    let cluster = |id| Some(world.member(id)?.data_dir_owner().cluster);
     let both_ways = |a: NodeId, b: NodeId| {
         let connected = world.connected(a, b) && world.connected(b, a);
         a == b || connected && world.tls_allows_traffic(a, b) && cluster(a) == cluster(b)
@@ -59,7 +55,7 @@ fn tolerated_failures(sets: &[VoterMask], quorum: usize) -> Option<usize> {
     Some(fewer.unwrap_or(most))
 }
 
-/// Whether nobody could decide any more if `more` voters fail beside those in `failed`. Those in `kept` do not fail.
+/// Returns whether quorum can be lost if `more` voters fail in addition to `failed`. Voters in `kept` never fail.
 fn can_break_quorum(
     sets: &[VoterMask],
     quorum: usize,
@@ -67,10 +63,8 @@ fn can_break_quorum(
     failed: VoterMask,
     kept: VoterMask,
 ) -> bool {
-    let left = sets
-        .iter()
-        .enumerate()
-        .filter(|(i, _)| failed & voter_bit(*i) == 0);
+    let left = sets.iter().enumerate();
+    let left = left.filter(|(i, _)| failed & voter_bit(*i) == 0);
     let left = left.map(|(i, set)| (set & !failed, voter_bit(i)));
     let largest = left.max_by_key(|(set, _)| set.count_ones());
     let Some((set, centre)) = largest else {
@@ -82,7 +76,7 @@ fn can_break_quorum(
     if more == 0 {
         return false;
     }
-    // Either its centre fails, or enough of those around it.
+    // To break the largest set, either its centre (the would-be leader) must fail, or enough of its peers.
     if kept & centre == 0 && can_break_quorum(sets, quorum, more - 1, failed | centre, kept) {
         return true;
     }
@@ -127,7 +121,7 @@ mod tests {
         }
     }
 
-    /// Tries every set of voters that could fail.
+    /// Computes the fault tolerance by trying every subset of failed voters.
     fn brute_force_tolerance(sets: &[VoterMask], quorum: usize) -> Option<usize> {
         let decides = |failed: VoterMask| {
             let mut left = sets.iter().enumerate();
@@ -157,11 +151,8 @@ mod tests {
                 }
             }
             let quorum = majority(members);
-            assert_eq!(
-                tolerated_failures(&sets, quorum),
-                brute_force_tolerance(&sets, quorum),
-                "{sets:?}"
-            );
+            let expected = brute_force_tolerance(&sets, quorum);
+            assert_eq!(tolerated_failures(&sets, quorum), expected, "{sets:?}");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Messages between two machines: those in flight, and those that were lost just now.
+//! View models of network messages that are in flight or were recently lost.
 
 use super::frame::{FlightView, LossView};
 use super::kubernetes::is_keepalive;
@@ -12,7 +12,7 @@ use quorum_timeline::Session;
 use quorum_words::tr_with;
 use std::sync::Arc;
 
-/// How long a lost message stays in sight, in microseconds of virtual time.
+/// The time for which a lost message stays visible, in microseconds of virtual time.
 const LOSS_VISIBLE_US: u64 = 25_000;
 
 /// A function that labels a message, given its sender and receiver.
@@ -33,7 +33,7 @@ pub(super) fn labelled_flight(
     }
 }
 
-/// A message that only says "I am alive" has an empty label.
+/// Labels a message. The keepalive traffic of the Kubernetes demo gets an empty label.
 pub(super) fn default_label(
     world: &World,
     ends: (Address, Address),
@@ -59,7 +59,7 @@ pub(super) fn recent_loss_views(
         .filter_map(|event| loss_view(event, session.world(), names, label))
         .collect();
     losses.reverse();
-    // If several were lost on the same link, only the latest has a label: labels on top of each other cannot be read.
+    // Label only the latest loss on each link, since overlapping labels are unreadable.
     for i in 0..losses.len() {
         let (from, to) = (losses[i].flight.from, losses[i].flight.to);
         let mut later = losses[i + 1..].iter();
@@ -81,19 +81,15 @@ fn loss_view(
     };
     let (ends, (id, packet)) = (endpoints_of(&event.fact)?, packet_of(&event.fact)?);
     let (key, _) = loss_reason_keys(*reason);
+    let label = label(world, ends, packet, names);
     Some(LossView {
-        flight: flight_view(
-            id,
-            ends,
-            (*sent, event.time),
-            label(world, ends, packet, names),
-        ),
+        flight: flight_view(id, ends, (*sent, event.time), label),
         at: event.time,
         reason: tr_with(key, &[("member", &names.address_name(ends.1))]),
     })
 }
 
-/// A message that was sent and arrives at these times.
+/// Builds the view model of a message in flight from its endpoints, its send and arrival times, and its label.
 pub fn flight_view(
     id: FlightId,
     (from, to): (Address, Address),

@@ -1,283 +1,276 @@
-//! A frame: everything that the page draws of one moment, as plain data.
+//! [`Frame`] and its parts: the view model of one moment, as plain data.
 //!
-//! Everything that a component shows is here, ready to be drawn: components choose places, shapes and colours, never
-//! facts. Positions that move between two events (messages, timers) are given by their end points in time, so that a
-//! component can draw any moment between two events without asking for another frame.
+//! UI components choose only positions, shapes and colours; they never derive cluster state. Animated items (messages,
+//! timers) have a start and an end time, so a component can interpolate between two events without a new frame.
 
 use crate::member_names::Names;
-/// The sender or the receiver of a message.
-use quorum_cluster::Address;
-use quorum_cluster::{ClientId, OperationId};
+use quorum_cluster::{Address, ClientId, OperationId};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::{FlightId, SimTime};
 
-/// One moment of the world.
+/// The view model of a cluster at one moment: its members, links, messages, clients and logs.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Frame {
-    /// The moment. Frames change only when an event happens or somebody acts.
+    /// The virtual time. The rest of the frame changes only when an event or a user action occurs.
     pub time: SimTime,
-    /// How many events have happened since the start of the run.
+    /// The number of events since the start of the simulation run.
     pub step: u64,
-    /// The figures in the top bar.
+    /// The cluster health summary shown in the top bar.
     pub vitals: Vitals,
-    /// What the members are called.
     pub names: Names,
-    /// All members, in the order of their ids.
+    /// All members, ordered by id.
     pub members: Vec<MemberView>,
-    /// The sides of the network, largest first: members of one group reach each other both ways,
-    /// directly or through others. One group while the network is whole, or cut so that a way
-    /// around is left; [`Frame::links`] tells what exactly is cut.
+    /// The connected components of the network, largest first. The members of a group reach each other in both
+    /// directions, directly or through other members. [`Frame::links`] lists the individual cuts.
     pub groups: Vec<Vec<NodeId>>,
-    /// The same groups in the order of their letters: A, B, … A side keeps its letter while members go from one side to
-    /// another.
+    /// The sides of the partition: [`Frame::groups`] ordered by their labels (A, B, …). A side keeps its label when
+    /// members move between sides.
     pub sides: Vec<Vec<NodeId>>,
-    /// The links with which something is wrong, in the order of sender and receiver. A cut one
-    /// way is one link here, and cuts both ways are two.
+    /// The links that have a fault, ordered by sender and receiver. Each direction is a separate link.
     pub links: Vec<LinkView>,
-    /// The members that were added and have never been started, and their names.
+    /// The ids and names of members that were added to the cluster but never started.
     pub unstarted: Vec<(NodeId, String)>,
-    /// The faults that end by themselves, then what is planned, each in the order in which it was
-    /// given.
+    /// The active faults that have a time limit, followed by the scheduled actions, each in the order of creation.
     pub faults: Vec<FaultView>,
     /// The messages in flight.
+    #[doc(alias = "messages")]
     pub flights: Vec<FlightView>,
-    /// Messages that were lost a short time ago.
+    /// The recently lost messages.
     pub losses: Vec<LossView>,
-    /// The clients that have ever said something.
+    /// The clients that have sent at least one message.
     pub clients: Vec<ClientView>,
-    /// What just happened, or what the cluster is waiting for.
+    /// The status line, which describes the latest event or what the cluster is waiting for.
+    #[doc(alias = "status_line")]
     pub sentence: Vec<TextSpan>,
-    /// Every member's log.
+    /// The Raft logs of all members.
     pub log: LogMatrix,
-    /// The latest events, newest last, each as a sentence.
+    /// Descriptions of the latest trace events, oldest first.
     pub recent: Vec<RecentEvent>,
 }
 
-/// The few numbers that tell how the cluster is. If several run side by side, this is the one in which most members run.
+/// A summary of the cluster's health. If several clusters coexist, it covers the one with the most running members.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Vitals {
-    /// Whether anybody can write.
     pub writes: WriteAvailability,
     /// The highest term of any running member.
     pub term: Term,
-    /// The leader that a majority could follow: the leader of the highest term.
+    /// The leader with the highest term, if any.
     pub leader: Option<NodeId>,
-    /// How many members make a majority.
+    /// The number of voters that form a majority.
     pub quorum: usize,
     pub voters: usize,
-    /// How many members could decide together now. If they are a quorum: that, and how many more may fail, whoever they
-    /// are.
+    /// The quorum size plus the current worst-case fault tolerance. If quorum is lost, the size of the largest group of
+    /// voters that one member can reach, including itself.
     pub reachable: usize,
     /// The highest revision of any member's store.
     pub revision: u64,
-    /// The names of the rules of Raft that are switched off in this run.
+    /// The names of the Raft rules that are disabled in this simulation run.
+    #[doc(alias = "disabled_rules")]
     pub modified: Vec<&'static str>,
-    /// Whether a property was found violated.
+    /// Whether a safety violation was detected.
     pub violated: bool,
 }
 
-/// Whether anybody can write.
+/// The cluster's ability to commit writes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum WriteAvailability {
     #[default]
+    #[doc(alias = "Available")]
     Possible,
-    /// The cluster is starting: nobody could write yet.
+    /// The cluster is starting up and has not been available yet.
     Starting,
-    /// Nobody can, for so many microseconds by now.
+    /// The cluster has been unavailable for the given number of microseconds.
+    #[doc(alias = "Unavailable")]
     NoneFor(u64),
 }
 
 impl Vitals {
-    /// How many more members may fail, whoever they are, before there is no quorum; `None` when there is none already.
+    /// Returns how many more members can fail, in the worst case, without losing quorum; `None` if it is already lost.
     pub fn fault_tolerance(&self) -> Option<usize> {
         self.reachable.checked_sub(self.quorum)
     }
 }
 
-/// One member, for the stage and the inspector.
+/// The view model of one member, for the stage (cluster diagram) and the inspector.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct MemberView {
-    /// Its id, from 1.
+    /// The member's id. Ids start at 1.
     pub id: NodeId,
-    /// Its name: `infra1`.
+    /// The member's name, such as `infra1`.
     pub name: String,
     /// The client URL without the scheme: `127.0.0.1:2379`.
     pub address: String,
     pub role: RoleView,
-    /// Its term (the stored one while it is crashed).
+    /// The member's current term, or its persisted term while it is crashed.
     pub term: Term,
-    /// The candidate that it voted for in this term.
+    /// The candidate that the member voted for in its current term.
     pub voted_for: Option<NodeId>,
-    /// The leader that it knows of.
+    /// The leader as known to this member.
     pub leader: Option<NodeId>,
-    /// The first and last index of its log; `None` when the log is empty.
+    /// The first and last index of the member's Raft log, or `None` if the log is empty.
     pub log: Option<(Index, Index)>,
     pub commit: Index,
     pub applied: Index,
-    /// The last index that is durable on its disk.
+    /// The last log index that is durable on the member's disk.
     pub synced: Index,
-    /// Its store's revision, which begins at 1; 0 if its data is not known.
+    /// The revision of the member's key-value store, which starts at 1. It is 0 if the store's contents are unknown.
     pub revision: u64,
-    /// The election timer; `None` for a leader and for a crashed member.
+    /// The election timer, or `None` if the member is a leader, paused or crashed.
     pub timer: Option<TimerView>,
-    /// For a candidate, and for a leader that has just won: the ballots, one per voter in the order of the ids.
+    /// The vote of each voter, ordered by id. Empty unless the member is campaigning or has just won an election.
     pub ballots: Vec<(NodeId, BallotView)>,
-    /// A short remark below the name: "leader", "still believes it leads", "crashed".
+    /// The status label below the member's name, such as "leader", "stale leader" or "crashed".
     pub note: &'static str,
-    /// Whether it is a learner, which gets all entries and has no vote.
+    /// Whether the member is a learner, which replicates the log but doesn't vote.
     pub learner: bool,
     pub machine: MachineView,
-    /// As the leader of the highest term sees it: match and next index. `None` without a leader
-    /// and for the leader itself.
+    /// The leader's match index and next index for this member. `None` if there is no leader, or for the leader itself.
     pub progress: Option<(Index, Index)>,
-    /// The first keys of the member's store with their values, in order, lossily as text.
+    /// The first few key-value pairs in the member's store, in key order, decoded as lossy UTF-8.
     pub keys: Vec<KeyView>,
 }
 
 impl MemberView {
-    /// Whether its term is known. The first lines of a real log may not name it; in a run, term 0 is before the first
-    /// election.
+    /// Returns whether the member's term is known. The first lines of a real etcd log may not mention it, whereas term
+    /// 0 in a simulation run is the actual term before the first election.
     pub fn knows_term(&self) -> bool {
         self.revision > 0 || self.term > Term(0)
     }
 }
 
-/// The machine of a member: process, clock and disk, and what is wrong with them.
+/// The state and faults of a member's process, clock and disk.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct MachineView {
-    /// What is wrong, each in a few words: "paused", "clock 10 % too fast". Empty if all is well.
+    /// A short description of each fault, such as "paused". Empty if the machine is healthy.
     pub remarks: Vec<String>,
     pub paused: bool,
-    /// How long its process takes to handle each message or event, in microseconds.
+    /// The time that the process takes to handle each message or event, in microseconds.
     pub delay_us: u64,
-    /// How many messages and other news wait until the process takes them in.
+    /// The number of messages and other inputs that are queued for the process.
     pub inbox: usize,
-    /// How much faster than the world's time its clock runs, in parts per million.
+    /// The clock drift relative to virtual time, in parts per million. Positive if the clock runs fast.
     pub clock_rate_ppm: i32,
-    /// How far its clock is ahead of the world's time, in microseconds; negative if behind.
+    /// The clock skew relative to virtual time, in microseconds. Negative if the clock is behind.
     pub clock_offset_us: i64,
     pub disk_stalled: bool,
-    /// Whether its disk takes longer for a write than the disks had at the start.
+    /// Whether disk writes are slower than at the start of the simulation run.
     pub disk_slow: bool,
-    /// How many entries are not durable yet; at least 1 while the disk is writing.
+    /// The number of log entries that are not yet durable. At least 1 while a disk write is in progress.
     pub unsynced: usize,
-    /// Whether its certificates have expired, so that nobody new can connect.
+    /// Whether the member's TLS certificates have expired, which prevents new connections.
     pub expired: bool,
-    /// Why it refused to start, in etcd's words.
+    /// The etcd error message, if the member failed to start.
     pub failure: Option<String>,
 }
 
-/// A link with which something is wrong.
+/// A one-way network link that has at least one fault.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LinkView {
     pub from: Address,
     pub to: Address,
-    /// Nothing is delivered over it.
+    /// Whether the link is cut, so that it delivers no messages.
     pub cut: bool,
-    /// The two members have no connection and get none, since a certificate has expired.
+    /// Whether the two members can't connect because a TLS certificate has expired.
     pub refused: bool,
-    /// Messages wait at its end.
+    /// Whether messages are held at the end of the link instead of being delivered.
     pub held: bool,
-    /// How many of a million messages get lost.
+    /// The message loss rate, in parts per million.
     pub loss_ppm: u32,
-    /// How many of a million messages are duplicated.
+    /// The message duplication rate, in parts per million.
     pub duplicate_ppm: u32,
-    /// Latency and jitter in microseconds, if they are not the usual ones.
+    /// The latency and jitter in microseconds, or `None` if they have their default values.
     pub delay_us: Option<(u64, u64)>,
-    /// All of that in a few words: "cut", "loses 10 %, 20 ms to 30 ms".
+    /// A short summary of the link's faults, such as "cut".
     pub label: String,
 }
 
-/// A fault that ends by itself, or something that is planned.
+/// An active fault with a time limit, or an action that is scheduled for later.
 #[derive(Clone, PartialEq, Debug)]
 pub struct FaultView {
+    #[doc(alias = "description")]
     pub sentence: Vec<TextSpan>,
-    /// When it ends, or when it is done.
+    /// The time at which the fault ends, or at which the scheduled action runs.
     pub at: SimTime,
-    /// Whether it is only planned.
+    /// Whether this is a scheduled action rather than an active fault.
+    #[doc(alias = "scheduled")]
     pub planned: bool,
 }
 
-/// A key of a member's store.
+/// A key-value pair in a member's store.
 #[derive(Clone, PartialEq, Debug)]
 pub struct KeyView {
     pub key: String,
     pub value: String,
-    /// The revision of its last change.
+    /// The store revision at which the key was last modified.
     pub mod_revision: u64,
-    /// How many times it was put since it was created.
+    /// The number of puts to the key since it was created.
     pub version: u64,
 }
 
-/// What a member is doing.
+/// A member's Raft role, or `Crashed` if it is down.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum RoleView {
     #[default]
     Follower,
-    /// Asks for pre-votes.
+    /// The member is requesting pre-votes.
     PreCandidate,
-    /// Asks for votes.
     Candidate,
     Leader,
-    /// Its process is down.
     Crashed,
 }
 
-/// An election timer. At the time `t` between `started` and `fires` the arc is
-/// `(t − started) / scale` of the full circle.
+/// An election timer, drawn as an arc. At time `t`, the arc covers `(t − started) / scale_us` of the full circle.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct TimerView {
-    /// When it was last reset. That may be later than the last word from the leader: a vote that the member gives resets
-    /// it, too.
+    /// The time of the last reset, either by a message from the leader or by granting a vote.
     pub started: SimTime,
-    /// When it runs out.
+    /// The time at which the timer expires.
     pub fires: SimTime,
-    /// The longest possible timeout, in microseconds: the full circle, the same for all members.
+    /// The longest possible election timeout, in microseconds. It corresponds to the full circle for every member.
     pub scale_us: u64,
 }
 
-/// A ballot of a candidate.
+/// The state of a candidate's vote request to one voter.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum BallotView {
-    /// No request has been sent, or it was lost.
+    /// No vote request has been sent, or the request or its response was lost.
     NotAsked,
-    /// The request or its answer is in flight.
+    /// The vote request or its response is in flight.
     InFlight,
     Granted,
     Refused,
 }
 
-/// A message in flight. At the time `t` it is at `(t − sent) / (arrives − sent)` of its link; if it is `stopped`, where
-/// it was then.
+/// A network message in flight. At time `t`, it has covered `(t − sent) / (arrives − sent)` of its link.
 #[derive(Clone, PartialEq, Debug)]
 pub struct FlightView {
     pub id: FlightId,
     pub from: Address,
     pub to: Address,
-    /// When it was sent; later by the time for which it was held.
+    /// The send time, shifted later by any time that the message spent on hold.
     pub sent: SimTime,
-    /// When it arrives, if it arrives.
+    /// The time at which the message will arrive, unless it is lost.
     pub arrives: SimTime,
-    /// Since when it stays where it is: it, or its link, is held.
+    /// The time at which the message or its link was put on hold, or `None` if the message is moving.
+    #[doc(alias = "held_since")]
     pub stopped: Option<SimTime>,
-    /// Request or reply.
     pub shape: MessageShape,
-    /// The term that it carries; its hue. `None` for client traffic.
+    /// The Raft term in the message, which determines its colour. `None` for client traffic.
     pub term: Option<Term>,
-    /// A label of at most two words: `append 8`, `vote?`, `✓ 8`. Empty in a cluster with a shop, if it only says "I am
-    /// alive".
+    /// A label of at most two words: `append 8`, `vote?`, `✓ 8`. Empty for keepalives in the Kubernetes demo.
     pub label: String,
-    /// The same for a screen reader: `append entries 8 to 11 of term 3`.
+    /// A full description of the message, for screen readers.
     pub description: String,
 }
 
+/// The shape in which a message is drawn in the cluster diagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MessageShape {
-    /// A solid card.
+    /// A request, drawn as a solid card.
     Request,
-    /// A hollow pill, positive.
+    /// A successful response, drawn as a hollow pill.
     Granted,
-    /// A hollow pill, negative.
+    /// A rejection or an error response, drawn as a hollow pill.
     Refused,
 }
 
@@ -285,92 +278,94 @@ pub enum MessageShape {
 #[derive(Clone, PartialEq, Debug)]
 pub struct LossView {
     pub flight: FlightView,
-    /// When it was lost.
+    /// The time at which the message was lost.
     pub at: SimTime,
-    /// Why, in a few words: "cut", "infra2 is crashed".
+    /// A short reason for the loss, such as "link cut" or "infra2 was down".
     pub reason: String,
 }
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct ClientView {
     pub id: ClientId,
-    /// Its name: `client A`.
+    /// The client's name, such as `client A`.
     pub name: String,
-    /// The member that it talks to.
+    /// The member that the client sends its requests to.
     pub member: NodeId,
-    /// Its latest operation, while it waits and shortly after it ended.
+    /// The client's latest operation, while it is pending and for a short time after it completes.
     pub operation: Option<OperationView>,
-    /// How many of its operations wait for an answer.
+    /// The number of the client's operations that are waiting for a response.
     pub pending: usize,
-    /// The last operation that ended.
+    /// The client's most recent completed operation.
     pub last: Option<OperationView>,
-    /// The requests per second of its workload, if it has one.
+    /// The rate of the client's workload in requests per second, or `None` if it has no workload.
     pub load: Option<u64>,
-    /// Whether one of its commands is running.
+    /// Whether the client is running a command, such as `etcdctl watch`.
     pub busy: bool,
-    /// Whether its process was stopped by a signal.
+    /// Whether the client's process was paused by a signal (SIGSTOP).
     pub paused: bool,
 }
 
 #[derive(Clone, PartialEq, Debug)]
 pub struct OperationView {
     pub id: OperationId,
-    /// As typed: `put name joe`.
+    /// The operation as an etcdctl command, such as `put name joe`.
     pub command: String,
     pub called: SimTime,
     pub returned: Option<SimTime>,
     pub outcome: OutcomeView,
 }
 
-/// The state of an operation.
+/// The outcome of a client operation.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum OutcomeView {
-    /// No answer yet.
+    /// The client is still waiting for a response.
     Pending,
-    /// An answer, as etcdctl prints it, one line per item: `OK`; key and value; the count.
+    /// The operation succeeded. Contains the lines that etcdctl would print, such as `OK`, or a key and its value.
     Done(Vec<String>),
-    /// An error: certainly not executed, with the message.
+    /// The operation failed and definitely had no effect. Contains the error message.
     Failed(String),
-    /// No answer in time: it may or may not have been executed, with the message.
+    /// The write may or may not have taken effect, for example after a timeout. Contains the error message.
+    #[doc(alias = "Indeterminate")]
     Unknown(String),
 }
 
-/// A piece of a sentence.
+/// A fragment of rich text, such as the status line or an event description.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum TextSpan {
-    /// Plain words.
+    /// Plain text.
     Text(String),
-    /// A member's name, drawn strong in the hue of the term.
+    /// A member's name, shown in bold in the colour of the given term.
     Member(NodeId, Term),
-    /// A command, key or value, drawn in the monospaced face.
+    /// A command, key or value, shown in a monospace font.
     Code(String),
 }
 
-/// An event of the recent past.
+/// An item in the list of recent trace events.
 #[derive(Clone, PartialEq, Debug)]
 pub struct RecentEvent {
-    /// The place of the fact in the trace.
+    /// The event's index in the trace.
     pub number: u64,
     pub time: SimTime,
-    /// Whether it matters to the story (others are drawn fainter).
+    /// Whether the event is important. Minor events are dimmed.
     pub major: bool,
+    #[doc(alias = "description")]
     pub sentence: Vec<TextSpan>,
 }
 
-/// All logs, aligned on the index.
+/// The Raft logs of all members as a grid, with one row per member and one column per log index.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct LogMatrix {
-    /// The first column.
+    /// The log index of the first column.
     pub first: Index,
-    /// The last column: the longest log's end. Less than `first` while all logs are empty.
+    /// The log index of the last column, usually the end of the longest log. Less than `first` if all logs are empty.
     pub last: Index,
-    /// The last entry that is certain: nothing can undo it, although no member may know that yet.
+    /// The index of the last entry that can no longer be lost, even if no member knows yet that it is committed.
     pub certain: Index,
-    /// One row per member, in the order of the ids.
+    /// One row per member, ordered by id.
     pub rows: Vec<LogRow>,
 }
 
-/// One member's log.
+/// One member's Raft log, as a row of the [`LogMatrix`].
 #[derive(Clone, PartialEq, Debug)]
 pub struct LogRow {
     pub member: NodeId,
@@ -378,27 +373,28 @@ pub struct LogRow {
     pub cells: Vec<LogCell>,
 }
 
-/// One slot of a log.
+/// One log index of one member in the [`LogMatrix`].
 #[derive(Clone, PartialEq, Debug)]
 pub struct LogCell {
     pub state: CellState,
-    /// The entry's term; its hue. Term 0 where there is no entry.
+    /// The entry's term, which determines the cell's colour. 0 if the cell has no entry.
     pub term: Term,
-    /// A label of a few characters: `name=joe`, `∅` for the no-op.
+    /// A short label for the entry, such as `name=joe`, or `∅` for a no-op entry.
     pub label: String,
 }
 
-/// How a slot is drawn.
+/// The state of a log entry on one member, which determines how its cell is drawn.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CellState {
-    /// Filled: committed as far as this member knows.
+    /// The member knows that the entry is committed. Drawn filled.
     Committed,
-    /// Outline: stored on disk.
+    /// The entry is on disk, but not known to be committed. Drawn as an outline.
+    #[doc(alias = "Persisted")]
     Stored,
-    /// Outline with a gap below: written but not yet synced.
+    /// The entry is appended, but not yet fsynced. Drawn as an outline with a gap at the bottom.
     Unsynced,
-    /// Dashed: missing, while another member has it.
+    /// The member's log ends before this index. Drawn dashed.
     Missing,
-    /// Hatched: inside the snapshot.
+    /// The entry was compacted into a snapshot. Drawn hatched.
     Snapshot,
 }

@@ -1,4 +1,4 @@
-//! Makes a [`Frame`] of a session.
+//! Builds the [`Frame`] (view model) for the current moment of a session.
 
 use super::ballots::ballot_views;
 use super::client::client_views;
@@ -20,11 +20,11 @@ use quorum_raft::{Index, Role};
 use quorum_timeline::Session;
 use quorum_words::tr;
 
-/// How many columns of the log a frame holds: the latest ones.
+/// The maximum number of log indexes in a frame's log matrix. The most recent ones are included.
 pub const LOG_COLUMNS: u64 = 100;
 
-/// Everything that the page draws of the session's current moment. It is [`Scene::frame`](crate::Scene::frame), and from now on
-/// released functions without a frame, such as [`plain`](crate::plain), know its names.
+/// Builds the view model for the session's playhead, like [`Scene::frame`](crate::Scene::frame). Also stores the member
+/// names in a thread-local, for deprecated functions such as [`plain`](crate::plain).
 pub fn frame(session: &Session) -> Frame {
     let frame = build_frame(session);
     remember(&frame.names);
@@ -38,11 +38,8 @@ pub(crate) fn build_frame(session: &Session) -> Frame {
 pub(crate) fn build_frame_with_labeller(session: &Session, label: MessageLabeller) -> Frame {
     let world = session.world();
     let groups = connected_groups(world);
-    let last = world
-        .visible_members()
-        .map(last_index)
-        .max()
-        .unwrap_or_default();
+    let last_indexes = world.visible_members().map(last_index);
+    let last = last_indexes.max().unwrap_or_default();
     let removed = world.removed_members();
     let unstarted = world.unstarted_members();
     let names = Names::from_world(world);
@@ -109,7 +106,7 @@ fn cluster_vitals(world: &World) -> Vitals {
         || voters(world),
         |server| server.node().conf().voters.clone(),
     );
-    // Those who may fail are counted, whoever they are: a cut link can make one of them indispensable.
+    // Use the worst-case fault tolerance, since a cut link can make one particular member indispensable.
     let quorum = majority(voters.len());
     let reachable = match fault_tolerance(world, &voters) {
         Some(more) => quorum + more,
@@ -152,14 +149,10 @@ fn member_view(world: &World, member: &Member) -> MemberView {
     }
     let last = last_index(member);
     if last > Index(0) {
-        let stored = member
-            .persistent_state()
-            .entries
-            .first()
-            .map(|entry| entry.index);
+        let stored = &member.persistent_state().entries;
         let first = match member.server() {
             Some(server) => server.node().first_index(),
-            None => stored.unwrap_or(last),
+            None => stored.first().map_or(last, |entry| entry.index),
         };
         view.log = Some((first, last));
     }
@@ -173,7 +166,7 @@ fn member_view(world: &World, member: &Member) -> MemberView {
     view
 }
 
-/// Whether the leader counts a member among the learners; without a leader, whether it does so itself.
+/// Returns whether `member` is a learner in the leader's configuration, or in its own if there is no leader.
 fn is_learner(world: &World, member: &Member) -> bool {
     let node = leader_node(world).or(member.server().map(Server::node));
     node.is_some_and(|node| node.conf().learners.contains(&member.id()))
@@ -188,10 +181,9 @@ fn fill_from_server(world: &World, member: &Member, server: &Server, view: &mut 
     view.applied = node.applied_index();
     view.revision = server.store().revision().0;
     view.keys = first_keys(server.store());
-    // Without some rule, two may lead the same term.
-    let newest = world
-        .leader_of(member.data_dir_owner().cluster)
-        .and_then(Member::server);
+    // Compare terms rather than ids: with a Raft rule disabled, one term can have two leaders.
+    let cluster = member.data_dir_owner().cluster;
+    let newest = world.leader_of(cluster).and_then(Member::server);
     let is_replaced = newest.is_none_or(|newest| newest.node().term() > node.term());
     (view.role, view.note) = match node.role() {
         Role::Follower if view.learner => (RoleView::Follower, tr!("role.learner")),
@@ -222,7 +214,7 @@ pub(crate) fn election_timer_view(
     })
 }
 
-/// A client URL without the scheme: `127.0.0.1:2379`.
+/// Removes the scheme from a URL: `http://127.0.0.1:2379` becomes `127.0.0.1:2379`.
 fn strip_scheme(url: &str) -> String {
     let after = url.split_once("://").map_or(url, |(_, address)| address);
     after.to_owned()

@@ -1,9 +1,13 @@
-//! Everything that the page draws, as plain data: frames, rows, sentences, labels, geometry.
+//! View models for the UI: frames, table rows, text, labels and geometry, all as plain data.
 //!
-//! Internal: what is new here may change at any time. The head of the package `quorum` says more.
+//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
 //!
-//! A [`Scene`] is anything with a time axis. Its [`Frame`] is all that is needed to draw a moment. The words are those of
-//! the Raft paper and of etcd. Data for a single part of the page is in the module with that part's name.
+//! A [`Scene`] is anything with a time axis that can be drawn, such as a simulation run. Its [`Frame`] has all the data
+//! needed to draw one moment. Data for a single UI panel is in the module named after that panel. Terminology follows
+//! the Raft paper and etcd.
+//!
+//! Log analysis, lessons and homework have their own `*-view` crates: `quorum-incident-view`, `quorum-lesson-view` and
+//! `quorum-homework-view`.
 
 mod ballots;
 mod client;

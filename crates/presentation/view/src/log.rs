@@ -1,4 +1,4 @@
-//! The log matrix: every member's log, aligned on the index.
+//! Builds the log matrix: a grid of all members' Raft logs, aligned by index.
 
 use super::frame::{CellState, LogCell, LogMatrix, LogRow};
 use super::member_names::Names;
@@ -8,7 +8,7 @@ use quorum_kv::{LeaseId, Request};
 use quorum_raft::{Entry, Index, Payload, Term};
 use quorum_words::tr;
 
-/// The columns `first` to `last` of all members' logs.
+/// Builds the grid of all members' Raft logs for the indexes `first..=last`.
 pub fn log_matrix(world: &World, first: Index, last: Index) -> LogMatrix {
     build_matrix(world, (first, last), &Names::from_world(world))
 }
@@ -19,17 +19,17 @@ pub(crate) fn build_matrix(
     names: &Names,
 ) -> LogMatrix {
     let ttls = remaining_lease_ttls(world);
-    // Most members have the same entry at an index, and decoding it is the expensive part of a frame.
+    // Cache one label per index: most members have identical entries, and decoding them dominates a frame's cost.
     let mut labels: Vec<Option<(&Entry, String)>> = (first.0..=last.0).map(|_| None).collect();
     let mut rows = Vec::new();
     for member in world.visible_members() {
-        let cells = (first.0..=last.0).zip(&mut labels).map(|(index, known)| {
-            build_cell(member, Index(index), |entry| match known {
+        let cells = (first.0..=last.0).zip(&mut labels).map(|(index, cached)| {
+            build_cell(member, Index(index), |entry| match cached {
                 Some((same, label)) if *same == entry => label.clone(),
-                _ => known
-                    .insert((entry, cell_label(entry, &ttls, names)))
-                    .1
-                    .clone(),
+                _ => {
+                    let label = cell_label(entry, &ttls, names);
+                    cached.insert((entry, label)).1.clone()
+                }
             })
         });
         rows.push(LogRow {
@@ -45,17 +45,15 @@ pub(crate) fn build_matrix(
     }
 }
 
-/// How many seconds each lease has left.
+/// Returns the remaining TTL of each lease on the leader, in seconds.
 fn remaining_lease_ttls(world: &World) -> Vec<(LeaseId, u64)> {
     let leader = main_leader(world).and_then(Member::server);
-    let leases = leader
-        .into_iter()
-        .flat_map(|server| server.store().leases());
+    let leases = leader.iter().flat_map(|server| server.store().leases());
     let left = leases.filter_map(|lease| Some((lease.id, lease_seconds_left(world, lease.id)?)));
     left.collect()
 }
 
-/// What stands in the cell of an entry. One that has granted a lease says how long that still lives.
+/// Returns the label for a log entry's cell. For a lease grant, it shows the lease's remaining TTL.
 fn cell_label(entry: &Entry, ttls: &[(LeaseId, u64)], names: &Names) -> String {
     let granted = match &entry.payload {
         Payload::Command(data) if !ttls.is_empty() => cluster::Command::decode(data),
@@ -87,7 +85,7 @@ pub(crate) fn build_cell<'a>(
             label: String::new(),
         };
     };
-    // A follower may hear that an entry is committed while its own disk still writes it.
+    // A follower can learn that an entry is committed before its own disk has persisted it.
     let state = if index > persisted_index(member) {
         CellState::Unsynced
     } else if index <= member.commit_index() {

@@ -1,57 +1,52 @@
-//! What the members of a scene are called.
+//! The display names of members, and their abbreviations.
 
 use quorum_base::CollectByInsert;
 use quorum_cluster::{World, default_name};
 use quorum_raft::NodeId;
 use std::collections::BTreeSet;
 
-/// What `member list` says of a member that was added and has not started: it has no name yet.
+/// The name shown for a member that was added but never started, as in the output of `etcdctl member list`.
 const UNSTARTED_NAME: &str = "unstarted";
 
-/// What the members of a scene are called. Its methods say everything in which members are named.
+/// The display names of a cluster's members. Any text that mentions a member is formatted by a method of this type.
 ///
-/// The list has only those that are called otherwise than usual. Mostly it is empty.
+/// Only names that differ from the default (`infra1`, `infra2`, …) are stored, so the list is usually empty.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Names(pub(crate) Vec<(NodeId, String)>);
 
 impl Names {
-    /// Members with these names. All others have their usual ones.
+    /// Creates a name table. Members that aren't listed keep their default names.
     pub fn new(names: impl IntoIterator<Item = (NodeId, String)>) -> Names {
         let names = names.into_iter();
-        Names(
-            names
-                .filter(|(id, name)| *name != default_name(*id))
-                .collect(),
-        )
+        let custom = names.filter(|(id, name)| *name != default_name(*id));
+        Names(custom.collect())
     }
 
-    /// What etcd's tools call the members of a simulated cluster: by the names with which they were started.
+    /// Returns the names that the members of a simulated cluster were launched with, as etcd's tools report them.
     pub fn from_world(world: &World) -> Names {
         let started = world.members().map(|member| (member.id(), member.name()));
         let added = world.unstarted_members().into_iter();
         Names::new(started.chain(added.map(|(id, _)| (id, UNSTARTED_NAME.to_owned()))))
     }
 
-    /// `infra4`, or the name with which the member was started.
+    /// Returns the name of a member, such as `infra4`.
     pub fn member(&self, id: NodeId) -> String {
         let known = self.0.iter().find(|(known, _)| *known == id);
         known.map_or_else(|| default_name(id), |(_, name)| name.clone())
     }
 
-    /// `infra1, infra2`.
+    /// Returns the members' names as a comma-separated list, such as `infra1, infra2`.
     pub fn members(&self, ids: &[NodeId]) -> String {
         let names: Vec<String> = ids.iter().map(|id| self.member(*id)).collect();
         names.join(", ")
     }
 
-    /// The same for a place with room for so many letters: names that are too long for it are [`abbreviate`].
+    /// Returns the members' names, abbreviating those that are longer than `width` characters.
     #[doc(hidden)]
     pub fn abbreviated(&self, ids: &[NodeId], width: usize) -> Vec<String> {
         let names: Vec<String> = ids.iter().map(|id| self.member(*id)).collect();
-        let long: Vec<&str> = { names.iter() }
-            .filter(|name| !fits_width(name, width))
-            .map(String::as_str)
-            .collect();
+        let long = names.iter().filter(|name| !fits_width(name, width));
+        let long: Vec<&str> = long.map(String::as_str).collect();
         let mut shorter = abbreviate(&long, width).into_iter();
         let names = names.iter().map(|name| {
             if fits_width(name, width) {
@@ -68,8 +63,9 @@ fn fits_width(name: &str, width: usize) -> bool {
     name.chars().count() <= width
 }
 
-/// Names without the words that all share at their end, and at their beginning if need be: `plane2` of `prod-control-plane2`. If
-/// that is not enough, the first word may do: `infra1` of `infra1-frankfurt-a`.
+/// Shortens names to `width` characters by dropping their common trailing words, then their common leading words
+/// (`prod-control-plane2` becomes `plane2`). Names that are still too long are cut to their first word if that is
+/// unique (`infra1-frankfurt-a` becomes `infra1`), and finally truncated at the front.
 fn abbreviate(names: &[&str], width: usize) -> Vec<String> {
     let words = names.iter().map(|name| name.split(['-', '.', '_']));
     let words: Vec<Vec<&str>> = words.map(Iterator::collect).collect();
@@ -85,8 +81,8 @@ fn abbreviate(names: &[&str], width: usize) -> Vec<String> {
     };
     let limit = words.iter().map(Vec::len).min().unwrap_or(1) - 1;
     let suffix = shared(&|words, i| words.len() - 1 - i, limit);
-    let without_end = words.iter().map(|w| w[..w.len() - suffix].join("-"));
-    let prefix = if { without_end }.all(|name| fits_width(&name, width)) {
+    let mut without_suffix = words.iter().map(|w| w[..w.len() - suffix].join("-"));
+    let prefix = if without_suffix.all(|name| fits_width(&name, width)) {
         0
     } else {
         shared(&|_, i| i, limit - suffix)
@@ -97,7 +93,7 @@ fn abbreviate(names: &[&str], width: usize) -> Vec<String> {
     if !short.iter().all(|name| fits_width(name, width)) && are_distinct(&first) {
         short = first.into_iter().map(str::to_owned).collect();
     }
-    // Numbers stand at the end.
+    // Truncate at the front, since the distinguishing number is usually at the end.
     for name in short.iter_mut().filter(|name| !fits_width(name, width)) {
         let left_out = name.chars().count() + 1 - width;
         *name = format!("…{}", name.chars().skip(left_out).collect::<String>());
@@ -114,10 +110,8 @@ mod tests {
         let names = ["node-a.example.com", "node-b.example.com", "backup"];
         let ids = [1, 2, 3].map(NodeId);
         let members = Names::new(ids.into_iter().zip(names.map(str::to_owned)));
-        assert_eq!(
-            members.abbreviated(&ids, 10),
-            ["node-a", "node-b", "backup"]
-        );
+        let short = members.abbreviated(&ids, 10);
+        assert_eq!(short, ["node-a", "node-b", "backup"]);
     }
 
     #[test]

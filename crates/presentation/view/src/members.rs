@@ -1,22 +1,20 @@
-//! What several parts ask of a world's members: their terms and logs, who votes, and who reaches whom.
+//! Shared queries about a cluster's members: terms, logs, leader, voters and connectivity.
 
 use quorum_base::SharedSort;
 use quorum_cluster::{Member, Server, TraceEvent, TraceEventKind, World};
 use quorum_kv::LeaseId;
 use quorum_raft::{Entry, Index, Node, NodeId, Role, Term};
 
-/// The current term of a member, which decides its hue.
+/// Returns a member's current term (its persisted term if it is crashed), or 0 for an unknown id.
 pub fn term_of(world: &World, id: NodeId) -> Term {
-    world
-        .member(id)
-        .map(|member| match member.server() {
-            Some(server) => server.node().term(),
-            None => member.persistent_state().hard_state.term,
-        })
-        .unwrap_or_default()
+    let term = |member: &Member| match member.server() {
+        Some(server) => server.node().term(),
+        None => member.persistent_state().hard_state.term,
+    };
+    world.member(id).map(term).unwrap_or_default()
 }
 
-/// The last index of a member's log, in memory or, if it is crashed, on disk.
+/// Returns the last index of a member's Raft log, read from disk if the member is crashed.
 pub(super) fn last_index(member: &Member) -> Index {
     match member.server() {
         Some(server) => server.node().last_index(),
@@ -28,39 +26,37 @@ pub(super) fn last_index(member: &Member) -> Index {
     }
 }
 
-/// The nodes of the members that run.
+/// Returns the Raft nodes of all running members, including paused ones.
 pub(super) fn running_nodes(world: &World) -> impl Iterator<Item = &Node> {
     world.members().filter_map(Member::server).map(Server::node)
 }
 
-/// The leader of the cluster that counts.
+/// Returns the leader of the main cluster, which is the cluster with the most running members.
 pub(super) fn main_leader(world: &World) -> Option<&Member> {
     world.leader_of(world.main_cluster()?)
 }
 
-/// The node of that leader.
+/// Returns the Raft node of [`main_leader`].
 pub(super) fn leader_node(world: &World) -> Option<&Node> {
-    main_leader(world)
-        .and_then(Member::server)
-        .map(Server::node)
+    Some(main_leader(world)?.server()?.node())
 }
 
-/// How many seconds a lease has left, by the leader's clock. Nobody else's counts.
+/// Returns a lease's remaining TTL in seconds, rounded up. Only the leader's clock determines when a lease expires.
 pub(super) fn lease_seconds_left(world: &World, id: LeaseId) -> Option<u64> {
     let leader = main_leader(world)?;
     let ends = leader.time_of_tick(leader.server()?.lease_expiry_tick(id)?)?;
     Some(ends.since(world.now()).div_ceil(1_000_000))
 }
 
-/// The candidate of the highest term.
+/// Returns the candidate or pre-candidate with the highest term.
 pub(super) fn latest_candidate(world: &World) -> Option<&Node> {
     running_nodes(world)
         .filter(|node| matches!(node.role(), Role::PreCandidate | Role::Candidate))
         .max_by_key(|node| (node.term(), node.role() == Role::Candidate))
 }
 
-/// The member whose election timer runs out next, after the ticks until then, and whether it is paused, so that it does
-/// not run out after all. The others come first.
+/// Returns `(is_paused, ticks_left, id)` for the member whose election timer expires next. A paused member, whose timer
+/// is frozen, is returned only if no other member has a timer.
 pub(super) fn next_election_timeout(world: &World) -> Option<(bool, u64, NodeId)> {
     let timers = world.members().filter_map(|member| {
         let timer = member.server()?.node().election_timer()?;
@@ -70,12 +66,12 @@ pub(super) fn next_election_timeout(world: &World) -> Option<(bool, u64, NodeId)
     timers.min()
 }
 
-/// Whether a member runs, and is not paused.
+/// Returns whether a member is running and not paused.
 pub(super) fn is_active(member: &Member) -> bool {
     member.server().is_some() && !member.settings().paused
 }
 
-/// The last write of a member's disk, if it was not finished. `events` has the latest first.
+/// Returns the trace event of a member's last disk write, if that is still in progress. `events` must be newest first.
 pub(super) fn unsynced_write<'a>(
     mut events: impl Iterator<Item = &'a TraceEvent>,
     id: NodeId,
@@ -90,7 +86,7 @@ pub(super) fn unsynced_write<'a>(
     last.filter(|event| matches!(event.fact, TraceEventKind::Wrote { .. }))
 }
 
-/// An entry of a member's log, in memory or, if it is crashed, on disk.
+/// Returns an entry of a member's Raft log, read from disk if the member is crashed.
 pub(super) fn log_entry(member: &Member, index: Index) -> Option<&Entry> {
     match member.server() {
         Some(server) => server.node().entry(index),
@@ -98,19 +94,18 @@ pub(super) fn log_entry(member: &Member, index: Index) -> Option<&Entry> {
     }
 }
 
-/// The last index that is durable on a member's disk.
+/// Returns the last log index that is durable on a member's disk.
 pub(super) fn persisted_index(member: &Member) -> Index {
     let server = member.server();
     server.map_or_else(|| last_index(member), |s| s.node().persisted_index())
 }
 
-/// The voters, even those that do not run or have never been started.
+/// Returns all voting members, including those that are down or were never started.
 pub(super) fn voters(world: &World) -> Vec<NodeId> {
     world.conf_state().voters
 }
 
-/// The members that reach each other both ways, directly or through others; the largest side
-/// first.
+/// Returns the connected components of the network, largest first. Only links that work in both directions count.
 pub(super) fn connected_groups(world: &World) -> Vec<Vec<NodeId>> {
     let mut left: Vec<NodeId> = world.visible_members().map(Member::id).collect();
     let mut groups = Vec::new();
@@ -119,11 +114,8 @@ pub(super) fn connected_groups(world: &World) -> Vec<Vec<NodeId>> {
         let mut seen = 0;
         while let Some(from) = group.get(seen).copied() {
             seen += 1;
-            let near: Vec<NodeId> = left
-                .iter()
-                .copied()
-                .filter(|to| world.connected(from, *to) && world.connected(*to, from))
-                .collect();
+            let is_linked = |to: &NodeId| world.connected(from, *to) && world.connected(*to, from);
+            let near: Vec<NodeId> = left.iter().copied().filter(is_linked).collect();
             left.retain(|id| !near.contains(id));
             group.extend(near);
         }

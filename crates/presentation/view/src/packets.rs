@@ -1,4 +1,4 @@
-//! Which message a fact or an entry is about.
+//! Helpers that extract and classify the messages and votes in trace events.
 
 use quorum_cluster::{Address, OperationId, Packet, TraceEvent, TraceEventKind, World};
 use quorum_raft::{Event, Message, NodeId, Role, Term};
@@ -6,7 +6,6 @@ use quorum_sim::FlightId;
 use quorum_timeline::Position;
 use std::sync::Arc;
 
-/// The position of a fact in the run.
 pub(super) fn position_of(event: &TraceEvent) -> Position {
     Position {
         step: event.step,
@@ -14,7 +13,7 @@ pub(super) fn position_of(event: &TraceEvent) -> Position {
     }
 }
 
-/// The message that a fact is about.
+/// Returns the id and packet of the network message in a trace event, or `None` if the event has no message.
 pub(super) fn packet_of(kind: &TraceEventKind) -> Option<(FlightId, &Arc<Packet>)> {
     match kind {
         TraceEventKind::Sent { flight, packet, .. }
@@ -26,7 +25,7 @@ pub(super) fn packet_of(kind: &TraceEventKind) -> Option<(FlightId, &Arc<Packet>
     }
 }
 
-/// The sender and the receiver of the message that a fact is about.
+/// Returns the sender and receiver of the network message in a trace event, or `None` if the event has no message.
 pub(super) fn endpoints_of(kind: &TraceEventKind) -> Option<(Address, Address)> {
     match kind {
         TraceEventKind::Sent { from, to, .. }
@@ -38,8 +37,8 @@ pub(super) fn endpoints_of(kind: &TraceEventKind) -> Option<(Address, Address)> 
     }
 }
 
-/// Whether a packet contains the request of an operation, its answer, or the request on its way to the leader. Copies of
-/// its log entry do not count: the leader sends them again by itself.
+/// Returns whether a packet contains an operation's request (direct or forwarded to the leader) or its response.
+/// Replication of the operation's log entry doesn't count, since the leader retransmits that automatically.
 pub(super) fn carries_operation(packet: &Packet, id: OperationId) -> bool {
     match packet {
         Packet::Response { operation, .. } => *operation == id,
@@ -47,7 +46,7 @@ pub(super) fn carries_operation(packet: &Packet, id: OperationId) -> bool {
     }
 }
 
-/// Whether a message asks for a vote, or else answers, and whether that is a pre-vote. `None` if it is about something else.
+/// Returns `(is_request, is_pre_vote)` for a vote or pre-vote message, and `None` for any other message.
 pub(super) fn classify_vote_message(message: &Message) -> Option<(bool, bool)> {
     match message {
         Message::VoteRequest { .. } => Some((true, false)),
@@ -65,7 +64,7 @@ pub(super) fn is_routine(world: &World, packet: &Packet) -> bool {
         return false;
     };
     match envelope.message {
-        // A heartbeat with a round confirms the leader for a linearizable read.
+        // A heartbeat with a round number confirms leadership for a linearizable read.
         Message::Heartbeat { round, .. } | Message::HeartbeatResponse { round, .. } => {
             round.is_none()
         }
@@ -78,7 +77,7 @@ pub(super) fn is_routine(world: &World, packet: &Packet) -> bool {
             follower.is_some_and(|follower| follower.commit_index() >= commit)
         }
         Message::AppendAccepted { match_index } => {
-            let leader = world.member(envelope.to).and_then(|it| it.server());
+            let leader = world.member(envelope.to).and_then(|member| member.server());
             let progress = leader.and_then(|server| server.node().progress(envelope.from));
             progress.is_some_and(|progress| progress.match_index >= match_index)
         }
@@ -95,7 +94,7 @@ pub(crate) struct CastVote {
 }
 
 impl CastVote {
-    /// Returns the vote that a fact reports. A vote for oneself has no event of its own: it is part of becoming a candidate.
+    /// Returns the vote in a trace event, if any. Becoming a candidate counts as voting for oneself.
     pub fn from_event(kind: &TraceEventKind) -> Option<CastVote> {
         let TraceEventKind::Learned { member, event } = kind else {
             return None;

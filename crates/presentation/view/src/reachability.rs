@@ -1,4 +1,4 @@
-//! Tells whether a member can reach a quorum over the network as it is now.
+//! Checks whether a member can currently reach a quorum over the network.
 
 use crate::members::is_active;
 use quorum_cluster::World;

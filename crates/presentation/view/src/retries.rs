@@ -1,9 +1,9 @@
-//! Looks up the operations of a run, and their retries.
+//! Looks up the client operations of a simulation run, and their retries.
 
 use quorum_cluster::{Operation, OperationId};
 use quorum_timeline::{Operations, Session};
 
-/// The operation with this id. They are numbered from 1.
+/// Returns the operation with the given id. Ids start at 1.
 pub(super) fn find_operation(operations: &Operations, id: OperationId) -> Option<&Operation> {
     operations.get(usize::try_from(id.0.checked_sub(1)?).ok()?)
 }

@@ -1,28 +1,28 @@
-//! The rules of Raft and the properties that must hold, in the language of the page.
+//! Localized descriptions of Raft's rules and safety properties.
 
 use quorum_cluster::Property;
 use quorum_raft::rules::Rule;
 use quorum_words::{slug, translation};
 
-/// The rule in one sentence.
+/// Returns a localized one-sentence description of a Raft rule.
 pub fn description(rule: Rule) -> &'static str {
     let info = rule.info();
     translation(&format!("rule.{}", info.name), info.sentence)
 }
 
-/// What goes wrong without the rule.
+/// Returns a localized description of what can go wrong if `rule` is disabled.
 pub fn consequence_if_off(rule: Rule) -> &'static str {
     let info = rule.info();
     translation(&format!("rule.{}.without", info.name), info.without)
 }
 
-/// Where the rule comes from, such as a section of the paper.
+/// Returns the source of a Raft rule, such as a section of the Raft paper.
 pub fn rule_source(rule: Rule) -> &'static str {
     let info = rule.info();
     translation(&format!("rule.{}.section", info.name), info.section)
 }
 
-/// The name of the property that the rule protects.
+/// Returns the localized name of the property that `rule` protects.
 pub fn protected_property(rule: Rule) -> &'static str {
     translate_property_name(rule.info().property)
 }
@@ -31,19 +31,20 @@ pub fn property_name(property: Property) -> String {
     translate_property_name(property.name()).to_owned()
 }
 
-/// What a property demands, in one sentence.
+/// Returns a localized one-sentence definition of a safety property.
 pub fn property_description(property: Property) -> &'static str {
     let name = slug(property.name());
     translation(&format!("property.{name}.demand"), property.sentence())
 }
 
-/// Where a property comes from.
+/// Returns the source of a safety property, such as a section of the Raft paper.
 pub fn property_source(property: Property) -> &'static str {
     let name = slug(property.name());
     translation(&format!("property.{name}.section"), property.origin())
 }
 
-/// The name of a property by its English name: some that rules protect have no check, and are no [`Property`].
+/// Translates a property's English name. Takes a string because some rules protect properties that have no checker, and
+/// therefore no [`Property`] variant.
 pub(super) fn translate_property_name(english: &'static str) -> &'static str {
     translation(&format!("property.{}", slug(english)), english)
 }

@@ -1,4 +1,4 @@
-//! Anything with a time axis that can be drawn: a simulated run, or an incident of a real cluster.
+//! The [`Scene`] trait, which lets the UI display a simulation run or a real cluster's logs in the same way.
 
 use crate::commands::{self, CommandTarget, CommandView, Direction};
 use crate::frame::Frame;
@@ -12,105 +12,114 @@ use quorum_cluster::OperationId;
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, Outage, Position, RunSummary, Session, StepFilter};
 
-/// A scene has a playhead. What it returns is about that moment, unless it says something else.
+/// A cluster history with a time axis and a playhead, such as a simulation run or an incident parsed from etcd logs.
+/// Methods describe the moment at the playhead unless noted otherwise.
 pub trait Scene {
     fn position(&self) -> Position;
 
-    /// How far the scene goes, as far as is known.
+    /// Returns the last known position of the scene.
     fn end(&self) -> Position;
 
-    /// All of the scene, with a little room around it.
+    /// Returns a timeline window that shows the entire scene, with a margin.
+    #[doc(alias = "full_window")]
     fn whole(&self) -> Window;
 
     fn seek(&mut self, to: SimTime);
 
     fn seek_position(&mut self, to: Position);
 
-    /// Goes to the next landmark of a kind, or to the one before. Returns `false` if there is none.
+    /// Moves the playhead to the next or previous event that matches `to`. Returns `false` if there is none.
     fn step(&mut self, to: StepFilter, forward: bool) -> bool;
 
-    /// Takes back the last action, and says what it was. `None` if there is none.
+    /// Undoes the last user action and returns its description, or `None` if there is nothing to undo.
     fn undo(&mut self) -> Option<String> {
         None
     }
 
-    /// Repeats the next action, and says what it was. `None` if there is none.
+    /// Redoes the next user action and returns its description, or `None` if there is nothing to redo.
     fn redo(&mut self) -> Option<String> {
         None
     }
 
-    /// What the stage draws.
+    /// Builds the view model of the moment at the playhead.
     fn frame(&self) -> Frame;
 
-    /// What the members are called.
+    /// Returns the display names of the members.
     fn names(&self) -> Names;
 
-    /// What happened, from the beginning to the end.
+    /// Returns a summary of the entire scene, regardless of the playhead.
+    #[doc(alias = "summary")]
     fn outline(&self) -> &RunSummary;
 
-    /// The timeline, in a picture of this width.
+    /// Lays out the timeline for the time range `window`, `width` pixels wide.
     fn timeline(&self, window: Window, width: u32) -> TimelineView;
 
-    /// The longest time in which messages can be told apart, in microseconds.
+    /// Returns the longest time span that the message sequence diagram may show, in microseconds.
+    #[doc(alias = "max_span_us")]
     fn longest_view_us(&self) -> u64 {
         10_000_000
     }
 
-    /// What messages over time show at first, if that is not the time before the playhead.
+    /// Returns the initial time range of the message sequence diagram, or `None` to show the time before the playhead.
+    #[doc(alias = "initial_window")]
     fn first_view(&self) -> Option<TimeWindow> {
         None
     }
 
-    /// What can be done to something. Most scenes can only be watched.
+    /// Returns the commands that the user can apply to a target. Empty for read-only scenes.
     fn commands(&self, _: CommandTarget, _: Direction) -> Vec<CommandView> {
         Vec::new()
     }
 
-    /// A moment, as a clock shows it.
+    /// Formats a time for display.
+    #[doc(alias = "format_time")]
     fn clock(&self, at: SimTime) -> String {
         at.to_string()
     }
 
-    /// What a mark of the timeline stands for, as a clause.
+    /// Describes a timeline marker in a short clause, such as "infra2 crashed".
+    #[doc(alias = "describe_marker")]
     fn happening_words(&self, kind: MarkerKind) -> String {
         self.names().describe_marker(kind)
     }
 
-    /// What a time is called in which nobody could write: the longest name first.
+    /// Returns alternative labels for an outage on the timeline, longest first.
+    #[doc(alias = "outage_labels")]
     fn outage_names(&self, outage: &Outage) -> Vec<String> {
         timeline::outage_labels(outage, self.end().time)
     }
 
-    /// A request, and how long it took or had waited at a moment. `None` if nothing is known of it.
+    /// Describes a client request and its latency up to the given time. Returns `None` if the request is unknown.
+    #[doc(alias = "describe_request")]
     fn request_words(&self, _: OperationId, _: SimTime) -> Option<String> {
         None
     }
 
-    /// Describes a place of the timeline: its moment, then what happened there.
+    /// Returns the hover text for position `x` on the timeline: the time, followed by the events at that time.
+    #[doc(alias = "describe_hover")]
     fn under_words(&self, view: &TimelineView, x: u32) -> String {
         with_timeline_text(self, &|texts| {
             timeline::describe_hover(self.outline(), texts, view, x)
         })
     }
 
-    /// Where the playhead is, for a screen reader: `4.120 s of 20.000 s, last: infra2 crashed`. Then whether nobody could
-    /// write, and who had waited longest.
+    /// Describes the playhead position for screen readers, such as `4.120 s of 20.000 s, last: infra2 crashed`. Also
+    /// mentions any current outage and the oldest pending request.
+    #[doc(alias = "describe_playhead")]
     fn playhead_words(&self) -> String {
         let (outline, now) = (self.outline(), self.position().time);
         let text = with_timeline_text(self, &|texts| {
             timeline::describe_playhead(outline, texts, now)
         });
-        let longest = timeline::oldest_pending_request(outline, now);
-        let waits = longest.and_then(|id| self.request_words(id, now));
-        [Some(text), waits]
-            .into_iter()
-            .flatten()
-            .collect::<Vec<String>>()
-            .join(" · ")
+        let oldest = timeline::oldest_pending_request(outline, now);
+        match oldest.and_then(|id| self.request_words(id, now)) {
+            Some(request) => format!("{text} · {request}"),
+            None => text,
+        }
     }
 }
 
-/// Passes on how a scene tells what its timeline shows.
+/// Calls `f` with a `TimelineFormatter` that delegates to the scene's formatting methods.
 fn with_timeline_text<S: Scene + ?Sized>(
     scene: &S,
     f: &dyn Fn(&TimelineFormatter) -> String,
@@ -182,8 +191,8 @@ impl Scene for Session {
         timeline::describe_request(self, id, now)
     }
 
-    fn commands(&self, target: CommandTarget, way: Direction) -> Vec<CommandView> {
-        commands::commands(self.world(), target, way)
+    fn commands(&self, target: CommandTarget, direction: Direction) -> Vec<CommandView> {
+        commands::commands(self.world(), target, direction)
     }
 }
 
@@ -194,7 +203,7 @@ mod tests {
     use quorum_cluster::{Action, Launch, WorldOptions};
     use quorum_raft::NodeId;
 
-    /// A run whose second member is called blue.
+    /// Returns a session whose second member is named `blue`.
     fn session_with_renamed_member() -> Session {
         let mut session = Session::new(WorldOptions::with_members(3), 7).unwrap();
         let machine = NodeId(2);

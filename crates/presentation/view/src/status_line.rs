@@ -1,4 +1,4 @@
-//! The one sentence under the stage: what just happened, or what the cluster is waiting for.
+//! The status line below the stage (cluster diagram), and the list of recent events.
 
 use super::frame::{RecentEvent, TextSpan};
 use super::inspector::checks::describe_violation;
@@ -21,21 +21,19 @@ use quorum_sim::Flight;
 use quorum_timeline::{EntryOutcome, Session};
 use quorum_words::{key, tr};
 
-/// How many recent events a frame has.
 const MAX_RECENT_EVENTS: usize = 60;
 
-/// What just happened, or what the cluster is waiting for.
+/// Builds the status line, which describes the latest major event or else what the cluster is waiting for.
 pub(super) fn status_line(session: &Session, names: &Names) -> Vec<TextSpan> {
-    if let Some(text) =
-        kubernetes::status_text(session).filter(|_| !kubernetes::has_user_request(session))
-    {
+    let demo_status = kubernetes::status_text(session);
+    if let Some(text) = demo_status.filter(|_| !kubernetes::has_user_request(session)) {
         return latest_headline(session, names, is_notable_for_kubernetes)
             .unwrap_or_else(|| vec![TextSpan::Text(text)]);
     }
     let outage = session.summary().outage_at(session.position());
-    // That nobody can write matters more than the next of many requests.
+    // Under a workload, an outage matters more than the individual requests.
     let has_load = |id| session.world().workload_of(ClientId(id)).is_some();
-    // Members without a quorum repeat their pre-votes in vain, and the cause matters more than each round.
+    // Members without a quorum retry pre-votes indefinitely, so report the cause rather than each round.
     if let Some(cause) = outage.and_then(|_| describe_quorum_loss(session.world())) {
         return latest_headline(session, names, is_notable_without_quorum).unwrap_or(cause);
     }
@@ -49,7 +47,7 @@ pub(super) fn status_line(session: &Session, names: &Names) -> Vec<TextSpan> {
     line.unwrap_or_else(|| describe_current_state(session.world(), names))
 }
 
-/// Returns the sentence for a cluster without a leader, in which no member can reach a quorum.
+/// Returns the "no quorum" status if members are running, but none is a leader or can reach a quorum.
 fn describe_quorum_loss(world: &World) -> Option<Vec<TextSpan>> {
     let has_chance = |node: &Node| node.role() == Role::Leader || reaches_quorum(world, node);
     if running_nodes(world).next().is_none() || running_nodes(world).any(has_chance) {
@@ -69,7 +67,7 @@ fn is_notable_without_quorum(kind: &TraceEventKind) -> bool {
     }
 }
 
-/// Whether a fact is more than the routine of a shop.
+/// Returns `false` for the background traffic of the Kubernetes demo's kubelets and controllers.
 fn is_not_kubernetes_traffic(kind: &TraceEventKind) -> bool {
     match kind {
         TraceEventKind::Called { client, .. } | TraceEventKind::Returned { client, .. } => {
@@ -79,21 +77,17 @@ fn is_not_kubernetes_traffic(kind: &TraceEventKind) -> bool {
     }
 }
 
-/// Whether a fact changes what a shop can expect.
+/// Returns whether a trace event is important enough to replace the Kubernetes demo's status text.
 fn is_notable_for_kubernetes(kind: &TraceEventKind) -> bool {
     match kind {
-        TraceEventKind::Learned { event, .. } => matches!(
-            event,
-            Event::RoleChanged {
-                role: Role::Leader,
-                ..
-            }
-        ),
+        TraceEventKind::Learned { event, .. } => {
+            matches!(event, Event::RoleChanged { role, .. } if *role == Role::Leader)
+        }
         _ => is_notable_under_load(kind),
     }
 }
 
-/// Whether a fact is rare, however many requests there are.
+/// Returns whether a trace event is of a kind that stays rare under a workload, such as a role change or a crash.
 fn is_notable_under_load(kind: &TraceEventKind) -> bool {
     match kind {
         TraceEventKind::Learned { event, .. } => matches!(event, Event::RoleChanged { .. }),
@@ -107,7 +101,7 @@ fn is_notable_under_load(kind: &TraceEventKind) -> bool {
     }
 }
 
-/// The latest facts worth telling, oldest first.
+/// Describes the latest trace events, oldest first. Routine events such as heartbeats are skipped.
 pub(super) fn recent_events(session: &Session, names: &Names) -> Vec<RecentEvent> {
     let trace = session.trace();
     let numbers = (0..trace.len() as u64).rev();
@@ -131,8 +125,8 @@ pub(super) fn recent_events(session: &Session, names: &Names) -> Vec<RecentEvent
     recent
 }
 
-/// Whether a fact would only hide the others: sent messages, since their delivery is listed, heartbeats, and what the
-/// programs of a shop ask and hear.
+/// Returns whether a trace event would only clutter the list of recent events: a send (the delivery is listed instead),
+/// a heartbeat, or background traffic of the Kubernetes demo.
 fn is_routine(kind: &TraceEventKind) -> bool {
     match kind {
         TraceEventKind::Sent { .. } => true,
@@ -147,19 +141,16 @@ fn is_routine(kind: &TraceEventKind) -> bool {
     }
 }
 
-/// The first major fact of the latest step that has one, if it is fresh; a violation, or that a member refuses to
-/// start, before all others.
+/// Describes the first major event of the latest simulation step that has one, looking back `HEADLINE_VISIBLE_US`. A
+/// safety violation or a member's failure to start takes precedence over earlier events of that step.
 fn latest_headline(
     session: &Session,
     names: &Names,
     filter: fn(&TraceEventKind) -> bool,
 ) -> Option<Vec<TextSpan>> {
     let since = session.now().0.saturating_sub(HEADLINE_VISIBLE_US);
-    let fresh = session
-        .trace()
-        .iter()
-        .rev()
-        .take_while(|event| event.time.0 >= since);
+    let events = session.trace().iter().rev();
+    let fresh = events.take_while(|event| event.time.0 >= since);
     let mut latest: Option<(u64, Vec<TextSpan>)> = None;
     for event in fresh.filter(|event| filter(&event.fact)) {
         if latest.as_ref().is_some_and(|(step, _)| *step != event.step) {
@@ -179,7 +170,7 @@ fn latest_headline(
     latest.map(|(_, spans)| spans)
 }
 
-/// A major fact in words.
+/// Describes a trace event for the status line, or returns `None` if it is a minor event.
 fn describe_major_event(
     session: &Session,
     event: &TraceEvent,
@@ -194,17 +185,14 @@ fn describe_major_event(
         return describe_commit(world, *member, *index, names);
     }
     if let TraceEventKind::Violated(violation) = &event.fact {
-        return Some(vec![TextSpan::Text(describe_violation(
-            session, violation, names,
-        ))]);
+        let text = describe_violation(session, violation, names);
+        return Some(vec![TextSpan::Text(text)]);
     }
-    names
-        .describe_in_session(session, event)
-        .filter(|described| described.major)
-        .map(|described| described.sentence)
+    let description = names.describe_in_session(session, event)?;
+    description.major.then_some(description.sentence)
 }
 
-/// The moment at which a majority has the entry. Only the leader's commit index shows that.
+/// Describes the leader committing the entry at `index`. Returns `None` if `member` is not the leader.
 fn describe_commit(
     world: &World,
     member: NodeId,
@@ -215,11 +203,11 @@ fn describe_commit(
     let term_of = |id| term_of(world, id);
     let mut out = SpanBuilder::new(names, &term_of);
     let voters = voters(world).len();
-    // The count at the commit. Later acknowledgements would change the sentence while it is being read.
+    // Show the count at the time of the commit. Later acknowledgements would change the text while the user reads it.
     let needed = majority(voters);
     let key = match voters {
         1 => key!("said.commits-alone"),
-        // The majority rule is switched off, or the voters have just changed.
+        // The majority rule is disabled, or the set of voters has just changed.
         _ if replica_count(leader, index) < needed => key!("said.knows-commit"),
         _ => key!("said.commits"),
     };
@@ -233,7 +221,7 @@ fn describe_commit(
     Some(out.spans)
 }
 
-/// On how many voters the leader knows the entry to be stored, itself included.
+/// Returns the number of voters, including the leader, whose match index is at least `index`.
 fn replica_count(leader: &Node, index: Index) -> usize {
     let voters = leader.conf().voters.iter();
     voters
@@ -242,7 +230,7 @@ fn replica_count(leader: &Node, index: Index) -> usize {
         .count()
 }
 
-/// Why nobody can write during an outage; `None` if nobody leads.
+/// Explains why writes are blocked during an outage. Returns `None` if there is no leader.
 fn describe_outage(session: &Session, names: &Names) -> Option<Vec<TextSpan>> {
     let world = session.world();
     let leader = main_leader(world)?;
@@ -262,7 +250,7 @@ fn describe_outage(session: &Session, names: &Names) -> Option<Vec<TextSpan>> {
     } else if voters(world).into_iter().any(is_stalled) {
         key!("said.no-writes-disks")
     } else if certain == 0 && node.commit_index() < node.last_index() {
-        // What the first open entry lacks says more.
+        // It is more informative to say what the first uncommitted entry is waiting for.
         out.push_tr(key!("said.no-writes"), &[]);
         out.push_text(" ");
         return Some([out.spans, describe_current_state(world, names)].concat());
@@ -280,24 +268,22 @@ fn describe_outage(session: &Session, names: &Names) -> Option<Vec<TextSpan>> {
     Some(out.spans)
 }
 
-/// How many writes in the log of the leader are certain, although no member knows it.
+/// Counts the writes in the leader's log that can no longer be lost, although no member knows that they are committed.
 fn count_certain_uncommitted(session: &Session) -> usize {
     let (world, summary) = (session.world(), session.summary());
     let known = world.members().map(Member::commit_index).max();
     let open = known.unwrap_or_default().next()..=summary.certain_index_at(session.position());
     let entries = leader_node(world).map(|leader| leader.entries(open));
-    let writes = entries
-        .into_iter()
-        .flatten()
-        .filter_map(|entry| OperationId::from_payload(&entry.payload));
-    // A leader that was replaced has other entries at these places.
+    let entries = entries.into_iter().flatten();
+    let writes = entries.filter_map(|entry| OperationId::from_payload(&entry.payload));
+    // A stale leader may have different entries at these indexes, so check each write.
     let outcomes = writes.map(|write| summary.write_outcome(write, session.position()));
     outcomes
         .filter(|outcome| matches!(outcome, Some(EntryOutcome::Certain(_))))
         .count()
 }
 
-/// What the cluster is waiting for.
+/// Describes the progress of replication or of the election, for times when there is no recent event to report.
 fn describe_current_state(world: &World, names: &Names) -> Vec<TextSpan> {
     let term_of = |id| term_of(world, id);
     let mut out = SpanBuilder::new(names, &term_of);
@@ -311,10 +297,8 @@ fn describe_current_state(world: &World, names: &Names) -> Vec<TextSpan> {
         }
         let next = leader.commit_index().next();
         if next > leader.last_index() {
-            out.push_tr(
-                key!("said.leads"),
-                &[member, ("term", Text(&leader.term()))],
-            );
+            let term = leader.term();
+            out.push_tr(key!("said.leads"), &[member, ("term", Text(&term))]);
             push_log_agreement(&mut out, world, leader);
             return out.spans;
         }
@@ -363,19 +347,18 @@ fn describe_current_state(world: &World, names: &Names) -> Vec<TextSpan> {
     out.spans
 }
 
-/// Logs with the same last entry agree everywhere, by Log Matching (paper §5.3). A run without some rule may break that, so
-/// the whole entries are compared.
+/// Appends whether all logs match the leader's. By Log Matching (Raft paper §5.3), comparing the last entry is enough.
+/// A disabled rule can violate that property, so whole entries are compared rather than just their terms.
 fn push_log_agreement(out: &mut SpanBuilder, world: &World, leader: &Node) {
     let last = leader.last_index();
     let members = leader.conf().members();
     let has = |member: &Member| match (log_entry(member, last), leader.entry(last)) {
         (Some(theirs), Some(leaders)) => theirs == leaders,
-        // One of them has it in a snapshot. A crashed member has what is on its disk.
+        // One of the two logs has compacted the entry, so compare terms. A crashed member's log is read from disk.
         (theirs, _) => {
-            let running = member
-                .server()
-                .and_then(|server| server.node().term_at(last));
-            running.or(theirs.map(|entry| entry.term)) == leader.term_at(last)
+            let server = member.server();
+            let term = server.and_then(|server| server.node().term_at(last));
+            term.or(theirs.map(|entry| entry.term)) == leader.term_at(last)
         }
     };
     let lacks = |id: &&NodeId| !world.member(**id).is_some_and(has);
@@ -402,18 +385,11 @@ mod tests {
             per_second: 1_000,
             ..Workload::default()
         });
-        session
-            .act(Action::SetLoad {
-                client: ClientId(0),
-                load,
-            })
-            .unwrap();
+        let client = ClientId(0);
+        session.act(Action::SetLoad { client, load }).unwrap();
         session.advance(100_000);
-        session
-            .act(Action::CutLinks {
-                links: Links::To(leader),
-            })
-            .unwrap();
+        let links = Links::To(leader);
+        session.act(Action::CutLinks { links }).unwrap();
         session.advance(60_000);
         let text = Names::default().plain_text(&status_line(&session, &Names::default()));
         assert!(text.contains("so no write can commit"), "{text}");
@@ -455,7 +431,7 @@ mod tests {
                 _ => None,
             })
         };
-        let member = first(&session).expect("somebody is the first");
+        let member = first(&session).expect("the status line should name a member");
         session.act(Action::Pause { member }).unwrap();
         assert!(first(&session).is_some_and(|next| next != member));
     }

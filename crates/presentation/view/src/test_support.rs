@@ -1,4 +1,4 @@
-//! What the tests of this folder share: small runs to draw.
+//! Small simulation runs shared by this crate's tests.
 
 use quorum_cluster::{Action, ClientId, WorldOptions};
 use quorum_kv::Request;
@@ -6,7 +6,7 @@ use quorum_raft::NodeId;
 use quorum_raft::rules::{Rule, Rules};
 use quorum_timeline::Session;
 
-/// A run with a leader, and its leader.
+/// Runs a new session for one second, and returns it with the elected leader's id.
 pub(super) fn run_with_leader(options: WorldOptions) -> (Session, NodeId) {
     let mut session = Session::new(options, 1).unwrap();
     session.advance(1_000_000);
@@ -14,7 +14,7 @@ pub(super) fn run_with_leader(options: WorldOptions) -> (Session, NodeId) {
     (session, leader)
 }
 
-/// A run of three members with a leader, and its leader.
+/// Returns a three-member session that has elected a leader, and the leader's id.
 pub(super) fn three_members() -> (Session, NodeId) {
     run_with_leader(WorldOptions::with_members(3))
 }
@@ -23,7 +23,6 @@ fn leader(session: &Session) -> NodeId {
     session.world().leader().unwrap().id()
 }
 
-/// A client sends a request to a member.
 pub(super) fn send(session: &mut Session, client: u8, member: NodeId, request: Request) {
     let action = Action::Request {
         client: ClientId(client),
@@ -33,7 +32,7 @@ pub(super) fn send(session: &mut Session, client: u8, member: NodeId, request: R
     session.act(action).unwrap();
 }
 
-/// A deposed leader answers the third request, a read, with an old value, since a rule is switched off.
+/// Returns a session whose third request is a stale read, served by a stale leader because a Raft rule is disabled.
 pub(super) fn stale_read_session() -> Session {
     let mut options = WorldOptions::with_members(3);
     options.raft.rules = Rules::all().without(Rule::ReadFreshRound);

@@ -1,21 +1,21 @@
-//! Tasks that take so long that other threads do them. Threads share no memory: a task is a text, and so is each
-//! result.
+//! Long-running tasks for Web Workers and other background threads. Workers share no memory, so tasks and their results
+//! are passed as strings.
 
 use super::search::SearchShard;
 use super::what_if::WhatIf;
 use quorum_script::{Runner, Script};
 
-/// A task: a part of a search.
-pub fn shard(hunt: &SearchShard) -> String {
-    format!("hunt {}", hunt.to_json())
+/// Encodes one shard of a randomized search for safety violations as a worker task.
+pub fn shard(shard: &SearchShard) -> String {
+    format!("hunt {}", shard.to_json())
 }
 
-/// A task: a part of a comparison. See [`WhatIf::worker_tasks`].
+/// Encodes one part of a what-if comparison as a worker task. See [`WhatIf::worker_tasks`].
 pub fn comparison_task(part: &str) -> String {
     format!("compare {part}")
 }
 
-/// Carries out a task to its end. Hands each result to `emit`.
+/// Runs an encoded task to completion, and passes each result to `emit`. Ignores unknown tasks.
 pub fn run_task(text: &str, emit: &mut dyn FnMut(String)) {
     match text.split_once(' ') {
         Some(("hunt", part)) => {
@@ -27,7 +27,7 @@ pub fn run_task(text: &str, emit: &mut dyn FnMut(String)) {
         Some(("compare", part)) => {
             WhatIf::run_task(part, emit);
         }
-        // The fingerprint of the run that a script makes, which is the same on every machine.
+        // Runs a script and emits its trace hash, which must be identical on every platform.
         Some(("play", script)) => {
             if let Ok(script) = Script::parse(script)
                 && let Ok(mut session) = script.session(None)

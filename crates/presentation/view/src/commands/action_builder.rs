@@ -1,4 +1,4 @@
-//! Turns a command into the action that does it.
+//! Converts a UI command into a simulation `Action`.
 
 use super::Parameter::{self, *};
 use super::{CommandTarget, Direction, selected_links};
@@ -9,7 +9,7 @@ use quorum_cluster::{
 use quorum_raft::NodeId;
 use quorum_sim::{DiskOptions, FlightId};
 
-/// What a command is done to, and the numbers that were entered.
+/// The inputs for building a command's `Action`: the target and the parameter values that the user entered.
 pub(super) struct ActionBuilder<'a> {
     pub world: &'a World,
     pub target: CommandTarget,
@@ -18,7 +18,7 @@ pub(super) struct ActionBuilder<'a> {
 }
 
 impl ActionBuilder<'_> {
-    /// A number in the stored unit: the default if none was entered.
+    /// Returns the value of `parameter` in its stored unit, or its default if the user entered none.
     pub fn arg<T: TryFrom<i64> + Default>(&self, parameter: Parameter) -> T {
         let given = self.arguments.iter().find(|(other, _)| *other == parameter);
         let value = given.map_or(parameter.knob().usual, |(_, value)| *value);
@@ -64,12 +64,12 @@ impl ActionBuilder<'_> {
         Action::Signal { client, signal }
     }
 
-    /// Crashes a member, or a worker.
+    /// Returns the action that crashes the selected member or Kubernetes worker node.
     pub fn crash(&self) -> Action {
         self.fault_or_signal(MemberFault::Crash, Signal::Kill)
     }
 
-    /// Restarts a member, or a worker.
+    /// Returns the action that restarts the selected member or Kubernetes worker node.
     pub fn restart(&self) -> Action {
         match self.target {
             CommandTarget::Client(client) => Action::RestartWorker { client },
@@ -77,7 +77,7 @@ impl ActionBuilder<'_> {
         }
     }
 
-    /// Stops, continues or ends a process: that of a member, or that of a client.
+    /// Returns the action that sends `signal` if the target is a client, and otherwise the one that injects `fault`.
     pub fn fault_or_signal(&self, fault: MemberFault, signal: Signal) -> Action {
         match self.target {
             CommandTarget::Client(_) => self.signal_client(signal),
@@ -98,7 +98,7 @@ impl ActionBuilder<'_> {
         self.member_fault(MemberFault::ClockRate(rate))
     }
 
-    /// Sets the delay of links by how it was at the start of the run, however slow that was.
+    /// Returns the action that sets the links' latency to its initial value plus `by_us`.
     pub fn set_extra_latency(&self, by_us: u64) -> Action {
         let options = self.world.options();
         let start = match self.target {
@@ -126,22 +126,20 @@ impl ActionBuilder<'_> {
         }))
     }
 
-    /// Starts the member without the others (`--force-new-cluster`): the last resort when their data are lost for good.
+    /// Returns the action that starts the member with `--force-new-cluster`, the last resort after losing quorum.
     pub fn force_new_cluster(&self) -> Action {
         let machine = self.machine_id();
-        let known = self
-            .world
-            .member(self.member_id())
-            .and_then(Member::launch_config);
+        let member = self.world.member(self.member_id());
+        let config = member.and_then(Member::launch_config);
         let default = || Launch::for_machine(machine, self.world.options());
         let launch = Box::new(Launch {
             force_new_cluster: true,
-            ..known.cloned().unwrap_or_else(default)
+            ..config.cloned().unwrap_or_else(default)
         });
         Action::Launch { machine, launch }
     }
 
-    /// Does the same as `etcdctl move-leader`: the leader is asked to hand over to this member.
+    /// Returns the action that runs `etcdctl move-leader` to make the selected member the leader.
     pub fn transfer_leadership(&self) -> Action {
         let target = member_id(self.member_id());
         let members = self.world.members();

@@ -1,4 +1,4 @@
-//! The table of the commands, and which of them make sense now.
+//! The table of commands, and the rules for which ones are offered for each target.
 
 use super::Parameter::{self, *};
 use super::Section::{self, *};
@@ -13,7 +13,7 @@ use quorum_raft::Role;
 use quorum_sim::{FlightId, HeldBy};
 use quorum_words::{Key, key};
 
-/// The key of its name in the catalogue, its section, the numbers that it needs, and the action.
+/// A row of the command table: the label's catalogue key, the form section, the parameters and the action constructor.
 type CommandSpec = (
     Key,
     Section,
@@ -22,13 +22,15 @@ type CommandSpec = (
 );
 
 enum_table! {
-    /// Something that a person can do.
+    /// A fault or other action that the user can apply to the selected member, link, message or client.
     ///
     /// Later versions may add variants, so match it with a `_` arm.
     enum Command, spec: CommandSpec {
         Crash: (key!("command.crash"), Main, &[], |b| b.crash());
         Restart: (key!("command.restart"), Main, &[], |b| b.restart());
         Stop: (key!("command.stop"), Process, &[], |b| b.member_fault(MemberFault::Stop));
+        /// Restarts a crashed member as a single-member cluster (`--force-new-cluster`).
+        #[doc(alias = "ForceNewCluster")]
         Alone: (key!("command.alone"), Process, &[], |b| b.force_new_cluster());
         Pause: (key!("command.pause"), Main, &[], |b| b.fault_or_signal(MemberFault::Pause, Signal::Stop));
         Resume: (key!("command.resume"), Main, &[], |b| b.fault_or_signal(MemberFault::Resume, Signal::Continue));
@@ -42,7 +44,11 @@ enum_table! {
         Stall: (key!("command.stall"), Disk, &[], |b| b.member_fault(MemberFault::Stall));
         ResumeDisk: (key!("command.resume-disk"), Disk, &[], |b| b.member_fault(MemberFault::Unstall));
         SlowDisk: (key!("command.slow-disk"), Disk, &[DiskWrite, DiskSync, DiskJitter], |b| b.slow_disk());
+        /// Crashes a member in the middle of a disk write, leaving a torn write.
+        #[doc(alias = "TornWrite")]
         Tear: (key!("command.tear"), Disk, &[], |b| b.member_fault(MemberFault::Tear));
+        /// Corrupts a record in a member's write-ahead log.
+        #[doc(alias = "Corrupt")]
         Damage: (key!("command.damage"), Disk, &[RecordsBack], |b| {
             b.member_fault(MemberFault::Damage(b.arg(RecordsBack)))
         });
@@ -54,8 +60,12 @@ enum_table! {
             b.member_fault(MemberFault::ClockJump(b.arg(ClockJump)))
         });
         Cut: (key!("command.cut"), Main, &[], |b| b.link_fault(LinkFault::Cut));
+        /// Restores a link that was cut.
+        #[doc(alias = "RestoreLink")]
         Mend: (key!("command.mend"), Main, &[], |b| b.link_fault(LinkFault::Mend));
         SlowLink: (key!("command.slow"), Main, &[], |b| b.set_extra_latency(b.arg(Latency)));
+        /// Resets a link's latency to its initial value.
+        #[doc(alias = "ResetLatency")]
         UsualSpeed: (key!("command.usual-speed"), Main, &[], |b| b.set_extra_latency(0));
         Hold: (key!("command.hold"), Main, &[], |b| b.link_fault(LinkFault::Hold));
         Release: (key!("command.release"), Main, &[], |b| b.link_fault(LinkFault::Release));
@@ -85,7 +95,7 @@ enum_table! {
 }
 
 impl Command {
-    /// The command that this one undoes, if only one of the two is possible at a time.
+    /// Returns the command that `self` undoes, for pairs of which only one is offered at a time.
     pub fn undoes(self) -> Option<Command> {
         Some(match self {
             Command::Restart => Command::Crash,
@@ -107,7 +117,7 @@ impl Command {
         self.spec().1
     }
 
-    /// The numbers that it needs.
+    /// Returns the numeric parameters that the user can enter for this command.
     pub fn parameters(self) -> &'static [Parameter] {
         self.spec().2
     }
@@ -116,17 +126,17 @@ impl Command {
         self.spec().3(builder)
     }
 
-    /// The commands for the target, the most useful first. Of two opposites only the one that makes sense now is there.
+    /// Returns the commands for `target`, most useful first. Of a pair such as crash/restart, only one is included.
     pub(super) fn available_for(
         world: &World,
         target: CommandTarget,
-        way: Direction,
+        direction: Direction,
     ) -> Vec<Command> {
         use Command::*;
         match target {
             CommandTarget::Network => vec![Hold, Release, Heal, Reset, Delay, Loss, Duplication],
             CommandTarget::Link(..) => {
-                let speed = match reset_values(world, target, way, Delay) {
+                let speed = match reset_values(world, target, direction, Delay) {
                     None => SlowLink,
                     Some(_) => UsualSpeed,
                 };
@@ -141,7 +151,7 @@ impl Command {
     }
 }
 
-/// The commands that make sense.
+/// Returns the commands that are paired with `true`.
 fn filter_applicable<const N: usize>(commands: [(Command, bool); N]) -> Vec<Command> {
     let applicable = commands.into_iter().filter(|(_, applies)| *applies);
     applicable.map(|(command, _)| command).collect()
@@ -182,6 +192,7 @@ fn member_commands(world: &World, member: &Member) -> Vec<Command> {
     let (settings, server) = (member.settings(), member.server());
     let is_up = server.is_some();
     let can_be_elected = server.is_some_and(|server| server.node().role() != Role::Leader);
+    let can_transfer = can_be_elected && leader_node(world).is_some();
     let has_others = world.members().count() > 1;
     let is_isolated = is_isolated(world, member.id());
     let is_secured = member.client_url().starts_with("https");
@@ -195,10 +206,7 @@ fn member_commands(world: &World, member: &Member) -> Vec<Command> {
         (Command::Rejoin, has_others && is_isolated),
         (Command::Isolate, has_others && !is_isolated),
         (Command::TimeOut, can_be_elected),
-        (
-            Command::Transfer,
-            can_be_elected && leader_node(world).is_some(),
-        ),
+        (Command::Transfer, can_transfer),
         (Command::Slow, is_up),
         (Command::Stop, is_up),
         (Command::ResumeDisk, settings.stalled),

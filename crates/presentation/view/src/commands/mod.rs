@@ -1,5 +1,5 @@
-//! Everything that a person can do to what is selected, as data: a name, numbers to enter, whether it can end by
-//! itself, and why it is impossible now. The code that draws it needs no special case for any of them.
+//! The commands (mostly fault injection) that the user can apply to the selection. Each is described as data, with a
+//! label, parameters and availability, so the UI needs no special case for any command.
 
 mod action_builder;
 mod command;
@@ -18,100 +18,101 @@ use quorum_raft::NodeId;
 use quorum_sim::FlightId;
 use quorum_words::{Key, key};
 
-/// What is selected.
+/// The selected object that a command applies to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CommandTarget {
     /// All links between members.
     Network,
     Member(NodeId),
-    /// The two links between two actors, one in each direction.
+    /// The links in both directions between two endpoints (members or clients).
     Link(Address, Address),
-    /// A message on its way.
+    /// A message in flight.
     Message(FlightId),
     Client(ClientId),
 }
 
 impl CommandTarget {
-    /// Whether it is a worker of a shop.
+    /// Returns whether the target is a worker node of the Kubernetes demo.
     pub fn is_worker_node(self) -> bool {
         matches!(self, CommandTarget::Client(id) if id.worker_number().is_some())
     }
 }
 
-/// Which of the two links between two actors is meant.
+/// The direction of a [`CommandTarget::Link`] that a command affects.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Direction {
     #[default]
     Both,
-    /// From the first to the second.
+    /// From the link's first endpoint to its second.
+    #[doc(alias = "Forward")]
     There,
-    /// From the second to the first.
+    /// From the link's second endpoint to its first.
+    #[doc(alias = "Reverse")]
     Back,
 }
 
 enum_table! {
-    /// The part of a form that a command belongs to.
+    /// A group of related commands in the UI.
     enum Section, pub title: Key {
-        /// The most used commands: the buttons beside the selected thing, on the stage and in the inspector.
+        /// The most common commands, shown as buttons next to the selection in the cluster diagram and the inspector.
         Main: key!("command.main");
         Process: key!("command.process");
         Disk: key!("command.disk");
         Clock: key!("command.clock");
         /// Delay, loss and duplication of messages.
         Traffic: key!("command.traffic");
-        /// The requests that a client sends by itself.
+        /// Continuous requests that a client generates automatically.
         Workload: key!("command.workload");
     }
 }
 
 impl Section {
-    /// The sections of the form, below the main buttons.
+    /// All sections except `Main`. They make up the form below the main buttons.
     pub const FORM: [Section; 5] = {
         let [_, form @ ..] = Section::ALL;
         form
     };
 }
 
-/// A command for the selected thing, whether it is possible now or not.
+/// A command offered for the selection, which may be disabled.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct CommandView {
     pub command: Command,
-    /// Why it is impossible now; `None` if it is possible.
+    /// The reason why the command is disabled, or `None` if it is enabled.
+    #[doc(alias = "disabled_reason")]
     pub refused: Option<String>,
-    /// Whether it can be undone automatically after a while.
+    /// Whether the command accepts a duration, after which it is undone automatically.
     pub can_end: bool,
-    /// Whether it changes a setting that differs from the start of the run, so that it can be set back.
+    /// Whether the setting that the command controls differs from its initial value, and so can be reset.
     pub changed: bool,
 }
 
-/// The commands for the target, the most useful first. Of two opposites only the one that makes sense now is listed.
-/// What is impossible for another reason is listed with the reason.
-pub fn commands(world: &World, target: CommandTarget, way: Direction) -> Vec<CommandView> {
+/// Returns the commands for `target`, most useful first. Of a pair such as crash/restart, only the applicable one is
+/// listed. Commands that would fail for another reason are listed as disabled.
+pub fn commands(world: &World, target: CommandTarget, direction: Direction) -> Vec<CommandView> {
     let names = Names::from_world(world);
     let view = |command: Command| {
-        let action = action(world, target, way, command, &[]);
+        let action = action(world, target, direction, command, &[]);
+        let error = world.check(&action).err();
         CommandView {
             command,
-            refused: world
-                .check(&action)
-                .err()
-                .map(|error| names.localize(&error)),
+            refused: error.map(|error| names.localize(&error)),
             can_end: action.can_end(),
-            changed: reset_values(world, target, way, command).is_some(),
+            changed: reset_values(world, target, direction, command).is_some(),
         }
     };
-    let offered = Command::available_for(world, target, way).into_iter();
+    let offered = Command::available_for(world, target, direction).into_iter();
     offered.map(view).collect()
 }
 
-/// Whether a member reaches no other member and none reaches it.
+/// Returns whether a member is partitioned from every other member, in both directions.
 pub fn is_isolated(world: &World, id: NodeId) -> bool {
     let mut others = world.members().map(Member::id).filter(|other| *other != id);
     others.all(|other| !world.connected(id, other) && !world.connected(other, id))
 }
 
-fn selected_links(target: CommandTarget, way: Direction) -> Links {
-    match (target, way) {
+fn selected_links(target: CommandTarget, direction: Direction) -> Links {
+    match (target, direction) {
         (CommandTarget::Member(id), _) => Links::Of(id),
         (CommandTarget::Link(a, b), Direction::Both) => Links::between(a, b),
         (CommandTarget::Link(a, b), Direction::There) => Links::List(vec![(a, b)]),
@@ -122,32 +123,32 @@ fn selected_links(target: CommandTarget, way: Direction) -> Links {
     }
 }
 
-/// The action of a command. `values` are in the stored units of the parameters and within their limits. If one is
-/// missing, its default is used.
+/// Builds the simulation action that executes `command`. `values` must be in the parameters' stored units and within
+/// their limits. Missing parameters take their defaults.
 pub fn action(
     world: &World,
     target: CommandTarget,
-    way: Direction,
+    direction: Direction,
     command: Command,
     values: &[(Parameter, i64)],
 ) -> Action {
     command.to_action(&ActionBuilder {
         world,
         target,
-        direction: way,
+        direction,
         arguments: values,
     })
 }
 
-/// The values with which a command sets everything back to how it was at the start of the run. `None` if nothing
-/// differs, or if the command changes no setting.
+/// Returns the parameter values that make `command` restore the target's initial settings. Returns `None` if the
+/// settings are unchanged, or if the command controls no setting.
 pub fn reset_values(
     world: &World,
     target: CommandTarget,
-    way: Direction,
+    direction: Direction,
     command: Command,
 ) -> Option<Vec<(Parameter, i64)>> {
-    // `get` has the value of a parameter now, and that at the start.
+    // `get` returns a parameter's current value and its initial value.
     let changed = |get: &dyn Fn(Parameter) -> Option<(u64, u64)>| {
         let parameters = command.parameters().iter();
         let values: Option<Vec<_>> = parameters.map(|p| Some((*p, get(*p)?))).collect();
@@ -168,7 +169,7 @@ pub fn reset_values(
             _ => None,
         });
     }
-    let selected = selected_links(target, way);
+    let selected = selected_links(target, direction);
     let mut links = world.links().filter(|((from, to), _)| match &selected {
         Links::List(list) => list.contains(&(*from, *to)),
         _ => matches!((from, to), (Address::Member(_), Address::Member(_))),

@@ -1,12 +1,11 @@
-//! Numbers that a person enters: their units and limits, and how they are read and written.
+//! Numeric form inputs: units, limits, parsing and formatting.
 
 use crate::enum_table::enum_table;
 use crate::wording::names::format_decimal;
 use quorum_words::Key;
 
 enum_table! {
-    /// The unit in which a number is entered and shown. It is stored in another one: how many of those make one of these, a
-    /// power of ten, and the symbol.
+    /// The unit in which a number is entered and displayed. Values are stored as integers in a smaller unit.
     enum Unit, spec: (i64, &'static str) {
         /// Stored in microseconds.
         Seconds: (1_000_000, "s");
@@ -14,23 +13,22 @@ enum_table! {
         Millis: (1_000, "ms");
         /// Stored in parts per million.
         Percent: (10_000, "%");
-        /// A whole number without a unit.
+        /// A unitless integer.
         Count: (1, "");
     }
 }
 
 impl Unit {
-    /// How many of the stored unit make one of the shown unit: a power of ten.
+    /// Returns the number of stored units per displayed unit, which is a power of ten.
     pub fn scale(self) -> i64 {
         self.spec().0
     }
 
-    /// The symbol of the unit.
     pub fn symbol(self) -> &'static str {
         self.spec().1
     }
 
-    /// Writes a stored value in the shown unit, without its symbol.
+    /// Formats a stored value in the display unit, without the unit's symbol.
     pub fn format(self, value: i64) -> String {
         let sign = if value < 0 { "-" } else { "" };
         let number = format_decimal(value.unsigned_abs(), self.scale().unsigned_abs());
@@ -38,17 +36,20 @@ impl Unit {
     }
 }
 
-/// A number that a person can enter.
+/// The label, unit, default and range of a numeric input.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NumberSpec {
-    /// The key of its name in the catalogue.
+    /// The catalogue key of the input's label.
     pub name: Key,
     pub unit: Unit,
-    /// The default, in the stored unit.
+    /// The default value, in the stored unit.
+    #[doc(alias = "default")]
     pub usual: i64,
-    /// The smallest value that is allowed, in the stored unit.
+    /// The minimum value, in the stored unit.
+    #[doc(alias = "min")]
     pub least: i64,
-    /// The largest value that is allowed, in the stored unit.
+    /// The maximum value, in the stored unit.
+    #[doc(alias = "max")]
     pub most: i64,
 }
 
@@ -64,19 +65,20 @@ impl NumberSpec {
     }
 }
 
-/// Why a number is refused.
+/// An error returned by [`parse_number`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NumberError {
     /// The text is not a number, or has more decimals than can be stored.
+    #[doc(alias = "NotANumber")]
     NoNumber,
-    /// It is less than [`NumberSpec::least`] or more than [`NumberSpec::most`].
+    /// The value is less than [`NumberSpec::least`] or greater than [`NumberSpec::most`].
     OutOfRange,
 }
 
-/// Reads a number as people type it, such as `12`, `0.5` or `−10`. Returns it in the stored unit, without rounding.
+/// Parses user input such as `12`, `0.5` or `−10`, and converts it to the stored unit without rounding.
 ///
 /// # Errors
-/// The text is not such a number, has more decimals than can be stored, or is out of range.
+/// Fails if `text` is not a decimal number, has more decimals than can be stored, or is out of range.
 pub fn parse_number(text: &str, spec: &NumberSpec) -> Result<i64, NumberError> {
     let text = text.trim();
     let (negative, digits) = match text.strip_prefix(['-', '−']) {

@@ -1,26 +1,27 @@
-//! The numbers that commands need.
+//! The numeric parameters of commands, with their units, defaults and limits.
 
 use super::{NumberSpec, Unit};
 use quorum_cluster::{MAX_DELAY_US, MAX_JUMP_US, Workload};
 use quorum_sim::{ClockRate, PPM};
 use quorum_words::key;
 
-/// Defines the parameters by a table: the name in the code and that in the catalogue, the unit, the default, the
-/// smallest and the largest value.
+/// Defines `Parameter` from rows of the form `Variant: catalogue key, unit, default, min, max;`.
 macro_rules! parameters {
-    ($($parameter:ident: $name:literal, $unit:ident, $usual:expr, $least:expr, $most:expr;)*) => {
-        /// A number that a command needs.
+    ($($(#[$meta:meta])* $parameter:ident: $name:literal, $unit:ident, $default:expr, $min:expr, $max:expr;)*) => {
+        /// A numeric parameter of a command, such as a latency or a loss rate.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
         pub enum Parameter {
-            $($parameter,)*
+            $($(#[$meta])* $parameter,)*
         }
 
         impl Parameter {
             pub const ALL: &[Parameter] = &[$(Parameter::$parameter),*];
 
+            /// Returns the parameter's label, unit, default and range.
+            #[doc(alias = "spec")]
             pub const fn knob(self) -> NumberSpec {
                 match self {
-                    $(Parameter::$parameter => NumberSpec::new(key!($name), Unit::$unit, $usual, $least, $most),)*
+                    $(Parameter::$parameter => NumberSpec::new(key!($name), Unit::$unit, $default, $min, $max),)*
                 }
             }
         }
@@ -38,6 +39,8 @@ parameters! {
     DiskWrite: "knob.write", Millis, 10_000, 0, DELAY_LIMIT_US;
     DiskSync: "knob.sync", Millis, 50_000, 0, DELAY_LIMIT_US;
     DiskJitter: "knob.jitter", Millis, 10_000, 0, DELAY_LIMIT_US;
+    /// The write-ahead log record to corrupt, counted from the end: 0 is the newest.
+    #[doc(alias = "RecordOffset")]
     RecordsBack: "knob.back", Count, 0, 0, 1_000_000;
     ClockRate: "knob.faster", Percent, 100_000, MIN_CLOCK_RATE_PPM, MAX_CLOCK_RATE_PPM;
     ClockJump: "knob.by", Millis, 500_000, -JUMP_LIMIT_US, JUMP_LIMIT_US;
@@ -48,6 +51,8 @@ parameters! {
     RequestRate: "knob.rate", Count, 20, 1, Workload::MAX_PER_SECOND as i64;
     Keys: "knob.keys", Count, 10, 1, Workload::MAX_KEYS as i64;
     Reads: "knob.reads", Count, 50, 0, 100;
+    /// The percentage of a workload's requests that are compare-and-swaps.
+    #[doc(alias = "CompareAndSwap")]
     Swaps: "knob.swaps", Count, 10, 0, 100;
     StaleReads: "knob.stale", Count, 0, 0, 100;
     LeasedPuts: "knob.leased", Count, 0, 0, 100;

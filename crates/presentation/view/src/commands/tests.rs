@@ -1,4 +1,4 @@
-//! Every command does what its name says, is refused with a reason, or is not offered.
+//! Tests of command availability, command effects and number parsing.
 
 use super::*;
 use quorum_cluster::{ActionError, ClientId, WorldOptions};
@@ -8,6 +8,8 @@ fn new_world(members: usize) -> World {
 }
 
 const MEMBER_1: CommandTarget = CommandTarget::Member(NodeId(1));
+const LINK: CommandTarget =
+    CommandTarget::Link(Address::Member(NodeId(1)), Address::Member(NodeId(2)));
 
 fn available(world: &World, target: CommandTarget) -> Vec<Command> {
     let views = commands(world, target, Direction::Both);
@@ -17,7 +19,7 @@ fn available(world: &World, target: CommandTarget) -> Vec<Command> {
 fn refusal(world: &World, target: CommandTarget, command: Command) -> Option<String> {
     let views = commands(world, target, Direction::Both);
     let view = views.into_iter().find(|view| view.command == command);
-    view.expect("it is offered").refused
+    view.expect("the command should be offered").refused
 }
 
 fn execute(world: &mut World, target: CommandTarget, command: Command) {
@@ -48,20 +50,11 @@ fn only_one_of_two_opposite_commands_is_offered() {
 fn every_enabled_command_succeeds() {
     let mut world = new_world(3);
     world.advance_to(quorum_sim::SimTime(400_000));
-    let link = CommandTarget::Link(Address::Member(NodeId(1)), Address::Member(NodeId(2)));
     let client_link = CommandTarget::Link(Address::Client(ClientId(0)), Address::Member(NodeId(2)));
-    let flight = world
-        .messages_in_flight()
-        .next()
-        .map(|(id, _)| CommandTarget::Message(id));
-    let targets = [
-        Some(MEMBER_1),
-        Some(link),
-        Some(client_link),
-        Some(CommandTarget::Network),
-        flight,
-    ];
-    for target in targets.into_iter().flatten() {
+    let flight = world.messages_in_flight().next();
+    let message = flight.map(|(id, _)| CommandTarget::Message(id));
+    let targets = [MEMBER_1, LINK, client_link, CommandTarget::Network];
+    for target in targets.into_iter().chain(message) {
         for view in commands(&world, target, Direction::Both) {
             if view.refused.is_none() {
                 execute(&mut world.clone(), target, view.command);
@@ -73,21 +66,14 @@ fn every_enabled_command_succeeds() {
 #[test]
 fn disabled_command_has_a_reason() {
     let mut world = new_world(3);
-    let link = CommandTarget::Link(Address::Member(NodeId(1)), Address::Member(NodeId(2)));
-    assert_eq!(
-        refusal(&world, link, Command::Mend),
-        Some(ActionError::NotCut.to_string())
-    );
-    assert_eq!(refusal(&world, link, Command::Cut), None);
-    assert_eq!(
-        refusal(&world, CommandTarget::Network, Command::Heal),
-        Some(ActionError::NothingToHeal.to_string())
-    );
+    let reason = refusal(&world, LINK, Command::Mend);
+    assert_eq!(reason, Some(ActionError::NotCut.to_string()));
+    assert_eq!(refusal(&world, LINK, Command::Cut), None);
+    let reason = refusal(&world, CommandTarget::Network, Command::Heal);
+    assert_eq!(reason, Some(ActionError::NothingToHeal.to_string()));
     execute(&mut world, MEMBER_1, Command::Pause);
-    assert_eq!(
-        refusal(&world, MEMBER_1, Command::TimeOut),
-        Some(ActionError::IsPaused(NodeId(1)).to_string())
-    );
+    let reason = refusal(&world, MEMBER_1, Command::TimeOut);
+    assert_eq!(reason, Some(ActionError::IsPaused(NodeId(1)).to_string()));
 }
 
 #[test]
@@ -101,12 +87,11 @@ fn single_member_leader_cannot_time_out_or_be_isolated() {
 #[test]
 fn one_way_cut_blocks_only_that_direction() {
     let mut world = new_world(3);
-    let (a, b) = (Address::Member(NodeId(1)), Address::Member(NodeId(2)));
-    for (way, forward, back) in [
+    for (direction, forward, back) in [
         (Direction::There, false, true),
         (Direction::Back, false, false),
     ] {
-        let cut = action(&world, CommandTarget::Link(a, b), way, Command::Cut, &[]);
+        let cut = action(&world, LINK, direction, Command::Cut, &[]);
         world.act(cut).unwrap();
         assert_eq!(world.connected(NodeId(1), NodeId(2)), forward);
         assert_eq!(world.connected(NodeId(2), NodeId(1)), back);
@@ -115,40 +100,30 @@ fn one_way_cut_blocks_only_that_direction() {
 
 #[test]
 fn reset_values_restore_initial_settings() {
-    let link = CommandTarget::Link(Address::Member(NodeId(1)), Address::Member(NodeId(2)));
     let settings = [
         (MEMBER_1, Command::Slow),
         (MEMBER_1, Command::SlowDisk),
         (MEMBER_1, Command::ClockRate),
-        (link, Command::Delay),
-        (link, Command::Loss),
-        (link, Command::Duplication),
+        (LINK, Command::Delay),
+        (LINK, Command::Loss),
+        (LINK, Command::Duplication),
         (CommandTarget::Network, Command::Delay),
     ];
     for (target, command) in settings {
         let mut world = new_world(3);
-        assert_eq!(
-            reset_values(&world, target, Direction::Both, command),
-            None,
-            "{command:?}"
-        );
+        let reset = |world: &World| reset_values(world, target, Direction::Both, command);
+        assert_eq!(reset(&world), None, "{command:?}");
         execute(&mut world, target, command);
-        let back =
-            reset_values(&world, target, Direction::Both, command).expect("something has changed");
-        let undo = action(&world, target, Direction::Both, command, &back);
+        let initial = reset(&world).expect("a setting should have changed");
+        let undo = action(&world, target, Direction::Both, command, &initial);
         world.act(undo).unwrap();
-        assert_eq!(
-            reset_values(&world, target, Direction::Both, command),
-            None,
-            "{command:?}"
-        );
+        assert_eq!(reset(&world), None, "{command:?}");
     }
 }
 
 #[test]
 fn slow_link_command_toggles_latency() {
     let mut world = new_world(3);
-    let link = CommandTarget::Link(Address::Member(NodeId(1)), Address::Member(NodeId(2)));
     let latency = |world: &World| {
         let ends = (Address::Member(NodeId(1)), Address::Member(NodeId(2)));
         let mut links = world.links();
@@ -160,9 +135,9 @@ fn slow_link_command_toggles_latency() {
         (Command::SlowLink, Command::UsualSpeed),
         (Command::UsualSpeed, Command::SlowLink),
     ] {
-        let list = available(&world, link);
+        let list = available(&world, LINK);
         assert!(list.contains(&command) && !list.contains(&gone));
-        execute(&mut world, link, command);
+        execute(&mut world, LINK, command);
         let is_slow = latency(&world) > 10 * before;
         assert_eq!(is_slow, command == Command::SlowLink);
     }
@@ -214,16 +189,14 @@ fn client_starts_and_stops_a_workload() {
     assert_eq!(available(&world, target), [Command::StartLoad]);
     execute(&mut world, target, Command::StartLoad);
     world.advance_to(quorum_sim::SimTime(2_000_000));
-    let load = world.workload_of(ClientId(2)).expect("it works");
-    assert_eq!(
-        (load.per_second, load.keys, load.reads, load.swaps),
-        (20, 10, 50, 10)
-    );
+    let load = world.workload_of(ClientId(2)).unwrap();
+    assert_eq!((load.per_second, load.keys), (20, 10));
+    assert_eq!((load.reads, load.swaps), (50, 10));
     assert_eq!((load.stale, load.leased), (0, 0));
     let typed = [(Parameter::StaleReads, 25), (Parameter::LeasedPuts, 75)];
     let start = action(&world, target, Direction::Both, Command::StartLoad, &typed);
     world.act(start).unwrap();
-    let load = world.workload_of(ClientId(2)).expect("it works");
+    let load = world.workload_of(ClientId(2)).unwrap();
     assert_eq!((load.per_second, load.stale, load.leased), (20, 25, 75));
     execute(&mut world, target, Command::StopLoad);
     assert_eq!(world.workload_of(ClientId(2)), None);
@@ -232,10 +205,8 @@ fn client_starts_and_stops_a_workload() {
 #[test]
 fn transfer_makes_the_selected_member_leader() {
     let mut world = new_world(3);
-    assert!(
-        !available(&world, MEMBER_1).contains(&Command::Transfer),
-        "from whom?"
-    );
+    let list = available(&world, MEMBER_1);
+    assert!(!list.contains(&Command::Transfer), "there is no leader yet");
     world.advance_to(quorum_sim::SimTime(1_000_000));
     let leader = world.leader().unwrap().id();
     let other = NodeId(leader.0 % 3 + 1);

@@ -1,4 +1,4 @@
-//! Requests that are made by hand: what the form describes, and the latest answers.
+//! The form in which the user sends put, get and delete requests, and the list of responses.
 
 mod request;
 mod responses;

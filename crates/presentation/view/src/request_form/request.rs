@@ -1,4 +1,4 @@
-//! The request that the form describes, and who sends it.
+//! Builds a request from the form's inputs, and chooses the client that sends it.
 
 use crate::frame::{ClientView, OutcomeView};
 use quorum_cluster::ClientId;
@@ -7,18 +7,15 @@ use quorum_raft::NodeId;
 use quorum_words::tr;
 use std::borrow::Borrow;
 
-/// What the form asks for.
+/// The key-value operation selected in the request form.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Verb {
-    /// Store the value.
     Put,
-    /// Read the key.
     Get,
-    /// Delete the key.
     Delete,
 }
 
-/// The request that the form describes.
+/// Builds a request from the form's inputs. `local` makes a read serializable rather than linearizable.
 pub fn request(verb: Verb, key: &str, value: &str, local: bool) -> Request {
     let key = key.to_owned();
     match verb {
@@ -28,7 +25,7 @@ pub fn request(verb: Verb, key: &str, value: &str, local: bool) -> Request {
     }
 }
 
-/// Why a request cannot be sent: etcd's words, and what to change.
+/// Returns etcd's error message for an invalid request, with a hint on how to fix it where there is one.
 pub fn request_error(error: KvError) -> String {
     match error {
         KvError::EmptyKey => tr!("write.type-a-key", error = error),
@@ -37,8 +34,8 @@ pub fn request_error(error: KvError) -> String {
     }
 }
 
-/// The client that sends the next request to `member`: one that talks to the member already and
-/// does nothing, else a new one, else (all letters are taken) any that does nothing.
+/// Chooses the client for the next request to `member`. Prefers an idle client that already uses that member, then an
+/// unused client id, then any idle client.
 pub fn choose_client<C: Borrow<ClientView>>(clients: &[C], member: NodeId) -> ClientId {
     let is_busy = |client: &ClientView| {
         let operation = client.operation.as_ref();

@@ -1,4 +1,4 @@
-//! The latest operations of all clients, with their answers. Those of a shop would crowd out the others.
+//! The list of recent client operations and their responses. It omits the Kubernetes demo's, which would flood it.
 
 use crate::client::operation_view;
 use crate::frame::OperationView;
@@ -7,25 +7,24 @@ use quorum_cluster::Operation;
 use quorum_raft::NodeId;
 use quorum_timeline::Operations;
 
-/// How many operations are shown.
 const MAX_ROWS: usize = 60;
 
-/// An operation with the actors that took part.
+/// A row of the response list: an operation, with its client and member.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ResponseRow {
-    /// The member that the client talked to.
+    /// The member that the client sent the request to.
     pub member: NodeId,
     /// The client's name.
     pub client: String,
     pub operation: OperationView,
 }
 
-/// The latest operations, oldest first.
+/// The most recent client operations with their responses, oldest first.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct ResponseList(Vec<ResponseRow>);
 
 impl ResponseList {
-    /// The latest of a run's operations.
+    /// Builds the list from the most recent of `operations`.
     pub fn latest(operations: &Operations) -> ResponseList {
         let latest = recent_operations(operations).map(|operation| ResponseRow {
             member: operation.member,
@@ -35,7 +34,7 @@ impl ResponseList {
         ResponseList(latest.collect())
     }
 
-    /// Whether these are still the latest operations, in their latest state.
+    /// Returns whether the list is still current, that is, no operation has started or completed since it was built.
     pub fn is_up_to_date(&self, operations: &Operations) -> bool {
         let same = |(row, operation): (&ResponseRow, &Operation)| {
             let returned = operation.returned.as_ref().map(|(at, _)| *at);
@@ -45,7 +44,7 @@ impl ResponseList {
         self.0.len() == recent.len() && self.0.iter().zip(recent).all(same)
     }
 
-    /// The operations, oldest first.
+    /// Returns the rows, oldest first.
     pub fn iter(&self) -> impl ExactSizeIterator<Item = &ResponseRow> {
         self.0.iter()
     }
@@ -54,10 +53,8 @@ impl ResponseList {
 pub(super) fn recent_operations(
     operations: &Operations,
 ) -> impl ExactSizeIterator<Item = &Operation> {
-    let latest = operations
-        .iter()
-        .rev()
-        .filter(|op| !op.client.is_kubernetes_client());
+    let latest = operations.iter().rev();
+    let latest = latest.filter(|operation| !operation.client.is_kubernetes_client());
     let latest: Vec<&Operation> = latest.take(MAX_ROWS).collect();
     latest.into_iter().rev()
 }

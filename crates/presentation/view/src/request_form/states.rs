@@ -1,4 +1,4 @@
-//! The state in the cluster of each write in the list of responses.
+//! The replication state of each write in the list of responses.
 
 use super::responses::recent_operations;
 use crate::client::operation_view;
@@ -11,42 +11,37 @@ use quorum_cluster::{Operation, OperationId, World};
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
 
-/// The states of the user's recent writes.
+/// The replication states of the user's recent writes.
 #[derive(Clone, PartialEq, Debug, Default)]
 #[non_exhaustive]
 pub struct WriteStates {
     writes: Vec<WriteView>,
-    /// The latest write if it was lost, and the leader that would commit it now.
+    /// The id of the latest write, if it was lost and could be retried now, and the leader that would commit it.
     pub retry_offer: Option<(OperationId, NodeId)>,
 }
 
 impl WriteStates {
-    /// Computes the states at the playhead. Another branch needs another `outcomes`.
-    pub fn new(session: &Session, outcomes: &mut WriteTracker) -> WriteStates {
+    /// Computes the states at the playhead. `tracker` is a cache, and must not be shared between timeline branches.
+    pub fn new(session: &Session, tracker: &mut WriteTracker) -> WriteStates {
         let world = session.world();
         // The states rely on Raft's safety properties.
         if !disabled_rules(world.options()).is_empty() {
             return WriteStates::default();
         }
-        // A write that was rejected has its error, and a workload has too many writes to follow.
+        // A rejected write already shows its error, and a workload has too many writes to track.
         let has_state = |operation: &&Operation| {
-            operation.request().is_some_and(|it| it.is_write())
+            operation.request().is_some_and(|r| r.is_write())
                 && world.workload_of(operation.client).is_none()
                 && !matches!(operation_view(operation).outcome, OutcomeView::Failed(_))
         };
-        let mut writes = outcomes.write_views(
-            session,
-            recent_operations(session.operations())
-                .filter(has_state)
-                .collect(),
-        );
-        // A write also waits outside the logs while its member or the leader is paused.
-        writes.retain(|it| {
-            it.state != WriteState::NoLeader || it.replicas > 0 || has_no_leader(world, it.via)
+        let operations = recent_operations(session.operations()).filter(has_state);
+        let mut writes = tracker.write_views(session, operations.collect());
+        // A write is also in no log while its member or the leader is paused. Don't report that as "no leader".
+        writes.retain(|w| {
+            w.state != WriteState::NoLeader || w.replicas > 0 || has_no_leader(world, w.via)
         });
-        let lost = writes
-            .last()
-            .filter(|it| matches!(it.state, WriteState::Lost(_)));
+        let latest = writes.last();
+        let lost = latest.filter(|write| matches!(write.state, WriteState::Lost(_)));
         let retry = lost.zip(leader_node(world)).filter(|(write, leader)| {
             world.is_write_available() && reachable_members(world, leader).contains(&write.via)
         });

@@ -1,4 +1,4 @@
-//! A control plane as kubeadm sets it up: members with certificates, and what the API server keeps in them.
+//! Sets up a cluster like a kubeadm control plane, with TLS certificates and Kubernetes objects under `/registry`.
 
 use quorum_cluster::{
     Action, ActionError, Call, ClientId, ClientSubcommand, DataChange, Launch, Program, Security,
@@ -8,8 +8,7 @@ use quorum_kv::{PutRequest, Request, RequestOp, TxnRequest};
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
 
-/// The objects of a small cluster: their keys, and their kinds. (The real API server stores objects in a binary
-/// format.)
+/// The etcd key and kind of each sample Kubernetes object. They are stored as JSON; a real API server uses protobuf.
 const REGISTRY_OBJECTS: [(&str, &str); 14] = [
     ("/registry/namespaces/default", "Namespace"),
     ("/registry/namespaces/kube-system", "Namespace"),
@@ -30,10 +29,10 @@ const REGISTRY_OBJECTS: [(&str, &str); 14] = [
     ("/registry/leases/kube-node-lease/worker-1", "Lease"),
 ];
 
-/// Turns a session that has just begun into a control plane.
+/// Relaunches the members of a new session as a kubeadm control plane, and writes sample Kubernetes objects.
 ///
 /// # Errors
-/// An action that is impossible, because the session is another one.
+/// Returns the error of the first action that fails, which can happen if the session is not new.
 pub fn set_up(session: &mut Session) -> Result<(), ActionError> {
     let machines: Vec<NodeId> = session.options().member_ids().collect();
     let launches = machines.iter();
@@ -58,13 +57,11 @@ pub fn set_up(session: &mut Session) -> Result<(), ActionError> {
         endpoints.collect(),
         ClientSubcommand::Patient(Call::Store(request)),
     );
-    let crashes = machines
-        .iter()
-        .map(|member| Action::Crash { member: *member });
-    let removals = machines.iter().map(|machine| Action::Data {
-        change: Box::new(DataChange::Remove(default_data_dir(&default_name(
-            *machine,
-        )))),
+    let crashes = machines.iter().map(|&member| Action::Crash { member });
+    let removals = machines.iter().map(|machine| {
+        let data_dir = default_data_dir(&default_name(*machine));
+        let change = Box::new(DataChange::Remove(data_dir));
+        Action::Data { change }
     });
     let starts = machines.iter().zip(launches);
     let starts = starts.map(|(machine, launch)| Action::Launch {
@@ -105,8 +102,8 @@ mod tests {
         }
     }
 
-    #[test]
-    fn expired_certificates_show_only_on_their_member() {
+    /// Returns a three-member control plane in which the certificates of machine 2 have just expired.
+    fn session_with_expired_certificates() -> Session {
         let mut session = Session::new(WorldOptions::with_members(3), 1).unwrap();
         set_up(&mut session).unwrap();
         session.advance(2_000_000);
@@ -116,6 +113,12 @@ mod tests {
         };
         let change = Box::new(DataChange::Certificates(certificates));
         session.act(Action::Data { change }).unwrap();
+        session
+    }
+
+    #[test]
+    fn expired_certificates_show_only_on_their_member() {
+        let session = session_with_expired_certificates();
         let expired = crate::frame(&session).members.into_iter();
         let expired: Vec<bool> = expired.map(|member| member.machine.expired).collect();
         assert_eq!(expired, [false, true, false]);
@@ -123,22 +126,11 @@ mod tests {
 
     #[test]
     fn member_with_expired_certificate_does_not_count_for_quorum() {
-        let mut session = Session::new(WorldOptions::with_members(3), 1).unwrap();
-        set_up(&mut session).unwrap();
-        session.advance(2_000_000);
+        let mut session = session_with_expired_certificates();
         let member = session.world().member_on_machine(NodeId(2)).unwrap().id();
-        let certificates = Certificates {
-            machine: 2,
-            expired: true,
-        };
-        let change = Box::new(DataChange::Certificates(certificates));
-        session.act(Action::Data { change }).unwrap();
-        assert_eq!(
-            crate::frame(&session).vitals.reachable,
-            3,
-            "connections last"
-        );
-        assert!(crate::frame(&session).links.is_empty());
+        let frame = crate::frame(&session);
+        assert_eq!(frame.vitals.reachable, 3, "existing connections stay open");
+        assert!(frame.links.is_empty());
         session.act(Action::Crash { member }).unwrap();
         session.act(Action::Restart { member }).unwrap();
         session.advance(2_000_000);
@@ -149,7 +141,7 @@ mod tests {
             let is_its_link = link.from == member || link.to == member;
             link.refused && !link.cut && is_its_link && link.label == "certificates expired"
         };
-        assert_eq!(frame.links.len(), 4, "there and back");
+        assert_eq!(frame.links.len(), 4, "two peers, both directions");
         assert!(frame.links.iter().all(is_shut_out), "{:?}", frame.links);
     }
 }

@@ -1,4 +1,4 @@
-//! The options of a cluster as data for a form: fields, presets, and warnings about what will go wrong.
+//! The cluster settings form as data: fields, presets, and warnings about risky options.
 
 mod deprecated;
 mod kubeadm;
@@ -21,30 +21,28 @@ use quorum_sim::PPM;
 use quorum_words::{Key, key, tr};
 pub use warnings::{Latencies, warnings, warnings_with_latencies};
 
-/// The table of the fields, by section. Each has a name in the code, one in the catalogue, a kind of input, and the
-/// option that it sets.
+/// Defines `Section` and `Field` from rows of the form `Variant: catalogue key, input kind, path in WorldOptions;`.
 macro_rules! fields {
     ($($section:ident: $title:literal {
-        $($field:ident: $name:literal, $input:ident $(($($limit:expr),+))?, $($option:ident).+;)+
+        $($(#[$meta:meta])* $field:ident: $name:literal, $input:ident $(($($limit:expr),+))?, $($option:ident).+;)+
     })+) => {
-        /// A part of the form.
+        /// A section of the cluster settings form.
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
         pub enum Section {
             $($section,)+
         }
 
         impl Section {
-            /// All of them, in the order of the form.
+            /// All sections, in display order.
             pub const ALL: &[Section] = &[$(Section::$section),+];
 
-            /// The key of its title in the catalogue.
+            /// Returns the catalogue key of the section's title.
             pub const fn title(self) -> Key {
                 match self {
                     $(Section::$section => key!($title),)+
                 }
             }
 
-            /// The fields of the section.
             pub const fn fields(self) -> &'static [Field] {
                 match self {
                     $(Section::$section => &[$(Field::$field),+],)+
@@ -52,18 +50,18 @@ macro_rules! fields {
             }
         }
 
-        /// An option of a cluster, as a field of the form.
+        /// A field of the cluster settings form. Each field edits one value in `WorldOptions`.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
         pub enum Field {
-            $($($field,)+)+
+            $($($(#[$meta])* $field,)+)+
         }
 
         impl Field {
-            /// All of them, in the order of the form.
+            /// All fields, in display order.
             pub const ALL: &[Field] = &[$($(Field::$field),+),+];
 
-            /// The kind of input.
-            pub const fn input(self) -> Input {
+            /// Returns the field's input type, label and limits.
+            pub const fn input(self) -> FieldInput {
                 match self {
                     $($(Field::$field => $input(key!($name) $(, $($limit),+)?),)+)+
                 }
@@ -89,7 +87,7 @@ const HOUR_MS: i64 = HOUR_US / 1_000;
 const MAX_PPM: i64 = PPM as i64;
 const MAX_SIZE: i64 = 1 << 40;
 
-// All options but the number of members and the rules.
+// Every cluster option except the member count and the Raft rules.
 fields! {
     Network: "set.network" {
         Latency: "set.latency", number_input(Unit::Millis, 0, HOUR_US), network.latency_us;
@@ -113,7 +111,11 @@ fields! {
     }
     Elections: "set.elections" {
         Heartbeat: "set.heartbeat", number_input(Unit::Count, 1, HOUR_MS), raft.heartbeat_interval;
+        /// The minimum election timeout.
+        #[doc(alias = "MinElectionTimeout")]
         ElectionLeast: "set.election-least", number_input(Unit::Count, 1, HOUR_MS), raft.election_timeout;
+        /// The maximum election timeout.
+        #[doc(alias = "MaxElectionTimeout")]
         ElectionMost: "set.election-most", number_input(Unit::Count, 1, HOUR_MS), raft.election_timeout_max;
         PreVote: "set.pre-vote", Switch, raft.pre_vote;
         CheckQuorum: "set.check-quorum", Switch, raft.check_quorum;
@@ -136,25 +138,25 @@ fields! {
 }
 
 impl Field {
-    /// The key of its name in the catalogue.
+    /// Returns the catalogue key of the field's label.
     pub const fn name(self) -> Key {
         self.input().name()
     }
 
-    /// The value of the option, as text.
+    /// Formats the field's value in `options` for display in the form.
     pub fn format_value(self, options: &WorldOptions) -> String {
         self.input().format(self.value(options))
     }
 
-    /// Copies the value from other options.
+    /// Copies this field's value from one set of options to another.
     pub fn copy(self, from: &WorldOptions, to: &mut WorldOptions) {
         self.set_value(to, self.value(from));
     }
 
-    /// Reads the value from a text, and sets it.
+    /// Parses `text` and stores it as this field's value in `options`.
     ///
     /// # Errors
-    /// A sentence that says what to write.
+    /// Returns a localized message if `text` is not a number or is out of range.
     pub fn set(self, options: &mut WorldOptions, text: &str) -> Result<(), String> {
         let value = self.input().parse(text)?;
         self.set_value(options, value);
@@ -164,13 +166,13 @@ impl Field {
 
 use FieldInput::{Limit, Switch};
 
-/// How a field is filled in.
+/// The input type of a settings field.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FieldInput {
     Number(NumberSpec),
-    /// A number of bytes. An empty field means that there is no limit.
+    /// A size limit in bytes, with the catalogue key of its label. An empty field means unlimited.
     Limit(Key),
-    /// On or off. The key of its name in the catalogue.
+    /// An on/off toggle, with the catalogue key of its label.
     Switch(Key),
 }
 
@@ -178,17 +180,17 @@ const fn number_input(name: Key, unit: Unit, min: i64, max: i64) -> FieldInput {
     FieldInput::Number(NumberSpec::new(name, unit, min, min, max))
 }
 
-/// Reads a time in milliseconds, and returns it in microseconds.
+/// Parses a duration in milliseconds, and returns it in microseconds.
 ///
 /// # Errors
-/// A sentence that says what to write.
+/// Returns a localized message if `text` is not a number or is out of range.
 pub(super) fn parse_ms(text: &str, max_us: u64) -> Result<u64, String> {
     let max = i64::try_from(max_us).unwrap_or(i64::MAX);
     number_input(key!("set.latency"), Unit::Millis, 0, max).parse(text)
 }
 
 impl FieldInput {
-    /// The key of its name in the catalogue.
+    /// Returns the catalogue key of the input's label.
     pub const fn name(&self) -> Key {
         match self {
             FieldInput::Number(spec) => spec.name,
@@ -225,7 +227,7 @@ impl FieldInput {
     }
 }
 
-/// An option that is set by a whole number within the limits of its field.
+/// A type of cluster option that can be set from a form field's validated integer value.
 trait SetFromU64 {
     fn set(&mut self, value: u64);
 }
@@ -263,7 +265,7 @@ impl SetFromU64 for ReadMode {
     }
 }
 
-/// The names of the rules that are switched off.
+/// Returns the names of the Raft rules that are disabled in `options`.
 pub fn disabled_rules(options: &WorldOptions) -> Vec<&'static str> {
     let off = options.raft.rules.switched_off();
     off.map(|rule: Rule| rule.info().name).collect()

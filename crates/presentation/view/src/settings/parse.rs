@@ -1,12 +1,12 @@
-//! The number of members and the seed, as a person types them.
+//! Parses the member count and the seed that the user enters for a new cluster.
 
 use quorum_cluster::MAX_MEMBERS;
 use quorum_words::{key, tr_with};
 
-/// Reads the number of members.
+/// Parses a member count from 1 to `MAX_MEMBERS`.
 ///
 /// # Errors
-/// A sentence for the field.
+/// Returns a localized message to show next to the input field.
 pub fn parse_members(text: &str) -> Result<usize, String> {
     let text = text.trim();
     let key = match text.parse::<usize>() {
@@ -18,10 +18,10 @@ pub fn parse_members(text: &str) -> Result<usize, String> {
     Err(tr_with(key, &[("text", &text), ("most", &MAX_MEMBERS)]))
 }
 
-/// Reads a seed: a decimal number of 64 bits.
+/// Parses a seed, which is an unsigned 64-bit decimal number.
 ///
 /// # Errors
-/// A sentence for the field.
+/// Returns a localized message to show next to the input field.
 pub fn parse_seed(text: &str) -> Result<u64, String> {
     let text = text.trim();
     let is_number = text.bytes().all(|byte| byte.is_ascii_digit());

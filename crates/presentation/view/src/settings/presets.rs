@@ -1,4 +1,4 @@
-//! Kinds of clusters to start from.
+//! Presets for the cluster settings form.
 
 use super::Field;
 use crate::enum_table::enum_table;
@@ -8,24 +8,24 @@ use quorum_sim::{DiskOptions, LinkOptions};
 use quorum_words::{Key, key};
 
 enum_table! {
-    /// The options of a kind of cluster. The times of `raft` follow etcd's tuning guide: a heartbeat of about a round trip,
-    /// an election timeout of ten.
+    /// A predefined set of cluster options. The Raft timers follow etcd's tuning guide: a heartbeat interval of about
+    /// one round trip, and an election timeout of ten heartbeats.
     #[derive(Default)]
     enum Preset, pub name: Key {
-        /// Messages slow enough to watch, and etcd's own timers.
+        /// A network that is slow enough to watch messages travel, with etcd's default timers.
         #[default]
         Lab: key!("preset.lab");
-        /// The same with the timers of the Raft paper, which are shorter.
+        /// The network of `Lab`, with the shorter timers of the Raft paper.
         Paper: key!("preset.paper");
-        /// One data centre.
+        /// Members in one data centre, with sub-millisecond latency.
         DataCentre: key!("preset.data-centre");
-        /// Three continents.
+        /// Members on three continents, with high latency and longer timers.
         Continents: key!("preset.continents");
     }
 }
 
 impl Preset {
-    /// The preset with these options. The members and the rules may differ.
+    /// Returns the preset that matches `options`, ignoring the member count and the Raft rules.
     pub fn from_options(options: &WorldOptions) -> Option<Preset> {
         Preset::ALL.into_iter().find(|preset| {
             let defaults = preset.options();
@@ -34,7 +34,7 @@ impl Preset {
         })
     }
 
-    /// The options, with this number of members.
+    /// Returns the preset's options for a cluster of the given size.
     pub fn with_members(self, members: usize) -> WorldOptions {
         WorldOptions {
             members,

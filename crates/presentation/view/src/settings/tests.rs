@@ -1,10 +1,10 @@
-//! The form says what the options are, and warns of what will go wrong.
+//! Tests of the settings form's fields, presets and warnings.
 
 use super::*;
 use quorum_timeline::Session;
 use quorum_words::tr;
 
-/// Whether there is a warning with the text of this key: it contains the longest piece of that text.
+/// Returns whether `options` trigger the warning `key`, by searching for the longest literal part of its template.
 fn has_warning(options: &WorldOptions, key: Key) -> bool {
     let pieces = tr(key).split(['{', '}']);
     let longest = pieces.max_by_key(|piece| piece.len()).unwrap_or_default();
@@ -32,10 +32,10 @@ fn every_preset_elects_a_stable_leader() {
     for preset in Preset::ALL {
         let mut session = Session::new(preset.options(), 1).unwrap();
         session.advance(30_000_000);
-        let leader = session.world().leader().expect("somebody leads");
+        let leader = session.world().leader().expect("no leader was elected");
         let term = leader.server().unwrap().node().term();
         session.advance(30_000_000);
-        let after = session.world().leader().expect("still");
+        let after = session.world().leader().expect("the leader was lost");
         assert_eq!(after.server().unwrap().node().term(), term, "{preset:?}");
     }
 }
@@ -105,7 +105,6 @@ fn warns_when_latency_exceeds_election_timeout() {
     assert!(!has_warning(&single, key!("warn.no-election")));
 }
 
-/// The warnings tell the truth: what they say does happen.
 #[test]
 fn no_leader_is_elected_when_warning_says_so() {
     let options = options_with(|options| {
@@ -132,10 +131,8 @@ fn warns_of_late_or_lost_heartbeats_and_narrow_timeouts() {
     assert!(has_warning(&narrow, key!("warn.narrow")));
     let loss = |ppm| options_with(|options| options.network.loss_ppm = ppm);
     assert!(has_warning(&loss(200_000), key!("warn.loss")));
-    assert!(
-        !has_warning(&loss(50_000), key!("warn.loss")),
-        "three in a row are rare"
-    );
+    let rare_loss = loss(50_000); // Rarely drops three heartbeats in a row.
+    assert!(!has_warning(&rare_loss, key!("warn.loss")));
     let few = |ticks| options_with(|options| options.raft.heartbeat_interval = ticks);
     assert!(has_warning(&few(51), key!("warn.few-heartbeats")));
     assert!(!has_warning(&few(50), key!("warn.few-heartbeats")));
@@ -150,22 +147,16 @@ fn warns_of_late_or_lost_heartbeats_and_narrow_timeouts() {
 fn warns_of_short_client_timeout_and_risky_options() {
     let hasty = options_with(|options| options.client_timeout_us = 20_000);
     assert!(has_warning(&hasty, key!("warn.client-timeout")));
-    assert!(has_warning(
-        &options_with(|o| o.raft.pre_vote = false),
-        key!("warn.pre-vote")
-    ));
-    assert!(has_warning(
-        &options_with(|o| o.raft.check_quorum = false),
-        key!("warn.check-quorum")
-    ));
+    let no_pre_vote = options_with(|options| options.raft.pre_vote = false);
+    assert!(has_warning(&no_pre_vote, key!("warn.pre-vote")));
+    let no_check_quorum = options_with(|options| options.raft.check_quorum = false);
+    assert!(has_warning(&no_check_quorum, key!("warn.check-quorum")));
     let lease = options_with(|options| options.raft.read_mode = ReadMode::LeaseBased);
     assert!(has_warning(&lease, key!("warn.lease")));
     for (members, even, many) in [(1, false, false), (4, true, false), (9, false, true)] {
         let options = options_with(|options| options.members = members);
-        assert_eq!(
-            warnings(&options).len(),
-            usize::from(even) + usize::from(many)
-        );
+        let expected = usize::from(even) + usize::from(many);
+        assert_eq!(warnings(&options).len(), expected);
     }
 }
 

@@ -1,4 +1,4 @@
-//! Warnings about the options of a cluster, before it starts.
+//! Warnings about risky cluster options, shown before the cluster starts.
 
 use crate::rules::consequence_if_off;
 use crate::wording::names::format_decimal;
@@ -7,27 +7,27 @@ use quorum_raft::ReadMode;
 use quorum_sim::PPM;
 use quorum_words::{Key, key, tr, tr_with};
 
-/// `12.5` ms for microseconds.
+/// Formats microseconds as milliseconds without a unit, such as `12.5`.
 fn format_ms(us: u64) -> String {
     format_decimal(us, 1_000)
 }
 
-/// Options can be so large that their sum is not a number any more.
+/// Adds durations without overflowing, since options can be arbitrarily large.
 fn saturating_sum(parts: &[u64]) -> u64 {
     parts.iter().copied().fold(0, u64::saturating_add)
 }
 
-/// How far apart the members are, one way.
+/// The one-way network latencies between members that the timing warnings depend on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Latencies {
-    /// The latency between the best placed member and the farthest one that it needs for a majority, in microseconds.
+    /// The latency within which the best-placed member reaches a majority, in microseconds.
     pub nearest_majority_us: u64,
     /// The latency between the two members that are farthest apart, in microseconds.
     pub farthest_us: u64,
 }
 
 impl Latencies {
-    /// The distances if all links have the latency of the network.
+    /// Returns the latencies of a cluster in which every link has the network's default latency.
     pub fn uniform(options: &WorldOptions) -> Latencies {
         Latencies {
             nearest_majority_us: options.network.latency_us,
@@ -36,12 +36,12 @@ impl Latencies {
     }
 }
 
-/// Warnings about these options, the most important first.
+/// Returns localized warnings about `options`, most important first.
 pub fn warnings(options: &WorldOptions) -> Vec<String> {
     warnings_with_latencies(options, &Latencies::uniform(options))
 }
 
-/// Warnings about these options, for members in different places.
+/// Returns localized warnings about `options` for a cluster whose links have different latencies.
 pub fn warnings_with_latencies(options: &WorldOptions, latencies: &Latencies) -> Vec<String> {
     let mut warnings = Vec::new();
     push_timing_warnings(options, latencies, &mut warnings);
@@ -49,10 +49,8 @@ pub fn warnings_with_latencies(options: &WorldOptions, latencies: &Latencies) ->
         let share = format_decimal(silent, 10_000);
         warnings.push(tr!("warn.loss", share = share));
     }
-    let (client, nearest) = (
-        options.client_network.latency_us,
-        latencies.nearest_majority_us,
-    );
+    let client = options.client_network.latency_us;
+    let nearest = latencies.nearest_majority_us;
     let disk = saturating_sum(&[options.disk.write_us, options.disk.sync_us]);
     let write = saturating_sum(&[client, client, nearest, nearest, disk]);
     if write >= options.client_timeout_us {
@@ -76,17 +74,13 @@ pub fn warnings_with_latencies(options: &WorldOptions, latencies: &Latencies) ->
         warnings.push(tr!("warn.many", quorum = quorum));
     }
     for rule in options.raft.rules.switched_off() {
-        let info = rule.info();
-        warnings.push(tr!(
-            "warn.rule",
-            rule = info.name,
-            without = consequence_if_off(rule)
-        ));
+        let (name, consequence) = (rule.info().name, consequence_if_off(rule));
+        warnings.push(tr!("warn.rule", rule = name, without = consequence));
     }
     warnings
 }
 
-/// Warns of timers that do not fit the network and the disks.
+/// Adds warnings for heartbeat intervals and election timeouts that don't suit the network and disk latencies.
 fn push_timing_warnings(options: &WorldOptions, latencies: &Latencies, warnings: &mut Vec<String>) {
     let (raft, network) = (&options.raft, &options.network);
     let us = |ticks: u64| ticks.saturating_mul(quorum_cluster::TICK_US);
@@ -98,13 +92,11 @@ fn push_timing_warnings(options: &WorldOptions, latencies: &Latencies, warnings:
     let nearest = latencies.nearest_majority_us;
     let quickest_vote = saturating_sum(&[nearest, nearest, persist]);
     let slowest_vote = saturating_sum(&[delay, delay, persist, jitter]);
-    // A leader that has something to write sends its next heartbeat when that is durable.
+    // A leader with a pending disk write sends its next heartbeat only after the write is durable.
     let heartbeats_apart = saturating_sum(&[heartbeat, network.jitter_us, persist, jitter]);
     let mut warn = |key: Key, time: u64, timer: u64| {
-        warnings.push(tr_with(
-            key,
-            &[("time", &format_ms(time)), ("timer", &format_ms(timer))],
-        ));
+        let (time, timer) = (format_ms(time), format_ms(timer));
+        warnings.push(tr_with(key, &[("time", &time), ("timer", &timer)]));
     };
     if options.members > 1 {
         if quickest_vote >= max {
@@ -129,9 +121,9 @@ fn push_timing_warnings(options: &WorldOptions, latencies: &Latencies, warnings:
     }
 }
 
-/// How often all heartbeats of an election timeout are lost, in parts per million, if that is not rare.
+/// Returns the probability (in ppm) of losing every heartbeat within one election timeout, or `None` if negligible.
 fn all_heartbeats_lost_ppm(options: &WorldOptions) -> Option<u64> {
-    /// Rarer than this is not worth a warning: one of two thousand.
+    /// The lowest probability that is worth a warning: 1 in 2,000.
     const WARNING_THRESHOLD_PPM: u64 = 500;
     let loss = u64::from(options.network.loss_ppm);
     let heartbeats = options.raft.election_timeout / options.raft.heartbeat_interval.max(1);

@@ -1,4 +1,4 @@
-//! Short names for messages, entries and commands: what fits on a card.
+//! Short labels for network messages, log entries and etcdctl commands.
 
 use super::localize::Wording;
 use super::names::format_index_range;
@@ -15,16 +15,15 @@ use quorum_raft::{
 use quorum_words::{Key, key, tr, tr_with};
 use std::fmt::Display;
 
-/// How a message is drawn and labelled.
+/// The shape and text with which a network message is displayed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MessageLabel {
-    /// Request or reply.
     pub shape: MessageShape,
-    /// The term that it carries, if it carries one.
+    /// The Raft term in the message, if any.
     pub term: Option<Term>,
-    /// At most two words.
+    /// A label of at most two words, such as `append 8`.
     pub label: String,
-    /// A whole phrase, for screen readers.
+    /// A full description of the message, for screen readers.
     pub description: String,
 }
 
@@ -63,11 +62,8 @@ impl Names {
                 let (shape, label, answer) = match result {
                     Ok(response) => {
                         let answer = response_lines(response).join(" ");
-                        (
-                            Granted,
-                            format!("✓ {}", clip_bytes(answer.as_bytes(), 8)),
-                            answer,
-                        )
+                        let label = format!("✓ {}", clip_bytes(answer.as_bytes(), 8));
+                        (Granted, label, answer)
                     }
                     Err(error) => {
                         let label = format!("✕ {}", tr!("label.error"));
@@ -85,7 +81,7 @@ impl Names {
         }
     }
 
-    /// The label of a Raft message, in the field's terms.
+    /// Returns the label and description of a Raft message.
     pub fn message_label(&self, envelope: &Envelope) -> MessageLabel {
         let (shape, label) = shape_and_label(&envelope.message);
         let text = describe_message(&envelope.message, self);
@@ -102,7 +98,7 @@ impl Names {
     }
 }
 
-/// What stands on the card of a message.
+/// Returns the shape and the short label with which a Raft message is drawn.
 fn shape_and_label(message: &Message) -> (MessageShape, String) {
     use MessageShape::{Granted, Refused, Request};
     let at = |key: Key, index: Index| tr_with(key, &[("index", &index)]);
@@ -141,7 +137,7 @@ fn shape_and_label(message: &Message) -> (MessageShape, String) {
     (Request, request)
 }
 
-/// What a message says, as a whole phrase.
+/// Returns a full description of a Raft message, for screen readers.
 fn describe_message(message: &Message, names: &Names) -> String {
     let at = |key: Key, index: Index| tr_with(key, &[("index", &index)]);
     let log_end = |key: Key, index: Index, term: Term| {
@@ -207,23 +203,17 @@ fn describe_message(message: &Message, names: &Names) -> String {
         Message::Propose { .. } => tr_owned(key!("full.propose")),
         Message::ReadIndexRequest { .. } => tr_owned(key!("full.read-index")),
         Message::ReadIndexResponse { index, .. } => at(key!("full.read"), *index),
-        Message::TransferLeader { target } => {
-            tr!("full.transfer", member = names.member(*target))
-        }
+        Message::TransferLeader { target } => tr!("full.transfer", member = names.member(*target)),
         Message::Committed { index, .. } => at(key!("full.committed"), *index),
     }
 }
 
 impl Names {
-    /// Why a vote was refused, as the end of a sentence.
+    /// Returns the reason for a refused vote as a clause, such as "the voter is already in term 3".
     pub fn refusal_words(&self, refusal: &VoteRefusal) -> String {
         match refusal {
-            VoteRefusal::StaleTerm { current } => {
-                tr!("refusal.stale-term", term = current)
-            }
-            VoteRefusal::AlreadyVoted { vote } => {
-                tr!("refusal.voted", member = self.member(*vote))
-            }
+            VoteRefusal::StaleTerm { current } => tr!("refusal.stale-term", term = current),
+            VoteRefusal::AlreadyVoted { vote } => tr!("refusal.voted", member = self.member(*vote)),
             VoteRefusal::KnowsLeader { leader } => {
                 tr!("refusal.knows-leader", member = self.member(*leader))
             }
@@ -238,7 +228,7 @@ impl Names {
         }
     }
 
-    /// The label in the cell of an entry: `name=joe`, `∅`.
+    /// Returns a short label for a log entry, such as `name=joe`, or `∅` for a no-op entry.
     pub fn entry_label(&self, entry: &Entry) -> String {
         match &entry.payload {
             Payload::Noop => "∅".to_owned(),
@@ -251,9 +241,7 @@ impl Names {
                         Some(key) => format!("{} {}", request.name(), lossy_text(key)),
                         None => request.name().to_owned(),
                     },
-                    Some(CommandKind::Publish(publish)) => {
-                        tr!("label.i-am", name = publish.name)
-                    }
+                    Some(CommandKind::Publish(publish)) => tr!("label.i-am", name = publish.name),
                     Some(CommandKind::MoveMember(_)) => tr_owned(key!("label.urls")),
                     Some(CommandKind::ClusterVersion) => tr_owned(key!("label.version")),
                     None => "?".to_owned(),
@@ -262,22 +250,14 @@ impl Names {
             Payload::ConfChange(change) => match change.changes.as_slice() {
                 [] => tr_owned(key!("label.leave-joint")),
                 [ConfChangeStep::AddVoter(id)] => format!("+ {}", self.member(*id)),
-                [ConfChangeStep::AddLearner(id)] => {
-                    tr!("label.learner", member = self.member(*id))
-                }
+                [ConfChangeStep::AddLearner(id)] => tr!("label.learner", member = self.member(*id)),
                 [ConfChangeStep::Remove(id)] => format!("− {}", self.member(*id)),
                 _ => tr_owned(key!("label.members")),
             },
         }
     }
-}
 
-fn tr_owned(key: Key) -> String {
-    tr(key).to_owned()
-}
-
-impl Names {
-    /// `infra1` or `client A`.
+    /// Returns the name of a member or a client, such as `infra1` or `client A`.
     pub fn address_name(&self, address: Address) -> String {
         match address {
             Address::Member(id) => self.member(id),
@@ -286,18 +266,22 @@ impl Names {
     }
 }
 
-/// `client A`.
+fn tr_owned(key: Key) -> String {
+    tr(key).to_owned()
+}
+
+/// Returns the localized name of a client, such as `client A`.
 pub fn client_name(id: ClientId) -> String {
     id.wording()
 }
 
-/// The letter in the name of a client: `A`.
+/// Returns the letter in a client's name, such as `A`.
 pub fn client_letter(id: ClientId) -> String {
     let name = client_name(id);
     name.rsplit(' ').next().unwrap_or_default().to_owned()
 }
 
-/// A call as a command for etcdctl.
+/// Formats a client call as an etcdctl command.
 pub fn format_call(call: &Call) -> String {
     match call {
         Call::Store(request) => command_line(request),
@@ -305,15 +289,12 @@ pub fn format_call(call: &Call) -> String {
     }
 }
 
-/// A request as a command for etcdctl: `put name joe`.
+/// Formats a key-value request as an etcdctl command, such as `put name joe`.
 pub fn command_line(request: &Request) -> String {
     match request {
         Request::Put(put) => {
-            format!(
-                "put {} {}",
-                shell_quote(&put.key),
-                shell_quote(preview_value(&put.value).as_bytes())
-            )
+            let value = shell_quote(preview_value(&put.value).as_bytes());
+            format!("put {} {value}", shell_quote(&put.key))
         }
         Request::Range(range) if range.serializable => {
             format!("get {} --consistency=s", shell_quote(&range.key))
@@ -324,7 +305,7 @@ pub fn command_line(request: &Request) -> String {
     }
 }
 
-/// An answer as etcdctl prints it, line by line.
+/// Returns the lines that etcdctl would print for a response.
 pub fn response_lines(answer: &CallResponse) -> Vec<String> {
     let body = match &answer.body {
         CallResponseBody::Store(response) => &response.body,
@@ -354,12 +335,12 @@ pub fn response_lines(answer: &CallResponse) -> Vec<String> {
     }
 }
 
-/// Bytes as text; invalid UTF-8 becomes the replacement character.
+/// Decodes bytes as UTF-8, replacing invalid sequences with U+FFFD.
 pub fn lossy_text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
 }
 
-/// A value as it is shown beside others. A long one is cut, and its size is added.
+/// Formats a stored value for display. A long value is truncated and followed by its size in bytes.
 pub fn preview_value(bytes: &[u8]) -> String {
     const MAX_PREVIEW_CHARS: usize = 160;
     let text = lossy_text(bytes);
@@ -369,21 +350,18 @@ pub fn preview_value(bytes: &[u8]) -> String {
     }
 }
 
-/// Quotes a text for a shell, if it has to be quoted.
+/// Quotes an argument for a POSIX shell, if necessary.
 fn shell_quote(bytes: &[u8]) -> String {
     let text = lossy_text(bytes);
-    let plain = !text.is_empty()
-        && text
-            .chars()
-            .all(|c| c.is_ascii_alphanumeric() || !c.is_ascii() || "_-./:=@%+,".contains(c));
-    if plain {
+    let is_safe = |c: char| c.is_ascii_alphanumeric() || !c.is_ascii() || "_-./:=@%+,".contains(c);
+    if !text.is_empty() && text.chars().all(is_safe) {
         text
     } else {
         format!("'{}'", text.replace('\'', r"'\''"))
     }
 }
 
-/// The beginning of a text: at most `max` characters, and an ellipsis if something is left out.
+/// Truncates `text` to `max` characters, and appends an ellipsis if it was longer.
 pub fn clipped(text: &str, max: usize) -> String {
     match text.char_indices().nth(max) {
         None => text.to_owned(),
@@ -391,7 +369,7 @@ pub fn clipped(text: &str, max: usize) -> String {
     }
 }
 
-/// The beginning of a key or a value: at most `max` characters, the ellipsis included.
+/// Decodes a key or value and truncates it to at most `max` characters, including the ellipsis.
 fn clip_bytes(bytes: &[u8], max: usize) -> String {
     let text = lossy_text(bytes);
     if text.chars().count() > max {

@@ -1,4 +1,4 @@
-//! Translates what the engine says into the language of the page.
+//! Translates the engine's messages, such as errors and safety violations, into the current UI language.
 
 use super::names::known;
 use crate::member_names::Names;
@@ -6,9 +6,10 @@ use quorum_base::{Localize, Phrase, Value};
 use quorum_raft::NodeId;
 use quorum_words::{slug, translation};
 
-/// A value with a sentence in the language of the page, such as an error.
+/// A value that can be described in the current UI language, such as an engine error.
 pub trait Wording {
-    /// The sentence in that language. If it names members, ask [`Names::localize`] for it.
+    /// Returns the localized description. Use [`Names::localize`] instead if the text may mention members.
+    #[doc(alias = "localize")]
     fn wording(&self) -> String;
 }
 
@@ -19,7 +20,7 @@ impl<T: Localize + ?Sized> Wording for T {
 }
 
 impl Names {
-    /// The sentence for a value, such as an error, in the language of the page.
+    /// Describes a value, such as an engine error, in the current UI language and with these member names.
     pub fn localize(&self, value: &(impl Localize + ?Sized)) -> String {
         let mut phrase = value.phrase();
         substitute_member_names(&mut phrase, self);
@@ -27,7 +28,7 @@ impl Names {
     }
 }
 
-/// Replaces the usual names of members, which the engine gives them by their numbers, by those that they have.
+/// Replaces the default member names that the engine uses (`infra1`, …) with the actual names.
 fn substitute_member_names(phrase: &mut Phrase, names: &Names) {
     let number = |word: &str| Some(NodeId(word.strip_prefix("infra")?.parse().ok()?));
     for (_, value) in &mut phrase.values {
@@ -48,7 +49,7 @@ fn translated_template(phrase: &Phrase) -> &'static str {
     if !key.is_empty() {
         return translation(key, english);
     }
-    // Properties have their names under a key of their own.
+    // A phrase without a key is looked up by its English text, under `text.` or else under `property.`.
     let suffix = slug(english);
     let property = translation(&format!("property.{suffix}"), english);
     translation(&format!("text.{suffix}"), property)
@@ -64,7 +65,7 @@ mod tests {
     use quorum_timeline::OpenError;
     use quorum_words::{Language, set_language};
 
-    /// The sentence by `Display`, in English and in Portuguese.
+    /// Returns the `Display` output of `value`, its English description and its Portuguese description.
     fn renderings(value: &(impl Localize + ToString)) -> [String; 3] {
         let english = value.wording();
         set_language(Language::Portuguese);

@@ -1,14 +1,14 @@
-//! What the page says. A sentence of a single part is in the folder of that part; what several parts say is here.
+//! Localized UI text that several panels share. Text for a single panel is in that panel's module.
 //!
-//! | you write | file |
+//! | text | module |
 //! |---|---|
-//! | the name of a member, a time, a number | `names` |
-//! | a few words for a card: a message, an entry | `labels` |
-//! | a sentence for something that happened | `describe` |
-//! | a sentence with members in it that can be clicked | `phrase` |
-//! | an error of the engine | nothing: `engine` translates it |
+//! | roles, member monograms, times and numbers | `names` |
+//! | short labels for messages, log entries and commands | `labels` |
+//! | descriptions of trace events | `describe` |
+//! | rich text with clickable member names | `spans` |
+//! | the engine's errors | `localize` |
 //!
-//! The texts themselves are in the catalogue, `crates/presentation/words`.
+//! The strings themselves are in the message catalogue, `crates/presentation/words`.
 
 pub(crate) mod describe;
 pub(crate) mod labels;

@@ -1,4 +1,4 @@
-//! Names of members and roles, and how times and numbers are written, wherever the page shows them.
+//! Formatting of member names, roles, times and numbers for the UI.
 
 mod deprecated;
 
@@ -13,7 +13,7 @@ use quorum_sim::SimTime;
 use quorum_words::{key, tr_with};
 use std::collections::BTreeSet;
 
-/// What stands in the circle of a member: the number in its name, or else its first letter.
+/// Returns the text inside a member's circle: the first number in its name (up to three digits), or else its initial.
 pub fn monogram(name: &str) -> String {
     let number = name
         .split(|c: char| !c.is_ascii_digit())
@@ -24,8 +24,8 @@ pub fn monogram(name: &str) -> String {
     }
 }
 
-/// The same for members that are seen together. If their names have several numbers, it is the last one in which they differ:
-/// 12 and 45 for `ip-10-0-1-12.ec2` and `ip-10-0-1-45.ec2`.
+/// Returns a [`monogram`] for each member of a cluster. If the names contain several numbers, uses the last one that
+/// tells them apart: 12 and 45 for `ip-10-0-1-12.ec2` and `ip-10-0-1-45.ec2`.
 pub fn monograms(names: &[&str]) -> Vec<String> {
     let numbers = |name: &&str| -> Vec<String> {
         let digits = name.split(|c: char| !c.is_ascii_digit());
@@ -46,12 +46,12 @@ pub fn monograms(names: &[&str]) -> Vec<String> {
     distinct.unwrap_or_else(|| names.iter().map(|name| monogram(name)).collect())
 }
 
-/// The usual name of a member, which it has unless it is started with another one.
+/// Returns the name that a member has unless it is launched with another, such as `infra1`.
 pub fn default_member_name(id: NodeId) -> String {
     format!("infra{id}")
 }
 
-/// `leader of term 3`.
+/// Returns a localized description of a role and term, such as `leader of term 3`.
 pub fn role(role: RoleView, term: Term) -> String {
     let key = match role {
         RoleView::Follower => key!("role.follower-in"),
@@ -63,7 +63,7 @@ pub fn role(role: RoleView, term: Term) -> String {
     tr_with(key, &[("term", &term)])
 }
 
-/// The state of an operation, as a word for styles and tests.
+/// Returns the CSS class for an operation's outcome. Tests use it too.
 pub fn outcome_class(outcome: &OutcomeView) -> &'static str {
     match outcome {
         OutcomeView::Pending => "pending",
@@ -73,12 +73,12 @@ pub fn outcome_class(outcome: &OutcomeView) -> &'static str {
     }
 }
 
-/// Match and next index.
+/// Formats a follower's match index and next index, such as `7 · 8`.
 pub fn format_progress(progress: (Index, Index)) -> String {
     format!("{} · {}", progress.0, progress.1)
 }
 
-/// `8`, or `8–11`.
+/// Formats a range of log indexes as `8–11`, or as `8` if it has only one.
 pub(crate) fn format_index_range(first: Index, last: Index) -> String {
     if first == last {
         first.to_string()
@@ -87,14 +87,14 @@ pub(crate) fn format_index_range(first: Index, last: Index) -> String {
     }
 }
 
-/// `number / unit` with as many decimals as it needs. `unit` is a power of ten.
+/// Formats `number / unit` as a decimal without trailing zeros. `unit` must be a power of ten.
 pub(crate) fn format_decimal(number: u64, unit: u64) -> String {
     let digits = unit.ilog10() as usize;
     let text = format!("{}.{:0digits$}", number / unit, number % unit);
     text.trim_end_matches('0').trim_end_matches('.').to_owned()
 }
 
-/// Milliseconds below a second, seconds above, rounded: `45 ms`, `4.1 s`.
+/// Formats a duration, rounded to milliseconds (`45 ms`) or, from one second, to tenths of a second (`4.1 s`).
 pub fn duration(us: u64) -> String {
     match us {
         ..999_500 => format!("{} ms", (us + 500) / 1_000),
@@ -105,7 +105,7 @@ pub fn duration(us: u64) -> String {
     }
 }
 
-/// `12.346`.
+/// Formats a time in seconds with three decimals and no unit, such as `12.346`.
 pub fn seconds(time: SimTime) -> String {
     format!("{}.{:03}", time.0 / 1_000_000, time.0 / 1_000 % 1_000)
 }

@@ -1,10 +1,10 @@
-//! Sentences of the catalogue with members and commands in them.
+//! Builds localized rich text (`TextSpan`s) from message templates.
 
 use crate::frame::TextSpan;
 use quorum_words::{Key, TemplatePart, template_parts};
 use std::fmt::Display;
 
-/// The text of a key, with spans in its placeholders. A placeholder without a span stays empty.
+/// Translates the message `key`, filling its placeholders with the spans in `args`. Unmatched placeholders are omitted.
 pub fn tr_spans(key: Key, args: &[(&str, TextSpan)]) -> Vec<TextSpan> {
     template_parts(key)
         .filter_map(|part| match part {
@@ -17,7 +17,7 @@ pub fn tr_spans(key: Key, args: &[(&str, TextSpan)]) -> Vec<TextSpan> {
         .collect()
 }
 
-/// A number or a word as a span.
+/// Formats `value` as a plain-text span.
 pub fn text_span(value: impl Display) -> TextSpan {
     TextSpan::Text(value.to_string())
 }

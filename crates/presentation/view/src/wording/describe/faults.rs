@@ -1,4 +1,4 @@
-//! Actions and faults in words.
+//! Localized descriptions of user actions and injected faults.
 
 use super::super::labels::command_line;
 use super::super::names::format_decimal;
@@ -12,10 +12,10 @@ use quorum_raft::NodeId;
 use quorum_words::{Key, key, tr};
 
 impl SpanBuilder<'_> {
-    /// Describes what was done to the world. Returns whether it is important, or `None` if it is not described.
+    /// Appends the description of an action in the trace. Returns whether it is a major event, or `None` if skipped.
     pub(crate) fn push_action_event(&mut self, action: &Action) -> Option<bool> {
         match action {
-            // Other facts of the same step say it better.
+            // Other trace events of the same simulation step describe these actions better.
             Action::Request { .. }
             | Action::Crash { .. }
             | Action::TearWrite { .. }
@@ -32,7 +32,7 @@ impl SpanBuilder<'_> {
         Some(true)
     }
 
-    /// Describes the effect of a fault. Returns whether it is important, or `None` if the fact is none.
+    /// Appends the effect of a fault. Returns whether it is a major event, or `None` if `kind` is not about a fault.
     pub(crate) fn push_fault_event(&mut self, kind: &TraceEventKind) -> Option<bool> {
         match kind {
             TraceEventKind::Duplicated { .. } => {
@@ -61,7 +61,7 @@ impl SpanBuilder<'_> {
                 self.push_tr(key!("said.ended"), &[("what", Arg::Action(action))])
             }
             TraceEventKind::Refused { action, reason } => {
-                // The trace has the reason as a text, which is quoted.
+                // The trace stores the reason as a string, so it is quoted verbatim.
                 let args = [("what", Arg::Action(action)), ("reason", Code(reason))];
                 self.push_tr(key!("said.impossible"), &args);
             }
@@ -70,7 +70,7 @@ impl SpanBuilder<'_> {
         Some(true)
     }
 
-    /// Describes any action, also as a part of another one.
+    /// Appends the description of any action, including one nested in a timed or scheduled action.
     pub(crate) fn push_action(&mut self, action: &Action) {
         match action {
             Action::During { action, for_us } => {
@@ -136,10 +136,8 @@ impl SpanBuilder<'_> {
             }
             Action::OpenShop { .. } => self.push_tr(key!("said.shop-opened"), &[]),
             Action::RestartWorker { client } => {
-                self.push_tr(
-                    key!("said.worker-restarted"),
-                    &[("client", Actor(Address::Client(*client)))],
-                );
+                let client = Actor(Address::Client(*client));
+                self.push_tr(key!("said.worker-restarted"), &[("client", client)]);
             }
             Action::Partition { groups } => self.push_partition(groups),
             Action::Heal => self.push_tr(key!("said.healed"), &[]),
@@ -193,7 +191,7 @@ impl SpanBuilder<'_> {
                 number = format_us_range(min, disk.jitter_us);
                 key!("said.disk-needs")
             }
-            // The others are described as the actions that they stand for.
+            // The remaining faults expand to other actions, which have their own descriptions.
             _ => return,
         };
         let (time, rate) = (("time", Text(&number)), ("rate", Text(&number)));
@@ -249,7 +247,7 @@ impl SpanBuilder<'_> {
         }
     }
 
-    /// Says that nothing can be written, if a cut leaves no side a majority.
+    /// Appends a note that no write can commit, if no side of the partition has a majority.
     fn push_quorum_loss(&mut self, groups: &[Vec<NodeId>]) {
         let all: usize = groups.iter().map(Vec::len).sum();
         let needed = all / 2 + 1;
@@ -259,7 +257,7 @@ impl SpanBuilder<'_> {
         }
     }
 
-    /// Describes links: between two ends, or from one to the other.
+    /// Appends a phrase that identifies `links`, such as "between members" or "from infra1 to infra2".
     pub(crate) fn push_links(&mut self, links: &Links) {
         match links {
             Links::BetweenMembers => self.push_tr(key!("said.between-members"), &[]),
@@ -296,12 +294,12 @@ fn message_fault_key(fault: MessageFault) -> Key {
     }
 }
 
-/// Parts per million as a percentage: `2.5 %`.
+/// Formats parts per million as a percentage, such as `2.5 %`.
 pub(crate) fn format_percent(ppm: u32) -> String {
     format!("{} %", format_decimal(ppm.into(), 10_000))
 }
 
-/// A duration: `20 ms`, `1.5 s`, `300 µs`.
+/// Formats a duration without rounding, such as `300 µs`, `20 ms` or `1.5 s`.
 pub(crate) fn format_us(us: u64) -> String {
     match us {
         0..1_000 => format!("{us} µs"),
@@ -310,7 +308,7 @@ pub(crate) fn format_us(us: u64) -> String {
     }
 }
 
-/// `20 ms`, or `20 ms to 30 ms`.
+/// Formats a latency and its jitter as a range, such as `20 ms to 30 ms`, or just `20 ms` without jitter.
 pub(crate) fn format_us_range(min_us: u64, jitter_us: u64) -> String {
     match jitter_us {
         0 => format_us(min_us),
@@ -335,11 +333,10 @@ mod tests {
             step: 1,
             fact: TraceEventKind::Acted(Box::new(action)),
         };
-        let described = Names::default()
-            .describe(&event, &|_| quorum_raft::Term(1))
-            .expect("it has words");
+        let names = Names::default();
+        let described = names.describe(&event, &|_| quorum_raft::Term(1)).unwrap();
         assert!(described.major);
-        Names::default().plain_text(&described.sentence)
+        names.plain_text(&described.sentence)
     }
 
     const MEMBER_1: NodeId = NodeId(1);

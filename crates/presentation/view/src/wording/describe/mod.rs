@@ -1,4 +1,4 @@
-//! Facts in words: one short sentence each, in the terms of the Raft paper and of etcd.
+//! Localized one-sentence descriptions of trace events, in the terminology of the Raft paper and etcd.
 
 mod faults;
 mod raft_events;
@@ -17,21 +17,22 @@ use quorum_timeline::Session;
 use quorum_words::{Key, TemplatePart, key, template_parts, tr};
 use std::fmt::Display;
 
-/// How long a major event is the news, in microseconds of virtual time.
+/// The time for which a major event stays in the status line, in microseconds of virtual time.
 pub(crate) const HEADLINE_VISIBLE_US: u64 = 12_000;
 
-/// A fact in words.
+/// A localized description of a trace event.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct EventDescription {
+    #[doc(alias = "spans")]
     pub sentence: Vec<TextSpan>,
-    /// Whether the fact matters to the story. The others are details.
+    /// Whether the event is important enough for the status line, rather than a detail.
     pub major: bool,
 }
 
 impl Names {
-    /// Describes what happened. `term_of` returns the term of a member, which decides the hue of its name.
+    /// Describes a trace event. `term_of` returns a member's term, which determines the colour of its name.
     ///
-    /// `None` for facts that only repeat in detail what another fact of the same step says.
+    /// Returns `None` for events that only add detail to another event of the same simulation step.
     pub fn describe(
         &self,
         event: &TraceEvent,
@@ -45,7 +46,7 @@ impl Names {
         })
     }
 
-    /// Describes an event of `session`. Unlike [`Names::describe`], it knows whether a client retries after an error.
+    /// Describes an event of `session`. Unlike [`Names::describe`], it mentions if a client retries after an error.
     pub(crate) fn describe_in_session(
         &self,
         session: &Session,
@@ -79,7 +80,7 @@ impl Names {
         self.plain_text(&out.spans)
     }
 
-    /// The sentence as plain text.
+    /// Converts rich text to plain text, replacing member spans with the members' names.
     pub fn plain_text(&self, sentence: &[TextSpan]) -> String {
         let texts = sentence.iter().map(|span| match span {
             TextSpan::Text(text) | TextSpan::Code(text) => text.clone(),
@@ -89,27 +90,27 @@ impl Names {
     }
 }
 
-/// A value for a placeholder in a sentence.
+/// The value of a placeholder in a localized message.
 pub(crate) enum Arg<'a> {
     /// The name of a member.
     Member(NodeId),
-    /// Names in a row: `infra1, infra2`.
+    /// A comma-separated list of member names, such as `infra1, infra2`.
     Members(&'a [NodeId]),
-    /// A member or a client.
+    /// The name of a member or a client.
     Actor(Address),
-    /// A number or a word.
+    /// Plain text or a number.
     Text(&'a dyn Display),
-    /// A command, or the label of a message.
+    /// Monospaced text, such as a command or a message label.
     Code(&'a str),
-    /// An action on the world.
+    /// The description of an action.
     Action(&'a Action),
-    /// The links that an action is about.
+    /// A phrase that identifies network links, such as "from infra1".
     Links(&'a Links),
 }
 
 use Arg::{Actor, Code, Member, Members, Text};
 
-/// Builds a sentence.
+/// A builder for localized rich text, as a list of [`TextSpan`]s.
 pub(crate) struct SpanBuilder<'a> {
     names: &'a Names,
     term_of: &'a dyn Fn(NodeId) -> Term,
@@ -125,7 +126,7 @@ impl<'a> SpanBuilder<'a> {
         }
     }
 
-    /// Adds a text of the catalogue, with its placeholders filled in.
+    /// Appends the localized message `key`, filling in its placeholders from `args`.
     pub(crate) fn push_tr(&mut self, key: Key, args: &[(&str, Arg)]) {
         for part in template_parts(key) {
             match part {
@@ -151,7 +152,7 @@ impl<'a> SpanBuilder<'a> {
         }
     }
 
-    /// Adds text, to the text before it if there is some.
+    /// Appends plain text, merging it into the previous span if that is plain text too.
     pub(crate) fn push_text(&mut self, text: &str) {
         match self.spans.last_mut() {
             Some(TextSpan::Text(before)) => before.push_str(text),
@@ -163,7 +164,7 @@ impl<'a> SpanBuilder<'a> {
         self.spans.push(TextSpan::Member(id, (self.term_of)(id)));
     }
 
-    /// Names in a row: `infra1, infra2`.
+    /// Appends a comma-separated list of member names.
     pub(crate) fn push_members(&mut self, ids: &[NodeId]) {
         for (i, id) in ids.iter().enumerate() {
             if i > 0 {
@@ -173,12 +174,12 @@ impl<'a> SpanBuilder<'a> {
         }
     }
 
-    /// A sentence about one member.
+    /// Appends the localized message `key`, filling in its `{member}` placeholder.
     pub(crate) fn push_for_member(&mut self, key: Key, member: NodeId) {
         self.push_tr(key, &[("member", Member(member))]);
     }
 
-    /// A sentence about the message that a fact is about.
+    /// Appends the localized text `key`, filled in with the sender, receiver and label of the packet in `kind`.
     pub(crate) fn push_for_message(&mut self, key: Key, kind: &TraceEventKind) {
         let (Some((from, to)), Some((_, packet))) = (endpoints_of(kind), packet_of(kind)) else {
             return;
@@ -193,7 +194,7 @@ impl<'a> SpanBuilder<'a> {
         self.push_tr(key, &args);
     }
 
-    /// Adds the sentence for a fact. Returns whether it is a major one; `None` if it needs no sentence.
+    /// Appends the description of a trace event. Returns whether it is a major event, or `None` if it is skipped.
     pub(crate) fn push_event(&mut self, kind: &TraceEventKind) -> Option<bool> {
         match kind {
             TraceEventKind::Acted(action) => return self.push_action_event(action),
@@ -225,22 +226,17 @@ impl<'a> SpanBuilder<'a> {
                 return self.push_raft_event(*member, event);
             }
             TraceEventKind::Wrote {
-                member,
-                entries: written,
-                ..
+                member, entries, ..
             } => {
-                let range = entries_text(*written);
+                let range = entries_text(*entries);
                 self.push_with_value(key!("said.wrote"), *member, *member, &range);
             }
-            TraceEventKind::Synced {
-                member,
-                entries: synced,
-            } => {
-                let key = match synced {
+            TraceEventKind::Synced { member, entries } => {
+                let key = match entries {
                     Some(_) => key!("said.stored"),
                     None => key!("said.synced"),
                 };
-                self.push_with_value(key, *member, *member, &entries_text(*synced));
+                self.push_with_value(key, *member, *member, &entries_text(*entries));
             }
             TraceEventKind::Applied {
                 member,
@@ -304,7 +300,7 @@ impl<'a> SpanBuilder<'a> {
     }
 }
 
-/// Why a message was lost: in a few words, and in a sentence about the message.
+/// Returns the catalogue keys of the short label and of the full sentence that explain why a packet was lost.
 pub(crate) const fn loss_reason_keys(reason: LossReason) -> (Key, Key) {
     match reason {
         LossReason::Cut => (key!("state.lost-cut"), key!("said.lost-cut")),
@@ -317,7 +313,7 @@ pub(crate) const fn loss_reason_keys(reason: LossReason) -> (Key, Key) {
     }
 }
 
-/// `entry 8`, `entries 8–11`, or the hard state.
+/// Formats a range of log entries as `entry 8` or `entries 8–11`. `None` stands for the Raft hard state.
 fn entries_text(entries: Option<(Index, Index)>) -> String {
     match entries {
         None => tr!("said.hard-state").to_owned(),
@@ -326,7 +322,7 @@ fn entries_text(entries: Option<(Index, Index)>) -> String {
     }
 }
 
-/// Whether the arrival of a message is itself part of the story. For the others, only what they cause is.
+/// Returns whether the delivery of `message` is a major event in itself, rather than only through its effects.
 fn is_major_message(message: &Message) -> bool {
     match message {
         Message::AppendRequest { entries, .. } => !entries.is_empty(),

@@ -1,4 +1,4 @@
-//! Describes the events that nodes report.
+//! Localized descriptions of the events that Raft nodes report.
 
 use super::{Arg, SpanBuilder, entries_text};
 use Arg::{Member, Members, Text};
@@ -9,9 +9,9 @@ use quorum_words::{Key, key, tr};
 use std::fmt::Display;
 
 impl SpanBuilder<'_> {
-    /// Adds the sentence for an event. Returns whether it is a major one; `None` if it needs no sentence.
+    /// Appends the description of a Raft event. Returns whether it is a major event, or `None` if it is skipped.
     pub(super) fn push_raft_event(&mut self, member: NodeId, event: &Event) -> Option<bool> {
-        // Besides the member, most sentences name another one, a value, or both.
+        // Besides `member`, most templates mention a second member, a value, or both.
         let (is_major, key, other, value): (bool, Key, NodeId, &dyn Display) = match event {
             Event::RoleChanged {
                 role,
@@ -95,38 +95,28 @@ impl SpanBuilder<'_> {
             }
             Event::ReadConfirmed { index, .. } => (false, key!("said.may-answer"), member, index),
             Event::ConfChanged { conf } => {
-                let voters = ("voters", Members(&conf.voters));
-                self.push_tr(
-                    key!("said.conf-changed"),
-                    &[("member", Member(member)), voters],
-                );
+                let key = key!("said.conf-changed");
+                let voters = Members(&conf.voters);
+                self.push_tr(key, &[("member", Member(member)), ("voters", voters)]);
                 return Some(true);
             }
             Event::ConfChangeIgnored { index } => (true, key!("said.conf-ignored"), member, index),
-            Event::ConfChangeRefused { reason } => (
-                true,
-                key!("said.conf-refused"),
-                member,
-                &self.names.localize(reason),
-            ),
-            Event::CampaignRefused { reason } => (
-                true,
-                key!("said.no-campaign"),
-                member,
-                &campaign_refusal_text(*reason),
-            ),
-            Event::Nonsense { from, reason } => (
-                true,
-                key!("said.nonsense"),
-                *from,
-                &invalid_message_text(*reason),
-            ),
-            Event::Dropped { reason } => (
-                true,
-                key!("said.drops-request"),
-                member,
-                &self.names.localize(reason),
-            ),
+            Event::ConfChangeRefused { reason } => {
+                let key = key!("said.conf-refused");
+                (true, key, member, &self.names.localize(reason))
+            }
+            Event::CampaignRefused { reason } => {
+                let key = key!("said.no-campaign");
+                (true, key, member, &campaign_refusal_text(*reason))
+            }
+            Event::Nonsense { from, reason } => {
+                let key = key!("said.nonsense");
+                (true, key, *from, &invalid_message_text(*reason))
+            }
+            Event::Dropped { reason } => {
+                let key = key!("said.drops-request");
+                (true, key, member, &self.names.localize(reason))
+            }
             Event::TransferStarted { target } => (true, key!("said.transfers"), *target, &""),
             Event::TransferAborted { target } => {
                 (true, key!("said.transfer-aborted"), *target, &"")
@@ -136,7 +126,7 @@ impl SpanBuilder<'_> {
         Some(is_major)
     }
 
-    /// A sentence about a member, another one and a value, whatever the place of the value is called.
+    /// Appends the message `key`. `value` fills any of the placeholders `index`, `term`, `reason`, `what` and `n`.
     pub(super) fn push_with_value(
         &mut self,
         key: Key,
@@ -176,7 +166,7 @@ impl SpanBuilder<'_> {
             (Role::Follower, _) if leader.is_some() => key!("said.follows"),
             (Role::Follower, _) => key!("said.is-follower"),
         };
-        // Whoever asks for pre-votes is still in the term before.
+        // A pre-candidate hasn't incremented its term yet, so show the term that it would campaign in.
         let term = match role {
             Role::PreCandidate => term.next(),
             _ => term,
