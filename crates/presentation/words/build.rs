@@ -1,10 +1,10 @@
-//! Lists the keys of the catalogue with their places and their texts. The compiler looks keys up in each crate anew: if it
-//! read the file for that, a changed word would take it a minute and a half.
+//! Generates a sorted table of the catalogue's keys, with their indexes and English messages. Keys are looked up at
+//! compile time in every crate, and parsing the catalogue there would make a rebuild take a minute and a half.
 
 use std::path::Path;
 use std::{env, fs, io};
 
-/// How released keys began, and how they begin now.
+/// The key prefixes that were renamed after a release, as `(old, new)`. Keys with an old prefix remain valid.
 const RENAMED_KEY_PREFIXES: [(&str, &str); 5] = [
     ("deed.load", "command.workload"),
     ("deed.start-load", "command.start-workload"),
@@ -32,10 +32,10 @@ fn main() -> io::Result<()> {
             |(key, index): &(String, _)| Some((format!("{old}{}", key.strip_prefix(new)?), *index));
         table.extend(current.iter().filter_map(renamed));
     }
-    // Sorted, for a binary search. The first of the same name counts.
+    // Sort for binary search. If a key occurs twice, the first occurrence wins.
     table.sort_by(|(a, _), (b, _)| a.cmp(b));
     table.dedup_by(|(a, _), (b, _)| a == b);
-    let out = env::var_os("OUT_DIR").expect("cargo sets it");
+    let out = env::var_os("OUT_DIR").expect("cargo should set OUT_DIR");
     fs::write(Path::new(&out).join("names.txt"), names.join("\n"))?;
     fs::write(Path::new(&out).join("keys.rs"), format!("&{table:?}"))
 }

@@ -84,7 +84,7 @@ impl Term {
     }
 }
 
-/// Returns the term that the whole of `text` names, by its name or another spelling.
+/// Returns the glossary term whose name or alternative spelling matches all of `text`.
 pub fn lookup(text: &str) -> Option<&'static Term> {
     let is_exact = |spelling: &&str| match_length(text, spelling) == Some(text.len());
     let names = |term: &&Term| is_exact(&term.name) || term.spellings.iter().any(is_exact);

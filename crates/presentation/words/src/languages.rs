@@ -1,6 +1,6 @@
-//! The languages of the page.
+//! The supported UI languages (locales) and their catalogue files.
 
-/// The catalogue of a language: its interface strings, followed by its glossary.
+/// Embeds the message catalogue for a language tag: the UI strings, followed by the glossary.
 macro_rules! include_catalogue {
     ($tag:literal) => {
         concat!(
@@ -12,38 +12,38 @@ macro_rules! include_catalogue {
 
 macro_rules! languages {
     ($($language:ident, $tag:literal, $name:literal;)*) => {
-        /// A language of the page.
+        /// A supported UI language.
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
         pub enum Language {
             $(#[doc = concat!($name, ".")] $language,)*
         }
 
         impl Language {
-            /// All of them, in the order of the switch.
+            /// All languages, in the order of the language selector.
             pub const ALL: [Language; [$($tag),*].len()] = [$(Language::$language),*];
 
-            /// Its tag (BCP 47).
+            /// Returns the BCP 47 language tag, such as `pt-BR`.
             pub fn tag(self) -> &'static str {
                 match self {
                     $(Language::$language => $tag,)*
                 }
             }
 
-            /// The name of the language in that language.
+            /// Returns the language's name in the language itself, such as "Português".
             pub fn name(self) -> &'static str {
                 match self {
                     $(Language::$language => $name,)*
                 }
             }
 
-            /// The text of the catalogue's file.
+            /// Returns the contents of the language's message catalogue.
             pub fn file(self) -> &'static str {
                 match self {
                     $(Language::$language => include_catalogue!($tag),)*
                 }
             }
 
-            /// The same, but empty for English: each key holds its English text.
+            /// Returns the catalogue to load at run time. Empty for English, whose messages are embedded in each `Key`.
             pub(crate) fn translation(self) -> &'static str {
                 match self {
                     $(Language::$language => const {
@@ -58,19 +58,19 @@ macro_rules! languages {
     };
 }
 
-// Each with its tag and its own name. Its texts are in a file called like the tag. English comes first: it is complete.
+// Variant, BCP 47 tag (also the catalogue's file name), native name. English, the source language, comes first.
 languages! {
     English, "en", "English";
     Portuguese, "pt-BR", "Português";
 }
 
 impl Language {
-    /// The name of files in this language: `en`, `pt`.
+    /// Returns the primary language subtag, such as `en` or `pt`. Translated lesson files are named after it.
     pub fn code(self) -> &'static str {
         self.tag().split('-').next().unwrap_or_default()
     }
 
-    /// The language for a browser's tag: `pt-PT` is closer to Brazilian Portuguese than to English.
+    /// Returns the best match for a BCP 47 tag. Falls back to the primary subtag, so `pt-PT` matches `pt-BR`.
     pub fn of_tag(tag: &str) -> Option<Language> {
         let primary = |tag: &str| {
             tag.split('-')
@@ -79,10 +79,9 @@ impl Language {
                 .to_ascii_lowercase()
         };
         let mut all = Language::ALL.into_iter();
-        let same = all
-            .clone()
-            .find(|language| language.tag().eq_ignore_ascii_case(tag));
-        same.or_else(|| all.find(|language| primary(language.tag()) == primary(tag)))
+        let is_exact = |language: &Language| language.tag().eq_ignore_ascii_case(tag);
+        let exact = all.clone().find(is_exact);
+        exact.or_else(|| all.find(|language| primary(language.tag()) == primary(tag)))
     }
 }
 

@@ -1,24 +1,24 @@
-//! The catalogue: every string that a person sees, by key, in each language.
+//! Internationalization (i18n): the message catalogues of all UI strings, and the `tr!` macro that translates them.
 //!
-//! Internal: what is new here may change at any time. The head of the package `quorum` says more.
+//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
 //!
-//! A catalogue is a text file, such as `en.txt`, with a line for each string: `key = text`. Placeholders are in braces
-//! (`{member}`). `#` begins a comment. In the code, `key!` makes sure that a key exists.
+//! A catalogue is a text file, such as `en.txt`, with one `key = message` line per string. Placeholders are in braces
+//! (`{member}`), and lines that start with `#` are comments. `key!` and `tr!` check keys at compile time.
 //!
-//! **A new language** is a line at the end of the list in `languages.rs`, and copies of `pt-BR.txt` and
-//! `glossary/pt-BR.txt` with translated texts, named by the tag of the language (BCP 47). Missing texts are shown in English;
-//! `cargo test --no-default-features --test words` fails until none is missing, and prints them as lines to fill in.
-//! (`en.txt` is shorter: errors, rules, properties and the comments of scenarios have their English where they are, see
-//! [`translation`].)
+//! **To add a language**, append it to the list in `languages.rs`. Then copy `pt-BR.txt` and `glossary/pt-BR.txt`, name
+//! the copies after the language's BCP 47 tag, and translate them. Missing messages fall back to English;
+//! `cargo test --no-default-features --test words` fails until none is missing, and prints the lines to fill in. Don't
+//! start from `en.txt`: it lacks errors, rules, properties and scenario comments, whose English source text is next to
+//! their definitions (see [`translation`]).
 //!
-//! The words that are on the page before the program has loaded are here, too: `index.html` says
-//! `<p say="welcome.tagline"></p>`.
+//! Static text that is shown before the Wasm module loads is in the catalogue too. `index.html` refers to it by key, as
+//! in `<p say="welcome.tagline"></p>`.
 //!
-//! **A lesson** is translated in a file beside its `en.md`, named by the first part of the tag: `lessons/keys/pt.md`.
-//! Titles of groups are in `lessons/course.json`.
+//! **To translate a lesson**, add a file next to its `en.md`, named after the primary language subtag:
+//! `lessons/keys/pt.md`. The titles of lesson groups are in `lessons/course.json`.
 //!
-//! The engine knows no languages: it says `phrase!(KEY, ENGLISH, …)`, and `view::wording` finds the translation.
-//! The language belongs to the thread that draws. Nothing that a run computes depends on it.
+//! The engine is locale-independent: it returns `phrase!(KEY, ENGLISH, …)` values, which `view::wording` translates.
+//! The current language is thread-local, and never affects the result of a simulation run.
 
 mod deprecated;
 pub mod glossary;
@@ -34,14 +34,14 @@ use std::collections::BTreeMap;
 use std::fmt::{Display, Write};
 use std::sync::OnceLock;
 
-/// The texts of a language other than English.
+/// The parsed message catalogue of a language other than English.
 struct Catalogue {
     by_key: BTreeMap<&'static str, &'static str>,
-    /// By the place of the key in English.
+    /// The translations, indexed by each key's position in the English catalogue.
     by_index: Vec<Option<&'static str>>,
 }
 
-/// [`set_language`] fills these, except for that of English.
+/// The catalogue of each language, parsed on first use by [`set_language`]. The slot for English stays empty.
 static CATALOGUES: [OnceLock<Catalogue>; Language::ALL.len()] =
     [const { OnceLock::new() }; Language::ALL.len()];
 
@@ -55,7 +55,7 @@ impl Catalogue {
         }
     }
 
-    /// The texts of this thread's language; `None` in English.
+    /// Returns the catalogue of the current language, or `None` for English.
     fn current() -> Option<&'static Catalogue> {
         CATALOGUES[language() as usize].get()
     }
@@ -69,7 +69,8 @@ thread_local! {
     static LANGUAGE: Cell<Language> = const { Cell::new(Language::English) };
 }
 
-/// Sets the language of this thread. Nothing else needs the translations, so the page loads them with this function.
+/// Sets the current thread's UI language. Only this function references the translations, so code splitting loads them
+/// together with it.
 pub fn set_language(language: Language) {
     if language != Language::English {
         CATALOGUES[language as usize].get_or_init(|| Catalogue::parse(language.translation()));
@@ -77,38 +78,35 @@ pub fn set_language(language: Language) {
     LANGUAGE.set(language);
 }
 
-/// The language of this thread; English at first.
+/// Returns the current thread's UI language, which defaults to English.
 pub fn language() -> Language {
     LANGUAGE.get()
 }
 
-/// The keys and texts of a catalogue's file, in its order.
+/// Parses the contents of a catalogue file into `(key, message)` pairs, in file order.
 pub fn catalogue_entries(file: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
     file.lines()
         .filter(|line| !line.starts_with('#'))
         .filter_map(|line| line.split_once(" = "))
 }
 
-/// A key of the catalogue. It holds its English text, so each chunk of the page has only the texts that it says.
+/// A message key. It embeds its English message, so each lazily loaded Wasm chunk contains only the messages it uses.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Key {
-    /// The place of its line in the catalogue.
+    /// The key's position in the English catalogue.
     key_index: u16,
     english: &'static str,
 }
 
 impl Key {
-    /// The key with this name. This searches all keys, so it should happen at compile time: see `key!`.
+    /// Looks up a key by name, and panics if it doesn't exist. Prefer `key!`, which does the search at compile time.
     pub const fn named(name: &str) -> Key {
-        let (index, english) = keys::find(name);
-        Key {
-            key_index: index,
-            english,
-        }
+        let (key_index, english) = keys::find(name);
+        Key { key_index, english }
     }
 }
 
-/// `key!("write.title")` is that [`Key`]. A key that no catalogue has does not compile.
+/// Resolves a message [`Key`] at compile time, as in `key!("write.title")`. An unknown key is a compile error.
 #[macro_export]
 macro_rules! key {
     ($name:literal) => {
@@ -130,7 +128,7 @@ macro_rules! tr {
     };
 }
 
-/// The name of a placeholder. If it has a dash, it is written as a string.
+/// Converts a placeholder name in `tr!` to a string. A name that contains a dash must be written as a string literal.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! placeholder {
@@ -142,30 +140,30 @@ macro_rules! placeholder {
     };
 }
 
-/// The text of a key.
+/// Returns the message for `key` in the current language, falling back to English.
 pub fn tr(key: Key) -> &'static str {
     Catalogue::current().map_or(key.english, |texts| texts.get(key))
 }
 
-/// The place of a key's text in the catalogue, for [`tr_at`]. It is found at compile time.
+/// Returns a key's index in the catalogue, for use with [`tr_at`]. Intended to be evaluated at compile time.
 pub const fn key_index(key: &str) -> usize {
     Key::named(key).key_index as usize
 }
 
-/// The text at a place of the catalogue.
+/// Returns the translated message at a catalogue index from [`key_index`], or `""` if the index is out of range.
 pub fn tr_at(index: usize) -> &'static str {
     let name = keys::KEY_NAMES.lines().nth(index);
     name.map_or("", |name| tr(Key::named(name)))
 }
 
-/// Translates a text whose English is not in the catalogue, but in a table or a script. The other languages have it
-/// under this key.
+/// Returns the translation stored under `key`, or `english` if there is none. Used for messages whose English source
+/// text is in a table or a script rather than in `en.txt`.
 pub fn translation(key: &str, english: &'static str) -> &'static str {
     let translated = Catalogue::current().and_then(|texts| texts.by_key.get(key));
     translated.unwrap_or(&english)
 }
 
-/// The words of an English text as part of a key: `a-disk-s-write`.
+/// Converts English text to a slug for use in a message key: "a disk's write" becomes `a-disk-s-write`.
 pub fn slug(english: &str) -> String {
     let english = english.to_ascii_lowercase();
     let words = english.split(|c: char| !c.is_ascii_alphanumeric());
@@ -173,16 +171,18 @@ pub fn slug(english: &str) -> String {
     words.join("-")
 }
 
-/// A piece of a text with placeholders.
+/// A segment of a parsed message template.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum TemplatePart {
-    /// Words as they are.
+    /// Literal text.
+    #[doc(alias = "Literal")]
     Words(&'static str),
     /// The name of a placeholder.
+    #[doc(alias = "Placeholder")]
     Place(&'static str),
 }
 
-/// The text of a key in pieces, for callers that put more than text into the placeholders.
+/// Splits the translated message for `key` into literals and placeholders, for callers that interpolate rich text.
 pub fn template_parts(key: Key) -> impl Iterator<Item = TemplatePart> {
     parse_template(tr(key))
 }
@@ -193,14 +193,12 @@ fn parse_template(text: &'static str) -> impl Iterator<Item = TemplatePart> {
         if rest.is_empty() {
             return None;
         }
-        if let Some((name, after)) = rest
-            .strip_prefix('{')
-            .and_then(|inner| inner.split_once('}'))
-        {
+        let after_brace = rest.strip_prefix('{');
+        if let Some((name, after)) = after_brace.and_then(|inner| inner.split_once('}')) {
             rest = after;
             return Some(TemplatePart::Place(name));
         }
-        // Bytes, since the first character may be longer than one; a brace never is part of one.
+        // Skipping one byte is safe even within a multi-byte character, since `{` is never a UTF-8 continuation byte.
         let next = rest.bytes().skip(1).position(|byte| byte == b'{');
         let end = next.map_or(rest.len(), |at| at + 1);
         let (literal, after) = rest.split_at(end);
@@ -209,7 +207,7 @@ fn parse_template(text: &'static str) -> impl Iterator<Item = TemplatePart> {
     })
 }
 
-/// The text of a key with its placeholders filled in.
+/// Returns the message for `key` in the current language, with its placeholders replaced by `values`.
 pub fn tr_with(key: Key, values: &[(&str, &dyn Display)]) -> String {
     interpolate(tr(key), values)
 }

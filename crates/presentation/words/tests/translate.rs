@@ -1,4 +1,4 @@
-//! The deprecated `translate`, which finds a translation by its English text.
+//! Tests of the deprecated `translate` function, which looks up a translation by its English text.
 #![expect(deprecated, reason = "this tests a deprecated function")]
 
 use quorum_words::{Language, catalogue_entries, set_language, translate};
