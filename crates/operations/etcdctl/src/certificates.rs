@@ -1,5 +1,4 @@
-//! The TLS certificates of a cluster that kubeadm has set up: which authority signed each of them,
-//! and whether client and server trust each other.
+//! TLS on a kubeadm cluster: the `--cert`, `--key` and `--cacert` flags, trust checks, and `kubeadm certs`.
 
 use super::command::Call;
 use super::env::Env;
@@ -7,27 +6,23 @@ use super::output::{Output, Stop, exit, fail};
 use super::paths::{CERT_PATH_STEMS, absolute};
 use quorum_cluster::{Certificates, DataChange, Security};
 
-/// What etcd's client logs when time is over because a server's certificate has expired. It also says when that was,
-/// which has no date here.
+/// The warning that etcd's client logs when a request times out because the server's certificate has expired. The real
+/// line also includes the expiry date, which isn't simulated.
 pub(super) const CERT_EXPIRED_LOG: &str = r#"{"level":"warn","logger":"etcd-client","caller":"v3/retry_interceptor.go","msg":"retrying of unary invoker failed","attempt":0,"error":"rpc error: code = DeadlineExceeded desc = latest balancer error: last connection error: connection error: desc = \"transport: authentication handshake failed: tls: failed to verify certificate: x509: certificate has expired or is not yet valid\""}"#;
 
-/// What the TLS flags of a command amount to.
+/// A client's TLS settings, derived from its command-line flags.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct TlsConfig {
-    /// Whether it uses TLS for endpoints without `http://` or `https://`.
+    /// Whether to use TLS for endpoints that have no `http://` or `https://` scheme.
     uses_tls: bool,
     trusts_server: bool,
     is_client_trusted: bool,
 }
 
 impl TlsConfig {
-    /// Checks the files that `--cert`, `--key` and `--cacert` name, in the same order as etcdctl.
+    /// Reads the TLS flags, checking the `--cert`, `--key` and `--cacert` files in the same order as etcdctl.
     pub fn from_flags(call: &Call) -> Result<TlsConfig, Stop> {
-        let (cert, key, ca) = (
-            call.flag_text("cert"),
-            call.flag_text("key"),
-            call.flag_text("cacert"),
-        );
+        let [cert, key, ca] = ["cert", "key", "cacert"].map(|flag| call.flag_text(flag));
         if cert.is_empty() != key.is_empty() {
             let message =
                 format!("KeyFile and CertFile must both be present[key: {key}, cert: {cert}]");
@@ -36,16 +31,12 @@ impl TlsConfig {
         let file = |path: &str, extension: &str| {
             let full_path = absolute(path);
             let name = full_path.strip_suffix(extension);
-            let known = CERT_PATH_STEMS
-                .into_iter()
-                .find(|known| Some(*known) == name);
-            match known.filter(|_| call.env.is_control_plane()) {
-                Some(name) => Ok(name),
-                None => fail(
-                    exit::BAD_ARGS,
-                    format!("open {path}: no such file or directory"),
-                ),
-            }
+            let stem = CERT_PATH_STEMS.into_iter().find(|stem| Some(*stem) == name);
+            let Some(stem) = stem.filter(|_| call.env.is_control_plane()) else {
+                let message = format!("open {path}: no such file or directory");
+                return fail(exit::BAD_ARGS, message);
+            };
+            Ok(stem)
         };
         let mut tls = TlsConfig {
             uses_tls: !(cert.is_empty() && ca.is_empty() && call.flag_on("insecure-transport")),
@@ -65,8 +56,7 @@ impl TlsConfig {
         Ok(tls)
     }
 
-    /// Whether a connection to this endpoint uses TLS, and whether both sides then accept the
-    /// certificates.
+    /// Returns whether a connection to `endpoint` uses TLS and, if so, whether both sides trust each other.
     pub fn security_for(self, endpoint: &str) -> Security {
         let with_tls = match endpoint.split_once("://") {
             Some((scheme, _)) => scheme.eq_ignore_ascii_case("https"),
@@ -80,8 +70,7 @@ impl TlsConfig {
     }
 }
 
-/// etcd's certificates: the name that `kubeadm certs renew` takes, and the description that it
-/// prints.
+/// etcd's certificates, as pairs of the name that `kubeadm certs renew` takes and the description that it prints.
 const RENEWABLE_CERTS: [(&str, &str); 4] = [
     (
         "apiserver-etcd-client",
@@ -98,10 +87,8 @@ const RENEWABLE_CERTS: [(&str, &str); 4] = [
     ("etcd-server", "certificate for serving etcd"),
 ];
 
-/// Runs `kubeadm certs check-expiration` or `kubeadm certs renew` for etcd's certificates.
-///
-/// # Errors
-/// The error message.
+/// Runs `kubeadm certs check-expiration` or `kubeadm certs renew`. Returns the changes to apply to the cluster, or an
+/// error message.
 pub(super) fn run_kubeadm(
     args: &[String],
     env: &Env,
@@ -143,8 +130,7 @@ pub(super) fn run_kubeadm(
             if target == "all" {
                 out.line("\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.");
             }
-            // Connections work again once the server's certificate is renewed. Renewing only
-            // another one does not help.
+            // Only renewing the server certificate makes connections work again.
             let renews_server = renewed.len() == RENEWABLE_CERTS.len() || *target == *"etcd-server";
             let change = DataChange::Certificates(Certificates {
                 machine: env.current_machine().0,
@@ -166,7 +152,7 @@ mod tests {
     };
     use quorum_raft::NodeId;
 
-    /// A shell on the machine of a control plane.
+    /// Returns a shell on a kubeadm control plane node, optionally with expired certificates.
     fn control_plane_shell(expired: bool) -> Shell {
         let mut world = World::new(WorldOptions::with_members(1), 1).unwrap();
         let (machine, launch) = (NodeId(1), Box::new(Launch::kubeadm()));
@@ -222,10 +208,8 @@ etcd-ca                 no date here   years           no
         let etcd = "ca.crt\nca.key\nhealthcheck-client.crt\nhealthcheck-client.key\npeer.crt\npeer.key\nserver.crt\nserver.key\n";
         let mut shell = control_plane_shell(false);
         assert_eq!(stdout_of(&mut shell, "ls /etc/kubernetes/pki/etcd"), etcd);
-        assert_eq!(
-            stdout_of(&mut shell, "ls /etc/kubernetes"),
-            "manifests\npki\n"
-        );
+        let listing = stdout_of(&mut shell, "ls /etc/kubernetes");
+        assert_eq!(listing, "manifests\npki\n");
         assert_eq!(stdout_of(&mut Shell::new(), "ls /etc"), "");
     }
 
@@ -234,22 +218,16 @@ etcd-ca                 no date here   years           no
         let timeout = ProgramError::Call(ClientError::DeadlineExceeded);
         let timeout = ProgramEvent::Ended(ProgramExit::Failed(timeout));
         let secured = "etcdctl --endpoints=https://127.0.0.1:2379 get a";
+        let plain = "etcdctl --endpoints=http://127.0.0.1:2379 get a";
+        let other_port = "etcdctl --endpoints=https://127.0.0.1:22379 get a";
         for (expired, line, expected) in [
             (true, secured, true),
             (false, secured, false),
-            (
-                true,
-                "etcdctl --endpoints=http://127.0.0.1:2379 get a",
-                false,
-            ),
-            (
-                true,
-                "etcdctl --endpoints=https://127.0.0.1:22379 get a",
-                false,
-            ),
+            (true, plain, false),
+            (true, other_port, false),
         ] {
             let LineResult::Begun(mut process, _) = control_plane_shell(expired).enter(line) else {
-                panic!("it asks the cluster");
+                panic!("the command should start a process");
             };
             let errors = process.event(0, &timeout).output.stream_text(Stream::Err);
             let found = errors.contains("x509: certificate has expired or is not yet valid");

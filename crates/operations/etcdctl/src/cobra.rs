@@ -1,5 +1,5 @@
-//! Finds and runs the command that a line names, by the rules of cobra 1.1.3, the Go library that
-//! etcdctl uses for the version 3 API: abbreviations, suggestions, errors, help.
+//! Command lookup and dispatch as in cobra 1.1.3, the Go CLI library of the v3 etcdctl: prefix matching, suggestions,
+//! usage errors and help.
 
 use super::command::{Call, Command, CommandPath, NextStep, Stdin, all_flags};
 use super::env::Env;
@@ -8,15 +8,14 @@ use super::go;
 use super::help;
 use super::output::{Output, Stop, Stream, exit, fail};
 
-/// Finds the command that the words name. Also returns the words that are left: its flags and
-/// arguments.
+/// Resolves the subcommand names in `words`. Returns the command path and the remaining flags and arguments.
 pub(crate) fn find_command(root: &'static Command, words: &[String]) -> (CommandPath, Vec<String>) {
     let mut path = vec![root];
     let mut words = words.to_vec();
     while let Some(next) = first_positional(&words, &path)
         && let Some(command) = find_subcommand(path[path.len() - 1], next)
     {
-        // As in cobra, the first word like this goes, even if it is the value of a flag.
+        // Like cobra, remove the first matching word, even if it is a flag's value.
         let at = words.iter().position(|word| word == next);
         path.push(command);
         at.map(|at| words.remove(at));
@@ -24,10 +23,10 @@ pub(crate) fn find_command(root: &'static Command, words: &[String]) -> (Command
     (path, words)
 }
 
-/// The first word that is neither a flag nor the value of one, as far as one can tell before the command is known.
+/// Returns the first word that is neither a flag nor a flag's value. Unknown flags are assumed to take a value.
 fn first_positional<'a>(words: &'a [String], path: &[&'static Command]) -> Option<&'a String> {
     let mut flags = all_flags(path);
-    // cobra does not know `--help` yet.
+    // At this point, cobra hasn't registered `--help` yet.
     flags.pop();
     let is_switch = |flag: Option<&&Flag>| flag.is_some_and(|flag| flag.kind == FlagKind::Bool);
     let mut rest = words.iter();
@@ -55,19 +54,18 @@ fn first_positional<'a>(words: &'a [String], path: &[&'static Command]) -> Optio
     None
 }
 
-/// The subcommand with this name, or the only one whose name begins with it.
+/// Returns the subcommand called `name`, or else the only subcommand that has `name` as a prefix.
 fn find_subcommand(command: &'static Command, name: &str) -> Option<&'static Command> {
-    let exact = command.subcommands.iter().find(|sub| sub.name() == name);
-    let mut matches = command
-        .subcommands
-        .iter()
-        .filter(|sub| sub.name().starts_with(name));
+    let subcommands = command.subcommands;
+    let exact = subcommands.iter().find(|sub| sub.name() == name);
+    let has_prefix = |sub: &&Command| sub.name().starts_with(name);
+    let mut matches = subcommands.iter().filter(has_prefix);
     let first = matches.next();
     let only = first.filter(|_| matches.next().is_none());
     exact.or(only)
 }
 
-/// Runs the command that `words` name. The first word is the name of the program.
+/// Parses and runs a command line. `words[0]` is the program name.
 pub(crate) fn execute(
     root: &'static Command,
     words: &[String],
@@ -113,8 +111,7 @@ fn parse_and_run(call: &mut Call, rest: &[String]) -> Result<NextStep, Stop> {
     }
 }
 
-/// Fails if an argument is left for the root command. It takes none, so this is an unknown
-/// subcommand.
+/// Fails with cobra's "unknown command" error if `path` is only the root command and `rest` has a positional argument.
 pub(crate) fn check_known_command(
     path: &[&'static Command],
     rest: &[String],
@@ -126,11 +123,8 @@ pub(crate) fn check_known_command(
 }
 
 fn unknown_command_error(root: &Command, word: &str) -> String {
-    let mut message = format!(
-        "unknown command {} for {}",
-        go::quote(word.as_bytes()),
-        go::quote(root.name().as_bytes())
-    );
+    let [quoted, program] = [word, root.name()].map(|text| go::quote(text.as_bytes()));
+    let mut message = format!("unknown command {quoted} for {program}");
     let lower = word.to_ascii_lowercase();
     let subs = root.subcommands.iter().map(Command::name);
     let similar = subs.filter(|name| edit_distance(&lower, name) <= 2 || name.starts_with(&lower));
@@ -142,7 +136,7 @@ fn unknown_command_error(root: &Command, word: &str) -> String {
     message + &similar
 }
 
-/// The Levenshtein distance of two words, in bytes as cobra counts it.
+/// Returns the Levenshtein distance between two words. Like cobra, it compares bytes.
 fn edit_distance(a: &str, b: &str) -> usize {
     strsim::generic_levenshtein(&a.as_bytes().to_vec(), &b.as_bytes().to_vec())
 }

@@ -1,4 +1,4 @@
-//! The definition of a command, a call of it, and what it does once its arguments are read.
+//! CLI command definitions (`Command`), invocations (`Call`), standard input, and a command's outcome (`NextStep`).
 
 use super::env::Env;
 use super::flags::{Flag, HELP, ParsedArgs};
@@ -9,25 +9,25 @@ use quorum_cluster::{DataChange, Program};
 
 pub(crate) type CommandFunction = fn(&mut Call) -> Result<NextStep, Stop>;
 
-/// The definition of a command: what the parser and the help need to know.
+/// The definition of a CLI command, used for parsing and for the help text.
 #[derive(Debug)]
 pub(crate) struct Command {
-    /// Its name, and after it its arguments as the help shows them.
+    /// The command's name followed by its arguments, as shown in the help text.
     pub usage: &'static str,
-    /// One line for the help.
+    /// A one-line description for the help text.
     pub about: &'static str,
-    /// Flags that its subcommands do not inherit.
+    /// Flags that subcommands don't inherit.
     pub flags: &'static [Flag],
-    /// Flags that its subcommands inherit.
+    /// Flags that subcommands inherit.
     pub persistent_flags: &'static [Flag],
-    /// Its subcommands, in the order in which etcdctl adds them.
+    /// The subcommands, in the order in which etcdctl registers them.
     pub subcommands: &'static [Command],
-    /// `None` if it only groups subcommands: then it prints its help.
+    /// The handler, or `None` if the command only groups subcommands and prints its help.
     pub run: Option<CommandFunction>,
 }
 
 impl Command {
-    /// A command that only groups its subcommands, unless it gets a function to [`run`](Command::run).
+    /// Creates a command with no flags, subcommands or handler.
     pub const fn new(usage: &'static str, about: &'static str) -> Command {
         Command {
             usage,
@@ -64,17 +64,16 @@ impl Command {
     }
 }
 
-/// A command with all its parents, the root first.
+/// The chain of commands from the root to a subcommand, such as `etcdctl`, `member`, `add`.
 pub(crate) type CommandPath = Vec<&'static Command>;
 
-/// A command with everything that it was called with.
+/// One invocation of a CLI command: its parsed arguments, environment, input and output.
 pub(crate) struct Call<'a> {
     pub path: CommandPath,
-    /// All flags that the command knows, inherited ones included.
+    /// All flags that the command accepts, including inherited ones.
     pub flags: Vec<&'static Flag>,
-    /// The flags and arguments that were typed.
     pub parsed: ParsedArgs,
-    /// All words of the line, the name of the program first.
+    /// The whole command line, starting with the program name.
     pub argv: &'a [String],
     pub env: &'a Env,
     pub stdin: Stdin<'a>,
@@ -82,7 +81,7 @@ pub(crate) struct Call<'a> {
 }
 
 impl<'a> Call<'a> {
-    /// A call without flags and arguments of the last command in the path.
+    /// Creates an invocation of the last command in `path`, with no arguments parsed yet.
     pub fn new(path: CommandPath, argv: &'a [String], env: &'a Env, stdin: Stdin<'a>) -> Call<'a> {
         Call {
             flags: all_flags(&path),
@@ -95,54 +94,51 @@ impl<'a> Call<'a> {
         }
     }
 
-    /// The command that is called.
+    /// Returns the invoked command, which is the last one in `path`.
     pub fn command(&self) -> &'static Command {
         self.path[self.path.len() - 1]
     }
 
-    /// The value of a flag as text.
+    /// Returns a flag's value, or its default if the flag wasn't given.
     pub fn flag_text(&self, name: &str) -> &str {
         self.parsed.flag_text(&self.flags, name)
     }
 
-    /// Whether a flag is on.
     pub fn flag_on(&self, name: &str) -> bool {
         go::parse_bool(self.flag_text(name)).unwrap_or_default()
     }
 
-    /// The value of a flag of kind `Int`.
     pub fn flag_int(&self, name: &str) -> i64 {
         go::parse_int(self.flag_text(name), 0).unwrap_or_default()
     }
 
-    /// The value of a flag such as `--command-timeout=5s`, in microseconds; 0 if it is negative.
+    /// Returns a duration flag such as `--command-timeout=5s` in microseconds, or 0 if it is negative.
     pub fn flag_micros(&self, name: &str) -> u64 {
         let us = go::parse_duration(self.flag_text(name)).unwrap_or_default();
         u64::try_from(us).unwrap_or(0)
     }
 
-    /// The value of `--write-out`.
+    /// Parses the `--write-out` flag.
     pub fn output_format(&self) -> Result<Format, Stop> {
         let format = Format::from_name(self.flag_text("write-out"));
         format.map_or_else(|| fail(exit::BAD_FEATURE, "unsupported output format"), Ok)
     }
 
+    /// Returns the positional arguments.
     pub fn args(&self) -> &[String] {
         &self.parsed.args
     }
 }
 
-/// The flags of a command: its own, those that it inherits, and `--help`.
+/// Returns the flags of the last command in `path`: local flags, then persistent flags, then `--help`.
 pub(crate) fn all_flags(path: &[&'static Command]) -> Vec<&'static Flag> {
     let local = path.last().map_or(&[][..], |command| command.flags);
-    let inherited = path
-        .iter()
-        .rev()
-        .flat_map(|command| command.persistent_flags);
+    let innermost_first = path.iter().rev();
+    let inherited = innermost_first.flat_map(|command| command.persistent_flags);
     local.iter().chain(inherited).chain([&HELP]).collect()
 }
 
-/// Standard input of a command: what is left to read, and whether more may be typed.
+/// A command's standard input: the unread text, and whether the user can still type more.
 #[derive(Default, Debug)]
 pub(crate) struct Stdin<'a> {
     pub text: &'a str,
@@ -150,10 +146,8 @@ pub(crate) struct Stdin<'a> {
 }
 
 impl<'a> Stdin<'a> {
-    /// The next line with its line break, which the last line may lack; `None` at the end.
-    ///
-    /// # Errors
-    /// [`Stop::NeedsInput`] if the line is not complete yet.
+    /// Reads the next line, including its newline if it has one. Returns `None` at the end of input, and
+    /// [`Stop::NeedsInput`] if the input is still open and has no complete line.
     pub fn read_line(&mut self) -> Result<Option<&'a str>, Stop> {
         let end = match self.text.find('\n') {
             Some(at) => at + 1,
@@ -165,10 +159,7 @@ impl<'a> Stdin<'a> {
         Ok((!line.is_empty()).then_some(line))
     }
 
-    /// Everything up to the end.
-    ///
-    /// # Errors
-    /// [`Stop::NeedsInput`] if it is still open.
+    /// Reads all remaining input. Fails with [`Stop::NeedsInput`] if the input is still open.
     pub fn read_to_end(&mut self) -> Result<&'a str, Stop> {
         if self.is_open {
             return Err(Stop::NeedsInput);
@@ -177,12 +168,12 @@ impl<'a> Stdin<'a> {
     }
 }
 
-/// What a command does once its arguments are read.
+/// The action that the shell must take after a command's handler has returned.
 pub(crate) enum NextStep {
-    /// It has ended, without asking the cluster.
+    /// The command has finished without contacting the cluster.
     Done,
-    /// It changes data directories, and ends like this.
+    /// Apply the change to a data directory, then end the command with the given [`Stop`].
     ChangeDataDir(DataChange, Stop),
-    /// It asks the cluster, and prints the answers as the printer says.
+    /// Run the client program against the cluster, and print its responses with the printer.
     RunClient(Box<Program>, Box<Printer>),
 }

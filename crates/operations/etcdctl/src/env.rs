@@ -1,4 +1,4 @@
-//! The environment of commands: variables, and files that they have saved.
+//! The shell's environment: variables, a simulated file system, and a read-only copy of the cluster.
 
 use super::manifest::{self, render_manifest};
 use super::paths::{self, HOME, STANDARD_DIRS, absolute, is_within, split_parent};
@@ -10,33 +10,33 @@ use quorum_raft::NodeId;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-/// The variable that names the member in whose container a command runs, unless the console talks to that one anyway.
+/// The environment variable that names the member whose container a command runs in (`docker exec`). It isn't set for
+/// the member that is already the default endpoint.
 pub(crate) const CONTAINER_ENV_VAR: &str = "QUORUM_CONTAINER";
 
 /// The environment variables and files that commands see.
 #[derive(Clone, Default, Debug)]
 pub struct Env {
     pub(crate) variables: Variables,
-    /// What commands have written, by its absolute path.
+    /// The files and directories that commands have created, by absolute path.
     files: BTreeMap<String, FsEntry>,
-    /// The member to talk to by default, as `host:parse_port`; `None` for etcdctl's own default.
+    /// The default endpoint as `host:port`, or `None` for etcdctl's built-in default.
     endpoint: Option<String>,
-    /// Whether `world` is no longer renewed, as for a command that a watch starts.
+    /// Whether `world` no longer gets updated, so that the current time is unknown. See [`Env::without_clock`].
     is_clock_stale: bool,
-    /// The cluster as it was when commands last looked at it.
+    /// A copy of the simulated cluster as of the last [`Env::sync_with`].
     world: Option<Arc<World>>,
-    /// How many records the database of each member has for the members of the cluster, by the member's id.
+    /// The number of membership records in each member's database, by member ID.
     member_record_counts: BTreeMap<u64, u64>,
 }
 
-/// Two are the same if commands see the same variables and files.
+/// Two environments are equal if commands see the same variables and files in both.
 impl PartialEq for Env {
     fn eq(&self, other: &Env) -> bool {
         let visible = |env: &Env| {
-            let data = env.data_dirs().into_iter();
-            let data: Vec<_> = data
-                .map(|(name, in_use, data)| (name, in_use, data.owner))
-                .collect();
+            let dirs = env.data_dirs().into_iter();
+            let dirs = dirs.map(|(name, in_use, data)| (name, in_use, data.owner));
+            let data: Vec<_> = dirs.collect();
             (data, env.is_control_plane(), env.cert_days_left())
         };
         self.variables == other.variables
@@ -49,7 +49,7 @@ impl PartialEq for Env {
 
 impl Eq for Env {}
 
-/// What commands can make on a disk, besides data directories.
+/// A file or directory that a command has created. Members' data directories are tracked separately.
 #[derive(Clone, PartialEq, Eq, Debug)]
 enum FsEntry {
     Directory,
@@ -57,28 +57,24 @@ enum FsEntry {
     Snapshot(SavedFile),
 }
 
-/// Variables by their names.
 pub(crate) type Variables = BTreeMap<String, Variable>;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct Variable {
     value: String,
-    /// Whether programs see it, not only the shell.
     exported: bool,
-    /// Whether a flag may override it. Otherwise etcdctl refuses to run if a flag and its variable
-    /// are both set.
+    /// Whether a flag may override the variable. Otherwise, etcdctl fails if both a flag and its variable are set.
     is_overridable: bool,
 }
 
 impl Env {
-    /// The value of an exported variable. `None` also if it is empty: Go's `os.Getenv` does not
-    /// tell the difference.
+    /// Returns the value of an exported variable. Like Go's `os.Getenv`, it treats an empty variable as unset.
     pub(crate) fn getenv(&self, name: &str) -> Option<&str> {
         let variable = self.variables.get(name).filter(|v| v.exported)?;
         (!variable.value.is_empty()).then_some(&variable.value)
     }
 
-    /// The value of a variable, exported or not.
+    /// Returns the value of a variable, exported or not.
     pub(crate) fn shell_var(&self, name: &str) -> Option<&str> {
         Some(&self.variables.get(name)?.value)
     }
@@ -87,13 +83,13 @@ impl Env {
         self.variables.get(name).is_some_and(|v| v.is_overridable)
     }
 
-    /// Sets the member, as `host:parse_port`, that commands talk to unless a flag or a variable names
-    /// another.
+    /// Sets the endpoint (`host:port`) that commands use unless a flag or an environment variable overrides it.
     pub fn set_endpoint(&mut self, endpoint: Option<String>) {
         self.endpoint = endpoint;
     }
 
-    /// The member that commands talk to by default, as `host:parse_port`; `None` for etcdctl's own default.
+    /// Returns the default endpoint as `host:port`, or `None` for etcdctl's built-in default. Inside a member's
+    /// container, it is that member's address.
     pub(crate) fn default_endpoint(&self) -> Option<&str> {
         let container = self.getenv(CONTAINER_ENV_VAR);
         let inside = container.and_then(|name| self.members().find(|member| member.name() == name));
@@ -105,13 +101,12 @@ impl Env {
         self.set_var(name, value, true, false);
     }
 
-    /// Sets an exported variable that a flag may override. (Normally etcdctl refuses to run if both
-    /// are set.)
+    /// Sets an exported variable that a flag may override. Normally, etcdctl fails if both are set.
     pub fn export_default(&mut self, name: &str, value: &str) {
         self.set_var(name, value, true, true);
     }
 
-    /// Sets a variable as `NAME=value` does: it stays exported if it was.
+    /// Sets a variable like the shell's `NAME=value`. An exported variable stays exported.
     pub(crate) fn assign(&mut self, name: &str, value: &str) {
         let exported = self.variables.get(name).is_some_and(|v| v.exported);
         self.set_var(name, value, exported, false);
@@ -130,19 +125,17 @@ impl Env {
         self.variables.insert(name.to_owned(), variable);
     }
 
-    /// Removes what a new shell does not inherit: the variables that are not exported, or all of
-    /// them.
+    /// Removes the variables that aren't exported, as for a child shell. If `all` is set, removes every variable.
     pub(crate) fn clear_uninherited_vars(&mut self, all: bool) {
         self.variables.retain(|_, v| v.exported && !all);
     }
 
-    /// The names and values that `export` lists.
     pub(crate) fn exported_vars(&self) -> impl Iterator<Item = (&str, &str)> {
         let exported = self.variables.iter().filter(|(_, v)| v.exported);
         exported.map(|(name, v)| (name.as_str(), v.value.as_str()))
     }
 
-    /// A snapshot file, or the database file in a member's data directory.
+    /// Returns the snapshot file or the member's database file (`member/snap/db`) at `path`, if there is one.
     pub(crate) fn snapshot_file(&self, path: &str) -> Option<SavedFile> {
         if let Some(FsEntry::Snapshot(file)) = self.files.get(&absolute(path)) {
             return Some(file.clone());
@@ -153,18 +146,18 @@ impl Env {
         Some(SavedFile::new(content, records, false))
     }
 
-    /// Updates what commands can see of the world: data directories and certificates.
+    /// Refreshes the copy of the cluster from which commands read data directories, certificates and the time.
     pub fn sync_with(&mut self, world: &World) {
         self.world = Some(Arc::new(world.clone()));
         let running = world.members().filter_map(|member| {
             let membership = member.server()?.membership();
             Some((member.data_dir_owner().member, membership.record_count()))
         });
-        // A member that has stopped keeps its last number, since its files do not change.
+        // A stopped member keeps its last count, because its files don't change.
         self.member_record_counts.extend(running);
     }
 
-    /// The options of the cluster, if it has a shop.
+    /// Returns the cluster's options, or `None` if it doesn't run the Kubernetes demo.
     pub(crate) fn kubernetes_options(&self) -> Option<&WorldOptions> {
         let world = self.world.as_ref().filter(|world| world.has_kubernetes())?;
         Some(world.options())
@@ -174,26 +167,26 @@ impl Env {
         self.world.iter().flat_map(|world| world.members())
     }
 
-    /// Whether this is the control plane of a Kubernetes cluster that kubeadm has set up, with its certificates.
+    /// Returns whether the shell runs on a kubeadm control plane node, which is assumed if any member uses TLS.
     pub(crate) fn is_control_plane(&self) -> bool {
         self.members().any(uses_tls)
     }
 
-    /// The machine of the member that commands talk to by default. `kubeadm` renews its certificates.
+    /// Returns the machine that the shell runs on: that of the default endpoint's member, or else machine 1.
     pub(crate) fn current_machine(&self) -> NodeId {
         let endpoint = self.default_endpoint();
         let is_default = |member: &&Member| client_address(member) == endpoint;
-        self.members()
-            .find(is_default)
-            .map_or(NodeId(1), Member::machine)
+        let member = self.members().find(is_default);
+        member.map_or(NodeId(1), Member::machine)
     }
 
-    /// The member that runs on a machine, or ran there last.
+    /// Returns the member that is running on `machine`, or that last ran there.
     pub(crate) fn member_on_machine(&self, machine: NodeId) -> Option<&Member> {
         self.world.as_ref()?.member_on_machine(machine)
     }
 
-    /// A copy for a command that starts long after the last look at the world, so that it tells no time of the past.
+    /// Returns a copy whose `time_of_day` is `None`. It is for child commands, such as those of `etcdctl watch`, which
+    /// start long after the last `sync_with` and would otherwise see an outdated time.
     pub(crate) fn without_clock(&self) -> Env {
         Env {
             is_clock_stale: true,
@@ -201,7 +194,7 @@ impl Env {
         }
     }
 
-    /// What the clock of this machine shows; `None` if that is not known.
+    /// Returns the time on the current machine's clock, or `None` if it is unknown.
     pub(crate) fn time_of_day(&self) -> Option<Timestamp> {
         let elapsed = self.world.as_ref().map_or(0, |world| {
             let member = world.member_on_machine(self.current_machine());
@@ -210,64 +203,58 @@ impl Env {
         (!self.is_clock_stale).then(|| SIMULATION_START.saturating_add_unsigned(elapsed))
     }
 
-    /// Whether the certificates of a machine have expired.
     pub(crate) fn has_expired_certs(&self, machine: NodeId) -> bool {
         let world = self.world.as_ref();
         world.is_some_and(|world| world.has_expired_certificates(machine))
     }
 
-    /// The manifest of etcd on this machine, in a Kubernetes cluster.
+    /// Returns etcd's static Pod manifest on the current machine, or `None` if it isn't a control plane node.
     fn etcd_manifest(&self) -> Option<String> {
         let world = self.world.as_ref().filter(|_| self.is_control_plane())?;
         render_manifest(world, self.current_machine())
     }
 
-    /// How many records the database of a member has for the members of the cluster.
+    /// Returns the number of membership records in the database of the member with the given ID.
     pub(crate) fn member_record_count(&self, member: u64) -> u64 {
-        // A member that has never run has a record for itself, but none for the version of the
-        // cluster.
+        // A member that has never run has a record for itself, but none for the cluster version.
         self.member_record_counts.get(&member).copied().unwrap_or(1)
     }
 
-    /// The members that listen for clients at the port of this endpoint.
+    /// Returns the members whose client URL has the same port as `endpoint`.
     fn members_listening_at(&self, endpoint: &str) -> impl Iterator<Item = &Member> {
-        let port = |url: &str| {
-            url.trim_end_matches('/')
-                .rsplit(':')
-                .next()
-                .map(str::to_owned)
-        };
-        let wanted = port(endpoint);
+        fn port(url: &str) -> Option<&str> {
+            url.trim_end_matches('/').rsplit(':').next()
+        }
         self.members()
-            .filter(move |member| port(member.client_url()) == wanted)
+            .filter(move |member| port(member.client_url()) == port(endpoint))
     }
 
-    /// Whether a client that connects to this endpoint with TLS finds that the server's certificate has expired.
+    /// Returns whether a TLS connection to `endpoint` would find an expired server certificate.
     pub(crate) fn has_expired_certs_at(&self, endpoint: &str) -> bool {
         let is_plain = endpoint.to_ascii_lowercase().starts_with("http://");
         let mut listeners = self.members_listening_at(endpoint);
         !is_plain && listeners.any(|member| self.has_expired_certs(member.machine()))
     }
 
-    /// Whether a process listens at this endpoint that ends connections without TLS.
+    /// Returns whether a running member listens at `endpoint` and accepts only TLS connections.
     pub(crate) fn requires_tls_at(&self, endpoint: &str) -> bool {
         let mut listeners = self.members_listening_at(endpoint);
         listeners.any(|member| uses_tls(member) && member.server().is_some())
     }
 
-    /// How many days are left of the year for which kubeadm makes certificates. The first day is not over.
+    /// Returns the number of whole days until the certificates expire. kubeadm issues them for one year.
     pub(crate) fn cert_days_left(&self) -> u64 {
         let now = self.world.as_ref().map_or(0, |world| world.now().0);
         364_u64.saturating_sub(now / 86_400_000_000)
     }
 
-    /// The data directories: how the cluster calls each, whether a process has locked it, and its contents.
+    /// Returns each data directory as its name in the simulation, whether a process has locked it, and its contents.
     fn data_dirs(&self) -> Vec<(String, bool, Directory)> {
         let world = self.world.as_ref();
         world.map_or(Vec::new(), |world| world.data_dirs())
     }
 
-    /// The data directory whose `member/snap/db` this is.
+    /// Finds the data directory whose database file (`member/snap/db`) is at `path`.
     fn find_data_dir_by_db(&self, path: &str) -> Option<(String, bool, Directory)> {
         self.find_data_dir(absolute(path).strip_suffix("/member/snap/db")?)
     }
@@ -278,18 +265,19 @@ impl Env {
         all.find(|(name, ..)| absolute(name) == path)
     }
 
-    /// Whether a path names a database that a process has locked.
+    /// Returns whether `path` is a database file that a running member has locked.
     pub(crate) fn is_db_locked(&self, path: &str) -> bool {
         self.find_data_dir_by_db(path)
             .is_some_and(|(_, in_use, _)| in_use)
     }
 
-    /// Whether a process has locked the database in a data directory; `None` if there is no such directory.
+    /// Returns whether a running member has locked the data directory, or `None` if the directory doesn't exist.
     pub(crate) fn is_data_dir_locked(&self, directory: &str) -> Option<bool> {
         self.find_data_dir(directory).map(|(_, in_use, _)| in_use)
     }
 
-    /// How the cluster calls a data directory with this path, also if there is none yet.
+    /// Returns the simulation's name for the data directory at `path`. If there is no such directory yet, the name is
+    /// the absolute path, or the relative path if it is inside the home directory.
     pub(crate) fn data_dir_name(&self, path: &str) -> String {
         if let Some((name, ..)) = self.find_data_dir(path) {
             return name;
@@ -299,7 +287,7 @@ impl Env {
         relative.map_or(path.clone(), str::to_owned)
     }
 
-    /// The names of the data directories that are this directory, or in it.
+    /// Returns the names of the data directories at or below `directory`.
     pub(crate) fn data_dirs_within(&self, directory: &str) -> Vec<String> {
         let directory = absolute(directory);
         let names = self.data_dirs().into_iter().map(|(name, ..)| name);
@@ -308,11 +296,10 @@ impl Env {
             .collect()
     }
 
-    /// All files and directories by their absolute paths, and whether each is a directory.
+    /// Returns a map from the absolute path of every file and directory to whether it is a directory.
     pub(crate) fn file_tree(&self) -> BTreeMap<String, bool> {
-        let standard = STANDARD_DIRS
-            .into_iter()
-            .map(|path| (path.to_owned(), true));
+        let standard = STANDARD_DIRS.into_iter();
+        let standard = standard.map(|path| (path.to_owned(), true));
         let certificates = paths::certificate_files().filter(|_| self.is_control_plane());
         let written = self.files.iter();
         let written = written.map(|(path, entry)| (path.clone(), *entry == FsEntry::Directory));
@@ -332,7 +319,6 @@ impl Env {
         tree
     }
 
-    /// Whether there is a file or directory with this path.
     pub(crate) fn path_exists(&self, path: &str) -> bool {
         self.file_tree().contains_key(&absolute(path))
     }
@@ -341,7 +327,6 @@ impl Env {
         self.file_tree().get(&absolute(path)) == Some(&true)
     }
 
-    /// Whether this is a directory without anything in it.
     pub(crate) fn is_empty_directory(&self, path: &str) -> bool {
         let path = absolute(path);
         let tree = self.file_tree();
@@ -349,7 +334,7 @@ impl Env {
         tree.get(&path) == Some(&true) && inside.count() == 1
     }
 
-    /// Why no file can be written to this path, in the words of Linux; `None` if one can.
+    /// Returns the error message, usually Linux's, for writing a file to `path`, or `None` if the write would succeed.
     pub(crate) fn write_error(&self, path: &str) -> Option<&'static str> {
         let (tree, absolute) = (self.file_tree(), absolute(path));
         match (tree.get(split_parent(&absolute).0), tree.get(&absolute)) {
@@ -364,7 +349,7 @@ impl Env {
         }
     }
 
-    /// The content of a text file.
+    /// Returns the contents of the text file at `path`, or `None` if there is no text file.
     pub(crate) fn read_file(&self, path: &str) -> Option<String> {
         match self.files.get(&absolute(path)) {
             Some(FsEntry::Text(text)) => Some(text.clone()),
@@ -373,7 +358,7 @@ impl Env {
         }
     }
 
-    /// Writes a text file. `appends`: keeps what is there, as `>>` does.
+    /// Writes a text file. If `appends` is set, appends to it like `>>`.
     pub(crate) fn write_file(&mut self, path: &str, text: &str, appends: bool) {
         let before = self.read_file(path).filter(|_| appends).unwrap_or_default();
         let text = before + text;
@@ -384,8 +369,8 @@ impl Env {
         self.files.insert(absolute(path), FsEntry::Directory);
     }
 
-    /// Copies what commands have written to this path, and what is in it, or the database of a member. Returns whether
-    /// there is any of that.
+    /// Recursively copies the user-created files at `from`, or else a member's database file, to `to`. Returns whether
+    /// there was anything to copy.
     pub(crate) fn copy_path(&mut self, from: &str, to: &str) -> bool {
         let (from, to) = (absolute(from), absolute(to));
         let written = self.files.iter();
@@ -402,25 +387,25 @@ impl Env {
         found
     }
 
-    /// Removes what commands have written to this path, and what is in it. The directory around it stays.
+    /// Recursively removes the user-created files at `path`. The parent directory remains.
     pub(crate) fn remove_path(&mut self, path: &str) {
         let path = absolute(path);
         self.files.retain(|other, _| !is_within(other, &path));
         self.make_directory(split_parent(&path).0);
     }
 
-    /// Whether commands have written the same files in both.
+    /// Returns whether both environments contain the same user-created files.
     pub(crate) fn has_same_files(&self, other: &Env) -> bool {
         self.files == other.files
     }
 
-    /// Saves a snapshot file. It replaces a file with the same path.
+    /// Saves a snapshot file at `path`, replacing any existing file.
     pub fn save_snapshot(&mut self, path: &str, file: SavedFile) {
         self.files.insert(absolute(path), FsEntry::Snapshot(file));
     }
 }
 
-/// Where a member listens for clients, as `host:parse_port`.
+/// Returns the member's client URL without its scheme, as `host:port`.
 fn client_address(member: &Member) -> Option<&str> {
     Some(member.client_url().split_once("://")?.1)
 }

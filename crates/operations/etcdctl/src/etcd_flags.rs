@@ -1,4 +1,4 @@
-//! Reads the command-line flags of `etcd`.
+//! Parses the command-line flags and `ETCD_*` environment variables of the `etcd` server.
 
 use super::env::Env;
 use super::flags::{FlagKind, parse_go_flags};
@@ -8,10 +8,10 @@ use quorum_cluster::{Launch, check_url, default_data_dir, machine_listening_at};
 use quorum_raft::NodeId;
 use std::net::IpAddr;
 
-/// etcd refuses longer election timeouts.
+/// The longest election timeout that etcd accepts.
 const MAX_ELECTION_MS: u64 = 50_000;
 
-/// Why etcd exits before it has started: the exit code and the error message.
+/// The exit code and error message with which `etcd` fails at startup.
 pub type Exit = (u8, String);
 
 /// Flags of etcd 3.5.16 that have no effect in the simulation.
@@ -127,8 +127,7 @@ const IGNORED_FLAGS: [(FlagKind, &[&str]); 4] = [
     ),
 ];
 
-/// Flags that would start etcd in a way that the simulation does not support. Only their default
-/// values are accepted.
+/// Flags that the simulation doesn't support, each with its default, which is the only accepted value.
 const UNSUPPORTED_FLAGS: [(&str, &str); 7] = [
     ("config-file", ""),
     ("discovery", ""),
@@ -139,11 +138,11 @@ const UNSUPPORTED_FLAGS: [(&str, &str); 7] = [
     ("proxy", "off"),
 ];
 
-/// Parts of the names of flags that need no warning that they have no effect: a healthy etcd
-/// behaves the same with and without them.
+/// Substrings of flag names that are ignored without a warning, because a healthy etcd behaves the same with and
+/// without those flags.
 const SILENTLY_IGNORED: [&str; 5] = ["enable-v2", "log", "cert", "key-file", "trusted-ca-file"];
 
-/// The flags with addresses at which etcd listens, in the order in which it checks them.
+/// The flags that set listen addresses, in the order in which etcd validates them.
 const LISTEN_FLAGS: [&str; 4] = [
     "listen-peer-urls",
     "listen-client-urls",
@@ -151,15 +150,15 @@ const LISTEN_FLAGS: [&str; 4] = [
     "listen-metrics-urls",
 ];
 
-/// What a typed `etcd` command does.
+/// A parsed `etcd` command line.
 pub(super) enum EtcdCommand {
-    /// Starts a member on this machine. The last field names the flags that have no effect here.
+    /// Start a member on the given machine. The last field lists the flags to warn about as having no effect.
     Start(NodeId, Box<Launch>, Vec<String>),
-    /// Only prints this: the version or the help.
+    /// Print the version or help text, and exit.
     Print(String),
 }
 
-/// Adds the flags that variables set (`ETCD_NAME` is `--name`), before those that were typed, which win.
+/// Prepends flags from environment variables (`ETCD_NAME` sets `--name`), so that explicit flags take precedence.
 fn with_env_flags(args: &[String], env: &Env) -> Vec<String> {
     let flags = env.exported_vars().filter_map(|(name, value)| {
         let flag = name.strip_prefix("ETCD_")?.to_lowercase().replace('_', "-");
@@ -168,10 +167,8 @@ fn with_env_flags(args: &[String], env: &Env) -> Vec<String> {
     flags.chain(args.iter().cloned()).collect()
 }
 
-/// Reads the arguments and the variables of a typed `etcd` command, and finds the machine on which the member runs.
-///
-/// # Errors
-/// etcd's exit code and error message, or why it cannot run here.
+/// Parses the arguments and environment variables of an `etcd` command, and picks the machine to run on. Fails with
+/// etcd's exit code and message, or with the reason why the command can't be simulated.
 pub(super) fn parse_command(args: &[String], env: &Env) -> Result<EtcdCommand, Exit> {
     let args = &with_env_flags(args, env)[..];
     let has_flag = |flag: &str| {
@@ -179,9 +176,8 @@ pub(super) fn parse_command(args: &[String], env: &Env) -> Result<EtcdCommand, E
         flags.any(|word| word.trim_start_matches('-') == flag)
     };
     if has_flag("version") {
-        return Ok(EtcdCommand::Print(format!(
-            "etcd Version: {VERSION}\n{BUILD_INFO}"
-        )));
+        let version = format!("etcd Version: {VERSION}\n{BUILD_INFO}");
+        return Ok(EtcdCommand::Print(version));
     }
     if has_flag("help") || has_flag("h") {
         return Ok(EtcdCommand::Print(HELP.to_owned()));
@@ -216,7 +212,7 @@ pub(super) fn parse_command(args: &[String], env: &Env) -> Result<EtcdCommand, E
         && value(advertise).is_none()
         && env.is_data_dir_locked(&launch.data_dir).is_some()
     {
-        // The data say which addresses the member has, as after a restore.
+        // The existing data directory already defines the member's peer URLs, for example after a restore.
         launch.peer_urls = url.split(',').map(|url| url.trim().to_owned()).collect();
     }
     let first = address.map_or(&launch.peer_urls[0][..], |urls| {
@@ -232,14 +228,11 @@ pub(super) fn parse_command(args: &[String], env: &Env) -> Result<EtcdCommand, E
     let matters = |flag: &String| !SILENTLY_IGNORED.iter().any(|silent| flag.contains(silent));
     let given = given.into_iter().map(|(flag, _)| flag).filter(matters);
     let ignored = given.filter(|flag| ignored_flag_kind(flag).is_some());
-    Ok(EtcdCommand::Start(
-        machine,
-        Box::new(launch),
-        ignored.collect(),
-    ))
+    let launch = Box::new(launch);
+    Ok(EtcdCommand::Start(machine, launch, ignored.collect()))
 }
 
-/// What `etcd --help` prints.
+/// The output of `etcd --help`.
 const HELP: &str = "\
 Starts a member on the machine that matches --initial-advertise-peer-urls, or else --listen-peer-urls or
 --listen-client-urls. All etcd 3.5 flags are accepted; these affect the simulation:
@@ -247,7 +240,7 @@ Starts a member on the machine that matches --initial-advertise-peer-urls, or el
 --advertise-client-urls, --listen-client-urls, --heartbeat-interval, --election-timeout, --snapshot-count, --quota-backend-bytes,
 --pre-vote, --force-new-cluster";
 
-/// What value a flag has; `None` if etcd has no such flag.
+/// Returns the value type of the flag `name`, or `None` if etcd has no such flag.
 fn flag_kind(name: &str) -> Option<FlagKind> {
     match name {
         "force-new-cluster" | "pre-vote" => Some(FlagKind::Bool),
@@ -256,18 +249,16 @@ fn flag_kind(name: &str) -> Option<FlagKind> {
     }
 }
 
-/// What value a flag in [`IGNORED_FLAGS`] has.
 fn ignored_flag_kind(name: &str) -> Option<FlagKind> {
-    let found = IGNORED_FLAGS
-        .iter()
-        .find(|(_, names)| names.contains(&name));
+    let mut groups = IGNORED_FLAGS.iter();
+    let found = groups.find(|(_, names)| names.contains(&name));
     found.map(|(kind, _)| *kind)
 }
 
-/// Applies typed flags, such as `--name=infra1 --force-new-cluster`, to the settings of a member.
+/// Applies `etcd` flags, such as `--name=infra1 --force-new-cluster`, to a member's launch settings.
 ///
 /// # Errors
-/// etcd's exit code and error message for a flag or value that it does not accept.
+/// Returns etcd's exit code and error message if a flag or value is invalid.
 pub fn read_flags(mut launch: Launch, words: &[String]) -> Result<Launch, Exit> {
     let mut listen_urls = LISTEN_FLAGS.map(|_| String::new());
     let args = parse_go_flags(words, flag_kind, |name, value| {
@@ -286,9 +277,9 @@ pub fn read_flags(mut launch: Launch, words: &[String]) -> Result<Launch, Exit> 
     Ok(launch)
 }
 
-/// Sets a flag; `None` if etcd has no flag with this name.
+/// Applies one flag to `launch`. Returns `None` if etcd has no flag called `name`.
 fn set_flag(launch: &mut Launch, name: &str, value: &str) -> Option<Result<(), String>> {
-    // The value of a switch has been checked.
+    // The parser has already validated the values of boolean flags.
     let on = go::parse_bool(value).unwrap_or_default();
     let number = |field: &mut u64| -> Result<(), String> {
         *field = value.parse().map_err(|_| "parse error")?;
@@ -341,7 +332,7 @@ fn set_flag(launch: &mut Launch, name: &str, value: &str) -> Option<Result<(), S
     })
 }
 
-/// Etcd listens only at IP addresses and at `localhost`, and looks up no other name (`checkBindURLs`).
+/// Rejects a listen URL unless its host is an IP address or `localhost`, like etcd's `checkBindURLs`.
 fn check_bind_url(url: &str) -> Result<(), String> {
     let address = url.strip_prefix("http://").or(url.strip_prefix("https://"));
     let Some((host, _)) = address.and_then(|address| address.rsplit_once(':')) else {
@@ -355,7 +346,7 @@ fn check_bind_url(url: &str) -> Result<(), String> {
     }
 }
 
-/// The checks that etcd makes once all flags are read (`Config.Validate`).
+/// Checks the heartbeat interval and the election timeout, like etcd's `Config.Validate`.
 fn validate_timeouts(launch: &Launch) -> Result<(), String> {
     let settings = &launch.settings;
     let or_default = |value: u64, default: u64| if value > 0 { value } else { default };
@@ -386,10 +377,8 @@ mod tests {
     #[test]
     fn flag_parsing_matches_go() {
         let launch = parse("--listen-peer-urls http://127.0.0.1:2380 --client-cert-auth --logger zap --name infra1 -data-dir=/var/lib/etcd/ --force-new-cluster --initial-cluster-state=existing --snapshot-count 5").unwrap();
-        assert_eq!(
-            (&launch.name[..], &launch.data_dir[..]),
-            ("infra1", "/var/lib/etcd")
-        );
+        assert_eq!(launch.name, "infra1");
+        assert_eq!(launch.data_dir, "/var/lib/etcd");
         assert!(launch.force_new_cluster && launch.existing);
         assert_eq!(launch.settings.snapshot_count, 5);
         for (line, code, why) in [
@@ -440,17 +429,15 @@ mod tests {
             let listen = |urls: &str| parse(&format!("--listen-{flag}-urls {urls}")).map(|_| ());
             for url in ["http://infra1:2380", "https://:2380"] {
                 let why = format!("failed to verify flags: expected IP in URL for binding ({url})");
-                assert_eq!(
-                    listen(&format!("http://10.0.0.1:2380,{url}")),
-                    Err((1, why))
-                );
+                let result = listen(&format!("http://10.0.0.1:2380,{url}"));
+                assert_eq!(result, Err((1, why)));
             }
             let fine = "http://localhost:1,https://0.0.0.0:2,http://[::1]:3,unix://infra1:4";
             assert_eq!(listen(fine), Ok(()), "{flag}");
         }
         assert!(parse("--initial-advertise-peer-urls http://infra1:2380").is_ok());
         let twice = "--listen-peer-urls http://infra1:2380 --listen-peer-urls http://0.0.0.0:2380";
-        assert!(parse(twice).is_ok(), "the last one counts");
+        assert!(parse(twice).is_ok(), "the last value should win");
     }
 
     #[test]
@@ -464,24 +451,19 @@ mod tests {
             --peer-trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt --snapshot-count=10000 --trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt \
             --auto-compaction-retention=8 --wal-dir= --max-request-bytes 1572864";
         let words: Vec<String> = words.split_whitespace().map(str::to_owned).collect();
-        let Ok(EtcdCommand::Start(machine, launch, ignored)) =
-            parse_command(&words, &Env::default())
-        else {
-            panic!("kubeadm starts etcd like this");
+        let env = Env::default();
+        let Ok(EtcdCommand::Start(machine, launch, ignored)) = parse_command(&words, &env) else {
+            panic!("kubeadm's flags should be accepted");
         };
         assert_eq!((machine, &launch.name[..]), (NodeId(1), "controlplane"));
-        assert!(
-            ignored.contains(&"listen-metrics-urls".to_owned()),
-            "{ignored:?}"
-        );
-        assert!(!ignored.contains(&"cert-file".to_owned()), "{ignored:?}");
-        let listens = ["--listen-client-urls=http://127.0.0.1:2379".to_owned()];
-        let refused = parse_command(&listens, &Env::default()).err().unwrap();
-        assert!(refused.1.contains("--advertise-client-urls is required"));
-        assert!(matches!(
-            parse_command(&["--version".to_owned()], &Env::default()),
-            Ok(EtcdCommand::Print(_))
-        ));
-        assert!(parse_command(&["--discovery=https://x".to_owned()], &Env::default()).is_err());
+        let is_reported = |flag: &str| ignored.contains(&flag.to_owned());
+        assert!(is_reported("listen-metrics-urls"), "{ignored:?}");
+        assert!(!is_reported("cert-file"), "{ignored:?}");
+        let run = |flag: &str| parse_command(&[flag.to_owned()], &env);
+        let refused = run("--listen-client-urls=http://127.0.0.1:2379").err();
+        let (_, message) = refused.unwrap();
+        assert!(message.contains("--advertise-client-urls is required"));
+        assert!(matches!(run("--version"), Ok(EtcdCommand::Print(_))));
+        assert!(run("--discovery=https://x").is_err());
     }
 }

@@ -1,4 +1,4 @@
-//! `etcdutl`: works on snapshots, and on the files of a member that is not running.
+//! The `etcdutl` command, which works offline on snapshot files and on the data directory of a stopped member.
 
 use super::command::{Call, Command, NextStep};
 use super::flags::{Flag, WRITE_OUT};
@@ -44,28 +44,27 @@ pub(crate) static ROOT: Command =
             }),
         ]);
 
-/// Defragments the database in the data directory of `--data-dir`, also for `etcdctl defrag`.
+/// Runs `defrag --data-dir` for etcdutl or etcdctl. Blocks if a running member has locked the database.
 pub(crate) fn defragment(call: &mut Call) -> Result<NextStep, Stop> {
     let directory = call.flag_text("data-dir").trim_end_matches('/').to_owned();
+    let database = format!("{directory}/member/snap/db");
     match call.env.is_data_dir_locked(&directory) {
         Some(true) => {
-            let database = format!("{directory}/member/snap/db");
             call.out.error(&format!(
                 "waiting for etcd to close and release its lock on {database:?}. To defrag a running etcd instance, omit --data-dir."
             ));
             Err(Stop::Hang)
         }
         Some(false) => Ok(NextStep::Done),
-        None => fail(
-            exit::ERROR,
-            format!(
-                "Failed to defragment etcd data[{directory}] (open {directory}/member/snap/db: no such file or directory)"
-            ),
-        ),
+        None => {
+            let why = format!("open {database}: no such file or directory");
+            let message = format!("Failed to defragment etcd data[{directory}] ({why})");
+            fail(exit::ERROR, message)
+        }
     }
 }
 
-/// `snapshot status` of both etcdctl and etcdutl.
+/// Runs `snapshot status` for etcdctl or etcdutl.
 pub(super) fn snapshot_status(call: &mut Call) -> Result<NextStep, Stop> {
     let [path] = call.args() else {
         let why = "snapshot status requires exactly one argument";
@@ -74,7 +73,7 @@ pub(super) fn snapshot_status(call: &mut Call) -> Result<NextStep, Stop> {
     let path = path.clone();
     let format = call.output_format()?;
     if call.env.is_db_locked(&path) {
-        // The tool waits until the process has released its lock on the database.
+        // The real tool blocks until the member releases its lock on the database.
         return Err(Stop::Hang);
     }
     let Some(file) = call.env.snapshot_file(&path) else {
@@ -85,7 +84,7 @@ pub(super) fn snapshot_status(call: &mut Call) -> Result<NextStep, Stop> {
     Ok(NextStep::Done)
 }
 
-/// cobra checks required flags before it runs the command.
+/// Fails with cobra's "required flag" error if `--data-dir` is missing.
 fn require_data_dir(call: &Call) -> Result<(), Stop> {
     if call.parsed.has_flag("data-dir") {
         Ok(())

@@ -1,4 +1,4 @@
-//! Turns the events of a running command into output and an exit code.
+//! Turns the events of a running client program (`ProgramEvent`) into etcdctl's output and exit code.
 
 use super::formatting;
 use super::go;
@@ -10,19 +10,18 @@ use quorum_cluster::{
 };
 use quorum_kv::KvError;
 
+const ERR_WATCH_CANCELED: &str = "watch is canceled by the server";
+
 impl Printer {
-    /// Prints what an event means for the command.
-    ///
-    /// # Errors
-    /// The end of the command with its exit code, also if it was successful.
+    /// Prints the output for an event of the client program. Returns `Err` when the command ends, even on success.
     pub fn handle_event(&mut self, event: &ProgramEvent) -> Result<(), Stop> {
         if let Subcommand::V2(printer) = &mut self.subcommand {
             let result = printer.handle_event(event, &mut self.out);
             self.pending_spawns.append(&mut printer.pending_spawns);
             return result;
         }
-        if let Subcommand::Kubectl(line) = &self.subcommand {
-            return line.handle_event(event, &mut self.out);
+        if let Subcommand::Kubectl(args) = &self.subcommand {
+            return args.handle_event(event, &mut self.out);
         }
         match event {
             ProgramEvent::Ready => {}
@@ -97,8 +96,8 @@ impl Printer {
         if let Some(why) = &watch.canceled {
             self.out.error(&format!("watch was canceled ({why})"));
         } else if watch.events.is_empty() {
-            self.out
-                .line(&format!("progress notify: {}", header.revision));
+            let revision = header.revision;
+            self.out.line(&format!("progress notify: {revision}"));
         }
         if let Some(command) = commands.get(index).filter(|command| !command.is_empty()) {
             self.pending_spawns
@@ -148,7 +147,7 @@ impl Printer {
         }
     }
 
-    /// Prints the collected results when the program has ended, and decides on the exit code.
+    /// Prints any collected results after the client program has ended, and determines the exit code.
     fn on_exit(&mut self, end: &ProgramExit) -> Result<(), Stop> {
         match (end, &mut self.subcommand) {
             (ProgramExit::Done, _) => self.print_final_results(),
@@ -162,8 +161,7 @@ impl Printer {
                 fail(exit::ERROR, "context canceled")
             }
             (ProgramExit::Interrupted, _) => Err(Stop::Exit(exit::KILLED)),
-            // etcdctl logs in to each endpoint separately, so each of them gets its own row
-            // with the error.
+            // etcdctl logs in to each endpoint separately, so each one gets its own error row.
             (
                 ProgramExit::Failed(error @ ProgramError::Login(_)),
                 Subcommand::Health { endpoints, rows },
@@ -207,15 +205,13 @@ impl Printer {
                 return self.print_alarms(None, &alarms);
             }
             Subcommand::FixedMessage(text) => out.line(text),
-            Subcommand::Watch { .. } => {
-                return fail(exit::INTERRUPTED, "watch is canceled by the server");
-            }
+            Subcommand::Watch { .. } => return fail(exit::INTERRUPTED, ERR_WATCH_CANCELED),
             _ => {}
         }
         Ok(())
     }
 
-    /// The error message and exit code if the program of a command fails.
+    /// Maps a client error to the subcommand's error message and exit code.
     fn fail_command(&self, error: &ProgramError) -> Result<(), Stop> {
         let text = self.format_error(error);
         let (code, text) = match (&self.subcommand, error) {
@@ -225,10 +221,7 @@ impl Printer {
                 let prefix = "failed to fetch endpoints from etcd cluster member list: ";
                 (exit::ERROR, format!("{prefix}{text}"))
             }
-            (Subcommand::Watch { .. }, _) => {
-                let why = "watch is canceled by the server";
-                (exit::INTERRUPTED, why.to_owned())
-            }
+            (Subcommand::Watch { .. }, _) => (exit::INTERRUPTED, ERR_WATCH_CANCELED.to_owned()),
             (Subcommand::LeaseGrant, _) => (exit::ERROR, format!("failed to grant lease ({text})")),
             (Subcommand::LeaseRevoke(_), _) => {
                 (exit::ERROR, format!("failed to revoke lease ({text})"))
@@ -242,8 +235,8 @@ impl Printer {
         fail(code, text)
     }
 
-    /// The error message. For `snapshot save`, `endpoint hashkv` and `defrag`, etcd does not
-    /// translate errors of authentication into those of its API, so their text is different.
+    /// Returns the message for `error`. For `snapshot save`, `endpoint hashkv` and `defrag`, etcd doesn't convert
+    /// authentication errors to API errors, so they appear as raw gRPC errors.
     fn format_error(&self, error: &ProgramError) -> String {
         let text = error_text(error);
         match (&self.subcommand, error) {
@@ -274,7 +267,7 @@ pub(crate) fn error_text(error: &ProgramError) -> String {
             "snapshot must be requested to one selected node, not multiple [{}]",
             all.join(" ")
         ),
-        ProgramError::WatchCanceled => "watch is canceled by the server".to_owned(),
+        ProgramError::WatchCanceled => ERR_WATCH_CANCELED.to_owned(),
         ProgramError::Unavailable { .. } | ProgramError::V2(_) => {
             "client: etcd cluster is unavailable or misconfigured".to_owned()
         }

@@ -1,37 +1,36 @@
-//! The definitions of flags, and the parser for command lines.
-//!
-//! The rules and the error messages are those of pflag 1.0.5, the Go library that etcdctl uses.
+//! Flag definitions and command-line parsers, with the rules and error messages of pflag 1.0.5 (used by the v3 etcdctl)
+//! and of Go's `flag` package (used by etcd and the v2 etcdctl).
 
 use super::go;
 
 #[derive(Debug)]
 pub(crate) struct Flag {
-    /// Without dashes.
+    /// The long name, without leading dashes.
     pub name: &'static str,
-    /// The letter of its short form.
+    /// The one-letter shorthand, such as `w` for `-w`.
     pub short: Option<char>,
     pub kind: FlagKind,
     pub default: &'static str,
-    /// One line for the help.
+    /// A one-line description for the help text.
     pub about: &'static str,
 }
 
 /// The type of a flag's value.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum FlagKind {
-    /// The flag alone means `true`.
+    /// A boolean. Giving the flag without a value means `true`.
     Bool,
     Int,
     Uint,
     /// A duration such as `5s`.
     Duration,
     Text,
-    /// Values separated by commas. If the flag is given twice, the lists are joined.
+    /// A comma-separated list. If the flag is repeated, the lists are concatenated.
     List,
 }
 
 impl FlagKind {
-    /// The value of a flag without one, which only a switch can be.
+    /// Returns the value of a flag that is given without one: `"true"` for a boolean, otherwise `None`.
     fn implicit_value(self) -> Option<String> {
         (self == FlagKind::Bool).then(|| "true".to_owned())
     }
@@ -49,7 +48,6 @@ impl FlagKind {
 }
 
 impl Flag {
-    /// A flag without a short form.
     pub const fn new(
         name: &'static str,
         kind: FlagKind,
@@ -65,32 +63,29 @@ impl Flag {
         }
     }
 
-    /// A switch that is off by default.
+    /// Creates a boolean flag that defaults to `false`.
     pub const fn bool_off(name: &'static str, about: &'static str) -> Flag {
         Flag::new(name, FlagKind::Bool, "false", about)
     }
 
-    /// A switch that is on by default.
+    /// Creates a boolean flag that defaults to `true`.
     pub const fn bool_on(name: &'static str, about: &'static str) -> Flag {
         Flag::new(name, FlagKind::Bool, "true", about)
     }
 
-    /// A text, which is empty by default.
     pub const fn text(name: &'static str, about: &'static str) -> Flag {
         Flag::new(name, FlagKind::Text, "", about)
     }
 
-    /// A number, which is 0 by default.
     pub const fn int(name: &'static str, about: &'static str) -> Flag {
         Flag::new(name, FlagKind::Int, "0", about)
     }
 
-    /// A number that is not negative, and 0 by default.
     pub const fn uint(name: &'static str, about: &'static str) -> Flag {
         Flag::new(name, FlagKind::Uint, "0", about)
     }
 
-    /// A duration, which needs a default.
+    /// Creates a duration flag. The caller must set its default with `.default(…)`.
     pub const fn duration(name: &'static str, about: &'static str) -> Flag {
         Flag::new(name, FlagKind::Duration, "", about)
     }
@@ -100,18 +95,18 @@ impl Flag {
         self
     }
 
-    /// Adds a short form, such as `-w`.
+    /// Adds a one-letter shorthand, such as `-w`.
     pub const fn short(mut self, letter: char) -> Flag {
         self.short = Some(letter);
         self
     }
 
-    /// Whether this is its name, or the letter of its short form.
+    /// Returns whether `name` is the flag's long name or its shorthand letter.
     pub fn has_name(&self, name: &str) -> bool {
         self.name == name || self.short.is_some_and(|letter| name == letter.to_string())
     }
 
-    /// Checks a value. The error message is pflag's.
+    /// Checks that `value` has the flag's type. Fails with pflag's error message.
     pub fn validate(&self, value: &str) -> Result<(), String> {
         self.kind.validate(value).map_err(|why| {
             let name = match self.short {
@@ -124,22 +119,19 @@ impl Flag {
     }
 }
 
-/// `--help`, which every command has.
+/// The `--help` flag, which every command accepts.
 pub(crate) static HELP: Flag = Flag::bool_off("help", "show help").short('h');
 
-/// The flags on a command line, in order, and its arguments.
+/// A parsed command line: the flags with their values, in order, and the positional arguments.
 #[derive(Clone, Default, Debug)]
 pub(crate) struct ParsedArgs {
     flags: Vec<(&'static Flag, String)>,
-    /// The words that are neither flags nor values of flags.
+    /// The positional arguments.
     pub args: Vec<String>,
 }
 
 impl ParsedArgs {
-    /// Reads the words of a command that knows these flags.
-    ///
-    /// # Errors
-    /// pflag's error message.
+    /// Parses `words` like pflag, accepting only the given `flags`. Fails with pflag's error message.
     pub fn parse(words: &[String], flags: &[&'static Flag]) -> Result<ParsedArgs, String> {
         let mut values = ParsedArgs::default();
         let mut rest = words.iter();
@@ -186,10 +178,7 @@ impl ParsedArgs {
         Ok(values)
     }
 
-    /// Reads the words of a command of the version 2 API, as [`parse_go_flags`] says.
-    ///
-    /// # Errors
-    /// Go's error message.
+    /// Parses `words` like Go's `flag` package, for v2 commands. See [`parse_go_flags`].
     pub fn parse_go_style(words: &[String], flags: &[&'static Flag]) -> Result<ParsedArgs, String> {
         let mut given = Vec::new();
         let find = |name: &str| flags.iter().find(|flag| flag.has_name(name)).copied();
@@ -201,17 +190,14 @@ impl ParsedArgs {
         Ok(ParsedArgs { flags: given, args })
     }
 
-    /// Adds a flag with a value, which overrides an earlier one.
-    ///
-    /// # Errors
-    /// pflag's error message if the flag does not accept the value.
+    /// Sets a flag, overriding any earlier value. Fails with pflag's error message if the value is invalid.
     pub fn set(&mut self, flag: &'static Flag, value: String) -> Result<(), String> {
         flag.validate(&value)?;
         self.flags.push((flag, value));
         Ok(())
     }
 
-    /// Adds the flags of `other`, which override these, and its arguments.
+    /// Appends the flags and arguments of `other`. Its flags take precedence.
     pub fn extend(&mut self, other: ParsedArgs) {
         self.flags.extend(other.flags);
         self.args.extend(other.args);
@@ -221,19 +207,17 @@ impl ParsedArgs {
         self.flags.iter().any(|(flag, _)| flag.name == name)
     }
 
-    /// The value of a flag as text: the last one that is given, or the default.
+    /// Returns the last value given for the flag `name`, or else its default from `flags`.
     pub fn flag_text<'a>(&'a self, flags: &[&'a Flag], name: &str) -> &'a str {
         let given = self.flags.iter().rev().find(|(flag, _)| flag.name == name);
-        match given {
-            Some((_, value)) => value,
-            None => {
-                let flag = flags.iter().find(|flag| flag.name == name);
-                flag.map_or("", |flag| flag.default)
-            }
+        if let Some((_, value)) = given {
+            return value;
         }
+        let flag = flags.iter().find(|flag| flag.name == name);
+        flag.map_or("", |flag| flag.default)
     }
 
-    /// The lists that are given for a flag, joined.
+    /// Returns the items from all occurrences of a comma-separated list flag.
     pub fn flag_list(&self, name: &str) -> Vec<String> {
         let given = self.flags.iter().filter(|(flag, _)| flag.name == name);
         given
@@ -242,12 +226,10 @@ impl ParsedArgs {
     }
 }
 
-/// Reads words like Go's package `flag`, which etcd uses, and etcdctl for the version 2 API: flags have one dash or two,
-/// and end at the first argument. `kind` finds out what value a flag has, and `set` gets it if it is of that kind. Returns
-/// the arguments.
+/// Parses `words` like Go's `flag` package: flags start with one or two dashes and end at the first positional
+/// argument. Returns the positional arguments, or Go's error message.
 ///
-/// # Errors
-/// Go's error message.
+/// `kind` looks up a flag's value type. `set` is called with the name and the validated value of each flag.
 pub(crate) fn parse_go_flags(
     words: &[String],
     kind: impl Fn(&str) -> Option<FlagKind>,
@@ -286,7 +268,7 @@ pub(crate) fn parse_go_flags(
     Ok(rest.cloned().collect())
 }
 
-/// Reads comma-separated values. A value in double quotes may contain commas, and quotes that are doubled.
+/// Parses one line of CSV. A double-quoted value may contain commas, and `""` for a quote.
 pub(crate) fn parse_csv(text: &str) -> Result<Vec<String>, String> {
     let mut items = Vec::new();
     let mut rest = Some(text).filter(|text| !text.is_empty());
@@ -317,7 +299,6 @@ fn csv_error(text: &str, why: &str) -> String {
     format!("parse error on line 1, column {column}: {why}")
 }
 
-/// Splits `name=value`.
 fn split_name_value(text: &str) -> (&str, Option<String>) {
     match text.split_once('=') {
         Some((name, value)) => (name, Some(value.to_owned())),
@@ -362,15 +343,10 @@ mod tests {
             assert_eq!(values.args, ["foo"], "{line}");
             let flags = flags();
             assert_eq!(values.flag_text(&flags, "write-out"), "json", "{line}");
-            assert!(
-                go::parse_bool(values.flag_text(&flags, "prefix")).unwrap(),
-                "{line}"
-            );
-            assert_eq!(
-                go::parse_int(values.flag_text(&flags, "limit"), 0),
-                Ok(3),
-                "{line}"
-            );
+            let prefix = values.flag_text(&flags, "prefix");
+            assert!(go::parse_bool(prefix).unwrap(), "{line}");
+            let limit = values.flag_text(&flags, "limit");
+            assert_eq!(go::parse_int(limit, 0), Ok(3), "{line}");
             assert_eq!(values.flag_text(&flags, "wait"), "5s");
         }
     }
@@ -424,12 +400,8 @@ mod tests {
         assert_eq!(parse_csv("a,").unwrap(), ["a", ""]);
         assert_eq!(parse_csv("\"a,b\",\"c\"\"d\"").unwrap(), ["a,b", "c\"d"]);
         for bad in ["a\"b", "\"a", "\"a\"b"] {
-            assert!(
-                parse_csv(bad)
-                    .unwrap_err()
-                    .starts_with("parse error on line 1"),
-                "{bad}"
-            );
+            let error = parse_csv(bad).unwrap_err();
+            assert!(error.starts_with("parse error on line 1"), "{bad}");
         }
     }
 }

@@ -1,10 +1,10 @@
-//! Reads and prints values like Go's standard library, which produces many of etcdctl's messages.
+//! Parsing and formatting that match Go's `strconv` and `time` packages and go-humanize, including error messages.
 
 pub(crate) use quorum_base::quote;
 use quorum_base::split_digits;
 
-/// Reads the string literal at the beginning of `text`, in double quotes or backquotes, like
-/// `strconv.Unquote`. Also returns the rest of `text`.
+/// Parses a leading Go string literal (`"…"` or backquoted) like `strconv.Unquote`. Returns its value and the rest of
+/// `text`.
 pub(crate) fn unquote(text: &str) -> Option<(String, &str)> {
     if let Some(rest) = text.strip_prefix('`') {
         let end = rest.find('`')?;
@@ -24,7 +24,7 @@ pub(crate) fn unquote(text: &str) -> Option<(String, &str)> {
     }
 }
 
-/// Reads an escape sequence without its backslash, and returns the rest of the text.
+/// Decodes the escape sequence that follows a backslash into `bytes`. Returns the rest of `text`.
 fn unescape<'a>(text: &'a str, bytes: &mut Vec<u8>) -> Option<&'a str> {
     let c = text.chars().next()?;
     let rest = &text[c.len_utf8()..];
@@ -60,7 +60,7 @@ fn unescape<'a>(text: &'a str, bytes: &mut Vec<u8>) -> Option<&'a str> {
     Some(&from[digits..])
 }
 
-/// Reads a signed number like `strconv.ParseInt`. With base 0, a prefix such as `0x` sets the base.
+/// Parses a signed integer like Go's `strconv.ParseInt`. If `base` is 0, a prefix such as `0x` selects the base.
 pub(crate) fn parse_int(text: &str, base: u32) -> Result<i64, String> {
     let (negative, digits) = match text.strip_prefix('-') {
         Some(digits) => (true, digits),
@@ -77,7 +77,7 @@ pub(crate) fn parse_int(text: &str, base: u32) -> Result<i64, String> {
     }
 }
 
-/// Reads an unsigned number like `strconv.ParseUint`.
+/// Parses an unsigned integer like Go's `strconv.ParseUint`.
 pub(crate) fn parse_uint(text: &str, base: u32) -> Result<u64, String> {
     parse_magnitude(text, base).map_err(|why| number_error("ParseUint", text, why))
 }
@@ -110,7 +110,7 @@ fn parse_magnitude(text: &str, base: u32) -> Result<u64, &'static str> {
     u64::from_str_radix(&digits, base).map_err(|_| ERR_RANGE)
 }
 
-/// Reads a boolean like `strconv.ParseBool`.
+/// Parses a boolean like Go's `strconv.ParseBool`.
 pub(crate) fn parse_bool(text: &str) -> Result<bool, String> {
     match text {
         "1" | "t" | "T" | "true" | "TRUE" | "True" => Ok(true),
@@ -119,8 +119,7 @@ pub(crate) fn parse_bool(text: &str) -> Result<bool, String> {
     }
 }
 
-/// Reads a duration such as `1.5s` or `2m30s` like `time.ParseDuration`. The result is in
-/// microseconds; nanoseconds are cut off.
+/// Parses a duration such as `1.5s` or `2m30s` like Go's `time.ParseDuration`, truncated to microseconds.
 pub(crate) fn parse_duration(text: &str) -> Result<i64, String> {
     let quoted = quote(text.as_bytes());
     let invalid = || format!("time: invalid duration {quoted}");
@@ -138,10 +137,8 @@ pub(crate) fn parse_duration(text: &str) -> Result<i64, String> {
         if integer.is_empty() && fraction.is_empty() {
             return Err(invalid());
         }
-        let unit_end = after
-            .find(|c: char| c == '.' || c.is_ascii_digit())
-            .unwrap_or(after.len());
-        let (unit, after) = after.split_at(unit_end);
+        let unit_end = after.find(|c: char| c == '.' || c.is_ascii_digit());
+        let (unit, after) = after.split_at(unit_end.unwrap_or(after.len()));
         let unit: u64 = match unit {
             "" => return Err(format!("time: missing unit in duration {quoted}")),
             "ns" => 1,
@@ -156,7 +153,7 @@ pub(crate) fn parse_duration(text: &str) -> Result<i64, String> {
             }
         };
         let value: u64 = format!("0{integer}").parse().map_err(|_| invalid())?;
-        // A float, as in Go.
+        // Go also computes the fractional part in floating point.
         let scale = unit as f64 / 10f64.powi(fraction.len() as i32);
         let part = fraction.parse().map_or(0.0, |digits: f64| digits * scale);
         nanos = value
@@ -184,7 +181,7 @@ pub(crate) fn format_duration(us: u64) -> String {
     }
 }
 
-/// Moves the decimal point of a number to the left. Zeros at the end are left out.
+/// Formats `value / 10^places` as a decimal number without trailing zeros.
 fn format_decimal(value: u64, places: usize) -> String {
     let unit = 10u64.pow(places as u32);
     let text = format!("{}.{:0places$}", value / unit, value % unit);
@@ -214,10 +211,8 @@ mod tests {
 
     #[test]
     fn quote_and_unquote_match_go() {
-        assert_eq!(
-            quote(b"a \"b\" \\ c\n\x01\xff"),
-            r#""a \"b\" \\ c\n\x01\xff""#
-        );
+        let quoted = quote(b"a \"b\" \\ c\n\x01\xff");
+        assert_eq!(quoted, r#""a \"b\" \\ c\n\x01\xff""#);
         assert_eq!(quote("Grüße\u{85}".as_bytes()), "\"Grüße\\u0085\"");
         for text in ["", "a\"b\\", "tab\there", "Grüße", "\u{1}"] {
             let quoted = quote(text.as_bytes()) + " rest";
@@ -246,21 +241,12 @@ mod tests {
         assert_eq!(parse_int("0x1F", 0), Ok(31));
         assert_eq!(parse_int("010", 0), Ok(8));
         assert_eq!(parse_int("-8000000000000000", 16), Ok(i64::MIN));
-        assert_eq!(
-            parse_int("zz", 16),
-            Err(r#"strconv.ParseInt: parsing "zz": invalid syntax"#.to_owned())
-        );
-        assert_eq!(
-            parse_int("99999999999999999999", 10),
-            Err(
-                r#"strconv.ParseInt: parsing "99999999999999999999": value out of range"#
-                    .to_owned()
-            )
-        );
-        assert_eq!(
-            parse_uint("-1", 16),
-            Err(r#"strconv.ParseUint: parsing "-1": invalid syntax"#.to_owned())
-        );
+        let error = r#"strconv.ParseInt: parsing "zz": invalid syntax"#;
+        assert_eq!(parse_int("zz", 16), Err(error.to_owned()));
+        let error = r#"strconv.ParseInt: parsing "99999999999999999999": value out of range"#;
+        assert_eq!(parse_int("99999999999999999999", 10), Err(error.to_owned()));
+        let error = r#"strconv.ParseUint: parsing "-1": invalid syntax"#;
+        assert_eq!(parse_uint("-1", 16), Err(error.to_owned()));
         assert_eq!(parse_uint("ffffffffffffffff", 16), Ok(u64::MAX));
         assert!(parse_int("", 10).is_err() && parse_int("0x", 0).is_err());
         assert!(parse_bool("True").unwrap() && !parse_bool("f").unwrap());
@@ -280,21 +266,13 @@ mod tests {
         ] {
             assert_eq!(parse_duration(text), Ok(us), "{text}");
         }
-        assert_eq!(
-            parse_duration("5"),
-            Err(r#"time: missing unit in duration "5""#.to_owned())
-        );
-        assert_eq!(
-            parse_duration("5x"),
-            Err(r#"time: unknown unit "x" in duration "5x""#.to_owned())
-        );
+        let error = r#"time: missing unit in duration "5""#;
+        assert_eq!(parse_duration("5"), Err(error.to_owned()));
+        let error = r#"time: unknown unit "x" in duration "5x""#;
+        assert_eq!(parse_duration("5x"), Err(error.to_owned()));
         for bad in ["", "x", ".", "s", "-", "99999999999h"] {
-            assert!(
-                parse_duration(bad)
-                    .unwrap_err()
-                    .contains("invalid duration"),
-                "{bad}"
-            );
+            let error = parse_duration(bad).unwrap_err();
+            assert!(error.contains("invalid duration"), "{bad}");
         }
         for (us, text) in [
             (0, "0s"),

@@ -1,10 +1,10 @@
-//! What `--help` prints, and what is printed after a wrong flag.
+//! Usage text, printed for `--help` and after a usage error.
 
 use super::command::Command;
 use super::flags::{Flag, FlagKind, HELP};
 use std::fmt::Write;
 
-/// The help for the last command of a path.
+/// Returns the help text for the last command in `path`.
 pub(crate) fn usage(path: &[&'static Command]) -> String {
     let (current, parents) = (path[path.len() - 1], &path[..path.len() - 1]);
     let names: Vec<&str> = path.iter().map(|command| command.name()).collect();
@@ -20,19 +20,15 @@ pub(crate) fn usage(path: &[&'static Command]) -> String {
     let mut rows = Vec::new();
     collect_command_rows(current, "", &mut rows);
     write_section(&mut text, "COMMANDS", &rows);
-    let local = current
-        .flags
-        .iter()
-        .chain(current.persistent_flags)
-        .chain([&HELP]);
-    write_flags(&mut text, "OPTIONS", local);
+    let local = current.flags.iter().chain(current.persistent_flags);
+    write_flags(&mut text, "OPTIONS", local.chain([&HELP]));
     let inherited = parents.iter().flat_map(|command| command.persistent_flags);
     write_flags(&mut text, "GLOBAL OPTIONS", inherited);
     text.push('\n');
     text
 }
 
-/// Adds a row for each command below `command` that can be run.
+/// Appends a row of name and description for each runnable descendant of `command`.
 fn collect_command_rows(command: &Command, prefix: &str, rows: &mut Vec<(String, String)>) {
     for sub in command.subcommands {
         let name = format!("{prefix}{}", sub.name());
@@ -57,7 +53,7 @@ fn write_flags<'a>(text: &mut String, title: &str, flags: impl Iterator<Item = &
     write_section(text, title, &flags.map(row).collect::<Vec<_>>());
 }
 
-/// A list with a title; nothing if it is empty.
+/// Appends a titled two-column list to `text`, unless `rows` is empty.
 fn write_section(text: &mut String, title: &str, rows: &[(String, String)]) {
     let Some(width) = rows.iter().map(|(name, _)| name.len()).max() else {
         return;
@@ -68,7 +64,7 @@ fn write_section(text: &mut String, title: &str, rows: &[(String, String)]) {
     }
 }
 
-/// What cobra prints after a wrong request in a transaction (`txn`).
+/// Returns the short usage text that cobra prints after an invalid request inside `txn`.
 pub(crate) fn short_usage(command: &Command) -> String {
     let mut text = format!("Usage:\n  {}\n", command.usage);
     write_flags(&mut text, "Flags", command.flags.iter());

@@ -1,44 +1,37 @@
-//! Finds out what a command line is about without running it.
+//! Extracts the subcommand, API version and endpoints from a command line without running it.
 
 use super::command::all_flags;
 use super::shell::{parse_assignment, split_words};
 use super::{cobra, etcdutl, flags, v2, v3};
 
-/// What a command line asks etcdctl or etcdutl to do.
+/// A summary of an `etcdctl` or `etcdutl` command line, as returned by [`inspect`].
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Inspection {
-    /// The full names of the command and its subcommands. Empty if the line calls neither etcdctl
-    /// nor etcdutl.
+    /// The unabbreviated subcommand names, such as `["member", "add"]`. Empty if the line runs another program.
     pub path: Vec<&'static str>,
-    /// The value of `ETCDCTL_API=` before the command.
+    /// The value of an `ETCDCTL_API=` assignment before the command, if there is one.
     pub api: Option<String>,
-    /// The values of `--endpoints`.
+    /// The values of `--endpoints`, if the flag is given.
     pub endpoints: Option<Vec<String>>,
-    /// Whether `--cluster` is given: then all members are asked.
+    /// Whether `--cluster` is given, which makes the command query every member.
     pub cluster: bool,
-    /// Whether it asks for help.
+    /// Whether the command line asks for help.
     pub help: bool,
 }
 
-/// `api` is the API version that applies if the line does not set `ETCDCTL_API`.
+/// Analyzes a command line without running it. `api` is the API version to assume unless the line sets `ETCDCTL_API`.
 pub fn inspect(line: &str, api: &str) -> Inspection {
     let mut inspection = Inspection::default();
     let Some(words) = split_words(line) else {
         return inspection;
     };
-    let assigned = words
-        .iter()
-        .map_while(|word| parse_assignment(word))
-        .count();
-    for (name, value) in words[..assigned]
-        .iter()
-        .filter_map(|word| parse_assignment(word))
-    {
+    let assignments = || words.iter().map_while(|word| parse_assignment(word));
+    for (name, value) in assignments() {
         if name == "ETCDCTL_API" {
             inspection.api = Some(value.to_owned());
         }
     }
-    let Some((program, args)) = words[assigned..].split_first() else {
+    let Some((program, args)) = words[assignments().count()..].split_first() else {
         return inspection;
     };
     let root = match (program.as_str(), inspection.api.as_deref().unwrap_or(api)) {
@@ -51,16 +44,12 @@ pub fn inspect(line: &str, api: &str) -> Inspection {
     let flags = all_flags(&path);
     inspection.path = path[1..].iter().map(|command| command.name()).collect();
     inspection.help = args.is_empty() || path.last().is_some_and(|last| last.name() == "help");
-    inspection.help |= rest
-        .first()
-        .is_some_and(|word| word == "help" || word == "h");
+    inspection.help |= matches!(rest.first().map(String::as_str), Some("help" | "h"));
     inspection.help |= rest.iter().any(|word| word == "--help" || word == "-h");
     if let Ok(values) = flags::ParsedArgs::parse(&rest, &flags) {
         inspection.cluster = values.has_flag("cluster");
-        let endpoints = values
-            .has_flag("endpoints")
-            .then(|| values.flag_list("endpoints"));
-        inspection.endpoints = endpoints;
+        let has_endpoints = values.has_flag("endpoints");
+        inspection.endpoints = has_endpoints.then(|| values.flag_list("endpoints"));
     }
     inspection
 }

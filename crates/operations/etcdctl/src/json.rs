@@ -1,9 +1,9 @@
-//! JSON as Go's `encoding/json` writes it: no spaces, and `<`, `>` and `&` escaped.
+//! JSON output that matches Go's `encoding/json`: compact, with `<`, `>` and `&` escaped.
 
 use serde_json::Value;
 
 pub(crate) fn to_go_json(json: &Value) -> String {
-    // Only strings contain these.
+    // These characters can only occur inside JSON strings, so replacing them everywhere is safe.
     json.to_string()
         .replace('<', "\\u003c")
         .replace('>', "\\u003e")
@@ -12,7 +12,7 @@ pub(crate) fn to_go_json(json: &Value) -> String {
         .replace('\u{2029}', "\\u2029")
 }
 
-/// Whether Go leaves a field with this value out (`omitempty`).
+/// Returns whether Go's `omitempty` would omit a field with this value.
 pub(crate) fn is_empty(value: &Value) -> bool {
     match value {
         Value::Null => true,
@@ -45,7 +45,7 @@ mod tests {
                 r#""took":"1.2ms \"\u003c\u0026\u003e\"\n","ok":true,"id":18446744073709551615}"#
             )
         );
-        // Since Go 1.22.
+        // Go has used these short escapes since 1.22.
         assert_eq!(to_go_json(&json!("\u{8}\u{c}")), r#""\b\f""#);
     }
 }

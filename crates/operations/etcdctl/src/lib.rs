@@ -1,12 +1,11 @@
-//! A shell with `etcdctl`, `etcdutl`, `etcd` and a little of `kubectl`: it turns typed lines into requests to the cluster,
-//! and the answers into text.
+//! A simulated shell with `etcdctl`, `etcdutl`, `etcd` and a minimal `kubectl`. It turns command lines into cluster
+//! requests, and responses into text.
 //!
-//! Internal: what is new here may change at any time. The head of the package `quorum` says more.
+//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
 //!
-//! This crate does no I/O and has no clock. [`Shell`] takes lines. A command that has to ask the
-//! cluster becomes a [`Process`]: the caller runs its programs
-//! ([`Program`](quorum_cluster::Program)) and passes their events back to it. Messages, their order
-//! and exit codes are those of etcdctl 3.5.16; the help is our own.
+//! The crate does no I/O and has no clock. [`Shell`] takes lines of input. A command that contacts the cluster becomes
+//! a [`Process`]: the caller runs its client [`Program`](quorum_cluster::Program)s and passes their events back.
+//! Messages, their order and exit codes match etcdctl 3.5.16; only the help text differs.
 
 mod certificates;
 mod cobra;
@@ -43,11 +42,12 @@ pub use etcd_flags::{Exit, read_flags};
 pub use inspection::{Inspection, inspect};
 pub use kubectl::read_kubectl;
 pub use output::{Output, Stream};
-/// The released name of [`LineResult`]. Rust has no warning for a second name whose variants can be imported.
+/// The former name of [`LineResult`]. It isn't marked deprecated because Rust can't deprecate a re-export, and variants
+/// can't be imported through a type alias.
 pub use shell::LineResult as Entered;
 pub use shell::{
     Completion, JobCommand, JobSignal, JobState, LineResult, Process, Reaction, SIGKILL_EXIT_CODE,
     Shell, is_ready_or_ended, job_line, was_interrupted,
 };
 pub use snapshot_file::SavedFile;
-pub use table::draw_lines as draw_table;
+pub use table::draw_table;

@@ -1,4 +1,4 @@
-//! The file by which kubeadm has a member run: `/etc/kubernetes/manifests/etcd.yaml`.
+//! The static Pod manifest that kubeadm writes for etcd, `/etc/kubernetes/manifests/etcd.yaml`.
 
 use quorum_base::SharedSort;
 use quorum_cluster::{World, member_flags};
@@ -6,7 +6,7 @@ use quorum_raft::NodeId;
 
 pub(super) const PATH: &str = "/etc/kubernetes/manifests/etcd.yaml";
 
-/// What kubeadm writes besides the member's own flags.
+/// The flags that kubeadm adds to the manifest, unless the member sets them itself.
 const KUBEADM_FLAGS: [(&str, &str); 12] = [
     ("--cert-file", "/etc/kubernetes/pki/etcd/server.crt"),
     ("--client-cert-auth", "true"),
@@ -22,18 +22,16 @@ const KUBEADM_FLAGS: [(&str, &str); 12] = [
     ("--trusted-ca-file", "/etc/kubernetes/pki/etcd/ca.crt"),
 ];
 
-/// The manifest on a machine, with the flags of the member that runs there or ran there last.
+/// Renders the manifest for the member that runs on `machine` or last ran there, or `None` if there is no such member.
 pub(super) fn render_manifest(world: &World, machine: NodeId) -> Option<String> {
     let member = world.member_on_machine(machine)?;
     let data_dir = member.data_dir();
-    let flags_of_member = member_flags(world, member.id())
-        .into_iter()
-        .filter(|(flag, value)| {
-            // kubeadm leaves these at etcd's defaults.
-            *flag != "--initial-cluster-token"
-                && (*flag, &value[..]) != ("--initial-cluster-state", "new")
-        });
-    let mut all: Vec<(&str, String)> = flags_of_member.collect();
+    let mut all = member_flags(world, member.id());
+    // kubeadm leaves the cluster token, and the state of a new cluster, at etcd's defaults.
+    all.retain(|(flag, value)| {
+        *flag != "--initial-cluster-token"
+            && (*flag, &value[..]) != ("--initial-cluster-state", "new")
+    });
     all.push(("--data-dir", data_dir.clone()));
     for (flag, value) in KUBEADM_FLAGS {
         if all.iter().all(|(given, _)| *given != flag) {
@@ -41,10 +39,8 @@ pub(super) fn render_manifest(world: &World, machine: NodeId) -> Option<String> 
         }
     }
     all.shared_sort();
-    let flags = all
-        .iter()
-        .map(|(flag, value)| format!("    - {flag}={value}\n"));
-    let flags: String = flags.collect();
+    let line = |(flag, value): &(&str, String)| format!("    - {flag}={value}\n");
+    let flags: String = all.iter().map(line).collect();
     let clients = member.client_url();
     Some(format!(
         "\

@@ -1,17 +1,21 @@
-//! What commands print, and how they end.
+//! Command output (stdout and stderr), output formats, and exit codes.
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Stream {
     /// Standard output.
+    #[doc(alias = "Stdout")]
     Out,
     /// Standard error.
+    #[doc(alias = "Stderr")]
     Err,
 }
 
-/// What a command has printed, in order. Each text consists of whole lines, except for prompts.
+/// A command's interleaved standard output and standard error.
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Output {
-    /// Two texts in a row are never on the same stream.
+    /// The printed chunks, in order. Each consists of whole lines, except for prompts, and adjacent chunks are never on
+    /// the same stream.
+    #[doc(alias = "chunks")]
     pub texts: Vec<(Stream, String)>,
 }
 
@@ -42,12 +46,12 @@ impl Output {
         }
     }
 
-    /// In bytes.
+    /// Returns the total length of both streams, in bytes.
     pub(crate) fn len(&self) -> usize {
         self.texts.iter().map(|(_, text)| text.len()).sum()
     }
 
-    /// What follows the first `bytes` bytes.
+    /// Returns the output without its first `bytes` bytes.
     pub(crate) fn skip_bytes(self, mut bytes: usize) -> Output {
         let mut rest = Output::default();
         for (stream, text) in self.texts {
@@ -58,7 +62,7 @@ impl Output {
         rest
     }
 
-    /// Everything that was printed to this stream.
+    /// Returns all text that was printed to `stream`.
     pub fn stream_text(&self, stream: Stream) -> String {
         let texts = self.texts.iter().filter(|(on, _)| *on == stream);
         texts.map(|(_, text)| text.as_str()).collect()
@@ -68,18 +72,18 @@ impl Output {
 /// The output formats of `--write-out`.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
 pub(crate) enum Format {
-    /// For people.
+    /// Human-readable text.
     #[default]
     Simple,
     /// One field per line.
     Fields,
     Json,
-    /// Protocol buffers: bytes that no terminal can show.
+    /// Protocol Buffers. Not supported here, because the output is binary.
     Protobuf,
     Table,
 }
 
-/// The formats with their names.
+/// Each format's `--write-out` name, in the order of the variants.
 const FORMATS: [(Format, &str); 5] = [
     (Format::Simple, "simple"),
     (Format::Fields, "fields"),
@@ -99,18 +103,18 @@ impl Format {
     }
 }
 
-/// Why a command does not go on.
+/// The reason why a command stops running.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) enum Stop {
-    /// Prints `Error: ` and the message to standard error, and exits with the code.
+    /// Print `Error: ` and the message to standard error, and exit with the code.
     Fail(u8, String),
-    /// Exits with the code, without another message.
+    /// Exit with the code, without printing anything more.
     Exit(u8),
-    /// Called with wrong arguments: prints the error and the help, and exits.
+    /// The arguments are invalid. Print the error and the help text, and exit.
     Usage(String),
-    /// Waits for something that never happens, until it is interrupted.
+    /// Block until the user interrupts the command.
     Hang,
-    /// Needs more of standard input, which is still open: run the command again when there is more.
+    /// The command needs more standard input. Run it again when more is available.
     NeedsInput,
 }
 
@@ -120,17 +124,17 @@ pub(crate) fn fail<T>(code: u8, message: impl Into<String>) -> Result<T, Stop> {
 
 /// etcdctl's exit codes.
 pub(crate) mod exit {
-    /// General errors, mostly from the server.
+    /// A general error, usually from the server.
     pub const ERROR: u8 = 1;
     /// The client could not connect or log in.
     pub const BAD_CONNECTION: u8 = 2;
-    /// Standard input that cannot be parsed.
+    /// Standard input could not be parsed.
     pub const INVALID_INPUT: u8 = 3;
-    /// A flag with a value that is not supported.
+    /// A flag has an unsupported value.
     pub const BAD_FEATURE: u8 = 4;
-    /// Interrupted. Also if the server has canceled a watch, or `snapshot save` has failed.
+    /// The command was interrupted, the server canceled a watch, or `snapshot save` failed.
     pub const INTERRUPTED: u8 = 5;
-    /// Killed by Ctrl-C. Shells add 128 to the number of the signal, SIGINT (2).
+    /// The process was killed by Ctrl-C: 128 plus the number of SIGINT (2), as shells report it.
     pub const KILLED: u8 = 130;
     pub const BAD_ARGS: u8 = 128;
 }

@@ -1,8 +1,8 @@
-//! Paths of files on the machine on which the console is.
+//! Path helpers and well-known paths for the shell's simulated file system.
 
 pub(crate) use quorum_shell::HOME;
 
-/// Directories of every Linux machine in which people keep files. Those around them exist, too.
+/// Standard Linux directories that always exist, along with their parents.
 pub(crate) const STANDARD_DIRS: [&str; 12] = [
     HOME,
     "/etc",
@@ -18,7 +18,7 @@ pub(crate) const STANDARD_DIRS: [&str; 12] = [
     "/var/tmp",
 ];
 
-/// The path from the root, in the only way to write it: `./a`, `a/` and `/root/b/../a` are all `/root/a`.
+/// Returns the normalized absolute form of `path`. For example, `./a`, `a/` and `/root/b/../a` all become `/root/a`.
 pub(crate) fn absolute(path: &str) -> String {
     let base = if path.starts_with('/') { "" } else { HOME };
     let mut parts: Vec<&str> = Vec::new();
@@ -32,7 +32,7 @@ pub(crate) fn absolute(path: &str) -> String {
     format!("/{}", parts.join("/"))
 }
 
-/// The directory that contains this file, and the name that it has there. Both are empty for the root.
+/// Splits an absolute path into its parent directory and file name. Both are empty for `/`.
 pub(crate) fn split_parent(absolute: &str) -> (&str, &str) {
     match absolute.rsplit_once('/') {
         Some(("", name)) if !name.is_empty() => ("/", name),
@@ -41,14 +41,14 @@ pub(crate) fn split_parent(absolute: &str) -> (&str, &str) {
     }
 }
 
-/// Whether a path is the directory, or something in it. Both are absolute.
+/// Returns whether `path` is `directory` or lies below it. Both must be absolute.
 pub(crate) fn is_within(path: &str, directory: &str) -> bool {
     let rest = path.strip_prefix(directory.trim_end_matches('/'));
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
-/// The paths of the certificates without `.crt` and `.key`. A certificate authority (CA) has signed each of them, and
-/// itself: that of etcd those with `etcd` in their path, that of Kubernetes the others.
+/// The paths of kubeadm's certificates, without the `.crt` or `.key` extension. Those with `etcd` in the path are
+/// signed by etcd's certificate authority (CA), and the others by the Kubernetes CA.
 pub(super) const CERT_PATH_STEMS: [&str; 7] = [
     "/etc/kubernetes/pki/etcd/ca",
     "/etc/kubernetes/pki/etcd/server",
@@ -59,10 +59,10 @@ pub(super) const CERT_PATH_STEMS: [&str; 7] = [
     "/etc/kubernetes/pki/apiserver-kubelet-client",
 ];
 
-/// The files with certificates and keys on the machines of such a cluster.
+/// Returns the paths of all certificate and key files on a kubeadm control plane node.
 pub(super) fn certificate_files() -> impl Iterator<Item = String> {
-    let endings = |name| [".crt", ".key"].map(|ending| format!("{name}{ending}"));
-    CERT_PATH_STEMS.into_iter().flat_map(endings)
+    let files = |stem| [".crt", ".key"].map(|extension| format!("{stem}{extension}"));
+    CERT_PATH_STEMS.into_iter().flat_map(files)
 }
 
 #[cfg(test)]

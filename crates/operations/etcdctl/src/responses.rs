@@ -1,16 +1,16 @@
-//! Prints the answers to commands of the version 3 API.
+//! Dispatches each v3 API response to the code that prints it.
 
 use super::output::{Stop, exit, fail};
-use super::printer::{Printer, Subcommand};
+use super::printer::{HashKvRow, Printer, Subcommand};
 use quorum_cluster::{CallResponse, CallResponseBody, Header};
 use quorum_kv::{AuthResponse, ResponseBody};
 
-/// What `endpoint hashkv` prints of a store without keys: etcd's hash begins with the name of the bucket that they are in.
-/// In the simulation it begins with 0, and is moved here so that recorded runs stay the same.
+/// The hash that etcd's `endpoint hashkv` reports for an empty store, because it also hashes the bucket name. The
+/// simulated hash starts at 0 and is XORed with this value only for display, so that recorded runs don't change.
 const EMPTY_STORE_HASH: u32 = 1_084_519_789;
 
 impl Printer {
-    /// Prints the answer to a call.
+    /// Prints a response from `endpoint`, or collects it if the command prints all results at the end.
     pub fn print_response(&mut self, endpoint: &str, reply: &CallResponse) -> Result<(), Stop> {
         let header = &reply.header;
         match (&reply.body, &mut self.subcommand) {
@@ -18,13 +18,11 @@ impl Printer {
                 return self.print_kv_response(header, &response.body);
             }
             (CallResponseBody::KeptAlive { id, ttl }, _) => {
-                return match ttl {
-                    1.. => self.print_keep_alive(header, *id, *ttl),
-                    _ => fail(
-                        exit::BAD_CONNECTION,
-                        "etcdserver: requested lease not found",
-                    ),
-                };
+                if *ttl < 1 {
+                    let message = "etcdserver: requested lease not found";
+                    return fail(exit::BAD_CONNECTION, message);
+                }
+                return self.print_keep_alive(header, *id, *ttl);
             }
             (
                 CallResponseBody::TimeToLive {
@@ -48,10 +46,12 @@ impl Printer {
                     compact_revision,
                 },
                 Subcommand::HashKv { rows, .. },
-            ) => {
-                let hash = hash ^ EMPTY_STORE_HASH;
-                rows.push((endpoint.to_owned(), *header, hash, *compact_revision));
-            }
+            ) => rows.push(HashKvRow {
+                endpoint: endpoint.to_owned(),
+                header: *header,
+                hash: hash ^ EMPTY_STORE_HASH,
+                compact_revision: *compact_revision,
+            }),
             (
                 CallResponseBody::Snapshot(bytes),
                 Subcommand::SnapshotSave { path, rename_error },
@@ -74,7 +74,7 @@ impl Printer {
         Ok(())
     }
 
-    /// Prints what the store answers.
+    /// Prints a response from the key-value store.
     pub fn print_kv_response(&mut self, header: &Header, body: &ResponseBody) -> Result<(), Stop> {
         match (&mut self.subcommand, body) {
             (

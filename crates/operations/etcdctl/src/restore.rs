@@ -1,6 +1,5 @@
-//! `snapshot restore`: creates the data directory of a new member from a snapshot, but does not
-//! start the member. It makes the same checks as etcd, in the same order and with the same
-//! messages.
+//! `snapshot restore`, which creates a new member's data directory from a snapshot file without starting the member.
+//! The checks, their order and their messages match etcd's.
 
 use crate::command::{Call, NextStep};
 use crate::flags::Flag;
@@ -9,7 +8,7 @@ use crate::output::{Stop, exit, fail};
 use bytes::Bytes;
 use quorum_cluster::{DataChange, InitialCluster, Restore, check_url};
 
-/// The flags of `snapshot restore`, for both etcdctl and etcdutl.
+/// The flags of `snapshot restore`, shared by etcdctl and etcdutl.
 pub(crate) const RESTORE_FLAGS: &[Flag] = &[
     Flag::text("data-dir", "the data directory to create"),
     Flag::text("wal-dir", "the WAL directory, if separate"),
@@ -25,7 +24,7 @@ pub(crate) const RESTORE_FLAGS: &[Flag] = &[
     Flag::uint("initial-memory-map-size", "the size of the memory map"),
 ];
 
-/// `snapshot restore` of both etcdctl and etcdutl.
+/// Runs `snapshot restore` for etcdctl or etcdutl.
 pub(crate) fn restore(call: &mut Call) -> Result<NextStep, Stop> {
     let [path] = call.args() else {
         let message = "snapshot restore requires exactly one argument";
@@ -65,23 +64,17 @@ pub(crate) fn restore(call: &mut Call) -> Result<NextStep, Stop> {
         token: call.flag_text("initial-cluster-token").to_owned(),
         bump_revision: bump,
     };
+    let mut stop = Stop::Exit(0);
     if !file.hashed && !call.flag_on("skip-hash-check") {
         // etcd leaves a data directory with an empty store behind.
         restore.snapshot = Bytes::new();
         let why = "snapshot missing hash but --skip-hash-check=false".to_owned();
-        let failed = Stop::Fail(exit::ERROR, why);
-        return Ok(NextStep::ChangeDataDir(
-            DataChange::Restore(restore),
-            failed,
-        ));
+        stop = Stop::Fail(exit::ERROR, why);
     }
-    Ok(NextStep::ChangeDataDir(
-        DataChange::Restore(restore),
-        Stop::Exit(0),
-    ))
+    Ok(NextStep::ChangeDataDir(DataChange::Restore(restore), stop))
 }
 
-/// Checks that `--initial-cluster` contains this member, with the URLs that it advertises.
+/// Checks that `--initial-cluster` lists the member `name` with its advertised peer URLs, and has no duplicates.
 fn check_initial_cluster(call: &Call, name: &str) -> Result<(), String> {
     let advertised = call.flag_text("initial-advertise-peer-urls").split(',');
     let advertised: Vec<String> = advertised.map(|url| url.trim().to_owned()).collect();

@@ -1,35 +1,35 @@
-//! Snapshot files.
+//! Snapshot backup files, as written by `snapshot save`.
 
 use bytes::Bytes;
 use quorum_kv::Store;
 
-/// A snapshot file, with what `snapshot status` prints about it.
+/// A snapshot backup file, with the statistics that `snapshot status` prints.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SavedFile {
     pub hash: u32,
-    /// The revision of the last key; 0 without keys.
+    /// The store's latest revision, or 0 if no key has ever been written.
     pub revision: u64,
-    /// The number of records in the database: all versions of all keys, and etcd's own records,
-    /// such as those of the members.
+    /// The number of database records: every version of every key, plus etcd's internal records, such as membership.
+    #[doc(alias = "total_keys")]
     pub keys: u64,
     /// The size of the database in bytes.
     pub size: u64,
     pub content: Bytes,
-    /// Whether it ends with a hash of the rest. `snapshot save` appends one, a copied database file
-    /// has none.
+    /// Whether the file ends with a checksum. `snapshot save` appends one; a copied database file has none.
+    #[doc(alias = "has_checksum")]
     pub hashed: bool,
 }
 
 impl SavedFile {
-    /// `member_records`: the number of records for the members of the cluster.
+    /// Creates a snapshot file from a serialized store. `member_records` is the number of membership records.
     pub(crate) fn new(content: Bytes, member_records: u64, hashed: bool) -> SavedFile {
         let store = Store::restore(&content)
             .unwrap_or_default()
             .into_restored_from_backup(0);
         let revision = store.revision().0;
         let latest = store.latest_versions().map(|kv| kv.mod_revision.0).max();
-        // etcd takes the revision of the last key, so a store without keys has none. A revision that
-        // was raised (`--bump-revision`) has a record of its own.
+        // etcd reports the revision of the last key, so an empty store has revision 0. A revision raised with
+        // `--bump-revision` has its own record.
         let is_bumped = latest.is_some_and(|latest| latest < revision);
         SavedFile {
             hash: crc::Crc::<u32>::new(&crc::CRC_32_ISCSI).checksum(&store.save()),

@@ -1,10 +1,10 @@
-//! Tables with a frame, as olekukonko/tablewriter draws them for etcdctl: headings centered and in
-//! capitals, cells aligned to the right, one space on each side.
+//! ASCII tables like those that etcdctl prints with olekukonko/tablewriter: centered uppercase headings, right-aligned
+//! cells, and one space of padding.
 
-/// Longer texts are wrapped at spaces. In characters.
+/// The cell width above which text is wrapped at spaces.
 const MAX_CELL_CHARS: usize = 30;
 
-/// Draws a table; without rows only its heading.
+/// Renders a table, wrapping long cells. The heading is rendered even if there are no rows.
 pub(crate) fn render(heading: &[&str], rows: &[Vec<String>]) -> String {
     let heading = heading.iter().map(|name| name.to_ascii_uppercase());
     let heading: Vec<String> = heading.collect();
@@ -20,11 +20,11 @@ pub(crate) fn render(heading: &[&str], rows: &[Vec<String>]) -> String {
             lines.push(line.map(Option::unwrap_or_default).collect());
         }
     }
-    draw_lines(&heading, &lines, widths)
+    draw_table(&heading, &lines, widths)
 }
 
-/// Draws a table whose cells are not wrapped, in columns of at least these widths.
-pub fn draw_lines(heading: &[String], rows: &[Vec<String>], mut widths: Vec<usize>) -> String {
+/// Renders an ASCII table without wrapping its cells. `widths` gives the minimum width of each column.
+pub fn draw_table(heading: &[String], rows: &[Vec<String>], mut widths: Vec<usize>) -> String {
     for row in rows.iter().map(Vec::as_slice).chain([heading]) {
         for (column, cell) in widths.iter_mut().zip(row) {
             *column = width(cell).max(*column);
@@ -44,24 +44,20 @@ pub fn draw_lines(heading: &[String], rows: &[Vec<String>], mut widths: Vec<usiz
     format!("{rule}{}{rule}{body}{rule}", line(heading, true))
 }
 
-/// Wraps a long text at spaces into lines of similar length, like tablewriter's `WrapWords`: the
-/// sum of the squares of the free space in each line, except for the last one, is as small as
-/// possible.
+/// Wraps long text at spaces into lines of similar length, like tablewriter's `WrapWords`. It minimizes the sum of the
+/// squared unused widths of all lines but the last.
 fn wrap_words(text: &str) -> Vec<String> {
     if width(text) <= MAX_CELL_CHARS {
         return vec![text.to_owned()];
     }
     let words: Vec<&str> = text.split(' ').collect();
-    let limit = words
-        .iter()
-        .map(|word| width(word))
-        .fold(MAX_CELL_CHARS, usize::max);
+    let word_widths = words.iter().map(|word| width(word));
+    let limit = word_widths.fold(MAX_CELL_CHARS, usize::max);
     let length = |from: usize, to: usize| {
         let letters: usize = words[from..to].iter().map(|word| width(word)).sum();
         letters + to - from - 1
     };
-    // For each word, if a line begins with it: the lowest cost of this and all later lines, and
-    // where this line ends.
+    // `best[i]` is the lowest cost of wrapping `words[i..]`, and the index at which the first of those lines ends.
     let mut best: Vec<(usize, usize)> = vec![(usize::MAX, words.len()); words.len()];
     for from in (0..words.len()).rev() {
         if length(from, words.len()) <= limit {
@@ -118,10 +114,8 @@ mod tests {
     #[test]
     fn long_cells_are_wrapped() {
         let long = "etcdserver: rpc not supported for learner";
-        assert_eq!(
-            wrap_words(long),
-            ["etcdserver: rpc not supported", "for learner"]
-        );
+        let lines = wrap_words(long);
+        assert_eq!(lines, ["etcdserver: rpc not supported", "for learner"]);
         let rows = [vec![long.to_owned(), "x".to_owned()]];
         assert_eq!(
             render(&["error", "n"], &rows),

@@ -2,6 +2,6 @@
 
 pub(super) const VERSION: &str = "3.5.16";
 
-/// What `etcd --version` says of the program that the project gives out for Linux.
+/// The build details that `etcd --version` prints in the official Linux release.
 pub(super) const BUILD_INFO: &str =
     "Git SHA: f20bbad\nGo Version: go1.22.7\nGo OS/Arch: linux/amd64";

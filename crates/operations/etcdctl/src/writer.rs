@@ -1,6 +1,4 @@
-//! Writes answers as JSON, or as fields with one line each. The same calls write both; one of them is printed.
-//!
-//! JSON leaves out what is zero, false or empty; fields leave out nothing.
+//! Builds a response in the `json` and `fields` output formats at once, so that one piece of code serves both.
 
 use super::go;
 use super::json::{is_empty, to_go_json};
@@ -10,19 +8,19 @@ use quorum_cluster::Header;
 use quorum_kv::KeyValue;
 use serde_json::{Map, Value};
 
-/// An answer that is being written. A field has a name in JSON and one in fields. If a name is empty, that format leaves
-/// the value out.
+/// A builder for a response in both the `json` and `fields` output formats. Methods take a value's name in each format;
+/// an empty name omits the value from that format.
 #[derive(Default)]
 pub(super) struct ResponseWriter {
-    /// The innermost object that is not complete.
+    /// The JSON object that is currently being written.
     pub json: Map<String, Value>,
     pub fields_text: String,
-    /// Comes before the names of fields: `Prev` makes `PrevKey` of `Key`.
+    /// The prefix for names in the `fields` format. For example, `Prev` turns `Key` into `PrevKey`.
     prefix: &'static str,
 }
 
 impl ResponseWriter {
-    /// The whole answer, with a line break.
+    /// Returns the finished response in the given format, ending with a newline.
     pub fn finish(self, format: Format) -> String {
         match format {
             Format::Json => to_go_json(&self.json.into()) + "\n",
@@ -30,13 +28,14 @@ impl ResponseWriter {
         }
     }
 
+    /// Writes a value. Like Go's `omitempty`, the JSON omits it if it is zero, false or empty.
     pub fn field(&mut self, json: &str, field: &str, value: impl Into<Value>) {
         let value = value.into();
         let json = if is_empty(&value) { "" } else { json };
         self.force_field(json, field, value);
     }
 
-    /// Writes a value, in JSON even if it is zero, false or empty.
+    /// Writes a value, and includes it in the JSON even if it is zero, false or empty.
     pub fn force_field(&mut self, json: &str, field: &str, value: impl Into<Value>) {
         let value = value.into();
         match &value {
@@ -48,7 +47,7 @@ impl ResponseWriter {
         }
     }
 
-    /// Writes bytes: in base64 in JSON, quoted in fields.
+    /// Writes a byte string: Base64-encoded in `json`, and quoted in `fields`.
     pub fn bytes(&mut self, json: &str, field: &str, bytes: &[u8]) {
         self.quoted_field(field, bytes);
         self.field(json, "", Base64::encode_string(bytes));
@@ -64,13 +63,13 @@ impl ResponseWriter {
         }
     }
 
-    /// Writes a line, only in fields.
+    /// Writes a raw line to the `fields` format only.
     pub fn line(&mut self, text: &str) {
         self.fields_text.push_str(text);
         self.fields_text.push('\n');
     }
 
-    /// Writes an object in JSON. In fields, what is in it follows like everything else.
+    /// Writes a nested JSON object with the values that `fill` writes. The `fields` format has no nesting.
     pub fn object(&mut self, name: &str, fill: impl FnOnce(&mut ResponseWriter)) {
         let outer = std::mem::take(&mut self.json);
         fill(self);
@@ -78,7 +77,7 @@ impl ResponseWriter {
         self.json.insert(name.to_owned(), object.into());
     }
 
-    /// Writes a list of objects. JSON leaves it out if it is empty.
+    /// Writes an array with one object per item. The JSON omits an empty array.
     pub fn list<T>(&mut self, name: &str, items: &[T], fill: impl Fn(&mut ResponseWriter, &T)) {
         let outer = std::mem::take(&mut self.json);
         let mut objects = Vec::new();
@@ -97,12 +96,12 @@ impl ResponseWriter {
         self.field("raft_term", "RaftTerm", header.raft_term);
     }
 
-    /// A header, in JSON as an object of its own.
+    /// Writes the response header, nested under `"header"` in the JSON.
     pub fn header(&mut self, header: &Header) {
         self.object("header", |writer| writer.header_fields(header));
     }
 
-    /// Writes a key with its value. `prefix` comes before the names of its fields.
+    /// Writes a key-value pair and its metadata. `prefix` is prepended to the names in the `fields` format.
     pub fn key_value(&mut self, prefix: &'static str, kv: &KeyValue) {
         self.prefix = prefix;
         self.bytes("key", "Key", &kv.key);

@@ -1,4 +1,4 @@
-//! Answers about users and roles.
+//! Prints the responses to `auth`, `user` and `role` commands.
 
 use crate::go;
 use crate::output::Stop;
@@ -7,7 +7,7 @@ use quorum_cluster::Header;
 use quorum_kv::{AuthStatus, Permission, PermissionType, prefix_end};
 
 impl Printer {
-    /// Prints that leases, users or roles were changed: a sentence, or the header as JSON or fields.
+    /// Confirms a change to a lease, user or role. The `simple` format prints `text`; the others print the header.
     pub fn print_success(&mut self, header: &Header, text: &str) -> Result<(), Stop> {
         self.print(&format!("{text}\n"), |writer| writer.header(header))
     }
@@ -23,7 +23,7 @@ impl Printer {
         })
     }
 
-    /// The roles of a user, all users, or all roles.
+    /// Prints the names returned by `user get`, `user list` or `role list`.
     pub fn print_names(&mut self, header: &Header, names: &[String]) -> Result<(), Stop> {
         let lines = || names.iter().map(|name| format!("{name}\n")).collect();
         let (kind, text) = match &self.subcommand {

@@ -1,15 +1,14 @@
-//! Answers of endpoints, and `snapshot status`.
+//! Prints the output of `endpoint health`, `endpoint status`, `endpoint hashkv` and `snapshot status`.
 
 use super::{fail_unsupported, print};
 use crate::go;
 use crate::json::to_go_json;
 use crate::output::{Format, Output, Stop, Stream};
-use crate::printer::HealthRow;
+use crate::printer::{HashKvRow, HealthRow, StatusRow};
 use crate::snapshot_file::SavedFile;
 use crate::table;
 use crate::version::VERSION;
 use crate::writer::ResponseWriter;
-use quorum_cluster::{Header, Status};
 
 pub(crate) fn print_health(
     format: Format,
@@ -17,12 +16,8 @@ pub(crate) fn print_health(
     out: &mut Output,
 ) -> Result<(), Stop> {
     if format == Format::Simple {
-        for HealthRow {
-            endpoint,
-            took,
-            error,
-        } in all
-        {
+        for row in all {
+            let (endpoint, took, error) = (&row.endpoint, &row.took, &row.error);
             if error.is_empty() {
                 out.line(&format!(
                     "{endpoint} is healthy: successfully committed proposal: took = {took}"
@@ -51,7 +46,8 @@ pub(crate) fn print_health(
     })
 }
 
-/// Prints one row for each endpoint, in the format of `--write-out`.
+/// Prints one row per endpoint. `cells` produces a row for the `simple` and `table` formats, and `fill` for `json` and
+/// `fields`.
 fn print_rows<T>(
     format: Format,
     out: &mut Output,
@@ -85,7 +81,7 @@ fn print_rows<T>(
 
 pub(crate) fn print_status(
     format: Format,
-    all: &[(String, Header, Box<Status>)],
+    all: &[StatusRow],
     out: &mut Output,
 ) -> Result<(), Stop> {
     const HEADING: [&str; 10] = [
@@ -100,7 +96,7 @@ pub(crate) fn print_status(
         "raft applied index",
         "errors",
     ];
-    let cells = |(endpoint, header, status): &(String, Header, Box<Status>)| {
+    let cells = |(endpoint, header, status): &StatusRow| {
         vec![
             endpoint.clone(),
             format!("{:x}", header.member_id),
@@ -114,64 +110,48 @@ pub(crate) fn print_status(
             status.errors.join(", "),
         ]
     };
-    print_rows(
-        format,
-        out,
-        all,
-        &HEADING,
-        cells,
-        |writer, (endpoint, header, status)| {
-            writer.field("Endpoint", "", &endpoint[..]);
-            writer.object("Status", |writer| {
-                writer.header(header);
-                writer.field("version", "Version", VERSION);
-                writer.field("dbSize", "DBSize", status.db_size);
-                writer.field("leader", "Leader", status.leader);
-                writer.field("", "IsLearner", status.is_learner);
-                writer.field("raftIndex", "RaftIndex", status.raft_index);
-                writer.field("raftTerm", "RaftTerm", status.raft_term);
-                let applied = status.raft_applied_index;
-                writer.field("raftAppliedIndex", "RaftAppliedIndex", applied);
-                writer.field("errors", "", &status.errors[..]);
-                writer.field("dbSizeInUse", "", status.db_size_in_use);
-                writer.field("isLearner", "", status.is_learner);
-            });
-            writer.line(&format!("\"Errors\" : [{}]", status.errors.join(" ")));
-            writer.field("", "Endpoint", &endpoint[..]);
-            writer.line("");
-        },
-    )
+    print_rows(format, out, all, &HEADING, cells, |writer, row| {
+        let (endpoint, header, status) = row;
+        writer.field("Endpoint", "", &endpoint[..]);
+        writer.object("Status", |writer| {
+            writer.header(header);
+            writer.field("version", "Version", VERSION);
+            writer.field("dbSize", "DBSize", status.db_size);
+            writer.field("leader", "Leader", status.leader);
+            writer.field("", "IsLearner", status.is_learner);
+            writer.field("raftIndex", "RaftIndex", status.raft_index);
+            writer.field("raftTerm", "RaftTerm", status.raft_term);
+            let applied = status.raft_applied_index;
+            writer.field("raftAppliedIndex", "RaftAppliedIndex", applied);
+            writer.field("errors", "", &status.errors[..]);
+            writer.field("dbSizeInUse", "", status.db_size_in_use);
+            writer.field("isLearner", "", status.is_learner);
+        });
+        writer.line(&format!("\"Errors\" : [{}]", status.errors.join(" ")));
+        writer.field("", "Endpoint", &endpoint[..]);
+        writer.line("");
+    })
 }
 
 pub(crate) fn print_hash_kv(
     format: Format,
-    all: &[(String, Header, u32, i64)],
+    all: &[HashKvRow],
     out: &mut Output,
 ) -> Result<(), Stop> {
-    let cells = |(endpoint, _, hash, _): &(String, Header, u32, i64)| {
-        vec![endpoint.clone(), hash.to_string()]
-    };
+    let cells = |row: &HashKvRow| vec![row.endpoint.clone(), row.hash.to_string()];
     let heading = ["endpoint", "hash"];
-    print_rows(
-        format,
-        out,
-        all,
-        &heading,
-        cells,
-        |writer, (endpoint, header, hash, compacted)| {
-            writer.field("Endpoint", "", &endpoint[..]);
-            writer.object("HashKV", |writer| {
-                writer.header(header);
-                writer.field("", "Endpoint", &endpoint[..]);
-                writer.field("hash", "Hash", *hash);
-                writer.field("compact_revision", "", *compacted);
-            });
-            writer.line("");
-        },
-    )
+    print_rows(format, out, all, &heading, cells, |writer, row| {
+        writer.field("Endpoint", "", &row.endpoint[..]);
+        writer.object("HashKV", |writer| {
+            writer.header(&row.header);
+            writer.field("", "Endpoint", &row.endpoint[..]);
+            writer.field("hash", "Hash", row.hash);
+            writer.field("compact_revision", "", row.compact_revision);
+        });
+        writer.line("");
+    })
 }
 
-/// `snapshot status`.
 pub(crate) fn print_snapshot_status(
     format: Format,
     file: &SavedFile,

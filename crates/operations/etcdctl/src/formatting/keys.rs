@@ -1,4 +1,4 @@
-//! Answers about keys.
+//! Prints the responses to `get`, `put`, `del` and `txn`.
 
 use crate::output::Stop;
 use crate::printer::{Printer, Subcommand};
@@ -8,7 +8,7 @@ use quorum_kv::{KeyValue, ResponseBody, TxnResponse};
 use std::slice::from_ref;
 
 impl Printer {
-    /// A key and its value in the simple format.
+    /// Formats a key-value pair for the `simple` output format, honoring `--hex` and `--print-value-only`.
     pub(super) fn format_kv(&self, kv: &KeyValue) -> String {
         let text = |bytes: &[u8]| {
             if self.hex {
@@ -26,7 +26,7 @@ impl Printer {
         }
     }
 
-    /// Prints what `get`, `put` or `del` is answered.
+    /// Prints the response to `get`, `put` or `del`.
     pub fn print_keys(&mut self, header: &Header, body: &ResponseBody) -> Result<(), Stop> {
         let text = self.format_simple(body);
         self.print(&text, |writer| {
@@ -51,12 +51,8 @@ impl Printer {
     }
 
     pub fn print_txn(&mut self, header: &Header, txn: &TxnResponse) -> Result<(), Stop> {
-        let mut text = if txn.succeeded {
-            "SUCCESS\n"
-        } else {
-            "FAILURE\n"
-        }
-        .to_owned();
+        let outcome = if txn.succeeded { "SUCCESS" } else { "FAILURE" };
+        let mut text = format!("{outcome}\n");
         for response in &txn.responses {
             text += &format!("\n{}", self.format_simple(&response.body));
         }
@@ -70,7 +66,7 @@ impl Printer {
                     ResponseBody::DeleteRange(_) => "response_delete_range",
                     _ => "response_txn",
                 };
-                // In the headers of single operations, etcd only sets the revision.
+                // etcd sets only the revision in the headers of a transaction's operations.
                 let header = Header {
                     revision: response.revision.0,
                     ..Header::default()
@@ -98,10 +94,8 @@ fn write_body(writer: &mut ResponseWriter, body: &ResponseBody) {
         }
         ResponseBody::DeleteRange(delete) => {
             writer.field("deleted", "Deleted", delete.deleted);
-            let prev_kvs = &delete.prev_kvs;
-            writer.list("prev_kvs", prev_kvs, |writer, kv| {
-                writer.key_value("Prev", kv)
-            });
+            let kvs = &delete.prev_kvs;
+            writer.list("prev_kvs", kvs, |writer, kv| writer.key_value("Prev", kv));
         }
         _ => {}
     }

@@ -1,4 +1,4 @@
-//! Answers about leases.
+//! Prints the responses to `lease` commands.
 
 use crate::output::Stop;
 use crate::printer::{Printer, Subcommand};

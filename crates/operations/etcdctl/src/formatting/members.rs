@@ -1,4 +1,4 @@
-//! Answers about members and alarms.
+//! Prints the responses to `member`, `move-leader` and `alarm` commands.
 
 use super::simulate_panic;
 use crate::go;
@@ -21,11 +21,11 @@ impl Printer {
         let cluster = header.cluster_id;
         let text = match (&self.subcommand, member) {
             (Subcommand::MemberList, _) => return self.print_member_list(header, members),
-            // In old runs, `member add` also asks for the list of members, to wait until it is up
-            // to date. That list is not printed.
+            // In older recorded runs, `member add` also requests the member list, to wait until it is up to date. That
+            // response isn't printed.
             (Subcommand::MemberAdd { .. }, None) => return Ok(()),
             (Subcommand::MemberAdd { name, urls }, Some(member)) => {
-                // With these settings the new member can join the cluster.
+                // The new member needs these settings to join the cluster.
                 let settings = format_join_env(name, member.id, members);
                 let urls = go::quote(urls.as_bytes());
                 format!(
@@ -60,11 +60,8 @@ impl Printer {
         }
         let cells = |member: &MemberInfo| {
             // A new member has no name until it has started for the first time.
-            let state = if member.name.is_empty() {
-                "unstarted"
-            } else {
-                "started"
-            };
+            let is_new = member.name.is_empty();
+            let state = if is_new { "unstarted" } else { "started" };
             vec![
                 format!("{:x}", member.id),
                 state.to_owned(),
@@ -104,7 +101,7 @@ impl Printer {
         self.print(&text, |_| {})
     }
 
-    /// Prints alarms. If they were disarmed there is no header.
+    /// Prints a list of alarms. `header` is `None` for `alarm disarm`.
     pub fn print_alarms(
         &mut self,
         header: Option<&Header>,
@@ -134,7 +131,7 @@ impl Printer {
     }
 }
 
-/// `ETCD_NAME` and `ETCD_INITIAL_CLUSTER` for a new member, in two lines.
+/// Formats the `ETCD_NAME=…` and `ETCD_INITIAL_CLUSTER=…` lines for the new member with the given name and ID.
 pub(crate) fn format_join_env(name: &str, id: u64, members: &[MemberInfo]) -> String {
     let mut all = Vec::new();
     for member in members {
@@ -161,8 +158,7 @@ fn write_member(writer: &mut ResponseWriter, member: &MemberInfo) {
     writer.line("");
 }
 
-/// The list of members with hexadecimal ids. etcdctl has separate code for it, hence the different
-/// names of the fields.
+/// Formats `member list --hex` as JSON. etcdctl has separate code for this case, so the field names differ.
 fn hex_member_list_json(header: &Header, members: &[MemberInfo]) -> String {
     let hex = |id: u64| format!("{id:x}");
     let urls = |urls: &[String]| match urls {

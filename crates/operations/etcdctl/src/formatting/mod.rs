@@ -1,9 +1,8 @@
-//! Prints answers in the format of `--write-out`.
+//! Prints v3 API responses in the output format selected by `--write-out`.
 //!
-//! Sources: etcdctl 3.5.16, `printer_simple.go`, `printer_fields.go`, `printer_json.go` and
-//! `printer_table.go`. Formats that a printer there does not support are refused with the same exit
-//! code. Where etcdctl crashes, we print a message and exit with code 2, like a Go program that
-//! panics.
+//! Follows `printer_simple.go`, `printer_fields.go`, `printer_json.go` and `printer_table.go` of etcdctl 3.5.16.
+//! Unsupported formats fail with the same exit code as in etcdctl. Where etcdctl would panic, the command prints a
+//! message and exits with code 2, like a Go panic.
 
 mod auth;
 mod endpoints;
@@ -21,7 +20,7 @@ use super::printer::Printer;
 use super::version::VERSION;
 use super::writer::ResponseWriter;
 
-/// Prints an answer: `text` in the simple format, otherwise what `fill` writes.
+/// Prints a response: `text` in the `simple` format, or the values that `fill` writes in `json` and `fields`.
 fn print(
     format: Format,
     out: &mut Output,
@@ -41,12 +40,12 @@ fn print(
 }
 
 impl Printer {
-    /// Prints an answer: `text` in the simple format, otherwise what `fill` writes.
+    /// Prints a response: `text` in the `simple` format, or the values that `fill` writes in `json` and `fields`.
     fn print(&mut self, text: &str, fill: impl FnOnce(&mut ResponseWriter)) -> Result<(), Stop> {
         print(self.format, &mut self.out, text, fill)
     }
 
-    /// Refuses fields, for answers that etcdctl only prints in the simple format and as JSON.
+    /// Fails if the output format is `fields`. Used for responses that etcdctl prints only as `simple` or `json`.
     fn reject_fields_format(&self) -> Result<(), Stop> {
         match self.format {
             Format::Fields => fail_unsupported(Format::Fields),

@@ -1,4 +1,4 @@
-//! Events of watches.
+//! Prints watch events, and builds the child commands that `watch` runs for them.
 
 use crate::go;
 use crate::output::Stop;
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 impl Printer {
     pub fn print_watch(&mut self, header: &Header, watch: &WatchResponse) -> Result<(), Stop> {
-        // If a watch was refused or lost, etcd's client only passes on the reason, without a header.
+        // If a watch is rejected or lost, etcd's client passes on only the reason, without a header.
         let refused = watch.canceled.is_some() && watch.compact_revision == 0;
         let header = if refused { &Header::default() } else { header };
         let mut text = String::new();
@@ -24,7 +24,7 @@ impl Printer {
             writer.list("Events", &watch.events, |writer, event| {
                 writer.line(&format!("\"Type\" : {}", event_type_name(event.kind)));
                 writer.field("type", "", event.kind as i64);
-                // In JSON it comes before the previous value, and in fields after it.
+                // Reserve the position of `kv`: it comes before `prev_kv` in `json`, but after it in `fields`.
                 writer.force_field("kv", "", Value::Null);
                 if let Some(prev) = &event.prev_kv {
                     writer.object("prev_kv", |writer| writer.key_value("Prev", prev));
@@ -45,20 +45,18 @@ fn event_type_name(kind: EventType) -> &'static str {
     }
 }
 
-/// The command of a watch, once for each event.
+/// Returns one invocation of `command` per watch event, with the event in `ETCD_WATCH_*` environment variables.
 pub(crate) fn commands_for_events(
     command: &[String],
     header: &Header,
     watch: &WatchResponse,
 ) -> Vec<ChildCommand> {
+    let quoted_type = |event: &Event| go::quote(event_type_name(event.kind).as_bytes());
     let spawn = |event: &Event| ChildCommand {
         argv: command.to_vec(),
         env: vec![
             ("ETCD_WATCH_REVISION", header.revision.to_string()),
-            (
-                "ETCD_WATCH_EVENT_TYPE",
-                go::quote(event_type_name(event.kind).as_bytes()),
-            ),
+            ("ETCD_WATCH_EVENT_TYPE", quoted_type(event)),
             ("ETCD_WATCH_KEY", go::quote(&event.kv.key)),
             ("ETCD_WATCH_VALUE", go::quote(&event.kv.value)),
         ],

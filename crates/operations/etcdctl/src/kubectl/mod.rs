@@ -1,4 +1,4 @@
-//! As much of `kubectl` as a [shop](quorum_cluster::shop) has: `get`, `scale` and `delete pod`. It says what it does not know.
+//! A minimal `kubectl` for the Kubernetes demo: `get`, `scale` and `delete pod`. Other commands fail with a hint.
 
 mod parse;
 mod print;
@@ -8,7 +8,7 @@ pub use parse::read_kubectl;
 
 use quorum_cluster::kubernetes::pod_number;
 
-/// The words that can follow these arguments. `keys`: those that etcd has.
+/// Returns the tab completions for the word after `args`. Pod names are taken from `keys`, the keys stored in etcd.
 pub(crate) fn completions(args: &[String], keys: &[String]) -> Vec<String> {
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
     let words: &[&str] = match args[..] {

@@ -1,26 +1,26 @@
-//! Reads the arguments of `kubectl`.
+//! Parses the arguments of `kubectl`.
 
 use quorum_cluster::kubernetes::{Kubectl, MAX_PODS, Resource};
 
-/// What follows every error about something that real kubectl may know.
+/// The hint appended to errors about `kubectl` features that aren't simulated.
 const SUPPORTED_COMMANDS_HINT: &str = "supported commands: get pods, get nodes, get deployments (each with -o wide), scale deployment shop --replicas=N, delete pod NAME";
 
-/// A command, and how its answer is printed.
+/// A parsed `kubectl` command and its output options.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct KubectlArgs {
     pub command: Kubectl,
-    /// The one object that `get` shows.
+    /// The name of the object that `get` should show, or `None` for all objects.
     pub object_name: Option<String>,
-    /// `-o wide`
+    /// Whether `-o wide` is given.
     pub wide: bool,
 }
 
-/// The command with these arguments.
+/// Parses the arguments of a `kubectl` command.
 ///
 /// # Errors
-/// What is wrong with them, or not known here.
+/// Returns a message for the user if the arguments are invalid or not supported.
 pub fn read_kubectl(args: &[String]) -> Result<Kubectl, String> {
-    KubectlArgs::parse(args).map(|line| line.command)
+    KubectlArgs::parse(args).map(|parsed| parsed.command)
 }
 
 fn unsupported_error(feature: &str) -> String {
@@ -33,7 +33,7 @@ impl KubectlArgs {
         let mut args = args.iter().map(String::as_str);
         while let Some(arg) = args.next() {
             if !arg.starts_with('-') {
-                // `deployment/shop`
+                // `deployment/shop` is equivalent to `deployment shop`.
                 words.extend(arg.splitn(2, '/'));
                 continue;
             }
@@ -60,10 +60,8 @@ impl KubectlArgs {
             }
         }
         let mut name = None;
-        let command = match (
-            &words[..],
-            words.get(1).and_then(|word| parse_resource(word)),
-        ) {
+        let resource = words.get(1).and_then(|word| parse_resource(word));
+        let command = match (&words[..], resource) {
             (["get", _, named @ ..], Some(resource)) if named.len() < 2 => {
                 name = named.first().map(|name| (*name).to_owned());
                 Kubectl::Get(resource)

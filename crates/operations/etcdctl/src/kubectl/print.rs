@@ -1,4 +1,4 @@
-//! Prints what the API server answers. A column that a shop has nothing for, such as `AGE`, is left out.
+//! Prints the output of `kubectl`. Columns that the Kubernetes demo has no data for, such as `AGE`, are omitted.
 
 use super::KubectlArgs;
 use crate::output::{Output, Stop, exit};
@@ -11,10 +11,7 @@ use quorum_kv::ResponseBody;
 type Row = Vec<String>;
 
 impl KubectlArgs {
-    /// Prints what an event means for the command.
-    ///
-    /// # Errors
-    /// The end of the command with its exit code, also if it was successful.
+    /// Prints the output for an event of the client program. Returns `Err` when the command ends, even on success.
     pub fn handle_event(&self, event: &ProgramEvent, out: &mut Output) -> Result<(), Stop> {
         let error = match event {
             ProgramEvent::Answered { answer, .. } => match self.print_response(answer, out) {
@@ -36,22 +33,18 @@ impl KubectlArgs {
     }
 
     fn print_response(&self, reply: &CallResponse, out: &mut Output) -> Result<(), String> {
-        match (
-            &self.command,
-            reply.response().map(|response| &response.body),
-        ) {
+        let body = reply.response().map(|response| &response.body);
+        match (&self.command, body) {
             (Kubectl::Get(resource), Some(ResponseBody::Range(range))) => {
-                return self.print_list(
-                    *resource,
-                    &Objects::from_kvs(&range.kvs, reply.revision()),
-                    out,
-                );
+                let objects = Objects::from_kvs(&range.kvs, reply.revision());
+                return self.print_list(*resource, &objects, out);
             }
-            (Kubectl::DeletePod(name), Some(ResponseBody::DeleteRange(done))) => match done.deleted
-            {
-                0 => return Err(not_found_error("pods", name)),
-                _ => out.line(&format!("pod \"{name}\" deleted")),
-            },
+            (Kubectl::DeletePod(name), Some(ResponseBody::DeleteRange(result))) => {
+                if result.deleted == 0 {
+                    return Err(not_found_error("pods", name));
+                }
+                out.line(&format!("pod \"{name}\" deleted"));
+            }
             (_, Some(ResponseBody::Txn(txn))) if txn.succeeded => {
                 out.line("deployment.apps/shop scaled");
             }
@@ -72,11 +65,10 @@ impl KubectlArgs {
                 let heading = &["NAME", "READY", "UP-TO-DATE", "AVAILABLE"];
                 ("deployments.apps", heading, deployment_rows(objects))
             }
-            _ if self.wide => (
-                "pods",
-                &["NAME", "READY", "STATUS", "NODE"],
-                pod_rows(objects),
-            ),
+            _ if self.wide => {
+                let heading = &["NAME", "READY", "STATUS", "NODE"];
+                ("pods", heading, pod_rows(objects))
+            }
             _ => ("pods", &["NAME", "READY", "STATUS"], pod_rows(objects)),
         };
         rows.retain(|row| self.object_name.as_ref().is_none_or(|name| row[0] == *name));
@@ -90,10 +82,10 @@ impl KubectlArgs {
     }
 }
 
-/// What Kubernetes prints up to 1.33. It names etcd, which the error of later versions does not.
+/// Returns the message that `kubectl` prints for `error` up to Kubernetes 1.33. Later versions don't mention etcd.
 fn format_error(error: ClientError) -> String {
     match error {
-        // The load balancer has no API server, or has lost it.
+        // The load balancer has no API server to forward to, or has lost its connection to one.
         ClientError::ConnectionLost => "Unable to connect to the server: EOF".to_owned(),
         ClientError::DeadlineExceeded => format_error(ClientError::RequestTimedOut),
         error => format!("Error from server: {error}"),
@@ -104,7 +96,8 @@ fn not_found_error(kind: &str, name: &str) -> String {
     format!("Error from server (NotFound): {kind} \"{name}\" not found")
 }
 
-/// A pod on a worker that has crashed is still `Running`: only its kubelet would say otherwise.
+/// Returns the rows of `kubectl get pods`. A Pod on a crashed node stays `Running`, because only its kubelet updates
+/// the status.
 fn pod_rows(objects: &Objects) -> Vec<Row> {
     let rows = objects.pods.iter().map(|(number, pod)| {
         let (ready, status) = if objects.has_started(pod) {
@@ -131,17 +124,13 @@ fn deployment_rows(objects: &Objects) -> Vec<Row> {
     let (pods, available) = (objects.pods.len(), objects.available_pods().len());
     let row = |desired: u64| {
         let ready = format!("{available}/{desired}");
-        vec![
-            "shop".into(),
-            ready,
-            pods.to_string(),
-            available.to_string(),
-        ]
+        let (pods, available) = (pods.to_string(), available.to_string());
+        vec!["shop".into(), ready, pods, available]
     };
     objects.wanted.map(row).into_iter().collect()
 }
 
-/// Prints as many columns as there are headings, three spaces apart.
+/// Prints a left-aligned table with three spaces between columns. Cells without a heading are omitted.
 fn print_table(heading: &[&str], rows: &[Row], out: &mut Output) {
     let heading: Row = heading.iter().map(|name| (*name).to_owned()).collect();
     let all = || [&heading].into_iter().chain(rows);

@@ -1,4 +1,4 @@
-//! What a running command has to know to print its results.
+//! The state that a running command needs to print its responses: `Printer` and `Subcommand`.
 
 pub(super) mod v2;
 
@@ -9,121 +9,129 @@ use quorum_cluster::{Header, Input, Status};
 use quorum_kv::{AlarmMember, LeaseId};
 use v2::V2Printer;
 
-/// Prints what the cluster answers to a command.
+/// Prints the cluster's responses to a running command.
 #[derive(Default, Debug)]
 pub(crate) struct Printer {
     pub subcommand: Subcommand,
     pub format: Format,
     pub hex: bool,
-    /// What it has printed since the last event.
+    /// The output that the shell hasn't collected yet.
     pub out: Output,
-    /// The commands to run after the last event, one after the other.
+    /// The child commands that the shell still has to run, in order.
     pub pending_spawns: Vec<ChildCommand>,
-    /// Inputs for its program as soon as that has started.
+    /// Inputs to send to the client program as soon as it starts.
     pub initial_inputs: Vec<Input>,
-    /// What `snapshot save` has received: the path of the file, what to write to it, and the id of the member that sent it.
+    /// The snapshot that `snapshot save` has received: the file path, the contents, and the sending member's ID.
     pub received_snapshot: Option<(String, Bytes, u64)>,
 }
 
-/// A command that `watch`, `exec-watch` or `lock` runs.
+/// A child command that `watch`, `exec-watch` or `lock` runs.
 #[derive(Debug)]
 pub(crate) struct ChildCommand {
-    /// The command and its arguments.
     pub argv: Vec<String>,
-    /// Additional environment variables: names and values.
+    /// Additional environment variables, as names and values.
     pub env: Vec<(&'static str, String)>,
 }
 
-/// The command, with what it has to remember.
+/// The running subcommand, with the state needed to print its responses.
 #[derive(Default, Debug)]
 pub(crate) enum Subcommand {
-    /// One that has nothing to remember, such as `put`
+    /// A command that needs no state, such as `put`.
     #[default]
     Stateless,
-    /// `get`; prints the `complaint`, if there is one, instead of the answer
+    /// `get`. If `usage_error` is set, it is printed instead of the response.
     Get {
         value_only: bool,
         usage_error: Option<&'static str>,
     },
-    /// `compaction`
+    /// `compaction`, with the revision to compact to.
     Compaction(i64),
-    /// `watch`, with the command of each watch that runs at its events
+    /// `watch`. `commands[i]` is the child command to run for each event of watch `i`, and may be empty.
     Watch {
         commands: Vec<Vec<String>>,
         interactive: bool,
     },
-    /// `lease grant`
+    /// The `lease grant` command.
     LeaseGrant,
-    /// `lease revoke`
+    /// `lease revoke`, with the ID of the lease to revoke.
     LeaseRevoke(LeaseId),
-    /// `lease timetolive`, `lease list` and `lease keep-alive --once`
+    /// `lease timetolive`, `lease list` or `lease keep-alive --once`.
     LeaseQuery { show_keys: bool },
-    /// `lease keep-alive`
+    /// `lease keep-alive` without `--once`.
     KeepAlive,
-    /// `lock`, with the command to run while it is held
+    /// `lock`, with the child command to run while the lock is held.
     Lock { command: Vec<String>, held: bool },
-    /// `elect`
+    /// `elect`. `listen` is the `--listen` flag, and `held` is whether the election key has been received.
     Elect { listen: bool, held: bool },
-    /// `endpoint health`, with the endpoints as typed
+    /// `endpoint health`, with the endpoints as the user typed them.
     Health {
         endpoints: Vec<String>,
         rows: Vec<HealthRow>,
     },
-    /// `endpoint status`
-    Status {
-        rows: Vec<(String, Header, Box<Status>)>,
-        failed: bool,
-    },
-    /// `endpoint hashkv`
+    /// `endpoint status`, with the responses so far and whether any endpoint has failed.
+    Status { rows: Vec<StatusRow>, failed: bool },
+    /// `endpoint hashkv`, with the responses so far and the latest endpoint error.
     HashKv {
-        rows: Vec<(String, Header, u32, i64)>,
+        rows: Vec<HashKvRow>,
         error: Option<String>,
     },
-    /// `defrag`
+    /// `defrag`, with whether any endpoint has failed.
     Defrag { failed: bool },
-    /// `member list`
+    /// The `member list` command.
     MemberList,
-    /// `member add`
+    /// `member add`, with the new member's name and the raw value of `--peer-urls`.
     MemberAdd { name: String, urls: String },
-    /// `member remove`, `member update` and `member promote`
+    /// `member remove`, `member update` or `member promote`. `verb` goes into the message, such as `removed from`.
     MemberChange { id: u64, verb: &'static str },
-    /// `move-leader`
+    /// `move-leader`, with the new leader's member ID and the endpoints to name in an error message.
     MoveLeader { target: u64, endpoints: Vec<String> },
-    /// `alarm list`
+    /// The `alarm list` command.
     AlarmList,
-    /// `alarm disarm`, with those that were disarmed
+    /// `alarm disarm`, with the alarms disarmed so far.
     AlarmDisarm(Vec<AlarmMember>),
-    /// `snapshot save`, and why the file cannot have that name
+    /// `snapshot save`. `rename_error` is set if renaming the temporary file to `path` is going to fail.
     SnapshotSave {
         path: String,
         rename_error: Option<&'static str>,
     },
-    /// Prints the same in every format
+    /// A command that prints this message on success, regardless of the output format.
     FixedMessage(String),
-    /// A change of users or roles, with the message for the simple format
+    /// A command that changes users or roles, with its success message for the `simple` format.
     AuthChange(String),
-    /// `user get`
+    /// `user get`, with the user's name.
     UserGet(String),
-    /// `user list`
+    /// The `user list` command.
     UserList,
-    /// `user get --detail`, with the roles that are not printed yet, the next one last
+    /// `user get --detail`. `roles` is a stack of the roles still to print.
     UserDetail { name: String, roles: Vec<String> },
-    /// `role get`
+    /// `role get`, with the role's name.
     RoleGet(String),
-    /// `role list`
+    /// The `role list` command.
     RoleList,
-    /// A command of the version 2 API
+    /// A v2 API command.
     V2(V2Printer),
-    /// `kubectl`
+    /// A `kubectl` command.
     Kubectl(KubectlArgs),
 }
 
-/// A row of `endpoint health`.
+/// A row of the `endpoint health` output.
 #[derive(Debug)]
 pub(crate) struct HealthRow {
     pub endpoint: String,
-    /// How long the request took, as Go prints it.
+    /// The request latency, formatted as a Go duration.
     pub took: String,
-    /// Empty if the endpoint is healthy.
+    /// The error message, or an empty string if the endpoint is healthy.
     pub error: String,
+}
+
+/// A row of the `endpoint status` output: the endpoint and its response.
+pub(crate) type StatusRow = (String, Header, Box<Status>);
+
+/// A row of the `endpoint hashkv` output.
+#[derive(Debug)]
+pub(crate) struct HashKvRow {
+    pub endpoint: String,
+    pub header: Header,
+    pub hash: u32,
+    pub compact_revision: i64,
 }

@@ -1,4 +1,4 @@
-//! What a running command of the version 2 API has to know to print its results.
+//! The state that a running v2 API command needs to print its responses: `V2Printer` and `V2Subcommand`.
 
 use super::ChildCommand;
 use quorum_cluster::MemberInfo;
@@ -6,52 +6,51 @@ use quorum_cluster::MemberInfo;
 #[derive(Debug)]
 pub(crate) struct V2Printer {
     pub subcommand: V2Subcommand,
-    /// `--output`: `simple`, `extended` or `json`.
+    /// The value of `--output`: `simple`, `extended` or `json`.
     pub output_format: String,
-    /// With `--debug`: the request to print once the members are known.
+    /// The request that `--debug` prints once the member list has arrived.
     pub debug_request: Option<HttpRequest>,
-    /// The endpoints that answer only with TLS, without which this client asks.
+    /// The endpoints that require TLS, which the simulated v2 client doesn't use.
     pub tls_only_endpoints: Vec<String>,
-    /// The commands to run after the last event.
+    /// The child commands that the shell still has to run.
     pub pending_spawns: Vec<ChildCommand>,
 }
 
-/// The command, with what it has to remember.
+/// The running v2 subcommand, with the state needed to print its responses.
 #[derive(Debug)]
 pub(crate) enum V2Subcommand {
-    /// `set`, `mk` and `update`
+    /// `set`, `mk` or `update`.
     Set,
-    /// `get`, which refuses directories
+    /// `get`, which fails on a directory.
     Get,
-    /// `ls`
+    /// `ls`. `dir_slash` is the `-p` flag, which appends `/` to directory names.
     List { dir_slash: bool },
-    /// `rm` and `rmdir`: in the simple format, they print nothing about a directory
+    /// `rm` or `rmdir`. The `simple` format prints nothing for a directory.
     Remove,
-    /// `mkdir`, `setdir` and `updatedir`: in the simple format, they print nothing
+    /// `mkdir`, `setdir` or `updatedir`. The `simple` format prints nothing.
     SetDir,
-    /// `watch`
+    /// `watch`, with its `--recursive` and `--forever` flags.
     Watch { recursive: bool, forever: bool },
-    /// `exec-watch`, with the command to run at each change
+    /// `exec-watch`, with the child command to run for each change.
     ExecWatch(Vec<String>),
-    /// `member list`, with the members once they are known
+    /// `member list`, with the members once they have been received.
     MemberList(Option<Vec<MemberInfo>>),
-    /// `member add`, with the members that there were before
+    /// `member add`, with the existing members once they have been received.
     MemberAdd {
         name: String,
         members: Option<Vec<MemberInfo>>,
     },
-    /// `member remove`; `known` says whether there is such a member
+    /// `member remove`. `exists` is whether a member has the ID `id_arg`, or `None` until the member list arrives.
     MemberRemove {
         id_arg: String,
         exists: Option<bool>,
     },
-    /// `member update`
+    /// `member update`, with the member ID as the user typed it.
     MemberUpdate { id_arg: String },
-    /// `cluster-health`
+    /// `cluster-health`. The progress is `None` until the member list arrives.
     ClusterHealth(Option<HealthProgress>),
 }
 
-/// The progress of `cluster-health`.
 #[derive(Debug)]
 pub(crate) struct HealthProgress {
     pub members: Vec<MemberInfo>,
@@ -60,5 +59,5 @@ pub(crate) struct HealthProgress {
     pub healthy_count: usize,
 }
 
-/// A request for a server, as `curl` would send it: its method, then the path with the query, and the body.
+/// An HTTP request for `--debug` output: the method, and the path with its query and any `curl` `-d` option.
 pub(crate) type HttpRequest = (&'static str, String);

@@ -1,4 +1,4 @@
-//! The commands of the version 2 API.
+//! The v2 root command, its global flags, and the key commands such as `get`, `set`, `ls` and `watch`.
 
 use super::connect::{fail_v2, run_client};
 use super::members::MEMBER;
@@ -34,10 +34,8 @@ pub(crate) static ROOT: Command = Command::new(
     Flag::bool_off("version", "print the version").short('v'),
 ])
 .subcommands(&[
-    Command::new("backup", "Back up a data directory (not simulated)").run(|_| {
-        let why = "this command is not simulated";
-        fail(exit::ERROR, why)
-    }),
+    Command::new("backup", "Back up a data directory (not simulated)")
+        .run(|_| fail(exit::ERROR, "this command is not simulated")),
     Command::new("cluster-health", "Check the cluster's health")
         .run(|call| {
             let subcommand = V2Subcommand::ClusterHealth(None);
@@ -146,7 +144,7 @@ const QUORUM: Flag = Flag::bool_off("quorum", "use a linearizable (quorum) read"
 const RECURSIVE: Flag = Flag::bool_off("recursive", "include all child keys").short('r');
 const AFTER_INDEX: Flag = Flag::int("after-index", "begin after this index");
 
-/// Removes a key, or with `dir` also an empty directory.
+/// Removes a key. If `dir` is set, the key may also be an empty directory.
 fn run_remove(call: &mut Call, dir: bool) -> Result<NextStep, Stop> {
     let request = V2Request {
         method: V2Method::Delete,
@@ -164,7 +162,7 @@ fn exec_watch(call: &mut Call) -> Result<NextStep, Stop> {
     let (key, command) = match call.args() {
         [] | [_] => (None, &[][..]),
         [key, rest @ ..] if rest.iter().any(|word| word == "--") => (Some(key), &rest[1..]),
-        // Without a separator etcdctl takes the last word for the key.
+        // Without a `--` separator, etcdctl takes the last word as the key.
         [command @ .., key] => (Some(key), command),
     };
     let Some(key) = key.filter(|_| !command.is_empty()).cloned() else {
@@ -181,7 +179,7 @@ fn key_arg(call: &Call) -> Result<String, Stop> {
     }
 }
 
-/// A request that sets the key to the second argument, or else to standard input.
+/// Builds a v2 PUT request. The value is the second argument, or else standard input.
 fn put_request(call: &mut Call) -> Result<V2Request, Stop> {
     let path = key_arg(call)?;
     let value = match call.args().get(1) {
@@ -200,7 +198,7 @@ fn put_request(call: &mut Call) -> Result<V2Request, Stop> {
     })
 }
 
-/// `--ttl` in microseconds. The member calculates the time of expiration from it.
+/// Returns `--ttl` in microseconds. The member converts it to an expiration time.
 fn ttl_micros(call: &Call) -> u64 {
     let seconds = u64::try_from(call.flag_int("ttl")).unwrap_or(0);
     seconds.saturating_mul(1_000_000)
@@ -249,7 +247,6 @@ fn run_watch(call: &mut Call, key: String, subcommand: V2Subcommand) -> Result<N
         recursive: call.flag_on("recursive"),
         index: (after > 0).then_some(after + 1),
     };
-    // Watches forever even without `--forever`: the printer ends the command at the first change that
-    // is not one of a directory.
+    // Always watch forever. Without `--forever`, the printer ends the command at the first non-directory change.
     run_client(call, V2ClientSubcommand::WatchForever(wait), subcommand)
 }

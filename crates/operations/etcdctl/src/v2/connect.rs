@@ -1,4 +1,4 @@
-//! Errors of the version 2 API, and how its commands become programs.
+//! Client setup (endpoints and credentials) and error helpers for v2 API commands.
 
 use super::curl;
 use crate::command::{Call, NextStep};
@@ -8,12 +8,12 @@ use crate::printer::v2::{V2Printer, V2Subcommand};
 use crate::printer::{Printer, Subcommand};
 use quorum_cluster::{ClientSubcommand, Login, Program, V2ClientSubcommand};
 
-/// An error as the version 2 API prints it: with two spaces after `Error:`.
+/// Fails with an error in the v2 style, which has two spaces after `Error:`.
 pub(super) fn fail_v2<T>(code: u8, message: &str) -> Result<T, Stop> {
     fail(code, format!(" {message}"))
 }
 
-/// Prints an error message without `Error:`, and fails.
+/// Prints `message` to standard error without an `Error:` prefix, and exits with code 1.
 pub(super) fn fail_with(call: &mut Call, message: &str) -> Result<NextStep, Stop> {
     call.out.error(message);
     Err(Stop::Exit(exit::ERROR))
@@ -55,7 +55,7 @@ fn resolve_endpoints(call: &mut Call) -> Result<Vec<String>, Stop> {
     Ok(endpoints)
 }
 
-/// Asks the cluster, and prints the answer as `subcommand` says.
+/// Builds the client program that runs `job`, and a printer that formats its responses for `subcommand`.
 pub(super) fn run_client(
     call: &mut Call,
     job: V2ClientSubcommand,

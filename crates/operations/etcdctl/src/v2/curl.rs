@@ -1,4 +1,4 @@
-//! What `--debug` of version 2 prints: the endpoints, and each request as a command for `curl`.
+//! The `--debug` output of v2 commands: the endpoints, and each request as a `curl` command.
 
 use crate::go;
 use crate::json::to_go_json;
@@ -11,7 +11,7 @@ use quorum_kv::{Request, V2Method, V2Request};
 use serde_json::json;
 use std::slice::from_ref;
 
-/// Prints the endpoints, and the request for the list of members.
+/// Prints the configured endpoints and the `curl` command that fetches the member list.
 pub(super) fn print_before_sync(out: &mut Output, endpoints: &[String]) {
     let all = endpoints.join(",");
     out.error(&format!("start to sync cluster using endpoints({all})"));
@@ -20,7 +20,7 @@ pub(super) fn print_before_sync(out: &mut Output, endpoints: &[String]) {
     }
 }
 
-/// Prints the URLs of the members, and the request to the first of them.
+/// Prints the members' client URLs, and `request` as a `curl` command for the first URL.
 pub(super) fn print_after_sync(out: &mut Output, members: &[MemberInfo], request: &HttpRequest) {
     let urls = members.iter().flat_map(|member| &member.client_urls);
     let urls: Vec<&str> = urls.map(String::as_str).collect();
@@ -35,7 +35,7 @@ fn print_curl(out: &mut Output, endpoint: &str, (method, rest): &HttpRequest) {
     out.error(&format!("cURL Command: curl -X {method} {endpoint}{rest}"));
 }
 
-/// The first request of a job after the one for the list of members.
+/// Returns the first HTTP request that `job` sends after it has fetched the member list.
 pub(super) fn http_request(job: &V2ClientSubcommand) -> HttpRequest {
     let get = |path: &str| ("GET", path.to_owned());
     let peers = |urls: &[String]| data_option(&to_go_json(&json!({ "peerURLs": urls })));
@@ -65,7 +65,7 @@ pub(super) fn http_request(job: &V2ClientSubcommand) -> HttpRequest {
     }
 }
 
-/// A request for keys. `quorum`: it goes through the raft log.
+/// Builds the HTTP request to `/v2/keys`. `quorum` is whether a read goes through the Raft log.
 fn keys_request(request: &V2Request, quorum: bool) -> HttpRequest {
     let method = match request.method {
         V2Method::Get => "GET",
@@ -78,37 +78,24 @@ fn keys_request(request: &V2Request, quorum: bool) -> HttpRequest {
     let writes = matches!(method, "PUT" | "POST");
     let dir = request.dir && matches!(method, "PUT" | "DELETE");
     let exists = request.prev_exist.map(|exists| exists.to_string());
-    let value = if deletes || !request.dir {
-        &request.prev_value
-    } else {
-        ""
-    };
+    let has_prev_value = (deletes || !request.dir) && !request.prev_value.is_empty();
+    let prev_value = has_prev_value.then(|| query_escape(&request.prev_value));
     let index = Some(request.prev_index).filter(|index| *index > 0);
-    let recursive = Some(request.recursive).filter(|is| gets || deletes && *is);
+    let recursive = (gets || deletes && request.recursive).then(|| request.recursive.to_string());
     // Go sorts the parameters by name.
     let query = join_params([
         ("dir", dir.then(|| "true".to_owned())),
         ("prevExist", exists),
         ("prevIndex", index.map(|index| index.to_string())),
-        (
-            "prevValue",
-            (!value.is_empty()).then(|| query_escape(value)),
-        ),
+        ("prevValue", prev_value),
         ("quorum", gets.then(|| quorum.to_string())),
-        (
-            "recursive",
-            recursive.map(|recursive| recursive.to_string()),
-        ),
+        ("recursive", recursive),
         ("sorted", gets.then(|| request.sorted.to_string())),
     ]);
     let seconds = request.expiration / 1_000_000;
-    let form = join_params([
-        ("ttl", (request.expiration > 0).then(|| seconds.to_string())),
-        (
-            "value",
-            (!request.dir).then(|| query_escape(&request.value)),
-        ),
-    ]);
+    let ttl = (request.expiration > 0).then(|| seconds.to_string());
+    let value = (!request.dir).then(|| query_escape(&request.value));
+    let form = join_params([("ttl", ttl), ("value", value)]);
     let path = key_path(&request.path);
     let separator = if query.is_empty() { "" } else { "?" };
     let body = if writes {
@@ -123,11 +110,10 @@ fn data_option(text: &str) -> String {
     format!(" -d {}", go::quote(text.as_bytes()))
 }
 
-/// Joins those parameters that have a value.
+/// Joins parameters as `name=value&…`, skipping those that are `None`.
 fn join_params<const N: usize>(pairs: [(&str, Option<String>); N]) -> String {
-    let given = pairs
-        .into_iter()
-        .filter_map(|(name, value)| Some(format!("{name}={}", value?)));
+    let pairs = pairs.into_iter();
+    let given = pairs.filter_map(|(name, value)| Some(format!("{name}={}", value?)));
     given.collect::<Vec<_>>().join("&")
 }
 
@@ -136,25 +122,21 @@ fn key_path(key: &str) -> String {
     canonical_path(&format!("/v2/keys{slash}{key}"))
 }
 
-/// A path without `.`, `..` and repeated slashes. It begins with a slash, and keeps one at its end.
+/// Normalizes a URL path: resolves `.`, `..` and repeated slashes, adds a leading slash, and keeps a trailing one.
 pub(super) fn canonical_path(path: &str) -> String {
     let plain = absolute(&format!("/{path}"));
-    let slash = if path.ends_with('/') && plain != "/" {
-        "/"
-    } else {
-        ""
-    };
-    plain + slash
+    let keeps_slash = path.ends_with('/') && plain != "/";
+    if keeps_slash { plain + "/" } else { plain }
 }
 
-/// What Go escapes in a URL.
+/// The characters that Go's `url.QueryEscape` escapes.
 const URL_ESCAPE_SET: AsciiSet = NON_ALPHANUMERIC
     .remove(b'-')
     .remove(b'_')
     .remove(b'.')
     .remove(b'~');
 
-/// Escapes a text for a URL.
+/// Escapes a query parameter value like Go's `url.QueryEscape`.
 fn query_escape(text: &str) -> String {
     let escaped = utf8_percent_encode(text, &URL_ESCAPE_SET).to_string();
     escaped.replace("%20", "+")

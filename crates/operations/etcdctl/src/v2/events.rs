@@ -1,4 +1,4 @@
-//! Prints the results of commands of the version 2 API.
+//! Turns the events of a running v2 API command into output and an exit code.
 
 use super::connect::fail_v2;
 use super::curl;
@@ -16,19 +16,15 @@ use quorum_cluster::{
 use quorum_kv::{ResponseBody, V2Action, V2Event, V2Response};
 use serde_json::json;
 
-/// Where etcd explains how to remove a member.
 const REMOVE_MEMBER_DOCS_URL: &str = "https://github.com/etcd-io/etcd/blob/main/Documentation/runtime-configuration.md#remove-a-member";
 
-/// The exit code if the server refuses a request.
+/// The exit code when the server rejects a request.
 const EXIT_SERVER_ERROR: u8 = 4;
-/// The exit code of `cluster-health` if a member is not healthy.
+/// The exit code of `cluster-health` when any member is unhealthy.
 const EXIT_UNHEALTHY: u8 = 5;
 
 impl V2Printer {
-    /// Prints what an event means for the command.
-    ///
-    /// # Errors
-    /// The end of the command with its exit code, also if it was successful.
+    /// Prints the output for an event of the client program. Returns `Err` when the command ends, even on success.
     pub fn handle_event(&mut self, event: &ProgramEvent, out: &mut Output) -> Result<(), Stop> {
         match event {
             ProgramEvent::Answered { answer, .. } => match &answer.body {
@@ -67,7 +63,7 @@ impl V2Printer {
 
     fn failure_text(&self, endpoint: &str, failure: V2Failure) -> String {
         match failure {
-            // The process ends such a connection without a word.
+            // A TLS-only server closes a plaintext connection without responding.
             V2Failure::Refused if self.tls_only_endpoints.iter().any(|url| url == endpoint) => {
                 "EOF".into()
             }
@@ -78,7 +74,7 @@ impl V2Printer {
     fn on_key_response(&mut self, response: &V2Response, out: &mut Output) -> Result<(), Stop> {
         let event = match response {
             V2Response::Event(event) => event,
-            // Errors are always printed as text, whatever `--output` says.
+            // Errors are always plain text, regardless of `--output`.
             V2Response::Error(error) => return fail_v2(EXIT_SERVER_ERROR, &error.to_string()),
             V2Response::Synced => return Ok(()),
         };
@@ -124,7 +120,7 @@ impl V2Printer {
         Ok(())
     }
 
-    /// Prints a key in the format of `--output`.
+    /// Prints the key of a v2 response in the format selected by `--output`.
     fn print_key(&self, event: &V2Event, out: &mut Output) {
         let deleted = event.action == V2Action::Delete;
         let node = &event.node;
@@ -217,7 +213,7 @@ impl V2Printer {
         Ok(())
     }
 
-    /// Prints what `member list` has found out.
+    /// Prints the output of `member list`, now that the leader is known.
     fn print_members(&self, leader: Option<&MemberInfo>, out: &mut Output) {
         let V2Subcommand::MemberList(Some(members)) = &self.subcommand else {
             return;
@@ -236,7 +232,7 @@ impl V2Printer {
         }
     }
 
-    /// Prints what `cluster-health` has found out about the next member.
+    /// Prints the `cluster-health` result for the next member, and advances to the one after it.
     fn on_health_result(&mut self, result: Result<bool, String>, out: &mut Output) {
         let V2Subcommand::ClusterHealth(Some(progress)) = &mut self.subcommand else {
             return;
@@ -302,7 +298,7 @@ impl V2Printer {
                     text += &format!("; {line}");
                     detail += &line;
                 }
-                // An end without a word does not count as a refused connection.
+                // A connection that the server closed (EOF) doesn't count as refused.
                 refused_at_sync = *at_sync && !detail.contains(": EOF\n");
                 text
             }

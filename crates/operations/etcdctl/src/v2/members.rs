@@ -1,4 +1,4 @@
-//! `member …` of the version 2 API.
+//! The v2 `member` commands: `list`, `add`, `remove` and `update`.
 
 use super::connect::{fail_with, run_client};
 use crate::command::{Call, Command, NextStep};
@@ -9,14 +9,7 @@ use quorum_cluster::{MemberUrls, V2ClientSubcommand, check_url};
 
 pub(super) const MEMBER: Command =
     Command::new("member", "Manage cluster membership").subcommands(&[
-        Command::new("list", "List the members").run(|call| match call.args() {
-            [] => run_client(
-                call,
-                V2ClientSubcommand::Members,
-                V2Subcommand::MemberList(None),
-            ),
-            _ => fail_with(call, "No arguments accepted"),
-        }),
+        Command::new("list", "List the members").run(list),
         Command::new(
             "add <name> <peerURL>",
             "Add a member (start its process afterwards)",
@@ -29,6 +22,14 @@ pub(super) const MEMBER: Command =
         )
         .run(update),
     ]);
+
+fn list(call: &mut Call) -> Result<NextStep, Stop> {
+    if !call.args().is_empty() {
+        return fail_with(call, "No arguments accepted");
+    }
+    let subcommand = V2Subcommand::MemberList(None);
+    run_client(call, V2ClientSubcommand::Members, subcommand)
+}
 
 fn add(call: &mut Call) -> Result<NextStep, Stop> {
     match call.args() {
@@ -65,10 +66,10 @@ fn update(call: &mut Call) -> Result<NextStep, Stop> {
     run_client(call, update, V2Subcommand::MemberUpdate { id_arg })
 }
 
-/// What etcdctl prints if a member refuses the URLs.
+/// The error that etcdctl prints when the server rejects the peer URLs.
 const ERR_BAD_REQUEST: &str = "unexpected status code 400";
 
-/// A member's id, in hexadecimal. If it is not valid: 0, which no member has.
+/// Parses a member ID in canonical lowercase hexadecimal. Returns 0, which no member has, for anything else.
 fn parse_member_id(id_arg: &str) -> u64 {
     let id = go::parse_uint(id_arg, 16).unwrap_or_default();
     if format!("{id:x}") == id_arg { id } else { 0 }

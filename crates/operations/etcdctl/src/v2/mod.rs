@@ -1,5 +1,5 @@
-//! etcdctl for the version 2 API (`ETCDCTL_API=2`). It is written with urfave/cli 1.22: global
-//! flags come before the command, the flags of a command anywhere after it.
+//! etcdctl for the v2 API (`ETCDCTL_API=2`). The original uses urfave/cli 1.22, so global flags come before the
+//! subcommand, and the subcommand's own flags anywhere after it.
 
 mod commands;
 mod connect;

@@ -1,4 +1,4 @@
-//! Keys and directories of the version 2 API as text, and errors of endpoints.
+//! Formats v2 keys and directories (nodes) as text and JSON, and describes connection failures.
 
 use crate::json::is_empty;
 use crate::output::Output;
@@ -7,7 +7,7 @@ use quorum_cluster::V2Failure;
 use quorum_kv::V2Node;
 use serde_json::{Value, json};
 
-/// Prints keys and directories with everything below them. `slash`: directories end with a slash.
+/// Recursively prints the key of each node. If `slash` is set, directory names end with `/`.
 pub(super) fn print_nodes(nodes: &[V2Node], slash: bool, out: &mut Output) {
     for node in nodes {
         let slash_after = if node.dir && slash { "/" } else { "" };
@@ -33,20 +33,20 @@ pub(super) fn node_json(node: &V2Node) -> Value {
         "ttl": node.ttl,
     });
     if let Value::Object(fields) = &mut json {
-        let left_out = ["dir", "expiration", "ttl"];
-        fields.retain(|name, value| !left_out.contains(&&name[..]) || !is_empty(value));
+        let omit_empty = ["dir", "expiration", "ttl"];
+        fields.retain(|name, value| !omit_empty.contains(&&name[..]) || !is_empty(value));
     }
     json
 }
 
-/// Formats microseconds since 1970 as Go does: without zeros at the end.
+/// Formats microseconds since the Unix epoch as RFC 3339. Like Go, it drops trailing zeros from the fraction.
 fn format_timestamp(us: u64) -> String {
     let text = rfc_3339(us as i64);
     let text = text.trim_end_matches('Z').trim_end_matches('0');
     format!("{}Z", text.trim_end_matches('.'))
 }
 
-/// The error message for an endpoint that gave no answer.
+/// Returns the v2 client's error message for a failed request to `endpoint`.
 pub(super) fn failure_text(endpoint: &str, failure: V2Failure) -> String {
     let host = endpoint.split("://").last().unwrap_or(endpoint);
     let host = host.split('/').next().unwrap_or(host);

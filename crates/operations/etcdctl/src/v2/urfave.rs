@@ -1,5 +1,4 @@
-//! Finds and runs the command that a line names, by the rules of urfave/cli 1.22, the Go library
-//! that etcdctl uses for the version 2 API.
+//! Command lookup and dispatch as in urfave/cli 1.22, the Go CLI library of the v2 etcdctl.
 
 use super::commands::ROOT;
 use crate::command::{Call, NextStep, Stdin, all_flags};
@@ -9,10 +8,10 @@ use crate::help;
 use crate::output::{Output, Stop, Stream, exit};
 use crate::version::VERSION;
 
-/// The exit code if somebody asks for help about an unknown command.
+/// The exit code when the user asks for help on an unknown command.
 const EXIT_NO_HELP_TOPIC: u8 = 3;
 
-/// Runs the command that `words` name. The first word is the name of the program.
+/// Parses and runs a v2 command line. `words[0]` is the program name.
 pub(crate) fn execute(
     words: &[String],
     env: &Env,
@@ -44,8 +43,7 @@ fn parse_and_run(call: &mut Call, words: &[String]) -> Result<NextStep, Stop> {
             return print_usage(call);
         };
         let Some(command) = find_sub(name) else {
-            // Every command has a subcommand `help`. An unknown subcommand counts as a help topic,
-            // too.
+            // Every command has a `help` subcommand, and an unknown subcommand is treated as a help topic.
             let is_help = name == "help" || name == "h";
             let Some(topic) = rest.get(usize::from(is_help)) else {
                 return print_usage(call);
@@ -92,8 +90,8 @@ fn fail_with_usage(call: &mut Call, title: &str, why: &str) -> Result<NextStep, 
     Err(Stop::Exit(exit::ERROR))
 }
 
-/// Moves the flags of a command before its arguments, as urfave/cli does. The word after a flag
-/// moves with it, unless it begins with a dash.
+/// Moves the flags in front of the positional arguments, as urfave/cli does. The word after a flag moves with it,
+/// unless that word starts with a dash.
 fn move_flags_first(flags: &[&'static Flag], words: &[String]) -> Vec<String> {
     let is_flag = |word: &str| {
         let name = word.strip_prefix("--").or(word.strip_prefix('-'));

@@ -1,6 +1,5 @@
-//! `user …`, `role …` and `auth …` of the version 2 API. Its users are separate from those of
-//! version 3, and the simulated members have none. Wrong arguments are refused as in etcdctl,
-//! everything else with a message that says so.
+//! Stubs for the v2 `user`, `role` and `auth` commands. v2 users are separate from v3 users and aren't simulated, so
+//! the stubs validate their arguments like etcdctl and then fail with an explanation.
 
 use super::connect::fail_with;
 use crate::command::{Call, Command, CommandFunction, NextStep};

@@ -1,4 +1,4 @@
-//! `auth …`, `user …`, `role …`.
+//! The v3 `auth`, `user` and `role` commands.
 
 use super::connect::{connect, exact_args, key_range, kv_call, prompt_password, run_timed};
 use crate::command::{Call, Command, NextStep};
@@ -21,11 +21,8 @@ pub(crate) const AUTH: Command = Command::new("auth <enable or disable>", "Manag
         Command::new("disable", "Disable authentication").run(|call| {
             exact_args::<0>(call, "auth disable command does not accept any arguments")?;
             let subcommand = Subcommand::FixedMessage("Authentication Disabled".into());
-            run_timed(
-                call,
-                kv_call(Request::Auth(AuthRequest::Disable)),
-                subcommand,
-            )
+            let job = kv_call(Request::Auth(AuthRequest::Disable));
+            run_timed(call, job, subcommand)
         }),
         Command::new("status", "Print the authentication status").run(|call| {
             exact_args::<0>(call, "auth status command does not accept any arguments")?;
@@ -51,11 +48,7 @@ pub(crate) const USER: Command = Command::new("user <subcommand>", "Manage users
         let error = "user delete command requires user name as its argument";
         let [name] = exact_args(call, error)?;
         let text = format!("User {name} deleted");
-        send_auth(
-            call,
-            AuthRequest::UserDelete(name),
-            Subcommand::AuthChange(text),
-        )
+        send_change(call, AuthRequest::UserDelete(name), text)
     }),
     Command::new("get <user name> [options]", "Print a user's roles")
         .run(get_user)
@@ -76,7 +69,7 @@ pub(crate) const USER: Command = Command::new("user <subcommand>", "Manage users
         let [user, role] = exact_args(call, error)?;
         let text = format!("Role {role} is granted to user {user}");
         let grant = AuthRequest::UserGrantRole(UserRole { user, role });
-        send_auth(call, grant, Subcommand::AuthChange(text))
+        send_change(call, grant, text)
     }),
     Command::new(
         "revoke-role <user name> <role name>",
@@ -87,7 +80,7 @@ pub(crate) const USER: Command = Command::new("user <subcommand>", "Manage users
         let [user, role] = exact_args(call, error)?;
         let text = format!("Role {role} is revoked from user {user}");
         let revoke = AuthRequest::UserRevokeRole(UserRole { user, role });
-        send_auth(call, revoke, Subcommand::AuthChange(text))
+        send_change(call, revoke, text)
     }),
 ]);
 
@@ -110,7 +103,7 @@ fn add_user(call: &mut Call) -> Result<NextStep, Stop> {
     let password = password.map(|password| password_digest(&password));
     let text = format!("User {name} created");
     let add = AuthRequest::UserAdd(UserAddRequest { name, password });
-    send_auth(call, add, Subcommand::AuthChange(text))
+    send_change(call, add, text)
 }
 
 fn get_user(call: &mut Call) -> Result<NextStep, Stop> {
@@ -131,11 +124,7 @@ fn change_password(call: &mut Call) -> Result<NextStep, Stop> {
     let [name] = exact_args(call, error)?;
     let password = password_digest(&read_password(call, &name)?);
     let change = AuthRequest::UserChangePassword(Credentials { name, password });
-    send_auth(
-        call,
-        change,
-        Subcommand::AuthChange("Password updated".into()),
-    )
+    send_change(call, change, "Password updated".into())
 }
 
 const RANGE_FLAGS: &[Flag] = &[
@@ -147,21 +136,13 @@ pub(crate) const ROLE: Command = Command::new("role <subcommand>", "Manage roles
     Command::new("add <role name>", "Add a role").run(|call| {
         let [role] = exact_args(call, "role add command requires role name as its argument")?;
         let text = format!("Role {role} created");
-        send_auth(
-            call,
-            AuthRequest::RoleAdd(role),
-            Subcommand::AuthChange(text),
-        )
+        send_change(call, AuthRequest::RoleAdd(role), text)
     }),
     Command::new("delete <role name>", "Delete a role").run(|call| {
         let error = "role delete command requires role name as its argument";
         let [role] = exact_args(call, error)?;
         let text = format!("Role {role} deleted");
-        send_auth(
-            call,
-            AuthRequest::RoleDelete(role),
-            Subcommand::AuthChange(text),
-        )
+        send_change(call, AuthRequest::RoleDelete(role), text)
     }),
     Command::new("get <role name>", "Print a role's permissions").run(|call| {
         let [role] = exact_args(call, "role get command requires role name as its argument")?;
@@ -203,7 +184,7 @@ fn grant_permission(call: &mut Call) -> Result<NextStep, Stop> {
     let role = role.clone();
     let text = format!("Role {role} updated");
     let grant = AuthRequest::RoleGrantPermission(RolePermission { role, permission });
-    send_auth(call, grant, Subcommand::AuthChange(text))
+    send_change(call, grant, text)
 }
 
 const ERR_GRANT_ARGS: &str =
@@ -226,13 +207,13 @@ fn revoke_permission(call: &mut Call) -> Result<NextStep, Stop> {
     let text = format!("Permission of {target} is revoked from role {role}");
     let role = role.clone();
     let revoke = AuthRequest::RoleRevokePermission(RolePermission { role, permission });
-    send_auth(call, revoke, Subcommand::AuthChange(text))
+    send_change(call, revoke, text)
 }
 
 const ERR_REVOKE_ARGS: &str =
     "role revoke-permission command requires role name and key [endkey] as its argument";
 
-/// The permission for a key, or for a range of keys.
+/// Builds a permission from the `<key> [endkey]` arguments and the `--prefix` and `--from-key` flags.
 fn parse_permission(
     call: &Call,
     kind: PermissionType,
@@ -245,7 +226,7 @@ fn parse_permission(
             let why = "--from-key and --prefix flags are mutually exclusive";
             return fail(exit::BAD_ARGS, why);
         }
-        // The first key that there can be.
+        // An empty key stands for the smallest possible key.
         _ if key.is_empty() && !prefix && !from_key => key_range(call, "\0", None),
         Some(_) if !key.is_empty() && (prefix || from_key) => {
             let flag = if prefix { "prefix" } else { "from-key" };
@@ -261,7 +242,7 @@ fn parse_permission(
     })
 }
 
-/// Asks for a new password twice, or with `--interactive=false` reads it from standard input.
+/// Prompts twice for a new password. With `--interactive=false`, reads it once from standard input instead.
 fn read_password(call: &mut Call, name: &str) -> Result<String, Stop> {
     if !call.flag_on("interactive") {
         let line = call.stdin.read_line()?.unwrap_or_default();
@@ -280,7 +261,12 @@ fn read_password(call: &mut Call, name: &str) -> Result<String, Stop> {
     }
 }
 
-/// Sends a request about users or roles, without a time limit.
+/// Sends a request that changes a user or role, and prints `message` on success.
+fn send_change(call: &mut Call, request: AuthRequest, message: String) -> Result<NextStep, Stop> {
+    send_auth(call, request, Subcommand::AuthChange(message))
+}
+
+/// Sends a user or role request without a timeout.
 fn send_auth(
     call: &mut Call,
     request: AuthRequest,

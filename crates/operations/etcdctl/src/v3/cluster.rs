@@ -1,4 +1,4 @@
-//! `member …`, `move-leader`, `alarm …`.
+//! The v3 `member`, `move-leader` and `alarm` commands.
 
 use super::connect::{Client, connect, exact_args, kv_call, run_timed};
 use crate::command::{Call, Command, NextStep};
@@ -45,9 +45,8 @@ fn add_member(call: &mut Call) -> Result<NextStep, Stop> {
         [name] => name.clone(),
         args => {
             let mut message = "too many arguments".to_owned();
-            let urls = args
-                .iter()
-                .filter(|arg| arg.to_ascii_lowercase().starts_with("http"));
+            let is_url = |arg: &&String| arg.to_ascii_lowercase().starts_with("http");
+            let urls = args.iter().filter(is_url);
             urls.for_each(|url| message += &format!(", did you mean --peer-urls={url}"));
             return fail(exit::BAD_ARGS, message);
         }
@@ -68,7 +67,7 @@ fn update_member(call: &mut Call) -> Result<NextStep, Stop> {
     client.run(timeout, job, Subcommand::MemberChange { id, verb })
 }
 
-/// Changes one member. `verb` is a part of the message, such as `removed from`.
+/// Sends a membership change for the member `id`. `verb` goes into the success message, such as `removed from`.
 fn change_member(
     call: &mut Call,
     request: cluster::Call,
@@ -79,7 +78,7 @@ fn change_member(
     run_timed(call, ClientSubcommand::Call(request), subcommand)
 }
 
-/// The id of a member, from the only argument.
+/// Parses the command's only argument as a hexadecimal member ID.
 fn parse_member_id(call: &Call) -> Result<u64, Stop> {
     let [id] = exact_args(call, "member ID is not provided")?;
     go::parse_uint(&id, 16).or_else(|why| {
@@ -88,13 +87,13 @@ fn parse_member_id(call: &Call) -> Result<u64, Stop> {
     })
 }
 
-/// A client for a command about a member with URLs, and these, as typed and one by one.
+/// Creates a client and validates `--peer-urls`. Returns the client, the flag's raw value, and the list of URLs.
 fn connect_with_peer_urls(call: &mut Call) -> Result<(Client, String, Vec<String>), Stop> {
     let raw = call.flag_text("peer-urls").to_owned();
     if raw.is_empty() {
         return fail(exit::BAD_ARGS, "member peer urls not provided");
     }
-    // The client checks the URLs before it sends anything.
+    // etcd's client validates the URLs after it is created, but before it sends anything.
     let client = connect(call)?;
     let urls: Vec<String> = raw.split(',').map(str::to_owned).collect();
     let checked = urls.iter().try_for_each(|url| check_url(url.trim()));
@@ -120,11 +119,8 @@ pub(crate) const ALARM: Command =
     Command::new("alarm <subcommand>", "Manage alarms").subcommands(&[
         Command::new("disarm", "Disarm all alarms").run(|call| {
             exact_args::<0>(call, "alarm disarm command accepts no arguments")?;
-            run_timed(
-                call,
-                ClientSubcommand::Disarm,
-                Subcommand::AlarmDisarm(Vec::new()),
-            )
+            let subcommand = Subcommand::AlarmDisarm(Vec::new());
+            run_timed(call, ClientSubcommand::Disarm, subcommand)
         }),
         Command::new("list", "List all alarms").run(|call| {
             exact_args::<0>(call, "alarm list command accepts no arguments")?;

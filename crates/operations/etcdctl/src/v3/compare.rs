@@ -1,4 +1,4 @@
-//! The comparisons of `txn`: `mod("key") > "0"`.
+//! Parses the comparisons of `etcdctl txn`, such as `mod("key") > "0"`.
 
 use crate::go;
 use crate::output::{Stop, exit, fail};
@@ -28,7 +28,7 @@ pub(super) fn parse(line: &str) -> Result<Compare, Stop> {
         "c" | "create" => CompareTarget::Create(number()?),
         "m" | "mod" => CompareTarget::Mod(number()?),
         "val" | "value" => CompareTarget::Value(value.into()),
-        // etcdctl crashes here (exit code 2).
+        // The real etcdctl panics here (exit code 2).
         "lease" => return fail(2, format!("leases cannot be compared by etcdctl: {line}")),
         other => return malformed(&format!(" (unknown target {other})")),
     };
@@ -37,7 +37,7 @@ pub(super) fn parse(line: &str) -> Result<Compare, Stop> {
         "!=" => CompareResult::NotEqual,
         ">" => CompareResult::Greater,
         "<" => CompareResult::Less,
-        // etcdctl crashes here, too.
+        // The real etcdctl panics here, too.
         other => {
             let message = format!("unknown operator {other} (use =, !=, < or >): {line}");
             return fail(2, message);
@@ -51,8 +51,8 @@ pub(super) fn parse(line: &str) -> Result<Compare, Stop> {
     })
 }
 
-/// Reads `"key") operator "value"` like Go's `Sscanf`. Returns what it could read, and whether that
-/// was everything.
+/// Scans `"key") operator "value"` like Go's `Sscanf`. Returns the key, the operator, the value, and whether all three
+/// were found. Missing parts are empty.
 fn scan_parts(text: &str) -> (String, String, String, bool) {
     let (mut key, mut operator, mut value) = Default::default();
     let mut read = || -> Option<()> {

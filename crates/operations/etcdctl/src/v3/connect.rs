@@ -1,4 +1,4 @@
-//! What all commands share: the global flags, and how they set up a client.
+//! The global v3 flags, client setup (endpoints, credentials, TLS), and argument helpers shared by all v3 commands.
 
 use crate::certificates::TlsConfig;
 use crate::command::{Call, NextStep};
@@ -37,21 +37,20 @@ pub(super) const GLOBAL_FLAGS: &[Flag] = &[
     Flag::text("discovery-srv-name", "service name for SRV discovery"),
 ];
 
-/// The default of `--endpoints`.
 const DEFAULT_ENDPOINT: &str = "127.0.0.1:2379";
 
-/// What a command needs to talk to the cluster.
+/// The connection and output settings of a v3 command, taken from the global flags.
 pub(super) struct Client {
     pub endpoints: Vec<String>,
     pub user: Option<Login>,
     pub format: Format,
-    /// Whether to print keys and values as hexadecimal numbers.
+    /// Whether to print keys and values in hexadecimal.
     pub hex: bool,
     pub tls: TlsConfig,
 }
 
 impl Client {
-    /// Asks the cluster, and prints the answer as `subcommand` says.
+    /// Builds the client program that runs `job`, and a printer that formats its responses for `subcommand`.
     pub fn run(
         self,
         timeout_us: u64,
@@ -76,8 +75,8 @@ impl Client {
     }
 }
 
-/// Gives the cluster a job that has to be done within `--command-timeout`. As in etcdctl, the environment variable for
-/// that flag does not count here: it is read later, by [`connect`].
+/// Connects and runs `job` with the timeout from `--command-timeout`. As in etcdctl, `ETCDCTL_COMMAND_TIMEOUT` has no
+/// effect, because the flag is read before [`connect`] applies the environment variables.
 pub(super) fn run_timed(
     call: &mut Call,
     job: ClientSubcommand,
@@ -91,14 +90,14 @@ pub(super) fn kv_call(request: Request) -> ClientSubcommand {
     ClientSubcommand::Call(cluster::Call::Store(request))
 }
 
-/// The arguments, if there are exactly `N` of them. Otherwise fails with the message `error`.
+/// Returns the positional arguments if there are exactly `N`. Otherwise, fails with the message `error`.
 pub(super) fn exact_args<const N: usize>(call: &Call, error: &str) -> Result<[String; N], Stop> {
     let args = call.args().to_vec().try_into();
     args.or_else(|_| fail(exit::BAD_ARGS, error))
 }
 
-/// The first key and the end of a range, as `--prefix` and `--from-key` say. The end is exclusive, and empty for a single
-/// key.
+/// Returns the `key` and `range_end` of a request, honoring `--prefix` and `--from-key`. The end is exclusive, and
+/// empty for a single key.
 pub(super) fn key_range(call: &Call, key: &str, end: Option<&String>) -> (Bytes, Bytes) {
     let (prefix, from_key) = (call.flag_on("prefix"), call.flag_on("from-key"));
     let first = Bytes::from(key.to_owned());
@@ -111,7 +110,8 @@ pub(super) fn key_range(call: &Call, key: &str, end: Option<&String>) -> (Bytes,
     }
 }
 
-/// Sets flags that are not given from the environment: `ETCDCTL_WRITE_OUT` is `--write-out`.
+/// Sets global flags from environment variables (`ETCDCTL_WRITE_OUT` sets `--write-out`). Fails if both a flag and its
+/// variable are set, unless the variable is overridable.
 pub(super) fn set_flags_from_env(call: &mut Call) -> Result<(), Stop> {
     for flag in GLOBAL_FLAGS {
         let name = env_var_name(flag.name);
@@ -119,7 +119,7 @@ pub(super) fn set_flags_from_env(call: &mut Call) -> Result<(), Stop> {
             continue;
         };
         if !call.parsed.has_flag(flag.name) {
-            // Values that the flag does not accept are ignored.
+            // Invalid values are ignored.
             let _ = call.parsed.set(flag, value);
         } else if !call.env.is_overridable(&name) {
             let message = "conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag))";
@@ -132,21 +132,16 @@ pub(super) fn set_flags_from_env(call: &mut Call) -> Result<(), Stop> {
     Ok(())
 }
 
-/// The members to talk to, as typed.
+/// Returns the values of `--endpoints`, or else the default endpoint.
 pub(super) fn endpoints(call: &Call) -> Vec<String> {
     if call.parsed.has_flag("endpoints") {
-        call.parsed.flag_list("endpoints")
-    } else {
-        vec![
-            call.env
-                .default_endpoint()
-                .unwrap_or(DEFAULT_ENDPOINT)
-                .to_owned(),
-        ]
+        return call.parsed.flag_list("endpoints");
     }
+    let endpoint = call.env.default_endpoint().unwrap_or(DEFAULT_ENDPOINT);
+    vec![endpoint.to_owned()]
 }
 
-/// The user to log in as. Asks for the password if it is missing.
+/// Returns the credentials from `--user` and `--password`, prompting for a missing password. `None` means no login.
 pub(super) fn read_login(call: &mut Call) -> Result<Option<Login>, Stop> {
     let [name, password] = ["user", "password"].map(|flag| call.flag_text(flag).to_owned());
     if name.is_empty() {
@@ -164,20 +159,14 @@ pub(super) fn read_login(call: &mut Call) -> Result<Option<Login>, Stop> {
     Ok(both.then_some(Login { name, password }))
 }
 
-/// Prints a prompt and reads a password.
 pub(super) fn prompt_password(call: &mut Call, prompt: &str) -> Result<String, Stop> {
     call.out.print(Stream::Out, prompt);
-    let password = call
-        .stdin
-        .read_line()?
-        .unwrap_or_default()
-        .trim()
-        .to_owned();
+    let line = call.stdin.read_line()?.unwrap_or_default();
     call.out.print(Stream::Out, "\n");
-    Ok(password)
+    Ok(line.trim().to_owned())
 }
 
-/// Reads and checks the global flags, in the same order as etcdctl.
+/// Builds a client from the global flags, validating them in the same order as etcdctl.
 pub(super) fn client_from_flags(call: &mut Call) -> Result<Client, Stop> {
     set_flags_from_env(call)?;
     if !call.flag_text("discovery-srv").is_empty() {
@@ -187,10 +176,8 @@ pub(super) fn client_from_flags(call: &mut Call) -> Result<Client, Stop> {
     if call.flag_on("debug") {
         print_global_flags(call);
     }
-    let endpoints = endpoints(call)
-        .iter()
-        .map(|end| end.trim().to_owned())
-        .collect();
+    let untrimmed = endpoints(call);
+    let endpoints = untrimmed.iter().map(|end| end.trim().to_owned()).collect();
     for flag in ["cert", "key", "cacert"] {
         if call.parsed.has_flag(flag) && call.flag_text(flag).is_empty() {
             let message = format!("empty string is passed to --{flag} option");
@@ -209,8 +196,8 @@ pub(super) fn client_from_flags(call: &mut Call) -> Result<Client, Stop> {
     })
 }
 
-/// Prints the global flags as environment variables, for `--debug`. (In etcdctl, log lines of the
-/// gRPC library about its connections follow, with the time of day. We leave them out.)
+/// Prints the global flags as environment variables, for `--debug`. The timestamped gRPC connection logs that the real
+/// etcdctl prints next are omitted.
 fn print_global_flags(call: &mut Call) {
     let inherited = call.path[..call.path.len() - 1].iter();
     let mut flags: Vec<(&str, FlagKind, &str)> = inherited
@@ -239,12 +226,12 @@ fn print_global_flags(call: &mut Call) {
     call.out.print(Stream::Err, &text);
 }
 
-/// The environment variable for a flag: `ETCDCTL_WRITE_OUT` for `write-out`.
+/// Returns the environment variable for a flag, such as `ETCDCTL_WRITE_OUT` for `write-out`.
 fn env_var_name(flag: &str) -> String {
     format!("ETCDCTL_{}", flag.to_ascii_uppercase().replace('-', "_"))
 }
 
-/// Like [`client_from_flags`], but fails without endpoints, as etcd's client does when it is created.
+/// Builds a client from the global flags. Like etcd's client, it fails if there are no endpoints.
 pub(super) fn connect(call: &mut Call) -> Result<Client, Stop> {
     let client = client_from_flags(call)?;
     if client.endpoints.is_empty() {

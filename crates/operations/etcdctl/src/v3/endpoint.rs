@@ -1,4 +1,4 @@
-//! `endpoint …` and `defrag`: they send the same request to each member.
+//! The v3 `endpoint` and `defrag` commands, which send the same request to each endpoint.
 
 use super::connect::{Client, connect, endpoints, read_login, set_flags_from_env};
 use crate::certificates::TlsConfig;
@@ -16,11 +16,8 @@ pub(crate) const ENDPOINT: Command = Command::new("endpoint <subcommand>", "Insp
         Command::new("health", "Check the health of each endpoint").run(check_health),
         Command::new("status", "Print the status of each endpoint").run(|call| {
             let (rows, failed) = (Vec::new(), false);
-            run_on_endpoints(
-                call,
-                cluster::Call::Status,
-                Subcommand::Status { rows, failed },
-            )
+            let subcommand = Subcommand::Status { rows, failed };
+            run_on_endpoints(call, cluster::Call::Status, subcommand)
         }),
         Command::new("hashkv", "Print a hash of all keys and their history")
             .run(|call| {
@@ -84,7 +81,7 @@ pub(crate) const DEFRAG: Command =
             "defragment a stopped member's data directory",
         )]);
 
-/// Asks each endpoint in turn, or with `--cluster` each member.
+/// Sends `request` to each endpoint in turn, or to every member if `--cluster` is given.
 fn run_on_endpoints(
     call: &mut Call,
     request: cluster::Call,

@@ -1,4 +1,4 @@
-//! `get`, `put`, `del`, `compaction`.
+//! The v3 `get`, `put`, `del` and `compaction` commands.
 
 use super::connect::{connect, exact_args, key_range, kv_call, run_timed};
 use crate::command::{Call, Command, NextStep};
@@ -39,7 +39,7 @@ fn get(call: &mut Call) -> Result<NextStep, Stop> {
     let timeout = call.flag_micros("command-timeout");
     let client = connect(call)?;
     let value_only = call.flag_on("print-value-only");
-    // etcdctl only complains about these combinations after it has received the answer.
+    // etcdctl rejects these flag combinations only after it has received the response.
     let usage_error = if call.flag_on("count-only") && client.format != Format::Fields {
         Some("--count-only is only for `--write-out=fields`")
     } else if value_only && client.format != Format::Simple {
@@ -102,7 +102,7 @@ pub(crate) const COMPACTION: Command = Command::new(
     "wait until old revisions are physically removed",
 )]);
 
-/// The request that `get` sends.
+/// Builds the request for `get` from the command's arguments and flags.
 pub(super) fn range_request(call: &mut Call) -> Result<RangeRequest, Stop> {
     let args = call.args();
     let Some(key) = args.first() else {
@@ -136,7 +136,7 @@ pub(super) fn range_request(call: &mut Call) -> Result<RangeRequest, Stop> {
         _ => return fail(exit::BAD_FEATURE, format!("bad sort target {target}")),
     };
     if sort_target == SortTarget::Key && sort_order == SortOrder::Ascend {
-        // Keys are in this order anyway.
+        // Ascending by key is already the store's natural order.
         sort_order = SortOrder::None;
     }
     Ok(RangeRequest {
@@ -207,7 +207,7 @@ pub(super) fn delete_request(call: &mut Call) -> Result<DeleteRangeRequest, Stop
     })
 }
 
-/// Fails if both flags are on.
+/// Fails if the boolean flags `first` and `second` are both set.
 fn check_exclusive(call: &Call, first: &str, second: &str) -> Result<(), Stop> {
     if !(call.flag_on(first) && call.flag_on(second)) {
         return Ok(());
@@ -216,7 +216,7 @@ fn check_exclusive(call: &Call, first: &str, second: &str) -> Result<(), Stop> {
     fail(exit::BAD_ARGS, why)
 }
 
-/// A [`key_range`], for which one argument is enough if there is a flag.
+/// Returns the [`key_range`], or fails if `end` is combined with `--prefix` or `--from-key`.
 fn checked_range(call: &Call, key: &str, end: Option<&String>) -> Result<(Bytes, Bytes), Stop> {
     if end.is_some() && (call.flag_on("prefix") || call.flag_on("from-key")) {
         let why =

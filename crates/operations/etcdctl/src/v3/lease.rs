@@ -1,4 +1,4 @@
-//! `lease …`, and the commands that use leases: `lock` and `elect`.
+//! The v3 `lease` commands, and `lock` and `elect`, which are built on leases.
 
 use super::connect::{connect, exact_args, kv_call, run_timed};
 use crate::command::{Call, Command, NextStep};
@@ -37,8 +37,8 @@ pub(crate) const LEASE: Command = Command::new(
         let client = connect(call)?;
         let id = parse_lease_id(&id)?;
         let keys = call.flag_on("keys");
-        let job =
-            ClientSubcommand::Patient(cluster::Call::LeaseTimeToLive(TimeToLive { id, keys }));
+        let request = cluster::Call::LeaseTimeToLive(TimeToLive { id, keys });
+        let job = ClientSubcommand::Patient(request);
         client.run(0, job, Subcommand::LeaseQuery { show_keys: keys })
     })
     .flags(&[Flag::bool_off("keys", "also list the attached keys")]),
@@ -64,7 +64,7 @@ pub(crate) const LEASE: Command = Command::new(
     .flags(&[Flag::bool_off("once", "renew the lease once and exit")]),
 ]);
 
-/// Reads the id of a lease, in hexadecimal.
+/// Parses a hexadecimal lease ID.
 fn parse_lease_id(text: &str) -> Result<LeaseId, Stop> {
     go::parse_int(text, 16).map(LeaseId).or_else(|why| {
         let message = format!("bad lease ID arg ({why}), expecting ID in Hex");
@@ -96,7 +96,7 @@ pub(crate) const ELECT: Command = Command::new(
 .run(elect)
 .flags(&[Flag::bool_off("listen", "only observe the election").short('l')]);
 
-/// The time to live of a candidate's lease, in seconds.
+/// The TTL of the lease that `etcdctl elect` holds while it campaigns or leads.
 const SESSION_TTL_SECS: i64 = 60;
 
 fn elect(call: &mut Call) -> Result<NextStep, Stop> {

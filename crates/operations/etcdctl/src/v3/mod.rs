@@ -1,8 +1,6 @@
-//! etcdctl for the version 3 API: its commands as tables, and how each becomes a
-//! [`Program`](quorum_cluster::Program).
+//! etcdctl for the v3 API: the command definitions, and handlers that build a [`Program`](quorum_cluster::Program).
 //!
-//! What is refused before anything is sent, in which order, and with which messages and exit codes,
-//! is the same as in etcdctl 3.5.16.
+//! Client-side validation matches etcdctl 3.5.16 in its order, messages and exit codes.
 
 mod auth;
 mod cluster;

@@ -1,4 +1,4 @@
-//! The root command `etcdctl`, and commands that do not talk to the cluster.
+//! The v3 root command, and the commands that don't contact the cluster: `help`, `version`, `make-mirror` and `check`.
 
 use super::connect::{GLOBAL_FLAGS, exact_args};
 use super::{auth, cluster, endpoint, keys, lease, snapshot, txn, watch};

@@ -1,4 +1,4 @@
-//! `snapshot …`: the store of a member as a file.
+//! The v3 `snapshot` commands: `save`, and the deprecated `restore` and `status`.
 
 use super::connect::{client_from_flags, exact_args};
 use crate::command::{Call, Command, NextStep};
@@ -26,7 +26,7 @@ pub(crate) const SNAPSHOT: Command = Command::new("snapshot <subcommand>", "Mana
         }),
     ]);
 
-/// Prints that etcdutl replaces this command.
+/// Warns that `etcdctl snapshot <command>` is deprecated in favor of etcdutl.
 fn warn_deprecated(call: &mut Call, command: &str) {
     let line = format!("Deprecated: Use `etcdutl snapshot {command}` instead.\n");
     call.out.error(&line);
@@ -41,17 +41,17 @@ fn save(call: &mut Call) -> Result<NextStep, Stop> {
             format!("snapshot must be requested to one selected node, not multiple [{all}]");
         return fail(exit::INTERRUPTED, message);
     }
-    // etcdctl first writes to a temporary file, which gets its name in the end.
+    // etcdctl writes to a temporary `.part` file and then renames it.
     let part = format!("{path}.part");
     if let Some(why) = call.env.write_error(&part) {
         let why = why.to_lowercase();
         let message = format!("could not open {part} (open {part}: {why})");
         return fail(exit::INTERRUPTED, message);
     }
-    let rename_error = match call.env.is_directory(&path) {
-        _ if path.is_empty() => Some("no such file or directory"),
-        true => Some("file exists"),
-        false => None,
+    let rename_error = if path.is_empty() {
+        Some("no such file or directory")
+    } else {
+        call.env.is_directory(&path).then_some("file exists")
     };
     let job = if call.parsed.has_flag("command-timeout") {
         ClientSubcommand::Call(cluster::Call::Snapshot)
@@ -59,9 +59,6 @@ fn save(call: &mut Call) -> Result<NextStep, Stop> {
         ClientSubcommand::Patient(cluster::Call::Snapshot)
     };
     let timeout = call.flag_micros("command-timeout");
-    client.run(
-        timeout,
-        job,
-        Subcommand::SnapshotSave { path, rename_error },
-    )
+    let subcommand = Subcommand::SnapshotSave { path, rename_error };
+    client.run(timeout, job, subcommand)
 }

@@ -1,4 +1,4 @@
-//! `txn`: comparisons and requests from standard input.
+//! The v3 `txn` command, which reads a transaction's comparisons and requests from standard input.
 
 use super::compare;
 use super::connect::{connect, exact_args};
@@ -40,11 +40,8 @@ fn txn(call: &mut Call) -> Result<NextStep, Stop> {
         request.failure.push(parse_op(call, line)?);
     }
     let job = ClientSubcommand::Patient(cluster::Call::Store(Request::Txn(request)));
-    client.run(
-        call.flag_micros("command-timeout"),
-        job,
-        Subcommand::Stateless,
-    )
+    let timeout = call.flag_micros("command-timeout");
+    client.run(timeout, job, Subcommand::Stateless)
 }
 
 fn prompt(call: &mut Call, text: &str) {
@@ -53,7 +50,7 @@ fn prompt(call: &mut Call, text: &str) {
     }
 }
 
-/// The next line; `None` for an empty one, which ends a part.
+/// Reads and trims the next input line. Returns `None` for a blank line, which ends a section of the transaction.
 fn read_line<'a>(call: &mut Call<'a>) -> Result<Option<&'a str>, Stop> {
     match call.stdin.read_line()? {
         Some(line) if line.ends_with('\n') => {
@@ -64,7 +61,7 @@ fn read_line<'a>(call: &mut Call<'a>) -> Result<Option<&'a str>, Stop> {
     }
 }
 
-/// Reads a request such as `put key value`.
+/// Parses one request of a transaction, such as `put key value`.
 fn parse_op(call: &mut Call, line: &str) -> Result<RequestOp, Stop> {
     let words = split_words(line)?;
     if words.len() < 2 {
@@ -81,7 +78,7 @@ fn parse_op(call: &mut Call, line: &str) -> Result<RequestOp, Stop> {
     match ParsedArgs::parse(&rest, &inner.flags) {
         Ok(values) if !values.has_flag("help") => inner.parsed = values,
         _ => {
-            // Only here cobra itself prints the usage, and to standard error.
+            // This is the only place where cobra prints its built-in usage text, and it goes to standard error.
             call.out.print(Stream::Err, &help::short_usage(command));
             return invalid();
         }
@@ -95,13 +92,12 @@ fn parse_op(call: &mut Call, line: &str) -> Result<RequestOp, Stop> {
     operation
 }
 
-/// Splits a line of `txn` or `watch -i` like etcdctl: text in double quotes is a Go string, text in
-/// single quotes is taken as it is, everything else is split at spaces.
+/// Splits a line of `txn` or `watch -i` into words like etcdctl: double-quoted text is a Go string literal,
+/// single-quoted text is taken literally, and everything else is split at whitespace.
 ///
-/// etcdctl 3.5.16 has a bug here: it cuts a text in single quotes at the index of the line's last
-/// word instead of the index of the text's last byte. So `put k 'v'` stores `v`, but
-/// `put k 'value'` stores `v`, too. If the text is shorter than that, etcdctl crashes (exit code
-/// 2).
+/// This reproduces a bug in etcdctl 3.5.16, which truncates single-quoted text at the index of the line's last word
+/// instead of the text's last byte. So `put k 'value'` stores `v`, just as `put k 'v'` does. If the text is shorter
+/// than that index, etcdctl panics (exit code 2).
 pub(super) fn split_words(line: &str) -> Result<Vec<String>, Stop> {
     let is_space = |c: char| matches!(c, ' ' | '\t' | '\n' | '\r' | '\x0c');
     let mut found = Vec::new();
@@ -113,7 +109,7 @@ pub(super) fn split_words(line: &str) -> Result<Vec<String>, Stop> {
             c if is_space(c) => None,
             _ => rest.find(is_space).or(Some(rest.len())),
         };
-        // Skips spaces, and quotes that are never closed.
+        // Skip whitespace and unmatched quotes.
         let Some(end) = end else {
             rest = &rest[c.len_utf8()..];
             continue;
@@ -139,7 +135,7 @@ pub(super) fn split_words(line: &str) -> Result<Vec<String>, Stop> {
     words.collect()
 }
 
-/// Where a text in double quotes ends.
+/// Returns the byte length of the leading double-quoted string, including its quotes, or `None` if it is unterminated.
 fn quoted_len(text: &str) -> Option<usize> {
     let mut escaped = false;
     for (at, c) in text.char_indices().skip(1) {

@@ -1,4 +1,4 @@
-//! `watch`.
+//! The v3 `watch` command, including its interactive mode (`watch -i`).
 
 use super::connect::{connect, key_range};
 use super::txn::split_words;
@@ -57,7 +57,7 @@ fn watch(call: &mut Call) -> Result<NextStep, Stop> {
 fn run_interactive(call: &mut Call) -> Result<NextStep, Stop> {
     let client = connect(call)?;
     let (mut watches, mut commands, mut inputs) = (Vec::new(), Vec::new(), Vec::new());
-    // The program starts with the watches that are there. It receives what is typed later as input.
+    // Start with the watches that are already on standard input. Later lines reach the client program as inputs.
     while let Ok(line) = call.stdin.read_line() {
         let Some(line) = line else {
             let message = "error reading watch request line: EOF";
@@ -87,13 +87,12 @@ const ERR_ARG_COUNT: &str = "bad number of arguments";
 const ERR_ENV_CONFLICT: &str = "bad number of arguments (found conflicting environment key)";
 const ERR_NO_COMMAND: &str = "bad number of arguments (found separator --, but no commands)";
 
-/// The key and the end of the range to watch, from environment variables.
 fn key_range_from_env(env: &Env) -> (&str, &str) {
     let get = |name| env.getenv(name).unwrap_or_default();
     (get("ETCDCTL_WATCH_KEY"), get("ETCDCTL_WATCH_RANGE_END"))
 }
 
-/// The command after `--`, to run at each event; empty without a `--`. `raw` are all words after `watch`.
+/// Returns the child command after `--`, or an empty slice if there is no `--`. `raw` holds the words after `watch`.
 fn exec_args(raw: &[String]) -> Result<&[String], Stop> {
     match raw.iter().position(|word| word == "--") {
         Some(at) if at + 1 == raw.len() => fail(exit::BAD_ARGS, ERR_NO_COMMAND),
@@ -102,10 +101,10 @@ fn exec_args(raw: &[String]) -> Result<&[String], Stop> {
     }
 }
 
-/// The keys to watch: those from the environment, and the arguments before the command.
+/// Returns the key and range end to watch, from the environment and the arguments before the child command.
 ///
-/// etcdctl searches for the first word of the command from the end of the line. So if the command
-/// contains this word again, the words before it count as keys.
+/// Like etcdctl, it finds the child command by searching backward for its first word. If that word occurs again within
+/// the command, everything before the last occurrence counts as a key.
 fn watched_keys(call: &Call, command: &[String]) -> Vec<String> {
     let (key, end) = key_range_from_env(call.env);
     let given = [key, end].map(str::to_owned).into_iter();
@@ -137,8 +136,8 @@ fn watch_request(call: &Call, args: &[String]) -> Result<WatchRequest, &'static 
     })
 }
 
-/// Reads a line of `watch -i`. Returns an input for the program and the command to run at each
-/// event, or `None` if it has only printed an error.
+/// Parses a line of `watch -i`. Returns the input for the client program and the child command to run for each event,
+/// or `None` if the line is invalid and an error has been printed.
 pub(crate) fn parse_watch_line(
     line: &str,
     env: &Env,
