@@ -1,7 +1,7 @@
 //! Strips the envelope that journald, Kubernetes, Docker, CSV exports and terminals put around an etcd log line.
 //!
-//! These can be combined freely, so there is no parser per format. The etcd line is located wherever it starts, and its
-//! prefix is searched for a source name and a timestamp, which the line itself may lack.
+//! Envelopes can be nested in any order, so there is no parser per format. Instead, this module finds where etcd's line
+//! starts, and searches the preceding text for a pod or host name and a timestamp, which etcd's line may lack.
 
 use super::json_fields::{Fields, RawValue, split_string, unescape};
 use super::log_format;
@@ -14,7 +14,7 @@ use std::borrow::Cow;
 pub struct UnwrappedLine<'a> {
     /// The line as etcd wrote it.
     pub payload: Cow<'a, str>,
-    /// The name of the pod, host or container that wrote it.
+    /// The name of the pod, host or container that wrote the log line.
     pub label: Option<String>,
     /// The timestamp that the log collector added.
     pub stamp: Option<Stamp>,
@@ -208,7 +208,8 @@ fn unwrap_json(fields: Fields<'_>) -> Option<UnwrappedLine<'_>> {
     })
 }
 
-/// Returns the byte offset of the etcd line in `text`. A line without its own timestamp starts after the syslog tag.
+/// Returns the byte offset in `text` at which etcd's own log line starts: at its timestamp or JSON object, or else
+/// after a syslog tag such as `etcd[123]: `.
 fn payload_start(text: &str) -> Option<usize> {
     let head = text.get(..MAX_PREFIX_BYTES).unwrap_or(text);
     let json = json_start(head.as_bytes());
@@ -246,7 +247,7 @@ fn parse_csv_field(text: &str) -> Cow<'_, str> {
     text[..end].replace("\"\"", "\"").into()
 }
 
-/// Extracts the source name, timestamp and flags from the text that precedes an etcd log line.
+/// Parses the prefix that a log collector put before an etcd log line, for metadata such as the host name and time.
 fn parse_prefix(prefix: &str) -> UnwrappedLine<'static> {
     let mut found = UnwrappedLine::default();
     let is_between = |c: char| c.is_whitespace() || c == ',' || c == '"';

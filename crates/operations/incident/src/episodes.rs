@@ -10,7 +10,7 @@ use std::collections::HashMap;
 
 /// The longest interval at which etcd repeats a log line while a condition lasts.
 pub const LOG_REPEAT_US: i64 = 7 * SECOND;
-/// The period at the end of a log in which broken connections are ignored: members are often stopped to collect logs.
+/// Broken connections are ignored this close to the end of a log, because operators often stop etcd to collect logs.
 pub const SHUTDOWN_GRACE_US: i64 = 3 * SECOND;
 
 /// A continuous period in which one or more members logged the same symptom.
@@ -23,23 +23,24 @@ pub struct Episode<'a> {
     pub subject: Option<usize>,
     /// The log lines that report the symptom, in chronological order. Never empty.
     pub lines: Vec<&'a Record>,
-    /// The time of the first log line. `last_seen` is the last time at which the lines prove that the symptom
-    /// persisted.
+    /// The time of the first log line that reports the symptom. `last_seen` is the latest time at which the symptom is
+    /// known to have been present.
     pub from: Timestamp,
     pub last_seen: Timestamp,
     /// The log line that shows the end of the symptom, if any.
     pub end_line: Option<&'a Record>,
-    /// The time up to which an observer would have logged further lines about the symptom.
+    /// The time at which the reporting members' logs end, so that nothing is known about the symptom afterwards. For a
+    /// leaderless period, it is the end of the process's log.
     pub observed_until: Timestamp,
-    /// Whether an observer's log includes info-level lines. If it has only warnings, a missing line proves nothing.
+    /// Whether a reporting member's log has info-level lines. In a log of only warnings, a missing line proves nothing.
     pub has_info_lines: bool,
-    /// Whether the observer or the whole cluster had just started, and so had yet to find its peers.
+    /// Whether the reporting member or the whole cluster had just started, and so had yet to find its peers.
     pub is_starting: bool,
     /// The longest gap between two log lines of the same episode.
     max_gap_us: i64,
 }
 
-/// Returns the symptom that `event` reports and the ID of the member that it is about. `own_id` is the author's ID.
+/// Returns the symptom that `event` reports and the affected member's ID. `own_id` is the member that logged `event`.
 fn event_symptom(event: LogEvent, own_id: u64, has_leader: bool) -> Option<(Symptom, u64)> {
     Some(match event {
         LogEvent::Misses { peer, why } | LogEvent::HasMissed { peer, why } => match why {
@@ -68,7 +69,7 @@ fn event_symptom(event: LogEvent, own_id: u64, has_leader: bool) -> Option<(Symp
     })
 }
 
-/// Returns the ID of the peer that `event` shows a message from, which proves that the peer was running.
+/// Returns the sender's ID if `event` shows that a message arrived from a peer, which proves that the peer was running.
 pub fn contacted_by(event: LogEvent) -> Option<u64> {
     match event {
         LogEvent::Reaches { peer }
@@ -116,7 +117,7 @@ impl<'a> Episode<'a> {
         self.lines.iter().any(|line| line.event == event)
     }
 
-    /// Returns the times at which the observer started an election.
+    /// Returns the times of the episode's log lines that report the start of an election.
     pub fn campaign_times(&self) -> impl Iterator<Item = Timestamp> {
         let is_campaign = |line: &&&Record| matches!(line.event, LogEvent::Campaigns { .. });
         self.lines.iter().filter(is_campaign).map(|line| line.at)
@@ -130,8 +131,8 @@ impl<'a> Episode<'a> {
         why.unwrap_or(PeerError::Other)
     }
 
-    /// Returns the latest possible end time (`None` if ongoing) and, if the end is uncertain, the earliest possible
-    /// one.
+    /// Returns `(latest, earliest)`, the bounds on when the symptom ended. `latest` is `None` if the symptom is still
+    /// ongoing. `earliest` is `None` unless the end time is uncertain.
     pub fn end_bounds(&self) -> (Option<Timestamp>, Option<Timestamp>) {
         let last = self.last_seen;
         // etcd logs a new connection, but not the recovery of an existing one.
@@ -273,7 +274,8 @@ pub fn find_episodes<'a>(
     episodes
 }
 
-/// Merges concurrent episodes of different observers about one subject. `episodes` must share a symptom and be sorted.
+/// Merges overlapping episodes in which different members report a symptom of the same member. `episodes` must all have
+/// the same symptom and be sorted by start time.
 pub fn merge_episodes<'a>(episodes: &[Episode<'a>]) -> Vec<Episode<'a>> {
     let mut joined: Vec<Episode<'a>> = Vec::new();
     for next in episodes {

@@ -9,7 +9,8 @@ use super::raft_messages::{self, id_after, number_after, text_between};
 use super::stamp::parse_duration;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
-/// Message prefixes, in which `*` matches any text, and their parser. If it returns `None`, later rules are tried.
+/// A parsing rule: message prefixes (`*` matches any text) and the function that parses a matching message. If the
+/// function returns `None`, later rules are tried.
 type MessageRule = (
     &'static [&'static str],
     fn(&mut MessageParser<'_>) -> Option<LogEvent>,
@@ -141,7 +142,7 @@ pub fn matches_prefix(pattern: &str, text: &str) -> bool {
     rest.and_then(skip).is_some()
 }
 
-/// A log message being parsed, and the metadata that receives its strings and settings.
+/// A parser for one log message. It stores the strings and etcd settings that it finds in `metadata`.
 struct MessageParser<'a> {
     message: &'a LogMessage<'a>,
     metadata: &'a mut LogMetadata,
@@ -168,8 +169,8 @@ impl MessageParser<'_> {
         field.or(in_text).unwrap_or(0)
     }
 
-    /// Parses the duration in field `name`, or else after the last `before` in the text (a logged request may contain
-    /// it too).
+    /// Parses the duration in the JSON field `name`, or else the one that follows `before` in the message text. The
+    /// last occurrence of `before` is used, because a request quoted in the message may also contain that string.
     fn duration_us(&self, name: &str, before: &str) -> Option<i64> {
         if let Some(field) = self.field(name) {
             return parse_duration(&field);
@@ -225,8 +226,8 @@ impl MessageParser<'_> {
         Some(LogEvent::Lives { id, urls, joins })
     }
 
-    /// Parses a "rejected connection" message. Returns `None` unless TLS is the reason, since port probes are rejected
-    /// too.
+    /// Parses a "rejected connection" message that reports a TLS error. Returns `None` for any other reason, because
+    /// etcd also logs this message for harmless port probes.
     fn parse_tls_rejection(&mut self) -> Option<LogEvent> {
         let address = self.field_or_between("remote-addr", "from \"", "\"")?;
         let why = self.field_or_between("error", "\" (", "\", ServerName")?;

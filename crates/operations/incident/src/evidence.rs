@@ -1,4 +1,4 @@
-//! The input to diagnosis: clock-aligned member logs, indexed by process, symptom episode, leadership and voter set.
+//! The input to diagnosis: the members' logs, and the restarts, symptoms, leaders and voters extracted from them.
 
 use super::episodes::{Episode, contacted_by, find_episodes, merge_episodes};
 use super::leaders::{Leadership, find_leaderships};
@@ -22,13 +22,13 @@ pub struct Evidence<'a> {
     pub processes: Vec<Vec<ProcessLog<'a>>>,
     pub metadata: &'a LogMetadata,
     files: &'a [File],
-    /// The episodes of each symptom, sorted by start time.
+    /// The periods during which each symptom was logged, sorted by start time.
     episodes: BTreeMap<Symptom, Vec<Episode<'a>>>,
     /// Pairs of a member's ID and a time at which another member heard from it.
     contacts: BTreeSet<(u64, Timestamp)>,
-    /// The voter IDs at each time that a log line reveals them, in chronological order.
+    /// The history of the cluster's voter set, as `(time of the log line, voter IDs)` in chronological order.
     voter_history: Vec<(Timestamp, Vec<u64>)>,
-    /// All leaderships, in chronological order.
+    /// The tenure of each leader, in chronological order.
     pub leaderships: Vec<Leadership<'a>>,
     /// The election timeout. Defaults to one second if it isn't logged.
     pub election_us: i64,
@@ -88,7 +88,7 @@ impl<'a> Evidence<'a> {
         self.logs[member].lines_between(from, to).iter()
     }
 
-    /// Returns the message of a log line: the interned text if there is one, or else the text in the log file.
+    /// Returns the message of a log line. It is reread from the log file, unless the parsed event already holds it.
     pub fn message_text(&self, line: &Record) -> String {
         use LogEvent::{Exits, Fails, Rebooted, ToldToStop};
         if let Fails(id) | Exits(id) | Rebooted(id) | ToldToStop(id) = line.event {
@@ -99,12 +99,13 @@ impl<'a> Evidence<'a> {
         summarize_line(&text).map_or(text, |summary| summary.words)
     }
 
-    /// Returns the episodes of `symptom`, each as observed by a single member.
+    /// Returns the periods during which a member logged `symptom`. Reports from different members aren't merged.
     pub fn episodes(&self, symptom: Symptom) -> impl Iterator<Item = &Episode<'a>> + Clone {
         self.episodes.get(&symptom).into_iter().flatten()
     }
 
-    /// Returns the episodes of the wanted symptoms, with concurrent observations by different members merged.
+    /// Returns the periods during which members logged a symptom that `is_wanted` accepts. Overlapping reports of the
+    /// same problem from different members are merged into one period.
     pub fn merged_episodes(&self, is_wanted: impl Fn(Symptom) -> bool) -> Vec<Episode<'a>> {
         let episodes = self.episodes.values();
         let wanted = episodes.filter(|episodes| is_wanted(episodes[0].symptom));
@@ -158,8 +159,8 @@ impl<'a> Evidence<'a> {
         counts.max().unwrap_or(0)
     }
 
-    /// Returns whether the voters at time `at` have no quorum without the members `without`. False if voters are
-    /// unknown.
+    /// Returns whether losing the members listed in `without` would leave the cluster with no quorum at time `at`.
+    /// Returns `false` if the logs don't show the voter set.
     pub fn lacks_majority(&self, without: &[usize], at: Timestamp) -> bool {
         let history = &self.voter_history;
         let known = history.partition_point(|(since, _)| *since <= at);

@@ -1,13 +1,14 @@
 //! A table of common fatal etcd errors, with an explanation and advice for each.
 //!
-//! Some advice is to remove a member from the cluster. Its patterns must be unambiguous: whole phrases from etcd or
-//! bbolt, never a single word that could occur in a path, an address or another error.
+//! Some entries advise removing a member from the cluster. They must match only unambiguous text: whole phrases from
+//! etcd or bbolt, never a single word that could occur in a path, an address or another error.
 
 use super::etcd_messages::matches_prefix;
 use quorum_words::{Key, key};
 
-/// The diagnosis of a fatal error: the key of a clearer description (if any), the key of the advice, and whether the
-/// advice removes the member and so applies only if the process never recovered.
+/// The diagnosis of a fatal error: `(description, advice, removes_member)`. The first two are translation keys;
+/// `description` is `None` if etcd's own message is clear enough. `removes_member` marks advice to remove the member
+/// from the cluster, which applies only if the process never recovered.
 pub type Diagnosis = (Option<Key>, Key, bool);
 
 const REMOVES_MEMBER: bool = true;

@@ -52,14 +52,15 @@ pub enum FindingKind {
     #[doc(alias = "Partitioned")]
     CutOff {
         others: Vec<usize>,
-        /// Whether the two sides communicated again. If not, the finding's end only marks the network's recovery.
+        /// Whether the logs show a message crossing between the two sides after the partition. If not, the partition's
+        /// end time, if any, is estimated from when connection attempts stopped failing.
         #[doc(alias = "reconnected")]
         heard: bool,
     },
     /// A member briefly lost contact with the leader.
     LostContact,
     SlowDisk {
-        /// The duration of the slowest fsync, or else the longest gap between heartbeats, in microseconds.
+        /// The duration of the slowest fsync in microseconds, or the longest heartbeat gap if no slow fsync was logged.
         longest: i64,
         /// Whether etcd measured a slow fsync. If not, the slow disk is only suspected because heartbeats were late.
         #[doc(alias = "measured")]
@@ -70,9 +71,10 @@ pub enum FindingKind {
         /// The longest gap between heartbeats, in microseconds, or 0 if none was late.
         longest: i64,
     },
-    /// The leader lost leadership, although it neither exited nor was partitioned. A second member in the finding
-    /// deposed it with a higher term; an end time means that it stepped down for lack of a quorum. If the finding has
-    /// no leader change, it only means that its members knew of no leader.
+    /// The leader lost leadership, although it neither exited nor was partitioned. The [`Finding`]'s fields say more:
+    /// - `members` has a second member: that member deposed the leader with a higher term.
+    /// - `until` is set: the leader stepped down for lack of a quorum.
+    /// - `change` is `None`: the logs only show that `members` had no leader. The cases above then don't apply.
     LeaderLost,
     /// A member belongs to a different cluster (cluster ID mismatch).
     #[doc(alias = "ClusterIdMismatch")]
@@ -130,7 +132,8 @@ pub enum FindingKind {
 }
 
 impl FindingKind {
-    /// Returns `(name, severity, makes_unavailable, is_logged)`. A higher severity is worse.
+    /// Returns this kind's name, its severity (higher is worse), whether it makes the affected members unavailable, and
+    /// whether etcd logs it directly.
     fn properties(&self) -> (&'static str, u8, bool, bool) {
         const UNAVAILABLE: bool = true;
         const AVAILABLE: bool = false;
@@ -251,7 +254,7 @@ pub struct Finding {
     pub from_latest: Timestamp,
     /// The end time, or `None` if the problem was still ongoing when the logs end.
     pub until: Option<Timestamp>,
-    /// The earliest possible end, if the end isn't known exactly. `until` is then the latest, or the end of the logs.
+    /// The earliest possible end time, or `None` unless the end is uncertain. If set, `until` is only an upper bound.
     pub until_earliest: Option<Timestamp>,
     /// The leader change that this problem caused, if any.
     pub change: Option<LeaderChange>,
@@ -276,7 +279,7 @@ impl Finding {
         }
     }
 
-    /// Creates a finding that spans `episode` and cites its first and last log lines.
+    /// Creates a finding for `episode`, a period in which a symptom was logged, and cites its first and last lines.
     pub(crate) fn from_episode(
         what: FindingKind,
         members: Vec<usize>,

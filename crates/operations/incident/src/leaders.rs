@@ -18,17 +18,18 @@ pub struct Leadership<'a> {
     pub was_elected: bool,
     /// The log line that names the member as leader.
     pub line: &'a Record,
-    /// The leader's own log line that shows it stepping down, if that precedes the next leader's election.
+    /// The line in which the leader logged stepping down. `None` unless it did so before the next leader was elected.
     pub step_down_line: Option<&'a Record>,
     /// The log line in which the first follower timed out on this leader and campaigned.
     pub timeout_line: Option<&'a Record>,
-    /// The last possible contact with the followers: the step-down, or one election timeout before `timeout_line`.
+    /// The latest time at which the leader can still have been in contact with its followers, if known. It is the time
+    /// of the step-down or one election timeout before a follower timed out, whichever is earlier.
     pub last_contact: Option<Timestamp>,
     /// The time of the next leader's election, if any.
     pub until: Option<Timestamp>,
 }
 
-/// Returns all leaderships in chronological order. `logs_start` is the time of the first log line.
+/// Returns the tenure of each leader, in chronological order. `logs_start` is the time of the first log line.
 pub fn find_leaderships(
     logs: &[MemberLog],
     election: i64,
@@ -58,7 +59,8 @@ pub fn find_leaderships(
     terms
 }
 
-/// Returns the leaderships whose start a line announces, and those that a line mentions only in retrospect.
+/// Returns two lists of leader tenures. The first comes from lines that announce a new leader. The second comes from
+/// lines that only imply that a member was already leader, such as "lost leader X".
 fn leader_mentions(logs: &[MemberLog]) -> (Vec<Leadership<'_>>, Vec<Leadership<'_>>) {
     let (mut claims, mut earlier) = (Vec::new(), Vec::new());
     let index_of = |id: u64| logs.iter().position(|log| log.id == id);
@@ -146,8 +148,8 @@ fn is_restart(line: &Record) -> bool {
     matches!(line.event, LogEvent::Restarts { .. })
 }
 
-/// Returns the line in which a follower finally lost the leader `led` (ID and term). Returns `None` if the follower
-/// restarted, because a new process has no leader at first anyway.
+/// Returns the line in a follower's log that shows it losing its leader for the last time. `led` is the leader's ID and
+/// term. Returns `None` if the follower restarted, because a new process has no leader at first anyway.
 fn leader_lost_line(lines: &[Record], led: (u64, u64)) -> Option<&Record> {
     let follows =
         |event| matches!(event, LogEvent::Follows { leader, term, .. } if (leader, term) == led);

@@ -86,15 +86,15 @@ pub struct Reign {
     pub elected: bool,
 }
 
-/// The result of analysing a cluster's logs. It holds everything that the app displays, so it can be saved without
-/// them.
+/// The result of analysing a cluster's logs. It holds everything that the app displays, so it can be saved and reopened
+/// without the log files.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 pub struct Incident {
     /// The cluster's members, sorted by name.
     pub members: Vec<IncidentMember>,
     /// The detected problems and events, most severe first.
     pub findings: Vec<Finding>,
-    /// The leaderships, in chronological order.
+    /// The tenure of each leader, in chronological order.
     #[doc(alias = "leaderships")]
     pub reigns: Vec<Reign>,
     /// The timeline of each member's states, in the order of `members`.
@@ -112,8 +112,8 @@ pub struct Incident {
     pub voters: usize,
     /// The name of each input file, and whether it contains etcd log lines.
     pub files: Vec<(String, bool)>,
-    /// The text of the quoted log lines, keyed by `file_index:line_number`. An unrecognized warning also has an empty
-    /// entry keyed by `file_index:line_number×count`.
+    /// The text of the quoted log lines, keyed by `file_index:line_number`. The map also stores how often each
+    /// unrecognized warning occurred: the key `0:17×5`, with an empty value, means 5 times for the warning at `0:17`.
     pub quotes: BTreeMap<String, String>,
 }
 
@@ -212,7 +212,8 @@ impl Reader {
     }
 }
 
-/// Returns the first line and the count of each kind of unrecognized warning. Kinds beyond the limit count as the last.
+/// Returns the first line and the number of occurrences of each kind of unrecognized warning. At most `MAX_KINDS` kinds
+/// are listed; the occurrences of any others are added to the last entry.
 fn unrecognized_warnings(evidence: &Evidence<'_>, findings: &[Finding]) -> Vec<(LineRef, usize)> {
     const MAX_KINDS: usize = 20;
     let mut lines: Vec<(LineRef, usize)> = Vec::new();

@@ -43,7 +43,7 @@ struct JsonArrayScanner {
 pub struct CorruptGzip;
 
 impl LineSplitter {
-    /// Processes the next chunk, calling `emit` for each completed line. Returns its decompressed size in bytes.
+    /// Processes the next chunk, calling `emit` for each completed line. Returns the number of decompressed bytes.
     pub fn feed(&mut self, bytes: &[u8], emit: Emit<'_>) -> Result<usize, CorruptGzip> {
         const SNIFF_BYTES: usize = 4;
         if self.is_sniffed {

@@ -131,22 +131,22 @@ pub struct Ballot {
     pub pre: bool,
 }
 
-/// A condition or one-off occurrence that a member (the observer) reports in its log.
+/// A condition or one-off occurrence that a member reports in its log.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Symptom {
-    /// The observer can't reach a peer.
+    /// The member can't reach a peer.
     PeerUnreachable,
-    /// The observer has no leader.
+    /// The member has no leader.
     Leaderless,
-    /// The observer ignores a peer's vote request, because it is still hearing from the leader.
+    /// The member ignores a peer's vote request, because it is still hearing from the leader.
     Ignored,
-    /// The observer's requests time out.
+    /// Requests to the member time out.
     Stalled,
-    /// The observer's fsyncs, heartbeats, ticks or writes are slow.
+    /// The member's fsyncs, heartbeats, ticks or writes are slow.
     Slow,
-    /// The observer's reads are slow, which doesn't indicate a slow disk.
+    /// The member's reads are slow. Unlike slow writes, slow reads don't indicate a slow disk.
     SlowReads,
-    /// The observer has finished defragmenting its database.
+    /// The member has finished defragmenting its database.
     Defragmented,
     /// The database has reached its quota (`NOSPACE` alarm).
     Full,
@@ -154,9 +154,9 @@ pub enum Symptom {
     Corrupt,
     /// A peer belongs to a different cluster (cluster ID mismatch).
     Foreign,
-    /// The observer rejects connections from `host` with the TLS error message `why`.
+    /// The member rejects connections from `host` with the TLS error message `why`.
     Refused { host: TextId, why: TextId },
-    /// The observer's clock is ahead of a peer's clock.
+    /// The member's clock is ahead of a peer's clock.
     Ahead,
     /// A member was added to the cluster.
     MemberAdded,
@@ -198,7 +198,7 @@ pub enum LogEvent {
     Unannounced,
     /// The process received the named shutdown signal.
     ToldToStop(TextId),
-    /// The process is stopping its gRPC servers, which it logs as warnings.
+    /// The process is stopping its gRPC servers. etcd logs this as a warning even during a normal shutdown.
     Closes,
     /// The process has shut down gracefully.
     Stopped,
@@ -211,7 +211,7 @@ pub enum LogEvent {
 
     /// Member `id` has published its name.
     Named { id: u64, name: TextId },
-    /// Member `id` has the peer URLs `urls`. `joins` is set if it may just have been added to the cluster.
+    /// Member `id` has the peer URLs `urls`. `joins` is set for "added member" lines, which may announce a new member.
     Lives { id: u64, urls: TextId, joins: bool },
     /// The Raft configuration has changed. Holds the message that lists the voters.
     Voters(TextId),
@@ -248,9 +248,10 @@ pub enum LogEvent {
 
     /// An operation was slow, and took the given number of microseconds.
     Slow(SlowOp, i64),
-    /// The member reports the symptom `topic`. `peer` and the duration `us` (microseconds) are 0 if the line has none.
+    /// The member reports a symptom (`topic`), with the peer involved and a duration in microseconds (`us`). `peer` and
+    /// `us` are 0 if the log line doesn't give them.
     Tells { topic: Symptom, peer: u64, us: i64 },
-    /// The alarm for the given symptom was disarmed.
+    /// An etcd alarm was disarmed. Holds the symptom that the alarm stands for, such as `Symptom::Full` for `NOSPACE`.
     Disarmed(Symptom),
     /// The member has received a database snapshot at Raft index `index` from `peer`.
     GotStore { peer: u64, index: u64 },
@@ -303,7 +304,7 @@ pub struct LogMetadata {
     pub heartbeat_us: i64,
     /// The longest election timeout configured for any process, or 0 if none is logged.
     pub election_us: i64,
-    /// The time and entry count of the shortest and of the longest Raft log seen.
+    /// The shortest and the longest Raft log that any member reported, each as `(time, number of entries)`.
     pub log_length_range: Option<[(Timestamp, u64); 2]>,
 }
 

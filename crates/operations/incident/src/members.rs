@@ -136,8 +136,8 @@ fn natural_sort_key(name: &str) -> Vec<(Vec<u8>, u64)> {
     runs.map(key).collect()
 }
 
-/// Returns possible names for the member that wrote `part`, best first: its label, file name and directory names. The
-/// kubelet names every file `0.log`, in a directory `NAMESPACE_POD_ID/etcd`.
+/// Returns possible names for the member that wrote the lines in `part`, best first: the pod or host name, the file
+/// name, then directory names. Directories matter because the kubelet writes to `NAMESPACE_POD_ID/etcd/0.log`.
 fn name_candidates<'a>(files: &'a [File], part: &'a LogSegment) -> Vec<&'a str> {
     let file = part.records.first().map(|record| usize::from(record.file));
     let path = file.map_or("", |file| &files[file].name);
@@ -152,8 +152,8 @@ fn name_candidates<'a>(files: &'a [File], part: &'a LogSegment) -> Vec<&'a str> 
     names
 }
 
-/// Completes partial timestamps. A syslog timestamp takes its year from another line, or else gets the latest year
-/// possible before `now`. Leading lines without any timestamp get the time of the next line.
+/// Completes partial timestamps. Syslog omits the year, so it is inferred from other lines, or else chosen as the most
+/// recent year that puts the line before `now`. Leading lines without a timestamp get the time of the next line.
 fn fill_missing_times(streams: &mut [LogStream], now: Option<Timestamp>) {
     let has_year = |at: &Timestamp| stamp::year(*at) > stamp::PLACEHOLDER_YEAR;
     let records = streams.iter().flat_map(|stream| &stream.records);
@@ -267,8 +267,9 @@ impl MemberDirectory {
         }
     }
 
-    /// Gives every segment a member ID: its own, that of the member with the same name, or a placeholder. Members
-    /// without a logged name are named after their configuration, or after a label that no other member has.
+    /// Sets the member ID of each run of log lines in `parts`. If the lines give no ID, uses the ID of the member with
+    /// the same name, or else a placeholder. Also names each unnamed member, after its `--name` setting or else after a
+    /// pod, host or file name that no other member shares.
     fn assign_owners(&mut self, parts: &mut [LogSegment], metadata: &LogMetadata, files: &[File]) {
         let mut owners: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
         for part in parts.iter().filter(|part| part.member_id != 0) {

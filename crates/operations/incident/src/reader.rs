@@ -15,7 +15,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 /// The limit on the total uncompressed input size. Three healthy members log less than this in a month.
 pub const MAX_TOTAL_BYTES: u64 = 256 << 20;
 pub const MAX_FILES: usize = 500;
-/// The sampling interval for uninteresting log lines, which only show that the process is running.
+/// Lines that only show that the process is running are thinned out to about one per this many microseconds.
 const ALIVE_SAMPLE_INTERVAL_US: i64 = 250_000;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -43,12 +43,12 @@ pub struct LogStream {
     pub label: Option<String>,
     /// The parsed records, in file order.
     pub records: Vec<Record>,
-    /// The amount by which syslog's timestamps, which have no time zone, lag behind etcd's own on the same lines.
+    /// The offset to add to syslog timestamps, which have no time zone, so that they match etcd's own timestamps.
     pub zone_offset_us: i64,
     /// Whether any line is recognizably etcd's, rather than from another program with a similar log format.
     pub is_etcd: bool,
     last_time: Timestamp,
-    /// The number of forward steps between consecutive timestamps, minus the number of backward steps.
+    /// A tally that detects newest-first logs: +1 for each line that is later than the previous one, -1 if earlier.
     time_direction: i64,
     /// The start of a line that the container runtime split, until its remainder arrives.
     partial_line: String,
@@ -77,7 +77,7 @@ struct AssembledLine {
 #[derive(Debug, Default)]
 pub struct Reader {
     pub files: Vec<File>,
-    /// The parsed records, grouped by file and label.
+    /// The parsed log lines, grouped by file and by the pod, host or container that wrote them.
     pub(crate) streams: Vec<LogStream>,
     pub(crate) metadata: LogMetadata,
     /// The current time, used to infer the year of syslog timestamps.
@@ -86,7 +86,8 @@ pub struct Reader {
     splitter: LineSplitter,
     /// The file name in the most recent `==> name <==` header, which `tail` prints before each file.
     tail_header: Option<String>,
-    /// An incomplete JSON line, as wrapped by a terminal or `jq`, and its stream index. The next lines may continue it.
+    /// An incomplete JSON line that the next lines may continue, because a terminal or `jq` wrapped it. The `usize` is
+    /// the index in `streams` that the line belongs to.
     truncated: Option<(usize, AssembledLine)>,
     journal_entry: JournalEntry,
 }
@@ -253,7 +254,7 @@ impl Reader {
         self.handle_unwrapped(found, number);
     }
 
-    /// Records a machine reboot, which journald reports in `line`, in every stream of the current file.
+    /// Appends a reboot event to the log of every pod or host in the current file. `line` is journald's reboot marker.
     fn record_reboot(&mut self, line: &str, number: u32) {
         let file = (self.files.len() - 1) as u16;
         let event = LogEvent::Rebooted(self.metadata.texts.intern(line));
@@ -269,7 +270,8 @@ impl Reader {
         }
     }
 
-    /// Returns the index of the current file's stream for `label`, creating the stream if necessary.
+    /// Returns the index in `self.streams` for the current file's lines from the pod or host named `label`. Adds an
+    /// entry if there is none yet.
     fn stream_index(&mut self, label: Option<&str>) -> usize {
         let file = (self.files.len() - 1) as u16;
         let label = label.or(self.tail_header.as_deref());
@@ -290,7 +292,7 @@ impl Reader {
         self.streams.len() - 1
     }
 
-    /// Parses the messages in `line` into stream `index`. A line has several messages if a line break was lost.
+    /// Parses the messages in `line` into `self.streams[index]`. A line has several messages if a line break was lost.
     fn parse_messages(&mut self, index: usize, line: &AssembledLine) {
         let mut rest = &line.text[..];
         while let Some(message) = log_format::parse_line(rest, line.has_etcd_tag) {

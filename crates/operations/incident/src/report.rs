@@ -86,7 +86,7 @@ fn state_name(standing: MemberState) -> &'static str {
     }
 }
 
-/// Returns the time that the report gives as a finding's start: usually the time by which it had certainly begun.
+/// Returns the start time to report for `finding`: the latest possible start, or the earliest for a partition.
 fn certain_since(finding: &Finding) -> Timestamp {
     match finding.what {
         // A partition may already have existed when the logs begin.

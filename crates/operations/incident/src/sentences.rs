@@ -38,7 +38,7 @@ pub fn describe_findings(incident: &Incident) -> Vec<FindingText> {
 /// Recurrences of the same problem, which are described together.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Group {
-    /// The description of the whole group.
+    /// The description that covers all recurrences of the problem.
     #[doc(alias = "text")]
     pub told: FindingText,
     /// Indices into [`Incident::findings`], most severe first.
@@ -66,7 +66,8 @@ pub fn group_findings(incident: &Incident) -> Vec<Group> {
     groups
 }
 
-/// Returns whether two findings can be grouped: same problem, same members, no leader change, and both over or ongoing.
+/// Returns whether two findings can be described together. They must report the same problem on the same members, and
+/// cause no leader change. Either both must have ended, or neither.
 fn are_alike(a: &Finding, b: &Finding) -> bool {
     use FindingKind::{CutOff, Defragmented, LeaderLost, LostContact, Paused, Unreachable};
     let can_recur = match (&a.what, &b.what) {
@@ -118,8 +119,8 @@ pub fn log_caveats(incident: &Incident) -> Vec<String> {
     remarks
 }
 
-/// Returns whether a member may be listed twice: as a log without an ID, and as an ID that the logs mention. A single
-/// log mentions its own member only in the list of peer URLs.
+/// Returns whether one member may appear twice in `members`: under a placeholder ID, because its log doesn't state its
+/// ID, and under its real ID. The real ID can come only from another member's log or from a list of peer URLs.
 fn may_have_duplicates(members: &[IncidentMember]) -> bool {
     let logs = members.iter().filter(|member| member.has_log).count();
     let has_addresses = members.iter().any(|m| !m.addresses.is_empty());
@@ -167,7 +168,7 @@ fn format_rough_duration(us: i64) -> String {
     }
 }
 
-/// Returns a member's name, followed by its host if the name is only a prefix of its ID.
+/// Returns a member's name. An unnamed member is shown by its ID prefix and host, as in `8e9e05c5 (10.0.0.1)`.
 fn display_name(member: &IncidentMember) -> String {
     let is_unnamed = member.id.starts_with(&member.name);
     let url = member.addresses.first().filter(|_| is_unnamed);

@@ -1,8 +1,8 @@
-//! Derives findings from the evidence. Each submodule detects one kind of problem; this module combines their results
-//! so that each problem is reported once.
+//! Derives findings (detected problems) from the parsed logs. Each submodule detects one kind of problem; this module
+//! combines their results so that each problem is reported once.
 //!
-//! A finding never names a cause that the logs don't support. It then only says which member lost contact with which
-//! and when, and [`super::sentences`] suggests where to look next.
+//! A finding never names a cause that the logs don't support. If the cause is unknown, the finding only says which
+//! members lost contact and when, and [`super::sentences`] suggests where to look next.
 
 mod explicit;
 mod latency;
@@ -75,8 +75,8 @@ fn is_cause_of(cause: &Finding, finding: &Finding, election: i64) -> bool {
     }
 }
 
-/// Returns findings for logs that begin with a process start. If a majority of members starts, it is a cluster start,
-/// and the first election is normal. Otherwise a member was restarted, and the log that would say why is missing.
+/// Returns findings for logs that begin with etcd starting up. If a majority of members start, the finding is a cluster
+/// start, whose first election is normal. Otherwise it is one member's restart, for an unknown reason.
 fn find_starts(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Finding> {
     let mut boot = Finding::new(FindingKind::Began, Vec::new(), evidence.from);
     let mut starts: Vec<Finding> = Vec::new();

@@ -30,7 +30,7 @@ pub fn find_partitions(evidence: &Evidence<'_>, ended: &[Finding]) -> Vec<Findin
     groups.iter().map(to_finding).collect()
 }
 
-/// Returns whether other members had a leader while the observer of `episode` had none.
+/// Returns whether other members had a leader during `episode`, a period in which one member had none.
 fn others_had_leader(evidence: &Evidence<'_>, episode: &Episode<'_>, ended: &[Finding]) -> bool {
     let (member, from, until) = (episode.observers[0], episode.from, episode.earliest_end());
     // Either the member learns of a leader that was elected without its vote.
@@ -133,8 +133,8 @@ fn partition_finding(
     finding.with_end(back, earliest).with_lines(failed.copied())
 }
 
-/// Returns whether member `other` kept receiving the vote requests of the candidate in `episode`, and the first line
-/// that shows that it received one.
+/// Checks whether a candidate's vote requests reached member `other` during the leaderless period `episode`. Returns
+/// whether they arrived regularly, and the first log line that shows a request arriving.
 fn vote_contact<'a>(
     evidence: &Evidence<'a>,
     episode: &Episode<'_>,
@@ -158,7 +158,8 @@ fn vote_contact<'a>(
     (tries > 1 && prompt.count() * 2 >= early, answers.next())
 }
 
-/// Returns the dials between two sides that timed out from `from` to `to`, grouped by member and direction.
+/// Returns the log lines in `from..=to` that report a connection timeout between a member of `side` and a member of
+/// `other`. The lines are grouped by dialling member and target.
 fn failed_dials<'a>(
     evidence: &Evidence<'a>,
     [side, other]: [&[usize]; 2],
@@ -184,8 +185,8 @@ fn failed_dials<'a>(
     dials
 }
 
-/// Returns a finding about a member whose vote requests were ignored by members that still had a leader, unless the
-/// member's own log or a finding in `found` explains them.
+/// Infers a finding about a candidate from `votes`, a period in which members with a leader ignored its vote requests.
+/// Returns `None` if the candidate's own log or a finding in `found` already explains the requests.
 pub fn infer_from_ignored_votes(
     evidence: &Evidence<'_>,
     found: &[Finding],

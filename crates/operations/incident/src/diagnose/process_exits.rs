@@ -92,9 +92,9 @@ fn classify_exit(evidence: &Evidence<'_>, reason: &Record) -> FindingKind {
 }
 
 /// Infers that a process was killed, since it logged no exit. `last` is its last line, and `back` is the first line of
-/// the next process. The time is when the peers' connections broke, or else somewhere between those two lines.
+/// the next process. The kill is dated to when the peers' connections broke, or else between `last` and `back`.
 ///
-/// Without a next process, the member's log may simply be shorter than the others, so the peers must confirm the exit.
+/// If `back` is `None`, the log may just have been cut short, so a kill is inferred only if the peers' logs confirm it.
 fn infer_kill(
     evidence: &Evidence<'_>,
     member: usize,
@@ -145,8 +145,8 @@ fn infer_kill(
     (back.is_some() || is_lost && contact.is_none()).then(|| killed(at))
 }
 
-/// Merges the findings of members that were killed at the same time, as in a power failure. The time of the last kill
-/// is vague, because no peer was left to log it.
+/// Merges the findings of members that were killed at the same time, as in a power failure. The last member to die has
+/// only an approximate time of death, because no peer was left to log the broken connection.
 fn merge_simultaneous_kills(mut exits: Vec<Finding>) -> Vec<Finding> {
     exits.shared_sort_by_key(|finding| !finding.has_vague_start());
     let mut found: Vec<Finding> = Vec::new();

@@ -9,7 +9,8 @@ use crate::stamp::{SECOND, Timestamp};
 use quorum_base::SharedSort;
 use std::ops::Range;
 
-/// The intervals in which a member certainly acknowledged no writes: member index, interval, and supporting log line.
+/// The intervals in which members certainly acknowledged no writes. Each list entry is
+/// `(member index, interval, log line that proves it)`.
 pub struct MemberDowntime<'a>(&'a Evidence<'a>, Vec<(usize, Range<Timestamp>, LineRef)>);
 
 impl<'a> MemberDowntime<'a> {

@@ -1,5 +1,5 @@
-//! Detects unreachable members from their peers' logs: exits that left no log, paused processes, and lost connections
-//! that nothing else explains.
+//! Detects unreachable members from the connection errors in their peers' logs. Each case is reported as a process
+//! exit, as a paused process, or as an unexplained loss of connection.
 
 use crate::episodes::{Episode, LOG_REPEAT_US};
 use crate::evidence::Evidence;
@@ -7,11 +7,12 @@ use crate::finding::{Finding, FindingKind};
 use crate::log_event::{PeerError, Symptom};
 use crate::stamp::{SECOND, Timestamp};
 
-/// The longest delay between a known cause and a connection error that is still attributed to it. The error is logged
+/// The longest time that etcd may take to log a connection error after its cause, such as a crash. The error is logged
 /// only after the last connection attempt.
 const LOG_LAG_US: i64 = 12 * SECOND;
 
-/// Returns findings for the connection failures that `found` doesn't explain. `with_minor` includes harmless ones.
+/// Returns findings for the connection failures that no finding in `found` explains. Failures shorter than a second are
+/// included only if `with_minor` is set.
 pub fn find_unreachable(
     evidence: &Evidence<'_>,
     found: &[Finding],
@@ -54,7 +55,8 @@ pub fn find_unreachable(
     findings
 }
 
-/// Returns whether a finding in `found` about `member`, or one about each observer, explains the connection failure.
+/// Returns whether the findings in `found` explain why peers couldn't reach `member` during `episode`. They do if
+/// `member` had a known problem at that time, or if every peer that logged the failure had one.
 fn is_explained(member: usize, episode: &Episode<'_>, found: &[Finding]) -> bool {
     let happened = |to: usize, cause: &Finding| {
         // The most by which the cause may appear to start after the connection failure.
