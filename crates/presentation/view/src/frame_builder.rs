@@ -20,11 +20,11 @@ use quorum_raft::{Index, Role};
 use quorum_timeline::Session;
 use quorum_words::tr;
 
-/// The maximum number of log indexes in a frame's log matrix. The most recent ones are included.
+/// The maximum number of columns in the grid of members' Raft logs. The grid shows the latest indexes, one per column.
 pub const LOG_COLUMNS: u64 = 100;
 
-/// Builds the view model for the session's playhead, like [`Scene::frame`](crate::Scene::frame). Also stores the member
-/// names in a thread-local, for deprecated functions such as [`plain`](crate::plain).
+/// Builds the view model of the cluster at the playhead. Unlike [`Scene::frame`](crate::Scene::frame), this also stores
+/// the member names in a thread-local, which deprecated functions such as [`plain`](crate::plain) read.
 pub fn frame(session: &Session) -> Frame {
     let frame = build_frame(session);
     remember(&frame.names);
@@ -166,7 +166,7 @@ fn member_view(world: &World, member: &Member) -> MemberView {
     view
 }
 
-/// Returns whether `member` is a learner in the leader's configuration, or in its own if there is no leader.
+/// Returns whether `member` is a learner, according to the leader or, if there is no leader, to `member` itself.
 fn is_learner(world: &World, member: &Member) -> bool {
     let node = leader_node(world).or(member.server().map(Server::node));
     node.is_some_and(|node| node.conf().learners.contains(&member.id()))

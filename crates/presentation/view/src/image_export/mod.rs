@@ -1,5 +1,5 @@
-//! Image export for slides, handouts and chats. The app copies the SVG of the stage (cluster diagram); this module
-//! chooses the times that a storyboard shows and assembles the SVG files.
+//! Exports the cluster diagram as SVG: one image, or a storyboard of four images taken at different times. The app
+//! supplies the SVG of the diagram; this module chooses the times and assembles the files.
 
 mod storyboard;
 mod svg;

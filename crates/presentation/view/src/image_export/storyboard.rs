@@ -7,7 +7,7 @@ use quorum_base::SharedSort;
 use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, MemberStatus, Position, Session};
 
-/// The time by which the default storyboard range starts before the user's first action.
+/// By default, a storyboard starts this many microseconds before the user's first action.
 const LEAD_IN_US: u64 = 20_000;
 /// The maximum number of recent user actions that one caption mentions.
 const MAX_CAPTION_ACTIONS: usize = 3;
@@ -28,8 +28,8 @@ enum KeyEventKind {
     Commit,
 }
 
-/// Returns the default range of a storyboard: from just before the first visible action to the playhead, limited to the
-/// timeline's `window`.
+/// Returns the default time range of a storyboard, within the timeline's visible `window`. The range starts just before
+/// the first user action in that window and ends at the playhead.
 pub fn default_time_range(session: &Session, window: Window) -> TimeRange {
     let [now, end] = [session.now(), session.end().time].map(|at| at.min(window.to()));
     let to = if now > window.from { now } else { end };
@@ -47,8 +47,8 @@ pub fn default_time_range(session: &Session, window: Window) -> TimeRange {
     }
 }
 
-/// Returns the actions and timeline markers strictly inside `range`, in time order. Of simultaneous events, only the
-/// most important is kept.
+/// Returns the user actions, crashes, restarts, elections, commits and safety violations strictly inside `range`, in
+/// time order. Of simultaneous events, only the most important is kept.
 fn key_events(session: &Session, range: TimeRange) -> Vec<(SimTime, KeyEventKind)> {
     let actions = action_positions(session).map(|at| (at.time, KeyEventKind::Action));
     let marks = session.summary().markers().iter().map(|mark| {
@@ -70,8 +70,8 @@ fn key_events(session: &Session, range: TimeRange) -> Vec<(SimTime, KeyEventKind
     all
 }
 
-/// Returns the positions of the last `limit` user actions, elections, crashes, restarts and safety violations up to the
-/// playhead.
+/// Returns the timeline positions of the last `limit` notable events up to the playhead. Notable events are user
+/// actions, elections, crashes, restarts and safety violations.
 pub fn key_positions(session: &Session, limit: usize) -> Vec<Position> {
     let markers = session.summary().non_commit_markers();
     let mut all: Vec<Position> = action_positions(session)
@@ -83,7 +83,7 @@ pub fn key_positions(session: &Session, limit: usize) -> Vec<Position> {
     all.split_off(all.len().saturating_sub(limit))
 }
 
-/// Returns the position in the run just after each recorded action.
+/// Returns the timeline position just after each user action, such as crashing a member.
 fn action_positions(session: &Session) -> impl Iterator<Item = Position> {
     let actions = session.recording().actions.into_iter();
     actions.map(|action| Position {
@@ -92,8 +92,8 @@ fn action_positions(session: &Session) -> impl Iterator<Item = Position> {
     })
 }
 
-/// Returns the caption for an image of the playhead: the status line, preceded by the status lines of recent actions. A
-/// user can make several actions while paused, and the status line alone would mention only the last.
+/// Returns a caption for an exported image: the status line's text after each recent user action, and then its current
+/// text. The current text alone would mention only the last of several actions made while paused.
 pub fn caption(session: &Session) -> String {
     let now = session.position();
     let fresh = action_positions(session)
@@ -153,7 +153,8 @@ pub fn storyboard_times(session: &Session, range: TimeRange) -> [SimTime; 4] {
     [from, second, third, to]
 }
 
-/// Returns the time at which the leader elected at `elected` became a candidate, or `elected` if there is none.
+/// Returns the time at which the winner of the election at `elected` became a candidate. Returns `elected` itself if no
+/// election was won at that time.
 fn campaign_start(session: &Session, elected: SimTime) -> SimTime {
     let lanes = session.summary().member_timelines().iter();
     let mut pairs = lanes.flat_map(|lane| lane.stretches.windows(2));
@@ -162,8 +163,8 @@ fn campaign_start(session: &Session, elected: SimTime) -> SimTime {
     won.map_or(elected, |pair| pair[0].from.time)
 }
 
-/// Advances `at` until the messages sent at that time are mid-flight, since at first their sender hides them. The
-/// result is early enough for the status line to still describe the same event.
+/// Returns a time shortly after `at`, when the messages sent at `at` are mid-flight. At `at` itself, the diagram draws
+/// them hidden behind their sender. The delay is capped so that the status line still describes the same event.
 fn advance_to_mid_flight(session: &Session, at: SimTime) -> SimTime {
     let mut then = session.clone();
     then.seek(at);

@@ -20,7 +20,7 @@ pub struct DiskView {
     pub member: NodeId,
     /// The store's revision after applying every entry that the member knows to be committed.
     pub revision: u64,
-    /// The first keys of the store.
+    /// The first `MAX_KEYS_SHOWN` keys of the member's key-value store.
     pub keys: Vec<KeyView>,
     /// The number of keys omitted from `keys`.
     pub more_keys: usize,
@@ -82,7 +82,8 @@ pub fn lost_writes_text(writes: usize) -> Option<String> {
     }
 }
 
-/// Describes a stopped member's log: `1–8, on disk`. Omits the commit index, which only running members know.
+/// Describes a stopped member's log, such as `1–8, on disk`. `log` is the first and last index, or `None` if the log is
+/// empty. The text omits the commit index, which is volatile state in Raft.
 pub fn log_on_disk_text(log: Option<(Index, Index)>) -> String {
     match log {
         Some((first, last)) => tr!("look.log-on-disk", range = format_index_range(first, last)),
@@ -90,7 +91,8 @@ pub fn log_on_disk_text(log: Option<(Index, Index)>) -> String {
     }
 }
 
-/// Describes a log's index range and its uncommitted entries: `1–8 (entry 8 not committed)`.
+/// Describes a Raft log, such as `1–8 (entry 8 not committed)`. `log` is the first and last index, or `None` if the log
+/// is empty.
 pub fn log_range_text(log: Option<(Index, Index)>, commit: Index) -> String {
     let Some((first, last)) = log else {
         return tr!("look.log-empty").to_owned();

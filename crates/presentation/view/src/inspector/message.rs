@@ -21,7 +21,7 @@ pub struct MessageView {
     pub label: String,
     /// The message's shape on the stage (cluster diagram), which distinguishes requests from replies.
     pub shape: MessageShape,
-    /// The term that the message carries, if any, which determines its colour.
+    /// The Raft term in the message, if any. The UI colours messages by term.
     pub term: Option<Term>,
     /// The RPC name in the style of the Raft paper: `AppendEntries RPC`, `RequestVote reply`.
     pub kind: &'static str,
@@ -37,7 +37,8 @@ pub enum MessageState {
     /// In flight, and due to arrive at this time.
     #[doc(alias = "InFlight")]
     Flying(SimTime),
-    /// Held since this time. The flag is `true` if the user holds the message, and `false` if its link does.
+    /// Delivery has been suspended since this time. The flag is `true` if the user suspended this one message, and
+    /// `false` if all deliveries on its network link are suspended.
     Held(SimTime, bool),
     /// Delivered at this time.
     Arrived(SimTime),

@@ -1,5 +1,5 @@
-//! View model of the inspector's checks page: the check count and result of each safety property, and the contradicting
-//! observations behind each violation.
+//! View model of the inspector's page of safety checks. For each safety property, the page shows how often it was
+//! checked, whether it holds, and the evidence for any violations.
 
 #[cfg(test)]
 mod tests;
@@ -36,7 +36,7 @@ pub struct ChecksView {
     pub checked: u64,
     /// The number of violated properties.
     pub violated: usize,
-    /// The position of the playhead.
+    /// The current position on the timeline (the playhead).
     pub now: Position,
 }
 
@@ -48,11 +48,12 @@ pub enum CheckStatus {
     /// The property holds so far.
     Holds,
     Violated,
-    /// The linearizability checker exceeded its search budget for some groups of keys.
+    /// The result is inconclusive, typically because a linearizability search exceeded its step limit.
     Unknown {
-        /// The maximum number of search steps per response.
+        /// The step limit of a linearizability search.
         budget: u64,
-        /// The number of undecided groups of keys.
+        /// The number of abandoned checks. Linearizability is checked once per group of keys that are accessed
+        /// together.
         groups: u64,
     },
 }
@@ -69,17 +70,17 @@ pub struct CheckRow {
     /// The number of failed checks.
     pub violated: u64,
     pub verdict: CheckStatus,
-    /// The first few violations on the current branch, including those after the playhead. Each is a list of
-    /// contradicting observations, oldest first.
+    /// The first few violations in the run, including any after the playhead. Each violation is a list of observations
+    /// that contradict each other, oldest first.
     pub violations: Vec<Vec<EvidenceView>>,
-    /// The position of the first violation, if it is after the playhead.
+    /// The timeline position of the property's first violation. `None` unless that violation is after the playhead.
     pub later: Option<Position>,
 }
 
 /// One of the contradicting observations that make up a safety violation.
 #[derive(Clone, PartialEq, Debug)]
 pub struct EvidenceView {
-    /// A clause that describes the observation, or a client request with its response.
+    /// The text to display: either a description of what was observed, or a client request with its response.
     pub claim: String,
     pub at: Position,
     /// The client operation that was observed, if any.
@@ -101,7 +102,7 @@ pub struct DisabledRule {
     pub without: &'static str,
 }
 
-/// A violated safety property and the position of its first violation.
+/// A violated safety property, and the timeline position of its first violation.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ViolatedProperty {
     pub property: Property,
@@ -116,7 +117,7 @@ impl ViolatedProperty {
     }
 }
 
-/// Returns the safety properties violated on the current branch, even after the playhead, in order of first violation.
+/// Returns the safety properties violated anywhere in the run, even after the playhead, in order of first violation.
 pub fn violated_properties(session: &Session) -> Vec<ViolatedProperty> {
     let mut violated: Vec<ViolatedProperty> = Vec::new();
     for violation in session.branch_violations() {
@@ -180,8 +181,8 @@ pub fn checks(session: &Session) -> ChecksView {
     view
 }
 
-/// Returns the contradicting observations of a safety violation, oldest first. If they are responses to clients, the
-/// requests and responses themselves are returned, because they are clearer than a description.
+/// Returns the evidence for a safety violation, oldest first. If client responses contradict each other, each item
+/// quotes a request and its response. Otherwise, the items describe the safety checker's two conflicting observations.
 pub(crate) fn evidence_views(session: &Session, violation: &Violation) -> Vec<EvidenceView> {
     let names = Names::from_world(session.world());
     let ops = conflicting_operations(session, violation);
@@ -223,7 +224,7 @@ pub(crate) fn describe_violation(
     names.localize(&violation.property.violation_message(earlier, later))
 }
 
-/// Returns the client operations whose responses contradict each other: either none or at least two.
+/// Returns the client operations whose responses contradict each other. Empty if fewer than two are found.
 fn conflicting_operations<'a>(session: &'a Session, violation: &Violation) -> Vec<&'a Operation> {
     let (conflicting, ordered) = conflict_and_order(violation);
     let mut before = ordered.first().copied();

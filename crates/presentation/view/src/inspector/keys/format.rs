@@ -3,7 +3,7 @@
 use super::json;
 use std::fmt::Write;
 
-/// The maximum number of bytes of a value to display. Indented JSON may be twice as long.
+/// The maximum number of bytes of an etcd value to display. For pretty-printed JSON, the limit is twice this.
 pub const MAX_VALUE_BYTES: usize = 16_384;
 /// The number of bytes per line of a hex dump.
 const BYTES_PER_LINE: usize = 8;

@@ -65,7 +65,7 @@ pub struct KeysView {
     pub rows: Vec<KeyRow>,
     /// The details of the selected key, if any.
     pub open: Option<KeyPage>,
-    /// The first leases, ordered by ID.
+    /// The store's leases, ordered by ID and limited to the first `MAX_LEASES`.
     pub leases: Vec<LeaseView>,
     /// The number of leases omitted from `leases`.
     pub more_leases: usize,
@@ -75,7 +75,7 @@ pub struct KeysView {
 #[derive(Clone, PartialEq, Debug)]
 pub struct StoreView {
     pub member: NodeId,
-    /// The member's term, which determines its colour.
+    /// The member's Raft term. The UI colours members by term.
     pub term: Term,
     /// The store's revision, or `None` while the member is down.
     pub revision: Option<u64>,
@@ -134,7 +134,7 @@ pub enum Lag {
 #[derive(Clone, PartialEq, Debug)]
 pub struct DifferingReplica {
     pub member: NodeId,
-    /// The member's term, which determines its colour.
+    /// The member's Raft term. The UI colours members by term.
     pub term: Term,
     pub lag: Lag,
     #[doc(alias = "state")]
@@ -155,7 +155,8 @@ pub struct KeyPage {
     pub history: Vec<KeyRevision>,
     /// The number of older uncompacted revisions omitted from `history`.
     pub older: usize,
-    /// The number of puts to the key that have been compacted. A lower bound if the key was ever deleted.
+    /// The number of puts to the key that compaction has removed. This is only a lower bound if the key was ever
+    /// deleted, because a delete resets the key's version counter.
     pub compacted: u64,
 }
 
@@ -223,8 +224,8 @@ fn latest_version<'a>(store: &'a Store, key: &[u8]) -> Option<&'a KeyValue> {
     store.history(key).next_back()
 }
 
-/// Returns whether two versions of a key look the same to a reader. A tombstone equals no version, because compaction
-/// may have removed it.
+/// Returns whether two versions of a key look the same to a client. A tombstone and `None` count as equal, because one
+/// store may already have compacted the tombstone away.
 fn same_version(a: Option<&KeyValue>, b: Option<&KeyValue>) -> bool {
     let present = |kv: Option<&KeyValue>| kv.is_some_and(|kv| kv.version > 0);
     a == b || !(present(a) || present(b))
@@ -297,7 +298,7 @@ fn key_row(world: &World, local: &Store, key: &Bytes) -> KeyRow {
     }
 }
 
-/// Determines why the latest version of a key differs between two stores.
+/// Determines why a key differs between two stores. Each argument is a store and its latest version of the key.
 fn classify_lag(local: (&Store, Option<&KeyValue>), remote: (&Store, Option<&KeyValue>)) -> Lag {
     let changed = |kv: Option<&KeyValue>| kv.map_or(0, |kv| kv.mod_revision.0);
     let (mine, theirs) = (changed(local.1), changed(remote.1));

@@ -8,11 +8,13 @@ use quorum_timeline::Session;
 const MAX_OPERATIONS: usize = 60;
 /// The shortest time range that the operation chart shows, in microseconds.
 pub const MIN_SPAN_US: u64 = 100_000;
-/// The longest idle time before the playhead that the range includes, as a multiple of the operations' time span.
+/// The chart extends to the playhead only if the idle time since the last operation is at most this many times the time
+/// span of the operations shown.
 const MAX_IDLE_RATIO: u64 = 4;
 
-/// Returns the time range of the latest operations before the playhead on keys that start with `prefix`, or `None` if
-/// there are none. The range ends at the playhead unless the last operation ended long before it.
+/// Returns a time range that covers the latest client operations up to the playhead, or `None` if there are none. Only
+/// operations on keys that start with `prefix` count. The range ends at the playhead, unless the last operation ended
+/// long before it.
 pub fn active_range(session: &Session, prefix: &str) -> Option<(SimTime, SimTime)> {
     let now = session.now();
     let mut span = None;

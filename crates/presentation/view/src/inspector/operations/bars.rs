@@ -21,7 +21,7 @@ use std::collections::BTreeMap;
 
 /// The approximate width of a label character, in pixels.
 const CHAR_WIDTH_PX: f64 = 6.1;
-/// The length of trace to search for the event that applied a write, in microseconds.
+/// The longest expected delay between a write's invocation and its apply, in microseconds. Limits trace searches.
 const APPLY_WINDOW_US: u64 = 2_000_000;
 
 /// Draws client operations as bars in the operation chart.
@@ -33,11 +33,11 @@ pub(super) struct BarPainter<'a> {
     apply_times: BTreeMap<OperationId, SimTime>,
     /// The operations that contradict each other in a safety violation.
     conflicting: Vec<OperationId>,
-    /// The longest valid linearization of the other operations.
+    /// For a safety violation, the longest sequence of operations that the checker could still linearize.
     linearized: Vec<OperationId>,
 }
 
-/// Returns the time at which each operation was first applied by any member, for the trace between `from` and `to`.
+/// Maps each client operation applied between `from` and `to` to the earliest time at which a member applied it.
 fn first_apply_times(
     session: &Session,
     from: SimTime,
@@ -85,7 +85,8 @@ impl<'a> BarPainter<'a> {
         }
     }
 
-    /// Returns when a write was first applied, or `None` if it was invoked before the searched part of the trace.
+    /// Returns when a member first applied a write. Returns `None` for a read, for a write not applied by the end of
+    /// the visible time range, and for a write invoked more than `APPLY_WINDOW_US` before that range.
     fn applied_at(&self, operation: &Operation) -> Option<SimTime> {
         let at = *self.apply_times.get(&operation.id)?;
         let known = operation.called.0.saturating_add(APPLY_WINDOW_US) >= self.plot.view.start().0;
@@ -192,7 +193,7 @@ impl<'a> BarPainter<'a> {
     }
 }
 
-/// Returns the SVG path of a bar without a right edge.
+/// Returns the SVG path of a rectangle that is open on the right, for an operation whose outcome is unknown.
 fn open_bar_path(left: f64, right: f64, y: f64) -> String {
     let (left, right) = (format_coord(left), format_coord(right));
     let (top, bottom) = (format_coord(y), format_coord(y + BAR_HEIGHT));
@@ -223,7 +224,8 @@ fn fit_label(label: &str, left: f64, right: f64, max_x: f64) -> Option<(f64, Str
     })
 }
 
-/// Returns the label of an operation's bar: `A put joe`, `B get → joe`.
+/// Returns the label of an operation's bar, such as `A put joe` (client A wrote `joe`). A leading `!` is added if the
+/// operation `conflicts` with others, and `#n` for its `order` in a linearization.
 fn bar_label(operation: &Operation, conflicts: bool, order: Option<usize>) -> String {
     let client = client_letter(operation.client);
     let sign = match &operation.returned {
@@ -291,7 +293,7 @@ pub struct OperationPage {
     /// The time at which the first member applied the write, if known.
     #[doc(alias = "applied_at")]
     pub effect: Option<SimTime>,
-    /// The position of the safety violation that the operation is part of, if any.
+    /// The timeline position of the safety violation that involves this operation, if any.
     #[doc(alias = "violation")]
     pub against: Option<Position>,
 }

@@ -12,9 +12,10 @@ use std::collections::BTreeMap;
 
 /// The maximum number of operations drawn. The latest visible ones are preferred.
 const MAX_OPERATIONS_DRAWN: usize = 400;
-/// The maximum number of operations to search for those that started before the visible time range and overlap it.
+/// The maximum number of client operations examined, latest first, when choosing the ones to draw.
 const MAX_OPERATIONS_SCANNED: usize = 20_000;
-/// The maximum number of indeterminate writes drawn even though their clients gave up before the visible time range.
+/// The maximum number of old indeterminate writes to draw. These writes failed before the visible time range, but may
+/// still take effect within it.
 const MAX_OLD_UNKNOWN_WRITES: usize = 6;
 /// The maximum number of rows per lane.
 const MAX_ROWS: usize = 12;
@@ -40,7 +41,7 @@ pub(super) struct Lane {
 pub(super) struct OperationBar {
     pub operation: Operation,
     pub row: usize,
-    /// The x coordinate in pixels that this bar must end by to stay clear of the next bar in its row.
+    /// The limit for this bar's right edge, in pixels: just left of the next bar in the same row.
     pub next_bar_x: f64,
 }
 
@@ -93,8 +94,8 @@ fn visit_txn_keys(txn: &TxnRequest, add: &mut dyn FnMut(&Bytes, &Bytes)) {
     }
 }
 
-/// Groups the operations that overlap the visible time range into lanes. Adds the number of operations beyond
-/// `MAX_OPERATIONS_DRAWN` to `left_out`.
+/// Groups the client operations in the visible time range into lanes, one per key or key range. Keeps at most
+/// `MAX_OPERATIONS_DRAWN` operations, and increments `left_out` for each further one.
 pub(super) fn build_lanes(
     session: &Session,
     options: &OperationChartOptions,
@@ -148,7 +149,7 @@ fn has_prefix(key: &LaneKey, prefix: &str) -> bool {
     }
 }
 
-/// Returns up to `MAX_OPERATIONS_SCANNED` operations of the current branch that were invoked by `time`, latest first.
+/// Returns the client operations invoked at or before `time`, latest first, up to `MAX_OPERATIONS_SCANNED` of them.
 pub(super) fn recent_operations(
     session: &Session,
     time: SimTime,
@@ -172,8 +173,8 @@ fn count_invoked_until(session: &Session, time: SimTime) -> usize {
 }
 
 impl Lane {
-    /// Assigns the lane's operations to rows so that bars don't overlap, and returns the number of rows. The open end
-    /// of an indeterminate write's bar may be cut short by the next bar.
+    /// Assigns the lane's operations to rows so that their bars don't overlap, and returns the number of rows. A write
+    /// with an unknown outcome reserves space only until it failed, so the next bar may cut its bar short.
     pub fn assign_rows(&mut self, plot: &Plot) -> usize {
         let mut ends: Vec<(f64, usize)> = Vec::new();
         for index in 0..self.operations.len() {

@@ -1,9 +1,10 @@
-//! The operation chart: a history of client operations in the style of Porcupine, with one lane per key and the faults
-//! on the same time axis. Each bar runs from invocation to completion and is open-ended if the outcome is unknown. A
-//! marker shows when a write was applied, and contradicting operations are outlined.
+//! The operation chart: a history of client operations in the style of the Porcupine linearizability checker.
 //!
-//! The chart is a [`Diagram`], like the sequence diagram, with a row per member that shows when it leads or is down.
-//! Operations after the playhead are drawn too, dimmed, so that they stay visible while the user steps through them.
+//! Each key has a horizontal lane. Each operation is a bar from invocation to completion, open-ended if the outcome is
+//! unknown. A marker shows when a write was applied, and operations that contradict each other are outlined. Operations
+//! after the playhead are drawn dimmed, so that they stay visible while the user steps through them.
+//!
+//! The chart is built as a [`Diagram`]. It also shows injected faults, and when each member is leader or down.
 
 mod auto_range;
 mod bars;
@@ -38,12 +39,12 @@ use quorum_timeline::{MemberStatus, Position, Session};
 
 /// The height of a member's row, in pixels.
 const MEMBER_ROW_PX: f64 = 15.0;
-/// The heights of a row of operations and of a bar in that row, in pixels.
+/// The height of a row of operation bars, in pixels.
 const ROW_HEIGHT: f64 = 19.0;
 const BAR_HEIGHT: f64 = 14.0;
 /// The gap between two lanes, in pixels.
 const LANE_GAP: f64 = 9.0;
-/// The cluster size above which members that are followers throughout the visible time range get no row.
+/// In clusters larger than this, the chart omits members that are followers throughout the visible time range.
 const MAX_MEMBER_ROWS: usize = 7;
 /// The maximum number of characters in a lane's label.
 const KEY_CHARS: usize = 40;
@@ -141,7 +142,7 @@ fn shown_members(session: &Session, plot: &Plot) -> Vec<(NodeId, Term)> {
     shown
 }
 
-/// Draws a marker on the time axis for each action, such as a fault, that is not a client request or command.
+/// Marks user actions, such as injected faults, on the time axis. Skips client requests and `etcdctl` commands.
 fn draw_action_markers(chart: &mut Diagram, session: &Session, plot: &Plot, y: f64, names: &Names) {
     let trace = session.branch_trace();
     for event in trace.between(plot.view.start(), plot.view.to()) {
@@ -170,14 +171,14 @@ fn draw_action_markers(chart: &mut Diagram, session: &Session, plot: &Plot, y: f
     }
 }
 
-/// Inserts a pointer hit target, keeping the targets sorted by x. There are few, so insertion is cheap.
+/// Adds a clickable element to the chart, keeping the elements sorted by x. The list is short, so insertion is cheap.
 fn add_hit_target(chart: &mut Diagram, target: HitTarget) {
     let targets = &mut chart.spots;
     let index = targets.partition_point(|other| other.from.x <= target.from.x);
     targets.insert(index, target);
 }
 
-/// Returns the timeline position at which the checker made an observation.
+/// Returns the timeline position at which a piece of evidence for a safety violation was observed.
 pub(crate) fn observed_at(evidence: &Evidence) -> Position {
     Position {
         step: evidence.step,
@@ -185,7 +186,8 @@ pub(crate) fn observed_at(evidence: &Evidence) -> Position {
     }
 }
 
-/// Returns the operations that contradict each other in a violation, and a valid order of the operations before them.
+/// Returns two lists of client operations for a safety violation. The first holds the operations whose responses are
+/// inconsistent. The second holds earlier operations that were still consistent, in linearization order.
 pub fn conflict_and_order(violation: &Violation) -> (&[OperationId], &[OperationId]) {
     fn operation_ids(claim: &Observation) -> &[OperationId] {
         match claim {

@@ -1,5 +1,5 @@
-//! Shared helpers for *Why?* explanations: searches of the trace, construction of reasons, and the faults (crashes,
-//! partitions, pauses, stalled disks) that keep members from communicating.
+//! Shared helpers for the inspector's *Why?* explanations. They search the trace, build the sentences of an
+//! explanation, and describe faults such as crashes, partitions, pauses and stalled disks.
 
 use super::{Explanation, Reason, RuleView, Topic};
 use crate::frame::TextSpan;
@@ -20,13 +20,13 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// The maximum number of trace events that [`Context::recent_event`] scans: more than a busy second produces.
+/// The maximum number of trace events that [`Context::recent_event`] scans. Covers over a second of a busy cluster.
 pub(super) const MAX_SCAN_EVENTS: usize = 50_000;
 
-/// The maximum number of network partitions to search for the one that cut a given link.
+/// The maximum number of network partitions examined when looking for the cause of a cut link.
 const MAX_SCAN_PARTITIONS: usize = 100;
 
-/// The length of trace searched before a past position, in microseconds.
+/// The span of simulated time, in microseconds, that a backward trace search covers if it starts from a past moment.
 const LOOKBACK_US: u64 = 30_000_000;
 
 /// Read access to a simulation run up to the playhead, for building *Why?* explanations.
@@ -50,8 +50,8 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// Returns a context that searches only the `LOOKBACK_US` up to and including `at`. Scanning a long trace is slow,
-    /// so callers first find `at` in the run summary.
+    /// Returns a context whose trace searches start at `at` and go back at most `LOOKBACK_US`. This avoids a slow scan
+    /// of the whole trace when the time of an event is already known.
     pub fn ending_at(&self, at: Position) -> Context<'a> {
         Context {
             scan_end: Some(at.time),
@@ -60,7 +60,8 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// Returns a context whose searches start at the request's response, if it succeeded within `LOOKBACK_US`.
+    /// Returns a context whose backward trace searches start at the time of the response to `request`. The start is
+    /// unchanged unless the request succeeded and took less than `LOOKBACK_US`.
     pub fn for_request(&self, request: Option<&Operation>) -> Context<'a> {
         let answered = request.and_then(|request| match request.returned.as_ref()? {
             (at, Outcome::Answered(_)) if at.since(request.called) < LOOKBACK_US => Some(*at),
@@ -73,7 +74,7 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// Returns the position of the latest timeline marker up to the playhead that matches `pred`.
+    /// Finds the latest timeline marker (election, crash, etc.) that matches `pred`, at or before the playhead.
     pub fn last_marker_at(&self, pred: &dyn Fn(&MarkerKind) -> bool) -> Option<Position> {
         let (markers, now) = (self.session.summary().markers(), self.world.steps());
         let mut past = markers.iter().rev().filter(|marker| marker.at.step <= now);
@@ -93,7 +94,7 @@ impl<'a> Context<'a> {
         ends.max()
     }
 
-    /// Returns the position of the latest action that cut the link from `from` to `to`.
+    /// Returns the timeline position at which the network link from `from` to `to` was last cut.
     fn link_cut_since(&self, from: NodeId, to: NodeId) -> Option<Position> {
         let (cuts_so_far, now) = (self.session.summary().partitions(), self.world.steps());
         let past = cuts_so_far.iter().rev().map(|cut| cut.from);
@@ -161,7 +162,8 @@ impl<'a> Context<'a> {
         recent.find(|event| pred(&event.fact))
     }
 
-    /// Returns the latest trace event that matches `start` and all later ones that match `pred`, oldest first.
+    /// Finds the latest trace event that matches `start`. Returns that event, followed by the later events that match
+    /// `pred`, oldest first.
     pub fn events_since(
         &self,
         start: &dyn Fn(&TraceEventKind) -> bool,
@@ -195,7 +197,7 @@ impl<'a> Context<'a> {
         })
     }
 
-    /// Returns the latest recent loss of a Raft message from `from` to `to` that matches `pred`.
+    /// Searches recent trace events for the last lost Raft message from `from` to `to` that matches `pred`.
     pub fn last_message_loss(
         &self,
         from: NodeId,
@@ -223,7 +225,7 @@ pub(super) fn raft_envelope(packet: &Packet) -> Option<&Envelope> {
 // Building reasons.
 
 impl Context<'_> {
-    /// Returns a text span that shows a member's name in the colour of its term.
+    /// Returns a text span for a member's name. The name is coloured by the member's current Raft term.
     pub fn name_span(&self, id: NodeId) -> TextSpan {
         TextSpan::Member(id, term_of(self.world, id))
     }
@@ -238,7 +240,7 @@ impl Context<'_> {
         })
     }
 
-    /// Creates a reason from a catalogue message whose only placeholder is `member`.
+    /// Creates a sentence of an explanation from the i18n message `key`, whose only placeholder is the member's name.
     pub fn member_reason(&self, member: NodeId, at: Option<Position>, key: Key) -> Reason {
         new_reason(at, key, &[("member", self.name_span(member))])
     }
@@ -255,7 +257,7 @@ impl Context<'_> {
     }
 }
 
-/// Creates a reason in an explanation from a catalogue message and its arguments.
+/// Creates a sentence of an explanation from the i18n message `key` and its placeholder values `args`.
 pub(super) fn new_reason(at: Option<Position>, key: Key, args: &[(&str, TextSpan)]) -> Reason {
     Reason {
         sentence: tr_spans(key, args),
@@ -273,7 +275,7 @@ impl Reason {
 }
 
 impl Explanation {
-    /// Appends a reason built from a catalogue message, unless the explanation already contains it.
+    /// Appends the i18n message `key`, formatted with `args`, unless the explanation already contains that sentence.
     pub(super) fn add_text(
         &mut self,
         at: Option<Position>,
@@ -372,7 +374,7 @@ impl Context<'_> {
     }
 }
 
-/// Returns the action that a trace event records, without any `Action::During` wrappers.
+/// Returns the user action in a trace event, if any. For a temporary action (`Action::During`), returns the inner one.
 pub(super) fn as_action(kind: &TraceEventKind) -> Option<&Action> {
     let TraceEventKind::Acted(action) = kind else {
         return None;

@@ -12,8 +12,8 @@ use quorum_words::key;
 use std::collections::BTreeSet;
 
 impl Explanation {
-    /// Adds how many voters ever had a discarded entry, and the partition that kept it from the
-    /// others. Adds nothing if the entry may still commit, or if a majority had it.
+    /// Explains that a discarded entry reached too few voters, and names the network partition responsible, if any.
+    /// Does nothing if the entry may still commit, or if a majority had it.
     pub(super) fn explain_too_few_copies(&mut self, ctx: &Context, history: &EntryHistory) {
         let (Some((leader, proposed)), EntryOutcome::Gone(gone)) =
             (history.proposed, history.outcome(ctx.session))
@@ -47,8 +47,8 @@ impl Explanation {
     }
 }
 
-/// Returns the members that have ever had an entry. Their logs may have been truncated since, so this reads the
-/// messages instead: it counts the leaders that sent the entry and the followers that acknowledged it to them.
+/// Returns the members that ever had the entry in their log. Logs may have been truncated since, so this examines past
+/// messages: a member had the entry if it sent it as leader, or acknowledged it to such a leader.
 fn members_that_had_entry(
     ctx: &Context,
     history: &EntryHistory,

@@ -18,7 +18,7 @@ use quorum_raft::{Envelope, Event, Index, Message, Node, NodeId, ProgressState, 
 use quorum_timeline::{EntryOutcome, MarkerKind};
 use quorum_words::key;
 
-/// Returns an explanation without reasons, whose question asks why the entry is committed, uncommitted or discarded.
+/// Creates an explanation that has only its question so far: why the entry is committed, uncommitted or discarded.
 pub(super) fn question(ctx: &Context, index: Index, term: Term) -> Explanation {
     let args = [("index", text_span(index))];
     if is_committed(ctx, index, term) {
@@ -43,7 +43,7 @@ pub(super) fn explain(ctx: &Context, index: Index, term: Term) -> Explanation {
 }
 
 impl Explanation {
-    /// Adds the client request behind the entry, and the leader's proposal of it.
+    /// Explains where the entry came from: a client sent a request, and the leader proposed it.
     fn explain_proposal(&mut self, ctx: &Context, history: &EntryHistory) {
         if let Some(id) = history.operation {
             let called = ctx
@@ -61,7 +61,8 @@ impl Explanation {
         }
     }
 
-    /// Adds the acknowledgements that formed a majority, and the commit.
+    /// Explains why the entry is committed: lists the acknowledgements that formed a majority, then the leader's
+    /// commit.
     fn explain_committed(&mut self, ctx: &Context, history: &EntryHistory) {
         self.rule = ctx.rule_view(Rule::MajorityQuorum);
         let Some((leader, committed)) = history.committed else {
@@ -117,7 +118,8 @@ impl Explanation {
         }
     }
 
-    /// Adds the position from which this entry, or a different one at its index, could no longer be lost.
+    /// Explains when the entry's fate was decided: either it could no longer be lost, or a conflicting entry was
+    /// certain to replace it. Does nothing if its fate is still undecided.
     pub(super) fn explain_final_outcome(&mut self, ctx: &Context, history: &EntryHistory) {
         let (at, key) = match history.outcome(ctx.session) {
             EntryOutcome::Open => return,
@@ -259,8 +261,8 @@ impl Explanation {
     }
 }
 
-/// Returns the voters in `leader`'s configuration before `step`. Member IDs are never reused, so if the current voters
-/// are the initial members, they always were and no search is needed.
+/// Returns the voters in `leader`'s configuration just before simulation step `step`. Skips the trace search if the
+/// current voters are the initial members: IDs are never reused, so none of them can have left and rejoined.
 pub(super) fn voters_at_step(ctx: &Context, leader: NodeId, step: u64) -> Vec<NodeId> {
     let first: Vec<NodeId> = ctx.world.options().member_ids().collect();
     if members::voters(ctx.world) == first {
@@ -296,7 +298,7 @@ fn election_event<'a>(ctx: &Context<'a>, leader: &Node) -> Option<&'a TraceEvent
     ctx.last_event(&|kind| leader::as_role_change(kind) == expected)
 }
 
-/// Explains why the leader has no acknowledgement of the entry at `index` from the member that `copy` describes.
+/// Explains why the leader has no acknowledgement from `copy.member` for the entry at `index`.
 fn missing_ack_reason(
     ctx: &Context,
     leader: &Node,

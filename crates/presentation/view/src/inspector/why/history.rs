@@ -22,9 +22,9 @@ pub struct EntryHistory {
     pub is_empty: bool,
     /// The client operation that the entry belongs to, if any.
     pub operation: Option<OperationId>,
-    /// The leader that proposed the entry, and the position of the proposal.
+    /// The leader that proposed the entry, and when it did so.
     pub proposed: Option<(NodeId, Position)>,
-    /// The first member that knew the entry to be committed, and the position at which it learned that.
+    /// The first member to learn that the entry is committed, and when it learned that.
     pub committed: Option<(NodeId, Position)>,
     /// Whether any member knows the entry to be committed.
     pub is_committed: bool,
@@ -36,19 +36,19 @@ pub struct EntryHistory {
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct EntryCopy {
     pub member: NodeId,
-    /// The member's current term, which determines its colour.
+    /// The member's current Raft term. The UI colours members by term.
     pub term: Term,
     pub state: CopyState,
-    /// The position at which the member appended the entry to its log.
+    /// The moment at which the member appended the entry to its log.
     pub received: Option<Position>,
-    /// The position at which the entry became durable on the member's disk.
+    /// The moment at which the entry became durable on the member's disk.
     #[doc(alias = "persisted")]
     pub stored: Option<Position>,
-    /// The position at which a leader learned that the member had persisted the entry.
+    /// The moment at which a leader learned that the member had persisted the entry.
     pub acked: Option<Position>,
-    /// The position at which the member learned that the entry is committed.
+    /// The moment at which the member learned that the entry is committed.
     pub committed: Option<Position>,
-    /// The position at which the member applied the entry.
+    /// The moment at which the member applied the entry.
     pub applied: Option<Position>,
 }
 
@@ -81,8 +81,8 @@ pub fn entry_history(session: &Session, index: Index, term: Term) -> EntryHistor
     build_history(&Context::new(session), index, term)
 }
 
-/// Reconstructs a log entry's history only up to the response to `request`, if it has one. Unlike [`entry_history`],
-/// this is fast even for an old entry.
+/// Like [`entry_history`], but ignores events after the successful response to `request`. The backward scan of the
+/// trace then starts at that response, so it is fast even for an old entry.
 pub(crate) fn entry_history_until_response(
     session: &Session,
     (index, term): (Index, Term),
@@ -165,7 +165,8 @@ impl EntryHistory {
         }
     }
 
-    /// Returns the entry's outcome as of the playhead, or `EntryOutcome::Open` if its proposal or term is unknown.
+    /// Returns whether the entry is certain to survive, lost or undecided, as of the playhead. An entry whose proposal
+    /// or term is unknown counts as undecided.
     pub(crate) fn outcome(&self, session: &Session) -> EntryOutcome {
         let (summary, now) = (session.summary(), session.position());
         match self.proposed.filter(|_| self.term > Term(0)) {
@@ -179,14 +180,16 @@ impl EntryHistory {
     }
 }
 
-/// Fills in an [`EntryHistory`] by scanning the trace backward, so that earlier events overwrite later ones.
+/// Fills in an [`EntryHistory`] by scanning the trace backward. If an event repeats, its earliest occurrence wins.
 struct TraceScanner<'a> {
     history: &'a mut EntryHistory,
-    /// The members whose earlier trace events concern a different entry at the same index.
+    /// The members that didn't hold this entry at the point that the backward scan has reached. Their earlier events
+    /// for the same log index concern a different entry.
     other_entry_members: Vec<NodeId>,
-    /// The members that lost writes in a crash. An entry that they appended before it may have been a different one.
+    /// The members that lost unsynced writes in a crash. Before crashing, they may have had another entry at this
+    /// index.
     lost_write_members: Vec<NodeId>,
-    /// Each member's earliest append at this index as leader, among the events scanned so far.
+    /// Candidates for the entry's proposal: each leader that appended at this log index, with the earliest time found.
     leader_appends: Vec<(NodeId, Position)>,
 }
 

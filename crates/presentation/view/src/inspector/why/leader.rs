@@ -22,7 +22,7 @@ pub(super) fn explain(ctx: &Context) -> Explanation {
     }
 }
 
-/// Returns an explanation without reasons, whose question asks why the current leader leads or why there is none.
+/// Creates an explanation that has only its question so far: why this member is the leader, or why there is no leader.
 pub(super) fn question(ctx: &Context) -> Explanation {
     match leader_node(ctx.world) {
         Some(leader) => {
@@ -91,7 +91,8 @@ fn first_timeout_reason(ctx: &Context, id: NodeId, campaign: &TraceEvent) -> Opt
     Some(new_reason(at, key!("why.leader.first-timer"), &args))
 }
 
-/// Explains that the previous leader sent no heartbeats before `campaign` because it was blocked on its disk, if so.
+/// Checks whether the previous leader was blocked on a disk write before `campaign`, and so sent no heartbeats. Returns
+/// a sentence that says so, or `None` if it wasn't blocked.
 fn old_leader_disk_reason(ctx: &Context, campaign: &TraceEvent) -> Option<Reason> {
     let raft = &ctx.world.options().raft;
     if raft.async_storage_writes {
@@ -135,7 +136,7 @@ fn explain_no_leader(ctx: &Context) -> Explanation {
 }
 
 impl Explanation {
-    /// Adds the previous leader's election and the event that ended its leadership.
+    /// Explains how the previous leader was elected and what ended its leadership.
     fn explain_last_leader(&mut self, ctx: &Context) {
         let is_election = |kind: &MarkerKind| matches!(kind, MarkerKind::Elected(..));
         let Some(at) = ctx.last_marker_at(&is_election) else {
@@ -156,7 +157,7 @@ impl Explanation {
         }
     }
 
-    /// Explains a quorum loss and returns `true` if no side of the network has a majority of running voters.
+    /// If no majority of voters is running and connected, explains that quorum is lost and returns `true`.
     fn explain_if_no_quorum(&mut self, ctx: &Context) -> bool {
         let voters = voters(ctx.world);
         let needed = majority(voters.len());

@@ -1,7 +1,7 @@
 //! Explains a stale lease-based read: why a leader relied on its leader lease after another leader was elected.
 //!
-//! Each voter refuses to elect another leader for one election timeout, by its own clock. The leader lease is shorter
-//! than that by the allowed clock drift (dissertation §6.4.1).
+//! After a heartbeat, a voter refuses to elect another leader for one election timeout, by its own clock. The lease
+//! lasts one election timeout minus the allowed clock drift (Ongaro's dissertation, §6.4.1).
 
 use super::Reason;
 use super::context::{Context, MAX_SCAN_EVENTS, as_action, new_reason, raft_envelope};
@@ -31,9 +31,9 @@ const LEASE_RULES: [Rule; 4] = [
 pub(super) struct LeaseReadReasons {
     /// The events before the read: clock jumps, and the election of another leader.
     pub before_read: Vec<Reason>,
-    /// The leader's reliance on its lease, followed by the voters whose clocks ran too fast for it.
+    /// A sentence saying that the leader relied on its lease, then one for each voter whose clock ran too fast.
     pub during_read: Vec<Reason>,
-    /// The first lease rule that is switched off, or `Rule::BoundedLease` if all are on.
+    /// The Raft rule to blame for the stale read: the first of `LEASE_RULES` that is off, or else `Rule::BoundedLease`.
     pub blamed_rule: Rule,
 }
 
@@ -164,7 +164,8 @@ fn clock_speed_ppm(ctx: &Context, member: NodeId, now: SimTime) -> u64 {
     u64::from(PPM.saturating_add_signed(rate.map_or(0, |rate| rate.0)))
 }
 
-/// Returns the clock rate that an action taken at `since` sets for member `id`, if the action is in effect at `now`.
+/// Returns the clock rate that `action` sets for member `id`, or `None` if it sets none or isn't in effect at `now`.
+/// `since` is the time at which the action was taken.
 fn rate_set_by(action: &Action, id: NodeId, since: SimTime, now: SimTime) -> Option<ClockRate> {
     match action {
         Action::SetClockRate { member, rate } => (*member == id && since <= now).then_some(*rate),

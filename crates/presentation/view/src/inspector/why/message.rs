@@ -89,7 +89,7 @@ fn packet_topic(packet: &Packet) -> Option<Topic> {
 }
 
 impl Explanation {
-    /// Adds the trace events of the step in which the message was delivered.
+    /// Explains what the receiver did when the message arrived, or that the message had no effect.
     fn explain_effects(&mut self, ctx: &Context, arrival: &TraceEvent) {
         let events = ctx.events_in_step(arrival.step);
         let learned = events.filter(|e| {

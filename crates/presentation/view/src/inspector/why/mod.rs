@@ -1,7 +1,8 @@
-//! *Why?* explanations: chains of timestamped reasons from a simulation run that end in a Raft rule.
+//! Answers the user's *Why?* questions about a simulation run, such as why there is no leader. An answer is a chain of
+//! causes, followed by the Raft rule that applies.
 //!
-//! Everything is derived from the trace and the state at the playhead. There is one module per [`Topic`]; `context` has
-//! the trace searches that they share.
+//! Answers are derived from the event trace and the cluster's state at the playhead. Each [`Topic`] has its own module,
+//! and the `context` module holds the shared trace searches.
 
 mod context;
 mod discarded;
@@ -52,7 +53,7 @@ pub enum Topic {
     Operation(OperationId),
     /// A member that fails to start.
     Start(NodeId),
-    /// The safety violation that was detected in the given step.
+    /// A safety violation, identified by the number of the simulation step in which it was detected.
     Violation(u64),
 }
 
@@ -82,7 +83,7 @@ pub enum OutcomeTone {
 #[derive(Clone, PartialEq, Debug)]
 pub struct Reason {
     pub sentence: Vec<TextSpan>,
-    /// The timeline position of the event described, or `None` for a conclusion.
+    /// The timeline position of the event described, or `None` if the sentence isn't about a particular event.
     pub at: Option<Position>,
     /// A follow-up question that the user can open from this reason.
     pub topic: Option<Topic>,
@@ -98,7 +99,8 @@ pub struct RuleView {
     pub property: &'static str,
     /// The source of the rule, such as a section of the Raft paper.
     pub section: &'static str,
-    /// A description of what can go wrong without the rule, or `None` if the rule is on in this simulation run.
+    /// If the rule is switched off in this simulation, a description of what can go wrong as a result. Otherwise
+    /// `None`.
     pub off: Option<&'static str>,
 }
 

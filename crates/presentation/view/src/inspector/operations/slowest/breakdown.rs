@@ -3,7 +3,7 @@
 use super::Cause;
 use quorum_sim::SimTime;
 
-/// A request's latency, divided among causes. Each instant is attributed to the first cause that claims it.
+/// A request's latency, divided among causes. If causes overlap in time, the one recorded first gets the overlap.
 #[derive(Debug)]
 pub(super) struct LatencyBreakdown {
     /// The time ranges that no cause has claimed yet, in chronological order.

@@ -1,8 +1,8 @@
 //! Critical path analysis: attributes a request's latency to causes by following the trace backward.
 //!
-//! Each step of a member has one trigger: a message arrived, a write became durable, or a timer fired. A response can
-//! therefore be traced back from trigger to trigger, charging the time between two of them to the network or a disk.
-//! The walk ends at the request's arrival or at a timer, before which nothing in progress would have helped.
+//! A member acts only on a trigger: a message arrived, a write became durable, or a timer fired. The analysis starts at
+//! the response and walks back from trigger to trigger, charging each interval to the network or a disk. It stops at
+//! the request's arrival, or at a timer, because the time before a timer fires is spent waiting rather than working.
 
 use super::Cause;
 use super::breakdown::LatencyBreakdown;
@@ -107,7 +107,8 @@ impl CriticalPath<'_> {
         matches!(&**packet, Packet::Response { operation, .. } if *operation == self.operation.id)
     }
 
-    /// Walks back through the triggers of the response sent at `events[index]`, attributing the time between them.
+    /// Follows the chain of messages and disk writes that led to the response sent at `events[index]`, backward.
+    /// Charges each interval to the network, a disk or a slow process.
     fn attribute_response(&mut self, mut index: usize) {
         let mut member = self.operation.member;
         let events = self.events;
@@ -174,7 +175,8 @@ impl CriticalPath<'_> {
         at.map(|at| self.events[at].time)
     }
 
-    /// Returns the start and end of the latest wait of a message for `member` while its process was paused or busy.
+    /// Finds the last message before `events[before]` that had to wait because `member` was paused or busy. Returns the
+    /// start and end of that wait.
     fn last_busy_interval(&self, before: usize, member: NodeId) -> Option<(SimTime, SimTime)> {
         let at = self.rposition(before, |kind| {
             matches!(kind, TraceEventKind::Waiting { to, reason: WaitReason::Paused | WaitReason::Busy, .. }
@@ -191,8 +193,8 @@ impl CriticalPath<'_> {
         Some((self.events[at].time, until))
     }
 
-    /// Returns the time ranges of the disk writes that delay data that `member` received at `at`: the write in progress
-    /// at that time, and the next one, which batches everything received in the meantime.
+    /// Returns the time ranges of up to two disk writes on `member`: the one in progress at `at`, and the next one.
+    /// Data received at `at` must wait for both, because it is batched into the next write.
     fn blocking_disk_writes(
         &self,
         session: &Session,
@@ -223,7 +225,8 @@ impl CriticalPath<'_> {
         writes
     }
 
-    /// Attributes the remaining time to a missing leader, retries, disks, the majority or the network, in that order.
+    /// Attributes the latency that has no cause yet. The causes are tried in this order: no leader, retries, disk
+    /// writes, waiting for a quorum, and the network.
     fn attribute_remainder(&mut self, session: &Session, arrived: Option<SimTime>) {
         let (start, until) = (self.operation.called, self.end_time);
         let Some(arrived) = arrived else {
@@ -266,7 +269,7 @@ fn leaders_between(session: &Session, from: SimTime, until: SimTime) -> Vec<(Sim
     leaders
 }
 
-/// Returns whether a trace event triggers a step of `member`: a message delivery or a completed fsync.
+/// Returns whether a trace event makes `member` act: a message is delivered to it, or its fsync completes.
 fn is_step_trigger(kind: &TraceEventKind, member: NodeId) -> bool {
     match kind {
         TraceEventKind::Delivered { to, .. } => *to == Address::Member(member),
