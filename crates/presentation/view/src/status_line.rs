@@ -141,8 +141,8 @@ fn is_routine(kind: &TraceEventKind) -> bool {
     }
 }
 
-/// Describes the first major event of the latest simulation step that has one, looking back `HEADLINE_VISIBLE_US`. A
-/// safety violation or a member's failure to start takes precedence over earlier events of that step.
+/// Describes the latest major event within the last `HEADLINE_VISIBLE_US`. If one simulation step has several major
+/// events, the first is described, except that a safety violation or a member's failure to start takes precedence.
 fn latest_headline(
     session: &Session,
     names: &Names,
@@ -347,8 +347,9 @@ fn describe_current_state(world: &World, names: &Names) -> Vec<TextSpan> {
     out.spans
 }
 
-/// Appends whether all logs match the leader's. By Log Matching (Raft paper §5.3), comparing the last entry is enough.
-/// A disabled rule can violate that property, so whole entries are compared rather than just their terms.
+/// Appends a sentence that says whether all logs match the leader's. By Log Matching (Raft paper §5.3), comparing the
+/// last entry is enough. The user can break that property by disabling a Raft rule, so the entry's content is compared
+/// as well as its term.
 fn push_log_agreement(out: &mut SpanBuilder, world: &World, leader: &Node) {
     let last = leader.last_index();
     let members = leader.conf().members();

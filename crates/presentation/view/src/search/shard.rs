@@ -19,7 +19,8 @@ const STEPS_PER_RUN: u64 = 2_000;
 /// The maximum number of candidate runs replayed per shrinking step.
 const SHRINK_BATCH_SIZE: usize = 4;
 
-/// The special search condition for a lost acknowledged write. It is not part of the script language.
+/// The text of the failure condition for a lost acknowledged write. The search evaluates this condition itself, because
+/// the script language can't express it.
 pub const LOST_WRITE: &str = "a confirmed write is lost";
 
 /// The parameters of a randomized search for a failing simulation run.
@@ -105,7 +106,7 @@ pub struct ShardReport {
 pub struct Counterexample {
     /// The seed of the original failing run, before shrinking.
     pub seed: u64,
-    /// The shortest fault schedule found so far that causes the same kind of failure.
+    /// The shortest fault schedule found so far that causes the same kind of failure as the original run.
     #[doc(alias = "schedule")]
     pub story: FaultSchedule,
     /// Whether shrinking has finished, because no shorter schedule fails in the same way.
@@ -116,7 +117,7 @@ pub struct Counterexample {
 struct Shrinker {
     failure: Failure,
     shortest: Outcome,
-    /// The shorter schedules already tried that do not cause the same kind of failure.
+    /// The candidate schedules that were replayed and did not reproduce the kind of failure in `failure`.
     rejected: Vec<FaultSchedule>,
 }
 
@@ -205,8 +206,8 @@ impl SearchShard {
 }
 
 impl Shrinker {
-    /// Restarts shrinking from the shortest run, replaying at most [`SHRINK_BATCH_SIZE`] candidates that have not been
-    /// rejected before. Returns whether shrinking has finished.
+    /// Tries to shorten the shortest failing schedule, replaying at most [`SHRINK_BATCH_SIZE`] candidates. Candidates
+    /// rejected in earlier calls are skipped. Returns whether shrinking has finished.
     fn shrink_batch(&mut self, query: &SearchQuery) -> bool {
         let (mut left, mut is_truncated) = (SHRINK_BATCH_SIZE, false);
         let (best, rejected) = (&self.shortest, &mut self.rejected);
@@ -267,7 +268,8 @@ impl ShardReport {
     }
 }
 
-/// Encodes a fault schedule as a saved run in base64url. The step fields only number the actions.
+/// Encodes a fault schedule in the base64url format of saved runs. That format needs a simulation step for each action,
+/// so the action's index is stored in its place.
 fn encode_schedule(schedule: &FaultSchedule) -> String {
     let numbered = schedule.deeds.iter().zip(0..);
     let actions = numbered.map(|(timed, step)| RecordedAction {

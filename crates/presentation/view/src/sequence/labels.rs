@@ -9,7 +9,8 @@ use quorum_raft::Term;
 /// The character width and line height of a label, in pixels.
 const CHAR_SIZE: (f64, f64) = (6.1, 12.0);
 
-/// The width and height in pixels that must be free around a minor label, so that a round of heartbeats gets one label.
+/// The width and height in pixels that must be free around a label of `Minor` priority. The area is large so that only
+/// one of the heartbeats that a leader sends together gets a label.
 const MINOR_CLEARANCE: (f64, f64) = (120.0, 2_000.0);
 
 /// The priority of a label in the sequence diagram, highest first.
@@ -20,9 +21,9 @@ pub enum LabelPriority {
     /// An event on a lane, such as an election, a commit or a client operation.
     Marker,
     Lost,
-    /// Votes, log entries and client requests.
+    /// The priority of messages that carry votes, log entries or client requests.
     Major,
-    /// Heartbeats, empty appends and append acknowledgements.
+    /// The lowest priority, for heartbeats, empty appends and append acknowledgements.
     Minor,
 }
 

@@ -14,8 +14,8 @@ use quorum_sim::SimTime;
 use quorum_timeline::{MarkerKind, MemberStatus, Position, RunSummary, Session};
 use std::collections::BTreeSet;
 
-/// The distance that open-ended lines extend beyond the right edge, so that the diagram can scroll for a while before
-/// it has to be redrawn.
+/// The distance that lines with no end time are drawn beyond the diagram's right edge. It lets the diagram scroll for a
+/// while before it has to be redrawn.
 pub(crate) const OVERSCAN_PX: f64 = 400.0;
 /// Half the width of a time axis label that shows the seconds since the start of the run, in pixels.
 pub(crate) const TICK_LABEL_HALF_WIDTH: f64 = 24.0;

@@ -20,8 +20,8 @@ use std::sync::Arc;
 
 /// The maximum number of messages drawn. Those with the lowest priority are omitted first.
 const MAX_MESSAGES: usize = 500;
-/// The limit on how far past the visible time range the trace is searched for deliveries. A message can cross the
-/// visible range and arrive after it.
+/// The longest message latency that the diagram allows for. To find messages that arrive after the visible time range,
+/// the trace is searched at most this far past the end of that range.
 const MAX_LATENCY_US: u64 = 2_000_000;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

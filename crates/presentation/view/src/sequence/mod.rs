@@ -75,7 +75,7 @@ impl Diagram {
 /// A horizontal lane of a sequence diagram.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct LaneView {
-    /// The client or member that the lane represents, or `None` if it represents a key.
+    /// The client or member that the lane represents, or `None` for a lane that shows the operations on an etcd key.
     #[doc(alias = "address")]
     pub of: Option<Address>,
     pub name: String,

@@ -10,7 +10,7 @@ pub const MAX_LANE_NAME_CHARS: usize = 10;
 /// The height reserved for the time axis above the lanes, in pixels.
 const TOP_MARGIN: f64 = 26.0;
 const BOTTOM_MARGIN: f64 = 12.0;
-/// The fraction of the visible time range that lies to the right of the playhead while the diagram follows it.
+/// The fraction of the visible time range that lies to the right of the playhead while the diagram auto-scrolls.
 const LOOKAHEAD_FRACTION: f64 = 0.15;
 const MIN_TICK_GAP_PX: f64 = 84.0;
 /// The shortest time range that the user can zoom in to.

@@ -138,7 +138,7 @@ fields! {
 }
 
 impl Field {
-    /// Returns the catalogue key of the field's label.
+    /// Returns the translation key of the field's label.
     pub const fn name(self) -> Key {
         self.input().name()
     }
@@ -170,9 +170,9 @@ use FieldInput::{Limit, Switch};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FieldInput {
     Number(NumberSpec),
-    /// A size limit in bytes, with the catalogue key of its label. An empty field means unlimited.
+    /// A size limit in bytes, with the translation key of its label. An empty field means unlimited.
     Limit(Key),
-    /// An on/off toggle, with the catalogue key of its label.
+    /// An on/off toggle, with the translation key of its label.
     Switch(Key),
 }
 
@@ -190,7 +190,7 @@ pub(super) fn parse_ms(text: &str, max_us: u64) -> Result<u64, String> {
 }
 
 impl FieldInput {
-    /// Returns the catalogue key of the input's label.
+    /// Returns the translation key of the input's label.
     pub const fn name(&self) -> Key {
         match self {
             FieldInput::Number(spec) => spec.name,

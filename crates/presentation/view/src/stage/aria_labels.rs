@@ -32,7 +32,8 @@ impl Names {
         label
     }
 
-    /// Returns the ARIA label of a partition line, which says that a click heals it and names the members it cuts off.
+    /// Returns the ARIA label of a partition line. The label names the members `behind` the line, and says that a click
+    /// heals the partition.
     pub fn cut_label(&self, behind: &[NodeId]) -> String {
         tr!("stage.wall", members = self.members(behind))
     }

@@ -7,7 +7,8 @@ use quorum_base::SharedSort;
 use quorum_cluster::Address;
 use quorum_raft::NodeId;
 
-/// A partition line on the stage (cluster diagram). It separates adjacent members on the ring from all others.
+/// A line that shows a network partition on the stage (cluster diagram). Members are drawn in a ring, and the line
+/// separates one or more adjacent members from the rest.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Cut {
     /// The vertices of the line, in order. A curved line is sampled densely.
@@ -42,8 +43,8 @@ pub fn is_cut(links: &[LinkView], from: Address, to: Address) -> bool {
     cut_links.any(|link| (link.from, link.to) == (from, to))
 }
 
-/// Returns `groups` with each group emptied unless it is fully isolated, i.e. all its links to other groups are cut in
-/// both directions. The first group counts as the main cluster, and is always emptied.
+/// Returns a copy of `groups` in which only the fully isolated groups keep their members. A group is fully isolated if
+/// all its links to other groups are cut both ways. The first group is the main cluster, and is always returned empty.
 pub fn isolated_groups(groups: &[Vec<NodeId>], links: &[LinkView]) -> Vec<Vec<NodeId>> {
     let is_isolated = |group: &&Vec<NodeId>| {
         let outside = groups.iter().filter(|other| other != group).flatten();
@@ -97,8 +98,8 @@ pub fn split_groups(groups: &[Vec<NodeId>], far: &[NodeId]) -> Vec<Vec<NodeId>> 
     parts
 }
 
-/// Returns the groups after the user has dragged a partition line that enclosed the members `run`, so that it now
-/// encloses `behind`. Members that are no longer enclosed join the largest of the other groups.
+/// Returns the partition's new groups after the user has dragged a partition line. The line enclosed the members in
+/// `run` before the drag, and now encloses those in `behind`. Members no longer enclosed join the largest other group.
 pub fn regrouped(groups: &[Vec<NodeId>], run: &[NodeId], behind: &[NodeId]) -> Vec<Vec<NodeId>> {
     let is_source = |group: &Vec<NodeId>| run.first().is_some_and(|first| group.contains(first));
     let source = groups.iter().position(is_source);
@@ -121,13 +122,13 @@ pub fn regrouped(groups: &[Vec<NodeId>], run: &[NodeId], behind: &[NodeId]) -> V
     moved
 }
 
-/// Returns the lines that separate `groups`, which must be ordered largest first. Every group but the first gets one
-/// line around each run of adjacent members on the ring. Lines avoid members and their names where possible.
+/// Returns the partition lines between `groups`, which must be ordered largest first. Each group but the first is
+/// enclosed, with one line per block of adjacent members. Lines avoid members and their names where possible.
 pub fn cuts(layout: &StageLayout, groups: &[Vec<NodeId>]) -> Vec<Cut> {
     cuts_avoiding(layout, groups, &[])
 }
 
-/// Like [`cuts`], but also avoids the client cards centred at `cards`. Avoiding members and names takes priority.
+/// Like [`cuts`], but also avoids the clients' boxes, centred at `cards`. Avoiding members and names takes priority.
 pub fn cuts_avoiding(layout: &StageLayout, groups: &[Vec<NodeId>], cards: &[Point]) -> Vec<Cut> {
     let members = layout.all_member_areas();
     let (width, height) = CLIENT_CARD;
@@ -163,8 +164,9 @@ pub fn cuts_avoiding(layout: &StageLayout, groups: &[Vec<NodeId>], cards: &[Poin
     enclosed_runs(layout, groups).map(clearest).collect()
 }
 
-/// Returns the partition lines, and the card position of a client for each member in `endpoints`. A card that lands
-/// across a line from its member would look cut off, so it is moved if there is free space elsewhere.
+/// Returns the partition lines and the centre of each client's card (box). `endpoints` lists the member that each
+/// client is connected to. If a line separates a card from its member, the card is moved where space allows, so that
+/// the client doesn't look cut off.
 pub fn cuts_and_cards(
     layout: &StageLayout,
     groups: &[Vec<NodeId>],
@@ -198,7 +200,7 @@ pub fn cuts_and_cards(
     (cuts, cards)
 }
 
-/// Returns whether a client card lies entirely on the same side of all partition lines as `member`.
+/// Returns whether the client's box centred at `card` lies entirely on `member`'s side of every partition line.
 fn is_same_side(member: &MemberPlace, card: Point, cuts: &[Cut]) -> bool {
     let area = Rect::around(card, CLIENT_CARD.0, CLIENT_CARD.1);
     let mut points = cuts.iter().flat_map(|cut| &cut.points);
@@ -208,9 +210,9 @@ fn is_same_side(member: &MemberPlace, card: Point, cuts: &[Cut]) -> bool {
 /// An adjustment to a partition line's default shape, used to route it around obstacles.
 #[derive(Clone, Copy)]
 struct Detour {
-    /// The factor applied to the distance of the line's midpoint from the ring's centre.
+    /// The factor applied to the distance between the line's midpoint and the centre of the ring of members.
     depth_scale: f64,
-    /// The factor applied to the length by which the line extends outside the ring.
+    /// The factor applied to the length by which the line's ends stick out of the ring of members.
     overhang_scale: f64,
     /// The downward offsets of the line's first and last end, in pixels.
     end_offsets_y: [f64; 2],
@@ -236,13 +238,14 @@ fn detours() -> impl Iterator<Item = Detour> {
     })
 }
 
-/// Like [`cuts`], but without avoiding obstacles, which is how the first release drew partition lines.
+/// Like [`cuts`], but without routing the lines around obstacles. The deprecated `walls` function needs this behaviour.
 pub(crate) fn cuts_without_detours(layout: &StageLayout, groups: &[Vec<NodeId>]) -> Vec<Cut> {
     let cut = |run: Vec<usize>| cut_around(layout, &run, NO_DETOUR);
     enclosed_runs(layout, groups).map(cut).collect()
 }
 
-/// Returns the runs of adjacent members that need a partition line: those of every group but the first.
+/// Returns the blocks of adjacent members to enclose with a partition line, as indexes into `layout.members`. The first
+/// group is not enclosed.
 fn enclosed_runs(layout: &StageLayout, groups: &[Vec<NodeId>]) -> impl Iterator<Item = Vec<usize>> {
     let enclosed = groups.iter().skip(1);
     enclosed.flat_map(|group| adjacent_runs(layout, group))

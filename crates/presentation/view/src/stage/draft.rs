@@ -55,8 +55,8 @@ impl CutDraft {
         groups.filter(|group| !group.is_empty()).collect()
     }
 
-    /// Returns the links that the partition would cut, as `(sender, receiver)` pairs: all links between groups for
-    /// `Both`, only those from the first group for `There`, and only those to the first group for `Back`.
+    /// Returns the links that the partition would cut, as `(sender, receiver)` pairs. `Direction::Both` cuts all links
+    /// between groups, `There` only those that leave the first group, and `Back` only those that enter the first group.
     pub fn links(&self, way: Direction) -> Vec<(Address, Address)> {
         let ends = self.members.iter();
         let pairs = ends.flat_map(|from| self.members.iter().map(move |to| (from, to)));

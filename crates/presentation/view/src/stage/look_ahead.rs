@@ -15,7 +15,7 @@ use quorum_timeline::Session;
 pub struct LookAhead {
     /// The messages that will be sent, in the order of their ids.
     pub flights: Vec<FlightView>,
-    /// The time of the next change to any member's role, term or received votes, if there is one in the range.
+    /// The time of the next change to any member's role, term or received votes, or `None` if no change is predicted.
     #[doc(alias = "next_election_change")]
     pub turn: Option<SimTime>,
     /// The time of the next change to any last log index or commit index, or to the set of pending client requests.

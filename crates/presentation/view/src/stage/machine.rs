@@ -1,4 +1,4 @@
-//! Builds the views of injected faults: on a member's machine, on network links, and temporary or scheduled ones.
+//! Builds the view models of injected faults: machine faults, link faults, and faults that are temporary or scheduled.
 
 use crate::frame::{FaultView, LinkView, MachineView};
 use crate::member_names::Names;

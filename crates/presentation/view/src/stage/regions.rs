@@ -1,9 +1,9 @@
 //! Divides the stage (cluster diagram) into one region per side of a network partition, and places each side's label
-//! and quorum meter. Used for the layout with large members.
+//! and quorum meter (vote or acknowledgement counter). Used with `StageLayout::with_large_members`.
 //!
-//! Each run of adjacent members on the same side gets a wedge. Its borders lead from a common hub through the gaps
-//! between members to the edge of the stage. Two sides are thus divided by one line, which is straight unless
-//! obstructed.
+//! Members are drawn in a ring, and each block of adjacent members on the same side gets a wedge, like a slice of a
+//! pie. The borders lead from a common hub, through the gaps between members, to the edge of the stage. Two sides are
+//! thus divided by one line, which is straight unless obstructed.
 
 use super::cut::{Cut, adjacent_runs, intersect};
 use super::geometry::{Point, Rect, StageLayout};
@@ -11,11 +11,11 @@ use quorum_base::SharedSort;
 use quorum_raft::NodeId;
 use std::f64::consts::TAU;
 
-/// The size of a partition side's label in pixels. The short one omits "can commit" or "cannot commit".
+/// The size in pixels of a partition side's full label, which includes the text "can commit" or "cannot commit".
 const FULL_LABEL_SIZE: (f64, f64) = (150.0, 44.0);
 const SHORT_LABEL_SIZE: (f64, f64) = (58.0, 32.0);
 
-/// The maximum number of partition sides that get a quorum meter and a label, since placing them is expensive.
+/// The maximum number of partition sides that get a label and a quorum meter (vote counter). Placing these is slow.
 const MAX_LABELLED_SIDES: usize = 5;
 
 /// The division of the stage (cluster diagram) into the sides of a network partition.
@@ -37,16 +37,17 @@ pub struct Region {
     /// The region's outline: one polygon for each run of adjacent members. Empty if there is no partition.
     pub polygons: Vec<Vec<Point>>,
     pub members: Vec<NodeId>,
-    /// The centre of the side's label, and whether it has space for "can commit". `None` if no label fits.
+    /// The centre of the side's label, and whether the label is large enough to say if the side can commit writes.
+    /// `None` if no label fits.
     pub label: Option<(Point, bool)>,
-    /// The centre of the side's quorum meter. `None` if there are too many sides.
+    /// The centre of the side's quorum meter (vote counter). `None` for sides after the first `MAX_LABELLED_SIDES`.
     pub meter_centre: Option<Point>,
 }
 
 /// The area of a client's card, and the member that the client is connected to.
 pub type ConnectedCard = (Rect, NodeId);
 
-/// Returns the point at which the line to a client's member leaves the client's card.
+/// Returns the start point of the line that connects a client's `card` (box) to a member.
 pub fn wire_start(card: &Rect) -> Point {
     Point::new((card.left + card.right) / 2.0, card.bottom)
 }
@@ -135,9 +136,11 @@ impl PartitionLayout {
         regions.position(|region| region.members.contains(&member))
     }
 
-    /// Returns the centre of a client card for each member in `endpoints`: near that member, on its side of a
-    /// partition, and outside the ring if there is space. On a cramped side, the card may take the quorum meter's
-    /// position, unless the side has one of the `counting` members, whose meters are visible.
+    /// Returns the centre of each client's card (box). `endpoints` lists the member that each client is connected to. A
+    /// card lies near its member, on the same side of a partition, and outside the ring if there is space.
+    ///
+    /// `counting` lists the members that currently show a quorum meter (vote or acknowledgement counter). On a cramped
+    /// side with no such member, a card may use the space reserved for the meter.
     pub fn place_cards(
         &self,
         layout: &StageLayout,
@@ -176,8 +179,8 @@ impl PartitionLayout {
         endpoints.iter().map(place).collect()
     }
 
-    /// Returns the centre for a caption in a free corner of the stage, preferably a lower one, or `None` if all are
-    /// covered by the layout or the client `cards`.
+    /// Returns the centre for a caption in a free corner of the stage (cluster diagram), preferably a lower one.
+    /// Returns `None` if no corner is free. `cards` are the areas that the clients cover.
     pub fn place_caption(
         &self,
         layout: &StageLayout,
@@ -193,7 +196,7 @@ impl PartitionLayout {
     }
 }
 
-/// Returns the size of a quorum meter including its margin.
+/// Returns the size of a quorum meter (vote or acknowledgement counter), including its margin.
 fn meter_outer_size(layout: &StageLayout) -> (f64, f64) {
     let meter = layout.meter_size(1);
     let margin = if meter.has_heading { 12.0 } else { 2.0 };
@@ -374,8 +377,8 @@ impl<'a> BorderRouter<'a> {
         }
     }
 
-    /// Returns the border before each ring index in `starts`, as three points: the hub where all borders meet, the gap
-    /// between two members, and the exit on the stage's edge.
+    /// Routes a border between each member index in `starts` and the previous member on the ring. Returns three points
+    /// per border: the hub where all borders meet, a point between the two members, and the end on the diagram's edge.
     fn route(&mut self, starts: &[usize]) -> Vec<[Point; 3]> {
         let (hub, gaps) = self.hub_and_gaps(starts);
         let border = |gap: Point| {
@@ -417,7 +420,8 @@ impl<'a> BorderRouter<'a> {
         (hub, vec![a, b])
     }
 
-    /// Extends the line from `hub` through `gap` to the edge of the stage, turning it at `gap` to avoid obstacles.
+    /// Returns the point at which a border reaches the diagram's edge. The border runs from `hub` to `gap`, a point
+    /// between two members, and may bend there to avoid obstacles.
     fn exit_point(&self, hub: Point, gap: Point) -> Point {
         let layout = self.layout;
         let straight = (gap.y - hub.y).atan2(gap.x - hub.x);
@@ -441,7 +445,7 @@ impl<'a> BorderRouter<'a> {
         }))
     }
 
-    /// Returns the approximate length of a segment that lies on obstacles, plus a penalty per line crossed.
+    /// Returns the cost of a border segment: roughly the length covered by obstacles, plus a penalty per line crossed.
     fn cost(&self, from: Point, to: Point) -> f64 {
         const STEP: f64 = 8.0;
         const COST_OF_CROSSING: f64 = 150.0;

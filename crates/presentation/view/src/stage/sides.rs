@@ -6,9 +6,9 @@ use quorum_raft::NodeId;
 use quorum_timeline::Session;
 use std::cmp::Reverse;
 
-/// Sorts the connected `groups` into the order of their side letters. Each group takes the position that the last
-/// `Partition` action gave to most of its members; members that the action didn't list come first. Ties keep their
-/// order in `groups`, which is largest first.
+/// Sorts the `groups` of connected members into sides A, B and so on, following the order in the last `Partition`
+/// action. A group is ranked by the side on which that action listed most of its members; being unlisted ranks first.
+/// Ties keep their order in `groups`, which is largest first.
 pub(crate) fn ordered_sides(session: &Session, groups: &[Vec<NodeId>]) -> Vec<Vec<NodeId>> {
     let mut sides = groups.to_vec();
     if sides.len() > 1 {

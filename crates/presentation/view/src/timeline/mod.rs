@@ -68,7 +68,8 @@ pub struct TimelineView {
     pub has_marks: bool,
     /// The latency marks of client requests.
     pub requests: Vec<RequestMark>,
-    /// The parts of members' lanes that are inferred from etcd log lines, as `(member, left, right)` in pixels.
+    /// The ranges in which a member's status is inferred rather than stated in real etcd logs, as
+    /// `(member, left, right)` in pixels.
     #[doc(alias = "inferred")]
     pub concluded: Vec<(NodeId, u32, u32)>,
     /// The labels of the time axis, as x coordinate and text.
@@ -339,8 +340,8 @@ pub fn branches(session: &Session, window: Window, width: u32) -> Vec<BranchView
     if views.len() > 1 { views } else { Vec::new() }
 }
 
-/// Returns up to three timeline markers near `x`, most important first. Commits are excluded, because the latency marks
-/// of the writes represent them.
+/// Returns up to three timeline markers near `x`, most important first. Commit markers are excluded, because the
+/// timeline already shows each write as a request latency mark.
 pub fn markers_near(summary: &RunSummary, window: Window, width: u32, x: u32) -> Vec<Marker> {
     let from = window.time_at(x.saturating_sub(HIT_RADIUS_PX), width);
     let to = window.time_at(x.saturating_add(HIT_RADIUS_PX), width);

@@ -38,7 +38,7 @@ pub struct RequestMark {
 
 /// Collects request marks, dropping any that is too close to an earlier mark of the same class and height.
 struct MarkDeduplicator {
-    /// The x coordinate plus 1 of the last mark kept, or 0 if there is none, indexed by request class and height.
+    /// The position of the last mark kept, indexed by request class and height. Stored as `x + 1`; 0 means no mark.
     last_x: [[u32; 64]; 5],
     /// Like `last_x`, for retried attempts. They are tracked separately so that they can't hide a nearby final failure.
     last_retried_x: [[u32; 64]; 5],
@@ -61,15 +61,15 @@ impl MarkDeduplicator {
     }
 }
 
-/// Returns whether the run has enough requests for latency marks to be useful. A user's first few writes show none.
+/// Returns whether the run has enough client requests for the timeline to show marks for their latencies.
 pub(super) fn has_enough_requests(summary: &RunSummary) -> bool {
     let requests = summary.requests().iter();
     let marked = requests.filter(|request| request.class().is_some());
     marked.take(MIN_REQUESTS).count() == MIN_REQUESTS
 }
 
-/// Returns whether too few requests remain for latency marks once those of Kubernetes components (liveness updates) are
-/// excluded. The Kubernetes demo then needs the screen space more than the marks do.
+/// Returns whether fewer than `MIN_REQUESTS` requests come from clients other than Kubernetes components, which send
+/// liveness updates. If so, the Kubernetes demo needs the screen space more than the timeline's latency marks do.
 pub(super) fn is_mostly_kubernetes_traffic(session: &Session) -> bool {
     let all = session.branch_operations().iter();
     let others = all.filter(|operation| !operation.client.is_kube_component());
@@ -121,7 +121,8 @@ pub(super) fn request_marks(
     marks.kept
 }
 
-/// Returns whether a mark represents only attempts that were retried. `buckets` describes the mark's pixel column.
+/// Returns whether every request behind `mark` was later retried. `buckets` holds the latencies of the requests in the
+/// mark's pixel column.
 fn is_retried(mark: RequestMark, buckets: &OccupiedLatencyBuckets) -> bool {
     let retried = buckets.bucket_mask(mark.sign) & !buckets.last_attempt_bucket_mask(mark.sign);
     retried & (1 << mark.height.0) != 0
@@ -148,8 +149,8 @@ pub fn changes_with_time(summary: &RunSummary, end: SimTime) -> bool {
 }
 
 impl TimelineView {
-    /// Returns the request mark nearest to `(x, height)`, if it is within `reach`, given as
-    /// `(pixels, latency buckets)`.
+    /// Returns the request mark nearest to `(x, height)`, or `None` if no mark is within `reach`. `reach.0` is the
+    /// maximum horizontal distance in pixels, and `reach.1` the maximum vertical distance in latency buckets.
     pub fn request_near(&self, x: u32, height: i32, reach: (u32, u32)) -> Option<RequestMark> {
         let distance = |mark: &RequestMark| {
             let across = mark.x.abs_diff(x);
@@ -202,8 +203,8 @@ impl TimelineView {
         start..column_end(summary, window, width, x)
     }
 
-    /// Returns the request that a mark represents. Of several, returns the first that wasn't retried, or else the
-    /// first.
+    /// Returns the request that a mark represents. If several requests match the mark, returns the earliest, preferring
+    /// those that weren't retried.
     pub fn request_of(&self, summary: &RunSummary, mark: RequestMark) -> Option<OperationId> {
         let is_match = |request: &Request| {
             let height = request

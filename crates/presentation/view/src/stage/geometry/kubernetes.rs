@@ -1,20 +1,21 @@
-//! The layout of the Kubernetes demo. It is drawn above the etcd members, whose coordinates start at the bottom of the
-//! API server's bar. Worker nodes therefore have a negative `y`, and the members' layout is independent of them.
+//! The layout of the Kubernetes demo: worker nodes above a bar for the API server, with the etcd members below. `y = 0`
+//! is the bottom of that bar, so worker nodes have a negative `y` and don't affect the members' coordinates.
 
 use super::{Point, Rect};
 
 /// The width and height of a Pod's symbol before scaling, in pixels.
 pub const POD_SIZE: (f64, f64) = (68.0, 62.0);
-/// The size of the controls in each upper corner of the workbench's stage.
+/// The width and height of the controls in each upper corner of the stage (cluster diagram), in pixels.
 const CONTROLS_SIZE: (f64, f64) = (230.0, 40.0);
-/// The horizontal space per worker node: the minimum for placing workers between the corner controls, and the maximum.
+/// The `(min, max)` width per worker node, in pixels. If less than `min` is available between the controls in the
+/// diagram's upper corners, the worker nodes move below those controls.
 const WORKER_PITCH: (f64, f64) = (200.0, 300.0);
 /// The number of Pods that fit on a worker node without shrinking.
 const FULL_SIZE_PODS: f64 = 3.0;
 /// The distance between the left edges of adjacent Pods, as a multiple of a Pod's width.
 const POD_PITCH: f64 = 1.12;
 
-/// The positions and sizes of the Kubernetes demo's worker nodes, API server bar and cards, in pixels.
+/// The pixel layout of the Kubernetes demo: its worker nodes, API server, kubectl and controllers.
 #[derive(Clone, PartialEq, Debug)]
 pub struct KubernetesLayout {
     /// The total height of the demo above the etcd members, including the API server's bar.
@@ -28,14 +29,15 @@ pub struct KubernetesLayout {
     /// One platform per worker node, on which its Pods are drawn.
     #[doc(alias = "worker_platforms")]
     pub slabs: Vec<Rect>,
-    /// The cards of kubectl and the controllers, in the upper corners of the etcd members' area.
+    /// The two boxes that represent kubectl and the controllers, in the upper corners of the etcd members' area.
     pub cards: [Rect; 2],
     /// The width of a Pod, unless it shrinks to fit on a crowded worker node.
     pod_width: f64,
 }
 
 impl KubernetesLayout {
-    /// Lays out `workers` worker nodes on a stage of the given size. A lesson has no corner controls to avoid.
+    /// Lays out `workers` worker nodes on a stage (cluster diagram) of the given size. Unless `in_lesson` is set, they
+    /// avoid the controls in the stage's upper corners.
     pub fn new(workers: usize, (width, height): (f64, f64), in_lesson: bool) -> KubernetesLayout {
         let [full, between] =
             [width, width - 2.0 * CONTROLS_SIZE.0].map(|w| w / workers.max(1) as f64);

@@ -1,4 +1,4 @@
-//! Decides when a message in flight shows its label: only while it covers no member, client card or other message.
+//! Decides when a message in flight shows its label. The label must not cover a member, client or other message.
 
 use super::{MemberPlace, Point, Rect, StageLayout};
 
@@ -12,7 +12,7 @@ const UNLABELLED_SIZE: (f64, f64) = (15.0, 12.0);
 /// The path and timing of a message's flight across the stage (cluster diagram).
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Trajectory {
-    /// The start point and the send time. `to` is the end point and the arrival time.
+    /// The message's start point and send time.
     pub from: (Point, u64),
     pub to: (Point, u64),
     /// The width and height of the message when its label is shown, in pixels.
@@ -34,9 +34,9 @@ impl Trajectory {
 pub type LabelInterval = (u64, u64);
 
 impl StageLayout {
-    /// Returns the longest interval in which a message's label covers no member, client card or other message, or
-    /// `None` if it is too short to read. `others` are earlier messages with their label intervals, which take
-    /// priority.
+    /// Returns the longest interval in which a message's label covers no member, client or other message. Returns
+    /// `None` if that interval is too short for reading the label. `others` lists the earlier messages and the
+    /// intervals in which their labels are shown; those labels take priority.
     pub fn label_times(
         &self,
         path: &Trajectory,

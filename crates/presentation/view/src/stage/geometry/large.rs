@@ -1,31 +1,33 @@
-//! The stage layout with large members, whose circles show a key's value, and the size of the quorum meter.
+//! The variant of the stage (cluster diagram) layout in which members are circles large enough to show a key's value.
+//! Also sizes the quorum meter, a box that counts votes or acknowledgements.
 
 use super::layout::{LabelPlace, MemberPlace, StageLayout};
 use super::{Point, Rect, ring_angle};
 use quorum_raft::NodeId;
 
-/// The range of a member's radius, in pixels.
+/// The largest radius of a member's circle, in pixels.
 const MAX_RADIUS: f64 = 50.0;
 const MIN_RADIUS: f64 = 12.0;
 /// The radii to try, in pixels, when members are too small for names and show only their numbers.
 const NAMELESS_RADII: [f64; 6] = [18.0, 16.0, 14.0, 12.0, 10.0, 8.0];
-/// The largest cluster size at which members are placed at equal angles and the quorum meter's slots are numbered.
+/// The largest cluster size at which members are placed at equal angles on the ring, and the quorum meter (vote and
+/// acknowledgement counter) shows member numbers.
 const SMALL_CLUSTER_MAX: usize = 9;
 /// The smallest radius at which a member's role is shown below its name, in pixels.
 const MIN_ROLE_RADIUS: f64 = 30.0;
-/// The stage height below which the smallest quorum meter is used, e.g. above the log matrix on a phone.
+/// The height of the stage (cluster diagram) below which the quorum meter (vote counter) shrinks, as on a phone.
 const LOW_STAGE_PX: f64 = 200.0;
 /// The largest width-to-height ratio of the ring of members.
 const MAX_ASPECT: f64 = 2.8;
 /// The width of a character in the monospaced font, relative to the font size.
 const CHAR_WIDTH_EM: f64 = 0.6;
 
-/// Returns whether a stage (cluster diagram) is large enough for the playground's full-size client cards.
+/// Returns whether a stage (cluster diagram) is large enough to draw the playground page's clients at full size.
 pub fn fits_full_cards((width, height): (f64, f64)) -> bool {
     width >= 640.0 && height >= 400.0
 }
 
-/// Returns whether a stage is large enough for secondary text: the members' roles and the quorum meters' headings.
+/// Returns whether a stage (cluster diagram) is large enough for secondary text, such as the members' roles.
 fn fits_second_lines(size: (f64, f64)) -> bool {
     fits_full_cards(size) || size.0 >= 450.0 && size.1 >= 450.0
 }
@@ -40,7 +42,7 @@ pub struct MemberMetrics {
     pub name_font: f64,
     pub name_baseline: f64,
     pub role_baseline: f64,
-    /// The font size of message labels and of the chip (badge) that shows a member's unapplied value.
+    /// The font size of message labels, and of the chip (badge) that shows a write that a member hasn't applied yet.
     pub chip_font: f64,
 }
 
@@ -74,14 +76,15 @@ impl MemberMetrics {
         (self.radius * 0.28).max(11.0)
     }
 
-    /// Returns the width and height of a message or unapplied-value chip whose text is `columns` wide.
+    /// Returns the width and height of a badge with `columns` characters, such as the label of a message.
     pub fn card_size(&self, columns: usize) -> (f64, f64) {
         let height = self.chip_font * 1.7;
         let width = (columns as f64 * CHAR_WIDTH_EM + 1.0) * self.chip_font;
         (width.max(height), height)
     }
 
-    /// Returns the centre of the unapplied-value chip. `space` is the member's distance from the stage's right edge.
+    /// Returns the centre of the chip (badge) that shows a write that the member hasn't applied yet. `width` is the
+    /// chip's width, and `space` is the member's distance from the diagram's right edge.
     pub fn chip_centre(&self, width: f64, space: f64) -> Point {
         let x = self.radius * 0.55 + width / 2.0;
         Point::new(x.min(space - width / 2.0 - 2.0), -self.radius * 0.8)
@@ -101,16 +104,16 @@ impl MemberMetrics {
     }
 }
 
-/// The sizes of a quorum meter, in pixels.
+/// The pixel dimensions of a quorum meter, a box that counts votes or acknowledgements with one slot per voter.
 #[derive(Clone, Copy, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct MeterSize {
     pub width: f64,
     pub height: f64,
-    /// The diameter of a slot, the circle that stands for one voter. `gap` is the space between two slots.
+    /// The diameter of a slot, the circle that stands for one voter.
     pub slot_diameter: f64,
     pub gap: f64,
-    /// Whether there is space for a heading above the slots.
+    /// Whether there is space for a heading at the top of the meter.
     pub has_heading: bool,
 }
 
@@ -162,7 +165,7 @@ impl StageLayout {
         MemberMetrics::new(self.radius)
     }
 
-    /// Returns the size of a quorum meter with `rows` rows of voter slots.
+    /// Returns the size of a quorum meter (vote or acknowledgement counter) with `rows` rows of one slot per voter.
     pub fn meter_size(&self, rows: usize) -> MeterSize {
         let has_heading = fits_second_lines((self.width, self.height));
         let is_low = self.height < LOW_STAGE_PX;
@@ -192,12 +195,14 @@ impl StageLayout {
         }
     }
 
-    /// Returns whether the members have space to show the key above their values. If not, they show the term there.
+    /// Returns whether the members' circles have space for the name of an etcd key above its value. If not, they show
+    /// the Raft term there.
     pub fn fits_key_line(&self) -> bool {
         self.members.iter().all(|it| it.label == LabelPlace::Below)
     }
 
-    /// Returns whether the members' circles have space for a value. A member without a name must also fit its number.
+    /// Returns whether the members' circles have space for a key's value. If names are hidden, a circle must be large
+    /// enough to hold the member's number too.
     pub fn fits_values(&self) -> bool {
         self.radius >= 16.0 || self.members.iter().all(|it| it.label != LabelPlace::Hidden)
     }
@@ -207,7 +212,7 @@ impl StageLayout {
         self.members.len() <= SMALL_CLUSTER_MAX && self.fits_values()
     }
 
-    /// Returns the areas of all members' circles, labels and crowns, but not of their unapplied-value chips.
+    /// Returns the areas of all members' circles, labels and leader crowns. Badges for unapplied writes are excluded.
     pub fn large_member_areas(&self) -> Vec<Rect> {
         let areas = |member| {
             let [circle, label, crown, _chip] = self.member_part_areas(member);
@@ -216,7 +221,7 @@ impl StageLayout {
         self.members.iter().flat_map(areas).collect()
     }
 
-    /// Returns the areas of a large member's circle, label, crown and unapplied-value chip, in that order.
+    /// Returns the areas of a member's circle, label, leader crown and badge for an unapplied write, in that order.
     pub(crate) fn member_part_areas(&self, member: &MemberPlace) -> [Rect; 4] {
         let (sizes, at, reach) = (self.metrics(), member.at, self.timer_radius() + 2.0);
         let strip = |width: f64, top: f64, bottom: f64| {

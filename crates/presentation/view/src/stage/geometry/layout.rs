@@ -36,7 +36,7 @@ const LABEL_WIDTH: f64 = 112.0;
 const LABEL_HEIGHT: f64 = 32.0;
 /// The height of a member's label in a lesson, which uses a larger font and outlines the names.
 const LESSON_LABEL_HEIGHT: f64 = 42.0;
-/// The space reserved for the highlight outline around a member that a lesson mentions.
+/// The space reserved around a member for the outline that highlights it when a lesson's text mentions it.
 const OUTLINE_PX: f64 = 10.0;
 /// The width of a member's name including its highlight outline, in pixels.
 const NAME_WIDTH: f64 = 66.0;
@@ -79,8 +79,9 @@ impl StageLayout {
         StageLayout::best_fit((0.0, 0.0), ids, (width, height))
     }
 
-    /// Places the members below the Kubernetes demo, whose cards occupy the upper corners. The members' lines to the
-    /// API server run straight up, so they stay between the cards unless that shrinks them or hides their names.
+    /// Lays out the members below the Kubernetes demo, which has a box in each upper corner of the members' area. Each
+    /// member has a vertical line to the API server, so members are kept between the two boxes. The full width is used
+    /// instead if the circles would otherwise be too small or the names hidden.
     pub fn below_kubernetes(
         ids: &[NodeId],
         kube: &KubernetesLayout,
@@ -133,8 +134,8 @@ impl StageLayout {
         self.radius + (self.radius * 0.3).min(7.0)
     }
 
-    /// Returns the downward offset for a partition line between member `index` and the previous one on the ring, so
-    /// that it is centred in the gap left by the upper member's label.
+    /// Returns how far to move a partition line down where it passes between member `index` and the previous member. If
+    /// one is above the other, this centres the line between the upper member's label and the lower member.
     pub fn cut_offset_y(&self, index: usize) -> f64 {
         let count = self.members.len();
         let [a, b] = [index + count - 1, index].map(|i| &self.members[i % count]);
@@ -165,7 +166,8 @@ impl StageLayout {
         })
     }
 
-    /// Lays out the members with a fixed radius and label mode. `below_controls` moves them under the corner controls.
+    /// Lays out the members with a fixed radius and label mode. If `below_controls` is set, all members are placed
+    /// lower than the controls in the diagram's upper corners.
     fn arrange(
         (controls, min_margin, below_controls): (f64, f64, bool),
         ids: &[NodeId],

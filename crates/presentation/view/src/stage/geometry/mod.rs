@@ -102,7 +102,7 @@ pub fn ring_angle(i: usize, count: usize) -> f64 {
     start + TAU * i as f64 / count.max(1) as f64
 }
 
-/// Returns the time elapsed since an election timer `started`, as a fraction of `scale`, clamped to `0..=1`.
+/// Returns the filled fraction of an election timer's circle: `(now - started) / scale`, clamped to `0..=1`.
 pub fn timer_fraction(started: u64, now: u64, scale: u64) -> f64 {
     (now.saturating_sub(started) as f64 / scale.max(1) as f64).min(1.0)
 }
@@ -116,8 +116,8 @@ pub fn flight_fraction(sent: u64, arrives: u64, now: u64) -> f64 {
 }
 
 /// Returns the start and end point of a message's path between two members or clients. The path runs slightly to the
-/// right of the link, so that messages in opposite directions don't collide. `from_rim` and `to_rim` are the radii to
-/// keep clear at each end; a message of size `card` stays mostly outside them.
+/// right of the link, so that messages in opposite directions don't collide. `from_rim` and `to_rim` are the radii of
+/// the sender and receiver. The path is shortened so that a label of size `card` barely overlaps either of them.
 pub fn message_path(
     (from, from_rim): (Point, f64),
     (to, to_rim): (Point, f64),

@@ -1,4 +1,4 @@
-//! Places client cards, action bars and labels in the free space around the members.
+//! Places the clients' cards (boxes), toolbars and labels in the free space around the members of the cluster diagram.
 
 use super::{MemberPlace, Point, Rect, StageLayout};
 use quorum_base::SharedSort;
@@ -11,8 +11,8 @@ pub const CLIENT_CARD: (f64, f64) = (112.0, 46.0);
 const MAX_OVERLAP: f64 = 40.0;
 
 impl StageLayout {
-    /// Returns the centre of a client card for each member in `endpoints`: as near to that member as possible, outside
-    /// the ring if there is space, and always within the stage.
+    /// Returns the centre of each client's card (box). `endpoints` lists the member that each client is connected to. A
+    /// card lies near its member, outside the ring of members if there is space, and always within the diagram.
     pub fn place_clients(&self, endpoints: &[NodeId]) -> Vec<Point> {
         let mut taken = self.obstacles(&[]);
         taken.extend(self.link_areas());
@@ -42,8 +42,8 @@ impl StageLayout {
         free.into_iter().map(|(_, at)| at).collect()
     }
 
-    /// Returns the centre for a box, such as an action bar, next to `anchor` (a point and a radius to keep clear).
-    /// Minimizes the overlap with members, their labels, the controls and the client `cards`.
+    /// Returns the centre for a box, such as a toolbar, next to `anchor` (a point and a radius to keep clear).
+    /// Minimizes the overlap with members, their labels, the controls and the clients centred at `cards`.
     pub fn box_beside(&self, anchor: (Point, f64), size: (f64, f64), cards: &[Point]) -> Point {
         self.best_position(anchor, size, &self.obstacles(cards)).1
     }
@@ -100,7 +100,8 @@ impl StageLayout {
         (best.1, taken)
     }
 
-    /// Returns small squares that cover the links of up to three members. Larger rings have space for cards outside.
+    /// Returns small squares that cover the links between members, so that clients aren't drawn on a link. Returns none
+    /// for more than three members, because there is then space for clients outside the ring of members.
     fn link_areas(&self) -> Vec<Rect> {
         if self.members.len() > 3 {
             return Vec::new();
@@ -146,8 +147,8 @@ impl StageLayout {
         cheapest.unwrap_or((f64::INFINITY, anchor.0))
     }
 
-    /// Returns candidate centres for a box at least `rim` away from `near`, each with a penalty for its distance from
-    /// the ideal position.
+    /// Returns `(penalty, centre)` candidates for a box at least `rim` away from `near`. The penalty is lowest for a
+    /// box that is close to `near` and on the side facing away from the centre of the ring of members.
     fn candidate_positions(
         &self,
         (near, rim): (Point, f64),
