@@ -1,6 +1,7 @@
 //! Parses and formats the timestamps and durations used by etcd and by log collectors.
 //!
-//! Times are integer microseconds since the Unix epoch. Elections take only milliseconds, which a float would lose.
+//! Times are integer microseconds since the Unix epoch. Integers avoid rounding errors, which matter because an
+//! election takes only milliseconds.
 
 use quorum_base::calendar::{DAY, days_since_epoch};
 #[doc(hidden)]
@@ -114,7 +115,7 @@ pub fn parse_datetime(text: &str) -> Option<(Stamp, usize)> {
     Some((stamp, text.len() - scanner.0.len()))
 }
 
-/// Abbreviated month names, in the languages that have turned up in real syslog files.
+/// The abbreviations of each month, separated by spaces, in the languages seen in real syslog files.
 const MONTHS: [&str; 12] = [
     "jan ene gen янв",
     "feb fev fév фев",

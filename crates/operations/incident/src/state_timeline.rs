@@ -37,7 +37,7 @@ pub struct StateInterval {
 }
 
 impl StateInterval {
-    /// Returns the interval at the start of the logs, before a member's state is known.
+    /// Returns an interval with the state `Unknown` that begins at the start of the logs.
     fn unknown(evidence: &Evidence<'_>) -> StateInterval {
         StateInterval {
             from: evidence.from,
@@ -185,7 +185,8 @@ fn push_state(
     }
 }
 
-/// Overwrites a member's timeline from `now.from` to `until` with the state `now`, keeping the member's term.
+/// Inserts the interval `now` into a member's timeline, replacing the states from `now.from` to `until` (or to the end,
+/// if `None`). `now.term` is ignored: the member keeps the term that it had at `now.from`.
 fn overwrite_range(lane: &mut Vec<StateInterval>, now: StateInterval, until: Option<Timestamp>) {
     let until_then = |then: Timestamp| lane.partition_point(|span| span.from <= then);
     let before = lane[..until_then(now.from)].last();
@@ -266,7 +267,8 @@ pub fn collect_votes(evidence: &Evidence<'_>) -> Vec<Vote> {
     votes
 }
 
-/// Removes and returns the first item that isn't earlier than `from`, allowing for 10 ms of residual clock skew.
+/// Removes and returns the first item timed at or after `from`. To allow for clock skew between logs, an item up to 10
+/// ms earlier also qualifies, and is returned with the time `from`.
 fn take_first_since<T: Copy>(
     list: Option<&mut Vec<(Timestamp, T)>>,
     from: Timestamp,

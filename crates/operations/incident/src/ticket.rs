@@ -59,7 +59,7 @@ fn title(incident: &Incident) -> String {
     tr!("ticket.title", day = stamp::format_date(incident.span.0))
 }
 
-/// Returns the report's two opening lines: log coverage and write availability.
+/// Returns the report's two opening lines: the members and period that the logs cover, and whether writes worked.
 fn summary_lines(incident: &Incident) -> [String; 2] {
     let summary = sentences::summarize(incident);
     let names: Vec<&str> = incident.members.iter().map(|m| &m.name[..]).collect();
@@ -69,7 +69,8 @@ fn summary_lines(incident: &Incident) -> [String; 2] {
     [seen, writes.trim_end().to_owned()]
 }
 
-/// Returns the text and quoted log lines of each group of findings, followed by an item for unrecognized warnings.
+/// Returns the items of the report, each a description with quoted log lines. Related findings share one item. If the
+/// logs contain unrecognized warnings, a final item quotes them.
 fn findings_with_quotes(incident: &Incident) -> Vec<(FindingText, Vec<String>)> {
     let quote = |line: &LineRef| {
         let text = incident.quote(*line).unwrap_or_default();
@@ -99,7 +100,8 @@ fn escape_html(text: &str) -> String {
         .replace('>', "&gt;")
 }
 
-/// Returns the time range of the report's timeline: the findings plus a margin, or the whole logs if there are none.
+/// Returns the start and end of the report's timeline, which spans all detected problems plus a margin. If no problem
+/// was detected, the timeline spans the entire logs.
 fn timeline_range(incident: &Incident) -> (Timestamp, Timestamp) {
     let (first, last) = incident.span;
     let is_problem = |finding: &&Finding| finding.what != FindingKind::Began;

@@ -17,7 +17,7 @@ impl Describer<'_> {
         known.all(|member| member.has_log)
     }
 
-    /// Returns the key of the message that tells the user what to check or do next, if there is any advice.
+    /// Returns the translation key of the advice on what to check or do about `finding`, or `None` if there is none.
     pub(super) fn advice_key(&self, finding: &Finding) -> Option<Key> {
         let all: Vec<usize> = (0..self.incident.members.len()).collect();
         let (count, has_ended) = (finding.members.len(), finding.until.is_some());
@@ -75,7 +75,8 @@ impl Describer<'_> {
         })
     }
 
-    /// Returns whether the finding's members all ran again afterwards, for longer than a failing start would take.
+    /// Returns whether every member involved in `finding` ran for over 10 s after the problem ended. A shorter uptime
+    /// could be just another failed start.
     fn has_recovered(&self, finding: &Finding) -> bool {
         const MIN_UPTIME_US: i64 = 10 * SECOND;
         let Some(until) = finding.until else {
@@ -91,7 +92,8 @@ impl Describer<'_> {
         })
     }
 
-    /// Returns whether all members' logs are present and show no other member being slow during `finding`.
+    /// Returns whether the logs show that only the members involved in `finding` were slow at that time. Returns
+    /// `false` if any member's log is missing, or if the cluster has only one member.
     fn is_only_slow_member(&self, finding: &Finding) -> bool {
         let all: Vec<usize> = (0..self.incident.members.len()).collect();
         let mut others = self.incident.findings.iter().filter(|other| {

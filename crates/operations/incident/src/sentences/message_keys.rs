@@ -22,7 +22,7 @@ pub(super) fn classify_tls_error(why: &str) -> TlsFailure {
     }
 }
 
-/// Returns the key of the phrase for a finding's start time. `logs_start` is the time of the first log line.
+/// Returns the translation key for stating when `finding` began. `logs_start` is the time of the first log line.
 pub(super) fn start_time_key(finding: &Finding, logs_start: Timestamp) -> Key {
     let is_vague = finding.has_vague_start();
     let may_be_older = is_vague || finding.from <= logs_start;
@@ -34,7 +34,7 @@ pub(super) fn start_time_key(finding: &Finding, logs_start: Timestamp) -> Key {
     }
 }
 
-/// Returns the key of the phrase for a finding's time range.
+/// Returns the translation key for stating when `finding` occurred and how long it lasted.
 pub(super) fn duration_key(finding: &Finding) -> Key {
     match finding.until.and(finding.earliest_end()) {
         None => key!("incident.during-lasts"),
@@ -44,7 +44,7 @@ pub(super) fn duration_key(finding: &Finding) -> Key {
     }
 }
 
-/// Returns the key of the sentence that says what happened. `members` is the cluster size.
+/// Returns the translation key of the headline that describes `finding`. `members` is the cluster size.
 pub(super) fn headline_key(finding: &Finding, members: usize) -> Key {
     let (is_unsure, count) = (finding.has_vague_start(), finding.members.len());
     match &finding.what {
@@ -105,7 +105,8 @@ pub(super) fn headline_key(finding: &Finding, members: usize) -> Key {
     }
 }
 
-/// Returns the key of the sentence that says when a partition healed or how often a process failed, if either applies.
+/// Returns the translation key of an extra sentence about `finding`: whether and when a partition healed, or how often
+/// a process failed. Returns `None` for other findings.
 pub(super) fn heal_or_repeat_key(finding: &Finding) -> Option<Key> {
     let ends = finding.until.zip(finding.earliest_end());
     let uncertainty = ends.map(|(until, earliest)| until - earliest);
@@ -119,7 +120,8 @@ pub(super) fn heal_or_repeat_key(finding: &Finding) -> Option<Key> {
     })
 }
 
-/// Returns the key of the sentence about the members missing from a quorum, or about catching up from a snapshot.
+/// Returns the translation key of an extra sentence about `finding`: which members were missing when quorum was lost,
+/// or that a member caught up from a snapshot. Returns `None` if neither applies.
 pub(super) fn quorum_or_catch_up_key(finding: &Finding, voters: usize) -> Option<Key> {
     let missing = finding.members.len();
     Some(match (&finding.what, finding.caught_up.map(|up| up.from)) {
