@@ -19,7 +19,7 @@ enum HeadTail {
     First(usize),
     /// `head -n -3`: the number of trailing lines to omit, and a buffer of the most recent lines.
     AllButLast(usize, VecDeque<String>),
-    /// `tail -n +3`: the first line to print, counting the next input line as 1.
+    /// `tail -n +3`: a countdown that drops by one for each skipped line. Printing starts when it reaches 1.
     FromLine(usize),
 }
 
@@ -91,7 +91,7 @@ const SORT_OPTIONS: OptionSpec = OptionSpec {
 };
 
 struct Sort {
-    /// Whether `-r` is given. Unlike a key's `r` modifier, it also reverses lines whose keys are equal.
+    /// Whether `-r` is given. `-r` also reverses lines with equal sort keys, which the `r` in `-k2r` doesn't.
     reversed: bool,
     key_reversed: bool,
     numeric: bool,

@@ -14,7 +14,7 @@ struct Paste {
     serial: bool,
     /// The column delimiters (`-d`), used cyclically. Never empty.
     delimiters: Vec<String>,
-    /// Each column's index into `file_lines`. All columns that read standard input share the index of the first `-`.
+    /// For each output column, the index of its input in `file_lines`. All `-` (stdin) columns use the same index.
     column_files: Vec<usize>,
     /// The lines read so far from each input file.
     file_lines: Vec<Vec<String>>,

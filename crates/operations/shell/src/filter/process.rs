@@ -1,9 +1,10 @@
-//! `FilterProcess`: a running text filter and its input, which is standard input or files as in `grep x FILE`.
+//! `FilterProcess`: a running text filter, such as `grep`, that reads from standard input or from files.
 
 use super::{ExitStatus, Filter, ReadFile};
 use std::fmt;
 
-/// Filters limited to one file here, because the real tools don't just concatenate several (`grep` adds file names).
+/// Filters for which this shell accepts only one file. It handles multiple files by concatenating them, which would be
+/// wrong for these tools: the real `grep`, for example, prefixes each match with its file name.
 const SINGLE_FILE_FILTERS: [&str; 9] = [
     "grep", "egrep", "fgrep", "head", "tail", "wc", "uniq", "base64", "hexdump",
 ];
@@ -17,7 +18,7 @@ const ABORT_ON_READ_ERROR: [&str; 2] = ["sort", "paste"];
 pub struct FilterProcess {
     name: String,
     filter: Box<dyn Filter>,
-    /// The file operands. If there are none other than `-`, standard input is processed as it arrives.
+    /// The names of the input files. If the list is empty or has only `-`, standard input is processed as it arrives.
     file_names: Vec<String>,
     /// The contents or read error of each file operand; `None` stands for standard input (`-`).
     files: Vec<Option<Result<String, String>>>,

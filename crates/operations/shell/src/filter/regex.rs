@@ -109,7 +109,8 @@ fn translate_posix(utility: &str, pattern: &str, basic: bool) -> Result<String, 
     Ok(text)
 }
 
-/// Returns whether `rest` of a basic regex is empty or starts with `\)` or `\|`, so that a preceding `$` is an anchor.
+/// Returns whether `rest`, the text after a `$` in a POSIX basic regex, is empty or starts with `\)` or `\|`. Only then
+/// is the `$` an anchor rather than a literal character.
 fn at_branch_end(mut rest: impl Iterator<Item = char>) -> bool {
     match rest.next() {
         None => true,

@@ -45,7 +45,7 @@ struct Substitution {
 }
 
 struct EditingCommand {
-    /// The first address, as in `2,5`. Without `to`, it selects lines on its own; if `None`, every line is selected.
+    /// The only address (`2` in `2d`) or the start of the range (`2` in `2,5d`). `None` selects every line.
     from: Option<Address>,
     to: Option<Address>,
     /// Whether the command applies to the lines that its addresses don't select (`!`).

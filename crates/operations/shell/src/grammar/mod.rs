@@ -100,7 +100,8 @@ pub fn parse(text: &str) -> Result<CommandList, SyntaxError> {
 struct Parser<'a> {
     text: &'a str,
     pos: usize,
-    /// The byte offsets of the end of the line with pending here-documents, and of the end of their bodies.
+    /// The byte range of the here-document bodies that are already parsed and must be skipped. It runs from the newline
+    /// that ends the line containing `<<` to the end of the last body.
     heredoc_span: Option<(usize, usize)>,
     /// The source text of the current command's here-documents.
     heredoc_text: String,

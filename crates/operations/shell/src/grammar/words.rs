@@ -29,7 +29,8 @@ impl Parser<'_> {
         Ok(word)
     }
 
-    /// Returns whether the next `~` is the home directory: at the start of a word, or of the value in `NAME=~/a`.
+    /// Returns whether the `~` at the current position expands to the home directory, as in `~/a` or `NAME=~/a`.
+    /// `before` is the part of the word that precedes the `~`.
     fn is_tilde_prefix(&self, before: &Word) -> bool {
         let at_start = match &before[..] {
             [] => true,
