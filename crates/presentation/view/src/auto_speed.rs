@@ -1,7 +1,7 @@
 //! Chooses the playback speed from the state of the cluster.
 //!
-//! The cluster keeps etcd's timers, and no single speed shows both a 10 ms message and a 5 s timeout. So playback slows
-//! down for messages that change something, and runs in real time while the cluster waits for a timeout.
+//! The simulation uses etcd's real timeouts, and no single speed suits both a 10 ms message and a 5 s timeout. So
+//! playback slows down while non-routine messages are in flight, and runs in real time while waiting for a timeout.
 
 use crate::kubernetes::{involves_component, is_keepalive};
 use crate::members::{is_active, running_nodes};
@@ -21,7 +21,7 @@ const LOOK_AHEAD_STEPS: u64 = 400;
 pub enum SpeedLevel {
     /// A request, a replication message, a vote or a disk write is in flight.
     SlowMotion,
-    /// A message or disk write is in flight on a slow link or disk, where slow motion would take too long.
+    /// A speed between `SlowMotion` and `RealTime`, used while a message or write is delayed by a slow link or disk.
     Slow,
     /// The cluster is waiting for a timeout.
     RealTime,
@@ -62,7 +62,7 @@ pub struct SpeedState {
 }
 
 impl SpeedState {
-    /// Computes the state at the session's playhead.
+    /// Captures the speed-related state of the cluster at the session's current playback position.
     pub fn from_session(session: &Session) -> SpeedState {
         let world = session.world();
         let futile = futile_pre_voters(session);
@@ -100,7 +100,8 @@ impl SpeedState {
     }
 }
 
-/// Returns whether a workload is running and can commit. The speed is then fixed, so it doesn't change per request.
+/// Returns whether a client is generating continuous load and the cluster is available for writes. Playback then keeps
+/// a fixed speed instead of changing speed for every request.
 pub fn is_under_steady_load(session: &Session) -> bool {
     has_workload(session.world()) && session.summary().outage_at(session.position()).is_none()
 }
@@ -179,7 +180,8 @@ fn choose_speed(world: &World, futile: &[NodeId]) -> SpeedLevel {
     }
 }
 
-/// Returns the members that can't reach a quorum, or an empty list until one of them has finished a pre-vote round.
+/// Returns the running members whose pre-votes are futile because they can't reach a quorum. The list stays empty until
+/// one such member has campaigned for longer than a network round trip.
 fn futile_pre_voters(session: &Session) -> Vec<NodeId> {
     let world = session.world();
     if running_nodes(world).all(|node| matches!(node.role(), Role::Follower | Role::Leader)) {

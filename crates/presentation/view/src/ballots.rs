@@ -1,4 +1,4 @@
-//! The votes shown for a candidate, and briefly for a newly elected leader.
+//! View models of the votes in an election. They are shown while a member campaigns, and briefly after it wins.
 
 use super::frame::BallotView;
 use super::packets::classify_vote_message;
@@ -6,10 +6,11 @@ use quorum_cluster::{Address, Packet, TraceEvent, TraceEventKind, World};
 use quorum_raft::{Ballot, Event, Node, NodeId, Role, VoteVerdict};
 use quorum_timeline::Session;
 
-/// The time for which a new leader's ballots stay visible, in microseconds.
+/// The time for which the votes that elected a new leader stay visible, in microseconds.
 const WON_BALLOTS_VISIBLE_US: u64 = 40_000;
 
-/// Returns one ballot per voter, ordered by id. Empty unless `node` is campaigning or has just won an election.
+/// Returns the state of `node`'s vote request to each voter, ordered by voter id. The list is empty unless `node` is
+/// campaigning or has just won an election.
 pub(super) fn ballot_views(session: &Session, node: &Node) -> Vec<(NodeId, BallotView)> {
     let world = session.world();
     let known = match node.role() {

@@ -11,7 +11,7 @@ pub(super) const RESPONSE_VISIBLE_US: u64 = 400_000;
 /// The number of recent operations that are searched for each client's pending requests.
 const MAX_OPERATIONS_SCANNED: usize = 400;
 
-/// Returns a view of each client that has ever sent a message, except for those of the Kubernetes demo.
+/// Returns a view model of each client that has ever sent a message. Simulated Kubernetes components are excluded.
 pub fn client_views(session: &Session) -> Vec<ClientView> {
     let mut clients: Vec<ClientView> = Vec::new();
     let world = session.world();

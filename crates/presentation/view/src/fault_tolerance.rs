@@ -8,9 +8,10 @@ use quorum_raft::quorum::majority;
 /// A set of voters as a bitmask. Bit `i` stands for index `i` in the list of voters.
 type VoterMask = u64;
 
-/// Returns the largest set made of one active voter and the voters that it can exchange messages with directly.
-/// Members don't relay Raft messages, so indirect paths and one-way links don't count. Both ends must also be in the
-/// same cluster and accept each other's certificates.
+/// Finds the running voter that can reach the most voters, and returns that voter and all the voters it reaches.
+///
+/// Two members reach each other only if their direct link works in both directions, since Raft messages aren't relayed.
+/// They must also belong to the same cluster and accept each other's certificates.
 pub(super) fn best_connected_voters(world: &World, voters: &[NodeId]) -> Vec<NodeId> {
     let all = reachable_sets(world, voters).into_iter();
     let best = all.max_by_key(|set| set.count_ones()).unwrap_or(0);
@@ -28,7 +29,8 @@ fn voter_bit(i: usize) -> VoterMask {
     1 << i
 }
 
-/// Returns, for each voter, the set of itself and its directly reachable peers. Empty for a crashed or paused voter.
+/// Returns one set per voter, containing that voter and the voters that it can exchange messages with directly. The set
+/// of a crashed or paused voter is empty.
 fn reachable_sets(world: &World, voters: &[NodeId]) -> Vec<VoterMask> {
     let awake = |id: NodeId| world.member(id).is_some_and(is_active);
     let cluster = |id| Some(world.member(id)?.data_dir_owner().cluster);

@@ -23,8 +23,8 @@ pub struct Frame {
     /// The connected components of the network, largest first. The members of a group reach each other in both
     /// directions, directly or through other members. [`Frame::links`] lists the individual cuts.
     pub groups: Vec<Vec<NodeId>>,
-    /// The sides of the partition: [`Frame::groups`] ordered by their labels (A, B, …). A side keeps its label when
-    /// members move between sides.
+    /// The members on each side of a network partition: the same sets as [`Frame::groups`], but ordered by the letters
+    /// (A, B, …) that label them in the UI. A side keeps its letter when members move between sides.
     pub sides: Vec<Vec<NodeId>>,
     /// The links that have a fault, ordered by sender and receiver. Each direction is a separate link.
     pub links: Vec<LinkView>,
@@ -59,8 +59,8 @@ pub struct Vitals {
     /// The number of voters that form a majority.
     pub quorum: usize,
     pub voters: usize,
-    /// The quorum size plus the current worst-case fault tolerance. If quorum is lost, the size of the largest group of
-    /// voters that one member can reach, including itself.
+    /// The effective number of connected voters: `quorum` plus the number of further failures that the cluster is sure
+    /// to survive. If quorum is lost, the largest number of voters that any one member can reach, counting itself.
     pub reachable: usize,
     /// The highest revision of any member's store.
     pub revision: u64,
@@ -172,7 +172,7 @@ pub struct LinkView {
     pub cut: bool,
     /// Whether the two members can't connect because a TLS certificate has expired.
     pub refused: bool,
-    /// Whether messages are held at the end of the link instead of being delivered.
+    /// Whether delivery is suspended, so that messages wait at the receiving end of the link until they are released.
     pub held: bool,
     /// The message loss rate, in parts per million.
     pub loss_ppm: u32,
@@ -247,17 +247,17 @@ pub struct FlightView {
     pub id: FlightId,
     pub from: Address,
     pub to: Address,
-    /// The send time, shifted later by any time that the message spent on hold.
+    /// The send time. If the user suspended the message's delivery, it is moved later by the length of the suspension.
     pub sent: SimTime,
     /// The time at which the message will arrive, unless it is lost.
     pub arrives: SimTime,
-    /// The time at which the message or its link was put on hold, or `None` if the message is moving.
+    /// The time at which delivery was suspended, for this message or its whole link. `None` if the message is moving.
     #[doc(alias = "held_since")]
     pub stopped: Option<SimTime>,
     pub shape: MessageShape,
     /// The Raft term in the message, which determines its colour. `None` for client traffic.
     pub term: Option<Term>,
-    /// A label of at most two words: `append 8`, `vote?`, `✓ 8`. Empty for keepalives in the Kubernetes demo.
+    /// The one- or two-word label drawn on the message, such as `append 8`. Empty for simulated Kubernetes keepalives.
     pub label: String,
     /// A full description of the message, for screen readers.
     pub description: String,
@@ -334,7 +334,7 @@ pub enum OutcomeView {
 pub enum TextSpan {
     /// Plain text.
     Text(String),
-    /// A member's name, shown in bold in the colour of the given term.
+    /// A member's name and a Raft term. The name is shown in bold, in the colour that the UI assigns to that term.
     Member(NodeId, Term),
     /// A command, key or value, shown in a monospace font.
     Code(String),

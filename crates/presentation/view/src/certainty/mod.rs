@@ -21,7 +21,7 @@ use quorum_sim::SimTime;
 use quorum_timeline::{EntryOutcome, Position, Session};
 use quorum_words::{key, tr};
 
-/// The durability of one log entry up to the playhead: whether it can still be lost, and the events that decided that.
+/// The view model of a diagram that shows whether one log entry can still be lost, with the entry's history so far.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Certainty {
     /// The entry formatted as a command, e.g. `put name joe`.
@@ -35,12 +35,13 @@ pub struct Certainty {
     /// The status as a headline, e.g. `Certain after 20 ms`.
     #[doc(alias = "headline")]
     pub answer: String,
-    /// A sentence on when the leader and client learned that the entry is certain, or on how it could be lost.
+    /// A sentence that says when the leader and client learned of the commit, or else how the entry could be lost.
     pub remark: String,
-    /// The failure scenarios. Empty if there are too many to list, or if the set of voters changes in the meantime.
+    /// One scenario for each bare majority that could restart after a cluster-wide power outage. Empty if there are too
+    /// many to list, or if the set of voters changes during the period shown.
     #[doc(alias = "failure_scenarios")]
     pub futures: Vec<FailureScenario>,
-    /// The number of failure scenarios that the entry survives, after each change, oldest first.
+    /// The number of power-outage scenarios that the entry would survive, over time: one item per change, oldest first.
     #[doc(alias = "survival_counts")]
     pub shares: Vec<SurvivalCount>,
     /// The labelled points on the diagram's time axis, oldest first.
@@ -62,13 +63,14 @@ pub enum CertaintyStatus {
     Gone,
 }
 
-/// A labelled point on the certainty diagram's time axis.
+/// A labelled moment on a log entry's time axis: the entry becomes impossible to lose, or a member or client learns
+/// that the entry is committed.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Milestone {
     pub at_us: u64,
     /// Whether the entry becomes certain (impossible to lose) at this point.
     pub is_certain: bool,
-    /// The label: `certain`, or the name of the member or client that learns of the commit at this point.
+    /// The label: the word "certain" if `is_certain`, or else the name of the member or client learning of the commit.
     pub name: String,
 }
 
@@ -81,8 +83,8 @@ pub struct EntryEvent {
     pub sentence: Vec<TextSpan>,
 }
 
-/// The logarithmic time axis of the certainty diagram. It gives much of the width to the time before the entry is
-/// certain, even if the leader learns of the commit seconds later.
+/// The logarithmic time axis for a log entry's history. The scale keeps the first milliseconds, in which the entry is
+/// replicated, readable even if the leader learns of the commit seconds later.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct LogTimeAxis {
     pub begin: SimTime,
@@ -106,7 +108,7 @@ impl LogTimeAxis {
     }
 }
 
-/// Returns the index and term of the latest write that a leader has appended, as of the playhead.
+/// Returns the index and term of the latest client write that a leader has appended, as of the playback position.
 pub fn latest_write(session: &Session) -> Option<(Index, Term)> {
     let summary = session.summary();
     let count = session.operations().len() as u64;
@@ -115,8 +117,8 @@ pub fn latest_write(session: &Session) -> Option<(Index, Term)> {
     summary.entry_for_write(writes.find(is_logged)?)
 }
 
-/// Builds the certainty diagram for a log entry. Returns `None` if the entry doesn't exist or the run no longer records
-/// when it was proposed.
+/// Builds the diagram that shows when a log entry became impossible to lose. Returns `None` if the entry doesn't exist,
+/// or if the event of its proposal is no longer in the session's history.
 pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certainty> {
     let write = session.summary().write_for_entry(index, term);
     let request = write.and_then(|id| find_operation(session.operations(), id));
@@ -240,8 +242,8 @@ fn describe_outcome(
     }
 }
 
-/// Describes when the leader and client learned that the entry is certain
-/// (`infra1 knew it 10 ms later, client B 15 ms later.`), or why it isn't certain.
+/// Describes how long after the entry became impossible to lose the leader and client learned of it, as in
+/// `infra1 knew it 10 ms later, client B 15 ms later.` Otherwise, says that the entry was lost or still could be.
 fn describe_knowledge(
     marks: &[Milestone],
     status: CertaintyStatus,

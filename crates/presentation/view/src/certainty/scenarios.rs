@@ -9,7 +9,7 @@ use quorum_raft::quorum::majority;
 use quorum_raft::{Index, NodeId, Term};
 use quorum_timeline::{Position, Session};
 
-/// The maximum number of failure scenarios that are listed individually. A five-member cluster has ten.
+/// The maximum number of power-outage scenarios (one per bare majority) to list. A five-member cluster has ten.
 const MAX_ROWS: u64 = 10;
 
 /// A summary of one member's persisted log.
@@ -21,10 +21,11 @@ struct DiskState {
     has_entry: bool,
 }
 
-/// The state of all disks after each change, with the time in microseconds since the start of the analysis.
+/// The states of all disks after each change, with the microseconds elapsed since the analyzed write began.
 type DiskHistory = Vec<(u64, Vec<DiskState>)>;
 
-/// A set of members that fail permanently in a power outage, and the times at which a log entry would survive that.
+/// A hypothetical cluster-wide power outage after which some members never restart, and the periods during which a
+/// given log entry would survive such an outage.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FailureScenario {
     /// The members that never return.
@@ -36,7 +37,8 @@ pub struct FailureScenario {
     pub kept: Vec<(u64, Option<u64>)>,
 }
 
-/// The number of failure scenarios that a log entry survives (`kept`), out of the total (`all`).
+/// The number of power-outage scenarios that a log entry would survive (`kept`), out of the total (`all`). There is one
+/// scenario for each bare majority of voters that could restart after the outage.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct SurvivalCount {
     /// The time from which the count applies, in microseconds since the write began.
@@ -49,14 +51,16 @@ pub struct SurvivalCount {
 /// The durability of a log entry over time, derived from the members' disks.
 #[derive(Debug, Default)]
 pub(super) struct ScenarioAnalysis {
-    /// Empty if there are more than `MAX_ROWS` scenarios, or if the set of voters changes during the analysis.
+    /// One scenario for each bare majority that could restart after a power outage. Empty if there are more than
+    /// `MAX_ROWS`, or if the set of voters changes during the analyzed period.
     pub scenarios: Vec<FailureScenario>,
     pub survival_counts: Vec<SurvivalCount>,
-    /// The position at which each member persisted the entry, oldest first.
+    /// The simulation step and time at which each member persisted the entry, oldest first.
     pub persisted_at: Vec<(NodeId, Position)>,
 }
 
-/// Analyzes the members' disks between two positions of the run. Times in the result are relative to `from`.
+/// Determines which power outages `entry` would survive at each moment between `from` and `to`, by examining the
+/// members' disks. Durations in the result are measured from `from`.
 pub(super) fn analyze(
     session: &Session,
     entry: (Index, Term),
@@ -141,8 +145,10 @@ fn evaluate_scenario(
     }
 }
 
-/// Counts failure scenarios without enumerating them. With the voters sorted by last entry, each voter has the most
-/// up-to-date log in as many majorities as there are ways to choose the other survivors from the voters before it.
+/// Counts the bare majorities of `voters` in which the most up-to-date log has the entry, without enumerating them.
+///
+/// The voters are sorted from least to most up to date. With a quorum size of `q`, the voter at index `i` has the most
+/// up-to-date log in `binomial(i, q - 1)` majorities.
 fn count_survivals(disks: &[DiskState], voters: &[NodeId], from_us: u64) -> SurvivalCount {
     let mut disks: Vec<&DiskState> = disks
         .iter()

@@ -19,7 +19,7 @@ use std::fmt::Write;
 pub(super) struct FaultTranslator<'a> {
     servers: &'a [MemberSpec],
     target: ExportTarget,
-    /// The desired state of each link between containers, by sender and receiver. A timed fault is a removable layer.
+    /// The desired settings of each link, by sender and receiver. Timed faults are kept apart so they can be undone.
     links: BTreeMap<(NodeId, NodeId), Layered<LinkSettings, LinkChange>>,
     /// The link settings that the commands so far have applied: `tc` options on the sender, `iptables` on the receiver.
     applied_links: BTreeMap<(NodeId, NodeId), LinkSettings>,
@@ -79,8 +79,10 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         text
     }
 
-    /// Returns the shell lines for each action, or `None` for one without an equivalent. Scheduled starts and ends of
-    /// faults run in the background, and are translated in time order because they depend on all earlier commands.
+    /// Returns the shell lines for each action, or `None` for an action that has no shell equivalent.
+    ///
+    /// A fault that starts or ends after a delay becomes a background job. All starts and ends are translated in the
+    /// order in which they take effect, because each command depends on the earlier ones.
     pub fn translate(&mut self, actions: &[&RecordedAction]) -> Vec<Option<String>> {
         let mut events = Vec::new();
         for (number, recorded) in actions.iter().enumerate() {
@@ -149,7 +151,8 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         Some(line)
     }
 
-    /// Returns the commands that end a timed fault, or `None` if a later action has already superseded a member fault.
+    /// Returns the commands that end a timed fault. Returns `None` for a crash or pause that a later action on the same
+    /// member has already overridden.
     fn end_fault(&mut self, action: &Action, fault: FaultId) -> Option<String> {
         match action.fault() {
             Some(Fault::Member(member, _))
@@ -245,7 +248,8 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         })
     }
 
-    /// Returns the commands for a network fault. Only Docker Compose supports these: otherwise members share one IP.
+    /// Returns the commands for a network fault. Returns `None` unless the export target is Docker Compose, because on
+    /// the other targets all members share one IP address.
     fn apply_network_fault(&mut self, action: &Action, fault: Option<FaultId>) -> Option<String> {
         if self.target != ExportTarget::Compose {
             return None;
@@ -348,7 +352,7 @@ fn netem_command(server: &MemberSpec, options: LinkOptions) -> String {
     line + "\n"
 }
 
-/// Strips the `At` and `During` wrappers, and returns the inner action, its start time and its end time, if timed.
+/// Unwraps `Action::At` and `Action::During`. Returns the inner action, its start time and, for `During`, its end time.
 fn unwrap_schedule(recorded: &RecordedAction) -> (&Action, SimTime, Option<SimTime>) {
     let (action, start) = match &recorded.action {
         Action::At { action, time } => (&**action, *time),
@@ -360,7 +364,7 @@ fn unwrap_schedule(recorded: &RecordedAction) -> (&Action, SimTime, Option<SimTi
     }
 }
 
-/// Wraps shell lines so that they run in the background after `us` microseconds. Leaves them as they are for 0.
+/// Wraps `lines` in a background job that first sleeps for `us` microseconds. If `us` is 0, returns `lines` unchanged.
 fn in_background_after(us: u64, lines: &str) -> String {
     match (us, lines) {
         (0, _) | (_, "") => lines.to_owned(),

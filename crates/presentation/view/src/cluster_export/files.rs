@@ -97,8 +97,8 @@ pub(super) fn container_ip(server: &MemberSpec) -> String {
     format!("172.30.0.{}", 10 + server.id.0 % 240)
 }
 
-/// Renders a Docker Compose file. Each member gets a container with its own IP address, and clients reach it on the
-/// same localhost port as without containers.
+/// Renders a Docker Compose file. Each member gets a container with its own IP address. The client ports are published
+/// on localhost, so clients use the same endpoints as with a Procfile or systemd.
 pub(super) fn compose_file(servers: &[MemberSpec]) -> File {
     let instructions = sanitize_comment(tr!("real.start-compose"));
     let mut text = format!("# {instructions}\nname: quorum\nservices:\n");

@@ -1,8 +1,8 @@
 //! Export of a simulated cluster to real etcd 3.5: a Procfile, systemd units or a Docker Compose file, plus a shell
-//! script that replays the run's actions.
+//! script that replays the actions recorded in the simulation.
 //!
-//! Users execute the exported files, and a recording may come from an untrusted source. Every value taken from the
-//! recording must therefore be quoted or sanitized.
+//! Users execute the exported files, and the recorded simulation may come from an untrusted source. Every value taken
+//! from it must therefore be quoted or sanitized.
 
 mod faults;
 mod files;
@@ -24,7 +24,7 @@ const MIN_HEARTBEATS_PER_TIMEOUT: u64 = 5;
 /// The longest election timeout that etcd accepts.
 const MAX_ELECTION_MS: u64 = 50_000;
 
-/// etcd 3.5's defaults for the number of entries between Raft snapshots, and the number kept after compaction.
+/// etcd 3.5's default for `--snapshot-count`, the number of entries between Raft snapshots.
 const DEFAULT_SNAPSHOT_COUNT: u64 = 100_000;
 const DEFAULT_CATCHUP_ENTRIES: u64 = 5_000;
 
@@ -69,7 +69,7 @@ struct MemberSpec {
     uses_tls: bool,
 }
 
-/// Generates the files that start the simulated cluster on real etcd and replay its actions up to the playhead.
+/// Generates the files that start an equivalent real etcd cluster and replay the simulation's actions so far.
 pub fn export_cluster(session: &Session, target: ExportTarget) -> ClusterExport {
     let world = session.world();
     let mut actions = session.recording().actions;
@@ -123,7 +123,8 @@ fn is_added_later(world: &World, id: NodeId) -> bool {
     world.options().member_ids().all(|first| first != id)
 }
 
-/// Returns whether an action is part of relaunching the members with custom flags at time zero.
+/// Returns whether an action crashes a member, changes its data or launches it at time zero. Such actions only set up
+/// the cluster, by restarting members with custom flags.
 fn is_setup_action(recorded: &RecordedAction) -> bool {
     let starts = matches!(
         recorded.action,
@@ -132,13 +133,13 @@ fn is_setup_action(recorded: &RecordedAction) -> bool {
     starts && recorded.time == SimTime::ZERO
 }
 
-/// Returns the step of the last setup action (see [`is_setup_action`]), or 0 if there is none.
+/// Returns the simulation step of the last action for which [`is_setup_action`] is true, or 0 if there is none.
 fn last_setup_step(actions: &[RecordedAction]) -> u64 {
     let last = actions.iter().rfind(|recorded| is_setup_action(recorded));
     last.map_or(0, |recorded| recorded.step)
 }
 
-/// Returns the steps at which an action started `member`, or launched etcd on its machine.
+/// Returns the simulation step of each action that started `member` or launched etcd on its machine.
 fn start_steps<'a>(
     actions: &'a [RecordedAction],
     member: &Member,
@@ -155,7 +156,8 @@ fn start_steps<'a>(
 }
 
 impl MemberSpec {
-    /// Returns the `--name` value, which identifies the process and its data directory, or `self.name` if it is unsafe.
+    /// Returns the value of the `--name` flag, which identifies the process and its data directory. Falls back to
+    /// `self.name` if that value isn't safe to use in a shell command.
     fn process_name(&self) -> &str {
         let name = flag_value(&self.flags, "--name").unwrap_or_default();
         if is_shell_safe(name) {
@@ -196,8 +198,10 @@ fn format_flag(flag: &str, value: &str) -> String {
     }
 }
 
-/// Returns the one-line `etcd` command that starts a member in the simulated console. It omits the timer flags, so that
-/// the member uses the cluster's timers, and `--force-new-cluster`, so that it does not start a new cluster again.
+/// Returns the one-line `etcd` command that starts a member in the simulated console.
+///
+/// `--heartbeat-interval` and `--election-timeout` are omitted, so the member uses the cluster-wide settings.
+/// `--force-new-cluster` is omitted too, so a restart doesn't create yet another cluster.
 pub fn console_start_command(world: &World, member: NodeId) -> String {
     let left_out = [
         "--heartbeat-interval",

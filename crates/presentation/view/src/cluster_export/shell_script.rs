@@ -123,8 +123,8 @@ fn describe_action(recorded: &RecordedAction) -> String {
     clipped(&text, MAX_COMMENT_CHARS)
 }
 
-/// Translates a client's action into a shell command. Returns `None` if it is not a client action, and `Some(None)` if
-/// it has no equivalent command.
+/// Translates a client's action into a shell command. Returns `None` if `action` isn't performed by a client, and
+/// `Some(None)` for a client's action that has no shell equivalent.
 fn client_command(
     action: &Action,
     world: &World,

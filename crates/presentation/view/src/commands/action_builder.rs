@@ -18,7 +18,8 @@ pub(super) struct ActionBuilder<'a> {
 }
 
 impl ActionBuilder<'_> {
-    /// Returns the value of `parameter` in its stored unit, or its default if the user entered none.
+    /// Returns the entered value of `parameter`, or else its default. Times are in microseconds, and percentages in
+    /// ppm.
     pub fn arg<T: TryFrom<i64> + Default>(&self, parameter: Parameter) -> T {
         let given = self.arguments.iter().find(|(other, _)| *other == parameter);
         let value = given.map_or(parameter.knob().usual, |(_, value)| *value);
@@ -98,7 +99,8 @@ impl ActionBuilder<'_> {
         self.member_fault(MemberFault::ClockRate(rate))
     }
 
-    /// Returns the action that sets the links' latency to its initial value plus `by_us`.
+    /// Returns the action that makes the selected links `by_us` microseconds slower than at the start of the
+    /// simulation.
     pub fn set_extra_latency(&self, by_us: u64) -> Action {
         let options = self.world.options();
         let start = match self.target {

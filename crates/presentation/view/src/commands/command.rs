@@ -13,7 +13,7 @@ use quorum_raft::Role;
 use quorum_sim::{FlightId, HeldBy};
 use quorum_words::{Key, key};
 
-/// A row of the command table: the label's catalogue key, the form section, the parameters and the action constructor.
+/// The definition of a command: its label's translation key, its UI section, its parameters and its action constructor.
 type CommandSpec = (
     Key,
     Section,
@@ -95,7 +95,8 @@ enum_table! {
 }
 
 impl Command {
-    /// Returns the command that `self` undoes, for pairs of which only one is offered at a time.
+    /// Returns the command that `self` undoes, if any: `Crash` for `Restart`, for example. The UI offers only one
+    /// command of such a pair at a time.
     pub fn undoes(self) -> Option<Command> {
         Some(match self {
             Command::Restart => Command::Crash,

@@ -1,5 +1,5 @@
-//! The commands (mostly fault injection) that the user can apply to the selection. Each is described as data, with a
-//! label, parameters and availability, so the UI needs no special case for any command.
+//! The commands (mostly fault injection) that the user can apply to a selected member, client, link or message. Each is
+//! described as data, with a label, parameters and availability, so the UI needs no special case for any command.
 
 mod action_builder;
 mod command;
@@ -67,14 +67,14 @@ enum_table! {
 }
 
 impl Section {
-    /// All sections except `Main`. They make up the form below the main buttons.
+    /// All sections except `Main`. The UI shows their commands in a form, below the buttons for the `Main` commands.
     pub const FORM: [Section; 5] = {
         let [_, form @ ..] = Section::ALL;
         form
     };
 }
 
-/// A command offered for the selection, which may be disabled.
+/// A command that the UI lists, possibly as disabled, for the selected object (such as a member or link).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct CommandView {
     pub command: Command,
@@ -123,8 +123,8 @@ fn selected_links(target: CommandTarget, direction: Direction) -> Links {
     }
 }
 
-/// Builds the simulation action that executes `command`. `values` must be in the parameters' stored units and within
-/// their limits. Missing parameters take their defaults.
+/// Builds the simulation action that executes `command`. `values` must be within the parameters' limits, with times in
+/// microseconds and percentages in parts per million. Missing parameters take their defaults.
 pub fn action(
     world: &World,
     target: CommandTarget,

@@ -19,7 +19,7 @@ enum_table! {
 }
 
 impl Unit {
-    /// Returns the number of stored units per displayed unit, which is a power of ten.
+    /// Returns the power of ten that converts a displayed value to the stored integer, such as 1000 for ms to µs.
     pub fn scale(self) -> i64 {
         self.spec().0
     }
@@ -28,7 +28,7 @@ impl Unit {
         self.spec().1
     }
 
-    /// Formats a stored value in the display unit, without the unit's symbol.
+    /// Formats `value` in this unit, without the unit's symbol. For example, `Millis` formats 1500 (µs) as `1.5`.
     pub fn format(self, value: i64) -> String {
         let sign = if value < 0 { "-" } else { "" };
         let number = format_decimal(value.unsigned_abs(), self.scale().unsigned_abs());
@@ -42,13 +42,13 @@ pub struct NumberSpec {
     /// The catalogue key of the input's label.
     pub name: Key,
     pub unit: Unit,
-    /// The default value, in the stored unit.
+    /// The default value: in microseconds for a time, and in parts per million for a percentage.
     #[doc(alias = "default")]
     pub usual: i64,
-    /// The minimum value, in the stored unit.
+    /// The minimum value: in microseconds for a time, and in parts per million for a percentage.
     #[doc(alias = "min")]
     pub least: i64,
-    /// The maximum value, in the stored unit.
+    /// The maximum value: in microseconds for a time, and in parts per million for a percentage.
     #[doc(alias = "max")]
     pub most: i64,
 }
@@ -68,17 +68,17 @@ impl NumberSpec {
 /// An error returned by [`parse_number`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum NumberError {
-    /// The text is not a number, or has more decimals than can be stored.
+    /// The text is not a number, or has too many decimal places (such as a time finer than a microsecond).
     #[doc(alias = "NotANumber")]
     NoNumber,
     /// The value is less than [`NumberSpec::least`] or greater than [`NumberSpec::most`].
     OutOfRange,
 }
 
-/// Parses user input such as `12`, `0.5` or `−10`, and converts it to the stored unit without rounding.
+/// Parses user input such as `12`, `0.5` or `−10`. Converts a time to microseconds, and a percentage to ppm.
 ///
 /// # Errors
-/// Fails if `text` is not a decimal number, has more decimals than can be stored, or is out of range.
+/// Fails if `text` is not a decimal number, is out of range, or can't be converted to an integer without rounding.
 pub fn parse_number(text: &str, spec: &NumberSpec) -> Result<i64, NumberError> {
     let text = text.trim();
     let (negative, digits) = match text.strip_prefix(['-', '−']) {

@@ -13,8 +13,10 @@ use std::fmt::Write;
 /// A lesson as offered for sharing or embedding.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ShareableLesson {
-    /// The lesson's name in a URL: `keys`, `mine/first.md` or, for a lesson that is not hosted on a server, a fragment
-    /// that contains the entire lesson (`#l=…`). The error message explains why the lesson cannot be shared.
+    /// The text that identifies the lesson in a URL, or an error that explains why the lesson can't be shared.
+    ///
+    /// A lesson hosted on a server has a name or path, such as `keys` or `mine/first.md`. Any other lesson is encoded
+    /// in full as a URL fragment (`#l=…`).
     pub name: Result<String, String>,
     pub title: String,
     /// The number of the open lesson step, starting at 1.
@@ -40,7 +42,7 @@ impl ShareableLesson {
 /// The simulation run or lesson that an embedded cluster shows.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum EmbedContent {
-    /// A simulation run at a given moment, as the fragment of its share link, including the `#`.
+    /// A simulation run at a given moment, encoded as a URL fragment that starts with `#`.
     Run(String),
     /// A lesson's [`ShareableLesson::name`] and the number of the step to open, starting at 1.
     Lesson(String, usize),
@@ -58,7 +60,7 @@ impl EmbedContent {
         parameters
     }
 
-    /// Returns the URL fragment including the `#`, or an empty string.
+    /// Returns the URL fragment (with `#`) that encodes the content. Empty for a lesson that is loaded by name.
     fn fragment(&self) -> &str {
         match self {
             EmbedContent::Run(link) => link,
@@ -93,7 +95,7 @@ pub enum EmbedFormat {
     Frame,
     /// The `<quorum-cluster>` custom element.
     Element,
-    /// A poster image that links to the app, for sites that only allow Markdown.
+    /// A static preview image that links to the app, for sites that only allow Markdown.
     Markdown,
 }
 

@@ -9,7 +9,8 @@ use quorum_raft::{NodeId, Term};
 /// The width and height of the poster.
 const SIZE_PX: (f64, f64) = (800.0, 500.0);
 
-/// Encodes the members' roles for the `poster` query parameter, one letter per member.
+/// Encodes the members' roles as one letter each, such as `fLx` for follower, leader, crashed. The result is the value
+/// of the `poster` URL parameter, which makes an embedded cluster show a preview image.
 pub fn role_letters(members: &[MemberView]) -> String {
     let letters = members.iter().map(|member| role_letter(member.role));
     letters.collect()
